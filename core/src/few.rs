@@ -55,6 +55,20 @@ impl<K: Ord, V> Few<K, V> {
         &mut self.0[place].1
     }
 
+    /// Sets the value of the key.
+    pub fn insert(&mut self, key: K, value: V) {
+        match self.place(&key) {
+            Ok(place) => self.0[place].1 = value,
+            Err(place) => self.0.insert(place, (key, value)),
+        }
+    }
+
+    /// All entries, beginning after the key and wrapping around to it.
+    pub fn after(&self, key: &K) -> impl Iterator<Item = &(K, V)> + use<'_, K, V> {
+        let (earlier, later) = self.0.split_at(self.0.partition_point(|(other, _)| other <= key));
+        later.iter().chain(earlier)
+    }
+
     /// Removes the key, and gives its value back.
     pub fn remove(&mut self, key: &K) -> Option<V> {
         self.place(key).ok().map(|place| self.0.remove(place).1)
@@ -95,6 +109,22 @@ impl<K: Ord, V> Few<K, V> {
     /// The values, in the order of their keys, to change them.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.0.iter_mut().map(|(_, value)| value)
+    }
+}
+
+#[cfg(feature = "serde")]
+impl<K: serde::Serialize, V: serde::Serialize> serde::Serialize for Few<K, V> {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.iter().map(|(key, value)| (key, value)))
+    }
+}
+
+#[cfg(feature = "serde")]
+impl<'de, K: serde::Deserialize<'de> + Ord, V: serde::Deserialize<'de>> serde::Deserialize<'de>
+    for Few<K, V>
+{
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        alloc::collections::BTreeMap::deserialize(deserializer).map(|map| Self(map.into_iter().collect()))
     }
 }
 

@@ -25,6 +25,7 @@ use crate::mutant::Health;
 use crate::random::Random;
 use crate::time::{Span, Time};
 use crate::version::{Siblings, VersionVector};
+use alloc::borrow::Cow;
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -171,7 +172,7 @@ impl AntiEntropy {
             return;
         }
         self.next = Some((due + interval).max(now + Span::from_micros(1)));
-        let mut peers = self.peers(sides.place);
+        let mut peers = self.peers(sides.place).into_owned();
         let any = random.below(ASK_DEAD) == 0 || !peers.iter().any(|peer| turn.up(*peer));
         peers.retain(|peer| any || turn.up(*peer));
         let drawn = random.below(peers.len() as u64);
@@ -182,14 +183,14 @@ impl AntiEntropy {
 
     /// An operator asks for an exchange with every peer, now.
     pub(super) fn on_repair(&mut self, turn: &mut Turn<'_>, sides: &Sides<'_>) {
-        for peer in self.peers(sides.place) {
+        for peer in self.peers(sides.place).into_owned() {
             self.begin(turn, sides, peer, true);
         }
     }
 
-    fn peers(&self, place: Ownership<'_>) -> Vec<NodeId> {
-        let peers = || place.ring.peers(place.me, place.n);
-        self.kept.as_ref().map_or_else(peers, |kept| kept.peers().to_vec())
+    fn peers(&self, place: Ownership<'_>) -> Cow<'_, [NodeId]> {
+        let peers = || place.ring.peers(place.me, place.n).into();
+        self.kept.as_ref().map_or_else(peers, |kept| kept.peers().into())
     }
 
     fn begin(&mut self, turn: &mut Turn<'_>, sides: &Sides<'_>, peer: NodeId, asked: bool) {

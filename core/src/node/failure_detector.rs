@@ -14,24 +14,20 @@
 //!
 //! A member that leaves a request unanswered is avoided at once: see `unanswered`.
 
+mod opinion;
+mod opinions;
 mod unanswered;
 
 use super::Wake;
 use super::note::Note;
 use super::outbox::Outbox;
 use crate::config::{Config, Detector};
-use crate::few::Few;
 use crate::id::NodeId;
 use crate::time::{Span, Time};
-use alloc::sync::Arc;
 use alloc::vec::Vec;
+use opinion::{BILLION, Gaps, LN_10, Opinion};
+use opinions::Opinions;
 use unanswered::Unanswered;
-
-/// ln 10 in billionths: 2.302585093 (the next digit is a zero).
-const LN_10: u128 = 2_302_585_093;
-const BILLION: u128 = 1_000_000_000;
-/// Gaps in one half of the window.
-const HALF: u32 = 64;
 
 /// What a node believes of the others.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -39,31 +35,10 @@ pub struct FailureDetector {
     /// The gap that is assumed before one is measured. `None` without gossip or without a detector; every member then
     /// counts as up.
     interval: Option<Span>,
-    opinions: Arc<Few<NodeId, Opinion>>,
+    opinions: Opinions,
     /// The first moment at which an opinion changes by time alone.
     next: Option<Time>,
     unanswered: Unanswered,
-}
-
-/// The opinion about one member.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Opinion {
-    up: bool,
-    /// When its heartbeat last advanced here, or when this node began to listen, or did so again after a pause.
-    heard: Time,
-    /// The silence after which it is suspected.
-    limit: Span,
-    gaps: Gaps,
-}
-
-/// A window of the last gaps, as two sums: a few bytes, whatever its length.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Gaps {
-    /// The sum of the 64 gaps before those of `sum`; `None` before there were as many.
-    before: Option<Span>,
-    sum: Span,
-    /// Below 64.
-    count: u32,
 }
 
 impl FailureDetector {
@@ -79,7 +54,7 @@ impl FailureDetector {
         let mut detector = Self { interval, ..Self::default() };
         if let Some(interval) = detector.interval {
             let first = Opinion::new(now, config.failure_detector, interval);
-            detector.opinions = Arc::new(members.map(|member| (member, first.clone())).collect());
+            detector.opinions = Opinions::alike(members, &first);
         }
         detector.plan();
         detector
@@ -88,12 +63,12 @@ impl FailureDetector {
     /// Whether this member is believed up, as of the beginning of the turn. A member that is not watched counts as up.
     #[must_use]
     pub fn up(&self, member: NodeId) -> bool {
-        self.opinions.get(&member).is_none_or(|opinion| opinion.up)
+        self.opinions.get(member).is_none_or(|opinion| opinion.up)
     }
 
     /// The members that are not believed up, as of the beginning of the turn, ordered by id.
-    pub(super) fn silent(&self) -> Vec<NodeId> {
-        self.opinions.iter().filter(|(_, opinion)| !opinion.up).map(|(member, _)| *member).collect()
+    pub(super) fn silent(&self) -> impl Iterator<Item = NodeId> {
+        self.opinions.down()
     }
 
     /// Whether it has left a request unanswered, and been silent since. Other nodes are then asked in its place.
@@ -109,7 +84,7 @@ impl FailureDetector {
 
     /// A request leaves for this member.
     pub(super) fn on_sent(&mut self, now: Time, config: &Config, member: NodeId) {
-        if self.opinions.get(&member).is_some_and(|opinion| opinion.up) {
+        if self.opinions.get(member).is_some_and(|opinion| opinion.up) {
             self.unanswered.on_sent(now, member, config.timeout);
         }
     }
@@ -127,34 +102,32 @@ impl FailureDetector {
     /// Whether this member is believed up at `now`, if nothing has been heard since the last turn.
     #[must_use]
     pub fn believes_up(&self, now: Time, member: NodeId) -> bool {
-        self.opinions
-            .get(&member)
-            .is_none_or(|opinion| opinion.up && now.since(opinion.heard) < opinion.limit)
+        self.opinions.get(member).is_none_or(|opinion| opinion.up && now.since(opinion.heard) < opinion.limit)
     }
 
     /// The members that it does not believe up at `now`, ordered by id.
     pub fn suspected(&self, now: Time) -> impl Iterator<Item = NodeId> + '_ {
         let suspected = move |opinion: &Opinion| !opinion.up || now.since(opinion.heard) >= opinion.limit;
-        self.opinions.iter().filter(move |(_, opinion)| suspected(opinion)).map(|(member, _)| *member)
+        self.opinions.iter().filter(move |(_, opinion)| suspected(opinion)).map(|(member, _)| member)
     }
 
     /// When the heartbeat of this member last advanced here, or when this node began to listen. `None` where everybody
     /// counts as up.
     #[must_use]
     pub fn heard(&self, member: NodeId) -> Option<Time> {
-        self.opinions.get(&member).map(|opinion| opinion.heard)
+        self.opinions.get(member).map(|opinion| opinion.heard)
     }
 
     /// The silence after which this member is suspected at present. `None` where everybody counts as up.
     #[must_use]
     pub fn limit(&self, member: NodeId) -> Option<Span> {
-        self.opinions.get(&member).map(|opinion| opinion.limit)
+        self.opinions.get(member).map(|opinion| opinion.limit)
     }
 
     /// The mean gap between its heartbeats, rounded down to whole microseconds.
     #[must_use]
     pub fn mean_gap(&self, member: NodeId) -> Option<Span> {
-        let (sum, count) = self.opinions.get(&member)?.gaps.total(self.interval?);
+        let (sum, count) = self.opinions.get(member)?.gaps.total(self.interval?);
         Some(Span::from_micros(sum.as_micros() / u64::from(count)))
     }
 
@@ -162,7 +135,7 @@ impl FailureDetector {
     /// everybody counts as up.
     #[must_use]
     pub fn phi_thousandths(&self, now: Time, member: NodeId) -> Option<u64> {
-        let opinion = self.opinions.get(&member)?;
+        let opinion = self.opinions.get(member)?;
         let (sum, count) = opinion.gaps.total(self.interval?);
         let silence = u128::from(now.since(opinion.heard).as_micros());
         let mean_by_count = (u128::from(sum.as_micros()) * LN_10).max(1);
@@ -191,28 +164,38 @@ impl FailureDetector {
         }
         self.interval = interval;
         let interval = interval.unwrap_or_default();
-        for opinion in Arc::make_mut(&mut self.opinions).values_mut() {
+        for (_, opinion) in self.opinions.iter_mut() {
             opinion.limit = opinion.gaps.limit(config.failure_detector, interval);
         }
         self.plan();
     }
 
+    /// The members have changed, and with them perhaps the gap that is assumed between two heartbeats.
+    pub(super) fn on_members(
+        &mut self,
+        now: Time,
+        config: &Config,
+        rhythm: Option<Span>,
+        members: impl Iterator<Item = NodeId>,
+    ) {
+        if listens(config, rhythm) != self.interval {
+            self.configure(now, config, rhythm, members);
+        }
+    }
+
     /// Keeps an opinion about this member from now on, if there is none yet.
     pub(super) fn watch(&mut self, now: Time, config: &Config, member: NodeId) {
         let Some(interval) = self.interval else { return };
-        let opinions = Arc::make_mut(&mut self.opinions);
-        opinions.entry_with(member, || Opinion::new(now, config.failure_detector, interval));
+        self.opinions.entry_with(member, || Opinion::new(now, config.failure_detector, interval));
         self.plan();
     }
 
     /// The heartbeats of these members advanced; with each, whether it has a newer boot.
     pub(super) fn hear(&mut self, now: Time, config: &Config, news: &[(NodeId, bool)], out: &mut Outbox) {
-        let Some(interval) = self.interval else { return };
-        let opinions = Arc::make_mut(&mut self.opinions);
-        let mut next = self.next;
+        let Some(interval) = self.interval.filter(|_| !news.is_empty()) else { return };
         for &(member, restarted) in news {
             let opinion = || Opinion::new(now, config.failure_detector, interval);
-            let opinion = opinions.entry_with(member, opinion);
+            let opinion = self.opinions.entry_with(member, opinion);
             let elapsed = now.since(opinion.heard);
             if !opinion.up {
                 let limit = opinion.limit;
@@ -225,19 +208,11 @@ impl FailureDetector {
                 let first = opinion.gaps.is_empty();
                 opinion.gaps.add(if first { interval } else { elapsed });
             }
-            // The next deadline is computed anew only if it was that of a member heard of just now.
-            if opinion.up && Some(opinion.heard + opinion.limit) == self.next {
-                next = None;
-            }
             opinion.up = true;
             opinion.heard = now;
             opinion.limit = opinion.gaps.limit(config.failure_detector, interval);
-            next = next.map(|next| next.min(now + opinion.limit));
         }
-        self.next = next;
-        if next.is_none() {
-            self.plan();
-        }
+        self.plan();
     }
 
     /// Suspects the members that have been silent for too long, unless this node was paused itself.
@@ -245,7 +220,7 @@ impl FailureDetector {
         self.unanswered.settle(now, out);
         let Some(next) = self.next.filter(|next| *next <= now) else { return };
         let stood_still = self.interval.is_some_and(|interval| now.since(next) > interval);
-        for (&member, opinion) in Arc::make_mut(&mut self.opinions).iter_mut() {
+        for (member, opinion) in self.opinions.iter_mut() {
             let (elapsed, limit) = (now.since(opinion.heard), opinion.limit);
             if opinion.up && stood_still {
                 opinion.heard = now;
@@ -259,53 +234,7 @@ impl FailureDetector {
     }
 
     fn plan(&mut self) {
-        let due = |opinion: &Opinion| opinion.up.then(|| opinion.heard + opinion.limit);
-        self.next = self.opinions.values().filter_map(due).min();
-    }
-}
-
-impl Opinion {
-    fn new(now: Time, detector: Detector, interval: Span) -> Self {
-        let gaps = Gaps::default();
-        Self { up: true, heard: now, limit: gaps.limit(detector, interval), gaps }
-    }
-}
-
-impl Gaps {
-    const fn is_empty(&self) -> bool {
-        self.before.is_none() && self.count == 0
-    }
-
-    fn add(&mut self, gap: Span) {
-        self.sum = self.sum + gap;
-        self.count += 1;
-        if self.count == HALF {
-            *self = Self { before: Some(self.sum), sum: Span::ZERO, count: 0 };
-        }
-    }
-
-    /// The sum of the gaps, and their number; before the first one, a single gap of `interval`.
-    fn total(&self, interval: Span) -> (Span, u32) {
-        match self.before {
-            None if self.count == 0 => (interval, 1),
-            None => (self.sum, self.count),
-            Some(before) => (before + self.sum, HALF + self.count),
-        }
-    }
-
-    /// The silence after which a member is suspected, rounded up to whole microseconds, so that phi has reached its
-    /// limit then.
-    fn limit(&self, detector: Detector, interval: Span) -> Span {
-        match detector {
-            Detector::Off => Span::from_micros(u64::MAX),
-            Detector::Timeout(limit) => limit,
-            Detector::Phi { thousandths } => {
-                let (sum, count) = self.total(interval);
-                let means = u128::from(sum.as_micros()) * u128::from(thousandths) * LN_10;
-                let limit = means.div_ceil(u128::from(count) * 1_000 * BILLION);
-                Span::from_micros(u64::try_from(limit).unwrap_or(u64::MAX))
-            }
-        }
+        self.next = self.opinions.first_deadline();
     }
 }
 

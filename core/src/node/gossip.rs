@@ -28,7 +28,6 @@ use crate::time::{Span, Time};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::ops::Bound;
 
 /// The most lines of a digest.
 pub const MAX_LINES: usize = 64;
@@ -121,11 +120,13 @@ impl Gossip {
         view.membership.beat(turn.me);
         // A node that has left is asked as rarely as one that is believed down: on an empty disk it may take itself for
         // a member.
-        let (gone, silent) = (view.members.gone(), turn.detector.silent());
-        let is_in = |list: &[NodeId], member: &NodeId| list.binary_search(member).is_ok();
-        let there = |member: &NodeId| !is_in(&gone, member) && !is_in(&silent, member);
-        let others = view.members.ids().filter(|member| *member != turn.me);
-        let (mut up, down): (Vec<NodeId>, Vec<NodeId>) = others.partition(there);
+        let mut down = view.members.gone();
+        down.extend(turn.detector.silent().filter(|member| view.members.get(*member).is_some()));
+        down.sort_unstable();
+        down.dedup();
+        down.retain(|member| *member != turn.me);
+        let mut up: Vec<NodeId> = view.members.ids().collect();
+        up.retain(|member| *member != turn.me && down.binary_search(member).is_err());
         let also_down = random.below(ASK_DEAD) == 0;
         let peers = [any(&up, random), any(&down, random).filter(|_| also_down || up.is_empty())];
         // A member that is avoided is asked in every round, so that a healed network is noticed soon.
@@ -224,15 +225,15 @@ impl Gossip {
             };
             return view.members.iter().map(line).collect();
         }
-        let mut named: BTreeSet<NodeId> = self.news.keys().copied().take(MAX_NEWS).collect();
-        named.insert(me);
-        for member in view.members.after(self.cursor) {
-            if named.len() == MAX_LINES {
-                break;
-            }
-            named.insert(member);
-            self.cursor = member;
+        let mut news: Vec<NodeId> = self.news.keys().copied().take(MAX_NEWS).collect();
+        if !news.contains(&me) {
+            news.push(me);
         }
+        let in_turn = view.members.after(self.cursor).filter(|member| !news.contains(member));
+        let mut named: Vec<NodeId> = in_turn.take(MAX_LINES - news.len()).collect();
+        self.cursor = named.last().copied().unwrap_or(self.cursor);
+        named.extend(news);
+        named.sort_unstable();
         named.into_iter().map(|node| view.membership.known(view.members, node)).collect()
     }
 
@@ -264,14 +265,6 @@ impl Gossip {
 /// The plan of this node, if it is newer than another one's.
 fn newer(view: &View<'_>, theirs: Rank) -> Option<Arc<Plan>> {
     Some(view.membership.plan()).filter(|plan| plan.rank() > theirs).map(Arc::clone)
-}
-
-impl Members {
-    /// All ids in order, beginning after `cursor` and wrapping around to it.
-    fn after(&self, cursor: NodeId) -> impl Iterator<Item = NodeId> + '_ {
-        let (later, earlier) = (Bound::Excluded(cursor), Bound::Included(cursor));
-        self.range((later, Bound::Unbounded)).chain(self.range((Bound::Unbounded, earlier)))
-    }
 }
 
 /// The expected gap between the heartbeats of a member: as many intervals as digests need to name all members. `None`

@@ -281,7 +281,7 @@ impl Membership {
             if fact.pulse <= before {
                 continue;
             }
-            *Arc::make_mut(&mut self.pulses).entry(fact.node, fact.pulse) = fact.pulse;
+            Arc::make_mut(&mut self.pulses).insert(fact.node, fact.pulse);
             // The failure detector watches only nodes in the member map.
             if members.get(fact.node).is_some() {
                 learnt.advanced.push((fact.node, fact.pulse.boot > before.boot));

@@ -242,7 +242,7 @@ impl Node {
         let learnt = gossip.on_message(&mut turn, &mut view, from, exchange);
         if !learnt.members.is_empty() {
             let others = disk.members.ids().filter(|member| *member != actor.node);
-            detector.configure(now.mono, config, gossip::rhythm(config, &disk.members), others);
+            detector.on_members(now.mono, config, gossip::rhythm(config, &disk.members), others);
         }
         for member in learnt.members.into_iter().filter(|member| *member != actor.node) {
             detector.watch(now.mono, config, member);

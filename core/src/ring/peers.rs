@@ -32,15 +32,15 @@ impl Ring {
             let at = *at as usize;
             for back in 0..count {
                 let position = self.tokens[(at + count - back) % count].position;
-                if !self.owns_at(node, position, n) {
+                let list = self.preference_at(position, n);
+                if !list.contains(&node) {
                     break;
                 }
-                peers.extend(self.preference_at(position, n));
+                peers.extend(list.into_iter().filter(|other| *other != node));
             }
         }
         peers.sort_unstable();
         peers.dedup();
-        peers.retain(|other| *other != node);
         peers
     }
 

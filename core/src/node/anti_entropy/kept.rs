@@ -36,7 +36,7 @@ pub(super) struct Kept {
     n: u32,
     health: Health,
     /// The nodes that share keys with this one, once somebody has asked.
-    peers: OnceBox<Vec<NodeId>>,
+    peers: OnceBox<Arc<[NodeId]>>,
     /// The trees before the changes.
     before: Trees,
     /// The keys that changed since, each with what the store has of it now.
@@ -105,7 +105,7 @@ impl Kept {
 
     /// The nodes that share keys with this one, in order.
     pub(super) fn peers(&self) -> &[NodeId] {
-        self.peers.get_or_init(|| Box::new(self.ring.peers(self.me, self.n)))
+        self.peers.get_or_init(|| Box::new(self.ring.peers(self.me, self.n).into()))
     }
 
     /// Follows a change of these keys of the store, or of the ranges that nodes own.
@@ -123,7 +123,7 @@ impl Kept {
         }
         self.health = health;
         for key in changed {
-            *self.changed.entry(key.clone(), None) = store.get(key).cloned();
+            self.changed.insert(key.clone(), store.get(key).cloned());
         }
         if health.is(Mutant::HashesInOrderOfArrival) {
             self.catch_up();

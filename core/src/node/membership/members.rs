@@ -1,19 +1,18 @@
 //! The map of members itself.
 
 use super::{Member, Status, Want};
+use crate::few::Few;
 use crate::id::NodeId;
 use crate::node::plan::Plan;
-use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::ops::Bound;
 
 /// All nodes that are members, were members or want to be, as far as a node knows, by [`NodeId`]. Shared until changed,
 /// so a copy costs nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Members {
-    pub(super) map: Arc<BTreeMap<NodeId, Arc<Member>>>,
+    pub(super) map: Arc<Few<NodeId, Arc<Member>>>,
     /// `None` on an empty disk.
     pub(super) plan: Option<Arc<Plan>>,
 }
@@ -32,15 +31,12 @@ impl Members {
 
     /// Their ids, in order.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + '_ {
-        self.map.keys().copied()
+        self.map.iter().map(|(node, _)| *node)
     }
 
-    /// The ids in a range, in order.
-    pub(in crate::node) fn range(
-        &self,
-        ids: (Bound<NodeId>, Bound<NodeId>),
-    ) -> impl Iterator<Item = NodeId> + '_ {
-        self.map.range(ids).map(|(node, _)| *node)
+    /// All ids in order, beginning after `cursor` and wrapping around to it.
+    pub(in crate::node) fn after(&self, cursor: NodeId) -> impl Iterator<Item = NodeId> + '_ {
+        self.map.after(&cursor).map(|(node, _)| *node)
     }
 
     /// How many nodes it has.
@@ -83,6 +79,9 @@ impl Members {
 
     /// The nodes that have no part in the cluster, neither now nor soon, in order: those with [`Status::Left`].
     pub(in crate::node) fn gone(&self) -> Vec<NodeId> {
+        if self.plan.as_ref().is_some_and(|plan| self.ids().eq(plan.ring().members().iter().copied())) {
+            return Vec::new();
+        }
         // Both lists are sorted, so one pass finds the members of the plan, which are nearly all.
         let mut planned = self.plan.iter().flat_map(|plan| plan.ring().members()).copied().peekable();
         let mut is_planned = |node: NodeId| {
