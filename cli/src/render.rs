@@ -19,8 +19,8 @@ Usage: ringside render FILE [--at 120ms] [--view VIEW] [--theme light|dark] [--s
 
   FILE          a scenario, a TOML file; - for standard input
   --at TIME     the moment, such as 120ms or 1.5s; by default where a lesson first pauses, else the first answer
-  --view VIEW   ring, cluster, spacetime, merkle, members or versions; by default cluster where there are data centres,
-                else ring
+  --view VIEW   ring, cluster, spacetime, merkle, members, versions or charts; by default cluster where there are
+                data centres, else ring
   --theme NAME  light or dark; by default one file for both, which follows its reader's system
   --size SIZE   in pixels, such as 640x480; some views need less height than they are given. A ring without size and theme
                 fits any: it is the figure that <ringside-player figure=\"FIGURE.svg\"> brings to life

@@ -46,7 +46,7 @@ fn what_makes_no_sense_is_said_with_status_2() {
     let cases: [(&[&str], &str); 5] = [
         (&["--at", "soon"], "--at"),
         (&["--at", "3h"], "after the end of the run"),
-        (&["--view", "map"], "the views are: ring, cluster, spacetime, merkle, members, versions"),
+        (&["--view", "map"], "the views are: ring, cluster, spacetime, merkle, members, versions, charts"),
         (&["--theme", "pink"], "neither light nor dark"),
         (&["--size", "9x9"], "640x480"),
     ];

@@ -4,7 +4,9 @@ use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::scale::Scale;
 use crate::{Size, View};
 use ringside_core::{Span, Time};
-use ringside_sim::{Act, Op, OpOutcome, Scenario, Setup, What};
+use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
+use ringside_sim::{Act, Delays, Op, OpOutcome, Scenario, Setup, What};
+use std::cell::RefCell;
 
 /// The percentiles that are told, in thousandths.
 pub const PERCENTILES: [u32; 4] = [500, 900, 990, 999];
@@ -13,6 +15,10 @@ pub const PERCENTILES: [u32; 4] = [500, 900, 990, 999];
 pub const SINCE: [u64; 4] = [1_000, 10_000, 100_000, u64::MAX];
 /// How many writes of a key before a get are searched for the last acknowledged one.
 const LOOKED_AT: usize = 64;
+/// The trials of a prediction: enough for its 99.9th percentile.
+pub const TRIALS: u32 = 20_000;
+/// The steps of a prediction from probability 0 to 1.
+const STEPS: u32 = 200;
 
 /// Measurements of a run up to a position.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -117,7 +123,32 @@ pub fn in_force(view: &View<'_>) -> Scenario {
     Scenario { setup, ..Scenario::default() }
 }
 
+/// The WARS model of these delays, in which a replica coordinates.
+///
+/// # Errors
+/// N, R or W is out of range.
+pub fn model(delays: Delays, n: u32, r: u32, w: u32) -> Result<Model, String> {
+    let Delays { write, ack, read, reply, .. } = delays;
+    let latency = Latency { write, ack, read, reply, far: Span::ZERO };
+    Model::new(n, r, w, latency, Coordinator::Replica)
+}
+
+/// A quantile in µs; infinity if it is unknown.
+#[must_use]
+pub fn micros(waits: &Waits, thousandths: u32) -> f64 {
+    waits.quantile(thousandths).map_or(f64::INFINITY, |at| at.as_micros() as f64)
+}
+
 impl Predicted {
+    /// Runs the model. That takes longer than a frame.
+    #[must_use]
+    pub fn of(model: Model) -> Self {
+        let prediction = Prediction::of(model, TRIALS, 0);
+        let steps = |waits| (0..=STEPS).map(|at| micros(waits, at * 1_000 / STEPS)).collect();
+        let [puts, gets, waits] = [prediction.writes(), prediction.reads(), prediction.waits()].map(steps);
+        Self { puts, gets, waits }
+    }
+
     /// Reads the judges' answer: three lists of equal length, one after another.
     #[must_use]
     pub fn from_numbers(numbers: &[f64]) -> Self {
@@ -149,16 +180,53 @@ pub fn predicted_percentile(steps: &[f64], thousandths: u32) -> Option<Span> {
     steps.get(at).filter(|micros| micros.is_finite()).map(|micros| Span::from_micros(*micros as u64))
 }
 
+/// The latencies of puts above those of gets, with a legend; `None` if no request has succeeded.
+pub(crate) fn picture(view: &View<'_>, size: Size) -> Option<Vec<Mark>> {
+    /// The height of the legend's row, and the gap above each chart.
+    const ROWS: (f64, f64) = (28.0, 10.0);
+    let measured = Some(Measured::of(view)).filter(|all| !all.puts.is_empty() || !all.gets.is_empty())?;
+    let config = &view.snapshot.config;
+    let predicted = model(view.snapshot.network.delay, config.n, config.r, config.w).map(predicted);
+    let legend = match &predicted {
+        Ok(_) => "Solid: measured. Dashed: predicted.".to_owned(),
+        Err(why) => format!("Measured. No prediction: {why}"),
+    };
+    let predicted = predicted.unwrap_or_default();
+    let half = (size.height - ROWS.0) / 2.0;
+    let each = Size { height: half - ROWS.1, ..size };
+    let mut marks = chart("Puts answered within", &measured.puts, &predicted.puts, ROWS.1, each);
+    marks.extend(chart("Gets answered within", &measured.gets, &predicted.gets, half + ROWS.1, each));
+    let at = Point::new(size.width / 2.0, size.height - ROWS.0 / 2.0);
+    marks.push(Mark::text(at, legend, Lettering::plain(12.0), Ink::Muted));
+    Some(marks)
+}
+
+/// [`Predicted::of`], with the last answer kept: a player draws the picture in every frame.
+fn predicted(model: Model) -> Predicted {
+    thread_local! {
+        static LAST: RefCell<Option<(Model, Predicted)>> = const { RefCell::new(None) };
+    }
+    LAST.with_borrow_mut(|last| {
+        last.take_if(|(of, _)| *of != model);
+        last.get_or_insert_with(|| (model, Predicted::of(model))).1.clone()
+    })
+}
+
 /// The share of requests answered within each time: a solid line as measured, a dashed one as predicted.
 #[must_use]
 pub fn latencies(title: &str, measured: &[u64], predicted: &[f64], size: Size) -> Vec<Mark> {
+    chart(title, measured, predicted, 0.0, size)
+}
+
+/// The same, `down` pixels below the upper edge of a picture.
+fn chart(title: &str, measured: &[u64], predicted: &[f64], down: f64, size: Size) -> Vec<Mark> {
     let mut marks = Vec::new();
-    let (top, bottom) = (22.0, size.height - 22.0);
+    let (top, bottom) = (down + 22.0, down + size.height - 22.0);
     let longest = percentile(measured, 995).map_or(0, Span::as_micros);
     let longest = longest.max(predicted_percentile(predicted, 995).map_or(0, Span::as_micros)).max(1_000);
     let scale = Scale::new(Time::ZERO, Time::from_micros(longest + longest / 10), 44.0, size.width - 20.0);
     let small = Lettering::plain(12.0);
-    let title_at = Point::new(scale.left, 9.0);
+    let title_at = Point::new(scale.left, down + 9.0);
     marks.push(Mark::text(title_at, title, small.bold().anchor(Anchor::Start), Ink::Text));
     let y = |part: f64| bottom + (top - bottom) * part;
     for (part, told) in [(0.0, "0 %"), (0.5, "50 %"), (0.9, "90 %"), (1.0, "")] {
@@ -232,6 +300,24 @@ mod tests {
             assert_eq!(sent.setup.network.delay, Delays::all(delay));
         });
         run.at(1, |view| assert_eq!(in_force(view).setup.network, view.setup().network));
+    }
+
+    #[test]
+    fn the_picture_has_both_kinds_of_request_and_follows_the_delays() {
+        let delay = Some(Delay::Fixed(Span::from_millis(100)));
+        let slower = Act::Network(NetworkChange { delay, ..NetworkChange::default() });
+        let run = stale_read(vec![(600, slower)]);
+        let size = Size { width: 560.0, height: 320.0 };
+        run.at(run.recording.position_at(Time::from_micros(599_000)), |view| {
+            let marks = picture(view, size).unwrap();
+            let lines = |stroke| marks.iter().filter(|mark| mark.stroke == Some(stroke)).count();
+            assert_eq!([Stroke::solid(Ink::Text, 2.0), Stroke::dashed(Ink::Text, 1.6)].map(lines), [2, 2]);
+        });
+        run.at(run.end(), |view| {
+            assert_eq!(picture(view, size), None, "nothing was asked with these delays");
+            let model = model(view.snapshot.network.delay, 3, 2, 2).unwrap();
+            assert_eq!(predicted_percentile(&predicted(model).puts, 500), Some(Span::from_millis(200)));
+        });
     }
 
     #[test]

@@ -6,7 +6,7 @@ use crate::inspect::bitmap::{Bitmap, MOST_IN_TABLE};
 use crate::inspect::{matrix, table};
 use crate::mark::Mark;
 use crate::versions::{Versions, graph};
-use crate::{Size, View, figure, sites, spacetime};
+use crate::{Size, View, charts, figure, sites, spacetime};
 use ringside_sim::Setup;
 
 /// A view that can be drawn by itself.
@@ -24,12 +24,21 @@ pub enum Picture {
     Members,
     /// The versions of the key in question as a graph.
     Versions,
+    /// The latencies of puts and gets, measured and predicted.
+    Charts,
 }
 
 impl Picture {
     /// All of them, in the order in which they are offered.
-    pub const ALL: [Self; 6] =
-        [Self::Ring, Self::Cluster, Self::Spacetime, Self::Merkle, Self::Members, Self::Versions];
+    pub const ALL: [Self; 7] = [
+        Self::Ring,
+        Self::Cluster,
+        Self::Spacetime,
+        Self::Merkle,
+        Self::Members,
+        Self::Versions,
+        Self::Charts,
+    ];
 
     /// Its name in links, attributes and options.
     #[must_use]
@@ -41,6 +50,7 @@ impl Picture {
             Self::Merkle => "merkle",
             Self::Members => "members",
             Self::Versions => "versions",
+            Self::Charts => "charts",
         }
     }
 
@@ -63,7 +73,7 @@ impl Picture {
             Self::Ring => (640.0, 480.0),
             Self::Cluster => (640.0, 300.0),
             Self::Spacetime => (800.0, 260.0),
-            Self::Merkle | Self::Members | Self::Versions => (560.0, 320.0),
+            Self::Merkle | Self::Members | Self::Versions | Self::Charts => (560.0, 320.0),
         };
         Size { width, height }
     }
@@ -102,6 +112,10 @@ impl Picture {
                 let versions = versions.filter(|versions| !versions.shown.is_empty());
                 let versions = versions.ok_or_else(|| at(view, "nothing has been written yet"))?;
                 Ok(graph(view, &versions, size.width))
+            }
+            Self::Charts => {
+                let none = || at(view, "no request has succeeded yet with these settings");
+                Ok((charts::picture(view, size).ok_or_else(none)?, size))
             }
         }
     }

@@ -23,8 +23,11 @@ fn every_view_is_saved_as_svg_and_png_under_the_name_of_its_scenario() {
         page.wait_until("it is saved", "window.saved");
         [0, 1].map(|part| text(&page.execute("return window.saved[arguments[0]]", &[json!(part)])))
     };
-    for (view, file) in [("Ring", "merkle-trees-24ms"), ("Space-time diagram", "merkle-trees-24ms-spacetime")]
-    {
+    for (view, file) in [
+        ("Ring", "merkle-trees-24ms"),
+        ("Space-time diagram", "merkle-trees-24ms-spacetime"),
+        ("Charts", "merkle-trees-24ms-charts"),
+    ] {
         dialog.get("combobox", "View").choose(view);
         let [name, svg] = saved("Save SVG");
         assert_eq!(name, format!("{file}.svg"));

@@ -245,8 +245,8 @@ pub(super) fn repairs(view: &View<'_>, event: &Event) -> String {
     if lagging.is_empty() {
         return String::new();
     }
-    let verb = if lagging.len() == 1 { " lags" } else { " lag" };
-    format!("{}{verb} behind what was found: read repair begins.", text::nodes(view, &lagging))
+    // The past tense stays true if a write has reached the replica since its reply.
+    format!("{} had answered with less than the get found: read repair begins.", text::nodes(view, &lagging))
 }
 
 pub(super) fn gave_up(view: &View<'_>, request: RequestId) -> Sentence {

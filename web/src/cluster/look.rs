@@ -143,7 +143,9 @@ fn element(view: &View<'_>, picture: Picture, room: Size, palette: Palette) -> S
     let class = match picture {
         Picture::Ring => Board::for_room(room).name,
         Picture::Cluster => Board::for_sites(room).name,
-        Picture::Spacetime | Picture::Merkle | Picture::Members | Picture::Versions => picture.name(),
+        Picture::Spacetime | Picture::Merkle | Picture::Members | Picture::Versions | Picture::Charts => {
+            picture.name()
+        }
     };
     svg::element(&marks, size, &format!("board {class}"), colours)
 }

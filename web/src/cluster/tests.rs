@@ -175,7 +175,7 @@ fn a_run_is_shown_and_told() {
     let mut cluster = open("#s=stale-read");
     cluster.go_to_figure();
     let (room, palette) = (Size { width: 600.0, height: 400.0 }, Palette::default());
-    for view in ["ring", "cluster", "spacetime", "merkle", "members", "versions", "both"] {
+    for view in ["ring", "cluster", "spacetime", "merkle", "members", "versions", "charts", "both"] {
         let picture = cluster.picture(room, Some(view), palette).unwrap();
         assert!(
             picture.contains("<title>One answer is enough</title>") && picture.contains("class=\"board"),

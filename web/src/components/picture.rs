@@ -22,6 +22,7 @@ const fn name(picture: Picture) -> &'static str {
         Picture::Merkle => "Merkle trees",
         Picture::Members => "Members",
         Picture::Versions => "Versions",
+        Picture::Charts => "Charts",
     }
 }
 
@@ -29,7 +30,7 @@ const fn name(picture: Picture) -> &'static str {
 #[function_component]
 pub(super) fn SavePicture() -> Html {
     let page = use_page();
-    let picture = use_state_eq(|| Picture::Ring);
+    let picture = use_state_eq(|| if page.shows_racks() { Picture::Cluster } else { Picture::Ring });
     let failed = use_state_eq(|| false);
     {
         // The picture is of the moment at which it was asked for.

@@ -5,19 +5,14 @@
 use super::bench::Bench;
 use super::text;
 use js_sys::Error;
-use ringside_core::Span;
-use ringside_sim::predict::{Coordinator, Grid, Latency, Model, Prediction, Waits};
+use ringside_scene::charts::{self, Predicted, TRIALS, micros};
+use ringside_sim::predict::{Grid, Model};
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Delays, Op, Recording, Scenario};
+use ringside_sim::{Op, Recording, Scenario};
 use serde::Serialize;
 use std::cell::RefCell;
 use std::fmt::Display;
 use wasm_bindgen::prelude::*;
-
-/// Trials of a prediction: enough for its 99.9th percentile.
-const TRIALS: u32 = 20_000;
-/// Steps from probability 0 to 1.
-const STEPS: u32 = 200;
 
 /// The result of `run`.
 #[derive(Debug, Serialize)]
@@ -82,17 +77,15 @@ pub fn judge(scenario: &[u8], acts: &[u8], length: f64, position: f64) -> Result
 }
 
 /// The WARS model's prediction for a scenario's links with `n` replicas, `r` replies and `w` acknowledgements. It has
-/// three parts: how long puts take, how long gets take, and after how long gets are fresh. Each part is `STEPS` + 1
+/// three parts: how long puts take, how long gets take, and after how long gets are fresh. Each part is a list of
 /// times in µs at even steps of probability; infinity stands for an unknown time.
 ///
 /// # Errors
 /// A JavaScript `Error` where the bytes are no scenario, or the numbers are out of range.
 #[wasm_bindgen]
 pub fn predict(scenario: &[u8], n: u32, r: u32, w: u32) -> Result<Vec<f64>, JsValue> {
-    let prediction = Prediction::of(model(scenario, n, r, w)?, TRIALS, 0);
-    let steps =
-        |waits: &Waits| -> Vec<f64> { (0..=STEPS).map(|at| micros(waits, at * 1_000 / STEPS)).collect() };
-    Ok([prediction.writes(), prediction.reads(), prediction.waits()].map(steps).concat())
+    let Predicted { puts, gets, waits } = Predicted::of(model(scenario, n, r, w)?);
+    Ok([puts, gets, waits].concat())
 }
 
 /// The same model's predictions for all R and W of `n` replicas, in the form that
@@ -112,14 +105,7 @@ pub fn predict_grid(scenario: &[u8], n: u32) -> Result<Vec<f64>, JsValue> {
 /// The model of a scenario's links.
 fn model(scenario: &[u8], n: u32, r: u32, w: u32) -> Result<Model, JsValue> {
     let delays = Scenario::from_encoded(scenario).map_err(thrown)?.setup.network.delay;
-    let Delays { write, ack, read, reply, .. } = delays;
-    let latency = Latency { write, ack, read, reply, far: Span::ZERO };
-    Model::new(n, r, w, latency, Coordinator::Replica).map_err(thrown)
-}
-
-/// A quantile in µs; infinity if it is unknown.
-fn micros(waits: &Waits, thousandths: u32) -> f64 {
-    waits.quantile(thousandths).map_or(f64::INFINITY, |at| at.as_micros() as f64)
+    charts::model(delays, n, r, w).map_err(thrown)
 }
 
 /// The fingerprint of a scenario's whole run, as 16 hex digits: the same as `ringside digest` prints.
