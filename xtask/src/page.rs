@@ -11,8 +11,20 @@ use std::process::Command;
 
 use crate::failure::Failure;
 use crate::steps::{become_it, run};
-use crate::tools::Toolbox;
+use crate::tools::{Toolbox, output};
 use crate::{licences, preview};
+
+/// Options of LLVM that make the wasm compress better. It shrinks by a fourteenth, since equal source then gives equal
+/// code: values are copied by one instruction, stack frames stay small, and nothing is moved to save a register's load.
+/// The browser's own compiler does the latter.
+const COMPRESSIBLE: [&str; 6] = [
+    "--max-store-memcpy=1",
+    "--inline-max-stacksize=32",
+    "--disable-lsr",
+    "--disable-machine-licm",
+    "--disable-machine-cse",
+    "--disable-block-placement",
+];
 
 /// Builds the page to host into `dist/`; its addresses are relative, so it works under any path.
 ///
@@ -43,6 +55,15 @@ fn flags(tools: &Toolbox) -> OsString {
             flags.push(" --remap-path-prefix=");
             flags.push(folder);
             flags.push(format!("={short}"));
+        }
+    }
+    // LLVM promises none of its options for later versions. Without one the page is larger, and works the same.
+    let known = output("rustc", &["-Cllvm-args=--help-hidden"]).unwrap_or_default();
+    for option in COMPRESSIBLE {
+        if known.split([' ', '=']).any(|word| option.split('=').next() == Some(word)) {
+            flags.push(format!(" -Cllvm-args={option}"));
+        } else {
+            println!("this rustc does not know {option}: the page will be larger");
         }
     }
     flags

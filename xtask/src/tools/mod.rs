@@ -275,7 +275,7 @@ pub(crate) fn works(program: &Path) -> bool {
 }
 
 /// The standard output of a successful call; its other output is dropped.
-fn output(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<String> {
+pub(crate) fn output(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
