@@ -23,15 +23,19 @@ fn lessons() -> Vec<(&'static str, Scenario, Lesson)> {
 /// Moves the focus with Tab, or with Shift and Tab, until a button of that name has it.
 #[track_caller]
 fn tab_to(visit: &Visit, name: &str) {
+    /// The side of the focus on which the button with that text lies: -1, 1, or 0 for neither.
+    const SIDE: &str =
+        "const buttons = [...document.querySelectorAll('.lesson button')], focus = document.activeElement;
+        const button = buttons.find((button) => button.textContent.trim() === arguments[0]);
+        if (!button || button === focus) return 0;
+        return focus.compareDocumentPosition(button) & Node.DOCUMENT_POSITION_PRECEDING ? -1 : 1;";
     let back = [keys::SHIFT, keys::TAB].concat();
-    // What a step shows is redrawn around the focus; so it is looked for both ways, then once more.
-    for key in [keys::TAB, &back, keys::TAB] {
-        for _ in 0..MOST_STOPS {
-            if visit.page.focused() == ("button".to_owned(), name.to_owned()) {
-                return;
-            }
-            visit.page.press(key);
+    for _ in 0..MOST_STOPS {
+        let side = visit.page.execute(SIDE, &[name.into()]);
+        if side == 0 && visit.page.focused() == ("button".to_owned(), name.to_owned()) {
+            return;
         }
+        visit.page.press(if side == -1 { &back } else { keys::TAB });
     }
     panic!("no Tab leads to {name}; the focus is on {:?}", visit.page.focused());
 }

@@ -22,9 +22,10 @@ fn every_scenario_opens_by_its_link_and_is_the_run_of_the_command_line() {
         let last = recording.trace().time_of(recording.len());
         assert_eq!(end, written(recording.len(), recording.len(), last), "{name}");
         assert_eq!(visit.digest(file), format!("{:016x}", recording.digest()), "{name}");
-        for judgement in recording.judge(recording.len()) {
-            assert_eq!(visit.verdict(judgement.claim.name()), judgement.verdict.name(), "{name}");
-        }
+        let judged = recording.judge(recording.len());
+        let (claims, verdicts): (Vec<_>, Vec<_>) =
+            judged.iter().map(|one| (one.claim.name(), one.verdict.name())).unzip();
+        assert_eq!(visit.verdicts(&claims), verdicts, "{name}: {claims:?}");
         page.assert_no_errors();
     }
 }

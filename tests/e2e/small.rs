@@ -86,25 +86,26 @@ fn who_chooses_a_tab_sees_what_is_in_it() {
 fn the_sentence_is_seen_whole() {
     let visit = Visit::to("#s=late-clock");
     let page = &visit.page;
-    let hidden = "const narration = document.querySelector('.narration');
-        return narration.scrollHeight - narration.clientHeight";
+    // Goes to every event, and returns the sentences that are cut off.
+    let cut_off = "const [last, done] = arguments, cut = [];
+        const slider = document.querySelector('[aria-label=Timeline]'), frame = () => new Promise(requestAnimationFrame);
+        (async () => {
+          for (let event = 1; event <= last; event += 1) {
+            slider.value = event;
+            for (const kind of ['input', 'change']) slider.dispatchEvent(new Event(kind, { bubbles: true }));
+            do await frame(); while (!slider.ariaValueText.startsWith(`event ${event} of`));
+            await frame();
+            const { scrollHeight, clientHeight, innerText } = document.querySelector('.narration');
+            if (scrollHeight - clientHeight > 1) cut.push(`event ${event}: ${innerText}`);
+          }
+          return cut;
+        })().then(done, (error) => done(String(error)));";
     for stage in ["", "&stage=story"] {
         visit.anew(&format!("#s=late-clock{stage}"));
         for (width, height) in [(1024, 768), (1440, 900)] {
             page.resize(width, height);
-            visit.to_end();
-            let last = visit.moment().of;
-            for event in 1..=last {
-                page.slider("Timeline").set_value(&event.to_string());
-                visit.wait_moment("it goes there", |now| now.event == event);
-                page.next_frame();
-                let pixels = page.execute(hidden, &[]).as_f64();
-                assert!(
-                    pixels.is_some_and(|pixels| pixels <= 1.0),
-                    "{width} × {height}{stage}, event {event}: {pixels:?} pixels are cut off: {}",
-                    page.region("Narration").text()
-                );
-            }
+            let last = visit.to_end().of;
+            assert_eq!(page.execute_async(cut_off, &[json!(last)]), json!([]), "{width} × {height}{stage}");
         }
     }
     page.assert_no_errors();

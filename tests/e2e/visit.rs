@@ -165,15 +165,26 @@ impl Visit {
     /// What the page says of a claim where the clock stands: `holds`, `broken`, `not-applicable` or `open`.
     #[track_caller]
     pub(crate) fn verdict(&self, claim: &str) -> String {
+        self.verdicts(&[claim]).remove(0)
+    }
+
+    /// The same for several claims.
+    #[track_caller]
+    pub(crate) fn verdicts(&self, claims: &[&str]) -> Vec<String> {
         self.wait_judged();
         self.page.poll(|| {
             let text = self.page.region("Inspector").text();
-            // Readers see the name in words, and the verdict after it.
-            let name = claim.replace('-', " ");
-            let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-            let told = lines.find_map(|line| line.strip_prefix(&name).map(str::trim));
-            let verdict = told.and_then(|told| if told.is_empty() { lines.next() } else { Some(told) });
-            verdict.map(str::to_owned).ok_or_else(|| format!("the inspector says nothing of {claim}: {text}"))
+            let verdict = |claim: &&str| {
+                // Readers see the name in words, and the verdict after it.
+                let name = claim.replace('-', " ");
+                let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+                let told = lines.find_map(|line| line.strip_prefix(&name).map(str::trim));
+                let verdict = told.and_then(|told| if told.is_empty() { lines.next() } else { Some(told) });
+                verdict
+                    .map(str::to_owned)
+                    .ok_or_else(|| format!("the inspector says nothing of {claim}: {text}"))
+            };
+            claims.iter().map(verdict).collect()
         })
     }
 

@@ -9,6 +9,9 @@ use crate::tools::{Toolbox, on_path, works};
 /// Names under which a browser of the Chromium family is installed.
 const BROWSERS: [&str; 5] =
     ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+/// Chromium without a window and its furniture, as Debian installs it. It starts in a fraction of the time. The script
+/// of that name on the search path would leave the browser running when the driver ends it.
+const HEADLESS: &str = "/usr/lib/chromium/chromium-headless-shell";
 /// Names of its driver; the second one is that of Ubuntu's snap.
 const DRIVERS: [&str; 2] = ["chromedriver", "chromium.chromedriver"];
 /// Where macOS keeps it.
@@ -34,6 +37,8 @@ pub(crate) fn find(tools: &Toolbox) -> Result<Chromium, Failure> {
         return Ok(found);
     }
     tools.apt_get(&["chromium", "chromium-driver"]);
+    // By itself, since not every distribution has it.
+    tools.apt_get(&["chromium-headless-shell"]);
     look()?.ok_or_else(|| {
         Failure::missing(
             "Chromium with chromedriver",
@@ -48,6 +53,7 @@ pub(crate) fn find(tools: &Toolbox) -> Result<Chromium, Failure> {
 fn look() -> Result<Option<Chromium>, Failure> {
     let browser = match chosen("CHROME")? {
         Some(path) => Some(path),
+        None if works(Path::new(HEADLESS)) => Some(HEADLESS.into()),
         None => BROWSERS.iter().find_map(|name| on_path(name)).or_else(|| Some(MAC.into())),
     };
     let driver = match chosen("CHROMEDRIVER")? {

@@ -72,8 +72,11 @@ fn in_browser(tools: &mut Toolbox, report: &mut Report) -> Result<(), Failure> {
     })?;
     report.step("size budget", || run(of_page(tools, "budget").arg("--nocapture")))?;
     report.step("end to end", || {
-        run(of_page(tools, "e2e"))?;
-        run(of_page(tools, "embed"))
+        // A browser often waits for its next frame, so there is work for one more than there are cores.
+        let browsers = std::thread::available_parallelism().map_or(1, usize::from) + 1;
+        let threads = format!("--test-threads={browsers}");
+        run(of_page(tools, "e2e").arg(&threads))?;
+        run(of_page(tools, "embed").arg(&threads))
     })?;
     report.step("other engines", || engines(tools))?;
     // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.
@@ -105,7 +108,8 @@ pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure
 
 /// One test target that looks at `dist/` in a browser; such tests are ignored unless asked for by this.
 pub(crate) fn of_page(tools: &Toolbox, target: &str) -> Command {
-    let all = ["test", "--locked", "-p", "ringside-tests", "--test", target, "--", "--ignored"];
+    // With one package alone Cargo would choose other features than for the native tests, and build everything again.
+    let all = ["test", "--locked", "--workspace", "--test", target, "--", "--ignored"];
     let mut command = tools.cargo(all);
     command.env("RINGSIDE_DIST", tools.root().join("dist"));
     command

@@ -326,14 +326,17 @@ impl<'b> Locator<'b> {
         let mut found = self.look()?;
         match found.len() {
             1 => Ok(found.remove(0)),
-            0 => Err(format!("{self}: there is none; {}", self.instead())),
+            0 => Err(format!("{self}: there is none{}", self.instead())),
             n => Err(format!("{self}: there are {n}")),
         }
     }
 
     /// The names of all elements of the role, for the message that the wanted one is missing.
     fn instead(&self) -> String {
-        let Some(last) = self.path.last() else { return String::new() };
+        // They are slow to get, and only the last look's message is shown.
+        let Some(last) = self.path.last().filter(|_| self.browser.last_look.get()) else {
+            return String::new();
+        };
         let document = self.browser.driver.cdp("Runtime.evaluate", &json!({"expression": "document"}));
         let object =
             document.ok().and_then(|answer| answer["result"]["objectId"].as_str().map(str::to_owned));
@@ -342,7 +345,7 @@ impl<'b> Locator<'b> {
             .and_then(|object| self.inside(&object, &any).ok())
             .map(|found| found.into_iter().map(|found| found.name).collect())
             .unwrap_or_default();
-        format!("elements of the role {}: {names:?}", last.role)
+        format!("; elements of the role {}: {names:?}", last.role)
     }
 
     /// All elements that match now. The outer stages of the description have to match exactly one.

@@ -39,6 +39,7 @@ mod engine;
 pub mod keys;
 mod locator;
 mod page;
+mod picture;
 mod site;
 
 pub use engine::Engine;

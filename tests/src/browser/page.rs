@@ -1,6 +1,6 @@
 //! The browser as a whole: opening a page, scripts, waiting, the console, emulation, pictures.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::fs;
 use std::path::Path;
@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use super::driver::{Driver, Refused};
 use super::locator::Locator;
+use super::picture::save_picture;
 use super::{PATIENCE, axe, keys, root};
 
 /// One line of the browser's console.
@@ -25,6 +26,8 @@ pub struct ConsoleEntry {
 pub struct Browser {
     pub(super) driver: Driver,
     console: RefCell<Vec<ConsoleEntry>>,
+    /// Whether the test fails if the present look of [`Browser::poll`] does.
+    pub(super) last_look: Cell<bool>,
 }
 
 impl fmt::Debug for Browser {
@@ -37,7 +40,8 @@ impl Browser {
     /// Starts headless Chromium, 1440 × 900, light.
     #[must_use]
     pub fn start() -> Self {
-        let browser = Self { driver: Driver::start(), console: RefCell::default() };
+        let browser =
+            Self { driver: Driver::start(), console: RefCell::default(), last_look: Cell::default() };
         browser.resize(1440, 900);
         browser.emulate_media(&[("prefers-color-scheme", "light")]);
         browser
@@ -250,23 +254,35 @@ impl Browser {
     /// Lets the page draw once.
     #[track_caller]
     pub fn next_frame(&self) {
-        let script = "const done = arguments[0]; requestAnimationFrame(() => setTimeout(done, 0));";
-        self.execute_async(script, &[]);
+        self.next_frames(1);
     }
 
-    /// Calls `look` once a frame until it succeeds, and returns its result. For conditions that no single expression of
-    /// the page's JavaScript can state. The test fails with the last `Err`.
+    #[track_caller]
+    fn next_frames(&self, count: u32) {
+        let script = "let [left, done] = arguments;
+            (function next() { left-- ? requestAnimationFrame(next) : setTimeout(done, 0); })();";
+        self.execute_async(script, &[json!(count)]);
+    }
+
+    /// Calls `look` until it succeeds, a few frames apart, and returns its result. For conditions that no single
+    /// expression of the page's JavaScript can state. The test fails with the last `Err`.
     ///
     /// # Panics
     /// When it does not succeed within [`PATIENCE`].
     #[track_caller]
     pub fn poll<T>(&self, mut look: impl FnMut() -> Result<T, String>) -> T {
+        /// The most frames between two looks. A look costs as much as several frames.
+        const RAREST: u32 = 8;
         let end = Instant::now() + PATIENCE;
+        let mut frames = 0;
         loop {
+            frames = RAREST.min(frames + 1);
+            let last = Instant::now() > end;
+            self.last_look.set(last);
             match look() {
                 Ok(found) => return found,
-                Err(why) if Instant::now() > end => self.fail(&why),
-                Err(_) => self.next_frame(),
+                Err(why) if last => self.fail(&why),
+                Err(_) => self.next_frames(frames),
             }
         }
     }
@@ -366,44 +382,6 @@ impl Drop for Browser {
             let said: Vec<_> = self.console.borrow().iter().map(|entry| entry.message.clone()).collect();
             let _ = fs::write(folder.join(format!("{name}.log")), said.join("\n"));
             eprintln!("what the window showed is in {}", folder.join(format!("{name}.png")).display());
-        }
-    }
-}
-
-/// Writes a base64 string, as the browser gives a picture, to a file.
-fn save_picture(file: &Path, data: &Value) -> std::io::Result<()> {
-    let data = data.as_str().ok_or_else(|| std::io::Error::other("the browser gave no picture"))?;
-    fs::create_dir_all(file.parent().unwrap_or(Path::new(".")))?;
-    fs::write(file, from_base64(data))
-}
-
-/// The bytes of a base64 text. Characters outside its alphabet, padding included, are skipped.
-fn from_base64(text: &str) -> Vec<u8> {
-    const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut bytes = Vec::with_capacity(text.len() * 3 / 4);
-    let (mut bits, mut held) = (0_u32, 0);
-    for six in text.bytes().filter_map(|byte| ALPHABET.iter().position(|&known| known == byte)) {
-        bits = (bits << 6) | u32::try_from(six).expect("below 64");
-        held += 6;
-        if held >= 8 {
-            held -= 8;
-            bytes.push(u8::try_from(bits >> held).expect("eight bits are left"));
-            bits &= (1 << held) - 1;
-        }
-    }
-    bytes
-}
-
-#[cfg(test)]
-mod tests {
-    use super::from_base64;
-
-    #[test]
-    fn base64_of_every_length() {
-        for (text, bytes) in
-            [("", ""), ("Zg==", "f"), ("Zm8=", "fo"), ("Zm9v", "foo"), ("Zm9vYmFy", "foobar")]
-        {
-            assert_eq!(from_base64(text), bytes.as_bytes(), "{text}");
         }
     }
 }
