@@ -210,7 +210,7 @@ impl Config {
         if let Some(level) = self.write_level { level } else { Level::Count(self.w) }
     }
 
-    /// Checks every bound but those of intervals and of gossip's fan-out, which a [`Cluster`](crate::Cluster) checks.
+    /// Checks N, R, W, hinted handoff and the time limit. A [`Cluster`](crate::Cluster) checks all other settings, too.
     ///
     /// # Errors
     /// The first setting that is out of bounds, in the order N, R, W, hinted handoff, time limit.

@@ -1,7 +1,7 @@
 //! The protocol of a Dynamo-style key-value store as a set of pure state machines.
 //!
-//! This crate uses no clock, socket, thread or source of randomness: `no_std` makes that a compile error. A program has
-//! these. It hands a [`Node`] requests, messages and time, stores its disk, and carries what it sends. Here one program
+//! This crate uses no clock, socket, thread or source of randomness: `no_std` makes that a compile error. The host
+//! provides them. It hands a [`Node`] requests, messages and time, stores its disk, and carries what it sends. Here one program
 //! runs three nodes, and time jumps to whatever comes next:
 //!
 //! ```

@@ -30,12 +30,12 @@ pub type Children = [u128; Tree::WIDTH as usize];
 /// A hash tree. Copies share their equal parts, so copying is cheap.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tree {
-    root: Option<Arc<Part>>,
+    root: Option<Arc<Inner>>,
 }
 
 /// An inner node that is not empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-struct Part {
+struct Inner {
     hashes: Children,
     /// The children that are inner nodes; `None` on the lowest level, whose children are buckets.
     parts: [Option<Arc<Self>>; Tree::WIDTH as usize],
@@ -95,7 +95,7 @@ impl Tree {
             let sum = &mut sums[usize::from(bucket)];
             *sum = sum.wrapping_add(entry);
         }
-        Self { root: Part::of(&sums).map(Arc::new) }
+        Self { root: Inner::of(&sums).map(Arc::new) }
     }
 
     /// Replaces the entry `before` of a key in this bucket with `after`; `None` stands for an absent key. Touches only
@@ -103,14 +103,14 @@ impl Tree {
     pub fn change(&mut self, bucket: u16, before: Option<u128>, after: Option<u128>) {
         let delta = after.unwrap_or(0).wrapping_sub(before.unwrap_or(0));
         if delta != 0 {
-            Part::add(&mut self.root, bucket, Self::DEPTH - 1, delta);
+            Inner::add(&mut self.root, bucket, Self::DEPTH - 1, delta);
         }
     }
 
     /// The hash of the root: equal for equal contents, 0 for an empty tree.
     #[must_use]
     pub fn root(&self) -> u128 {
-        Part::hash(self.root.as_ref())
+        Inner::hash(self.root.as_ref())
     }
 
     /// Whether it is empty.
@@ -131,7 +131,7 @@ impl Tree {
     }
 }
 
-impl Part {
+impl Inner {
     /// 0 for an empty one.
     fn hash(part: Option<&Arc<Self>>) -> u128 {
         let Some(part) = part else { return 0 };

@@ -262,15 +262,16 @@ mod tests {
     #[test]
     fn a_change_of_any_setting_is_told() {
         let all = ConfigChange::to(&Config::default());
-        assert_eq!(
-            set(&all),
-            json!({
-                "kind": "set", "n": 3, "r": 2, "w": 2, "quorum": "sloppy", "read_repair": "async",
-                "hinted_handoff": true, "anti_entropy_ms": 10_000, "gossip_ms": 1_000, "gossip_fanout": 1,
-                "failure_detector": "phi 8", "tombstones": "keep", "timeout_ms": 250,
-                "hint_window_ms": 10_800_000, "clock_limit": 0, "pending_acks": "extra", "stream_from": "giver",
-            })
-        );
+        // Scripts rely on these names. A new setting only adds one.
+        let promised = json!({
+            "kind": "set", "n": 3, "r": 2, "w": 2, "quorum": "sloppy", "read_repair": "async",
+            "hinted_handoff": true, "anti_entropy_ms": 10_000, "gossip_ms": 1_000, "gossip_fanout": 1,
+            "failure_detector": "phi 8", "tombstones": "keep", "timeout_ms": 250,
+            "hint_window_ms": 10_800_000, "clock_limit": 0, "pending_acks": "extra", "stream_from": "giver",
+        });
+        for (name, value) in promised.as_object().unwrap() {
+            assert_eq!(set(&all)[name], *value, "{name}");
+        }
         for setting in SETTINGS {
             let told = set(&setting.only(&all));
             let values = told.as_object().unwrap().values().filter(|value| !value.is_null());

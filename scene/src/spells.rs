@@ -45,7 +45,7 @@ pub fn of_nodes(trace: &Trace) -> Vec<Spell> {
     spells
 }
 
-/// Whether the run has any such fault.
+/// Whether the run has a crash, a pause, a partition or a changed link.
 #[must_use]
 pub fn any(trace: &Trace) -> bool {
     let breaks = |act: &Act| matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Partition(_) | Act::Link(_));

@@ -81,9 +81,10 @@ impl Setup {
     }
 
     /// The most nodes of a cluster.
-    pub const MAX_NODES: u32 = 1_024;
+    #[expect(clippy::cast_possible_truncation, reason = "a small constant")]
+    pub const MAX_NODES: u32 = ringside_core::Cluster::MAX_NODES as u32;
     /// The most tokens of a node.
-    pub const MAX_VNODES: u32 = 1_024;
+    pub const MAX_VNODES: u32 = Placement::MAX_VNODES;
 
     /// Adds a machine that is not a member; a later act may have it join. Nothing else in a run changes by this. Where there
     /// are data centres, it stands in the one with the fewest nodes, in the rack with the fewest of these.

@@ -10,7 +10,7 @@ use brotli::enc::BrotliEncoderParams;
 use ringside_tests::browser::{Browser, Site, dist};
 
 /// Bytes of all that a visit ever fetches, as brotli sends them.
-const VISIT: usize = 890_000;
+const VISIT: usize = 830_000;
 /// Bytes that a first visit waits for until it sees the figure.
 const FIGURE: usize = 60_000;
 

@@ -221,9 +221,12 @@ impl Default for Layout {
     }
 }
 
-/// Checks the bounds of all settings, those of gossip's fan-out and of intervals included.
+/// Checks the bounds of all settings, those of levels, intervals and gossip's fan-out included.
 pub(crate) fn check_settings(config: &Config) -> Result<(), ClusterError> {
     config.validate().map_err(ClusterError::Config)?;
+    // A level that is a number has the bounds of R or W.
+    let (r, w) = (config.reads().of(config.n), config.writes().of(config.n));
+    Config { r, w, ..config.clone() }.validate().map_err(ClusterError::Config)?;
     if !(1..=Config::MAX_FANOUT).contains(&config.gossip_fanout) {
         return Err(ClusterError::GossipFanout(config.gossip_fanout));
     }
@@ -295,6 +298,17 @@ mod tests {
 
     fn start(id: u32, boot: u32) -> Start {
         Start { id: NodeId(id), boot, ..Start::default() }
+    }
+
+    #[test]
+    fn a_level_that_is_a_number_has_the_bounds_of_a_quorum() {
+        let with = |r, w| {
+            let [read_level, write_level] = [r, w].map(|count| Some(crate::Level::Count(count)));
+            Cluster::new(Config { read_level, write_level, ..Config::default() }, &["A", "B", "C"]).err()
+        };
+        assert_eq!(with(1, 0), Some(ClusterError::Config(ConfigError::W { w: 0, n: 3 })));
+        assert_eq!(with(4, 1), Some(ClusterError::Config(ConfigError::R { r: 4, n: 3 })));
+        assert_eq!(with(1, 3), None);
     }
 
     #[test]

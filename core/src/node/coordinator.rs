@@ -299,11 +299,9 @@ fn seen_by(context: Option<Context>, key: &Key, actor: Actor, minted: u64) -> Re
         return Err(Refusal::ContextOfAnotherKey);
     }
     let vector = context.vector();
-    let from_nowhere = |dot: Dot| match dot.actor {
-        same if same == actor => dot.counter > minted,
-        other => other.node == actor.node && other.boot > actor.boot,
-    };
-    if vector.iter().any(from_nowhere) {
+    // A client may also invent a start that this node has not had yet.
+    let later_boot = |dot: Dot| dot.actor.node == actor.node && dot.actor.boot > actor.boot;
+    if vector.claims_future_writes((actor, minted)) || vector.iter().any(later_boot) {
         return Err(Refusal::ContextFromNowhere);
     }
     Ok(vector.clone())

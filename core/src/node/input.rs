@@ -33,7 +33,8 @@ pub enum Input {
     Asked(Request),
     /// Time has passed; harmless when nothing is due.
     Woke,
-    /// An operator changed the settings. Requests under way keep those they began with.
+    /// An operator changed the settings. Requests under way keep those they began with. The node does not check the
+    /// settings: take them from a [`Cluster`](crate::Cluster), which does.
     Configured(Config),
     /// An operator wants its replicas compared with those of every peer now.
     Repair,

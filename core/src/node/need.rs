@@ -1,4 +1,4 @@
-//! The answers that a request needs, and how many of them have come.
+//! Counts answers towards R or W: the number that a request needs, and the number that has come.
 //!
 //! State: for each [share](Share) of the level how many answers have counted. Invariant: an answer from another data
 //! centre never counts towards a share that is tied to one.
@@ -16,11 +16,11 @@ use smallvec::SmallVec;
 /// The answers that a request waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Need {
-    parts: SmallVec<[Part; 2]>,
+    parts: SmallVec<[Tally; 2]>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Part {
+struct Tally {
     share: Share,
     /// How many slots there are for it.
     slots: u32,
@@ -34,12 +34,12 @@ impl Need {
         let shares = level.shares(turn.ring, turn.config.n, home);
         let part = |share: Share| {
             let slots = slots.owners().filter(|owner| share.takes(turn.ring, *owner)).count();
-            Part { share, slots: u32::try_from(slots).unwrap_or(u32::MAX), have: 0 }
+            Tally { share, slots: u32::try_from(slots).unwrap_or(u32::MAX), have: 0 }
         };
         Self { parts: shares.into_iter().map(part).collect() }
     }
 
-    /// How many answers it is, over all data centres.
+    /// The number of answers needed, over all data centres.
     pub(super) fn total(&self) -> u32 {
         self.parts.iter().map(|part| part.share.count).sum()
     }
@@ -56,7 +56,7 @@ impl Need {
     /// Takes in an answer. Returns whether it counts: another one from its data centre may not be needed.
     pub(super) fn take(&mut self, turn: &Turn<'_>, from: NodeId) -> bool {
         let anywhere = turn.config.health.is(Mutant::CountsRemoteAcks);
-        let open = |part: &&mut Part| {
+        let open = |part: &&mut Tally| {
             part.have < part.share.count && (anywhere || part.share.takes(turn.ring, from))
         };
         let part = self.parts.iter_mut().find(open);
@@ -65,7 +65,7 @@ impl Need {
 
     /// The refusal if there are too few candidates for it.
     pub(super) fn refusal(&self, ring: &Ring, slots: &Slots) -> Option<Refusal> {
-        self.parts.iter().find_map(|Part { share, .. }| {
+        self.parts.iter().find_map(|Tally { share, .. }| {
             let (have, need) = (slots.candidates(|owner| share.takes(ring, owner)), share.count);
             let refusal = match share.centre {
                 Some(centre) => Refusal::TooFewThere { centre, have, need },
@@ -75,14 +75,14 @@ impl Need {
         })
     }
 
-    /// How many nodes must hold what a get found, and how many do: R slots of a later get out of N always include one of
+    /// How many nodes hold what a get found, and how many must: R slots of a later get out of N always include one of
     /// N − R + 1. The same holds in each data centre whose answers the level asks for.
     pub(super) fn holders(
         &self,
         ring: &Ring,
         holders: impl Fn(&dyn Fn(NodeId) -> bool) -> u32,
     ) -> (u32, u32) {
-        let parts = self.parts.iter().map(|Part { share, slots, .. }| {
+        let parts = self.parts.iter().map(|Tally { share, slots, .. }| {
             let need = slots + 1 - share.count;
             (need.min(holders(&|node| share.takes(ring, node))), need)
         });
@@ -91,7 +91,7 @@ impl Need {
 
     /// One answer fewer, but at least one.
     pub(super) fn lower(&mut self) {
-        if let Some(Part { share, .. }) = self.parts.first_mut() {
+        if let Some(Tally { share, .. }) = self.parts.first_mut() {
             share.count = share.count.saturating_sub(1).max(1);
         }
     }

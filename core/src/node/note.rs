@@ -160,7 +160,7 @@ pub enum Note {
         /// The key.
         key: Key,
     },
-    /// The owner of a hint no longer owns the key: hints for the present owners supersede it.
+    /// The owner of a hint has left the ring: hints for the present owners supersede it.
     HintPassedOn {
         /// The former owner.
         owner: NodeId,

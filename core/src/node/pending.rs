@@ -19,7 +19,7 @@ pub struct Pending {
     pub(super) key: Key,
     pub(super) slots: Slots,
     pub(super) need: Need,
-    /// When its silent slots go to fallbacks, if they do.
+    /// The time at which fallbacks replace silent replicas; `None` for gets, and without hints.
     pub(super) half_time: Option<Time>,
     pub(super) deadline: Time,
     pub(super) answered: bool,

@@ -31,7 +31,7 @@ impl Quorums {
         Self { n, r: self.r.min(n), w: self.w.min(n) }
     }
 
-    /// What stays in force until there are enough replicas for `new`, where the settings said `old` so far. An R or a W
+    /// The quorums in force while a change of the settings from `old` to `new` waits for more replicas. An R or a W
     /// that is changed alone does not wait.
     pub(super) const fn until(self, old: Self, new: Self) -> Self {
         let alone = new.n == old.n;

@@ -1,6 +1,6 @@
 //! Read repair: what a get has found is handed to the replicas that lag behind (Dynamo §5).
 //!
-//! A reply lags when merging what was found would change it: it is missing or a strict ancestor. Only replicas that
+//! A reply lags when merging what was found would change it: it is empty, older or concurrent. Only replicas that
 //! answered are judged; a silent one may hold anything. With [`crate::ReadRepair::Blocking`] the client waits until
 //! N − R + 1 slots hold what it is told, so that the R slots of every later get include one of them. The slot of a
 //! fallback counts if the fallback holds it.

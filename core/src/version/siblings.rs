@@ -91,11 +91,11 @@ impl Hash for Version {
 #[derive(Clone, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(from = "super::wire::Parts", into = "super::wire::Parts"))]
-pub struct Siblings(Option<Arc<Known>>);
+pub struct Siblings(Option<Arc<VersionSet>>);
 
 /// The content that copies of [`Siblings`] share.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Known {
+pub(super) struct VersionSet {
     pub(super) clock: VersionVector,
     /// Sorted by dot. `clock` covers every dot, unless clocks are truncated.
     pub(super) versions: SmallVec<[Arc<Version>; 2]>,
@@ -133,7 +133,7 @@ impl Siblings {
     }
 
     /// The content, to be changed. Copies keep theirs.
-    pub(super) fn known(&mut self) -> &mut Known {
+    pub(super) fn known(&mut self) -> &mut VersionSet {
         Arc::make_mut(self.0.get_or_insert_default())
     }
 
@@ -146,10 +146,9 @@ impl Siblings {
         }
     }
 
-    /// Whether this names more writes of `actor` than the `minted` it has made. A node refuses such versions of its own
-    /// writes: its next dot would count as already seen, and that write would be lost.
-    pub(crate) fn claims_future_writes(&self, (actor, minted): (Actor, u64)) -> bool {
-        self.clock().get(actor) > minted
+    /// Whether its clock [claims future writes](VersionVector::claims_future_writes).
+    pub(crate) fn claims_future_writes(&self, me: (Actor, u64)) -> bool {
+        self.clock().claims_future_writes(me)
     }
 
     /// The concurrent versions, tombstones included, in the order of their dots.
@@ -270,13 +269,13 @@ impl Siblings {
     }
 }
 
-impl From<Known> for Siblings {
-    fn from(known: Known) -> Self {
+impl From<VersionSet> for Siblings {
+    fn from(known: VersionSet) -> Self {
         Self(Some(Arc::new(known)))
     }
 }
 
-impl Known {
+impl VersionSet {
     /// Adds the version that a write makes.
     pub(super) fn add(&mut self, write: Write, seen: &VersionVector, content: Content) {
         self.insert(Arc::new(Version::new(write, seen.clone(), content)));

@@ -53,6 +53,12 @@ impl VersionVector {
         self.get(dot.actor) >= dot.counter
     }
 
+    /// Whether this names more writes of `actor` than the `minted` it has made. A node refuses such a claim about its own
+    /// writes: its next dot would count as already seen, and that write would be lost.
+    pub(crate) fn claims_future_writes(&self, (actor, minted): (Actor, u64)) -> bool {
+        self.get(actor) > minted
+    }
+
     /// Whether it covers everything that `other` covers.
     #[must_use]
     pub fn descends(&self, other: &Self) -> bool {

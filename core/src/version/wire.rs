@@ -1,6 +1,6 @@
 //! Versions are checked when they are deserialised: the protocol relies on their order and their dots.
 
-use super::siblings::Known;
+use super::siblings::VersionSet;
 use super::{Content, Dot, Siblings, Version, VersionVector, Write};
 use crate::id::{Actor, RequestId};
 use crate::time::Time;
@@ -46,7 +46,7 @@ impl From<Siblings> for Parts {
 
 impl From<Parts> for Siblings {
     fn from(Parts { clock, versions }: Parts) -> Self {
-        Known { clock, versions: versions.into() }.into()
+        VersionSet { clock, versions: versions.into() }.into()
     }
 }
 

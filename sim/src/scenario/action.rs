@@ -14,7 +14,7 @@ use ringside_core::{Key, Kind, NodeId, Value};
 pub(crate) const MAX_COUNT: u32 = 1_000_000;
 
 /// The nodes and operations that a step may name.
-pub(super) struct Known<'a> {
+pub(super) struct Scope<'a> {
     pub(super) nodes: &'a Nodes<'a>,
     pub(super) ops: &'a Ops,
 }
@@ -28,7 +28,7 @@ pub(super) fn table<'t>(item: &Item<'t>) -> Read<Table<'t>> {
 }
 
 /// Reads an action. Where it names a data centre or a zone, it is one act for each node there.
-pub(super) fn acts(item: &Item<'_>, known: &Known<'_>, id: Option<&str>) -> Read<Vec<Act>> {
+pub(super) fn acts(item: &Item<'_>, known: &Scope<'_>, id: Option<&str>) -> Read<Vec<Act>> {
     let each = |act: fn(NodeId) -> Act| {
         known.nodes.resolve_group(item).map(|nodes| nodes.into_iter().map(act).collect())
     };
@@ -43,7 +43,7 @@ pub(super) fn acts(item: &Item<'_>, known: &Known<'_>, id: Option<&str>) -> Read
 }
 
 /// Reads an action that is a single act. `id` is the operation's name if the action is an operation.
-fn act(item: &Item<'_>, known: &Known<'_>, id: Option<&str>) -> Read<Act> {
+fn act(item: &Item<'_>, known: &Scope<'_>, id: Option<&str>) -> Read<Act> {
     if let Some(id) = id {
         return operation(item, known, id).map(Act::Operation);
     }
@@ -75,7 +75,7 @@ fn act(item: &Item<'_>, known: &Known<'_>, id: Option<&str>) -> Read<Act> {
     }
 }
 
-fn operation(item: &Item<'_>, known: &Known<'_>, id: &str) -> Read<Operation> {
+fn operation(item: &Item<'_>, known: &Scope<'_>, id: &str) -> Read<Operation> {
     let table = table(item)?;
     let key = key(&table.need("key", "\"cart\"")?)?;
     let context = || table.get("context").map_or(Ok(Carried::Session), |item| carried(&item, known.ops));

@@ -1,6 +1,6 @@
 //! Reads an action for a run that is under way. It is written like that of a step and has the same errors.
 
-use super::action::{self, Known};
+use super::action::{self, Scope};
 use super::nodes::Nodes;
 use super::ops::Ops;
 use super::read::{Read, Table};
@@ -50,7 +50,7 @@ impl Scenario {
             given => given,
         };
         let nodes = Nodes::new(&setup);
-        let acts = action::acts(&action, &Known { nodes: &nodes, ops: &ops }, id.as_deref())?;
+        let acts = action::acts(&action, &Scope { nodes: &nodes, ops: &ops }, id.as_deref())?;
         drop(nodes);
         if let [Act::Set(change)] = &acts[..] {
             let after: Config = change.apply(config);

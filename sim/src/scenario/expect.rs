@@ -1,6 +1,6 @@
 //! `[[expect]]`: what must be true of a run.
 
-use super::action::{self, Known};
+use super::action::{self, Scope};
 use super::read::{Item, Read, Table};
 use super::text::{listed, meant, quoted, same_word};
 use super::{Expectation, Expected, format};
@@ -20,7 +20,7 @@ const SUBJECTS: [(&str, &[&str]); 4] = [
 ];
 
 /// Reads one expectation.
-pub(super) fn expectation(item: &Item<'_>, known: &Known<'_>) -> Read<Expectation> {
+pub(super) fn expectation(item: &Item<'_>, known: &Scope<'_>) -> Read<Expectation> {
     let keys = names(&format::expectation());
     let table = item.table(&keys, "tables: write [[expect]] above each")?;
     let what = expected(&table, &keys, known)?;
@@ -29,14 +29,14 @@ pub(super) fn expectation(item: &Item<'_>, known: &Known<'_>) -> Read<Expectatio
 }
 
 /// Reads an expectation without a time of its own: its context says when it is judged.
-pub(super) fn untimed(item: &Item<'_>, known: &Known<'_>) -> Read<Expected> {
+pub(super) fn untimed(item: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     let keys = names(&format::expected());
     let table = item.table(&keys, "a table such as { op = \"r1\", values = [\"milk\"] }")?;
     expected(&table, &keys, known)
 }
 
 /// Reads what is expected from a table that may have these keys.
-fn expected(table: &Table<'_>, keys: &[&'static str], known: &Known<'_>) -> Read<Expected> {
+fn expected(table: &Table<'_>, keys: &[&'static str], known: &Scope<'_>) -> Read<Expected> {
     let subject = subject(table, keys)?;
     match subject.name() {
         "op" => operation(table, &subject, known),
@@ -80,7 +80,7 @@ fn subject<'t>(table: &Table<'t>, keys: &[&'static str]) -> Read<Item<'t>> {
     Ok(subject)
 }
 
-fn operation(table: &Table<'_>, subject: &Item<'_>, known: &Known<'_>) -> Read<Expected> {
+fn operation(table: &Table<'_>, subject: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     let (id, kind) = known.ops.resolve(subject)?;
     let outcomes = OpOutcome::ALL.map(|outcome| (outcome.name(), outcome));
     let outcome = table.get("outcome").map(|item| item.choice(&outcomes)).transpose()?;
@@ -108,7 +108,7 @@ fn operation(table: &Table<'_>, subject: &Item<'_>, known: &Known<'_>) -> Read<E
 }
 
 /// The expected hints, each with holder and owner, sorted.
-fn hinted(item: &Item<'_>, known: &Known<'_>) -> Read<Vec<Hinted>> {
+fn hinted(item: &Item<'_>, known: &Scope<'_>) -> Read<Vec<Hinted>> {
     const WANTED: &str = "a list such as [{ holder = \"D\", owner = \"B\" }], or [] for none";
     let mut hints = Vec::new();
     for element in item.list(WANTED)? {
@@ -138,7 +138,7 @@ fn claim(table: &Table<'_>, subject: &Item<'_>) -> Read<Expected> {
     Ok(Expected::Claim { claim, verdict })
 }
 
-fn stored(table: &Table<'_>, subject: &Item<'_>, known: &Known<'_>) -> Read<Expected> {
+fn stored(table: &Table<'_>, subject: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     let key = action::key(subject)?;
     let node = known.nodes.resolve(&table.need("node", "\"A\"")?)?;
     let values = values(&table.need("values", "[\"milk\"]")?)?;

@@ -1,6 +1,6 @@
 //! A whole scenario file, from bytes to a [`Scenario`].
 
-use super::action::Known;
+use super::action::Scope;
 use super::nodes::Nodes;
 use super::read::{Item, Read, Table, grouped, mistake};
 use super::step::{self, MAX_STEPS};
@@ -77,7 +77,7 @@ fn scenario(document: &Table<'_>) -> Read<Scenario> {
     let (steps, expectations, lesson) = {
         let nodes = Nodes::new(&setup);
         let (steps, mut ops) = step::steps(&tables(document, "step", MAX_STEPS)?, &setup, &nodes)?;
-        let known = Known { nodes: &nodes, ops: &ops };
+        let known = Scope { nodes: &nodes, ops: &ops };
         let items = tables(document, "expect", expect::MAX_EXPECTATIONS)?;
         let expectations = items.iter().map(|item| expect::expectation(item, &known));
         let expectations = expectations.collect::<Read<Vec<Expectation>>>()?;

@@ -1,6 +1,6 @@
 //! `[lesson]`: the stops at which playing pauses, with their texts, questions and tasks.
 
-use super::action::{self, Known};
+use super::action::{self, Scope};
 use super::nodes::Nodes;
 use super::ops::Ops;
 use super::read::{Item, Read, Table};
@@ -79,7 +79,7 @@ impl<'t> Raw<'t> {
     pub(super) fn read(&self, nodes: &Nodes<'_>, ops: &mut Ops) -> Read<Lesson> {
         let actions: Vec<Item<'_>> = self.deeds().map(|deed| deed.action).collect();
         let names = ops.extend(&actions)?;
-        let known = Known { nodes, ops };
+        let known = Scope { nodes, ops };
         let mut names = names.iter().map(Option::as_deref);
         let mut stops: Vec<Stop> = Vec::new();
         for raw in &self.stops {
@@ -110,7 +110,7 @@ fn last_time(stops: &[Stop]) -> Option<Time> {
     stops.iter().rev().find_map(|stop| if let When::At(at) = stop.when { Some(at) } else { None })
 }
 
-fn stop(raw: &RawStop<'_>, deeds: Vec<Deed>, known: &Known<'_>, before: Option<Time>) -> Read<Stop> {
+fn stop(raw: &RawStop<'_>, deeds: Vec<Deed>, known: &Scope<'_>, before: Option<Time>) -> Read<Stop> {
     let table = &raw.table;
     let when = step::when(table, known.ops)?;
     if let (When::At(at), Some(item), Some(before)) = (&when, table.get("at"), before)
@@ -140,7 +140,7 @@ fn question(table: &Table<'_>) -> Read<Option<Question>> {
     }))
 }
 
-fn task(table: &Table<'_>, deeds: Vec<Deed>, known: &Known<'_>) -> Read<Option<Task>> {
+fn task(table: &Table<'_>, deeds: Vec<Deed>, known: &Scope<'_>) -> Read<Option<Task>> {
     let Some(ask) = table.get("act") else {
         return stray(table, &["do", "select", "vnodes", "done", "then"], "act").map(|()| None);
     };

@@ -1,6 +1,6 @@
 //! `[[step]]`: the time and the narration of a step. Its action is read in `action`.
 
-use super::action::{self, Known};
+use super::action::{self, Scope};
 use super::nodes::Nodes;
 use super::ops::Ops;
 use super::read::{Item, Read, Table, grouped};
@@ -24,7 +24,7 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     let raws: Vec<Raw<'_>> = items.iter().map(raw).collect::<Read<_>>()?;
     let actions: Vec<Item<'_>> = raws.iter().map(|raw| raw.action).collect();
     let ops = Ops::name(&actions)?;
-    let known = Known { nodes, ops: &ops };
+    let known = Scope { nodes, ops: &ops };
     let mut steps = Vec::with_capacity(raws.len());
     let mut waits = Vec::new();
     // What each step does to the other nodes of a group, before its own act.

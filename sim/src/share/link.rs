@@ -43,7 +43,7 @@ pub enum Place {
     Moment(Time),
 }
 
-/// A view of a run.
+/// A view of a run. The page ignores it. It stays because links of version 1 have a place for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
     /// `ring`

@@ -21,7 +21,7 @@ pub struct Key {
     pub name: &'static str,
     /// The values that it takes.
     pub shape: Shape,
-    /// The default in words, or as a file writes it; empty where the key is needed, or nothing takes its place.
+    /// The default in words, or as a file writes it. It is empty if the key has no default.
     pub default: &'static str,
     /// A value, as a file writes it.
     pub example: &'static str,

@@ -114,10 +114,10 @@ fn asked_for(page: &Page) -> bool {
 }
 
 /// An act on a node: the word on its button, and the act itself.
-type Deed = (&'static str, fn(NodeId) -> Act);
+type NodeButton = (&'static str, fn(NodeId) -> Act);
 
 /// The acts for a node in this state. The first is also what the key K does.
-const fn deeds(state: NodeState) -> &'static [Deed] {
+const fn deeds(state: NodeState) -> &'static [NodeButton] {
     match state {
         NodeState::Up => &[("Crash", Act::Crash), ("Pause node", Act::Pause), ("Leave", Act::Leave)],
         NodeState::Joining | NodeState::Leaving => {

@@ -46,9 +46,9 @@ pub(super) fn label(recording: &Recording, act: &Act) -> String {
     let setup = recording.setup();
     match act {
         Act::Operation(operation) => format!("{} {} {}", operation.id, operation.kind.name(), operation.key),
-        Act::Crash(node) => format!("crash of {}", setup.name(*node)),
-        Act::Restart(node) => format!("restart of {}", setup.name(*node)),
-        Act::Wipe(node) => format!("wipe of {}", setup.name(*node)),
+        Act::Crash(node) | Act::Restart(node) | Act::Wipe(node) | Act::Pause(node) | Act::Repair(node) => {
+            format!("{} of {}", act.name(), setup.name(*node))
+        }
         Act::RestartOld(node) => format!("restart of {} on an old disk", setup.name(*node)),
         Act::Set(change) => {
             let settings = [("N", change.n), ("R", change.r), ("W", change.w)];
@@ -56,29 +56,27 @@ pub(super) fn label(recording: &Recording, act: &Act) -> String {
                 settings.iter().filter_map(|(name, to)| to.map(|to| format!("{name} = {to}"))).collect();
             if words.is_empty() { "other settings".to_owned() } else { words.join(", ") }
         }
-        Act::Partition(_) => "partition".to_owned(),
+        Act::Partition(_)
+        | Act::Heal
+        | Act::Hold(_)
+        | Act::Release(_)
+        | Act::Drop { .. }
+        | Act::Duplicate { .. }
+        | Act::Replay { .. }
+        | Act::Workload(_)
+        | Act::Note => act.name().to_owned(),
         Act::Link(_) => "a changed link".to_owned(),
-        Act::Heal => "heal".to_owned(),
-        Act::Hold(_) => "hold".to_owned(),
-        Act::Release(_) => "release".to_owned(),
-        Act::Drop { .. } => "drop".to_owned(),
-        Act::Workload(_) => "workload".to_owned(),
         Act::StopWorkloads => "end of the workloads".to_owned(),
         Act::Network(_) => "a changed network".to_owned(),
-        Act::Duplicate { .. } => "duplicate".to_owned(),
-        Act::Replay { .. } => "replay".to_owned(),
         Act::Corrupt { .. } => "damage".to_owned(),
-        Act::Pause(node) => format!("pause of {}", setup.name(*node)),
         Act::Resume(node) => format!("resumption of {}", setup.name(*node)),
         Act::Slow { node, .. } => format!("slow links of {}", setup.name(*node)),
         Act::Skew { node, .. } | Act::Drift { node, .. } => format!("clock of {}", setup.name(*node)),
-        Act::Repair(node) => format!("repair of {}", setup.name(*node)),
         Act::Join(node) => format!("{} joins", setup.name(*node)),
         Act::Leave(node) => format!("{} leaves", setup.name(*node)),
         Act::Abort(node) => format!("membership change of {} aborted", setup.name(*node)),
         Act::Remove(node) => format!("{} is removed", setup.name(*node)),
         Act::Replace { dead, new } => format!("{} replaces {}", setup.name(*new), setup.name(*dead)),
-        Act::Note => "note".to_owned(),
         Act::ToMessage { message, deed } => to_message(recording, *message, *deed),
     }
 }

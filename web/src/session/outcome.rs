@@ -154,8 +154,8 @@ impl Session {
         }
     }
 
-    /// Plays to an outcome, pauses there, and then does these acts of a task. An outcome that shows already is not
-    /// played to.
+    /// Plays to an outcome, pauses there, and then does these acts of a task. The clock pauses at once if the
+    /// outcome is visible already.
     pub(super) fn play_to(&mut self, outcome: Outcome, then: Vec<Deed>) {
         let said = std::mem::take(&mut self.status);
         let recording = self.recording();
@@ -208,7 +208,7 @@ impl Session {
         }
     }
 
-    /// Ends the way to an outcome at once, since another control was pressed. A workload goes on, so the next act falls
+    /// Jumps to the awaited outcome, since another control was pressed. A workload goes on, so the next act falls
     /// into the middle of it.
     pub(crate) fn finish(&mut self) {
         let finishes = |aim: &Aim| !matches!(aim.outcome, Outcome::Served { .. });

@@ -9,50 +9,48 @@ use ringside_core::{NodeId, Span};
 
 /// The action's key and its value.
 pub(super) fn act(writer: &mut Writer<'_>, act: &Act) -> (&'static str, String) {
-    match act {
-        Act::Operation(operation) => self::operation(writer, operation),
-        Act::Crash(node) => ("crash", writer.name(*node)),
-        Act::Restart(node) => ("restart", writer.name(*node)),
-        Act::Wipe(node) => ("wipe", writer.name(*node)),
-        Act::RestartOld(node) => ("restart", of_node(writer, *node, "disk", quoted("old"))),
+    let value = match act {
+        Act::Operation(operation) => return self::operation(writer, operation),
+        Act::Crash(node)
+        | Act::Restart(node)
+        | Act::Wipe(node)
+        | Act::Pause(node)
+        | Act::Resume(node)
+        | Act::Repair(node)
+        | Act::Join(node)
+        | Act::Leave(node)
+        | Act::Abort(node)
+        | Act::Remove(node) => writer.name(*node),
+        Act::RestartOld(node) => of_node(writer, *node, "disk", quoted("old")),
         Act::Partition(groups) => {
-            let groups = groups.iter().filter(|group| !group.is_empty());
-            ("partition", list(groups.map(|group| writer.names(group))))
+            list(groups.iter().filter(|group| !group.is_empty()).map(|group| writer.names(group)))
         }
-        Act::Link(change) => ("link", link(writer, change)),
-        Act::Heal => ("heal", "true".to_owned()),
-        Act::Hold(matcher) => ("hold", matching(writer, matcher).inline()),
-        Act::Release(matcher) => ("release", matching(writer, matcher).inline()),
+        Act::Link(change) => link(writer, change),
+        Act::Heal | Act::Note => "true".to_owned(),
+        Act::Hold(matcher) | Act::Release(matcher) => matching(writer, matcher).inline(),
         Act::Drop { matcher, count }
         | Act::Duplicate { matcher, count }
         | Act::Replay { matcher, count }
-        | Act::Corrupt { matcher, count } => (act.name(), counted(writer, matcher, *count)),
-        Act::Pause(node) | Act::Resume(node) => (act.name(), writer.name(*node)),
-        Act::Workload(load) => ("workload", workload(load)),
-        Act::StopWorkloads => ("workload", quoted("stop")),
-        Act::Network(change) => ("network", network(change)),
-        Act::Slow { node, factor } => ("slow", of_node(writer, *node, "factor", factor.to_string())),
+        | Act::Corrupt { matcher, count } => counted(writer, matcher, *count),
+        Act::Workload(load) => workload(load),
+        Act::StopWorkloads => quoted("stop"),
+        Act::Network(change) => network(change),
+        Act::Slow { node, factor } => of_node(writer, *node, "factor", factor.to_string()),
         Act::Skew { node, by } => {
             let size = span(Span::from_micros(by.unsigned_abs()));
             let by = if *by < 0 { size.replacen('"', "\"-", 1) } else { size };
-            ("skew", of_node(writer, *node, "by", by))
+            of_node(writer, *node, "by", by)
         }
         Act::Drift { node, millionths } => {
-            let rate = quoted(&format!("{millionths}ppm"));
-            ("drift", of_node(writer, *node, "rate", rate))
+            of_node(writer, *node, "rate", quoted(&format!("{millionths}ppm")))
         }
-        Act::Set(change) => ("set", change.to_toml()),
-        Act::Repair(node) => ("repair", writer.name(*node)),
-        Act::Join(node) => ("join", writer.name(*node)),
-        Act::Leave(node) => ("leave", writer.name(*node)),
-        Act::Abort(node) => ("abort", writer.name(*node)),
-        Act::Remove(node) => ("remove", writer.name(*node)),
+        Act::Set(change) => change.to_toml(),
         Act::Replace { dead, new } => {
-            ("replace", format!("{{ dead = {}, new = {} }}", writer.name(*dead), writer.name(*new)))
+            format!("{{ dead = {}, new = {} }}", writer.name(*dead), writer.name(*new))
         }
-        Act::ToMessage { message, deed } => (deed.name(), format!("{{ message = {} }}", message.0)),
-        Act::Note => ("note", "true".to_owned()),
-    }
+        Act::ToMessage { message, .. } => format!("{{ message = {} }}", message.0),
+    };
+    (act.name(), value)
 }
 
 fn workload(Workload { clients, rate, keys, zipf, reads, lasts }: &Workload) -> String {
