@@ -31,13 +31,20 @@ struct Run {
 
 const USUAL: Run = Run { nodes: 5, tokens: 8, rate: 1_000, keys: 100, long: 20 };
 
+/// The seconds after which the usual workload has made as many requests as one may.
+const LONGEST: u32 = 1_000;
+/// The workload that goes on from there.
+const SECOND: &str = "[[step]]\nat = \"1000s\"\n\
+    workload = { clients = 10, rate = 1000, keys = 100, reads = \"50%\", for = \"1000s\" }\n";
+
 impl Run {
     fn recording(&self, more: &str) -> Recording {
         let Self { nodes, tokens, rate, keys, long } = self;
+        let lasts = (*long).min(LONGEST);
         let text = format!(
             "ringside = 1\ntitle = \"Growth\"\nuntil = \"{long}s\"\n[cluster]\nnodes = {nodes}\nvnodes = {tokens}\n\
              [network]\ndelay = \"exponential 5ms\"\nloss = \"1/1000\"\n[[step]]\nat = \"1ms\"\n\
-             workload = {{ clients = 10, rate = {rate}, keys = {keys}, reads = \"50%\", for = \"{long}s\" }}\n{more}"
+             workload = {{ clients = 10, rate = {rate}, keys = {keys}, reads = \"50%\", for = \"{lasts}s\" }}\n{more}"
         );
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("the scenario: {error}"));
         Recording::new(scenario).with_room(u64::MAX)
@@ -55,24 +62,51 @@ fn cost(run: &Run, more: &str, events: u64) -> f64 {
     (0..2).map(once).fold(f64::INFINITY, f64::min)
 }
 
+/// The growth of this process over a million events, for each of them.
+fn bytes_an_event() -> Option<f64> {
+    let resident = || memory("/proc/self/status", "VmRSS:");
+    let mut recording = Run { long: LONGEST, ..USUAL }.recording("");
+    let before = resident()?;
+    recording.run(1_000_000);
+    Some((resident()? - before) / recording.len() as f64)
+}
+
+/// An amount of memory that Linux reports, in bytes.
+fn memory(file: &str, name: &str) -> Option<f64> {
+    let text = std::fs::read_to_string(file).ok()?;
+    let kibibytes: f64 = text.split_once(name)?.1.split_whitespace().next()?.parse().ok()?;
+    Some(kibibytes * 1_024.0)
+}
+
 /// Measures all of it, and draws the chart into `docs`.
 pub(crate) fn measure(table: &mut Table) {
+    // First, since memory that a run has freed is used again unseen.
+    match bytes_an_event() {
+        Some(bytes) => table.add_in("bytes", "memory of an event, in a run of 1 M", bytes, Some(400.0)),
+        None => eprintln!("  memory is measured on Linux only"),
+    }
+    let mut lengths = vec![1_000, 10_000, 100_000, 1_000_000];
+    if memory("/proc/meminfo", "MemAvailable:").is_some_and(|free| free > 16e9) {
+        lengths.push(10_000_000);
+    } else {
+        eprintln!("  10 M events are left out: they need 16 GB of free memory");
+    }
     let keys = |keys| (keys, cost(&Run { keys, ..USUAL }, "", u64::MAX));
-    let length = |events| (events, cost(&Run { long: 200, ..USUAL }, "", u64::from(events)));
+    let length = |events| (events, cost(&Run { long: 2 * LONGEST, ..USUAL }, SECOND, u64::from(events)));
     let nodes = |nodes| (nodes, cost(&Run { nodes, tokens: 256, rate: 200, ..USUAL }, "", u64::MAX));
     let curves = [
         Curve { name: "keys", costs: [100, 1_000, 10_000, 100_000, 1_000_000].map(keys).into() },
-        Curve { name: "length", costs: [1_000, 10_000, 100_000, 1_000_000].map(length).into() },
+        Curve { name: "length", costs: lengths.into_iter().map(length).collect() },
         Curve { name: "nodes", costs: [3, 10, 30, 100, 300, 1_000].map(nodes).into() },
     ];
     for Curve { name, costs } in &curves {
         for (value, cost) in costs {
-            table.add(format!("1,000 events, {name}: {}", short(*value)), *cost, None);
+            table.add_in("µs", format!("an event, {name}: {}", short(*value)), *cost, None);
         }
     }
     let join = "[[step]]\nat = \"5s\"\njoin = \"newcomer\"\n";
     let joining = cost(&Run { nodes: 500, tokens: 256, rate: 200, ..USUAL }, join, u64::MAX);
-    table.add("1,000 events, a node joins 500 × 256", joining, None);
+    table.add_in("µs", "an event, while a node joins 500 × 256", joining, None);
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("docs");
     std::fs::write(docs.join("growth.svg"), chart(&curves)).expect("the documents can be written");
 }

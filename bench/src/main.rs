@@ -10,6 +10,7 @@ mod native;
 mod page;
 mod runs;
 mod table;
+mod wasm;
 
 use std::process::ExitCode;
 use table::Table;
@@ -39,6 +40,9 @@ fn main() -> ExitCode {
     }
     if wanted("seeks") {
         page::seeks(&mut table);
+    }
+    if wanted("wasm") {
+        wasm::against_native(&mut table);
     }
     table.print();
     ExitCode::SUCCESS

@@ -13,7 +13,8 @@ pub(crate) fn large() -> Scenario {
     workload(1_000, 256, "5s")
 }
 
-fn workload(nodes: u32, vnodes: u32, long: &str) -> Scenario {
+/// So many nodes and tokens, with 200 requests a second for so long.
+pub(crate) fn workload(nodes: u32, vnodes: u32, long: &str) -> Scenario {
     let text = format!(
         "ringside = 1\ntitle = \"Benchmark\"\nuntil = \"{long}\"\n\
          [cluster]\nnodes = {nodes}\nvnodes = {vnodes}\n\

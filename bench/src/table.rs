@@ -8,6 +8,7 @@ pub(crate) struct Table(Vec<Row>);
 struct Row {
     what: String,
     measured: f64,
+    unit: &'static str,
     /// `None` for a figure without a budget.
     budget: Option<f64>,
 }
@@ -15,22 +16,33 @@ struct Row {
 impl Table {
     /// Adds a figure and its budget, in milliseconds.
     pub(crate) fn add(&mut self, what: impl Into<String>, measured: f64, budget: Option<f64>) {
-        let what = what.into();
-        eprintln!("  {what}: {measured:.2} ms");
-        self.0.push(Row { what, measured, budget });
+        self.add_in("ms", what, measured, budget);
     }
 
-    /// Prints it.
+    /// Adds a figure in another unit.
+    pub(crate) fn add_in(
+        &mut self,
+        unit: &'static str,
+        what: impl Into<String>,
+        measured: f64,
+        budget: Option<f64>,
+    ) {
+        let what = what.into();
+        eprintln!("  {what}: {measured:.2} {unit}");
+        self.0.push(Row { what, measured, unit, budget });
+    }
+
+    /// Prints it as Markdown.
     pub(crate) fn print(&self) {
-        let wide = self.0.iter().map(|row| row.what.chars().count()).max().unwrap_or(0);
-        println!("{:wide$}  {:>12}  {:>10}  met", "figure", "measured", "budget");
-        for Row { what, measured, budget } in &self.0 {
-            let (allowed, met) = match budget {
-                None => (String::new(), ""),
-                Some(budget) if measured <= budget => (format!("{budget} ms"), "yes"),
-                Some(budget) => (format!("{budget} ms"), "NO"),
+        println!("| figure | measured | budget |\n|---|---|---|");
+        for Row { what, measured, unit, budget } in &self.0 {
+            let budget = match budget {
+                None => String::new(),
+                Some(budget) if measured <= budget => format!("{budget} {unit}"),
+                Some(budget) => format!("{budget} {unit}, missed"),
             };
-            println!("{what:wide$}  {:>12}  {allowed:>10}  {met}", format!("{measured:.2} ms"));
+            let decimals = usize::from(*measured < 100.0);
+            println!("| {what} | {measured:.decimals$} {unit} | {budget} |");
         }
     }
 }

@@ -13,7 +13,7 @@ usage: cargo xtask COMMAND
   serve [--release] [--port N]  build the page and serve it at http://127.0.0.1:8080/
   test [--quick]                everything CI runs; --quick leaves out the browser
   build                         the page to host, into dist/
-  bench [NAME]...               what the page and the simulator cost: load, native, growth, small, large, seeks, peers; all by default
+  bench [NAME]...               what the page and the simulator cost: load, native, growth, small, large, seeks, wasm, peers; all by default
   hosts [NAME]...               the player inside documentation tools: mdbook, mkdocs, sphinx, vitepress; all by default
   figures                       the pictures of README and docs, into docs/
   gallery                       every view of the page in both themes and three sizes, into target/gallery

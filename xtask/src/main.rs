@@ -5,6 +5,7 @@
 
 mod arguments;
 mod background;
+mod bench;
 mod chromium;
 mod failure;
 mod figures;
@@ -42,7 +43,7 @@ fn run() -> Result<(), Failure> {
         }
         Command::Test { quick } => steps::test(&mut tools, quick),
         Command::Build => page::build(&mut tools),
-        Command::Bench { names } => steps::bench(&mut tools, &names),
+        Command::Bench { names } => bench::measure(&mut tools, &names),
         Command::Hosts { names } => steps::hosts(&mut tools, &names),
         Command::Stamp => release::stamp(),
         Command::Serve { release, port } => page::serve(&mut tools, release, port),

@@ -15,8 +15,6 @@ const IN_PAGE: [&str; 8] =
     ["-p", "ringside-core", "-p", "ringside-sim", "-p", "ringside-scene", "-p", "ringside-web"];
 /// Seconds a wasm test binary may take: the default of 20 is short for a cold browser on a busy machine.
 const WASM_TEST_SECONDS: &str = "180";
-/// The benchmarks that measure the simulator alone.
-const WITHOUT_PAGE: [&str; 2] = ["native", "growth"];
 /// How many steps need no browser, and how many do.
 const STEPS: (usize, usize) = (6, 8);
 
@@ -124,29 +122,6 @@ pub(crate) fn gallery(tools: &mut Toolbox) -> Result<(), Failure> {
     tools.for_browser()?;
     let mut command = of_page(tools, "gallery");
     run(command.arg("--nocapture").env("RINGSIDE_GALLERY", tools.root().join("target").join("gallery")))
-}
-
-/// Measures the simulator beside others, then builds the page and measures it, with nothing else going on.
-///
-/// # Errors
-/// When the page or the benchmarks do not build, or the browser cannot show the page.
-pub(crate) fn bench(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure> {
-    let (peers, others): (Vec<&String>, Vec<&String>) = names.iter().partition(|name| *name == "peers");
-    if names.is_empty() || !peers.is_empty() {
-        // Its folder has the flags that madsim needs.
-        let mut command = tools.cargo(["run", "--release", "--locked", "--target-dir"]);
-        let target = tools.root().join("target").join("peers");
-        run(command.arg(target).current_dir(tools.root().join("bench").join("peers")))?;
-    }
-    if others.is_empty() && !names.is_empty() {
-        return Ok(());
-    }
-    if others.is_empty() || others.iter().any(|name| !WITHOUT_PAGE.contains(&name.as_str())) {
-        page::build(tools)?;
-        tools.for_browser()?;
-    }
-    let mut command = tools.cargo(["run", "--release", "--locked", "--package", "ringside-bench", "--"]);
-    run(command.args(others).env("RINGSIDE_DIST", tools.root().join("dist")))
 }
 
 /// Shows a command, then runs it with its output visible.

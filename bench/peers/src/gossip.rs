@@ -13,7 +13,7 @@ const HOSTS: u64 = 50;
 const EVERY: Duration = Duration::from_millis(100);
 
 /// The next of some numbers that look random.
-fn next(random: &mut u64) -> u64 {
+pub(crate) fn next(random: &mut u64) -> u64 {
     *random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
     *random >> 33
 }

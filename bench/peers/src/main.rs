@@ -7,13 +7,17 @@ mod echo;
 mod gossip;
 mod history;
 mod ours;
+mod queues;
 mod rings;
 mod table;
+mod transport;
 mod trees;
 mod vectors;
 mod whole;
 
 use cpu_time::ThreadTime;
+// The simulator's queue finds it here, see `queues`.
+use ringside_sim::trace;
 use table::{Row, Unit};
 
 /// The number of measurements of each simulator.
@@ -22,6 +26,7 @@ const TIMES: usize = 5;
 fn main() {
     let mut rows = Vec::new();
     protocol(&mut rows);
+    transport::measure(&mut rows);
     gossip::measure(&mut rows);
     whole::measure(&mut rows);
     history::measure(&mut rows);
@@ -29,6 +34,7 @@ fn main() {
     rings::measure(&mut rows, 1_000, [10.0, 15.0]);
     trees::measure(&mut rows);
     vectors::measure(&mut rows);
+    queues::measure(&mut rows);
     table::print(&rows);
 }
 
