@@ -8,6 +8,12 @@ try {
 }
 if (kept || location.hash.length > 1) document.documentElement.dataset.link = "";
 
-// Remembers the last button pressed in the first picture: boot.js presses it again as soon as the page is live.
+// Remembers the last button pressed in the first picture: boot.js presses it again as soon as the page is live. Until
+// then the narration says that the press has not been lost.
 globalThis.ringsidePressed = undefined;
-addEventListener("click", ({ target }) => (ringsidePressed = target.closest?.("#first button") ?? ringsidePressed));
+addEventListener("click", ({ target }) => {
+  const button = target.closest?.("#first button");
+  if (!button || document.documentElement.dataset.state) return;
+  ringsidePressed = button;
+  document.querySelector("#first .sentence")?.replaceChildren("One moment: the simulator is loading …");
+});

@@ -7,7 +7,7 @@ use crate::values::newest;
 use crate::{View, narrate, spells, text};
 use ringside_core::version::Rules;
 use ringside_core::{Content, Key, NodeId, Note, Siblings, Time};
-use ringside_sim::{Act, Event, NodeSnapshot, Snapshot, What};
+use ringside_sim::{Act, Event, NodeSnapshot, Recording, Snapshot, What};
 use std::collections::BTreeSet;
 
 /// The last time that a node came back and lacked something.
@@ -23,6 +23,82 @@ pub struct Return {
     pub left: usize,
     /// When it had caught up; `None` while it has not.
     pub caught_up: Option<Time>,
+}
+
+/// The nodes that an act has brought back, with the versions that each lacked then.
+#[derive(Clone, Debug)]
+pub struct Backlog {
+    position: u64,
+    missed: Vec<Missed>,
+}
+
+/// A node, and the versions that it lacks.
+type Missed = (NodeId, Vec<(Key, Siblings)>);
+
+impl Backlog {
+    /// The backlog after the restart, resumption or heal that leads to `position`. `None` for any other event, and where
+    /// nothing is lacking.
+    #[must_use]
+    pub fn of(recording: &Recording, position: u64) -> Option<Self> {
+        let (_, event) = recording.trace().acts().find(|(at, _)| *at == position)?;
+        let What::Act { act, .. } = &event.what else { return None };
+        let node = if let Act::Resume(node) = act { Some(*node) } else { act.starts() };
+        let snapshot = (node.is_some() || *act == Act::Heal).then(|| recording.snapshot(position))?;
+        let mut missed =
+            node.map_or_else(|| all_missing(&snapshot), |node| vec![(node, missing(&snapshot, node))]);
+        missed.retain(|(node, keys)| !keys.is_empty() && snapshot.nodes[node.index()].runs());
+        (!missed.is_empty()).then_some(Self { position, missed })
+    }
+
+    /// The position at which all have caught up; `None` if they have not in the run so far.
+    #[must_use]
+    pub fn cleared(&self, recording: &Recording) -> Option<u64> {
+        let level =
+            |snapshot: &Snapshot| self.missed.iter().all(|(node, keys)| has_all(snapshot, *node, keys));
+        let end = recording.len();
+        level(&recording.snapshot(end)).then(|| first(recording, (self.position, end), level))
+    }
+
+    /// Its size, as a sentence: `D came back 2 keys behind.`
+    #[must_use]
+    pub fn words(&self, recording: &Recording) -> String {
+        match &self.missed[..] {
+            [(node, missed)] => {
+                format!("{} came back {} behind.", recording.setup().name(*node), keys(missed.len()))
+            }
+            several => format!("{} nodes had missed writes.", several.len()),
+        }
+    }
+}
+
+/// The first position after `behind`, up to `level`, at which nodes have caught up. They keep a key that they have caught
+/// up on, so a binary search finds it.
+fn first(
+    recording: &Recording,
+    (mut behind, mut level): (u64, u64),
+    caught_up: impl Fn(&Snapshot) -> bool,
+) -> u64 {
+    while level - behind > 1 {
+        let middle = behind.midpoint(level);
+        if caught_up(&recording.snapshot(middle)) {
+            level = middle;
+        } else {
+            behind = middle;
+        }
+    }
+    level
+}
+
+/// All nodes that lack something. Empty if there are too many keys to look at for each node.
+fn all_missing(snapshot: &Snapshot) -> Vec<Missed> {
+    /// Comparisons that take a few milliseconds.
+    const MOST: usize = 20_000;
+    let stored: usize = snapshot.nodes.iter().map(|node| node.store.len()).sum();
+    if stored.saturating_mul(snapshot.nodes.len()) > MOST {
+        return Vec::new();
+    }
+    let all = snapshot.nodes.iter().map(|node| (node.id, missing(snapshot, node.id)));
+    all.filter(|(_, keys)| !keys.is_empty()).collect()
 }
 
 /// The keys of a node of which it lacks the newest versions, with these versions.
@@ -71,19 +147,8 @@ pub fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
     let now = view.snapshot.nodes.get(node.index())?;
     let left = missed.iter().filter(|key| still_lacks(view.snapshot, now, key)).count();
     let trace = view.trace();
-    let caught_up = (left == 0).then(|| {
-        // A node keeps a key that it has caught up on, so a binary search finds the event.
-        let (mut behind, mut level) = (back, view.position);
-        while level - behind > 1 {
-            let middle = behind.midpoint(level);
-            if has_all(&view.recording.snapshot(middle), node, &missed) {
-                level = middle;
-            } else {
-                behind = middle;
-            }
-        }
-        trace.time_of(level)
-    });
+    let level = |snapshot: &Snapshot| has_all(snapshot, node, &missed);
+    let caught_up = (left == 0).then(|| trace.time_of(first(view.recording, (back, view.position), level)));
     let healed = trace
         .acts()
         .any(|(position, event)| position == back && matches!(event.what, What::Act { act: Act::Heal, .. }));
@@ -162,15 +227,7 @@ pub fn news(view: &View<'_>) -> String {
 /// The nodes that lack something when the network is healed, in a sentence. Empty if none does, or if there are too many
 /// keys to look at for each node.
 fn after_heal(view: &View<'_>) -> String {
-    /// Comparisons that take a few milliseconds.
-    const MOST: usize = 20_000;
-    let nodes = &view.snapshot.nodes;
-    let stored: usize = nodes.iter().map(|node| node.store.len()).sum();
-    if stored * nodes.len() > MOST {
-        return String::new();
-    }
-    let behind: Vec<NodeId> =
-        view.setup().nodes().filter(|node| !missing(view.snapshot, *node).is_empty()).collect();
+    let behind: Vec<NodeId> = all_missing(view.snapshot).into_iter().map(|(node, _)| node).collect();
     let verb = match behind.len() {
         0 => return String::new(),
         1 => "lacks",

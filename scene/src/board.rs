@@ -48,11 +48,17 @@ impl Board {
     /// The board for a room of this size: the first that fits, else the smallest.
     #[must_use]
     pub fn for_room(room: Size) -> &'static Self {
-        let fits = |board: &&Self| {
-            let least = board.least();
-            room.width >= least.width && room.height >= least.height
-        };
-        Self::ALL.iter().find(fits).unwrap_or(&Self::ALL[Self::ALL.len() - 1])
+        let fits = |(_, least): &(_, Size)| room.width >= least.width && room.height >= least.height;
+        Self::choices().into_iter().find(fits).map_or(&Self::ALL[Self::ALL.len() - 1], |(board, _)| board)
+    }
+
+    /// The boards in the order in which they are tried, each with the room that it needs. The square one comes twice: it
+    /// fills a tall room better than the frame does.
+    fn choices() -> [(&'static Self, Size); 7] {
+        let all: &'static [Self; 6] = &Self::ALL;
+        let [desk, window, frame, phone, card, stamp] = all.each_ref().map(|board| (board, board.least()));
+        let tall = (phone.0, Size { height: window.1.height, ..phone.1 });
+        [desk, window, tall, frame, phone, card, stamp]
     }
 
     /// The board for data centres in a room of this size.
@@ -77,10 +83,11 @@ impl Board {
     /// [`Board::WIDE`].
     #[must_use]
     pub fn css(query: &str) -> String {
-        let [desk, window, smaller @ ..] = &Self::ALL;
+        let [desk, window, smaller @ ..] = Self::choices();
         let mut css = String::new();
-        for board in smaller.iter().rev().chain([&Self::WIDE, window, desk]) {
-            let (name, Size { width, height }) = (board.name, board.least());
+        let wide = (&Self::WIDE, Self::WIDE.least());
+        for (board, Size { width, height }) in smaller.into_iter().rev().chain([wide, window, desk]) {
+            let name = board.name;
             let others = if *board == Self::WIDE { ":where(.sites) .board" } else { ".board" };
             let rules = format!("{others}{{display:none}}.{name}{{display:inline}}");
             if css.is_empty() {
@@ -128,6 +135,7 @@ mod tests {
         assert_eq!(named(760.0, 530.0), "window");
         assert_eq!(named(608.0, 280.0), "frame");
         assert_eq!(named(390.0, 400.0), "phone");
+        assert_eq!(named(448.0, 520.0), "phone");
         assert_eq!(named(328.0, 262.0), "card");
         assert_eq!(named(296.0, 190.0), "stamp");
         assert_eq!(named(0.0, 0.0), "stamp");
@@ -153,9 +161,9 @@ mod tests {
     fn the_page_has_the_same_rules_as_a_file() {
         let sheet = include_str!("../../static/figure.css");
         let mut last = 0;
-        let [desk, window, smaller @ ..] = &Board::ALL;
-        for Board { name, size } in smaller.iter().rev().skip(1).chain([&Board::WIDE, window, desk]) {
-            let least = Board { name, size: *size }.least();
+        let [desk, window, smaller @ ..] = Board::choices();
+        let wide = (&Board::WIDE, Board::WIDE.least());
+        for (Board { name, .. }, least) in smaller.into_iter().rev().skip(1).chain([wide, window, desk]) {
             let query = format!("(min-width: {}px) and (min-height: {}px)", least.width, least.height);
             let at = sheet.find(&query).unwrap_or_else(|| panic!("{name}: {query}"));
             assert!(sheet[at..].contains(&format!(".{name} {{")) && at > last, "{name}, the smallest first");

@@ -16,6 +16,7 @@ pub mod figure;
 pub mod hit;
 pub mod inspect;
 pub mod layout;
+pub mod legend;
 pub mod mark;
 pub mod messages;
 pub mod narrate;

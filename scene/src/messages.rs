@@ -5,7 +5,7 @@ mod bundle;
 mod form;
 
 use bundle::bundle;
-pub(crate) use form::form;
+pub(crate) use form::{bars, form};
 
 use crate::View;
 use crate::layout::Layout;
@@ -267,10 +267,7 @@ fn one(
             }
             form(kind, at, heading(course, 0.0), size, ink, marks);
             let beside = at.moved(size + 6.0, 0.0);
-            for x in [0.0, 5.0] {
-                let bar = Mark::line(beside.moved(x, -5.0), beside.moved(x, 5.0));
-                marks.push(bar.line_of(Ink::Text, 2.2));
-            }
+            marks.extend(bars(beside));
             if strong {
                 label((view, layout, standing, courses), (course, beside.moved(7.0, 0.0)), "held", marks);
             }

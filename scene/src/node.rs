@@ -42,10 +42,7 @@ pub(crate) fn disc(view: &View<'_>, node: NodeId, (at, radius): (Point, f64), ma
         marks.push(Mark::circle(at, radius).fill(Ink::Node(node)).line_of(Ink::Rim, 1.3));
         texture(node, (at, radius), marks);
     } else {
-        // The hue stays, as a ring between two thin lines: a pale hue alone would not show on a light page.
-        let wide = (radius * 0.18).clamp(0.8, 4.5);
-        marks.push(Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.0));
-        marks.push(Mark::circle(at, radius - wide / 2.0 - 0.5).line_of(Ink::Node(node), wide));
+        hollow(node, (at, radius), marks);
     }
     let name = view.name(node);
     let inside = Lettering::plain((radius * 0.78).clamp(11.0, 20.0)).bold();
@@ -54,14 +51,26 @@ pub(crate) fn disc(view: &View<'_>, node: NodeId, (at, radius): (Point, f64), ma
         marks.push(Mark::text(at, name, inside, if up { Ink::OnNode(node) } else { Ink::Muted }));
     }
     if !up && !absent && radius >= LETTERED {
-        // A slash at the rim, which leaves the letter free.
-        for turn in [0.125, 0.625] {
-            let angle = std::f64::consts::TAU * turn;
-            let slash = Mark::line(at.polar(radius * 0.62, angle), at.polar(radius * 1.14, angle));
-            marks.push(slash.line_of(Ink::Text, 2.0));
-        }
+        slash((at, radius), marks);
     }
     named
+}
+
+/// The disc of a node that is down.
+pub(crate) fn hollow(node: NodeId, (at, radius): (Point, f64), marks: &mut Vec<Mark>) {
+    // The hue stays, as a ring between two thin lines: a pale hue alone would not show on a light page.
+    let wide = (radius * 0.18).clamp(0.8, 4.5);
+    marks.push(Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.0));
+    marks.push(Mark::circle(at, radius - wide / 2.0 - 0.5).line_of(Ink::Node(node), wide));
+}
+
+/// A slash at the rim, which leaves the letter free.
+pub(crate) fn slash((at, radius): (Point, f64), marks: &mut Vec<Mark>) {
+    for turn in [0.125, 0.625] {
+        let angle = std::f64::consts::TAU * turn;
+        let slash = Mark::line(at.polar(radius * 0.62, angle), at.polar(radius * 1.14, angle));
+        marks.push(slash.line_of(Ink::Text, 2.0));
+    }
 }
 
 /// A node without a copy of the key in question is small.
@@ -126,9 +135,14 @@ fn beside(
         !words && !hides_another(layout, node, *at, half, tall)
     };
     let place = places.into_iter().flatten().find(free);
-    if let Some(at) = place {
-        marks.push(Mark::text(at, told, lettering, Ink::Muted));
+    let Some(at) = place else { return };
+    // The band may push the words between two nodes. A line then says whose they are.
+    if (at.x - disc.x).abs() > half {
+        let end = at.moved((disc.x - at.x).signum() * half * 0.2, (disc.y - at.y).signum() * (tall + 2.0));
+        let rim = disc.towards(end, (layout.edge() + 1.0) / disc.distance(end));
+        marks.push(Mark::line(rim, end).line_of(Ink::Muted, 1.0));
     }
+    marks.push(Mark::text(at, told, lettering, Ink::Muted));
 }
 
 /// Whether words round `at` would cover the disc of a node other than `theirs`.

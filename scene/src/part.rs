@@ -87,7 +87,8 @@ pub(crate) fn tracks(view: &View<'_>, layout: &Layout, marks: &mut Vec<Mark>) {
     }
 }
 
-fn half(centre: Point, (inner, outer): (f64, f64), start: f64) -> Mark {
+/// Half a ring round a node, from the angle `start` on.
+pub(crate) fn half(centre: Point, (inner, outer): (f64, f64), start: f64) -> Mark {
     /// The gap at each end of a half, in radians, which keeps the two halves apart.
     const GAP: f64 = 0.06;
     Mark::new(Shape::Arc { centre, inner, outer, start: start + GAP, sweep: PI - GAP * 2.0 }).fill(Ink::Text)

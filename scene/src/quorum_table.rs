@@ -146,10 +146,7 @@ impl<'a> QuorumTable<'a> {
             return None;
         }
         let missed = match self.missed(r, w) {
-            _ if !self.may_miss(r, w) => {
-                "while nothing fails, no get misses the put before it: clients read their own writes"
-                    .to_owned()
-            }
+            _ if !self.may_miss(r, w) => "clients read their own writes while nothing fails".to_owned(),
             None => "a get may miss the put before it".to_owned(),
             Some(0) => "fewer than 1 in 1,000 gets miss the put before them".to_owned(),
             Some(share @ 1..10) => format!("{share} in 1,000 gets miss the put before them"),

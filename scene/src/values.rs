@@ -16,6 +16,7 @@ const WIDEST: f64 = 12.0;
 pub struct Values {
     key: Key,
     newest: Siblings,
+    owners: Vec<NodeId>,
 }
 
 /// The versions of the key on one node.
@@ -35,10 +36,10 @@ impl Values {
     pub fn of_key(view: &View<'_>) -> Option<Self> {
         let key = view.key()?.clone();
         let newest = newest(view.snapshot, &key);
-        (!newest.is_empty()).then_some(Self { key, newest })
+        (!newest.is_empty()).then(|| Self { owners: view.snapshot.owners(&key), key, newest })
     }
 
-    /// The versions at a node; `None` where it holds nothing.
+    /// The versions at a node; `None` where it holds nothing and lacks nothing.
     #[must_use]
     pub fn at(&self, view: &View<'_>, node: NodeId) -> Option<Holding> {
         let node = view.snapshot.nodes.get(node.index())?;
@@ -47,7 +48,7 @@ impl Values {
         let (kept, hint_for) = match (own, hints.first()) {
             (Some(own), _) => (own, Vec::new()),
             (None, Some((_, hint))) => (&hint.versions, hints.iter().map(|(owner, _)| *owner).collect()),
-            (None, None) => return None,
+            (None, None) => return self.lacking(view, node.id),
         };
         let is_newest = |dot| self.newest.versions().iter().any(|version| version.dot == dot);
         let versions = kept.versions().iter();
@@ -56,6 +57,17 @@ impl Values {
         let has = |dot| kept.versions().iter().any(|version| version.dot == dot);
         let behind = self.newest.versions().iter().any(|version| !has(version.dot));
         Some(Holding { versions, hint_for, behind })
+    }
+
+    /// The empty place of a replica that has none of the values. An open question may be about just that.
+    fn lacking(&self, view: &View<'_>, node: NodeId) -> Option<Holding> {
+        let open = view.selection.quiz || view.selection.asked;
+        let lacks = !open && self.newest.values().next().is_some() && self.owners.contains(&node);
+        lacks.then(|| Holding {
+            versions: vec![("nothing".to_owned(), false)],
+            hint_for: Vec::new(),
+            behind: true,
+        })
     }
 
     /// Draws the chips of a node. Returns how far from its middle they reach; `None` if there are no chips.
@@ -198,8 +210,11 @@ pub(crate) fn fitting(holding: &Holding, lettering: &Lettering, widest: f64) -> 
         let width = told.chars().count() as f64 * letter + PAD;
         return vec![(told, !holding.behind, width)];
     }
+    // Siblings that begin alike are told apart by their ends.
+    let alike = matches!(&holding.versions[..], [one, other] if clipped(&one.0, letters) == clipped(&other.0, letters));
+    let reversed = |told: &str| told.chars().rev().collect::<String>();
     let chip = |(told, newest): &(String, bool)| {
-        let told = clipped(told, letters);
+        let told = if alike { reversed(&clipped(&reversed(told), letters)) } else { clipped(told, letters) };
         let width = text::cells(&told) as f64 * letter + PAD;
         (told, *newest, width)
     };
@@ -256,11 +271,18 @@ mod tests {
     }
 
     #[test]
+    fn siblings_that_begin_alike_show_their_ends() {
+        let versions = ["load1-17", "load1-20"].map(|value| (value.to_owned(), true)).into();
+        let chips = fitting(&Holding { versions, ..Holding::default() }, &Lettering::plain(10.0), 84.0);
+        assert_eq!([chips[0].0.as_str(), chips[1].0.as_str()], ["…1-17", "…1-20"]);
+    }
+
+    #[test]
     fn a_node_is_behind_until_the_write_lands() {
         let walk = walk();
         let run = Run::of(setup(), vec![(1, put("w1", walk[0], "milk")), (500, put("w2", walk[0], "tea"))]);
         assert_eq!(words(&run, 0, walk[0]), None);
-        assert_eq!(words(&run, 2, walk[1]), None, "nothing has come there yet");
+        assert_eq!(words(&run, 2, walk[1]).as_deref(), Some("holds nothing, behind"));
         assert_eq!(words(&run, 501, walk[0]).as_deref(), Some("holds tea"));
         assert_eq!(words(&run, 501, walk[1]).as_deref(), Some("holds milk, behind"));
         assert_eq!(words(&run, 505, walk[1]).as_deref(), Some("holds tea"));

@@ -114,8 +114,7 @@ fn limits_are_set_by_hand_and_rules_from_the_beginning() {
     ]);
     assert_eq!(headless.acts().len(), 3);
     page.combobox("Version rules").choose("last write wins");
-    page.status()
-        .wait_text("A new run with Version rules: last write wins; the old run is kept as a branch.");
+    page.status().wait_text("A new run with Version rules: last write wins; the old run is kept.");
     page.combobox("Placement").choose("64 partitions");
     page.combobox("Placement").wait_chosen("64 partitions");
     page.combobox("Version rules").wait_chosen("last write wins");

@@ -94,8 +94,8 @@ fn a_node_that_comes_back_says_how_far_it_is_behind_and_when_it_has_caught_up() 
     visit.to_end();
     visit.tab("Node").wait_text("It is 1 key behind so far.");
     visit.act_on_node("Restart", &away, ["down", "up"]);
-    page.status().wait_text(&format!("{away} is 1 key behind."));
-    visit.to_end();
+    page.status().wait_text(&format!("{away} came back 1 key behind."));
+    page.status().wait_text(&format!("{away} has caught up."));
     visit.tab("Node").wait_text("1 key behind, and had caught up at ");
     page.assert_no_errors();
 }

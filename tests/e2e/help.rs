@@ -50,3 +50,26 @@ fn a_term_explains_itself_where_it_stands_first_and_sentences_follow_the_quorum(
     assert!(!meaning().contains("fallback"), "{}", meaning());
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_legend_and_the_table_of_quorums_are_a_click_away_in_a_lesson() {
+    let visit = Visit::to("#s=stale-read&at=25ms");
+    let page = &visit.page;
+    page.region("Ring").get("button", "Legend").click();
+    let legend = page.get("group", "Marks of the ring");
+    for part in ["Ranges of keys", "Acked the put", "An older value", "D:1 is the first write"] {
+        legend.wait_text(part);
+    }
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    page.press(keys::ESCAPE);
+    legend.wait_gone();
+
+    page.button("Which R and W?").click();
+    page.wait_until(
+        "all of the table is in sight",
+        "document.querySelector('.quorum-table table').getBoundingClientRect().bottom
+            <= document.querySelector('.side').getBoundingClientRect().bottom + 1",
+    );
+    page.assert_no_errors();
+}

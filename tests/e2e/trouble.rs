@@ -130,3 +130,20 @@ fn a_sandboxed_frame_has_the_styles_and_the_judges() {
     );
     page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_press_before_the_wasm_is_acknowledged_at_once_and_done_later() {
+    let site = Site::start(&dist(), &[]);
+    let page = Browser::start();
+    // The document becomes interactive before its modules run.
+    let early = "document.addEventListener('readystatechange', () => {
+        document.querySelector('#first .legend button').click();
+        window.told = document.querySelector('#first .sentence').textContent;
+      }, { once: true })";
+    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": early }));
+    page.open(&site.url(""));
+    assert_eq!(page.execute("return window.told", &[]), "One moment: the simulator is loading …");
+    page.get("group", "Marks of the ring").wait();
+    page.assert_no_errors();
+}

@@ -18,9 +18,9 @@ pub(crate) fn listener(page: &Page) -> Callback<KeyboardEvent> {
         }
         let target: Option<Element> = event.target_dyn_into();
         let tag = target.map(|element| element.tag_name()).unwrap_or_default();
-        let native = matches!(tag.as_str(), "BUTTON" | "INPUT" | "SELECT");
+        let native = matches!(tag.as_str(), "BUTTON" | "SUMMARY" | "INPUT" | "SELECT");
         let key = event.key();
-        if native && (tag != "BUTTON" || key == " " || key == "Enter") {
+        if native && (matches!(tag.as_str(), "INPUT" | "SELECT") || key == " " || key == "Enter") {
             return;
         }
         if act(&page, &key, event.shift_key()) {

@@ -9,6 +9,7 @@ pub(crate) fn draw(mut cargo: Command, what: &str, folder: &Path) -> Command {
         "run",
         "--quiet",
         "--locked",
+        "--profile=figures",
         "--package",
         "ringside-scene",
         "--example",

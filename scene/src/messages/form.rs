@@ -33,6 +33,11 @@ pub(crate) fn form(kind: Kind, at: Point, heading: f64, size: f64, ink: Ink, mar
     }
 }
 
+/// The two bars beside a message that is held.
+pub(crate) fn bars(at: Point) -> [Mark; 2] {
+    [0.0, 5.0].map(|x| Mark::line(at.moved(x, -5.0), at.moved(x, 5.0)).line_of(Ink::Text, 2.2))
+}
+
 /// The forms of the kinds of messages that most requests do without.
 fn special(kind: Kind, at: Point, heading: f64, size: f64, ink: Ink, marks: &mut Vec<Mark>) {
     let corner = |turn: f64, reach: f64| at.polar(size * reach, turn);
@@ -48,7 +53,7 @@ fn special(kind: Kind, at: Point, heading: f64, size: f64, ink: Ink, marks: &mut
             marks.push(Mark::circle(other, size * 0.5).fill(Ink::Ground).line_of(ink, 1.4));
             marks.push(Mark::circle(own, size * 0.5).fill(ink));
         }
-        Kind::Hint => {
+        Kind::Hint | Kind::Merkle => {
             let diamond = [0.0, 1.0, 2.0, 3.0].map(|at| corner(quarter * at, 1.2));
             marks.push(Mark::polygon(&diamond).fill(Ink::Ground).line_of(ink, 1.8));
         }
@@ -58,10 +63,6 @@ fn special(kind: Kind, at: Point, heading: f64, size: f64, ink: Ink, marks: &mut
             marks.push(Mark::line(at.moved(0.0, -up), at.moved(0.0, up)).line_of(ink, 2.4));
             let bar = at.moved(0.0, -size * 0.35);
             marks.push(Mark::line(bar.moved(-across, 0.0), bar.moved(across, 0.0)).line_of(ink, 2.4));
-        }
-        Kind::Merkle => {
-            let diamond = [0.0, 1.0, 2.0, 3.0].map(|at| corner(quarter * at, 1.15));
-            marks.push(Mark::polygon(&diamond).fill(Ink::Ground).line_of(ink, 1.6));
         }
         // A box of keys: a square with a hollow middle.
         Kind::Transfer => {

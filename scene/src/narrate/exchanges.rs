@@ -142,7 +142,7 @@ fn versions(event: &Event, from: &str, to: &str, wanted: usize) -> Sentence {
             "",
         ),
         (true, false) => {
-            Sentence::new(format!("{to} already knows all that {from} holds of {}.", names(same)), "")
+            Sentence::new(format!("{from} has sent {}, which {to} holds by now.", names(same)), "")
         }
         (true, true) => Sentence::new(format!("{from} asks {to} for {}.", count(wanted as u32, "key")), ""),
     };

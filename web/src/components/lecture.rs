@@ -64,7 +64,7 @@ pub(super) fn Lecture() -> Html {
             <h1>{ if title.is_empty() { "Ringside".to_owned() } else { title } }</h1>
             <span class="space"/>
             <button type="button" onclick={page.on(Session::previous_words)}>{ "Back" }</button>
-            <button type="button" onclick={next}>{ "Next" }</button>
+            <button type="button" onclick={next}>{ if page.session().playing() { "Skip" } else { "Next" } }</button>
             <button type="button" onclick={leave.reform(|_: MouseEvent| ())}>{ "Leave lecture mode" }</button>
         </header>
     }

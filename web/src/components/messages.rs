@@ -68,6 +68,11 @@ pub(super) fn Messages(props: &MessagesProps) -> Html {
         let onclick = page.does(move |session| session.act(Act::Release(hold)));
         html! { <li>{ &words }{ " " }<button type="button" aria-label={format!("Release {words}")} {onclick}>{ "Release" }</button></li> }
     });
+    let held = html! { if !snapshot.holds().is_empty() { <ul class="holds" aria-label="Held messages">{ for held }</ul> } };
+    // Each hold has a button of its own, so a task that only releases needs no lists.
+    if props.only == ["release"] {
+        return held;
+    }
     html! {
         <div class="of-messages" role="group" aria-label="Messages">
             { list("Message kind", "any", kinds, matcher.kind.map(|kind| kind.name().to_owned()).unwrap_or_default(),
@@ -77,9 +82,7 @@ pub(super) fn Messages(props: &MessagesProps) -> Html {
             { list("To node", "any", nodes(), number(matcher.to),
                 |chosen, value| Matcher { to: value.parse().ok().map(NodeId), ..chosen }) }
             <div class="buttons">{ for TRICKS.iter().filter(shown).map(button) }</div>
-            if !snapshot.holds().is_empty() {
-                <ul class="holds" aria-label="Held messages">{ for held }</ul>
-            }
+            { held }
         </div>
     }
 }

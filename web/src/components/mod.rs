@@ -21,6 +21,7 @@ mod help;
 mod icons;
 mod inspector;
 mod lecture;
+mod legend;
 mod lesson;
 mod levels;
 mod links;

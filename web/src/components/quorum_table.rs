@@ -74,15 +74,15 @@ pub(super) fn QuorumTable(props: &QuorumTableProps) -> Html {
                     <tbody>{ for (1..=replicas).map(row) }</tbody>
                 </table>
             </div>
+            if let Some(sentence) = table.sentence() {
+                <p class="quorum-choice"><b>{ format!("R = {}, W = {}:", config.r, config.w) }</b>{ " " }{ sentence }</p>
+            }
             if discs {
                 <p class="signs quiet">
                     <span>{ signs([(true, false)]) }{ " acked the put" }</span>
                     <span>{ signs([(false, true)]) }{ " answered the get" }</span>
                     <span>{ signs([(true, true)]) }{ " did both" }</span>
                 </p>
-            }
-            if let Some(sentence) = table.sentence() {
-                <p class="quorum-choice"><b>{ format!("R = {}, W = {}:", config.r, config.w) }</b>{ " " }{ sentence }</p>
             }
         </div>
     }

@@ -173,7 +173,7 @@ fn Coordinator() -> Html {
     let (setup, snapshot) = (session.recording().setup(), session.snapshot());
     let key = page.key();
     let offered = Some(Key::new(&key)).filter(|_| !key.is_empty()).and_then(|key| {
-        let node = session.offered(&key)?;
+        let node = session.coordinator(Via::Replica, &key)?;
         Some((node, snapshot.owners(&key).iter().position(|owner| *owner == node)))
     });
     let first = offered.map(|(node, place)| match place {

@@ -2,6 +2,7 @@
 //! place.
 
 use super::acts::Acts;
+use super::legend::Legend;
 use super::nodes::Nodes;
 use super::pointer::Pointer;
 use super::sites::{self, Sites};
@@ -40,6 +41,7 @@ pub(super) fn RingPanel() -> Html {
             <Nodes {size} beside=true/>
             if !page.session().playing() { { page.with_view(under_way) } }
             <Acts/>
+            if !page.shows_racks() && !page.ui.lecture { <Legend/> }
         </section>
     }
 }

@@ -75,7 +75,7 @@ pub(super) fn Settings() -> Html {
     };
     html! {
         <section class="settings panel" aria-label="Settings">
-            <h2>{ "Quorum" }</h2>
+            { heading(!levels && session.lesson().is_some()) }
             <div class={if levels { "levels" } else { "quorum" }}>
                 if setup.centres.is_empty() {
                     { slider("N", "copies of a key", most, config.n, quorum(Quorum::N)) }
@@ -109,6 +109,22 @@ pub(super) fn Settings() -> Html {
                 <Join/>
             </Staggered>
         </section>
+    }
+}
+
+/// The heading of the sliders. Below a lesson the table of R and W is out of sight, so a button leads to it.
+fn heading(to_table: bool) -> Html {
+    let onclick = Callback::from(|_: MouseEvent| {
+        let document = web_sys::window().and_then(|window| window.document());
+        if let Some(table) = document.and_then(|document| document.query_selector(".quorum-table").ok()?) {
+            table.scroll_into_view();
+        }
+    });
+    html! {
+        <div class="quorum-head">
+            <h2>{ "Quorum" }</h2>
+            if to_table { <button type="button" {onclick}>{ "Which R and W?" }</button> }
+        </div>
     }
 }
 

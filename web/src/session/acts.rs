@@ -72,7 +72,7 @@ impl Session {
             let name = format!("{at}: {label}");
             self.branches.push(Branch { parent: Some(parent), ..Branch::new(id, name, recording) });
             self.current = self.branches.len() - 1;
-            self.status = "The earlier run is kept as a branch.".to_owned();
+            self.status = "The earlier run is kept.".to_owned();
         } else {
             let branch = self.branch_mut();
             branch.recording = recording;

@@ -2,6 +2,8 @@
 
 use super::Session;
 use ringside_core::{RequestId, Span, Time};
+use ringside_scene::absence::Backlog;
+use ringside_scene::text;
 use ringside_sim::lesson::{Deed, Spot};
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
@@ -24,12 +26,14 @@ pub(super) enum Outcome {
         /// How many requests.
         requests: usize,
     },
+    /// The nodes that came back at position `from` have all that they missed at position `to`.
+    CaughtUp { from: u64, to: u64 },
     /// It is time for the next act of a task.
     Due(Time),
 }
 
 impl Outcome {
-    /// The outcome of the act that leads to `position`. A crash, a restart and a heal show at once: what the other nodes
+    /// The outcome of the act that leads to `position`. A crash shows at once: what the other nodes
     /// notice of it may be seconds away.
     pub(super) fn of(recording: &Recording, position: u64) -> Self {
         let trace = recording.trace();
@@ -74,6 +78,7 @@ impl Outcome {
                 let (count, last) = ended.fold((0, 0), |(count, last), end| (count + 1, last.max(end)));
                 (count == *requests).then_some(last)
             }
+            Self::CaughtUp { to, .. } => Some(*to),
             Self::Due(at) => (recording.ended() >= *at).then(|| recording.position_at(*at)),
         };
         shows.or_else(|| recording.finished().then(|| recording.len()))
@@ -90,6 +95,7 @@ impl Outcome {
             Self::Told(_) | Self::Settled(_) => "Playing until the client has its answer.",
             Self::Arrived(_) => "Playing until the messages have arrived.",
             Self::Served { .. } => "Playing: the workload begins.",
+            Self::CaughtUp { .. } => "Playing until all is caught up.",
             Self::Due(_) => "Playing.",
         }
     }
@@ -142,7 +148,8 @@ impl Session {
         self.acted = None;
         act(self);
         let Some(position) = self.acted.take().filter(|_| !self.playing) else { return };
-        let mut outcome = Outcome::of(self.recording(), position);
+        let mut outcome =
+            self.catching_up(position).unwrap_or_else(|| Outcome::of(self.recording(), position));
         if let Outcome::Told(request) = outcome
             && self.asks_for_request()
         {
@@ -154,6 +161,21 @@ impl Session {
         }
     }
 
+    /// The outcome of an act that brings back nodes which have missed writes. `None` if they do not catch up soon, and in
+    /// a lesson, whose own steps tell of it.
+    fn catching_up(&mut self, from: u64) -> Option<Outcome> {
+        if self.lesson().is_some() {
+            return None;
+        }
+        let backlog = Backlog::of(self.recording(), from)?;
+        let to = backlog.cleared(self.recording()).or_else(|| {
+            self.run_on(self.at_once());
+            backlog.cleared(self.recording())
+        })?;
+        self.status = backlog.words(self.recording());
+        Some(Outcome::CaughtUp { from, to })
+    }
+
     /// Plays to an outcome, pauses there, and then does these acts of a task. The clock pauses at once if the
     /// outcome is visible already.
     pub(super) fn play_to(&mut self, outcome: Outcome, then: Vec<Deed>) {
@@ -162,8 +184,12 @@ impl Session {
         let shows = outcome.position(recording);
         let at_once = shows.is_some_and(|to| outcome.time(recording, to) <= self.time());
         self.status = if said.is_empty() { outcome.awaited().to_owned() } else { said.clone() };
-        // A workload may be long, so the clock hurries as it does on its way to a distant stop of a lesson.
-        self.hurry = if matches!(outcome, Outcome::Served { .. }) { None } else { Some(1.0) };
+        // These two may be far, so the clock hurries as it does on its way to a distant stop of a lesson.
+        self.hurry = if matches!(outcome, Outcome::Served { .. } | Outcome::CaughtUp { .. }) {
+            None
+        } else {
+            Some(1.0)
+        };
         self.destination = None;
         self.playing = true;
         self.aim = Some(Aim { outcome, said, then });
@@ -209,8 +235,11 @@ impl Session {
     }
 
     /// Jumps to the awaited outcome, since another control was pressed. A workload goes on, so the next act falls
-    /// into the middle of it.
+    /// into the middle of it. While nodes catch up, the clock pauses where it is: a get can still find them behind.
     pub(crate) fn finish(&mut self) {
+        if self.aim.take_if(|aim| matches!(aim.outcome, Outcome::CaughtUp { .. })).is_some() {
+            self.playing = false;
+        }
         let finishes = |aim: &Aim| !matches!(aim.outcome, Outcome::Served { .. });
         while self.playing && self.aim.as_ref().is_some_and(finishes) {
             self.arrive();
@@ -227,6 +256,10 @@ impl Session {
                 let ended = asked.filter(|op| op.end_by(to).is_some()).count();
                 Some(format!("Paused: {ended} requests of the workload have ended."))
             }
+            Outcome::CaughtUp { from, .. } => Some(format!(
+                "Catching up took {}.",
+                text::rounded(trace.time_of(to).since(trace.time_of(*from)))
+            )),
             Outcome::Arrived(_) | Outcome::Due(_) => None,
         }
     }
@@ -240,127 +273,4 @@ pub(super) fn how_it_ended(op: &Op) -> Option<String> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::super::Asked;
-    use super::*;
-    use ringside_core::{Key, Kind, NodeId, Value};
-    use ringside_sim::{Matcher, OperationKind, Ratio, Scenario, Workload};
-
-    fn sandbox() -> Session {
-        Session::new(Scenario::default())
-    }
-
-    fn put(session: &mut Session, still: bool, value: &str) {
-        let kind = OperationKind::Put { value: Value::new(value), context: Asked::CONTEXT };
-        session.by_hand(still, |session| session.ask(Asked { key: Key::new("cart"), via: None, kind }));
-    }
-
-    /// Plays until the clock stops by itself; returns how many milliseconds that took.
-    fn watch(session: &mut Session) -> f64 {
-        let mut took = 0.0;
-        while session.playing() {
-            session.look_ahead(100);
-            session.frame(16.0);
-            took += 16.0;
-            assert!(took < 100_000.0, "it plays on: {}", session.status());
-        }
-        took
-    }
-
-    /// The position at which a request ended.
-    fn end(session: &Session, op: usize) -> Option<u64> {
-        session.recording().trace().ops[op].end.as_ref().map(|end| end.position)
-    }
-
-    #[test]
-    fn a_put_plays_until_its_client_is_told_and_pauses_there() {
-        let mut session = sandbox();
-        put(&mut session, false, "milk");
-        assert_eq!((session.position(), session.playing()), (1, true));
-        assert_eq!(session.status(), "Playing until the client has its answer.");
-        assert!(watch(&mut session) > 500.0, "it is to be seen");
-        assert_eq!(Some(session.position()), end(&session, 0));
-        assert!(session.status().starts_with("op1 put cart: ok after "), "{}", session.status());
-        let mut still = sandbox();
-        put(&mut still, true, "milk");
-        let seen = |session: &Session| (session.position(), session.time(), session.status().to_owned());
-        assert_eq!((seen(&still), still.playing()), (seen(&session), false), "in one step");
-    }
-
-    #[test]
-    fn another_press_finishes_the_way_and_a_pause_stops_on_it() {
-        let mut session = sandbox();
-        put(&mut session, false, "milk");
-        session.finish();
-        put(&mut session, false, "eggs");
-        let told = end(&session, 0).expect("it has ended");
-        assert_eq!((session.position(), session.recording().acts()[1].after), (told + 1, told));
-        session.step_back(crate::session::units::Unit::Event);
-        assert_eq!(Some(session.position() + 1), end(&session, 1));
-        session.undo();
-        put(&mut session, false, "tea");
-        session.frame(16.0);
-        session.pause();
-        assert!(Some(session.position()) < end(&session, 1) && !session.playing());
-        session.play();
-        watch(&mut session);
-        assert!(session.at_end(), "Play plays on, past the outcome");
-    }
-
-    #[test]
-    fn who_is_playing_already_goes_on_playing() {
-        let mut session = sandbox();
-        put(&mut session, true, "milk");
-        session.play();
-        put(&mut session, true, "eggs");
-        assert!(session.playing());
-        watch(&mut session);
-        assert!(session.at_end() && Some(session.position()) > end(&session, 1));
-    }
-
-    #[test]
-    fn a_release_plays_until_what_was_held_has_arrived_or_shows_at_once() {
-        let mut session = sandbox();
-        let writes = Matcher { kind: Some(Kind::Write), ..Matcher::default() };
-        session.by_hand(false, |session| session.act(Act::Hold(writes)));
-        assert!(!session.playing(), "a hold shows at once");
-        put(&mut session, true, "milk");
-        let held: Vec<usize> = {
-            let messages = &session.recording().trace().messages;
-            (0..messages.len()).filter(|at| messages[*at].travel.is_none()).collect()
-        };
-        assert!(!held.is_empty());
-        session.by_hand(false, |session| session.act(Act::Release(writes)));
-        assert!(session.playing());
-        watch(&mut session);
-        let arrived =
-            held.iter().map(|at| session.recording().trace().messages[*at].fate.map(|fate| fate.position));
-        assert_eq!(Some(session.position()), arrived.max().flatten());
-        let here = session.position();
-        for act in [Act::Release(writes), Act::Crash(NodeId(1)), Act::Restart(NodeId(1)), Act::Heal] {
-            session.by_hand(false, |session| session.act(act));
-            assert!(!session.playing());
-        }
-        assert_eq!(session.position(), here + 4);
-    }
-
-    #[test]
-    fn a_workload_plays_to_its_end_in_bounded_time_and_what_is_done_meanwhile_happens_in_its_midst() {
-        let mut session = sandbox();
-        let reads = Ratio { numerator: 1, denominator: 2 };
-        let load = Workload { clients: 3, rate: 20, keys: 5, zipf: None, reads, lasts: Span::from_secs(10) };
-        session.by_hand(false, |session| session.act(Act::Workload(load)));
-        for _ in 0..100 {
-            session.frame(16.0);
-        }
-        let here = session.position();
-        session.finish();
-        session.by_hand(false, |session| session.act(Act::Crash(NodeId(1))));
-        assert_eq!((session.position(), session.playing()), (here + 1, true));
-        assert!(watch(&mut session) < 25_000.0);
-        assert_eq!(session.status(), "Paused: 200 requests of the workload have ended.");
-        let ended =
-            session.recording().trace().ops.iter().filter(|op| op.end_by(session.position()).is_some());
-        assert_eq!(ended.count(), 200);
-    }
-}
+mod tests;

@@ -30,7 +30,7 @@ impl Session {
         match via {
             // The choice may come from another run, on a larger ring.
             Via::Node(node) if node.index() < self.recording().setup().names.len() => Some(node),
-            Via::Replica | Via::Node(_) => self.offered(key),
+            Via::Replica | Via::Node(_) => self.of_the_task(key).or_else(|| self.offered(key)),
             Via::Any => {
                 let snapshot = self.snapshot();
                 let places = self.places(&snapshot);
@@ -58,6 +58,16 @@ impl Session {
         let places = self.places(&snapshot);
         let offered = snapshot.first_up(key, |node| places.is_home(node));
         offered.or_else(|| snapshot.plan.ring().preference(key, 1).first().copied())
+    }
+
+    /// The node that the lesson's task asks for this key, if it asks only one and that runs.
+    fn of_the_task(&self, key: &Key) -> Option<NodeId> {
+        let mut nodes = self.stop()?.1.deeds().filter_map(|deed| {
+            let Act::Operation(operation) = &deed.act else { return None };
+            (operation.key == *key).then_some(operation.via)
+        });
+        let first = nodes.next()?;
+        (nodes.all(|node| node == first) && self.snapshot().nodes.get(first.index())?.runs()).then_some(first)
     }
 
     /// The next of the running nodes that are wanted.

@@ -3,7 +3,7 @@
 use super::Session;
 use super::rescale;
 use ringside_core::ring::Placement;
-use ringside_sim::{Act, ConfigChange, Recording, Setup};
+use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
 
 /// One of the three numbers that act from the next request on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +76,7 @@ impl Session {
         let branches = self.branches().len();
         self.act(Act::Set(change));
         if self.branches().len() > branches {
-            said.push("the earlier future is kept as a branch".to_owned());
+            said.push("the earlier future is kept".to_owned());
         }
         self.say(format!("{}.", said.join("; ")));
     }
@@ -104,8 +104,9 @@ impl Session {
         if setup.names.len() == nodes as usize {
             return;
         }
-        let (scenario, lost) = rescale::nodes(self.recording().scenario(), nodes);
-        let lowered = scenario.setup.config.n < self.recording().setup().config.n;
+        let before = self.as_set();
+        let (scenario, lost) = rescale::nodes(&before, nodes);
+        let lowered = scenario.setup.config.n < before.setup.config.n;
         let n = scenario.setup.config.n;
         let nodes = if nodes == 1 { "1 node".to_owned() } else { format!("{nodes} nodes") };
         let kept = self.restart(nodes.clone(), Recording::new(scenario));
@@ -132,7 +133,7 @@ impl Session {
         if setup.vnodes == vnodes && !fixed {
             return;
         }
-        let mut scenario = self.recording().scenario().clone();
+        let mut scenario = self.as_set();
         if fixed {
             scenario.setup.placement = Placement::Random;
         }
@@ -144,7 +145,7 @@ impl Session {
 
     /// Starts the run again with another seed, and keeps the old run.
     pub(crate) fn set_seed(&mut self, seed: u64) {
-        let mut scenario = self.recording().scenario().clone();
+        let mut scenario = self.as_set();
         scenario.setup.seed = seed;
         let kept = self.restart(format!("seed {seed}"), Recording::new(scenario));
         self.say(format!("A new run with seed {seed}{kept}."));
@@ -152,24 +153,35 @@ impl Session {
 
     /// Starts the run again with another setting that is fixed for a whole run, and keeps the old run.
     pub(crate) fn begin_with(&mut self, name: &str, word: &str, change: impl FnOnce(&mut Setup)) {
-        let mut scenario = self.recording().scenario().clone();
+        let mut scenario = self.as_set();
         change(&mut scenario.setup);
         let (nodes, most) = (scenario.setup.names.len(), scenario.setup.placement.most_members());
         if nodes > most as usize {
             return self.say(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
         }
-        if scenario.setup == *self.recording().setup() {
+        if scenario.setup == self.as_set().setup {
             return;
         }
         let kept = self.restart(word.to_owned(), Recording::new(scenario));
         self.say(format!("A new run with {name}: {word}{kept}."));
     }
 
+    /// The scenario for a new run. It keeps the settings and the network that are in force, unless it has steps: these
+    /// rely on its own.
+    fn as_set(&self) -> Scenario {
+        let mut scenario = self.recording().scenario().clone();
+        if scenario.steps.is_empty() {
+            let now = self.snapshot();
+            (scenario.setup.config, scenario.setup.network) = (now.config.clone(), now.network.clone());
+        }
+        scenario
+    }
+
     /// Puts a new run on the page. Returns the words that the old run is kept, if there is anything in it.
     fn restart(&mut self, name: String, recording: Recording) -> &'static str {
         self.playing = false;
         let old = self.branch();
-        let kept = if old.is_empty() { "" } else { "; the old run is kept as a branch" };
+        let kept = if old.is_empty() { "" } else { "; the old run is kept" };
         let (id, position, now, changes) = (old.id, old.position, old.now, old.changes);
         let parent = super::branch::Parent { id, position, now, acts: 0, changes };
         self.add_branch(name, recording);
@@ -177,5 +189,22 @@ impl Session {
         self.generation += 1;
         self.begin();
         kept
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringside_sim::{NetworkChange, Ratio};
+
+    #[test]
+    fn a_new_ring_keeps_what_was_set_by_hand() {
+        let mut session = Session::new(Scenario::default());
+        let loss = Ratio { numerator: 1, denominator: 10 };
+        session.set_r_and_w(1, 3);
+        session.act(Act::Network(NetworkChange { loss: Some(loss), ..NetworkChange::default() }));
+        session.set_nodes(6);
+        let Setup { config, network, names, .. } = session.recording().setup();
+        assert_eq!((names.len(), config.r, config.w, network.loss), (6, 1, 3, loss));
     }
 }

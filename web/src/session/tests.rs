@@ -377,7 +377,7 @@ fn runs_in_which_nothing_happened_are_for_undo_and_no_list() {
     assert_eq!(listed(&session), ["first run", "1 node"]);
     session.ask(put("cart", "milk"));
     session.set_seed(7);
-    assert!(session.status().ends_with("the old run is kept as a branch."), "{}", session.status());
+    assert!(session.status().ends_with("the old run is kept."), "{}", session.status());
     assert_eq!(listed(&session), ["first run", "1 node", "seed 7"]);
     for nodes in [1, 1, 3, 4, 5] {
         session.undo();

@@ -46,7 +46,7 @@ pub(super) fn Exhibit() -> Html {
         <section class="exhibit" aria-label={about.name()} tabindex="0">
             <h2>{ about.name() }</h2>
             if spoils {
-                <p class="quiet">{ "Answer first: what the replicas hold is shown here afterwards." }</p>
+                <p class="quiet">{ "Answer first: the history of the versions is shown here afterwards." }</p>
             } else {
                 <div class="tab-panel">{ view }</div>
             }

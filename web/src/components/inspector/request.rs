@@ -96,7 +96,7 @@ fn facts(view: &View<'_>, op: &Op) -> Html {
                 <dt>{ "outcome" }</dt><dd>{ outcome }</dd>
                 if let Some(error) = error { <dt>{ "told" }</dt><dd>{ error }</dd> }
                 if let Some((dot, _)) = dot {
-                    <dt>{ "version" }</dt><dd><code class="version">{ text::dot(view, dot) }</code></dd>
+                    <dt>{ "version" }</dt><dd><code class="version" title={ringside_scene::legend::VERSION}>{ text::dot(view, dot) }</code></dd>
                 }
                 if op.kind.is_write() {
                     <dt>{ "context" }</dt><dd>{ context(view, op) }</dd>
@@ -124,7 +124,7 @@ pub(super) fn values(view: &View<'_>, siblings: &Siblings) -> Html {
         html! {
             <span class="stored">
                 <code>{ text::content(&version.content) }</code>{ " " }
-                <code class="version">{ text::dot(view, version.dot) }</code>
+                <code class="version" title={ringside_scene::legend::VERSION}>{ text::dot(view, version.dot) }</code>
             </span>
         }
     };

@@ -1,0 +1,102 @@
+//! The legend of the ring: each mark beside its meaning. The ring's own functions draw the marks.
+
+use crate::mark::{Ink, Lettering, Mark, Point, cross};
+use crate::{Size, messages, node, part, values};
+use ringside_core::{Kind, NodeId};
+use std::f64::consts::FRAC_PI_2;
+
+/// The size of each sign.
+pub const SIGN: Size = Size { width: 44.0, height: 26.0 };
+/// The meaning of a version's name.
+pub const VERSION: &str =
+    "A version: D:1 is the first write that node D coordinated. D′ is D after a restart.";
+
+const MIDDLE: Point = Point::new(SIGN.width / 2.0, SIGN.height / 2.0);
+/// The node that stands for all.
+const NODE: NodeId = NodeId(0);
+
+/// A sign and its meaning.
+pub type Entry = (Vec<Mark>, &'static str);
+
+/// All entries, under their headings.
+#[must_use]
+pub fn groups() -> [(&'static str, Vec<Entry>); 3] {
+    [("Ring and nodes", of_nodes()), ("Values", of_values()), ("Messages", of_messages())]
+}
+
+fn of_nodes() -> Vec<Entry> {
+    let disc = |radius| Mark::circle(MIDDLE, radius).fill(Ink::Node(NODE)).line_of(Ink::Rim, 1.0);
+    let half = |start, outer| vec![disc(7.0), part::half(MIDDLE, (9.0, outer), start)];
+    let arc = |node, start| {
+        Mark::arc(MIDDLE.moved(0.0, 38.0), 40.0, start, 0.42).line_of(Ink::Node(NodeId(node)), 6.0)
+    };
+    let mut down = Vec::new();
+    node::hollow(NODE, (MIDDLE, 10.0), &mut down);
+    node::slash((MIDDLE, 10.0), &mut down);
+    vec![
+        (
+            vec![arc(0, -0.44), arc(1, 0.02)],
+            "Ranges of keys, coloured as their first replica. The next replicas follow clockwise.",
+        ),
+        (half(-FRAC_PI_2, 12.0), "Acked the put."),
+        (half(FRAC_PI_2, 12.0), "Answered the get."),
+        (half(-FRAC_PI_2, 10.2), "Thin: came too late to count."),
+        (vec![disc(5.0)], "Small: has no copy of the key."),
+        (down, "Down."),
+    ]
+}
+
+fn of_values() -> Vec<Entry> {
+    let letters = Lettering::plain(12.0).mono();
+    let chip = |newest, hint| {
+        let mut marks = Vec::new();
+        values::chip(MIDDLE, (19.0, 9.0), ("milk", newest, hint), letters, &mut marks);
+        marks
+    };
+    vec![
+        (chip(true, false), "The newest value. Two side by side are siblings."),
+        (chip(false, false), "An older value, or nothing yet."),
+        (chip(true, true), "A hint, kept for another node."),
+        (vec![Mark::text(MIDDLE, "D:1", letters, Ink::Text)], VERSION),
+    ]
+}
+
+fn of_messages() -> Vec<Entry> {
+    let kinds = [
+        (Kind::Write, "A write."),
+        (Kind::WriteAck, "An ack."),
+        (Kind::Read, "A read."),
+        (Kind::ReadReply, "The reply to a read."),
+        (Kind::Forward, "A forwarded request."),
+        (Kind::Repair, "A read repair."),
+        (Kind::Hint, "A hint on its way home, or hashes to compare."),
+        (Kind::Gossip, "Gossip."),
+        (Kind::Transfer, "Keys for their new owner."),
+        (Kind::Collect, "A tombstone to collect."),
+    ];
+    let mut all = Vec::from(kinds.map(|(kind, meaning)| (dot(kind), meaning)));
+    all.push((messages::bars(MIDDLE.moved(-2.5, 0.0)).into(), "Held back."));
+    all.push((cross(MIDDLE, 5.0, Ink::Text, 1.0).into(), "Lost."));
+    all
+}
+
+fn dot(kind: Kind) -> Vec<Mark> {
+    let mut marks = Vec::new();
+    messages::form(kind, MIDDLE, FRAC_PI_2, 6.5, Ink::Text, &mut marks);
+    marks
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_kind_of_message_is_explained_and_no_sign_means_two_things() {
+        let signs: Vec<Vec<Mark>> =
+            groups().into_iter().flat_map(|(_, all)| all).map(|(sign, _)| sign).collect();
+        for kind in Kind::ALL {
+            assert!(signs.contains(&dot(kind)), "{kind:?}");
+        }
+        assert!(signs.iter().enumerate().all(|(at, sign)| !signs[..at].contains(sign)));
+    }
+}
