@@ -137,7 +137,8 @@ fn beside(
     let place = places.into_iter().flatten().find(free);
     let Some(at) = place else { return };
     // The band may push the words between two nodes. A line then says whose they are.
-    if (at.x - disc.x).abs() > half {
+    let as_near = |other: NodeId| other != node && layout.node(other).distance(at) < disc.distance(at) * 1.3;
+    if (at.x - disc.x).abs() > half && view.setup().nodes().any(as_near) {
         let end = at.moved((disc.x - at.x).signum() * half * 0.2, (disc.y - at.y).signum() * (tall + 2.0));
         let rim = disc.towards(end, (layout.edge() + 1.0) / disc.distance(end));
         marks.push(Mark::line(rim, end).line_of(Ink::Muted, 1.0));

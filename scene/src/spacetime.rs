@@ -312,7 +312,8 @@ fn downs(view: &View<'_>, chart: &Chart, marks: &mut Vec<Mark>) -> Vec<Mark> {
         marks.push(Mark::line(Point::new(left, y), Point::new(right, y)).line_of(Ink::Hair, 1.4));
         // The words stand at the end of the stretch, since messages are often lost at its beginning, and clear of
         // folded stretches.
-        let told = format!("{what} since {from}");
+        // In a short stretch the longer words would lie on those messages.
+        let told = if right - left < 260.0 { what.to_owned() } else { format!("{what} since {from}") };
         let lettering = Lettering::plain(12.0).halo().anchor(Anchor::End);
         let room = lettering.width(&told) + 8.0;
         let mut end = right - 8.0;

@@ -210,6 +210,10 @@ pub(crate) fn fitting(holding: &Holding, lettering: &Lettering, widest: f64) -> 
         let width = told.chars().count() as f64 * letter + PAD;
         return vec![(told, !holding.behind, width)];
     }
+    // A short sibling leaves its room to a longer one.
+    let cells: usize = holding.versions.iter().map(|(told, _)| text::cells(told)).sum();
+    let whole = cells as f64 * letter + count as f64 * (PAD + 3.0) - 3.0 <= widest;
+    let letters = if whole { cells } else { letters };
     // Siblings that begin alike are told apart by their ends.
     let alike = matches!(&holding.versions[..], [one, other] if clipped(&one.0, letters) == clipped(&other.0, letters));
     let reversed = |told: &str| told.chars().rev().collect::<String>();

@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 
-use brotli::enc::BrotliEncoderParams;
 use ringside_tests::browser::{Browser, Site, dist};
 
 /// Bytes of all that a visit ever fetches, as brotli sends them.
@@ -43,7 +43,7 @@ fn budget<'a>(folder: &Path, what: &str, names: impl IntoIterator<Item = &'a str
     let mut sum = 0;
     for name in names {
         let bytes = fs::read(folder.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let size = compressed(&bytes);
+        let size = compressed(&folder.join(name));
         println!("{size:>9}  of {:>9}  {name}", bytes.len());
         sum += size;
     }
@@ -54,10 +54,11 @@ fn budget<'a>(folder: &Path, what: &str, names: impl IntoIterator<Item = &'a str
     sum <= allowed
 }
 
-/// The size in bytes under brotli at its best, as a static host keeps it.
-fn compressed(bytes: &[u8]) -> usize {
-    let mut out = Vec::new();
-    let params = BrotliEncoderParams { quality: 11, lgwin: 22, size_hint: bytes.len(), ..Default::default() };
-    brotli::BrotliCompress(&mut &*bytes, &mut out, &params).expect("memory does not fail");
-    out.len()
+/// The size in bytes under brotli at its best, as a static host keeps it. Node.js has the reference encoder. The crate
+/// `brotli` is generic, so it would run unoptimised here and take four times as long.
+fn compressed(file: &Path) -> usize {
+    let script = "String(zlib.brotliCompressSync(fs.readFileSync(process.argv[1])).length)";
+    let said = Command::new("node").args(["--print", script]).arg(file).output().expect("Node.js runs");
+    let size = String::from_utf8_lossy(&said.stdout).trim().parse();
+    size.unwrap_or_else(|_| panic!("{}: {}", file.display(), String::from_utf8_lossy(&said.stderr)))
 }

@@ -25,7 +25,7 @@ fn lessons() -> Vec<(&'static str, Scenario, Lesson)> {
 fn tab_to(visit: &Visit, name: &str) {
     /// The side of the focus on which the button with that text lies: -1, 1, or 0 for neither.
     const SIDE: &str =
-        "const buttons = [...document.querySelectorAll('.lesson button')], focus = document.activeElement;
+        "const buttons = [...document.querySelectorAll('.lesson button:not([aria-label])')], focus = document.activeElement;
         const button = buttons.find((button) => button.textContent.trim() === arguments[0]);
         if (!button || button === focus) return 0;
         return focus.compareDocumentPosition(button) & Node.DOCUMENT_POSITION_PRECEDING ? -1 : 1;";

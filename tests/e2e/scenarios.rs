@@ -112,7 +112,7 @@ fn what_a_visitor_puts_into_a_scenario_stays_in_a_branch() {
     visit.type_request("cart", "bread");
     page.button("Put").click();
     visit.wait_moment("the put is an event of its own", |now| now.event >= 13 && now.of != whole);
-    page.status().wait_text("branch");
+    page.status().wait_text("run is kept");
     assert_eq!(page.combobox("Branches").options().len(), 2);
     visit.to_end();
     page.button("Undo").click();

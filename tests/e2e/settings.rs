@@ -95,7 +95,7 @@ fn another_ring_is_a_new_run_and_the_old_one_is_kept() {
     page.slider("Nodes").set_value("7");
     visit.wait_moment("the new run is at its beginning", |now| now.event == 0);
     page.status().wait_text("7 nodes");
-    page.status().wait_text("branch");
+    page.status().wait_text("run is kept");
     assert_eq!(page.get("group", "Nodes").all("button").count(), 7);
     assert_eq!(page.combobox("Branches").options().len(), 2);
 

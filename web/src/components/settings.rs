@@ -75,7 +75,7 @@ pub(super) fn Settings() -> Html {
     };
     html! {
         <section class="settings panel" aria-label="Settings">
-            { heading(!levels && session.lesson().is_some()) }
+            if !levels && session.lesson().is_some() { <BelowLesson/> } else { <h2>{ "Quorum" }</h2> }
             <div class={if levels { "levels" } else { "quorum" }}>
                 if setup.centres.is_empty() {
                     { slider("N", "copies of a key", most, config.n, quorum(Quorum::N)) }
@@ -112,18 +112,31 @@ pub(super) fn Settings() -> Html {
     }
 }
 
-/// The heading of the sliders. Below a lesson the table of R and W is out of sight, so a button leads to it.
-fn heading(to_table: bool) -> Html {
-    let onclick = Callback::from(|_: MouseEvent| {
-        let document = web_sys::window().and_then(|window| window.document());
-        if let Some(table) = document.and_then(|document| document.query_selector(".quorum-table").ok()?) {
-            table.scroll_into_view();
-        }
-    });
+/// The heading of the sliders below a lesson. The table of R and W is out of sight there, so a button gives it the
+/// lesson's room (static/lesson.css).
+#[function_component]
+fn BelowLesson() -> Html {
+    let (open, head) = (use_state_eq(|| false), use_node_ref());
+    {
+        let head = head.clone();
+        use_effect_with(*open, move |open| {
+            if let Some(head) = head.cast::<web_sys::Element>().filter(|_| *open) {
+                head.scroll_into_view();
+            }
+        });
+    }
+    {
+        // The next step needs its room again.
+        let open = open.clone();
+        let step = use_page().session().lesson_step();
+        use_effect_with(step, move |_| open.set(false));
+    }
+    let expanded = open.to_string();
+    let onclick = Callback::from(move |_: MouseEvent| open.set(!*open));
     html! {
-        <div class="quorum-head">
+        <div class="quorum-head" ref={head}>
             <h2>{ "Quorum" }</h2>
-            if to_table { <button type="button" {onclick}>{ "Which R and W?" }</button> }
+            <button type="button" aria-expanded={expanded} {onclick}>{ "Which R and W?" }</button>
         </div>
     }
 }
