@@ -50,4 +50,4 @@ addEventListener("message", async ({ source, data }) => {
 for (const event of EVENTS) player.addEventListener(event, ({ detail }) => tell({ event, detail }));
 addEventListener("hashchange", read);
 read();
-document.body.append(player);
+if (customElements.get("ringside-player")) document.body.replaceChildren(player);

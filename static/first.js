@@ -17,3 +17,14 @@ addEventListener("click", ({ target }) => {
   ringsidePressed = button;
   document.querySelector("#first .sentence")?.replaceChildren("One moment: the simulator is loading …");
 });
+
+// boot.js tells of every failure but its own absence. It has begun before the document is loaded.
+addEventListener("load", () => {
+  if (globalThis.ringsideJudges) return;
+  document.documentElement.dataset.state = "failed";
+  const note = Object.assign(document.createElement("p"), { className: "failure" });
+  note.setAttribute("role", "alert");
+  const reload = Object.assign(document.createElement("button"), { textContent: "Reload", onclick: () => location.reload() });
+  note.append("Ringside could not start here: a script did not load. ", reload);
+  document.body.prepend(note);
+});

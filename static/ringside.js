@@ -109,7 +109,10 @@ const fetched = async (name, options) => {
 const drawn = (file) => {
   // The document's policy may forbid the figure's own styles; the sheets of this element replace them.
   const figure = new DOMParser().parseFromString(file.replace(/<style>.*?<\/style>/s, ""), "image/svg+xml").documentElement;
-  if (!figure.matches("svg.figure")) throw new Error("this is no figure of Ringside");
+  if (!figure.matches("svg.figure, svg[role=img][viewBox]")) {
+    throw new Error("This file is no figure of Ringside: `ringside render` writes one.");
+  }
+  figure.classList.add("figure");
   for (const element of [figure, ...figure.querySelectorAll("*")]) {
     if (!/^(svg|title|g|path|circle|rect|text)$/.test(element.localName)) element.remove();
     for (const { name } of [...element.attributes]) if (/^on|href$/i.test(name)) element.removeAttribute(name);
@@ -291,9 +294,11 @@ class Player extends HTMLElement {
         const [answer] = await Promise.all([file, fits()]);
         const figure = drawn(await answer.text());
         signal.throwIfAborted();
-        const { lead, rest, position, events, at } = figure.dataset;
-        setting.textContent = figure.dataset.setting;
-        if (name) open.href += `&at=${at}ms`;
+        // The picture of a view other than ring and cluster has only a title.
+        const { lead = "", rest = figure.querySelector("title")?.textContent ?? "" } = figure.dataset;
+        const { position = 0, events = 1, at = 0 } = figure.dataset;
+        setting.textContent = figure.dataset.setting ?? "";
+        if (name) open.href += `&at=${this.getAttribute("at") ?? `${at}ms`}`;
         this.#place(position, events, at);
         this.#say(lead, rest);
         drawing.replaceChildren(figure);
@@ -345,7 +350,8 @@ class Player extends HTMLElement {
   // Tells visitors that something failed. Scripts get a rejected promise.
   #fail({ name, message }) {
     if (name === "AbortError") return;
-    if (this.#parts) this.#say("That did not work.", message);
+    // A request that gets no answer at all fails with a TypeError.
+    if (this.#parts) this.#say("That did not work.", name === "TypeError" ? `Play tries again. ${message}` : message);
     this.#tell("error", { message });
   }
 

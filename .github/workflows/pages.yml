@@ -14,6 +14,11 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    permissions:
+      contents: read
+
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -36,7 +41,7 @@ jobs:
           path: dist
 
   publish:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

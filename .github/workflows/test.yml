@@ -1,8 +1,8 @@
 name: Test
 
 on:
-  push:
-    branches: [main]
+  # pages.yml calls this on each push to main.
+  workflow_call:
   pull_request:
 
 permissions:

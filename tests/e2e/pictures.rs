@@ -1,6 +1,7 @@
 //! Pictures of a moment, saved from the page.
 
 use super::visit::{Visit, text};
+use ringside_tests::browser::{Site, dist};
 use serde_json::json;
 
 #[test]
@@ -41,4 +42,24 @@ fn every_view_is_saved_as_svg_and_png_under_the_name_of_its_scenario() {
     dialog.wait_text("no two hash trees have been compared yet");
     dialog.get("button", "Save SVG").wait_gone();
     page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_figure_that_embed_saves_is_of_the_chosen_view_and_stands_in_a_player() {
+    let visit = Visit::to("#s=stale-read&at=25ms");
+    let page = &visit.page;
+    page.execute("HTMLAnchorElement.prototype.click = function () { window.saved = this.href; }", &[]);
+    page.button("Embed").click();
+    page.get("dialog", "Embed").get("combobox", "View").choose("charts");
+    page.button("Save stale-read-25ms.svg").click();
+    let figure = text(&page.execute("return decodeURIComponent(saved.slice(saved.indexOf(',') + 1))", &[]));
+    let document = r#"<!doctype html><script type="module" src="ringside.js"></script>
+        <ringside-player scenario="stale-read" view="charts" figure="own.svg"></ringside-player>"#;
+    let site = Site::start(&dist(), &[("own.svg", &figure), ("own.html", document)]);
+    page.open_raw(&site.url("own.html"));
+    let shown =
+        "document.querySelector('ringside-player').shadowRoot.textContent.includes('Puts answered within')";
+    page.wait_until("the charts stand there", shown);
+    assert!(!site.asked().iter().any(|name| name.ends_with(".wasm")));
 }

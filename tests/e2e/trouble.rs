@@ -147,3 +147,17 @@ fn a_press_before_the_wasm_is_acknowledged_at_once_and_done_later() {
     page.get("group", "Marks of the ring").wait();
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_script_that_does_not_come_is_told_on_the_page_and_in_a_frame() {
+    let site = Site::start(&dist(), &[]);
+    let page = Browser::start();
+    site.withhold("boot.js", usize::MAX);
+    page.open_raw(&site.url(""));
+    page.all("alert").wait_text("a script did not load");
+    page.button("Reload").wait();
+    site.withhold("ringside.js", usize::MAX);
+    page.open_raw(&site.url("embed.html"));
+    page.get("link", "open Ringside").wait();
+}

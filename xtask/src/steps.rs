@@ -62,7 +62,7 @@ fn in_browser(tools: &mut Toolbox, report: &mut Report) -> Result<(), Failure> {
         run(tools.cargo(parity).args(["--", "-D", "warnings"]))
     })?;
     report.step("tests, wasm", || {
-        for package in [&["ringside-tests", "--test", "parity"][..], &["ringside-web"]] {
+        for package in [["ringside-tests", "--test", "parity"], ["ringside-web", "--test", "page"]] {
             let all = ["test", "--locked", "--target", WASM, "-p"];
             run(tools.cargo(all).args(package).env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TEST_SECONDS))?;
         }

@@ -61,8 +61,11 @@ pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
         if let Some(name) = site.name {
             let (left, bottom) = (site.frame.left + 5.0, site.frame.bottom - 5.0);
             let right = site.racks.first().map_or(left + 54.0, |rack| rack.frame.left - 4.0).min(left + 60.0);
-            let frame = Frame { left, top: bottom - floor.button, right, bottom };
-            handles.extend(power(view, name.to_owned(), &site.nodes, (frame, true)));
+            // In a low data centre a word would cover the name.
+            let has_word = bottom - floor.button >= site.frame.top + floor.small * 1.7;
+            let top = if has_word { bottom - floor.button } else { site.frame.top + 2.0 };
+            let frame = Frame { left, top, right, bottom };
+            handles.extend(power(view, name.to_owned(), &site.nodes, (frame, has_word)));
         }
         for rack in &site.racks {
             let (Some(name), Some(place)) = (rack.name, switch(floor, rack)) else { continue };

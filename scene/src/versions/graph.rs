@@ -153,6 +153,9 @@ fn cell(view: &View<'_>, place: Point, (node, counter): (NodeId, u64), rim: Stro
     let corners = [(0.0, 0.0), (right, 0.0), (right, low), (0.0, low)].map(|(x, y)| place.moved(x, y));
     marks.push(Mark::polygon(&corners).fill(Ink::Node(node)).stroke(rim));
     let mut number: String = view.name(node).chars().take(NAME).collect();
+    if number.ends_with(|letter: char| letter.is_ascii_digit()) {
+        number.push(':');
+    }
     number.push_str(&if counter > 99 { "…".to_owned() } else { counter.to_string() });
     let size = if number.chars().count() > 3 { 9.0 } else { 11.0 };
     let letters = Lettering::plain(size).bold();

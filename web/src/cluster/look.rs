@@ -152,7 +152,7 @@ fn element(view: &View<'_>, picture: Picture, room: Size, palette: Palette) -> S
 
 /// The marks of a view. The space-time diagram shows the whole run, so that it stands still during play. A run of too
 /// many events to tell their lines apart is shown in part.
-fn draw(view: &View<'_>, picture: Picture, size: Size) -> Result<(Vec<Mark>, Size), String> {
+pub(crate) fn draw(view: &View<'_>, picture: Picture, size: Size) -> Result<(Vec<Mark>, Size), String> {
     /// The number of events whose lines can be told apart.
     const FEW: u64 = 120;
     let known = view.recording.len();

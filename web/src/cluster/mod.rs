@@ -10,6 +10,8 @@ mod play;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use look::draw;
+
 use crate::scenarios;
 use crate::session::clock::Speed;
 use crate::session::units::Unit;

@@ -3,20 +3,22 @@
 use super::clipboard::copied;
 use super::controls::List;
 use super::dialog::Dialog;
+use super::request::sentence;
 use super::saving::save;
 use crate::hooks::{Page, use_page};
 use crate::judges;
+use crate::session::Session;
 use crate::state::embed::{Embedded, block};
 use crate::state::{Depth, UiAction, file_name, share};
 use ringside_scene::pictures::Picture;
-use ringside_scene::{Selection, View, figure};
+use ringside_scene::{Selection, View, figure, narrate, svg};
 use ringside_sim::share::acts_to_bytes;
 use web_sys::{HtmlIFrameElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The views of an embed.
-const VIEWS: [&str; 4] = ["ring", "cluster", "spacetime", "both"];
+const VIEWS: [&str; 8] = ["ring", "cluster", "spacetime", "both", "merkle", "members", "versions", "charts"];
 /// The controls of an embed; the first is the default.
 const CONTROLS: [&str; 3] = ["transport", "full", "none"];
 
@@ -50,6 +52,8 @@ pub(super) fn Embed() -> Html {
     {
         let (toml, page) = (toml.setter(), page.clone());
         use_effect_with((), move |()| {
+            // Snippets and figure are of one moment.
+            page.handle.change(Session::pause);
             let (scenario, acts) = {
                 let session = page.session();
                 let recording = session.recording();
@@ -86,18 +90,6 @@ pub(super) fn Embed() -> Html {
         });
         html! { <label class="setting"><span aria-hidden="true">{ name }</span><List {name} {options} {value} {choose}/></label> }
     };
-    let save_figure = {
-        let (page, name) = (page.clone(), run.file.clone());
-        let picture = if *view == Picture::Cluster.name() { Picture::Cluster } else { Picture::Ring };
-        Callback::from(move |_: MouseEvent| {
-            let title = page.session().recording().scenario().title.clone();
-            // As the player will show it: without what is selected on this page.
-            let plain = Selection::default();
-            let figure = page
-                .with_view(|view| figure::document(&View { selection: &plain, ..*view }, picture, &title));
-            save(&figure, "image/svg+xml", &name);
-        })
-    };
     let preview = preview(&run);
     html! {
         <Dialog class="embed" name="Embed" title="This run in your document" {closed}>
@@ -107,17 +99,37 @@ pub(super) fn Embed() -> Html {
                 { choice("View", &VIEWS, &view) }
                 { choice("Controls", &CONTROLS, &controls) }
             </div>
-            if run.needs_file() {
-                <p class="embed-file">
-                    <span>{ "The figure of this moment is a file. It goes beside your document." }</span>
-                    <button type="button" onclick={save_figure}>{ format!("Save {}", run.file) }</button>
-                </p>
-            }
+            if run.needs_file() { { figure_file(&page, &run, &view) } }
             <Snippet name="Element" about="For pages that may have scripts." text={run.element()}/>
             <Snippet name="Frame" about={if run.needs_file() { "Where scripts are not allowed. Until the click it shows the beginning." } else { "Where scripts are not allowed." }} text={run.frame()}/>
             <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={run.markdown()}/>
-            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={(*toml).clone()}/>
+            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script. It has no figure until the click." text={(*toml).clone()}/>
         </Dialog>
+    }
+}
+
+/// The button that saves the figure of this view, or the reason why there is none. That of `both` is the ring.
+fn figure_file(page: &Page, run: &Embedded, view: &str) -> Html {
+    let picture = Picture::named(view).unwrap_or(Picture::Ring);
+    let drawn = page.with_view(|view| {
+        // As the player will show it: without what is selected on this page.
+        let view = View { selection: &Selection::default(), ..*view };
+        if matches!(picture, Picture::Ring | Picture::Cluster) {
+            return Ok(figure::document(&view, picture, &run.title));
+        }
+        let (marks, size) = crate::cluster::draw(&view, picture, picture.size())?;
+        Ok::<_, String>(svg::for_both_themes(&marks, size, &narrate::lately(&view).whole()))
+    });
+    let (figure, name) = match drawn {
+        Ok(figure) => (figure, run.file.clone()),
+        Err(why) => return html! { <p class="embed-file">{ sentence(&why) }</p> },
+    };
+    let onclick = Callback::from(move |_: MouseEvent| save(&figure, "image/svg+xml", &name));
+    html! {
+        <p class="embed-file">
+            <span>{ "The figure of this moment is a file. It goes beside your document." }</span>
+            <button type="button" {onclick}>{ format!("Save {}", run.file) }</button>
+        </p>
     }
 }
 

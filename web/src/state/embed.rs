@@ -11,7 +11,7 @@ pub(crate) struct Embedded {
     pub(crate) title: String,
     /// The name of its figure, where that is a file to be saved.
     pub(crate) file: String,
-    /// The view to show; `None` for the ring.
+    /// The view to show; `None` for the scenario's usual one.
     pub(crate) view: Option<&'static str>,
     /// The controls to show; `None` for the usual ones.
     pub(crate) controls: Option<&'static str>,
@@ -65,18 +65,18 @@ impl Embedded {
         format!("[![{title}]({})]({}{})", self.figure(), self.base, self.fragment)
     }
 
-    /// The address of the figure. The page hosts one for each built-in scenario; for any other run or moment it is a
+    /// The address of the figure. The page hosts one for each built-in scenario; for any other run, moment or view it is a
     /// file to be saved beside the document.
     pub(crate) fn figure(&self) -> String {
         match self.named() {
-            Some((name, None)) => format!("{}figures/{name}.svg", self.base),
+            Some((name, _)) if !self.needs_file() => format!("{}figures/{name}.svg", self.base),
             _ => self.file.clone(),
         }
     }
 
     /// Whether the figure is a file that has to be saved.
     pub(crate) fn needs_file(&self) -> bool {
-        !matches!(self.named(), Some((_, None)))
+        self.view.is_some() || !matches!(self.named(), Some((_, None)))
     }
 
     /// The built-in scenario and the moment, if the fragment holds nothing else.
@@ -125,6 +125,8 @@ mod tests {
         assert!(run.element().ends_with(element), "{}", run.element());
         assert_eq!(run.figure(), "stale-read-23ms.svg", "the hosted figure shows another moment");
         let begin = embedded("#s=stale-read");
+        let diagram = Embedded { view: Some("spacetime"), ..begin.clone() };
+        assert_eq!(diagram.figure(), "stale-read-23ms.svg", "the hosted figure shows another view");
         assert_eq!(
             begin.markdown(),
             "[![A \"stale\" read](https://example.org/ringside/figures/stale-read.svg)](https://example.org/ringside/#s=stale-read)"
