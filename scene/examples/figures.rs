@@ -16,7 +16,7 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The scenario that a first visit opens; `web/build.rs` has the same.
+/// The scenario that a first visit opens; `web/src/scenarios.rs` has the same.
 const FIRST: &str = "playground";
 
 fn main() -> Result<(), Box<dyn Error>> {

@@ -1,12 +1,11 @@
 //! The scenarios that can be opened by name.
 
+use std::sync::LazyLock;
+
 use ringside_sim::{Scenario, scenario};
 
-/// Name, title, and the number among the lessons or 0.
-type Built = (&'static str, &'static str, u32);
-
-include!(concat!(env!("OUT_DIR"), "/built.rs"));
-
+/// What a first visit opens.
+pub(crate) const FIRST: &str = "playground";
 /// Scenarios with a higher number have stops, but are no part of the course.
 const LAST_OF_THE_COURSE: u32 = 60;
 /// The prefix of puzzle names.
@@ -36,6 +35,16 @@ pub(crate) struct Entry {
 }
 
 impl Entry {
+    /// Reads only the two lines that the list needs: parsing every file would delay a first visit. A test compares the
+    /// result with the parser's.
+    fn of(name: &'static str, file: &'static str) -> Self {
+        let value = |text: &'static str, key| text.lines().find_map(|line| line.strip_prefix(key));
+        let title = value(file, "title = ").map_or(name, |title| title.trim_matches('"'));
+        let number =
+            file.split_once("\n[lesson]").and_then(|(_, lesson)| value(lesson, "number = ")?.parse().ok());
+        Self { name, title, number: number.filter(|number| *number <= LAST_OF_THE_COURSE).unwrap_or(0) }
+    }
+
     /// The name of its group.
     fn group(&self) -> &'static str {
         match TOPICS.iter().find(|(_, numbers)| numbers.contains(&self.number)) {
@@ -62,24 +71,18 @@ impl Entry {
 }
 
 /// All scenarios: lessons first, in the order of their numbers.
-fn entries() -> Vec<Entry> {
-    let entry = |&(name, title, number): &Built| Entry {
-        name,
-        title,
-        number: if number > LAST_OF_THE_COURSE { 0 } else { number },
-    };
-    BUILT.iter().map(entry).collect()
-}
+static ENTRIES: LazyLock<Vec<Entry>> =
+    LazyLock::new(|| scenario::BUILTIN.iter().map(|(name, file)| Entry::of(name, file)).collect());
 
 /// How many lessons there are.
 fn lessons() -> u32 {
-    entries().iter().filter(|entry| entry.is_lesson()).map(|entry| entry.number).max().unwrap_or(0)
+    ENTRIES.iter().filter(|entry| entry.is_lesson()).map(|entry| entry.number).max().unwrap_or(0)
 }
 
 /// The heading of a scenario that has stops: `Lesson 4 of 22`, `Puzzle`, or `Lesson` without a number for a visitor's
 /// own file.
 pub(crate) fn place(name: Option<&str>) -> String {
-    let entry = entries().into_iter().find(|entry| Some(entry.name) == name);
+    let entry = ENTRIES.iter().copied().find(|entry| Some(entry.name) == name);
     match entry {
         Some(entry) if entry.is_lesson() => {
             format!("Lesson {} of {}", entry.number, lessons())
@@ -91,7 +94,7 @@ pub(crate) fn place(name: Option<&str>) -> String {
 
 /// The lesson, or the puzzle, after the one of this number.
 pub(crate) fn lesson_after(number: u32) -> Option<Entry> {
-    entries().into_iter().find(|entry| entry.number > number)
+    ENTRIES.iter().copied().find(|entry| entry.number > number)
 }
 
 /// A group of the list: its name, and for each scenario in it its name in links and what the list says.
@@ -99,9 +102,9 @@ pub(crate) type Group = (&'static str, Vec<(String, String)>);
 
 /// The list, by groups.
 pub(crate) fn groups() -> Vec<Group> {
-    let all = entries();
     let of = |group| {
-        all.iter()
+        ENTRIES
+            .iter()
             .filter(|entry| entry.group() == group)
             .map(|entry| (entry.name.to_owned(), entry.label()))
             .collect()
@@ -116,9 +119,6 @@ pub(crate) fn groups() -> Vec<Group> {
 
 /// The built-in scenario of that name; `None` if there is no such one.
 pub(crate) fn open(name: &str) -> Option<Scenario> {
-    if name == FIRST {
-        return Scenario::from_encoded(FIRST_BYTES).ok();
-    }
     Scenario::parse(scenario::builtin(name)?).ok()
 }
 
@@ -132,12 +132,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_built_in_scenario_opens() {
-        for (name, text) in scenario::BUILTIN {
-            assert_eq!(open(name), Scenario::parse(text).ok(), "{name}");
+    fn every_entry_opens_and_has_the_title_and_number_of_its_file() {
+        for entry in ENTRIES.iter() {
+            let scenario = open(entry.name).expect(entry.name);
+            let number =
+                scenario.lesson.map(|lesson| lesson.number).filter(|number| *number <= LAST_OF_THE_COURSE);
+            assert_eq!((entry.title, entry.number), (scenario.title.as_str(), number.unwrap_or(0)));
         }
+        assert!(open(FIRST).is_some());
         assert_eq!(open("no-such-scenario"), None);
-        assert_eq!(FIRST, "playground");
     }
 
     #[test]
@@ -145,7 +148,7 @@ mod tests {
         let mut listed = TOPICS.map(|(_, numbers)| numbers).concat();
         listed.sort_unstable();
         let lessons: Vec<u32> =
-            entries().into_iter().filter(Entry::is_lesson).map(|entry| entry.number).collect();
+            ENTRIES.iter().copied().filter(Entry::is_lesson).map(|entry| entry.number).collect();
         assert_eq!(listed, lessons);
     }
 
@@ -156,7 +159,7 @@ mod tests {
         assert_eq!(groups.last().map(|(name, _)| *name), Some("More runs"));
         let all: Vec<&str> =
             groups.iter().flat_map(|(_, entries)| entries).map(|(name, _)| &**name).collect();
-        assert_eq!(all.len(), BUILT.len());
+        assert_eq!(all.len(), scenario::BUILTIN.len());
         let label = |name: &str| {
             groups
                 .iter()
@@ -166,8 +169,8 @@ mod tests {
         };
         assert_eq!(label("stale-read"), open("stale-read").map(|lesson| format!("4. {}", lesson.title)));
         assert_eq!(label("sandbox").as_deref(), Some("Sandbox"));
-        let all = entries();
-        let numbers: Vec<u32> = all.iter().map(|entry| entry.number).filter(|number| *number > 0).collect();
+        let numbers: Vec<u32> =
+            ENTRIES.iter().map(|entry| entry.number).filter(|number| *number > 0).collect();
         assert!(numbers.is_sorted(), "lessons, deeper ones, puzzles: {numbers:?}");
         for (at, number) in numbers.iter().enumerate() {
             assert_eq!(lesson_after(*number).map(|entry| entry.number), numbers.get(at + 1).copied());
