@@ -158,7 +158,7 @@ fn refused(refusal: Refusal, is_write: bool, setup: &Setup) -> String {
     match refusal {
         Refusal::TooFewThere { centre, have, need } => {
             let what = if is_write { "acks" } else { "replies" };
-            let centre = setup.centres.get(centre as usize).map_or("its data centre", |centre| &centre.name);
+            let centre = setup.centres.get(centre as usize).map_or("its datacenter", |centre| &centre.name);
             format!("unavailable: {have} of {need} {what} from {centre}")
         }
         Refusal::TooFewNodes { have, need } => format!("unavailable: {have} of {need} replicas"),

@@ -21,7 +21,7 @@ pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand
         let width = libm::sqrt(f64::from(*count)).min(7.0);
         marks.push(course.mark().line_of(Ink::Muted, width).faded(if links.len() <= 40 { 0.4 } else { 0.2 }));
     }
-    let told = format!("{} messages under way,", moving.len());
+    let told = format!("{} messages in flight,", moving.len());
     let at = layout.centre.moved(0.0, layout.orbit * 0.5);
     let lettering = Lettering::plain(layout.small).halo();
     marks.push(Mark::text(at, told, lettering, Ink::Text));

@@ -82,7 +82,7 @@ fn a_crowd_is_bundled_and_counted() {
                 |mark| if let Shape::Text { text, .. } = &mark.shape { Some(text.as_str()) } else { None },
             )
             .collect();
-        assert!(words.contains(&"300 messages under way,"), "{words:?}");
+        assert!(words.contains(&"300 messages in flight,"), "{words:?}");
         assert!(layer.marks.len() < 60, "{} marks", layer.marks.len());
     });
 }
