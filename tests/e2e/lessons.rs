@@ -1,10 +1,10 @@
 //! Lessons: each can be walked by keyboard alone, and what the page then says is done is what `ringside run` says is.
 
 use super::visit::{Visit, native, text};
+use ringside_sim::Scenario;
 use ringside_sim::check::lesson::walk;
 use ringside_sim::lesson::{Lesson, Stop};
 use ringside_sim::scenario::BUILTIN;
-use ringside_sim::{Recording, Scenario};
 use ringside_tests::browser::keys;
 
 /// Scenarios with a higher number have stops, but are no part of the course.
@@ -103,27 +103,6 @@ fn every_lesson_can_be_walked_by_keyboard_alone() {
         }
         assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{name}");
         assert_eq!(page.all("status").count(), 1, "{name}");
-        page.assert_no_errors();
-    }
-}
-
-#[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn what_is_done_is_what_the_command_line_says_at_every_step() {
-    let visit = Visit::to("#s=stale-read");
-    let page = &visit.page;
-    for (name, scenario, lesson) in lessons() {
-        visit.anew(&format!("#s={name}"));
-        let panel = page.region("Lesson");
-        // With nothing done by hand, nothing is done, whatever has happened.
-        visit.to_end();
-        page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
-        let mut bare = Recording::new(scenario.clone());
-        bare.run_to_end();
-        let said = ringside_sim::check::lesson::done(&bare, bare.len());
-        for ((number, stop), done) in lesson.stops.iter().enumerate().zip(said) {
-            panel.get("button", &step_name(&lesson, number, stop, done == Some(true))).wait();
-        }
         page.assert_no_errors();
     }
 }

@@ -80,18 +80,10 @@ fn playback_passes_through_the_views_and_shows_that_it_skips() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_lesson_shows_the_view_of_its_mechanism() {
-    let visit = Visit::to("");
-    for (lesson, view) in
-        [("anti-entropy", "Merkle trees"), ("siblings", "Versions"), ("who-says-it-is-down", "Gossip")]
-    {
-        visit.anew(&format!("#s={lesson}&stage=story"));
-        let steps = visit.page.get("list", "Steps");
-        let shows = |step: &String| {
-            steps.get("button", step).click();
-            visit.page.wait_until("it is there", "!document.querySelector('main').ariaBusy");
-            visit.page.region(view).exists()
-        };
-        assert!(steps.all("button").names().iter().any(shows), "no step of {lesson} shows {view}");
-    }
+    // The player's tests have the view of each stop.
+    let visit = Visit::to("#s=anti-entropy&stage=story");
+    let steps = visit.page.get("list", "Steps").all("button").names();
+    visit.page.button(&steps[1]).click();
+    visit.page.region("Merkle trees").wait();
     visit.page.assert_no_errors();
 }

@@ -61,7 +61,10 @@ impl Case {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::Given;
+    use crate::state::lesson::is_done;
     use ringside_core::NodeId;
+    use ringside_player::Session;
     use ringside_sim::Act;
     use ringside_sim::scenario::{BUILTIN, builtin};
 
@@ -87,6 +90,25 @@ mod tests {
                 assert_eq!(judged.judgements, recording.judge(position), "{name} at {position}");
                 assert_eq!(judged.breaches, check::breaches(&recording, recording.len()), "{name}");
                 assert_eq!(judged.tasks, check::lesson::done(&recording, position), "{name} at {position}");
+            }
+        }
+    }
+
+    #[test]
+    fn without_manual_actions_the_page_marks_the_tasks_that_the_command_line_does() {
+        for (name, text) in BUILTIN {
+            let recording = run(text);
+            let Some(lesson) = &recording.scenario().lesson else { continue };
+            let mut session = Session::new(recording.scenario().clone());
+            session.run_to_end();
+            session.go_to(recording.len());
+            let asked = session.question().expect("nothing is checked yet");
+            let answer = Bench::default().judge(&asked.scenario, &asked.acts, asked.length, asked.position);
+            session.answer(asked.moment, Ok(answer.unwrap()));
+            for (number, done) in check::lesson::done(&recording, recording.len()).into_iter().enumerate() {
+                assert_eq!(session.task_done(number), done, "{name}, stop {number}");
+                let marked = is_done(&session, &Given::default(), number, &lesson.stops[number]);
+                assert_eq!(marked == Some(true), done == Some(true), "{name}, stop {number}");
             }
         }
     }
