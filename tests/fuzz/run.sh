@@ -10,5 +10,5 @@ for option in level=4 inline-8bit-counters pc-table trace-compares; do
 done
 mkdir -p "corpus/$target" "artifacts/$target"
 # With --target, build scripts are not instrumented.
-exec cargo run --release --target host-tuple --bin "$target" -- "corpus/$target" -artifact_prefix="artifacts/$target/" \
+exec cargo run --locked --release --target host-tuple --bin "$target" -- "corpus/$target" -artifact_prefix="artifacts/$target/" \
   -max_total_time=900 -timeout=60 -rss_limit_mb=2048 -print_final_stats=1 "$@"

@@ -1,4 +1,4 @@
-//! A scenario file is rejected, or it runs and can be saved and shared.
+//! A scenario file is rejected, or it runs and is the same after it is saved or shared.
 #![no_main]
 
 use ringside_fuzz::{run, seed};
@@ -9,8 +9,8 @@ libfuzzer_sys::fuzz_target!(init: seed("scenario", seeds()), |bytes: &[u8]| chec
 
 fn check(bytes: &[u8]) {
     let Ok(scenario) = Scenario::from_bytes(bytes) else { return };
-    Scenario::parse(&scenario.to_toml()).expect("a saved scenario opens");
-    Scenario::from_encoded(&scenario.to_bytes()).expect("a shared scenario opens");
+    assert_eq!(Scenario::parse(&scenario.to_toml()).expect("a saved scenario opens"), scenario);
+    assert_eq!(Scenario::from_encoded(&scenario.to_bytes()).expect("a shared scenario opens"), scenario);
     run(scenario, Vec::new());
 }
 
