@@ -6,13 +6,13 @@ use crate::background::Background;
 use crate::failure::Failure;
 use crate::page;
 use crate::report::Report;
-use crate::tools::Toolbox;
+use crate::tools::{Toolbox, WASM};
 
-/// The target of the page.
-const WASM: &str = "wasm32-unknown-unknown";
-/// The packages that are compiled into the page.
-const IN_PAGE: [&str; 8] =
-    ["-p", "ringside-core", "-p", "ringside-sim", "-p", "ringside-scene", "-p", "ringside-web"];
+/// The packages with wasm tests, and those tests. One call of Cargo takes both, so their dependencies compile once.
+const WASM_TESTS: [&str; 8] =
+    ["-p", "ringside-web", "--test", "page", "-p", "ringside-tests", "--test", "parity"];
+/// The fuzz targets, which are outside the workspace.
+const FUZZ: &str = "--manifest-path=tests/fuzz/Cargo.toml";
 /// Seconds a wasm test binary may take: the default of 20 is short for a cold browser on a busy machine.
 const WASM_TEST_SECONDS: &str = "180";
 /// How many steps need no browser, and how many do.
@@ -32,14 +32,23 @@ pub(crate) fn test(tools: &mut Toolbox, quick: bool) -> Result<(), Failure> {
     // The page takes minutes on one core, so it is built beside the steps that need no page.
     let target = tools.root().join("target");
     let page = if quick { None } else { Some(Background::start("build", &target)?) };
-    report.step("format", || run(tools.cargo(["fmt", "--all", "--check"])))?;
+    if !quick {
+        report.step("browsers", Toolbox::browsers)?;
+    }
+    report.step("format", || {
+        run(tools.cargo(["fmt", "--all", "--check"]))?;
+        run(tools.cargo(["fmt", FUZZ, "--check"]))
+    })?;
     report.step("clippy, native", || {
         let all = ["clippy", "--locked", "--workspace", "--all-targets", "--", "-D", "warnings"];
-        run(tools.cargo(all))
+        run(tools.cargo(all))?;
+        // Without libFuzzer itself, which needs a C++ compiler.
+        run(tools.cargo(["clippy", "--locked", FUZZ, "--no-default-features", "--", "-D", "warnings"]))
     })?;
     report.step("clippy, wasm32", || {
-        let all = ["clippy", "--locked", "--target", WASM];
-        run(tools.cargo(all).args(IN_PAGE).args(["--", "-D", "warnings"]))
+        // Clippy also lints the packages of the workspace that these depend on: all that is compiled into the page.
+        let all = ["clippy", "--locked", "--target", WASM, "--lib", "--bins"];
+        run(tools.cargo(all).args(WASM_TESTS).args(["--", "-D", "warnings"]))
     })?;
     report.step("tests, native", || run(tools.cargo(["test", "--locked", "--workspace"])))?;
     report.step("documentation", || {
@@ -63,18 +72,9 @@ fn in_browser(tools: &mut Toolbox, report: &mut Report) -> Result<(), Failure> {
         tools.for_scripts()?;
         run(tools.npm(["run", "check"]))
     })?;
-    report.step("clippy, wasm tests", || {
-        let web = ["clippy", "--locked", "--target", WASM, "-p", "ringside-web", "--all-targets"];
-        run(tools.cargo(web).args(["--", "-D", "warnings"]))?;
-        let parity = ["clippy", "--locked", "--target", WASM, "-p", "ringside-tests", "--test", "parity"];
-        run(tools.cargo(parity).args(["--", "-D", "warnings"]))
-    })?;
     report.step("tests, wasm", || {
-        for package in [["ringside-tests", "--test", "parity"], ["ringside-web", "--test", "page"]] {
-            let all = ["test", "--locked", "--target", WASM, "-p"];
-            run(tools.cargo(all).args(package).env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TEST_SECONDS))?;
-        }
-        Ok(())
+        let mut all = tools.cargo(["test", "--locked", "--target", WASM]);
+        run(all.args(WASM_TESTS).env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TEST_SECONDS))
     })?;
     report.step("size budget", || run(of_page(tools, "budget").arg("--nocapture")))?;
     report.step("end to end", || {

@@ -2,26 +2,35 @@
 
 use super::{Toolbox, apt, crates, on_path};
 
+/// The programs of each engine.
+const FIREFOX: [&str; 1] = ["firefox"];
+const WEBKIT: [&str; 2] = ["WebKitWebDriver", "Xvfb"];
+
+/// Installs the system packages of the engines that are missing, where that is permitted.
+pub(super) fn install() {
+    if !all(&FIREFOX) {
+        apt::install(&["firefox-esr"]);
+    }
+    if !all(&WEBKIT) {
+        apt::install(&["webkit2gtk-driver", "xvfb"]);
+    }
+}
+
 impl Toolbox {
-    /// The engines that are installed with their drivers, or can be installed. Each is given by the
-    /// word that its tests have in their names.
+    /// The engines that are installed with their drivers. Each is given by the word that its tests have in their names.
     pub(crate) fn engines(&mut self) -> Vec<&'static str> {
-        let all = |names: &[&str]| names.iter().all(|name| on_path(name).is_some());
-        let (firefox, webkit) = (["firefox"], ["WebKitWebDriver", "Xvfb"]);
-        if !all(&firefox) {
-            apt::install(&["firefox-esr"]);
-        }
-        if !all(&webkit) {
-            apt::install(&["webkit2gtk-driver", "xvfb"]);
-        }
         let mut found = Vec::new();
         // No distribution has this driver, but its source is on the registry.
-        if all(&firefox) && (all(&["geckodriver"]) || crates::geckodriver().ready(self).is_ok()) {
+        if all(&FIREFOX) && (all(&["geckodriver"]) || crates::geckodriver().ready(self).is_ok()) {
             found.push("firefox");
         }
-        if all(&webkit) {
+        if all(&WEBKIT) {
             found.push("webkit");
         }
         found
     }
+}
+
+fn all(programs: &[&str]) -> bool {
+    programs.iter().all(|name| on_path(name).is_some())
 }

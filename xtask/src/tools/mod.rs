@@ -5,7 +5,7 @@
 //! 2. the cache, which outlives a clone and is shared by all of them;
 //! 3. the project's own release archive: seconds, where its host can be reached;
 //! 4. a build from source, unoptimised: minutes, but it needs only the registry that Cargo needs anyway. An
-//!    optimised build takes more than twice as long, and these tools then run for a second or two.
+//!    optimised build takes more than twice as long, and these tools run for seconds.
 //!
 //! A fetched tool must report its version before it gets its place in the cache, so half a download is never taken for
 //! a tool.
@@ -29,7 +29,7 @@ use crate::steps::run;
 pub(crate) use npm::NPM;
 
 /// The target of the page.
-const WASM: &str = "wasm32-unknown-unknown";
+pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
 /// Where the tools are, and what commands must be told to find them.
 #[derive(Debug)]
@@ -45,7 +45,6 @@ pub(crate) struct Toolbox {
 #[derive(Debug, Default)]
 struct Ready {
     rust: bool,
-    page: bool,
     release: bool,
     browser: bool,
 }
@@ -110,13 +109,8 @@ impl Toolbox {
     /// Names the missing tool, why it is needed and the command that gets it.
     pub(crate) fn for_page(&mut self) -> Result<(), Failure> {
         self.for_rust()?;
-        if self.ready.page {
-            return Ok(());
-        }
         crates::trunk().ready(self)?;
-        crates::wasm_bindgen(&self.root)?.ready(self)?;
-        self.ready.page = true;
-        Ok(())
+        crates::wasm_bindgen(&self.root)?.ready(self)
     }
 
     /// Makes ready the tools that build the page for hosting: the same, and the one that makes its wasm small.
@@ -155,6 +149,16 @@ impl Toolbox {
             ("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings.into_os_string()),
         ]);
         self.ready.browser = true;
+        Ok(())
+    }
+
+    /// Installs the system packages of all browsers, so that any question about them comes at the start of the tests.
+    ///
+    /// # Errors
+    /// Chromium is missing. The other browsers are optional.
+    pub(crate) fn browsers() -> Result<(), Failure> {
+        chromium::find()?;
+        engines::install();
         Ok(())
     }
 
