@@ -1,4 +1,4 @@
-// Starts the page. Trunk writes the addresses of the glue and of the wasm into this script's tag (see Trunk.toml); the
+// Starts the page. The build writes the URLs of the glue and of the wasm into this script's tag; the
 // policy of the page allows no inline script that would name them.
 const { dataset: named } = document.querySelector("script[data-wasm]");
 const state = document.documentElement.dataset;

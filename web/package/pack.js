@@ -30,7 +30,7 @@ cpSync(dist, join(folder, "site"), { recursive: true });
 
 /** @type {{ glue: string, wasm: string }} */
 const release = JSON.parse(readFileSync(join(dist, "release.json"), "utf8"));
-// Trunk renames the wasm, and bundlers refuse a URL that leads nowhere.
+// The build renames the wasm, and bundlers refuse a URL that leads nowhere.
 const glue = replaced(join(dist, release.glue), "new URL('ringside-web_bg.wasm', import.meta.url)", "wasmUrl()");
 const wasmUrl = `export const wasmUrl = () => new URL("./site/${release.wasm}", import.meta.url);`;
 writeFileSync(join(folder, "glue.js"), `${glue}\n${wasmUrl}\n`);

@@ -52,8 +52,8 @@ pub(crate) enum Command {
         /// Their names; none for all.
         names: Vec<String>,
     },
-    /// Stamps the version on a page that trunk has put together. Trunk calls this.
-    Stamp,
+    /// The page, for trunk, which calls this.
+    Stage,
     /// The page, rebuilt when a file changes.
     Serve {
         /// Whether the page is optimised, as it is for hosting.
@@ -110,7 +110,7 @@ fn named(word: &str) -> Result<Command, Failure> {
         "bench" => Command::Bench { names: Vec::new() },
         "hosts" => Command::Hosts { names: Vec::new() },
         "serve" => Command::Serve { release: false, port: PORT },
-        "stamp" => Command::Stamp,
+        "stage" => Command::Stage,
         "figures" => Command::Figures,
         "gallery" => Command::Gallery,
         "tools" => Command::Tools,

@@ -17,7 +17,6 @@ pub(crate) fn draw(mut cargo: Command, what: &str, folder: &Path) -> Command {
         "--",
         what,
     ]);
-    // With the flags of the page's wasm Cargo would build everything once more.
-    cargo.arg(folder).env_remove("RUSTFLAGS");
+    cargo.arg(folder);
     cargo
 }

@@ -30,30 +30,14 @@ struct Package {
     repository: String,
 }
 
-/// Writes the licences of all packages in the page into `dist`.
+/// Writes the licences of all that the package in the folder `package` depends on for `target` into `dist`.
 ///
 /// # Errors
 /// When Cargo cannot tell the packages, or a file cannot be read or written.
-pub(crate) fn write(tools: &Toolbox, dist: &Path) -> Result<(), Failure> {
-    write_for(tools, &compiled(&read(&tools.root().join("index.html"))?), "wasm32-unknown-unknown", dist)
-}
-
-/// Writes the licences of all packages that `manifests` depend on for `target` into `dist`.
-///
-/// # Errors
-/// As [`write()`].
-pub(crate) fn write_for(
-    tools: &Toolbox,
-    manifests: &[String],
-    target: &str,
-    dist: &Path,
-) -> Result<(), Failure> {
-    let mut packages = Vec::new();
-    for manifest in manifests {
-        let mut tree = tools.cargo(["tree", "--locked", "--target", target]);
-        tree.args(["--edges", "normal,no-proc-macro", "--prefix", "none", "--no-dedupe"]);
-        packages.extend(listed(&ask(tree.args(["--format", "{p}|{l}|{r}", "--manifest-path", manifest]))?));
-    }
+pub(crate) fn write(tools: &Toolbox, package: &str, target: &str, dist: &Path) -> Result<(), Failure> {
+    let mut tree = tools.cargo(["tree", "--locked", "--target", target, "--format", "{p}|{l}|{r}"]);
+    tree.args(["--edges", "normal,no-proc-macro", "--prefix", "none", "--no-dedupe"]);
+    let mut packages = listed(&ask(tree.arg(format!("--manifest-path={package}/Cargo.toml")))?);
     packages.sort();
     packages.dedup();
     let all = ["metadata", "--locked", "--format-version", "1", "--filter-platform", target];
@@ -64,12 +48,6 @@ pub(crate) fn write_for(
     text.push_str(&told(&packages, &sources, tools.root())?);
     save(&dist.join(FILE), text.as_bytes())?;
     of_rust.map_or(Ok(()), |notices| save(&dist.join(OF_RUST.0), &notices))
-}
-
-/// The manifests of what trunk compiles for the page.
-fn compiled(index: &str) -> Vec<String> {
-    let rust = index.lines().filter(|line| line.contains("data-trunk") && line.contains("rel=\"rust\""));
-    rust.filter_map(|line| Some(line.split_once("href=\"")?.1.split_once('"')?.0.to_owned())).collect()
 }
 
 /// The packages that `cargo tree` lists, without our own: in its output, these have a folder after their version.
@@ -239,9 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn the_packages_are_those_of_what_trunk_compiles() {
-        let index = "<link data-trunk rel=\"css\" href=\"a.css\">\n<link data-trunk rel=\"rust\" href=\"web/Cargo.toml\">";
-        assert_eq!(compiled(index), ["web/Cargo.toml"]);
+    fn our_own_packages_and_repeated_ones_are_not_listed() {
         let tree = "ringside-web v0.1.0 (/some/where)|MIT|\nyew v1.0.0|MIT|https://example.org\n\nserde v1.0.0 (*)|MIT|";
         assert_eq!(listed(tree), [package("yew")]);
     }

@@ -9,6 +9,7 @@ mod bench;
 mod chromium;
 mod failure;
 mod figures;
+mod folders;
 mod licences;
 mod package;
 mod page;
@@ -47,7 +48,7 @@ fn run() -> Result<(), Failure> {
         Command::Package => package::build(&mut tools),
         Command::Bench { names } => bench::measure(&mut tools, &names),
         Command::Hosts { names } => steps::hosts(&mut tools, &names),
-        Command::Stamp => release::stamp(),
+        Command::Stage => page::stage(&mut tools),
         Command::Serve { release, port } => page::serve(&mut tools, release, port),
         Command::Figures => steps::run(figures::draw(tools.cargo([]), "docs", &tools.root().join("docs"))),
         Command::Gallery => steps::gallery(&mut tools),

@@ -1,14 +1,13 @@
 //! The files of a release, in `target/package/`: the npm package, the site as a zip, and the command line as an archive.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
-use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 use crate::failure::Failure;
 use crate::steps::run;
 use crate::tools::{NPM, Toolbox, apt, copy, on_path};
-use crate::{licences, page};
+use crate::{folders, licences, page};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -25,8 +24,7 @@ pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
     let [dist, out, staging] =
         ["dist", "target/package", "target/package-staging"].map(|path| tools.root().join(path));
     for folder in [&out, &staging] {
-        let removed = if folder.exists() { fs::remove_dir_all(folder) } else { Ok(()) };
-        removed.and_then(|()| fs::create_dir_all(folder)).map_err(|error| Failure::at(folder, &error))?;
+        folders::empty(folder)?;
     }
 
     let npm = staging.join("npm");
@@ -46,7 +44,7 @@ fn command_line(tools: &Toolbox, staging: &Path, out: &Path) -> Result<(), Failu
     let (name, program) = (format!("ringside-{VERSION}-{ARCH}-{OS}"), format!("ringside{EXE_SUFFIX}"));
     let folder = staging.join(&name);
     copy(&target.join("release").join(&program), &folder.join(&program))?;
-    licences::write_for(tools, &["cli/Cargo.toml".to_owned()], "host-tuple", &folder)?;
+    licences::write(tools, "cli", "host-tuple", &folder)?;
     let archive = out.join(format!("{name}.tar.gz"));
     run(Command::new("tar").arg("-czf").arg(archive).arg(&name).current_dir(staging))
 }

@@ -1,33 +1,21 @@
 //! The version of a build of the page. Browsers and hosts keep files for a while, so a script whose name stays the same
 //! carries the version in its address; `release.json` says what the other files are called now.
 
-use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use crate::failure::Failure;
-use crate::figures;
-use crate::steps::run;
+use crate::folders;
 
-/// The beginning of the names of the glue and the wasm. Trunk puts a hash of the content after it.
+/// The beginning of the names of the glue and the wasm. A hash of the content follows it.
 const HASHED: &str = "ringside-web-";
 
-/// Draws the figures of a page and stamps it, in the folder in which trunk has put it together; trunk calls this (see
-/// `Trunk.toml`).
+/// Stamps the version on the page in `folder`.
 ///
 /// # Errors
-/// When trunk names no folder, or the page in it is not whole.
-pub(crate) fn stamp() -> Result<(), Failure> {
-    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or_else(|| {
-        Failure::unusable("trunk calls `xtask stamp`; to build the page: cargo xtask build")
-    })?;
-    let folder = Path::new(&folder);
-    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    cargo.current_dir(env::var_os("TRUNK_SOURCE_DIR").unwrap_or_else(|| ".".into()));
-    run(figures::draw(cargo, "page", folder))?;
-    join_styles(folder)?;
-    let files = files(folder)?;
+/// When the page is not whole.
+pub(crate) fn stamp(folder: &Path) -> Result<(), Failure> {
+    let files = folders::files(folder)?;
     let version = version(folder, &files)?;
     let names: Vec<&str> = files.iter().filter_map(|file| file.to_str()).collect();
     let fixed: Vec<&str> =
@@ -60,56 +48,6 @@ fn stamp_modules(folder: &Path, files: &[PathBuf], version: &str) -> Result<(), 
     Ok(())
 }
 
-/// Joins the style sheets of the page into one, without comments. Otherwise each would be a request of its own before
-/// anything is shown.
-fn join_styles(folder: &Path) -> Result<(), Failure> {
-    let page = folder.join("index.html");
-    let html = fs::read_to_string(&page).map_err(|error| Failure::at(&page, &error))?;
-    let (html, names) = without_styles(&html);
-    let mut all = String::new();
-    for name in names {
-        let path = folder.join(name.trim_start_matches("./"));
-        all.push_str(&plain(&fs::read_to_string(&path).map_err(|error| Failure::at(&path, &error))?));
-        fs::remove_file(&path).map_err(|error| Failure::at(&path, &error))?;
-    }
-    let name = format!("page-{:016x}.css", hashed(all.bytes()));
-    let path = folder.join(&name);
-    fs::write(&path, all).map_err(|error| Failure::at(&path, &error))?;
-    let html = html.replace(STYLES, &format!("<link rel=\"stylesheet\" href=\"./{name}\">"));
-    fs::write(&page, html).map_err(|error| Failure::at(&page, &error))
-}
-
-/// Marks the place of the style sheets until they are joined.
-const STYLES: &str = "<!-- styles -->";
-
-/// The page with one mark in place of the links to its style sheets, and the names of these in order.
-fn without_styles(html: &str) -> (String, Vec<String>) {
-    let (mut kept, mut names) = (String::new(), Vec::new());
-    for line in html.split_inclusive('\n') {
-        let name = line.split("href=\"").nth(1).and_then(|rest| rest.split('"').next());
-        match name.filter(|_| line.contains("rel=\"stylesheet\"")) {
-            Some(name) => {
-                if names.is_empty() {
-                    kept.push_str(STYLES);
-                }
-                names.push(name.to_owned());
-            }
-            None => kept.push_str(line),
-        }
-    }
-    (kept, names)
-}
-
-/// A style sheet without comments and indentation.
-fn plain(css: &str) -> String {
-    let mut plain = String::with_capacity(css.len());
-    for (at, part) in css.split("/*").enumerate() {
-        // Each part but the first begins inside a comment.
-        plain.push_str(if at == 0 { part } else { part.split_once("*/").map_or("", |(_, rest)| rest) });
-    }
-    plain.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
-}
-
 /// Whether it is a script beside the page.
 fn is_script(name: &str) -> bool {
     name.ends_with(".js") && !name.contains('/')
@@ -130,7 +68,7 @@ fn with_version(page: &str, scripts: &[&str], version: &str) -> String {
 fn release(page: &str, names: &[&str], version: &str) -> Result<String, Failure> {
     let hashed = |end: &str| {
         let found = names.iter().find(|name| name.starts_with(HASHED) && name.ends_with(end));
-        found.ok_or_else(|| Failure::failed(format!("trunk left no {HASHED}*{end}")))
+        found.ok_or_else(|| Failure::failed(format!("the page has no {HASHED}*{end}")))
     };
     let mut styles: Vec<(usize, String)> = names
         .iter()
@@ -163,25 +101,8 @@ fn version(folder: &Path, files: &[PathBuf]) -> Result<String, Failure> {
 }
 
 /// FNV-1a.
-fn hashed(bytes: impl Iterator<Item = u8>) -> u64 {
+pub(crate) fn hashed(bytes: impl Iterator<Item = u8>) -> u64 {
     bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
-}
-
-/// All files below a folder, relative to it and in order.
-fn files(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
-    let (mut found, mut folders) = (Vec::new(), vec![folder.to_owned()]);
-    while let Some(next) = folders.pop() {
-        for entry in fs::read_dir(&next).map_err(|error| Failure::at(&next, &error))? {
-            let path = entry.map_err(|error| Failure::at(&next, &error))?.path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if let Ok(name) = path.strip_prefix(folder) {
-                found.push(name.to_owned());
-            }
-        }
-    }
-    found.sort();
-    Ok(found)
 }
 
 #[cfg(test)]
@@ -196,17 +117,6 @@ mod tests {
             with_version(page, &["boot.js", "player.js"], "7"),
             "<script src=\"./boot.js?v=7\" data-js=\"./ringside-web-1.js\"></script><script src=\"player.js?v=7\">"
         );
-    }
-
-    #[test]
-    fn style_sheets_become_one_in_their_order() {
-        let page = "<title>\n<link rel=\"stylesheet\" href=\"./b.css\"/>\n<link rel=\"stylesheet\" href=\"./a.css\"/>\n<body>\n";
-        let (kept, names) = without_styles(page);
-        assert_eq!(
-            (kept.as_str(), names),
-            ("<title>\n<!-- styles --><body>\n", vec!["./b.css".to_owned(), "./a.css".to_owned()])
-        );
-        assert_eq!(plain("/* One. */\n\na {\n  b: c; /* Two. */\n}\n"), "a {\nb: c;\n}\n");
     }
 
     #[test]

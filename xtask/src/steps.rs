@@ -146,23 +146,6 @@ pub(crate) fn run(mut command: impl std::borrow::BorrowMut<Command>) -> Result<(
     if status.success() { Ok(()) } else { Err(Failure::failed(format!("{status}: {line}"))) }
 }
 
-/// Shows a command, then replaces this process by it where the system can do that. So ending this process ends the
-/// command.
-///
-/// # Errors
-/// When it cannot be started, or, where it is a child, ends with anything but success.
-pub(crate) fn become_it(mut command: Command) -> Result<(), Failure> {
-    #[cfg(unix)]
-    {
-        let line = shown(&command);
-        println!("$ {line}");
-        let error = std::os::unix::process::CommandExt::exec(&mut command);
-        Err(Failure::unusable(format!("cannot run {line}: {error}")))
-    }
-    #[cfg(not(unix))]
-    run(command)
-}
-
 /// A command as one would type it.
 fn shown(command: &Command) -> String {
     let mut line = std::path::Path::new(command.get_program())

@@ -9,14 +9,10 @@ use sha2::{Digest, Sha256};
 use crate::failure::Failure;
 use crate::steps::run;
 
-/// A release archive.
+/// A gzipped release archive with the programs in one folder, and its checksum beside it.
 #[derive(Debug)]
 pub(super) struct Archive {
     pub(super) url: String,
-    /// The extension that turns `url` into the URL of the checksum.
-    pub(super) checksum: &'static str,
-    /// How many folders enclose the programs.
-    pub(super) depth: usize,
 }
 
 impl Archive {
@@ -24,9 +20,9 @@ impl Archive {
     pub(super) fn install(&self, bin: &Path) -> Result<(), Failure> {
         fs::create_dir_all(bin).map_err(|error| Failure::at(bin, &error))?;
         let (archive, checksum) = (bin.join("archive"), bin.join("checksum"));
-        let published = download(&format!("{}.{}", self.url, self.checksum), &checksum)?;
+        let published = download(&format!("{}.sha256sum", self.url), &checksum)?;
         verify(&download(&self.url, &archive)?, &String::from_utf8_lossy(&published))?;
-        run(tar().current_dir(bin).args(["-xf", "archive", &format!("--strip-components={}", self.depth)]))?;
+        run(Command::new("tar").current_dir(bin).args(["-xzf", "archive", "--strip-components=1"]))?;
         fs::remove_file(&archive).map_err(|error| Failure::at(&archive, &error))
     }
 }
@@ -47,14 +43,6 @@ fn verify(archive: &[u8], published: &str) -> Result<(), Failure> {
         return Ok(());
     }
     Err(Failure::failed(format!("its SHA-256 checksum is {actual}, but {:?} is published", published.trim())))
-}
-
-/// Windows' own tar reads zip files. That of Git, which may come first on the search path, does not.
-fn tar() -> Command {
-    match std::env::var_os("SystemRoot").filter(|_| cfg!(windows)) {
-        Some(windows) => Command::new(Path::new(&windows).join("System32").join("tar.exe")),
-        None => Command::new("tar"),
-    }
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The tools that are Rust programs: trunk and the wasm-bindgen command line.
+//! The tools that are Rust programs: the wasm-bindgen command line and geckodriver.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,9 +8,6 @@ use super::archive::Archive;
 use super::{Toolbox, is_version, on_path};
 use crate::failure::Failure;
 use crate::steps::run;
-
-/// The version of trunk that `Trunk.toml` is written for; the next one needs a newer compiler.
-const TRUNK: &str = "0.21.14";
 
 /// Settings that leave the compiler the least code to generate.
 const QUICK_BUILD: [(&str, &str); 4] = [
@@ -38,25 +35,6 @@ pub(super) struct Crate {
     options: &'static [&'static str],
 }
 
-/// Trunk, which puts the page together.
-pub(super) fn trunk() -> Crate {
-    let archive = platform("gnu").map(|platform| {
-        let base = "https://github.com/trunk-rs/trunk/releases/download";
-        let extension = if cfg!(windows) { "zip" } else { "tar.gz" };
-        Archive { url: format!("{base}/v{TRUNK}/trunk-{platform}.{extension}"), checksum: "sha256", depth: 0 }
-    });
-    Crate {
-        name: "trunk",
-        folder: "trunk",
-        version: TRUNK.to_owned(),
-        programs: &["trunk"],
-        why: "builds and serves the page",
-        archive,
-        // The default features are an update check and TLS. Trunk's own releases abort on a panic, too.
-        options: &["--locked", "--no-default-features", "--config", "profile.dev.panic='abort'"],
-    }
-}
-
 /// Geckodriver, which drives Firefox.
 pub(super) fn geckodriver() -> Crate {
     Crate {
@@ -80,10 +58,9 @@ pub(super) fn wasm_bindgen(root: &Path) -> Result<Crate, Failure> {
         .map_err(|error| Failure::unusable(format!("cannot read {}: {error}", file.display())))?;
     let version = locked(&lock, "wasm-bindgen")
         .ok_or_else(|| Failure::unusable(format!("{} does not name wasm-bindgen", file.display())))?;
-    let archive = platform("musl").map(|platform| {
+    let archive = platform().map(|platform| {
         let base = "https://github.com/wasm-bindgen/wasm-bindgen/releases/download";
-        let url = format!("{base}/{version}/wasm-bindgen-{version}-{platform}.tar.gz");
-        Archive { url, checksum: "sha256sum", depth: 1 }
+        Archive { url: format!("{base}/{version}/wasm-bindgen-{version}-{platform}.tar.gz") }
     });
     Ok(Crate {
         name: "wasm-bindgen-cli",
@@ -119,7 +96,7 @@ impl Crate {
             && !tools.fill(&place, good, |draft| self.download(draft))
             && !tools.fill(&place, good, |draft| self.compile(draft))
         {
-            let options = self.options.join(" ").replace('\'', "\\'");
+            let options = self.options.join(" ");
             let command = format!("cargo install {} --version {} {options}", self.name, self.version);
             return Err(Failure::missing(
                 &format!("{} {}", self.folder, self.version),
@@ -147,7 +124,10 @@ impl Crate {
 
     /// Builds from source.
     fn compile(&self, draft: &Path) -> bool {
-        println!("{} {}: building it from source, once; this takes some minutes", self.folder, self.version);
+        println!(
+            "{} {}: building it from source, once; this takes about a minute",
+            self.folder, self.version
+        );
         let mut command = Command::new("cargo");
         command.args(["install", self.name, "--version", &self.version, "--debug"]).args(self.options);
         command.arg("--root").arg(draft).current_dir(draft).stdin(Stdio::null());
@@ -161,16 +141,15 @@ fn program(folder: &Path, name: &str) -> PathBuf {
     folder.join(name).with_extension(std::env::consts::EXE_EXTENSION)
 }
 
-/// The name of this machine's platform in release archives. On x86-64 Linux it ends with `libc`, the C library that
-/// they are built for.
-fn platform(libc: &str) -> Option<String> {
+/// The name of this machine's platform in release archives.
+fn platform() -> Option<String> {
     let arch = std::env::consts::ARCH;
     if !["x86_64", "aarch64"].contains(&arch) {
         return None;
     }
     match std::env::consts::OS {
         "linux" if arch == "aarch64" => Some(format!("{arch}-unknown-linux-gnu")),
-        "linux" => Some(format!("{arch}-unknown-linux-{libc}")),
+        "linux" => Some(format!("{arch}-unknown-linux-musl")),
         "macos" => Some(format!("{arch}-apple-darwin")),
         // Windows on Arm runs these, too.
         "windows" => Some("x86_64-pc-windows-msvc".to_owned()),

@@ -1,10 +1,10 @@
 //! The tools that build and test the page, each at one version.
 //!
-//! Of trunk and of the wasm-bindgen command line, the first that works is taken, in this order:
+//! Of each Rust program, the first that works is taken, in this order:
 //! 1. the right version on the search path: it is the user's own, and costs nothing;
 //! 2. the cache, which outlives a clone and is shared by all of them;
 //! 3. the project's own release archive: seconds, where its host can be reached;
-//! 4. a build from source, unoptimised: minutes, but it needs only the registry that Cargo needs anyway. An
+//! 4. a build from source, unoptimised: about a minute, but it needs only the registry that Cargo needs anyway. An
 //!    optimised build takes more than twice as long, and these tools run for seconds.
 //!
 //! A fetched tool must report its version before it gets its place in the cache, so half a download is never taken for
@@ -45,7 +45,7 @@ pub(crate) struct Toolbox {
 #[derive(Debug, Default)]
 struct Ready {
     rust: bool,
-    release: bool,
+    wasm_opt: Option<PathBuf>,
     browser: bool,
 }
 
@@ -109,7 +109,6 @@ impl Toolbox {
     /// Names the missing tool, why it is needed and the command that gets it.
     pub(crate) fn for_page(&mut self) -> Result<(), Failure> {
         self.for_rust()?;
-        crates::trunk().ready(self)?;
         crates::wasm_bindgen(&self.root)?.ready(self)
     }
 
@@ -119,11 +118,15 @@ impl Toolbox {
     /// As [`Toolbox::for_page`].
     pub(crate) fn for_release(&mut self) -> Result<(), Failure> {
         self.for_page()?;
-        if !self.ready.release {
-            npm::wasm_opt(self)?;
-            self.ready.release = true;
+        if self.ready.wasm_opt.is_none() {
+            self.ready.wasm_opt = Some(npm::wasm_opt(self)?);
         }
         Ok(())
+    }
+
+    /// A call of wasm-opt, which [`Toolbox::for_release`] has made ready.
+    pub(crate) fn wasm_opt(&self) -> Command {
+        Command::new(self.ready.wasm_opt.as_ref().expect("the tools of a release are ready"))
     }
 
     /// Makes ready the tools that test the page in a browser.

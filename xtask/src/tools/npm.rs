@@ -7,7 +7,7 @@ use super::{Toolbox, apt, is_version, on_path, output, works};
 use crate::failure::Failure;
 use crate::steps::run;
 
-/// Version of Binaryen, in the words of its own programs and of `Trunk.toml`.
+/// Version of Binaryen, as its programs report it.
 const BINARYEN: &str = "132";
 /// The same on the npm registry.
 const BINARYEN_PACKAGE: &str = "132.0.0";
@@ -18,22 +18,21 @@ const NODE: u32 = 18;
 /// npm as a program: a script on Windows, and found there by its whole name only.
 pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-/// Makes wasm-opt available to later commands.
+/// The path of wasm-opt.
 ///
 /// # Errors
 /// When it is not there and npm cannot get it.
-pub(super) fn wasm_opt(tools: &mut Toolbox) -> Result<(), Failure> {
-    if on_path("wasm-opt").is_some_and(|file| is_version(&file, BINARYEN)) {
+pub(super) fn wasm_opt(tools: &Toolbox) -> Result<PathBuf, Failure> {
+    if let Some(file) = on_path("wasm-opt").filter(|file| is_version(file, BINARYEN)) {
         println!("wasm-opt {BINARYEN}: on the search path");
-        return Ok(());
+        return Ok(file);
     }
     let why = "makes the wasm of the page small";
     let program = if cfg!(windows) { "wasm-opt.cmd" } else { "wasm-opt" };
     let inside = Path::new("node_modules").join(".bin").join(program);
     let file = package(tools, "binaryen", BINARYEN_PACKAGE, &inside, why, |file| is_version(file, BINARYEN))?;
     println!("wasm-opt {BINARYEN}: {}", file.display());
-    tools.folders.push(file.parent().expect("a program lies in a folder").to_owned());
-    Ok(())
+    Ok(file)
 }
 
 /// The path of the accessibility checker's one script.

@@ -1,0 +1,88 @@
+//! Building the page. `build`, `serve` and trunk's hook all call [`assemble`].
+//!
+//! xtask does not call trunk: where trunk cannot be downloaded, compiling it takes longer than all the rest.
+
+mod serve;
+mod template;
+mod wasm;
+
+use std::env;
+use std::path::Path;
+
+use crate::failure::Failure;
+use crate::steps::run;
+use crate::tools::{Toolbox, WASM, copy};
+use crate::{figures, folders, licences, preview, release};
+
+pub(crate) use serve::serve;
+
+/// The style sheets of `static/` that embeds fetch by name. Those of the page are joined into one.
+const SHEETS_OF_EMBEDS: [&str; 2] = ["embed.css", "figure.css"];
+
+/// How the page is built.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Profile {
+    /// Quick to compile.
+    Debug,
+    /// As it is hosted: small, and with the licences.
+    Release,
+}
+
+impl Profile {
+    /// Installs the tools of a release or of a debug build, and returns that profile.
+    fn ready(tools: &mut Toolbox, release: bool) -> Result<Self, Failure> {
+        if release {
+            tools.for_release().map(|()| Self::Release)
+        } else {
+            tools.for_page().map(|()| Self::Debug)
+        }
+    }
+}
+
+/// Builds the page to host into `dist/`; its URLs are relative, so it works under any path.
+///
+/// # Errors
+/// When a tool is missing or the page does not build.
+pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
+    let (profile, dist) = (Profile::ready(tools, true)?, tools.root().join("dist"));
+    assemble(tools, profile, &dist)?;
+    println!("the page is in {}", dist.display());
+    Ok(())
+}
+
+/// Builds the page where trunk expects it; see `Trunk.toml`.
+///
+/// # Errors
+/// As [`build`], and when the caller is not trunk.
+pub(crate) fn stage(tools: &mut Toolbox) -> Result<(), Failure> {
+    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or_else(|| {
+        Failure::unusable("trunk calls `xtask stage`; to build the page: cargo xtask build")
+    })?;
+    let profile = Profile::ready(tools, env::var_os("TRUNK_PROFILE").is_some_and(|name| name == "release"))?;
+    assemble(tools, profile, Path::new(&folder))
+}
+
+/// Replaces the content of `folder` by the page. A compiler error leaves the folder as it was.
+fn assemble(tools: &Toolbox, profile: Profile, folder: &Path) -> Result<(), Failure> {
+    let compiled = wasm::compile(tools, profile)?;
+    folders::empty(folder)?;
+    for source in [&compiled.folder, &tools.root().join("static")] {
+        for file in folders::files(source)?.iter().filter(|file| is_copied(file)) {
+            copy(&source.join(file), &folder.join(file))?;
+        }
+    }
+    template::write(tools.root(), &compiled, folder)?;
+    run(figures::draw(tools.cargo([]), "page", folder))?;
+    release::stamp(folder)?;
+    if profile == Profile::Release {
+        licences::write(tools, "web", WASM, folder)?;
+        preview::address(folder)?;
+    }
+    Ok(())
+}
+
+/// Whether a file is part of the site as it is. Hidden files, such as an editor's, are not.
+fn is_copied(file: &Path) -> bool {
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    !name.starts_with('.') && (!name.ends_with(".css") || SHEETS_OF_EMBEDS.contains(&&*name))
+}
