@@ -32,6 +32,20 @@ jobs:
           path: target/e2e
           if-no-files-found: ignore
 
+  trunk:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: trunk@0.21.14
+      - name: Plain trunk builds the page
+        run: trunk build && test -s dist/release.json
+
   semver:
     runs-on: ubuntu-latest
     timeout-minutes: 30
