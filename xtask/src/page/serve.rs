@@ -7,11 +7,12 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::thread;
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant, SystemTime};
 
 use super::{Profile, assemble};
 use crate::failure::Failure;
 use crate::folders;
+use crate::report::seconds;
 use crate::tools::Toolbox;
 
 /// The files and folders that the page is built from.
@@ -51,18 +52,15 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
     };
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(unusable)?;
     let url = format!("http://{}/", listener.local_addr().map_err(unusable)?);
-    println!("building the page for {url}");
+    println!("building the page for {url}, and again when a source changes; Ctrl-C stops the server");
     let (profile, tools) = (Profile::ready(tools, release)?, &*tools);
     // A folder of its own: a server that rebuilds must not change the page that is about to be uploaded.
     let folder = tools.root().join("target").join("serve");
     let site = Site::new(SOURCES.map(|source| tools.root().join(source)).into(), || {
+        let begun = Instant::now();
         let files = assemble(tools, profile, &folder).and_then(|()| load(&folder));
         match &files {
-            Ok(_) => {
-                println!(
-                    "the page is at {url} and is rebuilt when a source changes; Ctrl-C stops the server"
-                );
-            }
+            Ok(_) => println!("built in {}; open or reload {url}", seconds(begun.elapsed())),
             Err(failure) => eprintln!("error: {}\nwaiting for a source to change", failure.message),
         }
         files

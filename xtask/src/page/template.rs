@@ -18,6 +18,7 @@ pub(super) fn write(root: &Path, compiled: &Compiled, folder: &Path) -> Result<(
         fs::read_to_string(&path).map_err(|error| Failure::at(&path, &error))
     };
     let template = read("index.html")?;
+    check(&template)?;
     let sheets = template.lines().filter_map(sheet).map(|name| Ok(plain(&read(name)?)));
     let styles = sheets.collect::<Result<String, Failure>>()?;
     let styles_name = format!("page-{:016x}.css", hashed(styles.bytes()));
@@ -25,6 +26,20 @@ pub(super) fn write(root: &Path, compiled: &Compiled, folder: &Path) -> Result<(
     for (name, text) in [(styles_name.as_str(), styles), ("index.html", html)] {
         let path = folder.join(name);
         fs::write(&path, text).map_err(|error| Failure::at(&path, &error))?;
+    }
+    Ok(())
+}
+
+/// Refuses the tags that would otherwise have no effect.
+fn check(template: &str) -> Result<(), Failure> {
+    for (number, line) in (1..).zip(template.lines()) {
+        let is_trunk_asset = line.contains("data-trunk") && !line.contains("data-trunk-skip");
+        if is_trunk_asset || (line.contains("rel=\"stylesheet\"") && sheet(line).is_none()) {
+            return Err(Failure::failed(format!(
+                "index.html:{number}: the build does not read this tag; link a style sheet on a line of its own, as \
+                 {SHEET}static/NAME.css\">; other files in static/ need no tag"
+            )));
+        }
     }
     Ok(())
 }
@@ -62,12 +77,22 @@ mod tests {
     use crate::folders;
 
     #[test]
+    fn a_tag_without_effect_is_refused_with_its_line() {
+        for tag in [r#"<link data-trunk rel="css" href="a.css">"#, r#"<link href="a.css" rel="stylesheet">"#]
+        {
+            let failure = check(&format!("<head>\n{tag}\n")).expect_err(tag);
+            assert!(failure.message.starts_with("index.html:2: "), "{}", failure.message);
+        }
+        assert_eq!(check(include_str!("../../../index.html")), Ok(()));
+    }
+
+    #[test]
     fn the_page_has_one_style_sheet_in_the_order_of_its_links() {
         let root = std::env::temp_dir().join(format!("ringside-template-{}", std::process::id()));
         let out = root.join("out");
         folders::empty(&out).unwrap();
         let template = "<title>\n  <link rel=\"stylesheet\" href=\"b.css\">\r\n<link rel=\"stylesheet\" href=\"a.css\">\n\
-                        <link data-trunk rel=\"rust\">\n{{glue}} {{wasm}} {{figure}}\n";
+                        <link data-trunk data-trunk-skip>\n{{glue}} {{wasm}} {{figure}}\n";
         for (name, text) in
             [("index.html", template), ("b.css", "/* One. */\n\nb {\n  c: d; /* Two. */\n}\n")]
         {
