@@ -1,10 +1,9 @@
 //! Acts by hand that are more than a single act: several at one moment, and nodes with new names.
 
-use super::{Session, branch};
-use ringside_core::{NodeId, Time};
+use super::{Session, label};
+use ringside_core::NodeId;
 use ringside_sim::names::node_name;
-use ringside_sim::{Act, NodeState, Recording, Scenario, Setup};
-use std::sync::Arc;
+use ringside_sim::{Act, NodeState};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
@@ -23,18 +22,12 @@ impl Session {
         self.position() > NOTICED
     }
 
-    /// The position of the clock, and the time of an act done there.
-    pub(super) fn here(&self) -> (u64, Time) {
-        let position = self.position();
-        (position, self.time().max(self.recording().trace().time_of(position)))
-    }
-
     /// Does several acts at one moment; one Undo takes them all back. `label` describes them together.
     pub fn act_all(&mut self, acts: Vec<Act>, label: &str) {
-        let (position, at) = self.here();
+        let (position, at) = self.run.here();
         let done = acts.len() as u64;
         match self.recording().branch_all(position, at, acts) {
-            Ok(recording) => self.take_branch(recording, position, at, label, done),
+            Ok(recording) => self.status.say(self.run.take(recording, label, done)),
             Err(why) => self.say(why),
         }
     }
@@ -54,17 +47,6 @@ impl Session {
         (0..).map(node_name).find(|name| !names.contains(name)).unwrap_or_default()
     }
 
-    /// The same run up to here, with another machine that has done nothing yet.
-    pub(super) fn with_setup(&self, setup: Setup) -> Recording {
-        let (position, scenario) =
-            (self.position(), Scenario { setup, ..self.recording().scenario().clone() });
-        let acts = self.recording().acts().iter().filter(|placed| placed.after < position).cloned().collect();
-        let mut recording = Recording::with_acts(Arc::new(scenario), acts);
-        recording.run_on(position);
-        debug_assert_eq!(recording.digest_at(position), self.recording().digest_at(position));
-        recording
-    }
-
     /// Has a node of this name join where the clock stands, or replace the node `dead`. A new name adds a machine to
     /// the run.
     ///
@@ -80,11 +62,11 @@ impl Session {
         }
         let mut setup = self.recording().setup().clone();
         let new = setup.welcome(name)?;
-        let ((position, at), recording) = (self.here(), self.with_setup(setup));
+        let ((position, at), recording) = (self.run.here(), self.run.with_setup(setup));
         let act = act(new);
-        let label = branch::label(&recording, &act);
+        let label = label(&recording, &act);
         let recording = recording.branch(position, at, act)?;
-        self.take_branch(recording, position, at, &label, 1);
+        self.status.say(self.run.take(recording, &label, 1));
         Ok(())
     }
 }
@@ -92,6 +74,7 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use ringside_core::Time;
     use ringside_sim::{LinkChange, Scenario};
 
     fn cut(from: u32, to: u32) -> Act {
@@ -122,7 +105,7 @@ mod tests {
             lasts: ringside_core::Span::from_secs(80),
         }));
         assert!(!session.acts_slowly() && !session.returns_slowly());
-        while session.recording().len() <= NOTICED_COPIES && session.run_on(Session::AT_ONCE) {}
+        while session.recording().len() <= NOTICED_COPIES && session.run_on(crate::run::AT_ONCE) {}
         session.go_to_event(NOTICED + 1);
         assert!(session.returns_slowly());
         assert!(!session.acts_slowly(), "it goes on from a checkpoint near by");

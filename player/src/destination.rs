@@ -2,23 +2,17 @@
 //! the page hang.
 
 use super::Session;
+use super::run::{AT_ONCE, FARTHEST};
 use super::units::Unit;
 use ringside_core::Time;
 use ringside_sim::Recording;
 
-/// Slices of [`Session::AT_ONCE`] events that are simulated before the page is painted again.
+/// Slices of [`AT_ONCE`] events that are simulated before the page is painted again.
 const SLICES: u32 = 5;
 /// Events ahead of the clock that are simulated in advance.
 const AHEAD: u64 = 20_000;
 
 /// The clock's destination.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Destination {
-    to: To,
-    /// The generation of the run it is for; in another run it is void.
-    generation: u64,
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum To {
     Time(Time),
@@ -41,12 +35,12 @@ impl Session {
 
     pub(super) fn head_for(&mut self, to: To) {
         // A program simulates in slices of its own.
-        for _ in 0..if self.scripted { 0 } else { SLICES } {
-            if self.knows(to) || !self.run_on(Self::AT_ONCE) {
+        for _ in 0..if self.run.is_scripted() { 0 } else { SLICES } {
+            if self.knows(to) || !self.run_on(AT_ONCE) {
                 break;
             }
         }
-        if self.recording().finished() && !self.scripted {
+        if self.recording().finished() && !self.run.is_scripted() {
             self.reach(to);
         }
         self.go_towards(to);
@@ -57,32 +51,32 @@ impl Session {
     /// anything to simulate.
     pub fn look_ahead(&mut self, events: u64) -> bool {
         let lesson = self.recording().scenario().lesson.is_some();
-        let enough = self.position() + if lesson { Self::FARTHEST } else { AHEAD };
-        (self.destination.is_some() || self.recording().len() < enough) && self.run_on(events)
+        let enough = self.position() + if lesson { FARTHEST } else { AHEAD };
+        (self.is_seeking() || self.recording().len() < enough) && self.run_on(events)
     }
 
     /// Moves the clock towards its destination, as far as the run is simulated. Returns whether it had one.
     pub fn head_on(&mut self) -> bool {
-        let Some(destination) = self.destination.take() else { return false };
-        if destination.generation == self.generation {
-            self.go_towards(destination.to);
+        let seeks = self.is_seeking();
+        if let Some(to) = self.playback.take_destination(&self.run) {
+            self.go_towards(to);
         }
-        true
+        seeks
     }
 
     /// Simulates past the end of the run towards the destination, as far as a visitor may be kept waiting.
     fn reach(&mut self, to: To) {
-        let farthest = self.recording().len() + self.at_once();
+        let farthest = self.recording().len() + self.run.at_once();
         let short = |recording: &Recording| match to {
             To::Time(time) => recording.trace().time_of(recording.len()) < time,
             To::Event(position) => recording.len() < position && position <= farthest,
             To::Next(..) | To::End => false,
         };
-        while self.recording().len() < farthest && short(self.recording()) && self.one_more() {}
+        while self.recording().len() < farthest && short(self.recording()) && self.run.one_more() {}
     }
 
     fn say_end(&mut self, end: Time) {
-        self.status = format!("Nothing happens after {end}: this is the end of the run.");
+        self.say(format!("Nothing happens after {end}: this is the end of the run."));
     }
 
     pub(super) fn knows(&self, to: To) -> bool {
@@ -110,7 +104,7 @@ impl Session {
                     // The next search begins where this one ended.
                     *from = self.recording().len();
                     self.go_to(*from);
-                    self.status = format!("No {} follows: this is the end of the run.", unit.name());
+                    self.say(format!("No {} follows: this is the end of the run.", unit.name()));
                 }
             },
             To::End if there => self.stop_at_end(),
@@ -119,15 +113,15 @@ impl Session {
                 let time = *time;
                 self.go_to(self.recording().position_at(time));
                 let end = self.recording().ended();
-                self.branch_mut().now = time.min(end).as_micros() as f64;
+                self.run.move_to(self.position(), time.min(end).as_micros() as f64);
                 if there && end < time {
                     self.say_end(end);
                 }
             }
         }
         if !there {
-            self.destination = Some(Destination { to, generation: self.generation });
-            self.status = match to {
+            self.playback.seek(&self.run, to);
+            self.say(match to {
                 To::Time(time) => format!("Busy: simulating up to {time}; now at {}.", self.time()),
                 To::Event(to) => {
                     format!("Busy: simulating up to event {to}; now at event {}.", self.position())
@@ -136,7 +130,7 @@ impl Session {
                     format!("Busy: simulating up to the next {}; now at {}.", unit.name(), self.time())
                 }
                 To::End => format!("Busy: simulating up to the end; now at {}.", self.time()),
-            };
+            });
         }
     }
 }
@@ -160,10 +154,10 @@ mod tests {
         let mut session = long();
         let far = Time::from_micros(50_000_000);
         session.go_to_time(far);
-        assert!(session.recording().len() <= Session::AT_ONCE * (u64::from(SLICES) + 1) + 1);
+        assert!(session.recording().len() <= AT_ONCE * (u64::from(SLICES) + 1) + 1);
         assert!(session.status().starts_with("Busy: simulating up to 50 s"), "{}", session.status());
         let mut slices = 0;
-        while session.destination.is_some() {
+        while session.is_seeking() {
             session.run_on(1_000);
             session.head_on();
             slices += 1;
@@ -209,7 +203,7 @@ mod tests {
         let busy = "Busy: simulating up to the next request";
         assert!(session.status().starts_with(busy), "{}", session.status());
         let mut slices = 0;
-        while session.destination.is_some() {
+        while session.is_seeking() {
             session.look_ahead(1_000);
             session.head_on();
             slices += 1;

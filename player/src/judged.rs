@@ -34,34 +34,35 @@ pub struct Question {
     pub position: u64,
 }
 
-/// The judges' last answer.
+/// The checkers' last answer.
 #[derive(Debug, Default)]
-pub(super) struct Known {
+pub(crate) struct Verdicts {
     /// The moment it is about; `None` before the first answer.
     moment: Option<Moment>,
-    /// Empty if the judges gave no answer.
+    /// Empty if the checkers gave no answer.
     judged: Judged,
-    /// Why the judges gave no answer.
+    /// Why they gave none.
     silence: Option<String>,
 }
 
-impl Known {
-    /// For each stop of the lesson, whether its task is done in the run of this generation.
-    pub(super) fn tasks(&self, generation: u64) -> &[Option<bool>] {
-        if self.moment.is_some_and(|moment| moment.generation == generation) {
-            &self.judged.tasks
-        } else {
-            &[]
-        }
+impl Verdicts {
+    /// The answer, if it is about the run of this generation.
+    fn of(&self, generation: u64) -> Option<&Judged> {
+        self.moment.filter(|moment| moment.generation == generation).map(|_| &self.judged)
+    }
+
+    /// Whether the task of a stop is done; `None` if that is not known.
+    pub(crate) fn task_done(&self, generation: u64, stop: usize) -> Option<bool> {
+        *self.of(generation)?.tasks.get(stop)?
     }
 }
 
 impl Session {
     fn moment(&self) -> Moment {
         Moment {
-            generation: self.generation,
+            generation: self.generation(),
             length: self.recording().len(),
-            ended: self.ended_requests(),
+            ended: self.run.ended_requests(),
             position: if self.playing() { 0 } else { self.position() },
             over: self.at_end(),
         }
@@ -69,7 +70,7 @@ impl Session {
 
     /// Whether the judges have answered for this moment.
     pub fn is_judged(&self) -> bool {
-        self.known.moment == Some(self.moment())
+        self.verdicts.moment == Some(self.moment())
     }
 
     /// The question for this moment; `None` if the judges have answered it.
@@ -87,41 +88,39 @@ impl Session {
     /// Takes the judges' answer for a moment, or the error that came instead. An answer about a run that is no longer
     /// on the page is ignored.
     pub fn answer(&mut self, moment: Moment, answer: Result<Judged, String>) {
-        if moment.generation == self.generation {
+        if moment.generation == self.generation() {
             let (judged, silence) = match answer {
                 Ok(judged) => (judged, None),
                 Err(why) => (Judged::default(), Some(why)),
             };
-            self.known = Known { moment: Some(moment), judged, silence };
+            self.verdicts = Verdicts { moment: Some(moment), judged, silence };
         }
     }
 
     /// Why there are no verdicts; `None` if there are, or may yet be.
     pub fn unjudged(&self) -> Option<&str> {
-        self.known.silence.as_deref()
+        self.verdicts.silence.as_deref()
     }
 
     /// Forgets the last answer or error, so that the page asks again.
     pub fn ask_judges_again(&mut self) {
-        self.known = Known::default();
+        self.verdicts = Verdicts::default();
     }
 
     /// The judges' last verdicts, and whether the run was over then.
     pub fn judgements(&self) -> (&[Judgement], bool) {
-        (&self.known.judged.judgements, self.known.moment.is_some_and(|moment| moment.over))
+        (&self.verdicts.judged.judgements, self.verdicts.moment.is_some_and(|moment| moment.over))
     }
 
     /// Whether any property has broken.
     pub const fn is_breached(&self) -> bool {
-        !self.known.judged.breaches.is_empty()
+        !self.verdicts.judged.breaches.is_empty()
     }
 
     /// The positions up to the clock's at which properties broke, sorted and without duplicates.
     pub fn breaches(&self) -> Vec<u64> {
-        if self.known.moment.is_none_or(|moment| moment.generation != self.generation) {
-            return Vec::new();
-        }
-        let places = self.known.judged.breaches.iter().map(|breach| breach.position);
+        let Some(judged) = self.verdicts.of(self.generation()) else { return Vec::new() };
+        let places = judged.breaches.iter().map(|breach| breach.position);
         let mut places: Vec<u64> = places.filter(|place| *place <= self.position()).collect();
         places.sort_unstable();
         places.dedup();
@@ -130,8 +129,7 @@ impl Session {
 
     /// A property that breaks after position `before` and up to `after`, as a sentence.
     pub(super) fn breach_between(&self, before: u64, after: u64) -> Option<String> {
-        self.known.moment.filter(|moment| moment.generation == self.generation)?;
-        let mut breaches = self.known.judged.breaches.iter();
+        let mut breaches = self.verdicts.of(self.generation())?.breaches.iter();
         let Breach { claim, .. } = breaches.find(|breach| (before + 1..=after).contains(&breach.position))?;
         Some(format!("The property {} is violated.", text::property(*claim)))
     }

@@ -1,123 +1,74 @@
-//! The runs that are kept: named, copied, removed.
+//! The controls of branches: undo, start over, choose, rename, copy and remove.
 
-use super::Session;
-use super::branch::{Branch, Parent};
-use ringside_core::Time;
-use ringside_sim::Scenario;
-
-/// The longest name of a run, in characters.
-const LONGEST_NAME: usize = 60;
-
-/// The place where a run was forked from another one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Fork {
-    /// The number of the run it was forked from.
-    pub from: u32,
-    /// The position of the fork.
-    pub position: u64,
-    /// Where the clock stood.
-    pub at: Time,
-}
-
-impl Branch {
-    /// The place where it was forked from another run; `None` if it was not.
-    pub fn fork(&self) -> Option<Fork> {
-        self.parent.map(|parent| Fork {
-            from: parent.id,
-            position: parent.position,
-            at: Time::from_micros(parent.now as u64),
-        })
-    }
-}
+use super::{Branch, Session};
 
 impl Session {
+    /// The branch on the page.
+    pub fn branch(&self) -> &Branch {
+        self.run.branch()
+    }
+
+    /// All runs that are kept, in the order they began.
+    pub fn branches(&self) -> &[Branch] {
+        self.run.branches()
+    }
+
+    /// The branches worth listing. An empty branch is left out if another one was forked from it, unless it is on the
+    /// page or is itself no fork.
+    pub fn listed(&self) -> impl Iterator<Item = &Branch> {
+        self.run.listed()
+    }
+
     /// The heading of the list of kept runs, by which messages refer to it.
     pub fn runs_kept(&self) -> String {
         format!("{} branches", self.listed().count())
     }
 
+    /// Takes back the last manual action, and says so.
+    pub fn undo(&mut self) {
+        self.skip_to_outcome();
+        self.playback.halt();
+        self.status.say(self.run.undo());
+    }
+
+    /// Goes back to the beginning of the scenario as it was opened. Runs with manual actions are kept.
+    pub fn start_over(&mut self) {
+        self.playback.halt();
+        self.run.start_over();
+        self.say("Started over: nothing has happened yet.");
+    }
+
+    /// Puts another of the kept runs on the page, where it was left.
+    pub fn choose_branch(&mut self, id: u32) {
+        if let Some(said) = self.run.choose(id) {
+            self.playback.halt();
+            self.say(said);
+        }
+    }
+
     /// Renames a run. An empty name is refused.
     pub fn rename_branch(&mut self, id: u32, name: &str) {
-        let name: String =
-            name.trim().chars().filter(|letter| !letter.is_control()).take(LONGEST_NAME).collect();
-        let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == id) else { return };
-        if name.is_empty() {
-            self.status = format!("A branch needs a name: this one stays “{}”.", branch.name);
-        } else if branch.name != name {
-            self.status = format!("“{}” is now called “{name}”.", branch.name);
-            (branch.name, branch.named) = (name, true);
+        if let Some(said) = self.run.rename(id, name) {
+            self.say(said);
         }
     }
 
     /// Removes a run, unless it is the only one. In place of the one on the page comes the run it was forked from, else
     /// the first.
     pub fn remove_branch(&mut self, id: u32) {
-        let Some(at) = self.branches.iter().position(|branch| branch.id == id) else { return };
-        if self.branches.len() == 1 {
-            self.status = "This is the only branch.".to_owned();
-            return;
+        let shown = self.generation();
+        if let Some(said) = self.run.remove(id) {
+            self.say(said);
         }
-        let shown = self.branch().id;
-        let gone = self.branches.remove(at);
-        let wanted = if shown == id { gone.fork().map(|fork| fork.from) } else { Some(shown) };
-        let there = self.branches.iter().position(|branch| Some(branch.id) == wanted);
-        self.current = there.unwrap_or(0);
-        if shown == id {
-            self.playing = false;
-            self.generation += 1;
-            self.run_on(Self::AT_ONCE);
+        if self.generation() != shown {
+            self.playback.halt();
         }
-        self.status = format!("Removed: {}.", gone.name);
     }
 
     /// Copies this run and goes on with the copy, at the same position. The original stays as it is.
     pub fn copy_branch(&mut self) {
-        let id = self.next_id;
-        self.next_id += 1;
-        let old = self.branch();
-        let acts = old.recording.acts().len();
-        let parent = Parent { id: old.id, position: old.position, now: old.now, acts, changes: old.changes };
-        let copy = Branch {
-            id,
-            name: format!("copy from {}", self.time()),
-            parent: Some(parent),
-            changes: 0,
-            ..old.clone()
-        };
-        self.status = format!("This is a copy of “{}”, which is kept as it is.", old.name);
-        self.branches.push(copy);
-        self.current = self.branches.len() - 1;
-        self.generation += 1;
+        self.status.say(self.run.copy());
     }
-
-    /// Forgets the oldest branches that the current one merely continues, once all together take much memory. Each action
-    /// forks a copy of the run, and the timeline still reaches all that these branches had.
-    pub(super) fn prune(&mut self) {
-        /// The events of all branches together.
-        const ROOM: u64 = 120_000;
-        while self.branches.iter().map(|branch| branch.recording.len()).sum::<u64>() > ROOM {
-            let (current, parent) = (self.branch(), self.branch().fork().map(|fork| fork.from));
-            let continued = |branch: &Branch| {
-                let (old, new) = (&branch.recording, &current.recording);
-                let spare = branch.id != current.id && Some(branch.id) != parent && !branch.named;
-                spare
-                    && new.acts().starts_with(old.acts())
-                    && !old.acts().is_empty()
-                    && grows_into(old.scenario(), new.scenario())
-            };
-            let Some(at) = self.branches.iter().position(continued) else { return };
-            self.branches.remove(at);
-            self.current -= usize::from(at < self.current);
-        }
-    }
-}
-
-/// Whether two scenarios are equal but for machines that were added to the second.
-fn grows_into(old: &Scenario, new: &Scenario) -> bool {
-    let mut grown = old.clone();
-    let mut added = new.setup.names.iter().skip(old.setup.names.len());
-    added.all(|name| grown.setup.welcome(name).is_ok()) && grown == *new
 }
 
 #[cfg(test)]
@@ -160,7 +111,7 @@ mod tests {
         assert_eq!(session.branch().name, "what if?");
         assert!(session.status().contains("needs a name"));
         session.rename_branch(copy, &"é".repeat(200));
-        assert_eq!(session.branch().name.chars().count(), LONGEST_NAME);
+        assert_eq!(session.branch().name.chars().count(), 60);
         session.remove_branch(copy);
         assert_eq!(session.branch().id, first, "the run that it left is on the page");
         session.remove_branch(first);

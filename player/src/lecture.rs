@@ -7,12 +7,12 @@ impl Session {
     /// Plays on to the next step of the scenario that has a text, or to the end. It jumps there if it plays already, or if
     /// `still` says that nothing may move. In a lesson, [`Session::next_stop`] does this.
     pub fn next_words(&mut self, still: bool) {
-        if !still && !self.playing && !self.at_end() {
+        if !still && !self.playing() && !self.at_end() {
             self.play();
-            self.to_words = true;
+            self.playback.stop_at_words(true);
             return;
         }
-        self.to_words = false;
+        self.playback.stop_at_words(false);
         let next = self.words_between(self.position(), u64::MAX).next();
         match next {
             Some(position) => self.go_to(position),
@@ -35,14 +35,14 @@ impl Session {
 
     /// Stops the clock at the words that it has passed since the position `before`, if it plays to the next words.
     pub fn stop_at_words(&mut self, before: u64) {
-        if !self.to_words {
+        if !self.playback.stops_at_words() {
             return;
         }
         let passed = self.words_between(before, self.position()).next();
         if let Some(position) = passed {
             self.go_to(position);
         }
-        self.to_words = self.playing;
+        self.playback.stop_at_words(self.playing());
     }
 
     /// The positions after `before` and up to `after` at which a step with a text has just happened.

@@ -1,7 +1,7 @@
-//! A lesson on the page: where its stops are in the run, which of them the clock has reached, and how to go on. All of
-//! this is computed from the run and the clock, so stepping, scrubbing and branching need no special case for lessons.
+//! The controls of a lesson: its stops, and the ways between them.
 
 use super::Session;
+use super::run::AT_ONCE;
 use ringside_core::Key;
 use ringside_sim::lesson::{Lesson, Spot, Stop, Way};
 use ringside_sim::{Act, When};
@@ -9,24 +9,22 @@ use ringside_sim::{Act, When};
 impl Session {
     /// The lesson that the run on the page belongs to.
     pub fn lesson(&self) -> Option<&Lesson> {
-        self.recording().scenario().lesson.as_ref().filter(|_| !self.scripted)
+        self.run.lesson()
     }
 
     /// The places of the lesson's stops in this run, as far as it is simulated.
     pub fn spots(&self) -> Vec<Option<Spot>> {
-        self.lesson().map(|lesson| lesson.spots(self.recording())).unwrap_or_default()
+        self.run.spots()
     }
 
     /// The number of stops that the clock has reached. The last of them is the visitor's current step.
     pub fn lesson_step(&self) -> usize {
-        let last = self.spots().iter().rposition(|spot| spot.is_some_and(|spot| self.has_reached(spot)));
-        last.map_or(0, |last| last + 1)
+        self.run.lesson_step()
     }
 
     /// The last stop that the clock has reached, with its index.
     pub fn stop(&self) -> Option<(usize, &Stop)> {
-        let number = self.lesson_step().checked_sub(1)?;
-        Some((number, self.lesson()?.stops.get(number)?))
+        self.run.stop()
     }
 
     /// The stop at exactly this moment.
@@ -37,41 +35,29 @@ impl Session {
         self.lesson()?.stops.get(number).filter(|_| here)
     }
 
-    fn has_reached(&self, spot: Spot) -> bool {
-        spot.position <= self.position() && spot.at <= self.time()
-    }
-
-    /// The first stop that the clock passes on its way to `now`, in simulated µs.
-    pub(super) fn stop_on_the_way(&self, now: f64) -> Option<(usize, Spot)> {
-        let ahead = |spot: &Spot| !self.has_reached(*spot) && spot.at.as_micros() as f64 <= now;
-        let spots = self.spots();
-        let mut known = spots.iter().enumerate().filter_map(|(number, spot)| Some((number, (*spot)?)));
-        known.find(|(_, spot)| ahead(spot))
-    }
-
     /// Plays on to the next stop. It jumps there if it plays already, or if `still` says that nothing may move. While it
     /// plays to the outcome of an act by hand, it jumps to that.
     pub fn next_stop(&mut self, still: bool) {
-        if self.playing && self.aim.is_some() {
+        if self.playing() && self.playback.aim().is_some() {
             return self.arrive();
         }
         let step = self.lesson_step();
-        let jump = still || self.playing;
+        let jump = still || self.playing();
         let ahead = |spots: &[Option<Spot>]| spots.iter().skip(step).any(Option::is_some);
         if jump {
-            self.run_until(ahead);
+            self.run.run_until(|run| ahead(&run.spots()));
         }
         let next = self.spots().iter().skip(step).position(Option::is_some).map(|ahead| step + ahead);
         match next {
             Some(number) if jump => self.go_to_stop(number),
             None if self.at_end() => {
-                self.playing = false;
-                self.status = "This is the end of the lesson.".to_owned();
+                self.playback.halt();
+                self.say("This is the end of the lesson.");
             }
             None if jump => self.go_to_end(),
             Some(_) | None => {
                 self.play();
-                self.hurry = None;
+                self.playback.hurry_up(true);
             }
         }
     }
@@ -94,35 +80,25 @@ impl Session {
             Some(number) => spots.get(number).is_some_and(Option::is_none),
             None => spots.iter().skip(self.lesson_step()).all(Option::is_none),
         };
-        unknown && !self.recording().finished() && self.recording().len() > Self::AT_ONCE
-    }
-
-    /// While a visitor waits, a run is simulated to at most so many events.
-    pub(super) const FARTHEST: u64 = 200_000;
-
-    /// Simulates until `known` is true of the stops found, as far as a visitor may be kept waiting.
-    fn run_until(&mut self, known: impl Fn(&[Option<Spot>]) -> bool) {
-        while !known(&self.spots()) && self.recording().len() < Self::FARTHEST && self.run_on(Self::AT_ONCE) {
-        }
+        unknown && !self.recording().finished() && self.recording().len() > AT_ONCE
     }
 
     /// Simulates the run to its end, as far as a visitor may be kept waiting.
     pub fn run_to_end(&mut self) {
-        while self.recording().len() < Self::FARTHEST && self.run_on(Self::AT_ONCE) {}
+        self.run.run_until(|_| false);
     }
 
     /// Goes to a stop and pauses there.
     pub fn go_to_stop(&mut self, number: usize) {
-        self.run_until(|spots| spots.get(number).is_none_or(Option::is_some));
+        self.run.run_until(|run| run.spots().get(number).is_none_or(Option::is_some));
         let Some(Some(spot)) = self.spots().get(number).copied() else { return };
         self.go_to(spot.position);
         self.pause_at(number, spot);
     }
 
     pub(super) fn pause_at(&mut self, number: usize, spot: Spot) {
-        self.playing = false;
-        let branch = self.branch_mut();
-        (branch.position, branch.now) = (spot.position, spot.at.as_micros() as f64);
+        self.playback.halt();
+        self.run.move_to_spot(spot);
         let Some(lesson) = self.lesson() else { return };
         let stop = &lesson.stops[number];
         let what = match (&stop.question, &stop.task) {
@@ -131,10 +107,10 @@ impl Session {
             (None, None) => "",
         };
         let stands = if stop.name.ends_with(['?', '!', '.']) { "" } else { "." };
-        self.status = format!("Step {} of {}: {}{stands}{what}", number + 1, lesson.stops.len(), stop.name);
+        self.say(format!("Step {} of {}: {}{stands}{what}", number + 1, lesson.stops.len(), stop.name));
         // The clock was on its way to the outcome of an act, whose status is still to be said.
-        if let Some(aim) = self.aim.take() {
-            self.status = format!("{} {}", self.status, aim.said()).trim_end().to_owned();
+        if let Some(aim) = self.playback.take_aim() {
+            self.say(format!("{} {}", self.status(), aim.said).trim_end().to_owned());
         }
     }
 
@@ -143,7 +119,7 @@ impl Session {
         let (_, stop) = self.stop()?;
         stop.task.as_ref().filter(|task| matches!(task.way, Way::Select(_)))?;
         let now = self.time();
-        self.opened.steps.iter().find_map(|step| {
+        self.opened().steps.iter().find_map(|step| {
             if let (When::At(at), Act::Operation(operation)) = (&step.when, &step.act)
                 && *at > now
             {
@@ -172,7 +148,7 @@ mod tests {
     fn play(session: &mut Session) {
         session.play();
         for _ in 0..1_000_000 {
-            session.run_on(Session::AT_ONCE);
+            session.run_on(AT_ONCE);
             if !session.frame(100.0) {
                 return;
             }
@@ -225,7 +201,7 @@ mod tests {
                 assert_eq!(Some(session.time()), walked.at, "{name}");
                 session.do_task(number, true);
             }
-            while session.run_on(Session::AT_ONCE) {}
+            while session.run_on(AT_ONCE) {}
             assert_eq!(session.recording().acts(), run.acts(), "{name}");
             assert_eq!(session.recording().digest(), run.digest(), "{name}");
         }
@@ -238,7 +214,7 @@ mod tests {
             let mut session = Session::new(scenario);
             for (number, stop) in lesson.stops.iter().enumerate() {
                 session.next_stop(true);
-                let asked = session.asked();
+                let asked = session.run.asked();
                 session.do_task(number, true);
                 assert_eq!(session.lesson_step(), number + 1, "{name}");
                 let Some(Way::Deeds(deeds)) = stop.task.as_ref().map(|task| &task.way) else { continue };

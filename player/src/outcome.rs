@@ -1,10 +1,12 @@
 //! The outcome of an act by hand: the clock plays until it is seen, and pauses there.
 
 use super::Session;
+use super::playback::Aim;
+use super::run::{AT_ONCE, FARTHEST};
 use ringside_core::{Kind, Note, RequestId, Span, Time};
 use ringside_scene::absence::Backlog;
 use ringside_scene::text;
-use ringside_sim::lesson::{Deed, Spot};
+use ringside_sim::lesson::Deed;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
 /// A workload is played until so many of its requests have ended, or all of them if it has fewer.
@@ -89,7 +91,7 @@ impl Outcome {
     }
 
     /// The moment at which it shows, if it does so at position `to`.
-    fn time(&self, recording: &Recording, to: u64) -> Time {
+    pub(super) fn time(&self, recording: &Recording, to: u64) -> Time {
         if let Self::Due(at) = self { *at } else { recording.trace().time_of(to) }
     }
 
@@ -134,62 +136,43 @@ fn arrived(recording: &Recording, id: MessageId) -> Option<u64> {
     }
 }
 
-/// The outcome that the clock plays to.
-#[derive(Clone, Debug)]
-pub(super) struct Aim {
-    outcome: Outcome,
-    /// The generation of the run that it lies in.
-    generation: u64,
-    /// The status that the act left, which is shown again at the outcome.
-    said: String,
-    /// The acts of a task that are done there.
-    then: Vec<Deed>,
-}
-
-impl Aim {
-    /// Whether Play goes on to it after a pause.
-    pub(super) fn resumes(&self, generation: u64) -> bool {
-        matches!(self.outcome, Outcome::Reached(_)) && self.generation == generation
-    }
-
-    /// The status that the act left.
-    pub(super) fn said(&self) -> &str {
-        &self.said
-    }
-}
-
 impl Session {
     /// Does something by hand, then plays to its outcome and pauses there. If `still` says that nothing may move, it
     /// jumps there. A clock that runs already simply goes on.
     pub fn by_hand(&mut self, still: bool, act: impl FnOnce(&mut Self)) {
-        self.acted = None;
+        self.run.take_acted();
         act(self);
-        self.follow_up(still, self.asks_for_request());
+        if let Some(position) = self.run.take_acted().filter(|_| !self.playing()) {
+            self.follow_up(position, still, self.asks_for_request());
+        }
     }
 
     /// As [`Session::by_hand`], but leaves nothing half done: late copies arrive, and another N takes effect at once.
     pub fn play_out(&mut self, still: bool, act: impl FnOnce(&mut Self)) {
-        (self.acted, self.playing) = (None, false);
+        self.run.take_acted();
+        self.playback.halt();
         act(self);
-        if let Some(position) = self.acted
-            && matches!(self.action_at(position), Some(Act::Set(change)) if change.n.is_some())
-        {
-            let said = std::mem::take(&mut self.status);
-            let now = self.snapshot();
-            let waits = now.replicas() < now.config.n;
-            match self.rebalanced(position) {
-                Some(to) => self.go_to(to),
-                None if waits => self.warn(&said),
-                None => self.say(said),
-            }
-            return;
+        if let Some(position) = self.run.take_acted() {
+            self.play_out_from(position, still);
         }
-        self.follow_up(still, true);
     }
 
-    fn follow_up(&mut self, still: bool, settles: bool) {
-        let Some(position) = self.acted.take().filter(|_| !self.playing) else { return };
-        let act = self.action_at(position);
+    /// Plays out the action that leads to `position`.
+    pub(super) fn play_out_from(&mut self, position: u64, still: bool) {
+        if matches!(self.run.action_at(position), Some(Act::Set(change)) if change.n.is_some()) {
+            let (said, now) = (self.status.take(), self.snapshot());
+            match self.rebalanced(position) {
+                Some(to) => self.go_to(to),
+                None if now.replicas() < now.config.n => self.warn(&said),
+                None => self.say(said),
+            }
+        } else if !self.playing() {
+            self.follow_up(position, still, true);
+        }
+    }
+
+    fn follow_up(&mut self, position: u64, still: bool, settles: bool) {
+        let act = self.run.action_at(position);
         let single = matches!(act, Some(Act::ToMessage { .. }));
         let moves = self.lesson().is_none()
             && matches!(act, Some(Act::Join(_) | Act::Leave(_) | Act::Replace { .. } | Act::Remove(_)));
@@ -209,12 +192,7 @@ impl Session {
             self.arrive();
         }
         // The story does not go into single messages.
-        self.stepped = single.then_some((self.generation, self.position()));
-    }
-
-    fn action_at(&self, position: u64) -> Option<&Act> {
-        let event = self.recording().trace().events.get(usize::try_from(position).ok()?.checked_sub(1)?)?;
-        if let What::Act { act, .. } = &event.what { Some(act) } else { None }
+        self.playback.narrate_event(&self.run, single);
     }
 
     /// The position at which the keys have moved that the action at `from` moves; `None` if they do not before the next one.
@@ -233,52 +211,41 @@ impl Session {
         }
         let backlog = Backlog::of(self.recording(), from)?;
         let to = backlog.cleared(self.recording()).or_else(|| {
-            self.run_on(self.at_once());
+            self.run_on(self.run.at_once());
             backlog.cleared(self.recording())
         })?;
-        self.status = backlog.words(self.recording());
+        self.say(backlog.words(self.recording()));
         Some(Outcome::CaughtUp { from, to })
     }
 
     /// Plays to an outcome, pauses there, and then does these acts of a task. The clock pauses at once if the
     /// outcome is visible already.
     pub(super) fn play_to(&mut self, outcome: Outcome, then: Vec<Deed>) {
-        let said = std::mem::take(&mut self.status);
+        let said = self.status.take();
         let recording = self.recording();
         let shows = outcome.position(recording);
         let at_once = shows.is_some_and(|to| outcome.time(recording, to) <= self.time());
-        self.status = if said.is_empty() { outcome.awaited().to_owned() } else { said.clone() };
-        self.hurry = None;
-        self.destination = None;
-        self.playing = true;
-        self.aim = Some(Aim { outcome, generation: self.generation, said, then });
-        self.reset_pace(false);
+        self.say(if said.is_empty() { outcome.awaited().to_owned() } else { said.clone() });
+        self.playback.play_to(&self.run, Aim { outcome, said, then });
         if at_once {
             self.arrive();
         }
     }
 
-    /// Where the awaited outcome shows. `None` without one, or while it is not simulated.
-    pub(super) fn outcome_ahead(&self) -> Option<Spot> {
-        let (recording, outcome) = (self.recording(), &self.aim.as_ref()?.outcome);
-        let position = outcome.position(recording)?;
-        Some(Spot { position, at: outcome.time(recording, position) })
-    }
-
     /// Goes to the outcome that the clock plays to, or to the stop of a lesson on the way there, and pauses.
     pub(super) fn arrive(&mut self) {
-        let Some(Aim { outcome, said, then, .. }) = self.aim.take() else { return };
+        let Some(Aim { outcome, said, then }) = self.playback.take_aim() else { return };
         while outcome.position(self.recording()).is_none()
-            && self.recording().len() < self.position() + Self::FARTHEST
-            && self.run_on(Self::AT_ONCE)
+            && self.recording().len() < self.position() + FARTHEST
+            && self.run_on(AT_ONCE)
         {}
         let here = self.position();
         let to = outcome.position(self.recording()).map_or(here, |to| to.max(here));
         let at = outcome.time(self.recording(), to);
-        let stop = self.stop_on_the_way(at.as_micros() as f64).filter(|_| at > self.time());
+        let stop = self.run.stop_on_the_way(at.as_micros() as f64).filter(|_| at > self.time());
         if let Some((number, spot)) = stop {
             self.pause_at(number, spot);
-            self.status = format!("{} {said}", self.status).trim_end().to_owned();
+            self.say(format!("{} {said}", self.status()).trim_end().to_owned());
             return;
         }
         let told = self.ended_as(&outcome, to);
@@ -287,8 +254,8 @@ impl Session {
         } else if to > here {
             self.go_to(to);
         }
-        self.playing = false;
-        self.status = [told.unwrap_or_default(), said].join(" ").trim().to_owned();
+        self.playback.halt();
+        self.say([told.unwrap_or_default(), said].join(" ").trim().to_owned());
         if !then.is_empty() {
             self.perform(then);
         }
@@ -297,15 +264,16 @@ impl Session {
     /// Jumps to the awaited outcome, since another control was pressed. A workload goes on, so the next act falls
     /// into the middle of it. While nodes catch up, the clock pauses where it is: a get can still find them behind.
     pub fn finish(&mut self) {
-        if self
-            .aim
-            .take_if(|aim| matches!(aim.outcome, Outcome::CaughtUp { .. } | Outcome::Rebalanced(_)))
-            .is_some()
-        {
-            self.playing = false;
+        self.skip_to_outcome();
+    }
+
+    pub(super) fn skip_to_outcome(&mut self) {
+        let aims = |session: &Self, at: fn(&Outcome) -> bool| session.playback.aim().is_some_and(at);
+        if aims(self, |outcome| matches!(outcome, Outcome::CaughtUp { .. } | Outcome::Rebalanced(_))) {
+            self.playback.take_aim();
+            self.playback.halt();
         }
-        let finishes = |aim: &Aim| !matches!(aim.outcome, Outcome::Served { .. });
-        while self.playing && self.aim.as_ref().is_some_and(finishes) {
+        while self.playing() && aims(self, |outcome| !matches!(outcome, Outcome::Served { .. })) {
             self.arrive();
         }
     }

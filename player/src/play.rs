@@ -4,72 +4,66 @@ use super::Session;
 use super::clock;
 use super::destination::To;
 use super::outcome::how_it_ended;
+use super::run::BEYOND;
 use super::units::Unit;
-use ringside_core::{RequestId, Time};
+use ringside_core::{RequestId, Span};
 use ringside_sim::{OpOutcome, Standstill, What};
 
 impl Session {
     /// Starts the clock. Past the end of the run, gossip and anti-entropy go on for as long as it runs. If nothing is
     /// left to happen, the status says so instead.
     pub fn play(&mut self) {
-        if self.scripted && self.is_complete() && self.position() == self.recording().len() {
+        let scripted = self.run.is_scripted();
+        if scripted && self.is_complete() && self.position() == self.recording().len() {
             self.go_to(0);
         }
-        let end = self.at_end() && !self.scripted;
-        if end && !self.go_beyond(Self::BEYOND) {
-            self.status = "This is the end of the run: there is nothing left to play.".to_owned();
-            return;
+        let end = self.at_end() && !scripted;
+        if end && !self.run.go_beyond(BEYOND) {
+            return self.say("This is the end of the run: there is nothing left to play.");
         }
-        self.playing = true;
-        // An experiment that was paused goes on to its outcome.
-        self.aim.take_if(|aim| !aim.resumes(self.generation));
-        self.hurry = Some(1.0);
-        self.reset_pace(true);
-        self.destination = None;
-        self.status = "Playing.".to_owned();
-        if end {
-            self.beyond = Some(self.generation);
-            self.status =
-                "Playing past the end of the run: nodes still gossip and compare their data.".to_owned();
-        }
+        self.playback.start(&self.run, end);
+        self.say(if end {
+            "Playing past the end of the run: nodes still gossip and compare their data."
+        } else {
+            "Playing."
+        });
     }
 
     /// Stops the clock where it stands.
     pub fn pause(&mut self) {
-        if self.playing {
-            self.playing = false;
-            self.status = format!("Paused at {}.", self.time());
+        if self.playing() {
+            self.playback.halt();
+            self.say(format!("Paused at {}.", self.time()));
         }
+    }
+
+    /// The simulated time that playback is skipping just now.
+    pub fn skipping(&self) -> Option<Span> {
+        self.playback.skipping()
     }
 
     /// Moves the clock on by a frame, if it runs. Tells whether anything changed.
     pub fn frame(&mut self, frame_ms: f64) -> bool {
-        if !self.playing {
+        if !self.playing() {
             return false;
         }
         let (before, frame_ms) = (self.position(), frame_ms.clamp(0.0, clock::LONGEST_FRAME_MS));
-        let (reached, now) = match self.speed {
-            Some(speed) => self.at_speed(speed, frame_ms),
-            None => self.paced(frame_ms),
-        };
-        let finished = if self.scripted { self.is_complete() } else { self.recording().finished() };
-        let at_end = reached == self.recording().len() && (self.speed.is_some() || self.pace.is_over());
-        let stop = self.stop_on_the_way(now).filter(|(_, spot)| spot.position <= reached);
+        let (reached, now) = self.playback.advance(&self.run, frame_ms);
+        let finished = if self.run.is_scripted() { self.is_complete() } else { self.recording().finished() };
+        let at_end = reached == self.recording().len() && self.playback.has_arrived();
+        let stop = self.run.stop_on_the_way(now).filter(|(_, spot)| spot.position <= reached);
         // Events beyond a stop have not happened yet, even if the frame would pass them.
         let reached = stop.map_or(reached, |(_, spot)| reached.min(spot.position));
-        if self
-            .outcome_ahead()
-            .is_some_and(|outcome| outcome.at.as_micros() as f64 <= now && outcome.position <= reached)
+        let outcome = self.playback.outcome_ahead(&self.run);
+        if outcome.is_some_and(|outcome| outcome.at.as_micros() as f64 <= now && outcome.position <= reached)
         {
             return self.stop_at_outcome();
         }
-        let branch = self.branch_mut();
-        branch.now = now;
-        branch.position = reached.max(before);
+        self.run.move_to(reached.max(before), now);
         let breach = self.breach_between(before, self.position());
         let said = breach.or_else(|| self.outcome_between(before, self.position()));
         if let Some(said) = &said {
-            self.status.clone_from(said);
+            self.say(said);
         }
         if let Some((number, spot)) = stop {
             // A property may have broken on the way without having been reported yet.
@@ -77,29 +71,15 @@ impl Session {
             let broken = self.breach_between(last.map_or(0, |last| last.position), spot.position);
             self.pause_at(number, spot);
             if let Some(said) = broken.or(said) {
-                self.status = format!("{said} {}", self.status);
+                self.say(format!("{said} {}", self.status()));
             }
             return true;
         }
-        if at_end && finished && !(self.beyond == Some(self.generation) && self.go_beyond(Self::BEYOND)) {
-            self.playing = false;
-            self.status = format!("The run is over at {}: nothing is left to happen.", self.time());
+        if at_end && finished && !(self.playback.goes_beyond(&self.run) && self.run.go_beyond(BEYOND)) {
+            self.playback.halt();
+            self.say(format!("The run is over at {}: nothing is left to happen.", self.time()));
         }
         true
-    }
-
-    /// The position and the time after a frame at a manual speed.
-    fn at_speed(&mut self, speed: clock::Speed, frame_ms: f64) -> (u64, f64) {
-        let recording = self.recording();
-        let position = |now: f64| recording.position_at(Time::from_micros(now as u64));
-        let time = |position| recording.trace().time_of(position);
-        let advanced = clock::advance(self.now(), frame_ms, speed, |now| {
-            let position = Some(position(now)).filter(|position| *position < recording.len())?;
-            Some((time(position).as_micros() as f64, time(position + 1).as_micros() as f64))
-        });
-        let reached = position(advanced.now);
-        self.skips = (advanced.shortened && !advanced.at_end).then(|| time(reached + 1).since(time(reached)));
-        (reached, advanced.now)
     }
 
     /// Stops where the outcome of an act by hand shows, and reports a property that broke on the way.
@@ -107,40 +87,40 @@ impl Session {
         let before = self.position();
         self.arrive();
         if let Some(breach) = self.breach_between(before, self.position()) {
-            self.status = format!("{breach} {}", self.status);
+            self.say(format!("{breach} {}", self.status()));
         }
         true
     }
 
     /// One step forward.
     pub fn step_forward(&mut self, unit: Unit) {
-        self.finish();
-        self.playing = false;
+        self.skip_to_outcome();
+        self.playback.halt();
         let position = self.position();
         let there = |session: &Self| unit.forward(session.recording().trace(), position);
-        let ahead = self.recording().len() + self.at_once();
+        let ahead = self.recording().len() + self.run.at_once();
         // No request follows past the end of the run: nodes send none by themselves.
         while unit != Unit::Request && there(self).is_none() && self.recording().len() < ahead {
-            if !self.one_more() {
+            if !self.run.one_more() {
                 break;
             }
         }
         match there(self) {
             Some(to) => self.step_to(to),
-            None if self.at_end() => self.status = "This is the end of the run.".to_owned(),
+            None if self.at_end() => self.say("This is the end of the run."),
             None => self.head_for(To::Next(unit, position)),
         }
     }
 
     /// One step back.
     pub fn step_back(&mut self, unit: Unit) {
-        self.finish();
-        self.playing = false;
+        self.skip_to_outcome();
+        self.playback.halt();
         let position = self.position();
         match unit.back(self.recording().trace(), position) {
             Some(to) => self.step_to(to),
             None if position == 0 && self.now() <= 0.0 => {
-                self.status = "This is the beginning: nothing has happened yet.".to_owned();
+                self.say("This is the beginning: nothing has happened yet.");
             }
             None => self.go_to_start(),
         }
@@ -149,7 +129,7 @@ impl Session {
     /// Goes to the beginning.
     pub fn go_to_start(&mut self) {
         self.go_to(0);
-        self.status = "At the beginning: nothing has happened yet.".to_owned();
+        self.say("At the beginning: nothing has happened yet.");
     }
 
     /// Goes to the end of the run. While that is not simulated yet, the clock follows the simulation.
@@ -161,28 +141,23 @@ impl Session {
     pub(super) fn stop_at_end(&mut self) {
         self.go_to(self.recording().len());
         let finished = self.recording().finished();
-        self.status = match self.recording().standstill().filter(|_| !finished) {
+        let said = match self.recording().standstill().filter(|_| !finished) {
             None if self.position() == 0 => "Nothing is planned yet: put or get something.",
             None => "The run is over.",
             Some(Standstill::Held) => "Only held messages are left: release them, or play on.",
             Some(Standstill::Down) => {
                 "The membership cannot change while a node is down or cut off: bring it back, or play on."
             }
-        }
-        .to_owned();
+        };
+        self.say(said);
     }
 
     /// Stops the clock where `position` events have happened.
     pub fn go_to(&mut self, position: u64) {
-        self.playing = false;
-        self.aim = None;
-        self.stepped = None;
-        self.destination = None;
+        self.playback.stop();
         let position = position.min(self.recording().len());
-        let now = self.recording().trace().time_of(position).as_micros() as f64;
-        let branch = self.branch_mut();
-        (branch.position, branch.now) = (position, now);
-        self.status.clear();
+        self.run.move_to(position, self.recording().trace().time_of(position).as_micros() as f64);
+        self.say("");
     }
 
     /// The last outcome that a client got after position `before` and up to `after`, as a sentence.

@@ -2,6 +2,7 @@
 //! what it is asked to.
 
 use super::Session;
+use super::run::Run;
 use super::units::Unit;
 use ringside_core::Span;
 use ringside_scene::{StageView, figure};
@@ -10,7 +11,7 @@ use ringside_sim::{Act, Placed, Scenario, Setup};
 impl Session {
     /// Opens a scenario at its beginning, for a program to drive.
     pub fn scripted(scenario: Scenario, acts: Vec<Placed>) -> Self {
-        Self { scripted: true, ..Self::unsimulated(scenario, acts) }
+        Self::of(Run::new(scenario, acts, true))
     }
 
     /// Performs actions where the clock stands, and discards the future that they replace. `setup` is the run's own, or has
@@ -19,23 +20,23 @@ impl Session {
     /// # Errors
     /// Why one of them is impossible.
     pub fn apply(&mut self, acts: Vec<Act>, setup: Option<Setup>) -> Result<(), String> {
-        let ((position, at), done) = (self.here(), acts.len() as u64);
+        let ((position, at), done) = (self.run.here(), acts.len() as u64);
         let grown =
-            setup.filter(|setup| setup != self.recording().setup()).map(|setup| self.with_setup(setup));
+            setup.filter(|setup| setup != self.recording().setup()).map(|setup| self.run.with_setup(setup));
         let recording = grown.as_ref().unwrap_or(self.recording()).branch_all(position, at, acts)?;
-        self.take_branch(recording, position, at, "", done);
+        self.status.say(self.run.take(recording, "", done));
         Ok(())
     }
 
     /// Goes to where the cluster is quiet or, with a span, that much later. Time also passes while the cluster is quiet.
     pub fn run_for(&mut self, span: Option<Span>) {
         let Some(until) = span.map(|span| self.time() + span) else {
-            self.branch_mut().recording.run_to_end();
+            self.run.simulation().run_to_end();
             return self.go_to(u64::MAX);
         };
-        while self.recording().trace().time_of(self.recording().len()) <= until && self.go_beyond(1) {}
+        while self.recording().trace().time_of(self.recording().len()) <= until && self.run.go_beyond(1) {}
         self.go_to(self.recording().position_at(until));
-        self.branch_mut().now = until.as_micros() as f64;
+        self.run.move_to(self.position(), until.as_micros() as f64);
     }
 
     /// Goes `count` steps forward, or to the end of the run if fewer follow.
@@ -52,9 +53,9 @@ impl Session {
                 continue;
             }
             position = self.recording().len();
-            let finished = self.branch_mut().recording.run(1);
+            let finished = self.run.simulation().run(1);
             beyond = beyond.saturating_sub(finished.into());
-            if finished && (beyond == 0 || !self.go_beyond(1)) {
+            if finished && (beyond == 0 || !self.run.go_beyond(1)) {
                 break;
             }
         }
@@ -65,26 +66,25 @@ impl Session {
 
     /// Goes to the moment that the scenario's figure shows, or that of one of its views.
     pub fn go_to_figure(&mut self, view: Option<StageView>) {
-        let branch = self.branch_mut();
         let spot = match view {
-            Some(view) => figure::moment_for(&mut branch.recording, view),
-            None => figure::moment(&mut branch.recording),
+            Some(view) => figure::moment_for(self.run.simulation(), view),
+            None => figure::moment(self.run.simulation()),
         };
-        (branch.position, branch.now) = (spot.position, spot.at.as_micros() as f64);
+        self.run.move_to_spot(spot);
     }
 
     /// Hands the session over to a reader of its lesson: from now on it behaves as on the page.
     pub fn teach(&mut self) {
-        self.scripted = false;
-        self.generation += 1;
-        self.begin();
+        self.run.unscript();
     }
 
     /// Plays to the outcome of the action that was just performed, as [`Session::play_out`] does.
     pub fn play_last_action(&mut self, still: bool) {
-        let acted = self.acted;
-        self.run_on(self.at_once());
-        self.play_out(still, |session| session.acted = acted);
+        self.run_on(self.run.at_once());
+        self.playback.halt();
+        if let Some(position) = self.run.take_acted() {
+            self.play_out_from(position, still);
+        }
     }
 
     /// Whether all of the run is simulated. A run that waits for an action counts as complete: only gossip would follow.
@@ -94,6 +94,6 @@ impl Session {
 
     /// Whether the clock is on its way to a place that is not simulated yet.
     pub const fn is_seeking(&self) -> bool {
-        self.destination.is_some()
+        self.playback.is_seeking()
     }
 }

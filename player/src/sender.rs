@@ -76,7 +76,7 @@ impl Session {
         let snapshot = self.snapshot();
         let nodes = snapshot.nodes.iter().filter(|node| node.runs() && wanted(node.id));
         let nodes: Vec<NodeId> = nodes.map(|node| node.id).collect();
-        nodes.get(self.asked() % nodes.len().max(1)).copied()
+        nodes.get(self.run.asked() % nodes.len().max(1)).copied()
     }
 
     /// The client that asks this node, unless the visitor chose one.

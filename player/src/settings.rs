@@ -193,16 +193,8 @@ impl Session {
 
     /// Puts a new run on the page. Returns the words that the old run is kept, if there is anything in it.
     pub(super) fn restart(&mut self, name: String, recording: Recording) -> &'static str {
-        self.playing = false;
-        let old = self.branch();
-        let kept = if old.is_empty() { "" } else { "; the old run is kept" };
-        let (id, position, now, changes) = (old.id, old.position, old.now, old.changes);
-        let parent = super::branch::Parent { id, position, now, acts: recording.acts().len(), changes };
-        self.add_branch(name, recording);
-        self.branch_mut().parent = Some(parent);
-        self.generation += 1;
-        self.begin();
-        kept
+        self.playback.halt();
+        self.run.restart(name, recording)
     }
 }
 

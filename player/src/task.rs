@@ -2,6 +2,7 @@
 
 use super::Session;
 use super::outcome::{Outcome, settled};
+use super::run::Run;
 use ringside_core::Span;
 use ringside_sim::lesson::{Deed, Way};
 use ringside_sim::{Act, Op, Recording};
@@ -22,7 +23,7 @@ impl Session {
         self.go_to_stop(number);
         match way {
             Way::Deeds(deeds) if still => {
-                let before = self.asked();
+                let before = self.run.asked();
                 for deed in deeds {
                     if deed.plus > Span::ZERO {
                         self.go_to_time(self.time() + deed.plus);
@@ -30,7 +31,7 @@ impl Session {
                     let act = deed.act(self.recording());
                     self.act(act);
                 }
-                self.see_answers(before..self.asked());
+                self.see_answers(before..self.run.asked());
             }
             Way::Deeds(deeds) => self.perform(deeds),
             Way::Vnodes(vnodes) => self.set_vnodes_at(number, vnodes),
@@ -41,7 +42,7 @@ impl Session {
     /// Does these acts one after the other, and plays on for as long as the task says between two of them. Then it plays
     /// to where the last request is settled or, if they are no requests, to the next stop.
     pub(super) fn perform(&mut self, mut deeds: Vec<Deed>) {
-        self.acted = None;
+        self.run.take_acted();
         while !deeds.is_empty() {
             let wait = std::mem::take(&mut deeds[0].plus);
             if wait > Span::ZERO {
@@ -50,15 +51,15 @@ impl Session {
             let act = deeds.remove(0).act(self.recording());
             self.act(act);
         }
-        match self.acted.take().map(|position| Outcome::of(self.recording(), position)) {
+        match self.run.take_acted().map(|position| Outcome::of(self.recording(), position)) {
             Some(Outcome::Told(request)) => self.play_to(Outcome::Settled(request), deeds),
             Some(_) | None => {
                 // As with Next, the clock hurries if the next stop or, after the last one, the end of the run is far.
                 if self.spots().iter().skip(self.lesson_step()).all(Option::is_none) {
                     self.run_to_end();
                 }
-                self.playing = !self.at_end();
-                self.hurry = None;
+                self.playback.play_on(!self.at_end());
+                self.playback.hurry_up(true);
             }
         }
     }
@@ -74,15 +75,9 @@ impl Session {
     /// Restarts the run with so many tokens per node, and goes to the same stop.
     pub fn set_vnodes_at(&mut self, number: usize, vnodes: u32) {
         self.set_vnodes(vnodes);
-        let said = self.status.clone();
+        let said = self.status.take();
         self.go_to_stop(number);
-        self.status = said;
-    }
-
-    /// How many requests there have been so far.
-    pub(super) fn asked(&self) -> usize {
-        let ops = &self.recording().trace().ops;
-        ops.partition_point(|op| op.start_at <= self.position())
+        self.say(said);
     }
 
     /// Goes to where these requests are answered, or stops before the next stop if that comes first.
@@ -90,10 +85,7 @@ impl Session {
         if asked.is_empty() {
             // Without a request, the effect of the acts shows just before the next stop, or at the end.
             let step = self.lesson_step();
-            while self.spots().get(step).is_some_and(Option::is_none)
-                && self.recording().len() < Self::FARTHEST
-                && self.run_on(Self::AT_ONCE)
-            {}
+            self.run.run_until(|run| run.spots().get(step).is_none_or(Option::is_some));
             let next = self.spots().iter().skip(step).find_map(|spot| *spot);
             match next {
                 Some(next) => self.go_to(next.position.saturating_sub(1).max(self.position())),
@@ -104,31 +96,28 @@ impl Session {
             }
             return;
         }
-        let last = |session: &Self, of: fn(&Recording, &Op) -> Option<u64>| {
-            let ops = session.recording().trace().ops.get(asked.clone())?;
-            let all: Option<Vec<u64>> = ops.iter().map(|op| of(session.recording(), op)).collect();
+        let last = |run: &Run, of: fn(&Recording, &Op) -> Option<u64>| {
+            let ops = run.recording().trace().ops.get(asked.clone())?;
+            let all: Option<Vec<u64>> = ops.iter().map(|op| of(run.recording(), op)).collect();
             all?.into_iter().max()
         };
-        let answered = |session: &Self| last(session, |_, op| Some(op.end.as_ref()?.position));
+        let answered = |run: &Run| last(run, |_, op| Some(op.end.as_ref()?.position));
         let step = self.lesson_step();
-        while answered(self).is_none()
-            && self.recording().len() < Self::FARTHEST
-            && self.run_on(Self::AT_ONCE)
-        {}
+        self.run.run_until(|run| answered(run).is_some());
         let next = self.spots().iter().skip(step).find_map(|spot| *spot);
         let before = |position: &u64| next.is_none_or(|next| *position < next.position);
-        let all = last(self, settled).filter(before);
-        if let Some(position) = all.or_else(|| answered(self).filter(before)) {
+        let all = last(&self.run, settled).filter(before);
+        if let Some(position) = all.or_else(|| answered(&self.run).filter(before)) {
             let said = self.outcome_between(self.position(), position);
             self.go_to(position);
-            self.status = said.unwrap_or_default();
+            self.say(said.unwrap_or_default());
         }
     }
 
     /// Whether the task of a stop is done, according to the judges. `None` if it has no task, or one that they do not
     /// check.
     pub fn task_done(&self, number: usize) -> Option<bool> {
-        self.known.tasks(self.generation).get(number).copied().flatten()
+        self.verdicts.task_done(self.generation(), number)
     }
 }
 
@@ -157,7 +146,7 @@ mod tests {
                     session.by_hand(true, |session| session.act(act));
                 }
             }
-            while session.run_on(Session::AT_ONCE) {}
+            while session.run_on(crate::run::AT_ONCE) {}
             let by_hand = done(session.recording(), session.recording().len());
             for ((number, by_hand), walked) in by_hand.into_iter().enumerate().zip(&walked) {
                 assert!(

@@ -30,7 +30,7 @@ impl Session {
     /// Why it cannot run on this cluster, and what would make it possible.
     pub fn experiment(&mut self, experiment: Experiment, key: &Key, still: bool) -> Result<(), String> {
         self.finish();
-        let (position, at) = self.here();
+        let position = self.position();
         let mut setup = self.recording().setup().clone();
         let joiner = if experiment == Experiment::AddNode {
             let name = self.next_name();
@@ -46,9 +46,9 @@ impl Session {
         let recording = if setup == *self.recording().setup() {
             self.recording().clone()
         } else {
-            self.with_setup(setup)
+            self.run.with_setup(setup)
         };
-        let mut trial = Trial::new(recording, self.spot(), self.at_once() * 20);
+        let mut trial = Trial::new(recording, self.run.spot(), self.run.at_once() * 20);
         match (experiment, joiner) {
             (_, Some(node)) => recipes::add(&mut trial, node),
             (Experiment::Crash, _) => recipes::crash(&mut trial, key),
@@ -59,8 +59,8 @@ impl Session {
             _ => recipes::put(&mut trial, key).map(drop),
         }?;
         let (recording, begun, end) = trial.finish();
-        self.take_branch(recording, position, at, experiment.label(), begun - position);
-        self.status.clear();
+        self.run.take(recording, experiment.label(), begun - position);
+        self.say("");
         self.play_to(Outcome::Reached(end), Vec::new());
         if still {
             self.arrive();

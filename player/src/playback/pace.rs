@@ -1,7 +1,8 @@
 //! The automatic pace. From one beat of the story to the next, the clock slows down for the beat's own messages, skips the
 //! time in which none is in flight, and waits until the caption can have been read.
 
-use super::Session;
+use super::Playback;
+use crate::run::{AT_ONCE, Run};
 use ringside_core::{Span, Time};
 use ringside_scene::{Beat, Selection};
 use ringside_sim::MessageId;
@@ -64,30 +65,21 @@ fn micros(time: Time) -> f64 {
     time.as_micros() as f64
 }
 
-impl Session {
-    /// The simulated time that playback is skipping just now.
-    pub fn skipping(&self) -> Option<Span> {
-        self.skips.filter(|_| self.playing)
-    }
-
+impl Playback {
     /// Plans again from here. With `read`, the current caption needs no more time.
-    pub(super) fn reset_pace(&mut self, read: bool) {
-        let read = if read { self.caption_at(self.spot()) } else { String::new() };
+    pub(super) fn reset_pace(&mut self, run: &Run, read: bool) {
+        let read = if read { caption_at(run, run.spot()) } else { String::new() };
         self.pace = Pace { read, ..Pace::default() };
         self.skips = None;
     }
 
-    pub(super) fn spot(&self) -> Spot {
-        Spot { position: self.position(), at: self.time() }
-    }
-
     /// The position and the time after a frame. No frame passes a beat whose caption has to be read.
-    pub(super) fn paced(&mut self, frame_ms: f64) -> (u64, f64) {
-        let (mut position, mut now) = (self.position(), self.now());
-        if self.pace.from != Some((self.generation, position, now)) || self.pace.legs.is_empty() {
-            self.pace = self.plan(self.spot(), &self.pace);
+    pub(super) fn paced(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
+        let (mut position, mut now) = (run.position(), run.now());
+        if self.pace.from != Some((run.generation(), position, now)) || self.pace.legs.is_empty() {
+            self.pace = self.plan(run, run.spot(), &self.pace);
         }
-        let mut left = frame_ms * self.hurry();
+        let mut left = frame_ms * self.hurry(run);
         self.pace.spent += frame_ms;
         while let Some(leg) = self.pace.legs.front_mut() {
             self.skips = leg.skips;
@@ -99,58 +91,58 @@ impl Session {
             (now, left) = (now.max(leg.until), left - leg.lasts);
             self.pace.legs.pop_front();
         }
-        let passed = self.recording().position_at(Time::from_micros(now as u64));
+        let passed = run.recording().position_at(Time::from_micros(now as u64));
         position = position.max(if self.pace.legs.is_empty() {
             self.pace.to
         } else {
             passed.min(self.pace.to.saturating_sub(1))
         });
-        self.pace.from = Some((self.generation, position, now));
+        self.pace.from = Some((run.generation(), position, now));
         (position, now)
     }
 
     /// The factor on the pace at which the goal is reached within [`LONGEST`].
-    fn hurry(&mut self) -> f64 {
+    fn hurry(&mut self, run: &Run) -> f64 {
         /// Beats beyond these are estimated, not planned.
         const PLANNED: usize = 40;
         if let Some(hurry) = self.hurry {
             return hurry;
         }
-        let recording = self.recording();
+        let recording = run.recording();
         let end = recording.finished().then(|| recording.len());
-        let Some(goal) = self.goal().map(|goal| goal.position).or(end) else { return 1.0 };
-        let (mut from, mut pace, mut total) = (self.spot(), self.pace.clone(), 0.0);
+        let Some(goal) = self.goal(run).map(|goal| goal.position).or(end) else { return 1.0 };
+        let (mut from, mut pace, mut total) = (run.spot(), self.pace.clone(), 0.0);
         for _ in 0..PLANNED {
             total += pace.legs.iter().map(|leg| leg.lasts).sum::<f64>();
             from = Spot { position: pace.to, at: recording.trace().time_of(pace.to) };
             if from.position >= goal {
                 break;
             }
-            pace = self.plan(from, &pace);
+            pace = self.plan(run, from, &pace);
         }
         let left = (LONGEST - self.pace.spent).max(LONGEST / 4.0);
-        let rest = self.story().around(from.position).1.partition_point(|beat| beat.position() <= goal);
+        let rest = run.story().around(from.position).1.partition_point(|beat| beat.position() <= goal);
         *self.hurry.insert((total * (1.0 + rest as f64 / PLANNED as f64) / left).max(1.0))
     }
 
     /// Where playback will pause: at the outcome of an action, or at the next stop of a lesson.
-    fn goal(&self) -> Option<Spot> {
-        let stop = self.stop_on_the_way(f64::INFINITY).map(|(_, spot)| spot);
-        stop.into_iter().chain(self.outcome_ahead()).min_by_key(|spot| (spot.position, spot.at))
+    fn goal(&self, run: &Run) -> Option<Spot> {
+        let stop = run.stop_on_the_way(f64::INFINITY).map(|(_, spot)| spot);
+        stop.into_iter().chain(self.outcome_ahead(run)).min_by_key(|spot| (spot.position, spot.at))
     }
 
-    fn plan(&self, from: Spot, before: &Pace) -> Pace {
-        let (trace, story) = (self.recording().trace(), self.story());
+    fn plan(&self, run: &Run, from: Spot, before: &Pace) -> Pace {
+        let (trace, story) = (run.recording().trace(), run.story());
         let (beat, next) = (story.at(from.position), story.around(from.position).1.first().copied());
         let spot = |position| Spot { position, at: trace.time_of(position).max(from.at) };
-        let known = spot(next.map_or(self.recording().len(), |next| next.position()));
+        let known = spot(next.map_or(run.recording().len(), |next| next.position()));
         let mut to =
-            self.goal().filter(|goal| goal.position < known.position || next.is_none()).unwrap_or(known);
+            self.goal(run).filter(|goal| goal.position < known.position || next.is_none()).unwrap_or(known);
         // A lesson jumps over a long workload, since its point comes after that. Any run jumps over a long stretch without requests.
         let far = to.position > from.position + HORIZON;
         let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
         let jumps = far
-            && (self.recording().scenario().lesson.is_some()
+            && (run.recording().scenario().lesson.is_some()
                 || next.is_some() && begun(from.position) == begun(to.position - 1));
         if far && !jumps {
             to = spot(from.position + HORIZON);
@@ -165,21 +157,16 @@ impl Session {
         } else if beat.watches() {
             vec![fast(end, ((end - start) / 1_000.0 / WATCH.0).min(WATCH.1))]
         } else {
-            follow(&self.flights(&beat, from, to), start, end)
+            follow(&flights(run, &beat, from, to), start, end)
         };
         if !jumps {
-            stretch(
-                &mut legs,
-                start,
-                events * EVENT * (Self::AT_ONCE / self.at_once()).min(8) as f64,
-                |_| true,
-            );
+            stretch(&mut legs, start, events * EVENT * (AT_ONCE / run.at_once()).min(8) as f64, |_| true);
         }
         let (mut read, mut shown) =
             (before.read.clone(), before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>());
         if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
             && let Some(caption) =
-                Some(self.caption_at(from)).filter(|caption| *caption != self.caption_at(to))
+                Some(caption_at(run, from)).filter(|caption| *caption != caption_at(run, to))
         {
             let least = reading(&caption, &read) - before.shown;
             stretch(&mut legs, start, least, |leg| leg.skips.is_none() || beat.watches());
@@ -187,25 +174,26 @@ impl Session {
         }
         Pace { from: None, legs: legs.into(), to: to.position, read, shown, spent: before.spent }
     }
+}
 
-    /// When the beat's messages leave and arrive, in simulated µs.
-    fn flights(&self, beat: &Beat, from: Spot, to: Spot) -> Vec<(f64, f64)> {
-        let (trace, snapshot) = (self.recording().trace(), self.snapshot_at(from.position));
-        let sent =
-            |position: u64| trace.messages.partition_point(|message| message.sent_at <= position) as u32;
-        let ids =
-            snapshot.under_way.iter().copied().chain((sent(from.position)..sent(to.position)).map(MessageId));
-        let flight = |id| {
-            let message = trace.message(id);
-            let way = message.travel?;
-            Some((micros(way.from), micros(message.fate.map_or(way.due, |fate| fate.at.min(way.due)))))
-        };
-        ids.filter(|id| beat.follows(trace, *id)).filter_map(flight).take(64).collect()
-    }
+/// When the beat's messages leave and arrive, in simulated µs.
+fn flights(run: &Run, beat: &Beat, from: Spot, to: Spot) -> Vec<(f64, f64)> {
+    let (trace, snapshot) = (run.recording().trace(), run.snapshot_at(from.position));
+    let sent = |position: u64| trace.messages.partition_point(|message| message.sent_at <= position) as u32;
+    let ids =
+        snapshot.under_way.iter().copied().chain((sent(from.position)..sent(to.position)).map(MessageId));
+    let flight = |id| {
+        let message = trace.message(id);
+        let way = message.travel?;
+        Some((micros(way.from), micros(message.fate.map_or(way.due, |fate| fate.at.min(way.due)))))
+    };
+    ids.filter(|id| beat.follows(trace, *id)).filter_map(flight).take(64).collect()
+}
 
-    fn caption_at(&self, spot: Spot) -> String {
-        self.show(spot, &Selection::default(), |scene| scene.caption().whole())
-    }
+fn caption_at(run: &Run, spot: Spot) -> String {
+    run.view(spot, &Selection::default(), |view| {
+        run.story().show(view, false, |scene| scene.caption().whole())
+    })
 }
 
 /// The legs from `now` to `end`: as slow as the fastest message in flight needs, and skips where none is.

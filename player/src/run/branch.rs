@@ -1,5 +1,6 @@
 //! A run that the session keeps, and the short labels of acts by hand.
 
+use ringside_core::Time;
 use ringside_scene::text;
 use ringside_sim::{Act, Deed, MessageId, Recording};
 
@@ -20,6 +21,18 @@ pub struct Branch {
     pub(super) changes: u32,
 }
 
+/// The place where a run was forked from another one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Fork {
+    /// The number of the run it was forked from.
+    pub from: u32,
+    /// The position of the fork.
+    pub position: u64,
+    /// Where the clock stood.
+    pub at: Time,
+}
+
 /// The place where a branch was forked from another one.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Parent {
@@ -33,6 +46,15 @@ pub(super) struct Parent {
 }
 
 impl Branch {
+    /// The place where it was forked from another run; `None` if it was not.
+    pub fn fork(&self) -> Option<Fork> {
+        self.parent.map(|parent| Fork {
+            from: parent.id,
+            position: parent.position,
+            at: Time::from_micros(parent.now as u64),
+        })
+    }
+
     /// Whether nothing has happened in it and nothing will.
     pub(super) const fn is_empty(&self) -> bool {
         self.recording.is_empty() && self.recording.finished()

@@ -1,0 +1,182 @@
+//! The clock: whether it runs, how fast, and where it is going. It reads a [`Run`], and leaves moving it to the session.
+
+mod pace;
+
+use crate::clock::{self, Speed};
+use crate::destination::To;
+use crate::outcome::Outcome;
+use crate::run::Run;
+use pace::Pace;
+use ringside_core::{Span, Time};
+use ringside_sim::lesson::{Deed, Spot};
+
+/// A number beside a field's value is the generation of the run that it belongs to. In another run the value is void.
+#[derive(Debug)]
+pub(crate) struct Playback {
+    playing: bool,
+    /// The manual speed; `None` for the automatic pace.
+    speed: Option<Speed>,
+    pace: Pace,
+    /// The simulated time that the last frame was skipping through.
+    skips: Option<Span>,
+    /// Factor on the automatic pace, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
+    hurry: Option<f64>,
+    /// Without one, it plays until something else stops it.
+    aim: Option<(u64, Aim)>,
+    /// Where it goes once the run is simulated that far.
+    destination: Option<(u64, To)>,
+    /// Whether it stops at the next step of the scenario that has a text.
+    to_words: bool,
+    /// The run that continues past its end.
+    beyond: Option<u64>,
+    /// The position of the last exact step.
+    stepped: Option<(u64, u64)>,
+}
+
+/// The outcome that the clock plays to.
+#[derive(Clone, Debug)]
+pub(crate) struct Aim {
+    pub(crate) outcome: Outcome,
+    /// The status that the action left, which is shown again at the outcome.
+    pub(crate) said: String,
+    /// The actions of a task that are performed there.
+    pub(crate) then: Vec<Deed>,
+}
+
+impl Playback {
+    pub(crate) fn new() -> Self {
+        Self {
+            playing: false,
+            speed: None,
+            pace: Pace::default(),
+            skips: None,
+            hurry: Some(1.0),
+            aim: None,
+            destination: None,
+            to_words: false,
+            beyond: None,
+            stepped: None,
+        }
+    }
+
+    pub(crate) const fn playing(&self) -> bool {
+        self.playing
+    }
+
+    pub(crate) const fn speed(&self) -> Option<Speed> {
+        self.speed
+    }
+
+    pub(crate) const fn set_speed(&mut self, speed: Option<Speed>) {
+        self.speed = speed;
+    }
+
+    pub(crate) fn skipping(&self) -> Option<Span> {
+        self.skips.filter(|_| self.playing)
+    }
+
+    /// Plays from here, and with `beyond` past the end of the run. An experiment that was paused goes on to its outcome.
+    pub(crate) fn start(&mut self, run: &Run, beyond: bool) {
+        self.aim.take_if(|(of, aim)| *of != run.generation() || !matches!(aim.outcome, Outcome::Reached(_)));
+        (self.playing, self.destination) = (true, None);
+        self.hurry_up(false);
+        self.reset_pace(run, true);
+        if beyond {
+            self.beyond = Some(run.generation());
+        }
+    }
+
+    /// Plays to an outcome.
+    pub(crate) fn play_to(&mut self, run: &Run, aim: Aim) {
+        (self.playing, self.destination, self.aim) = (true, None, Some((run.generation(), aim)));
+        self.hurry_up(true);
+        self.reset_pace(run, false);
+    }
+
+    /// Runs the clock or stops it, and keeps its plans.
+    pub(crate) const fn play_on(&mut self, playing: bool) {
+        self.playing = playing;
+    }
+
+    pub(crate) const fn halt(&mut self) {
+        self.play_on(false);
+    }
+
+    /// Stops the clock, and gives up where it was going.
+    pub(crate) fn stop(&mut self) {
+        (self.playing, self.aim, self.stepped, self.destination) = (false, None, None, None);
+    }
+
+    /// Sets whether the pace may rise, so that the goal is reached soon.
+    pub(crate) fn hurry_up(&mut self, hurries: bool) {
+        self.hurry = (!hurries).then_some(1.0);
+    }
+
+    /// The position, and the time in simulated µs, after a frame.
+    pub(crate) fn advance(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
+        let Some(speed) = self.speed else { return self.paced(run, frame_ms) };
+        let recording = run.recording();
+        let position = |now: f64| recording.position_at(Time::from_micros(now as u64));
+        let time = |position| recording.trace().time_of(position);
+        let advanced = clock::advance(run.now(), frame_ms, speed, |now| {
+            let position = Some(position(now)).filter(|position| *position < recording.len())?;
+            Some((time(position).as_micros() as f64, time(position + 1).as_micros() as f64))
+        });
+        let reached = position(advanced.now);
+        self.skips = (advanced.shortened && !advanced.at_end).then(|| time(reached + 1).since(time(reached)));
+        (reached, advanced.now)
+    }
+
+    /// Whether nothing is left to show of the position that the last frame reached.
+    pub(crate) fn has_arrived(&self) -> bool {
+        self.speed.is_some() || self.pace.is_over()
+    }
+
+    pub(crate) fn goes_beyond(&self, run: &Run) -> bool {
+        self.beyond == Some(run.generation())
+    }
+
+    pub(crate) fn aim(&self) -> Option<&Outcome> {
+        self.aim.as_ref().map(|(_, aim)| &aim.outcome)
+    }
+
+    pub(crate) fn take_aim(&mut self) -> Option<Aim> {
+        self.aim.take().map(|(_, aim)| aim)
+    }
+
+    /// Where the awaited outcome shows. `None` without one, or while it is not simulated.
+    pub(crate) fn outcome_ahead(&self, run: &Run) -> Option<Spot> {
+        let (recording, outcome) = (run.recording(), self.aim()?);
+        let position = outcome.position(recording)?;
+        Some(Spot { position, at: outcome.time(recording, position) })
+    }
+
+    pub(crate) const fn seek(&mut self, run: &Run, to: To) {
+        self.destination = Some((run.generation(), to));
+    }
+
+    pub(crate) const fn is_seeking(&self) -> bool {
+        self.destination.is_some()
+    }
+
+    pub(crate) fn take_destination(&mut self, run: &Run) -> Option<To> {
+        self.destination.take().filter(|(of, _)| *of == run.generation()).map(|(_, to)| to)
+    }
+
+    pub(crate) const fn stops_at_words(&self) -> bool {
+        self.to_words
+    }
+
+    pub(crate) const fn stop_at_words(&mut self, stops: bool) {
+        self.to_words = stops;
+    }
+
+    /// Sets whether the last event is narrated here instead of the story.
+    pub(crate) fn narrate_event(&mut self, run: &Run, exact: bool) {
+        self.stepped = exact.then(|| (run.generation(), run.position()));
+    }
+
+    pub(crate) fn is_exact(&self, run: &Run) -> bool {
+        !self.playing && self.stepped == Some((run.generation(), run.position()))
+    }
+}

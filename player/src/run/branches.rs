@@ -1,0 +1,205 @@
+//! Creating, choosing and removing branches. A method that returns a text returns the status that reports it.
+
+use super::branch::{Branch, Parent, label};
+use super::{AT_ONCE, Run};
+use ringside_sim::{Recording, Scenario, Setup};
+use std::sync::Arc;
+
+/// The name of a new run of the scenario as it was opened.
+const OVER: &str = "started over";
+/// The longest name of a branch, in characters.
+const LONGEST_NAME: usize = 60;
+
+impl Run {
+    pub(crate) fn branches(&self) -> &[Branch] {
+        &self.branches
+    }
+
+    /// All but the empty forks that another one was forked from and that are not on the page.
+    pub(crate) fn listed(&self) -> impl Iterator<Item = &Branch> {
+        let left = |id| self.branches.iter().any(|other| other.fork().is_some_and(|fork| fork.from == id));
+        let shown = self.branch().id;
+        self.branches.iter().filter(move |branch| {
+            branch.id == shown || branch.fork().is_none() || !branch.is_empty() || !left(branch.id)
+        })
+    }
+
+    /// The same run up to here, with another machine that has done nothing yet.
+    pub(crate) fn with_setup(&self, setup: Setup) -> Recording {
+        let (position, scenario) =
+            (self.position(), Scenario { setup, ..self.recording().scenario().clone() });
+        let acts = self.recording().acts().iter().filter(|placed| placed.after < position).cloned().collect();
+        let mut recording = Recording::with_acts(Arc::new(scenario), acts);
+        recording.run_on(position);
+        debug_assert_eq!(recording.digest_at(position), self.recording().digest_at(position));
+        recording
+    }
+
+    /// Goes on with `recording`: this run with more actions, the first `done` of which were performed here.
+    pub(crate) fn take(&mut self, mut recording: Recording, label: &str, done: u64) -> &'static str {
+        let (position, at) = self.here();
+        while recording.len() < position + done && !recording.run(1) {}
+        let after = (position + done).min(recording.len());
+        // Several actions, or a new node, become a branch of their own: one Undo takes back a whole branch.
+        let at_once = done == 1
+            && recording.acts().last().is_some_and(|last| last.after == position)
+            && recording.setup() == self.recording().setup();
+        let forks = !self.scripted && (position < self.recording().len() || !at_once);
+        if forks {
+            self.fork(format!("{at}: {label}"), recording);
+            self.prune();
+        } else {
+            self.change(recording);
+        }
+        self.move_to(after, self.recording().trace().time_of(after).max(at).as_micros() as f64);
+        self.acted = Some(after);
+        self.renew();
+        if forks { "The earlier run is kept." } else { "" }
+    }
+
+    /// Puts a new run on the page. Returns the words that the old run is kept, if there is anything in it.
+    pub(crate) fn restart(&mut self, name: String, recording: Recording) -> &'static str {
+        let kept = if self.branch().is_empty() { "" } else { "; the old run is kept" };
+        self.fork(name, recording);
+        self.renew();
+        kept
+    }
+
+    pub(crate) fn undo(&mut self) -> String {
+        let branch = self.branch();
+        let acts = branch.recording.acts().len();
+        if let Some(parent) = branch.parent.filter(|parent| parent.acts == acts)
+            && let Some(at) = self.index(parent.id).filter(|at| self.branches[*at].changes == parent.changes)
+        {
+            let gone = self.branches.remove(self.current);
+            self.current = at - usize::from(at > self.current);
+            self.generation += 1;
+            self.move_to(parent.position, parent.now);
+            return format!("Undone: {}.", gone.name);
+        }
+        let (Some(last), Some(recording)) =
+            (branch.recording.acts().last().cloned(), branch.recording.undo())
+        else {
+            return "Nothing to undo: there was no manual action.".to_owned();
+        };
+        let said = format!("Undone: {}.", label(&recording, &last.act));
+        self.change(recording);
+        self.move_to(last.after, last.at.as_micros() as f64);
+        self.renew();
+        self.move_to(last.after.min(self.recording().len()), self.now());
+        said
+    }
+
+    /// Goes to the beginning of the scenario as it was opened. Branches with manual actions are kept.
+    pub(crate) fn start_over(&mut self) {
+        let untouched = |branch: &Branch| {
+            branch.recording.acts().is_empty() && *branch.recording.scenario() == self.opened
+        };
+        if let Some(at) = self.branches.iter().position(untouched) {
+            self.current = at;
+        } else {
+            let before = self.branches.iter().filter(|branch| branch.name.starts_with(OVER)).count();
+            let name = if before == 0 { OVER.to_owned() } else { format!("{OVER}, {}", before + 1) };
+            self.add(name, Recording::new(self.opened.clone()));
+        }
+        self.renew();
+        self.move_to(0, 0.0);
+    }
+
+    /// `None` if there is no such branch.
+    pub(crate) fn choose(&mut self, id: u32) -> Option<String> {
+        self.current = self.index(id)?;
+        self.renew();
+        Some(format!("On branch “{}”.", self.branch().name))
+    }
+
+    /// `None` if nothing changes.
+    pub(crate) fn rename(&mut self, id: u32, name: &str) -> Option<String> {
+        let name: String =
+            name.trim().chars().filter(|letter| !letter.is_control()).take(LONGEST_NAME).collect();
+        let branch = self.branches.iter_mut().find(|branch| branch.id == id && branch.name != name)?;
+        if name.is_empty() {
+            return Some(format!("A branch needs a name: this one stays “{}”.", branch.name));
+        }
+        let said = format!("“{}” is now called “{name}”.", branch.name);
+        (branch.name, branch.named) = (name, true);
+        Some(said)
+    }
+
+    /// `None` if there is no such branch.
+    pub(crate) fn remove(&mut self, id: u32) -> Option<String> {
+        let at = self.index(id)?;
+        if self.branches.len() == 1 {
+            return Some("This is the only branch.".to_owned());
+        }
+        let shown = self.branch().id;
+        let gone = self.branches.remove(at);
+        let wanted = if shown == id { gone.fork().map(|fork| fork.from) } else { Some(shown) };
+        self.current = wanted.and_then(|id| self.index(id)).unwrap_or(0);
+        if shown == id {
+            self.generation += 1;
+            self.run_on(AT_ONCE);
+        }
+        Some(format!("Removed: {}.", gone.name))
+    }
+
+    /// Goes on with a copy, at the same place.
+    pub(crate) fn copy(&mut self) -> String {
+        let Branch { name, named, recording, position, now, .. } = self.branch().clone();
+        self.fork(format!("copy from {}", self.time()), recording);
+        self.branch_mut().named = named;
+        self.move_to(position, now);
+        self.generation += 1;
+        format!("This is a copy of “{name}”, which is kept as it is.")
+    }
+
+    fn index(&self, id: u32) -> Option<usize> {
+        self.branches.iter().position(|branch| branch.id == id)
+    }
+
+    fn add(&mut self, name: String, recording: Recording) {
+        self.branches.push(Branch::new(self.next_id, name, recording));
+        (self.current, self.next_id) = (self.branches.len() - 1, self.next_id + 1);
+    }
+
+    /// Adds a branch from which Undo comes back here.
+    fn fork(&mut self, name: String, recording: Recording) {
+        let Branch { id, position, now, changes, .. } = *self.branch();
+        let parent = Parent { id, position, now, acts: recording.acts().len(), changes };
+        self.add(name, recording);
+        self.branch_mut().parent = Some(parent);
+    }
+
+    fn change(&mut self, recording: Recording) {
+        let branch = self.branch_mut();
+        (branch.recording, branch.changes) = (recording, branch.changes + 1);
+    }
+
+    /// Forgets the oldest branches that the current one merely continues, once all together take much memory. Each action
+    /// forks a copy of the run, and the timeline still reaches all that these branches had.
+    fn prune(&mut self) {
+        /// The events of all branches together.
+        const ROOM: u64 = 120_000;
+        while self.branches.iter().map(|branch| branch.recording.len()).sum::<u64>() > ROOM {
+            let (current, parent) = (self.branch(), self.branch().fork().map(|fork| fork.from));
+            let continued = |branch: &Branch| {
+                let (old, new) = (&branch.recording, &current.recording);
+                let spare = branch.id != current.id && Some(branch.id) != parent && !branch.named;
+                spare
+                    && new.acts().starts_with(old.acts())
+                    && !old.acts().is_empty()
+                    && grows_into(old.scenario(), new.scenario())
+            };
+            let Some(at) = self.branches.iter().position(continued) else { return };
+            self.branches.remove(at);
+            self.current -= usize::from(at < self.current);
+        }
+    }
+}
+
+/// Whether two scenarios are equal but for machines that were added to the second.
+fn grows_into(old: &Scenario, new: &Scenario) -> bool {
+    let mut grown = old.clone();
+    let mut added = new.setup.names.iter().skip(old.setup.names.len());
+    added.all(|name| grown.setup.welcome(name).is_ok()) && grown == *new
+}

@@ -1,0 +1,214 @@
+//! The run on the page with its branches, and the place in it. It knows nothing of playback.
+
+mod branch;
+mod branches;
+mod scenes;
+mod stops;
+
+pub use branch::{Branch, Fork, label};
+
+use ringside_core::Time;
+use ringside_sim::lesson::Spot;
+use ringside_sim::{Act, Placed, Recording, Scenario, What};
+use scenes::Cache;
+use std::sync::Arc;
+
+/// Events that are simulated at once when a run begins, so that a short run is complete when it is first drawn.
+pub(crate) const AT_ONCE: u64 = 2_000;
+/// How far ahead of the clock a run is simulated that waits for a visitor: only an hour of gossip would follow.
+pub(crate) const BEYOND: u64 = 64;
+/// The most events that are simulated while a visitor waits.
+pub(crate) const FARTHEST: u64 = 200_000;
+
+#[derive(Debug)]
+pub(crate) struct Run {
+    /// The scenario as it was opened; `Start over` goes back to it.
+    opened: Scenario,
+    /// Never empty.
+    branches: Vec<Branch>,
+    /// The index of the branch on the page.
+    current: usize,
+    /// The number of the next branch.
+    next_id: u32,
+    /// Goes up whenever another recording is on the page. What was derived from the old one is then void.
+    generation: u64,
+    /// Whether a program drives it: it then has one branch and no lesson, and simulates only on request.
+    scripted: bool,
+    /// The position that the last manual action leads to, until playback has set out for its outcome.
+    acted: Option<u64>,
+    cache: Cache,
+}
+
+impl Run {
+    pub(crate) fn new(scenario: Scenario, acts: Vec<Placed>, scripted: bool) -> Self {
+        let recording = Recording::with_acts(Arc::new(scenario.clone()), acts);
+        let mut run = Self {
+            opened: scenario,
+            branches: vec![Branch::new(0, "first run".to_owned(), recording)],
+            current: 0,
+            next_id: 1,
+            generation: 0,
+            scripted,
+            acted: None,
+            cache: Cache::default(),
+        };
+        run.begin();
+        run
+    }
+
+    pub(crate) const fn opened(&self) -> &Scenario {
+        &self.opened
+    }
+
+    pub(crate) const fn generation(&self) -> u64 {
+        self.generation
+    }
+
+    /// Takes a generation that neither run has had.
+    pub(crate) fn succeed(&mut self, other: &Self) {
+        self.generation = self.generation.max(other.generation) + 1;
+    }
+
+    pub(crate) const fn is_scripted(&self) -> bool {
+        self.scripted
+    }
+
+    /// From now on it behaves as on the page.
+    pub(crate) fn unscript(&mut self) {
+        self.scripted = false;
+        self.renew();
+    }
+
+    pub(crate) fn branch(&self) -> &Branch {
+        &self.branches[self.current]
+    }
+
+    fn branch_mut(&mut self) -> &mut Branch {
+        &mut self.branches[self.current]
+    }
+
+    pub(crate) fn recording(&self) -> &Recording {
+        &self.branch().recording
+    }
+
+    /// The recording, to simulate more of it.
+    pub(crate) fn simulation(&mut self) -> &mut Recording {
+        &mut self.branch_mut().recording
+    }
+
+    pub(crate) fn position(&self) -> u64 {
+        self.branch().position
+    }
+
+    /// In simulated µs, with a fraction between events.
+    pub(crate) fn now(&self) -> f64 {
+        self.branch().now
+    }
+
+    pub(crate) fn time(&self) -> Time {
+        Time::from_micros(self.now() as u64)
+    }
+
+    pub(crate) fn spot(&self) -> Spot {
+        Spot { position: self.position(), at: self.time() }
+    }
+
+    /// The position, and the time of an action performed there.
+    pub(crate) fn here(&self) -> (u64, Time) {
+        let position = self.position();
+        (position, self.time().max(self.recording().trace().time_of(position)))
+    }
+
+    pub(crate) fn move_to(&mut self, position: u64, now: f64) {
+        let branch = self.branch_mut();
+        (branch.position, branch.now) = (position, now);
+    }
+
+    pub(crate) fn move_to_spot(&mut self, spot: Spot) {
+        self.move_to(spot.position, spot.at.as_micros() as f64);
+    }
+
+    pub(crate) fn at_end(&self) -> bool {
+        self.recording().finished() && self.position() == self.recording().len()
+    }
+
+    /// The action that leads to a position.
+    pub(crate) fn action_at(&self, position: u64) -> Option<&Act> {
+        let event = self.recording().trace().events.get(usize::try_from(position).ok()?.checked_sub(1)?)?;
+        if let What::Act { act, .. } = &event.what { Some(act) } else { None }
+    }
+
+    /// The position that the last manual action leads to, once.
+    pub(crate) const fn take_acted(&mut self) -> Option<u64> {
+        self.acted.take()
+    }
+
+    /// The number of requests that have begun.
+    pub(crate) fn asked(&self) -> usize {
+        self.recording().trace().ops.partition_point(|op| op.start_at <= self.position())
+    }
+
+    /// The number of requests that have ended. Only the latest are checked; all earlier ones count as ended.
+    pub(crate) fn ended_requests(&self) -> usize {
+        /// More requests than this are hardly ever in flight at a time.
+        const LAST: usize = 256;
+        let (ops, begun) = (&self.recording().trace().ops, self.asked());
+        let old = begun.saturating_sub(LAST);
+        old + ops[old..begun].iter().filter(|op| op.end_by(self.position()).is_some()).count()
+    }
+
+    /// The number of events that can be simulated in no noticeable time.
+    pub(crate) fn at_once(&self) -> u64 {
+        /// The largest cluster that gets all of [`AT_ONCE`]. In a larger one each event takes longer.
+        const SMALL: u64 = 32;
+        AT_ONCE * SMALL / (self.recording().setup().names.len() as u64).max(SMALL)
+    }
+
+    fn begin(&mut self) {
+        if !self.scripted {
+            self.run_on(self.at_once());
+        }
+    }
+
+    /// Another recording is on the page.
+    fn renew(&mut self) {
+        self.generation += 1;
+        self.begin();
+    }
+
+    /// Simulates at most `events` more events. Returns whether there was anything to simulate.
+    pub(crate) fn run_on(&mut self, events: u64) -> bool {
+        let mut left = events;
+        while left > 0 && !self.recording().finished() && !self.is_held_up() {
+            let some = left.min(BEYOND);
+            self.simulation().run(some);
+            left -= some;
+        }
+        left < events
+    }
+
+    /// Simulates until `known` is true, as far as a visitor may be kept waiting.
+    pub(crate) fn run_until(&mut self, known: impl Fn(&Self) -> bool) {
+        while !known(self) && self.recording().len() < FARTHEST && self.run_on(AT_ONCE) {}
+    }
+
+    /// Whether the run waits for a visitor, say to release a message or restart a node, and enough of the wait is
+    /// simulated. Until then nodes do only their routine work.
+    pub(crate) fn is_held_up(&self) -> bool {
+        !self.scripted
+            && self.recording().len() > self.position() + BEYOND
+            && self.recording().standstill().is_some()
+    }
+
+    /// Simulates past the end of the run, where nodes do only their routine work. Returns whether anything happened.
+    pub(crate) fn go_beyond(&mut self, events: u64) -> bool {
+        let before = self.recording().len();
+        self.simulation().run_on(events);
+        self.recording().len() > before
+    }
+
+    /// Simulates one more event, even past the end of the run. Returns false if nothing is left to happen.
+    pub(crate) fn one_more(&mut self) -> bool {
+        self.run_on(1) || self.go_beyond(1)
+    }
+}

@@ -1,0 +1,66 @@
+//! Snapshots and the story of a run, cached so that a frame replays only what is new.
+
+use super::Run;
+use ringside_scene::{Selection, Story, View};
+use ringside_sim::lesson::Spot;
+use ringside_sim::{Cursor, Snapshot};
+use std::cell::{Ref, RefCell};
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// Snapshots that are cached: the one where the clock stands, and those that an animation on its way there shows.
+const KEPT: usize = 4;
+
+/// Each entry has the generation that it belongs to.
+#[derive(Debug, Default)]
+pub(super) struct Cache {
+    story: RefCell<Option<(u64, Story)>>,
+    /// With their positions.
+    snapshots: RefCell<VecDeque<(u64, u64, Rc<Snapshot>)>>,
+    /// Replays the world along with the clock.
+    cursor: RefCell<(u64, Cursor)>,
+}
+
+impl Run {
+    pub(crate) fn snapshot_at(&self, position: u64) -> Rc<Snapshot> {
+        let mut kept = self.cache.snapshots.borrow_mut();
+        let wanted = (self.generation, position);
+        if let Some((_, _, found)) = kept.iter().find(|(generation, at, _)| (*generation, *at) == wanted) {
+            return Rc::clone(found);
+        }
+        let mut cursor = self.cache.cursor.borrow_mut();
+        if cursor.0 != self.generation {
+            *cursor = (self.generation, Cursor::default());
+        }
+        let snapshot = Rc::new(self.recording().snapshot_from(&mut cursor.1, position));
+        if kept.len() == KEPT {
+            kept.pop_front();
+        }
+        kept.push_back((self.generation, position, Rc::clone(&snapshot)));
+        snapshot
+    }
+
+    /// The story of all that is simulated.
+    pub(crate) fn story(&self) -> Ref<'_, Story> {
+        let (recording, cached) = (self.recording(), &self.cache.story);
+        let is_current =
+            |(generation, story): &(u64, Story)| *generation == self.generation && story.covers(recording);
+        // A scene that is being looked at borrows the story, which is then up to date.
+        if !cached.borrow().as_ref().is_some_and(is_current) {
+            let mut known = cached.borrow_mut();
+            match known.as_mut().filter(|(generation, _)| *generation == self.generation) {
+                Some((_, story)) => story.extend(recording),
+                None if self.lesson().is_some() => {
+                    *known = Some((self.generation, Story::unscripted(recording)));
+                }
+                None => *known = Some((self.generation, Story::of(recording))),
+            }
+        }
+        Ref::map(cached.borrow(), |known| &known.as_ref().expect("it was just read").1)
+    }
+
+    pub(crate) fn view<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&View<'_>) -> T) -> T {
+        let (recording, snapshot) = (self.recording(), self.snapshot_at(spot.position));
+        look(&View { recording, snapshot: &snapshot, position: spot.position, now: spot.at, selection })
+    }
+}
