@@ -32,7 +32,7 @@ pub(crate) fn visits(table: &mut Table) {
     let site = Site::start(&folder, &[]);
     let (mut figure, mut answer) = (Vec::new(), Vec::new());
     for _ in 0..VISITS {
-        let page = Browser::start();
+        let page = Browser::in_real_time();
         let (speed, latency) = NETWORK;
         page.cdp("Network.enable", &json!({}));
         let conditions = json!({ "offline": false, "latency": latency, "downloadThroughput": speed / 8.0, "uploadThroughput": speed / 8.0 });

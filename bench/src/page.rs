@@ -141,7 +141,7 @@ fn open(site: &Site, scenario: &Scenario, view: StageView) -> Browser {
 }
 
 fn hooked(site: &Site, fragment: &str) -> Browser {
-    let page = Browser::start();
+    let page = Browser::in_real_time();
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": HOOK }));
     page.open(&site.url(fragment));
     page

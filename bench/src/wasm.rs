@@ -12,7 +12,7 @@ const TIMES: usize = 5;
 
 pub(crate) fn against_native(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
-    let page = Browser::start();
+    let page = Browser::in_real_time();
     page.open(&site.url("#s=sandbox"));
     let [wasm, native] = best(&page, &runs::workload(5, 8, "50s"));
     table.add("5 nodes, 10,000 requests: wasm", wasm, None);

@@ -3,6 +3,7 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use ringside_tests::browser::{Browser, Site, dist, keys};
+use serde_json::json;
 
 /// A page with one of everything. Its script is allowed: the page has no policy.
 const PAGE: &str = r#"<!doctype html><html lang="en"><head><title>t</title><link rel="icon" href="data:,"></head><body><main>
@@ -74,6 +75,9 @@ fn what_is_wrong_with_a_page_is_noticed() {
     let refused = catch_unwind(AssertUnwindSafe(|| page.combobox("Scenario").choose("Three")));
     assert!(refused.is_err(), "there is no such option");
 
+    let refused = catch_unwind(AssertUnwindSafe(|| page.region("Missing").all("button").count()));
+    assert!(refused.is_err(), "a region that is not there proves no absence");
+
     page.execute(
         "document.querySelector('h1').insertAdjacentHTML('afterend', '<img src=\"none.png\">')",
         &[],
@@ -83,6 +87,34 @@ fn what_is_wrong_with_a_page_is_noticed() {
     assert!(site.asked().contains(&"missing: none.png".to_owned()));
     let refused = catch_unwind(AssertUnwindSafe(|| page.assert_no_errors()));
     assert!(refused.is_err(), "a missing picture is an error on the console");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_tab_finds_nothing_that_the_test_before_it_left() {
+    // It keeps the browsers open between the two.
+    let (site, _other) = harness();
+    for _ in 0..2 {
+        let page = Browser::start();
+        page.open_raw(&site.url("harness.html"));
+        let state = "return [localStorage.length, sessionStorage.length, innerWidth, window.early ?? null]";
+        assert_eq!(page.execute(state, &[]), json!([0, 0, 1440, null]));
+        page.assert_no_errors();
+        page.execute("localStorage.a = sessionStorage.a = 1; console.error('left')", &[]);
+        page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": "window.early = 1" }));
+        page.resize(390, 844);
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn animations_advance_only_while_a_test_waits() {
+    let (_site, page) = harness();
+    let time = || page.execute_async("requestAnimationFrame(arguments[0])", &[]).as_f64();
+    let before = time();
+    assert_eq!(time(), before);
+    page.next_frame();
+    assert_eq!(time(), before.map(|before| before + 50.0));
 }
 
 #[test]

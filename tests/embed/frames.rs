@@ -69,7 +69,8 @@ fn frames_of_every_size_play_to_their_end() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_document_calls_every_method() {
-    let host = Host::open(FRAMES);
+    // Frames play in real time. At this speed a run does not end between two calls.
+    let host = Host::open(&FRAMES.replace("speed=3", "speed=0.05"));
     host.page.wait_until("figures stand", "[0, 1, 2].every((of) => heard(of, 'ready').length)");
     let sandboxed = 2;
     let call = |name: &str, with: Value| host.call(sandboxed, name, &with);

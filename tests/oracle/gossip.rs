@@ -5,8 +5,6 @@
 //! A mean is held to the published figure within five standard errors of the trials here, plus the 0.05 by which a figure
 //! of one decimal may be off.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use ringside_core::node::outbox::Out;
 use ringside_core::random::Random;
 use ringside_core::ring::Placement;

@@ -428,7 +428,7 @@ fn every_stop_matches_its_picture_whether_or_not_tasks_are_done() {
     for (name, file) in BUILTIN {
         let scenario = Scenario::parse(file).expect(name);
         let Some(lesson) = &scenario.lesson else { continue };
-        let (bare, walked) = (crate::run(scenario.clone()), walk(&scenario).1);
+        let (bare, walked) = (super::run(scenario.clone()), walk(&scenario).1);
         // A task that changes the ring restarts the run, which the earlier stops do not describe.
         for run in [&bare, &walked].into_iter().filter(|run| run.setup().vnodes == scenario.setup.vnodes) {
             for (stop, spot) in lesson.stops.iter().zip(lesson.spots(run)) {
@@ -448,7 +448,7 @@ fn every_stop_matches_its_picture_whether_or_not_tasks_are_done() {
 #[test]
 fn a_caption_that_omits_an_ack_on_the_ring_is_noticed() {
     let file = ringside_sim::scenario::builtin("one-put-three-copies").expect("it is built in");
-    let run = crate::run(Scenario::parse(file).expect("it is right"));
+    let run = super::run(Scenario::parse(file).expect("it is right"));
     let text = "D and B acknowledged the put. D, B and C acknowledged the put.";
     assert_eq!(with_view(&run, run.len(), |view| acks_match_the_ring(view, text)), [false, true]);
 }

@@ -1,6 +1,6 @@
 //! The tasks of the built-in lessons, and the length of their texts.
 
-use crate::run;
+use super::run;
 use ringside_core::hash::position;
 use ringside_sim::check::lesson::{done, walk};
 use ringside_sim::scenario::{BUILTIN, builtin};

@@ -12,6 +12,6 @@ fn stored_links_open_the_same_run() {
         assert_eq!(link.name.as_deref(), Some(name));
         let stops = link.scenario.lesson.as_ref().map(|lesson| lesson.stops.len());
         assert_eq!(stops, Some(4), "{name}: embeds refer to its stops");
-        assert_eq!(format!("{:016x}", crate::run(link.scenario).digest()), digest, "{name}");
+        assert_eq!(format!("{:016x}", super::run(link.scenario).digest()), digest, "{name}");
     }
 }

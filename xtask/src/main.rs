@@ -6,6 +6,7 @@
 mod arguments;
 mod background;
 mod bench;
+mod browser_tests;
 mod chromium;
 mod failure;
 mod figures;

@@ -3,10 +3,11 @@
 use std::process::Command;
 
 use crate::background::Background;
+use crate::browser_tests::BrowserTests;
 use crate::failure::Failure;
 use crate::page;
 use crate::report::Report;
-use crate::tools::{Toolbox, WASM};
+use crate::tools::{Toolbox, WASM, python};
 
 /// The packages with wasm tests, and those tests. One call of Cargo takes both, so their dependencies compile once.
 const WASM_TESTS: [&str; 8] =
@@ -16,7 +17,7 @@ const FUZZ: &str = "--manifest-path=tests/fuzz/Cargo.toml";
 /// Seconds a wasm test binary may take: the default of 20 is short for a cold browser on a busy machine.
 const WASM_TEST_SECONDS: &str = "180";
 /// How many steps need no browser, and how many do.
-const STEPS: (usize, usize) = (6, 9);
+const STEPS: (usize, usize) = (6, 6);
 
 /// Runs all checks, stopping at the first that fails.
 ///
@@ -24,10 +25,9 @@ const STEPS: (usize, usize) = (6, 9);
 /// The step that failed, or the tool that is missing.
 pub(crate) fn test(tools: &mut Toolbox, quick: bool) -> Result<(), Failure> {
     let mut report = Report::of(if quick { STEPS.0 } else { STEPS.0 + STEPS.1 });
-    report.step("tools", || {
+    report.step("prerequisites", || {
         tools.for_rust()?;
-        // The build in the background needs npm, and could not ask before installing it.
-        if quick { Ok(()) } else { tools.for_npm() }
+        if quick { Ok(()) } else { tools.for_npm().and_then(|()| python::ready()) }
     })?;
     // The page takes minutes on one core, so it is built beside the steps that need no page.
     let target = tools.root().join("target");
@@ -64,10 +64,7 @@ pub(crate) fn test(tools: &mut Toolbox, quick: bool) -> Result<(), Failure> {
 
 /// The checks that need a browser, or the page that only a browser shows.
 fn in_browser(tools: &mut Toolbox, report: &mut Report) -> Result<(), Failure> {
-    report.step("tools of the page and the browser", || {
-        tools.for_release()?;
-        tools.for_browser()
-    })?;
+    let engines = report.step("tools of the browsers", || tools.for_browser().map(|()| tools.engines()))?;
     report.step("JavaScript, types and lint", || {
         tools.for_scripts()?;
         run(tools.npm(["run", "check"]))
@@ -76,50 +73,38 @@ fn in_browser(tools: &mut Toolbox, report: &mut Report) -> Result<(), Failure> {
         let mut all = tools.cargo(["test", "--locked", "--target", WASM]);
         run(all.args(WASM_TESTS).env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TEST_SECONDS))
     })?;
-    report.step("size budget", || run(of_page(tools, "budget").arg("--nocapture")))?;
-    report.step("end to end", || {
-        // A browser often waits for its next frame, so there is work for one more than there are cores.
-        let browsers = std::thread::available_parallelism().map_or(1, usize::from) + 1;
-        let threads = format!("--test-threads={browsers}");
-        run(of_page(tools, "e2e").arg(&threads))?;
-        run(of_page(tools, "embed").arg(&threads))
-    })?;
-    for engine in report.step("other engines", || engines(tools))? {
+    for engine in ["firefox", "webkit"].into_iter().filter(|engine| !engines.contains(engine)) {
         report.skip(format!("{engine}: the browser or its driver is not installed; see docs/testing.md"));
     }
-    // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.
-    report.step("documents, a tool and the npm package", || {
-        run(of_page(tools, "hosts").args(["plain::", "package::", "sphinx"]))
+    report.step("tests in browsers", || {
+        let mut tests = BrowserTests::list(tools)?;
+        for suite in ["budget", "e2e", "embed"] {
+            tests.choose(suite, &[])?;
+        }
+        if !engines.is_empty() {
+            tests.choose("engines", &engines)?;
+        }
+        // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.
+        tests.choose("hosts", &["plain", "package", "sphinx"])?;
+        tests.run(tools)
     })
-}
-
-/// Plays a put in Firefox and in WebKit, if they are installed or can be. Returns the engines that were skipped.
-fn engines(tools: &mut Toolbox) -> Result<Vec<&'static str>, Failure> {
-    let installed = tools.engines();
-    for engine in &installed {
-        run(of_page(tools, "engines").arg(engine))?;
-    }
-    Ok(["firefox", "webkit"].into_iter().filter(|engine| !installed.contains(engine)).collect())
 }
 
 /// Builds the page and uses the player in documentation tools: those called `names`, or all.
 ///
 /// # Errors
-/// When the page or a handbook does not build, or the player does not work in it.
+/// When a name is unknown, the page or a handbook does not build, or the player does not work in it.
 pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure> {
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let mut tests = BrowserTests::list(tools)?;
+    tests.choose("hosts", &names)?;
+    if names.is_empty() || names.iter().any(|name| ["mkdocs", "sphinx"].contains(name)) {
+        python::ready()?;
+    }
     page::build(tools)?;
     tools.for_browser()?;
     tools.for_scripts()?;
-    run(of_page(tools, "hosts").args(names))
-}
-
-/// One test target that looks at `dist/` in a browser; such tests are ignored unless asked for by this.
-pub(crate) fn of_page(tools: &Toolbox, target: &str) -> Command {
-    // With one package alone Cargo would choose other features than for the native tests, and build everything again.
-    let all = ["test", "--locked", "--workspace", "--test", target, "--", "--ignored"];
-    let mut command = tools.cargo(all);
-    command.env("RINGSIDE_DIST", tools.root().join("dist"));
-    command
+    tests.run(tools)
 }
 
 /// Builds the page and takes pictures of every view in both themes and three sizes.
@@ -129,8 +114,11 @@ pub(crate) fn of_page(tools: &Toolbox, target: &str) -> Command {
 pub(crate) fn gallery(tools: &mut Toolbox) -> Result<(), Failure> {
     page::build(tools)?;
     tools.for_browser()?;
-    let mut command = of_page(tools, "gallery");
-    run(command.arg("--nocapture").env("RINGSIDE_GALLERY", tools.root().join("target").join("gallery")))
+    let mut tests = BrowserTests::list(tools)?;
+    tests.choose("gallery", &[])?;
+    tests.run(tools)?;
+    println!("the pictures are in {}", tools.root().join("target").join("gallery").display());
+    Ok(())
 }
 
 /// Shows a command, then runs it with its output visible.

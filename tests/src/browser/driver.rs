@@ -1,21 +1,18 @@
 //! The W3C WebDriver protocol, as far as the tests need it: JSON over HTTP to a chromedriver of one's own.
 
+use std::cell::RefCell;
 use std::fmt;
 use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
+use std::net::{TcpListener, TcpStream};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::PATIENCE;
+use super::HUNG;
 
-/// Seconds until a command of the driver counts as hung; longer than a script may take.
-const HUNG: Duration = Duration::from_secs(120);
-/// How often a driver and its browser are started before that counts as broken.
-const STARTS: usize = 5;
-/// Milliseconds a script may take.
-const SCRIPT_MS: u64 = 60_000;
+/// How long a command may go unanswered. It exceeds a script's limit, so that the driver reports a hung script.
+const UNANSWERED: Duration = HUNG.saturating_mul(2);
 /// The sandbox is off because it does not start as root, and CI runs as root; the pages shown are our own. Other flags
 /// keep the browser from the network and from its first-run dialogs.
 const FLAGS: [&str; 10] = [
@@ -42,6 +39,8 @@ pub(super) struct Driver {
     process: Child,
     port: u16,
     session: String,
+    /// The connection, between two commands.
+    idle: RefCell<Option<BufReader<TcpStream>>>,
 }
 
 /// What the driver says when a command fails: the code, such as `stale element reference`, and the message.
@@ -65,12 +64,7 @@ impl Refused {
 }
 
 impl Driver {
-    /// Starts chromedriver on a free port and opens a session.
-    ///
-    /// This is tried several times, since it can fail without a flaw of the page. Chromedriver takes a port that is
-    /// free for IPv4, then finds out whether it is free for IPv6 too, and ends if another process has taken it in
-    /// between. A browser that starts on a busy machine can time out. If no attempt succeeds, the errors of all are
-    /// told.
+    /// Starts chromedriver and its browser.
     pub(super) fn start() -> Self {
         let program = std::env::var_os("CHROMEDRIVER").unwrap_or_else(|| "chromedriver".into());
         let mut options = json!({"args": FLAGS});
@@ -82,81 +76,34 @@ impl Driver {
             "goog:chromeOptions": options,
             "goog:loggingPrefs": {"browser": "ALL"},
         });
-        Self::insist(|| {
-            let mut command = Command::new(&program);
-            command.args(["--port=0", "--log-level=SEVERE"]);
-            Self::open(command, &wanted)
-        })
+        Self::open(Command::new(program).arg("--log-level=SEVERE"), &wanted)
     }
 
-    /// Calls `start` until it succeeds.
-    ///
-    /// # Panics
-    /// After [`STARTS`] failures, with what was said each time.
-    pub(super) fn insist(start: impl Fn() -> Result<Self, String>) -> Self {
-        let mut said = Vec::new();
-        while said.len() < STARTS {
-            match start() {
-                Ok(driver) => return driver,
-                Err(error) => said.push(error),
-            }
-        }
-        panic!("no browser after {STARTS} attempts:\n{}", said.join("\n"));
-    }
-
-    /// Starts a driver that says on which port it listens, and opens a session with the capabilities `wanted`.
-    pub(super) fn open(mut command: Command, wanted: &Value) -> Result<Self, String> {
+    /// Starts a driver on a free port, and opens a session with the capabilities `wanted`.
+    pub(super) fn open(command: &mut Command, wanted: &Value) -> Self {
+        // WebKit's driver cannot choose a port, and chromedriver may choose one that is free for IPv6 only.
+        let port = TcpListener::bind(("127.0.0.1", 0)).and_then(|free| free.local_addr());
+        let port = port.expect("the loopback interface has a free port").port();
         let program = command.get_program().to_string_lossy().into_owned();
-        let mut driver = Self::spawn(command.stdout(Stdio::piped()), 0);
-        let mut lines = BufReader::new(driver.process.stdout.take().expect("it is piped")).lines();
-        let mut said = Vec::new();
-        driver.port = loop {
-            let Some(Ok(line)) = lines.next() else {
-                return Err(format!("{program} did not say its port, but: {}", said.join(" / ")));
-            };
-            if let Some(port) = port(&line) {
-                break port;
-            }
-            said.push(line);
-        };
-        // Its later output is of no interest, but it must not block on a full pipe.
-        std::thread::spawn(move || lines.for_each(drop));
-        driver.begin(wanted)
-    }
-
-    /// Starts a driver that listens on `port` without a word, and opens a session.
-    pub(super) fn open_at(port: u16, mut command: Command, wanted: &Value) -> Result<Self, String> {
-        let mut driver = Self::spawn(command.stdout(Stdio::null()), port);
-        let end = Instant::now() + PATIENCE;
+        command
+            .arg(format!("--port={port}"))
+            .stdin(Stdio::null())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
+        let process = command.spawn().unwrap_or_else(|error| panic!("cannot start {program}: {error}"));
+        let mut driver = Self { process, port, session: String::new(), idle: RefCell::default() };
+        let begun = Instant::now();
         while TcpStream::connect(("127.0.0.1", port)).is_err() {
-            if driver.process.try_wait().map_or(true, |status| status.is_some()) || Instant::now() > end {
-                return Err(format!(
-                    "{} does not listen on port {port}",
-                    command.get_program().to_string_lossy()
-                ));
-            }
+            let runs = driver.process.try_wait().is_ok_and(|status| status.is_none());
+            assert!(runs && begun.elapsed() < HUNG, "{program} does not listen on port {port}");
             std::thread::yield_now();
         }
-        driver.begin(wanted)
-    }
-
-    /// A driver without a session. Dropping it ends the process.
-    fn spawn(command: &mut Command, port: u16) -> Self {
-        let process = command.stdin(Stdio::null()).stderr(Stdio::null()).spawn().unwrap_or_else(|error| {
-            panic!("cannot start {}: {error}", command.get_program().to_string_lossy())
-        });
-        Self { process, port, session: String::new() }
-    }
-
-    /// Opens the session.
-    fn begin(mut self, wanted: &Value) -> Result<Self, String> {
-        let answer =
-            self.send("POST", "/session", &json!({"capabilities": {"alwaysMatch": wanted}})).map_err(
-                |refused| format!("the driver did not open a browser: {}: {}", refused.code, refused.message),
-            )?;
-        answer["sessionId"].as_str().expect("a session has an id").clone_into(&mut self.session);
-        self.must("POST", "/timeouts", &json!({"script": SCRIPT_MS}));
-        Ok(self)
+        let answer = driver
+            .send("POST", "/session", &json!({"capabilities": {"alwaysMatch": wanted}}))
+            .unwrap_or_else(|refused| panic!("{program} opens no browser: {}", refused.message));
+        answer["sessionId"].as_str().expect("a session has an id").clone_into(&mut driver.session);
+        driver.must("POST", "/timeouts", &json!({"script": HUNG.as_millis()}));
+        driver
     }
 
     /// A command of this session; `path` is what follows the session's id.
@@ -187,20 +134,17 @@ impl Driver {
         Err(Refused { code: code.to_owned(), message: message.lines().next().unwrap_or_default().to_owned() })
     }
 
-    /// One HTTP request on a connection of its own.
+    /// One HTTP request. After an error, the next one gets a new connection.
     fn exchange(&self, method: &str, path: &str, body: &str) -> std::io::Result<String> {
-        let mut stream = TcpStream::connect(("127.0.0.1", self.port))?;
-        stream.set_nodelay(true)?;
-        stream.set_read_timeout(Some(HUNG))?;
+        let mut reader = self.idle.take().map_or_else(|| self.connect(), Ok)?;
         let body = if method == "POST" { body } else { "" };
         let request = format!(
             "{method} {path} HTTP/1.1\r\nHost: 127.0.0.1:{}\r\nContent-Type: application/json; charset=utf-8\r\n\
-             Content-Length: {}\r\nConnection: close\r\n\r\n{body}",
+             Content-Length: {}\r\n\r\n{body}",
             self.port,
             body.len()
         );
-        stream.write_all(request.as_bytes())?;
-        let mut reader = BufReader::new(stream);
+        reader.get_mut().write_all(request.as_bytes())?;
         let mut length = 0;
         loop {
             let mut line = String::new();
@@ -216,15 +160,16 @@ impl Driver {
         }
         let mut bytes = vec![0; length];
         reader.read_exact(&mut bytes)?;
+        self.idle.replace(Some(reader));
         String::from_utf8(bytes).map_err(std::io::Error::other)
     }
-}
 
-/// The port in a line such as "ChromeDriver was started successfully on port 9515." or "Listening on 127.0.0.1:4444".
-fn port(line: &str) -> Option<u16> {
-    let rest =
-        line.split_once("successfully on port ").or_else(|| line.split_once("Listening on 127.0.0.1:"))?.1;
-    rest.trim_end_matches('.').parse().ok()
+    fn connect(&self) -> std::io::Result<BufReader<TcpStream>> {
+        let stream = TcpStream::connect(("127.0.0.1", self.port))?;
+        stream.set_nodelay(true)?;
+        stream.set_read_timeout(Some(UNANSWERED))?;
+        Ok(BufReader::new(stream))
+    }
 }
 
 impl Drop for Driver {

@@ -1,15 +1,13 @@
 //! Browsers other than Chromium, driven by the protocol that all browsers speak.
 
 use std::io::{BufRead, BufReader};
-use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
-use std::time::Instant;
 
 use serde_json::{Value, json};
 
-use super::PATIENCE;
 use super::driver::Driver;
+use super::wait::Wait;
 
 /// Where Debian and Fedora keep the small browser of WebKitGTK: below one of these, in a folder that names its version.
 const LIBRARIES: [&str; 4] =
@@ -36,11 +34,8 @@ impl Engine {
         if let Some(browser) = std::env::var_os("FIREFOX") {
             options["binary"] = json!(browser.to_string_lossy());
         }
-        let driver = Driver::insist(|| {
-            let mut command = Command::new(&program);
-            command.args(["--port=0", "--log=info"]);
-            Driver::open(command, &json!({"browserName": "firefox", "moz:firefoxOptions": options}))
-        });
+        let wanted = json!({"browserName": "firefox", "moz:firefoxOptions": options});
+        let driver = Driver::open(&mut Command::new(program), &wanted);
         Self { driver, _screen: None }
     }
 
@@ -50,17 +45,13 @@ impl Engine {
         let screen = Screen::start();
         let browser = mini_browser();
         let options = json!({"binary": browser.to_string_lossy(), "args": ["--automation"]});
-        let driver = Driver::insist(|| {
-            let port = TcpListener::bind(("127.0.0.1", 0)).and_then(|free| free.local_addr());
-            let port = port.expect("the loopback interface has a free port").port();
-            let mut command = Command::new("WebKitWebDriver");
-            command.arg(format!("--port={port}")).env("DISPLAY", &screen.name);
-            if is_root() || restricts_user_namespaces() {
-                // Its sandbox does not start in either case; the pages shown are our own.
-                command.env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1");
-            }
-            Driver::open_at(port, command, &json!({"webkitgtk:browserOptions": options}))
-        });
+        let mut command = Command::new("WebKitWebDriver");
+        command.env("DISPLAY", &screen.name);
+        if is_root() || restricts_user_namespaces() {
+            // Its sandbox does not start in either case; the pages shown are our own.
+            command.env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1");
+        }
+        let driver = Driver::open(&mut command, &json!({"webkitgtk:browserOptions": options}));
         Self { driver, _screen: Some(screen) }
     }
 
@@ -73,7 +64,7 @@ impl Engine {
     /// Clicks the one element that `selector` finds and whose accessible name is `name`, as a mouse does.
     ///
     /// # Panics
-    /// When there is no such element, or it cannot be clicked, within [`PATIENCE`].
+    /// When there is no such element, or it cannot be clicked.
     #[track_caller]
     pub fn click(&self, selector: &str, name: &str) {
         self.poll(|| {
@@ -86,7 +77,7 @@ impl Engine {
     /// Types into the one element that `selector` finds and whose accessible name is `name`, over what is there.
     ///
     /// # Panics
-    /// When there is no such element, or it takes no text, within [`PATIENCE`].
+    /// When there is no such element, or it takes no text.
     #[track_caller]
     pub fn fill(&self, selector: &str, name: &str, text: &str) {
         self.poll(|| {
@@ -114,7 +105,7 @@ impl Engine {
     /// Waits until an expression of the page's JavaScript is true.
     ///
     /// # Panics
-    /// When it is not within [`PATIENCE`].
+    /// When the page hangs or never gets there.
     #[track_caller]
     pub fn wait_until(&self, what: &str, expression: &str) {
         self.poll(|| {
@@ -146,15 +137,12 @@ impl Engine {
 
     #[track_caller]
     fn poll<T>(&self, mut look: impl FnMut() -> Result<T, String>) -> T {
-        let end = Instant::now() + PATIENCE;
+        let mut wait = Wait::new(&self.driver);
         loop {
-            match look() {
-                Ok(found) => return found,
-                Err(why) if Instant::now() > end => panic!("{why}"),
-                Err(_) => {
-                    let frame = "const done = arguments[0]; requestAnimationFrame(() => done())";
-                    self.driver.must("POST", "/execute/async", &json!({"script": frame, "args": []}));
-                }
+            match (look(), wait.given_up()) {
+                (Ok(found), _) => return found,
+                (Err(why), Some(reason)) => panic!("{why}\n  {reason}"),
+                (Err(_), None) => wait.frames(1),
             }
         }
     }

@@ -86,19 +86,29 @@ impl<'b> Locator<'b> {
     }
 
     /// How many elements match now.
+    ///
+    /// # Panics
+    /// When the browser cannot tell, or the element to look in is missing: that is no proof of absence.
     #[must_use]
+    #[track_caller]
     pub fn count(&self) -> usize {
-        self.look().map_or(0, |found| found.len())
+        self.names().len()
     }
 
     /// The accessible names of all that match now, in document order.
+    ///
+    /// # Panics
+    /// As [`Locator::count`].
     #[must_use]
+    #[track_caller]
     pub fn names(&self) -> Vec<String> {
-        self.look().map_or_else(|_| Vec::new(), |found| found.into_iter().map(|found| found.name).collect())
+        let found = self.look().unwrap_or_else(|why| panic!("{why}"));
+        found.into_iter().map(|found| found.name).collect()
     }
 
     /// Whether one or more match now. To wait for it, use [`Locator::wait`].
     #[must_use]
+    #[track_caller]
     pub fn exists(&self) -> bool {
         self.count() > 0
     }
@@ -112,7 +122,7 @@ impl<'b> Locator<'b> {
     /// Waits until none matches.
     #[track_caller]
     pub fn wait_gone(&self) {
-        self.browser.poll(|| match self.count() {
+        self.browser.poll(|| match self.look()?.len() {
             0 => Ok(()),
             n => Err(format!("{self}: there still are {n}")),
         });
@@ -371,7 +381,7 @@ impl<'b> Locator<'b> {
         }
         let answer = self.cdp("Accessibility.queryAXTree", &wanted)?;
         let text = |node: &Value, field: &str| node[field]["value"].as_str().unwrap_or_default().to_owned();
-        let nodes = answer["nodes"].as_array().into_iter().flatten();
+        let nodes = answer["nodes"].as_array().ok_or_else(|| format!("{self}: no nodes in {answer}"))?.iter();
         let seen = nodes.filter(|node| node["ignored"] != json!(true) && text(node, "role") == query.role);
         Ok(seen
             .filter_map(|node| {

@@ -19,8 +19,10 @@
 //! - **Finding**: by role and exact accessible name, both as Chromium's own accessibility tree has them: what a test
 //!   finds is what a screen reader finds. A [`Locator`] is a description, looked up anew at each use, so it never
 //!   goes stale when the page renders again. It has to match exactly one element.
-//! - **Waiting**: every act waits until its element is there and can be acted on, up to [`PATIENCE`], from one
-//!   animation frame to the next. No test sleeps. For anything else there is [`Browser::wait_until`].
+//! - **Waiting**: every action waits until its element is there and can be acted on, from one animation frame to the
+//!   next. For anything else there is [`Browser::wait_until`]. A wait lasts for as long as the page changes.
+//! - **Playback** advances only while a test waits, by a fixed time per frame. So it is at the same place on a fast and on
+//!   a slow machine.
 //! - **Failing**: everything here panics, at the line of the test, with what was looked for and what was there
 //!   instead. A browser that goes away in a panic leaves a screenshot and the console's errors in `target/e2e/`.
 //!
@@ -40,7 +42,9 @@ pub mod keys;
 mod locator;
 mod page;
 mod picture;
+mod pool;
 mod site;
+mod wait;
 
 pub use engine::Engine;
 pub use locator::{Bounds, Locator};
@@ -50,9 +54,8 @@ pub use site::{Site, gzip};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// How long an act waits for its element, and a condition for its truth: far longer than any of them takes, even on
-/// a busy machine with software rendering.
-pub const PATIENCE: Duration = Duration::from_secs(20);
+/// How long a page or a driver may show no sign of progress before it counts as hung.
+const HUNG: Duration = Duration::from_secs(60);
 
 /// The root of the clone.
 #[must_use]

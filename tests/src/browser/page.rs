@@ -4,14 +4,15 @@ use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::fs;
 use std::path::Path;
-use std::time::Instant;
 
 use serde_json::{Value, json};
 
-use super::driver::{Driver, Refused};
+use super::driver::Refused;
 use super::locator::Locator;
 use super::picture::save_picture;
-use super::{PATIENCE, axe, keys, root};
+use super::pool::Lease;
+use super::wait::{self, Wait};
+use super::{axe, keys, root};
 
 /// One line of the browser's console.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,9 +23,9 @@ pub struct ConsoleEntry {
     pub message: String,
 }
 
-/// A browser of its own, with one window and a fresh profile; closed when dropped.
+/// A tab of Chromium, with nothing stored.
 pub struct Browser {
-    pub(super) driver: Driver,
+    pub(super) driver: Lease,
     console: RefCell<Vec<ConsoleEntry>>,
     /// Whether the test fails if the present look of [`Browser::poll`] does.
     pub(super) last_look: Cell<bool>,
@@ -37,11 +38,22 @@ impl fmt::Debug for Browser {
 }
 
 impl Browser {
-    /// Starts headless Chromium, 1440 × 900, light.
+    /// Opens a tab for a test, 1440 × 900, light. Its animations advance only while the test waits.
     #[must_use]
     pub fn start() -> Self {
-        let browser =
-            Self { driver: Driver::start(), console: RefCell::default(), last_look: Cell::default() };
+        let browser = Self::of(Lease::shared());
+        browser.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({"source": wait::CLOCK}));
+        browser
+    }
+
+    /// Starts a browser for a measurement: with empty caches, and with animations in real time.
+    #[must_use]
+    pub fn in_real_time() -> Self {
+        Self::of(Lease::own())
+    }
+
+    fn of(driver: Lease) -> Self {
+        let browser = Self { driver, console: RefCell::default(), last_look: Cell::default() };
         browser.resize(1440, 900);
         browser.emulate_media(&[("prefers-color-scheme", "light")]);
         browser
@@ -59,6 +71,7 @@ impl Browser {
     /// must not start it. If only the fragment differs from the address before, nothing is loaded.
     #[track_caller]
     pub fn open_raw(&self, url: &str) {
+        self.driver.visits(url);
         self.driver.must("POST", "/url", &json!({"url": url}));
     }
 
@@ -247,59 +260,42 @@ impl Browser {
     /// the message of a failure. An expression that throws is not true yet.
     ///
     /// # Panics
-    /// When it is not true within [`PATIENCE`].
+    /// When the page hangs, or never gets there.
     #[track_caller]
     pub fn wait_until(&self, what: &str, expression: &str) {
-        let script = format!(
-            "const [limit, done] = arguments, end = performance.now() + limit;
-             let said = '';
-             (function look() {{
-               let good = false;
-               try {{ good = !!({expression}); said = ''; }} catch (error) {{ said = String(error); }}
-               if (good) done(null);
-               else if (performance.now() > end) done('not within ' + limit + ' ms; ' + said);
-               else requestAnimationFrame(look);
-             }})();"
-        );
-        let limit = u64::try_from(PATIENCE.as_millis()).expect("a few seconds");
-        let answer = self.execute_async(&script, &[json!(limit)]);
-        if let Some(said) = answer.as_str() {
-            self.fail(&format!("{what}: {said}\n  {expression}"));
+        let mut wait = Wait::new(&self.driver);
+        while let Err(thrown) = wait.frames_until(expression) {
+            if let Some(reason) = wait.given_up() {
+                self.fail(&format!("{what}: {reason}; {thrown}\n  {expression}"));
+            }
         }
     }
 
     /// Lets the page draw once.
     #[track_caller]
     pub fn next_frame(&self) {
-        self.next_frames(1);
-    }
-
-    #[track_caller]
-    fn next_frames(&self, count: u32) {
-        let script = "let [left, done] = arguments;
-            (function next() { left-- ? requestAnimationFrame(next) : setTimeout(done, 0); })();";
-        self.execute_async(script, &[json!(count)]);
+        Wait::new(&self.driver).frames(1);
     }
 
     /// Calls `look` until it succeeds, a few frames apart, and returns its result. For conditions that no single
     /// expression of the page's JavaScript can state. The test fails with the last `Err`.
     ///
     /// # Panics
-    /// When it does not succeed within [`PATIENCE`].
+    /// When the page hangs, or never gets there.
     #[track_caller]
     pub fn poll<T>(&self, mut look: impl FnMut() -> Result<T, String>) -> T {
         /// The most frames between two looks. A look costs as much as several frames.
         const RAREST: u32 = 8;
-        let end = Instant::now() + PATIENCE;
+        let mut wait = Wait::new(&self.driver);
         let mut frames = 0;
         loop {
             frames = RAREST.min(frames + 1);
-            let last = Instant::now() > end;
-            self.last_look.set(last);
-            match look() {
-                Ok(found) => return found,
-                Err(why) if last => self.fail(&why),
-                Err(_) => self.next_frames(frames),
+            let given_up = wait.given_up();
+            self.last_look.set(given_up.is_some());
+            match (look(), given_up) {
+                (Ok(found), _) => return found,
+                (Err(why), Some(reason)) => self.fail(&format!("{why}\n  {reason}")),
+                (Err(_), None) => wait.frames(frames),
             }
         }
     }
@@ -311,17 +307,14 @@ impl Browser {
         panic!("{what}\n  console: {said:?}");
     }
 
-    /// Everything the console has said since the browser started.
+    /// Everything the console has said since the tab was opened.
     #[must_use]
     pub fn console(&self) -> Vec<ConsoleEntry> {
         // Reading takes the lines away, so they are kept here.
-        if let Ok(Value::Array(lines)) = self.driver.call("POST", "/se/log", &json!({"type": "browser"})) {
-            let text = |line: &Value, field: &str| line[field].as_str().unwrap_or_default().to_owned();
-            let lines = lines
-                .iter()
-                .map(|line| ConsoleEntry { level: text(line, "level"), message: text(line, "message") });
-            self.console.borrow_mut().extend(lines);
-        }
+        let lines = self.driver.must("POST", "/se/log", &json!({"type": "browser"}));
+        let text = |line: &Value, field: &str| line[field].as_str().unwrap_or_default().to_owned();
+        let entry = |line| ConsoleEntry { level: text(line, "level"), message: text(line, "message") };
+        self.console.borrow_mut().extend(lines.as_array().expect("a log is a list").iter().map(entry));
         self.console.borrow().clone()
     }
 

@@ -17,7 +17,7 @@ pub(super) fn install() {
 }
 
 impl Toolbox {
-    /// The engines that are installed with their drivers. Each is given by the word that its tests have in their names.
+    /// The engines that are installed with their drivers. Each is given by the name of its test.
     pub(crate) fn engines(&mut self) -> Vec<&'static str> {
         let mut found = Vec::new();
         // No distribution has this driver, but its source is on the registry.

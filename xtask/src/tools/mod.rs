@@ -15,6 +15,7 @@ mod archive;
 mod crates;
 mod engines;
 mod npm;
+pub(crate) mod python;
 
 use std::env;
 use std::ffi::{OsStr, OsString};

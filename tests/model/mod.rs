@@ -5,8 +5,6 @@
 //! Loss needs no step of its own: a lost message is one that is never delivered. Gossip, failure detector and
 //! anti-entropy are off, since their messages never end.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod cluster;
 
 use cluster::{Cluster, State};

@@ -1,9 +1,4 @@
-//! The page as a visitor meets it, end to end in Chromium. See `ringside_tests::browser` for how to write a test.
-//!
-//! Every test here is ignored unless asked for, because it needs the built page and a browser: `cargo xtask test`
-//! gets both and asks.
-
-#![cfg(not(target_arch = "wasm32"))]
+//! The page as a visitor meets it, end to end in Chromium.
 
 mod accessibility;
 mod branches;

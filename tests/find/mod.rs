@@ -1,7 +1,5 @@
 //! The search for counterexamples finds what is known to be possible, and nothing that is guaranteed.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use ringside_core::{Health, Mutant};
 use ringside_sim::explore::draw;
 use ringside_sim::explore::find::{Counterexample, Fault, Search};

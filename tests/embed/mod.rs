@@ -1,8 +1,6 @@
 //! Ringside inside of other people's documents: as elements, code blocks and frames. The document is on another origin than the
 //! page, as it is for whoever embeds it.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod elements;
 mod frames;
 mod neighbours;

@@ -1,8 +1,6 @@
 //! House rules that no compiler checks: which package may know which, how long a file may be, what must not be left
 //! in the text.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -4,8 +4,6 @@
 //!
 //! `RINGSIDE_GALLERY_ONLY=NAME` takes only the views and lessons with that in their names.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod steps;
 mod views;
 
@@ -68,8 +66,7 @@ struct Gallery {
 
 impl Gallery {
     fn new(page: &'static str) -> Self {
-        let out =
-            std::env::var_os("RINGSIDE_GALLERY").map_or_else(|| root().join("target/gallery"), PathBuf::from);
+        let out = root().join("target/gallery");
         fs::create_dir_all(&out).unwrap_or_else(|error| panic!("{}: {error}", out.display()));
         let index = "<!doctype html><html lang=en><meta charset=utf-8><title>Ringside: gallery</title>\n\
                      <style>img{height:24rem;margin:.25rem;border:1px solid #888}</style>\n";

@@ -1,8 +1,6 @@
 //! Makes `static/preview.png`, the picture that chats show with a link to the page: its name beside the figure of the first
 //! visit. `docs/testing.md` says when to make it anew.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use ringside_tests::browser::{Browser, Site, dist, root};
 
 /// What the card shows beside its figure.

@@ -3,8 +3,6 @@
 //! Each test builds a small handbook with the snippets of `docs/embedding.md`, by a tool that it installs from its
 //! registry, and uses it in Chromium. See `docs/testing.md` for how to run one.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod frameworks;
 mod package;
 mod plain;
@@ -20,7 +18,7 @@ use ringside_tests::browser::keys;
 
 #[test]
 #[ignore = "needs dist/, Chromium, npm and Python: see docs/testing.md"]
-fn mkdocs_material() {
+fn mkdocs() {
     let bin = tools::python("mkdocs", &["mkdocs==1.6.1", "mkdocs-material==9.8.2"]);
     let book = Project::new("mkdocs", "MkDocs with Material").with_fence("docs/page.md").with_package();
     book.run(Command::new(bin.join("mkdocs")).args(["build", "--strict", "--site-dir"]).arg(&book.out));

@@ -1,8 +1,6 @@
 //! Judges notice nodes that are broken on purpose. For every mutant there is a run that breaks a claim which this
 //! mutant should break, or a scenario whose expectations fail. In the same run sound nodes break nothing.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod bugs;
 
 use ringside_core::{Health, Mutant, Span, Time};

@@ -1,7 +1,5 @@
 //! What a visit costs: everything the browser asks the server for, compressed as a host would send it.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

@@ -1,8 +1,6 @@
 //! The page in the two other engines, Firefox's and WebKit's. What a visitor does there is tested once, a put that is
 //! watched; everything else is tested in Chromium.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use ringside_tests::browser::{Engine, Site, dist};
 use serde_json::json;
 
@@ -24,7 +22,7 @@ const DOCUMENT: &str = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"
 
 #[test]
 #[ignore = "needs dist/, Firefox and geckodriver: see docs/testing.md"]
-fn a_put_is_played_in_firefox() {
+fn firefox() {
     let firefox = Engine::firefox();
     a_put_is_played(&firefox);
     a_put_is_played_in_a_document(&firefox);
@@ -32,7 +30,7 @@ fn a_put_is_played_in_firefox() {
 
 #[test]
 #[ignore = "needs dist/, WebKitGTK's driver and Xvfb: see docs/testing.md"]
-fn a_put_is_played_in_webkit() {
+fn webkit() {
     let webkit = Engine::webkit();
     a_put_is_played(&webkit);
     a_put_is_played_in_a_document(&webkit);

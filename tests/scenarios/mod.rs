@@ -1,8 +1,6 @@
 //! Runs every scenario file, those that visitors are offered and those here, one folder per mechanism, and holds each to
 //! its own expectations and to the checks of `ringside run --strict`.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod captions;
 mod lessons;
 mod links;

@@ -1,0 +1,19 @@
+//! The tests that span crates and need no browser. `docs/testing.md` says what each layer shows.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod find;
+mod model;
+mod mutants;
+mod property;
+mod scenarios;
+mod tidy;
+
+mod oracle {
+    mod gossip;
+    mod merkle;
+    mod ring;
+    mod staleness;
+    mod store;
+    mod versions;
+}
