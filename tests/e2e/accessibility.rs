@@ -38,7 +38,7 @@ fn is_clean(page: &Browser, when: &str) {
 fn axe_finds_nothing_in_a_story() {
     let visit = Visit::to("#s=not-linearizable");
     is_clean(&visit.page, "at the beginning");
-    visit.page.slider("Timeline").set_value("20");
+    visit.scrub(20);
     visit.wait_moment("mid-run", |now| now.event == 20);
     is_clean(&visit.page, "with messages under way");
     visit.to_end();

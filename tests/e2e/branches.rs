@@ -8,7 +8,7 @@ use ringside_tests::browser::keys;
 fn a_run_is_copied_named_and_removed() {
     let visit = Visit::to("#s=one-put-three-copies");
     let page = &visit.page;
-    page.slider("Timeline").set_value("3");
+    visit.scrub(3);
     visit.wait_moment("there", |now| now.event == 3);
     page.region("Ring").press("b");
     page.combobox("Branches").wait();

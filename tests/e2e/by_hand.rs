@@ -170,7 +170,7 @@ fn what_takes_long_is_said_to_be_busy_before_it_is_done() {
     page.button("Node F, not joined yet").wait_gone();
     assert!(!text(&page.execute("return said.join()", &[])).contains("Busy"), "a short way is not worth it");
     page.button("Undo").click();
-    page.slider("Timeline").set_value("2900");
+    visit.scrub(2900);
     visit.wait_moment("far on", |now| now.event == 2_900);
     page.get("form", "New node").get("button", "Join").click();
     page.button("Node F, joining").wait();

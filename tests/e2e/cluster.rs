@@ -58,7 +58,7 @@ fn beliefs_that_are_not_true_are_outlined_beside_the_truth() {
     let position = visit.moment().event;
     let rumour = seen(&recording, position, |view| Rumour::newest(view, of)).expect("it gossips");
     for at in [position, position - 1] {
-        visit.page.slider("Timeline").set_value(&at.to_string());
+        visit.scrub(at);
         visit.wait_moment("at an event", |now| now.event == at);
         for sentence in seen(&recording, at, |view| rumour.told(view)) {
             panel.wait_text(&sentence);

@@ -200,7 +200,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     form.get("button", "Start").click();
     page.button("Pause").wait();
     // While it plays, the log moves on.
-    page.slider("Timeline").set_value("2");
+    visit.scrub(2);
     page.region("Event log").wait_text("3 clients");
     let loss = Act::Network(NetworkChange { loss: Some(Ratio::new(1, 10)), ..NetworkChange::default() });
     let load = Workload {
@@ -218,7 +218,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     same_as(&visit, &headless);
 
     // Stopped where the clock stands, and undone.
-    page.slider("Timeline").set_value("30");
+    visit.scrub(30);
     visit.wait_moment("the timeline", |now| now.event == 30);
     form.get("button", "Stop").click();
     page.status().wait_text("The workloads stop.");
@@ -322,7 +322,7 @@ fn past_the_end_of_a_run_nodes_go_on_until_they_believe_that_a_crashed_one_is_do
     page.button("Play").click();
     visit.wait_moment("past the belief", |now| now.event >= headless.len());
     page.button("Pause").click();
-    page.slider("Timeline").set_value(&headless.len().to_string());
+    visit.scrub(headless.len());
     let there = visit.wait_moment("at the belief", |now| now.event == headless.len());
     page.region("Event log").wait_text("suspects C");
     let time = headless.trace().time_of(headless.len()).to_string();

@@ -52,7 +52,7 @@ fn the_later_of_two_writes_is_delivered_first_in_one_click_each() {
     let (position, earlier, later, told) = racing(&native(name));
     let visit = Visit::moving(&format!("#s={name}"));
     let page = &visit.page;
-    page.slider("Timeline").set_value(&position.to_string());
+    visit.scrub(position);
     visit.wait_moment("there", |now| now.event == position);
     let list = visit.what_next();
     list.get("button", &format!("Deliver {told}, message {later}")).click();
@@ -76,7 +76,7 @@ fn the_later_of_two_writes_is_delivered_first_in_one_click_each() {
 fn one_message_is_held_released_dropped_by_button_and_by_letter() {
     let visit = Visit::moving("#s=one-put-three-copies");
     let page = &visit.page;
-    page.slider("Timeline").set_value("2");
+    visit.scrub(2);
     visit.wait_moment("there", |now| now.event == 2);
     // So slowly that what is released does not arrive before it is dropped.
     visit.slow_down();
@@ -108,7 +108,7 @@ fn one_message_is_held_released_dropped_by_button_and_by_letter() {
 fn the_list_is_one_tab_stop_and_keeps_the_focus() {
     let visit = Visit::moving("#s=one-put-three-copies");
     let page = &visit.page;
-    page.slider("Timeline").set_value("2");
+    visit.scrub(2);
     visit.wait_moment("there", |now| now.event == 2);
     visit.what_next();
     page.execute("document.querySelector('.next [tabindex=\"0\"]').focus()", &[]);

@@ -56,7 +56,7 @@ fn a_property_that_breaks_is_said_when_it_breaks() {
         breaches.iter().find(|breach| breach.claim == Claim::Linearizable).expect("the story breaks it");
     let visit = Visit::moving("#s=not-linearizable");
     let page = &visit.page;
-    page.slider("Timeline").set_value(&(place.position - 3).to_string());
+    visit.scrub(place.position - 3);
     visit.wait_moment("just before", |now| now.event == place.position - 3);
     visit.wait_judged();
     page.button("Play").click();

@@ -23,7 +23,7 @@ fn count(text: &str) -> Option<&str> {
 
 /// Goes to where so many events have happened.
 fn from_event(visit: &Visit, event: u64) {
-    visit.page.slider("Timeline").set_value(&event.to_string());
+    visit.scrub(event);
     visit.wait_moment("the timeline", |now| now.event == event);
 }
 
@@ -105,7 +105,7 @@ fn stepping_back_and_scrubbing_show_what_was() {
     held_by(0);
 
     for to in [end.of / 2, 1, end.of] {
-        page.slider("Timeline").set_value(&to.to_string());
+        visit.scrub(to);
         let now = visit.wait_moment("the timeline", |now| now.event == to);
         assert_eq!(now.of, end.of, "looking changes nothing");
         page.slider("Timeline").wait_value(&to.to_string());

@@ -25,7 +25,7 @@ fn visit(scenario: &Scenario) -> Visit {
 fn of_a_thousand_nodes_only_those_that_matter_are_elements() {
     let visit = visit(&under_load("nodes = 1000\nvnodes = 256"));
     let page = &visit.page;
-    page.slider("Timeline").set_value("200");
+    visit.scrub(200);
     let nodes = page.get("group", "Nodes");
     let shown = nodes.all("button").count();
     assert!((1..=60).contains(&shown), "{shown} of a thousand are elements");

@@ -58,7 +58,7 @@ fn every_scenario_opens_from_the_list() {
         assert_eq!(opened, written(0, recording.len(), ringside_core::Time::from_micros(0)), "{name}");
         assert!(page.url().ends_with(&format!("#s={name}")), "{} is a link to {name}", page.url());
         list.wait_value(name);
-        page.slider("Timeline").set_value(&(recording.len() / 2).to_string());
+        visit.scrub(recording.len() / 2);
         visit.wait_moment(name, |now| now.event == recording.len() / 2);
     }
     page.assert_no_errors();
@@ -118,7 +118,7 @@ fn what_a_visitor_puts_into_a_scenario_stays_in_a_branch() {
     let visit = Visit::to("#s=not-linearizable");
     let page = &visit.page;
     let whole = visit.moment().of;
-    page.slider("Timeline").set_value("12");
+    visit.scrub(12);
     visit.wait_moment("scrubbed", |now| now.event == 12);
     visit.type_request("cart", "bread");
     page.button("Put").click();

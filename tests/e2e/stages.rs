@@ -14,7 +14,7 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     for name in ["Inspector", "Space-time diagram", "Event log"] {
         assert!(!page.region(name).exists(), "{name} is left out");
     }
-    page.slider("Timeline").set_value("20");
+    visit.scrub(20);
     let there = visit.wait_moment("scrubbed", |now| now.event == 20);
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     page.resize(390, 844);

@@ -134,6 +134,13 @@ impl Visit {
         })
     }
 
+    /// Drags the timeline to a position, once the page has simulated that far.
+    #[track_caller]
+    pub(crate) fn scrub(&self, position: u64) {
+        self.wait_moment("the run is long enough", |now| now.of >= position);
+        self.page.slider("Timeline").set_value(&position.to_string());
+    }
+
     /// Presses a button of the transport and waits until the clock stands elsewhere.
     #[track_caller]
     pub(crate) fn move_by(&self, button: &str) -> Moment {

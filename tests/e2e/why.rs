@@ -19,7 +19,7 @@ fn an_event_and_an_answer_say_why_in_place() {
     let page = &visit.page;
     let run = native(name);
     let read = run.trace().op_named("r1").and_then(|op| op.end.as_ref()).expect("it ends").position;
-    page.slider("Timeline").set_value(&read.to_string());
+    visit.scrub(read);
     visit.wait_moment("at the stale read", |now| now.event == read);
 
     let narration = page.region("Narration");
