@@ -50,6 +50,8 @@ pub struct Session {
     playback: Playback,
     verdicts: Verdicts,
     status: Status,
+    /// A slider that is being dragged, and its value.
+    preview: Option<(Quorum, u32)>,
 }
 
 /// A visitor's request.
@@ -86,7 +88,13 @@ impl Session {
     }
 
     fn of(run: Run) -> Self {
-        Self { run, playback: Playback::new(), verdicts: Verdicts::default(), status: Status::default() }
+        Self {
+            run,
+            playback: Playback::new(),
+            verdicts: Verdicts::default(),
+            status: Status::default(),
+            preview: None,
+        }
     }
 
     /// The client that sends a visitor's requests, unless another one is chosen.

@@ -2,6 +2,7 @@
 
 use super::Session;
 use super::rescale;
+use ringside_core::Config;
 use ringside_core::ring::Placement;
 use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
 
@@ -17,45 +18,64 @@ pub enum Quorum {
     W,
 }
 
+impl Quorum {
+    /// The change that sets it. R and W never exceed N.
+    fn change(self, now: &Config, to: u32) -> ConfigChange {
+        let (n, count) = (to.clamp(1, Config::MAX_N), Some(to.clamp(1, now.n)));
+        let lowered = |quorum: u32| (quorum > n).then_some(n);
+        match self {
+            Self::N => {
+                ConfigChange { n: Some(n), r: lowered(now.r), w: lowered(now.w), ..ConfigChange::default() }
+            }
+            Self::R => ConfigChange { r: count, ..ConfigChange::default() },
+            Self::W => ConfigChange { w: count, ..ConfigChange::default() },
+        }
+    }
+}
+
 impl Session {
     /// Sets N, R or W where the clock stands, for the requests that follow. R and W never exceed N: a lower N lowers
     /// them in the same act, and higher values are cut to N.
     pub fn set_quorum(&mut self, which: Quorum, to: u32) {
         let now = self.snapshot().config.clone();
-        let mut change = ConfigChange::default();
+        let change = which.change(&now, to);
         let mut said = Vec::new();
-        match which {
-            Quorum::N => {
-                let n = to.clamp(1, ringside_core::Config::MAX_N);
-                change.n = Some(n);
-                if now.r > n {
-                    change.r = Some(n);
-                    said.push(format!("R was lowered to {n}, too"));
-                }
-                if now.w > n {
-                    change.w = Some(n);
-                    said.push(format!("W was lowered to {n}, too"));
-                }
-                let in_use = self.snapshot().replicas();
-                // Without gossip, nodes do not learn of the new replicas, so requests do not wait for their copies.
-                let waits = n > in_use && now.gossip.is_some();
-                let since = if waits {
-                    format!("once the new replicas have their copies; until then requests use {in_use}")
-                } else {
-                    "from the next request on".to_owned()
-                };
-                said.insert(0, format!("N is {n} {since}"));
-            }
-            Quorum::R => {
-                change.r = Some(to.clamp(1, now.n));
-                said.push(format!("R is {} from the next get on", to.clamp(1, now.n)));
-            }
-            Quorum::W => {
-                change.w = Some(to.clamp(1, now.n));
-                said.push(format!("W is {} from the next put on", to.clamp(1, now.n)));
-            }
+        if let Some(n) = change.n {
+            let in_use = self.snapshot().replicas();
+            // Without gossip, nodes do not learn of the new replicas, so requests do not wait for their copies.
+            said.push(if n > in_use && now.gossip.is_some() {
+                format!("N is {n} once the new replicas have their copies; until then requests use {in_use}")
+            } else {
+                format!("N is {n} from the next request on")
+            });
         }
+        for (name, request, value) in [("R", "get", change.r), ("W", "put", change.w)] {
+            said.extend(value.map(|value| match which {
+                Quorum::N => format!("{name} was lowered to {value}, too"),
+                Quorum::R | Quorum::W => format!("{name} is {value} from the next {request} on"),
+            }));
+        }
+        self.preview = None;
         self.set(change, said);
+    }
+
+    /// Shows scenes as if a slider had this value, while it is dragged. The run does not change. [`Session::set_quorum`]
+    /// ends the preview, as `None` does.
+    pub fn preview_quorum(&mut self, dragged: Option<(Quorum, u32)>) {
+        let now = &self.snapshot().config;
+        // A drag that comes back to where it began is never committed.
+        self.preview = dragged.filter(|(which, to)| which.change(now, *to).apply(now) != *now);
+    }
+
+    /// The slider that is being dragged, and its value.
+    pub const fn previewed(&self) -> Option<(Quorum, u32)> {
+        self.preview
+    }
+
+    /// The settings where the clock stands, with the slider that is being dragged.
+    pub fn shown_config(&self) -> Config {
+        let now = self.snapshot().config.clone();
+        self.preview.map_or_else(|| now.clone(), |(which, to)| which.change(&now, to).apply(&now))
     }
 
     /// Sets R and W where the clock stands, in one act. Neither exceeds N.

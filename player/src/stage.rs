@@ -12,7 +12,15 @@ impl Session {
 
     /// Looks at the scene at any simulated moment, as for an animation towards the clock.
     pub fn show<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        self.run.view(spot, selection, |view| self.run.story().show(view, self.is_exact(), look))
+        self.run.view(spot, selection, |view| {
+            let previewed = self.preview.map(|_| {
+                let mut snapshot = view.snapshot.clone();
+                snapshot.config = self.shown_config();
+                snapshot
+            });
+            let view = View { snapshot: previewed.as_ref().unwrap_or(view.snapshot), ..*view };
+            self.run.story().show(&view, self.is_exact(), look)
+        })
     }
 
     /// Looks at the run where the clock stands, whatever the story is about.

@@ -51,6 +51,7 @@ pub mod lesson;
 pub mod names;
 pub mod predict;
 pub mod preset;
+pub mod race;
 mod ratio;
 pub mod recording;
 pub mod scenario;

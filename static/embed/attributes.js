@@ -5,7 +5,7 @@ export const RUN = ["scenario", "src", "at", "step", "seed", "figure"];
 export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay"];
 
 const CHOICES = new Map([
-  ["controls", ["transport", "full", "lesson", "none"]],
+  ["controls", ["transport", "full", "sliders", "lesson", "none"]],
   ["theme", ["auto", "light", "dark"]],
   ["palette", ["wong", "tol"]],
 ]);

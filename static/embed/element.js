@@ -232,7 +232,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   }
 
   #isInteractive() {
-    return ["full", "lesson"].includes(option(this, "controls") ?? "");
+    return ["full", "sliders", "lesson"].includes(option(this, "controls") ?? "");
   }
 
   #dress() {

@@ -10,10 +10,14 @@ import { prefersStill } from "./surroundings.js";
 /** @import { Changing, Cluster, Code, Gesture, Given, Host, Live, Moving, Reading } from "./types.js" */
 
 /**
- * The view that the element or its link asks for.
+ * The view that the element or its link asks for. Guarantees is on the page only, so such a link shows its run.
  * @param {Host} host
  */
-const viewOf = ({ element, given }) => option(element, "view") ?? /#.*&view=(\w+)/.exec(given.source ?? "")?.[1];
+function viewOf({ element, given }) {
+  const [own, linked] = [option(element, "view"), /#.*&view=(\w+)/.exec(given.source ?? "")?.[1]];
+  const asked = [own, linked].find((view) => view && view.toLowerCase() !== "guarantees");
+  return asked ?? (option(element, "controls") === "sliders" ? "quorum" : undefined);
+}
 
 /** @implements {Live} */
 class Run {

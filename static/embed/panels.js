@@ -9,6 +9,16 @@ const explained = ([lead, rest]) => make("p", {}, make("b", {}, lead), ` ${rest}
 /** @param {string} text A paragraph in which `**` marks bold. */
 const prose = (text) => make("p", {}, ...text.split("**").map((part, at) => (at % 2 ? make("b", {}, part) : part)));
 
+/**
+ * @param {Element | undefined} element A slider with its name and value.
+ * @param {Slider} slider
+ */
+function adjust(element, { value, max, text }) {
+  const [input, shown] = element?.children ?? [];
+  if (input) Object.assign(input, { max, value });
+  if (shown && shown.textContent !== text) shown.textContent = text;
+}
+
 export class Panels {
   #parts;
   #perform;
@@ -37,7 +47,11 @@ export class Panels {
 
   /** @param {Controls} controls */
   show({ sliders, rule, lesson }) {
-    this.#fill(this.#parts.quorum, [sliders, rule], () => [...sliders.map((one) => this.#slider(one)), make("span", { class: "rule" }, rule)]);
+    // The sliders stay in place, since replacing one would end its drag.
+    const { quorum } = this.#parts;
+    if (!quorum.firstChild) quorum.append(...sliders.map((one) => this.#slider(one, true)), make("span", { class: "rule" }));
+    for (const [at, slider] of sliders.entries()) adjust(quorum.children[at], slider);
+    quorum.lastElementChild?.replaceChildren(rule);
     if (!lesson) return;
     const { place, title, text, question, task, next } = lesson;
     if (this.#next.textContent !== next) this.#next.textContent = next;
@@ -96,14 +110,19 @@ export class Panels {
     return button;
   }
 
-  /** @param {Slider} slider */
-  #slider({ name, value, max, text, fixed }) {
-    const input = make("input", { type: "range", "aria-label": name, min: "1", max: String(max), value: String(value) });
-    const shown = make("span", {}, text);
+  /**
+   * @param {Slider} slider
+   * @param {boolean} previews Whether the picture follows the drag.
+   */
+  #slider(slider, previews = false) {
+    const { name, fixed } = slider;
+    const [input, shown] = [make("input", { type: "range", "aria-label": name, min: "1" }), make("span")];
     input.disabled = Boolean(fixed);
-    input.oninput = () => (shown.textContent = input.value);
+    input.oninput = () => (previews ? this.#perform(["drag", name, input.value]) : shown.replaceChildren(input.value));
     input.onchange = () => this.#perform(["slider", name, input.value]);
-    return make("span", { class: "slider", title: fixed ?? "" }, name, input, shown);
+    const element = make("span", { class: "slider", title: fixed ?? "" }, name, input, shown);
+    adjust(element, slider);
+    return element;
   }
 
   /** @param {Lesson["question"]} question */

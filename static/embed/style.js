@@ -68,7 +68,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .hint { margin-left: auto; }
 .open { flex: none; padding: 8px 0; text-decoration: none; white-space: nowrap; }
 .open:hover { text-decoration: underline; }
-.quorum { column-gap: 24px; font-weight: 600; white-space: nowrap; }
+.row.quorum { column-gap: 24px; font-weight: 600; white-space: nowrap; }
 .slider { flex: 1 1 auto; display: flex; align-items: center; gap: 8px; font-variant-numeric: tabular-nums; }
 .rule:empty { display: none; }
 
@@ -92,11 +92,12 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .step .right { display: block; font-weight: 600; }
 .step .right::before { content: "✓ " / ""; }
 
-.player:not([data-controls="full"]) :is(.quorum, .request),
+.player:not([data-controls="full"], [data-controls="sliders"]) .row.quorum,
+.player:not([data-controls="full"]) .request,
 .player:not([data-controls="lesson"]) .lesson,
-[data-controls="none"] :is(.controls, .setting),
-.failed :is(.quorum, .request, .lesson, .words, .setting, .back, .on, .timeline, .open) { display: none; }
-:is([data-controls="full"], [data-controls="lesson"]) .drawing { cursor: auto; }
+:is([data-controls="none"], [data-controls="sliders"]) :is(.controls, .setting),
+.failed :is(.row.quorum, .request, .lesson, .words, .setting, .back, .on, .timeline, .open) { display: none; }
+:is([data-controls="full"], [data-controls="sliders"], [data-controls="lesson"]) .drawing { cursor: auto; }
 [data-controls="lesson"] .stage { --tallest: 340px; flex-shrink: 99; min-height: 150px; }
 /* At a stop, the lesson's text replaces the narration. */
 .player:has(.told) .words { visibility: hidden; }
@@ -116,7 +117,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .stage { height: calc(87cqw + 100px); padding-top: 12px; }
   .nodes { top: 12px; }
   .words { min-height: max(60px, var(--longest, 0px)); }
-  .quorum { flex-wrap: wrap; gap: 0 14px; }
+  .row.quorum { flex-wrap: wrap; gap: 0 14px; }
   .slider { gap: 5px; }
   .slider input { min-width: 44px; }
   .rule, .open span { display: none; }
@@ -139,6 +140,6 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 }
 @media print {
   .player { --ground: #fff; break-inside: avoid; }
-  .quorum, .request, .controls, .nodes, .buttons, .lesson > .row button, .actions { display: none !important; }
+  .row.quorum, .request, .controls, .nodes, .buttons, .lesson > .row button, .actions { display: none !important; }
 }
 `;

@@ -56,7 +56,7 @@ export interface Controls {
 export type Gesture =
   | ["put", key: string, value: string]
   | ["get" | "delete" | "node" | "button" | "action", name: string]
-  | ["slider", name: string, value: string]
+  | ["slider" | "drag", name: string, value: string]
   | ["answer", choice: string]
   | ["next" | "back" | "solve"];
 

@@ -32,22 +32,21 @@ fn keys_and_terms_are_a_question_mark_away() {
 fn a_term_explains_itself_where_it_stands_first_and_sentences_follow_the_quorum() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
-    page.button("Compare R and W").click();
-    let dialog = page.get("dialog", "Compare R and W");
-    dialog.wait();
-    let terms = "return [...document.querySelectorAll('.meaning dfn')].map((d) => d.textContent)";
+    visit.pick("Quorum");
+    let panel = page.get("group", "Trade-offs");
+    visit.pop_up("When nodes fail");
+    panel.wait_text("coordinator");
+    let terms = "return [...document.querySelectorAll('.trade-offs dfn')].map((d) => d.textContent)";
     assert_eq!(page.execute(terms, &[]), json!(["coordinator", "fallback", "replica"]));
-    let means = "return document.querySelector('.meaning dfn').title";
+    let means = "return document.querySelector('.trade-offs dfn').title";
     assert!(page.execute(means, &[]).as_str().is_some_and(|said| said.contains("serves a client")));
-    dialog.wait_text("Once failures are detected, puts and gets succeed while the coordinator");
-    dialog.wait_text("unless a fallback took part");
-    dialog.get("button", "Close").click();
+    panel.wait_text("Once failures are detected, puts and gets succeed while the coordinator");
+    panel.wait_text("unless a fallback took part");
     visit.unfold();
     page.combobox("Quorum").choose("strict");
-    page.status().wait_text("only replicas count towards a quorum");
-    page.button("Compare R and W").click();
-    dialog.wait_text("Any 1 of a key’s 3 replicas can fail");
-    assert!(!dialog.text().contains("fallback"), "{}", dialog.text());
+    page.status().wait_text("Quorum: strict");
+    panel.wait_text("Any 1 of a key’s 3 replicas can fail");
+    assert!(!panel.text().contains("fallback"), "{}", panel.text());
     page.assert_no_errors();
 }
 
@@ -65,11 +64,11 @@ fn the_legend_and_the_table_of_quorums_are_a_click_away_in_a_lesson() {
     page.press(keys::ESCAPE);
     legend.wait_gone();
 
-    page.button("Compare R and W").click();
+    visit.pick("Quorum");
     page.wait_until(
         "all of the table is in sight",
         "document.querySelector('.quorum-table table').getBoundingClientRect().bottom
-            <= document.querySelector('dialog[open]').getBoundingClientRect().bottom + 1",
+            <= document.querySelector('.ring').getBoundingClientRect().bottom + 1",
     );
     page.assert_no_errors();
 }

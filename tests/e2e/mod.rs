@@ -24,6 +24,7 @@ mod next;
 mod operators;
 mod pictures;
 mod playing;
+mod quorum;
 mod racks;
 mod sandbox;
 mod scale;

@@ -39,9 +39,7 @@ fn a_lower_n_lowers_r_and_w_in_the_same_act_and_says_so() {
 fn a_cell_of_the_table_sets_r_and_w() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
-    let compare = || page.button("Compare R and W").click();
-    let dialog = page.get("dialog", "Compare R and W");
-    compare();
+    visit.pick("Quorum");
     let table = page.get("table", "How often is a get stale?");
     // Three of the nine cells have R + W of at most N. They have figures once the judges have answered.
     page.poll(|| {
@@ -50,7 +48,8 @@ fn a_cell_of_the_table_sets_r_and_w() {
         if (names.len(), figures) == (9, 3) { Ok(()) } else { Err(format!("{names:?}")) }
     });
     let chosen = |r: u32, w: u32| {
-        dialog.wait_text(&format!("R = {r}, W = {w}: a get answers"));
+        page.slider("R").wait_value(&r.to_string());
+        page.slider("W").wait_value(&w.to_string());
         let pressed = "return this.querySelector('[aria-pressed=true]').getAttribute('aria-label')";
         let pressed = table.eval(pressed);
         assert!(
@@ -62,18 +61,12 @@ fn a_cell_of_the_table_sets_r_and_w() {
     chosen(2, 2);
     table.get("button", "R = 1, W = 3: gets are never stale").click();
     chosen(1, 3);
-    page.press(keys::ESCAPE);
     page.status().wait_text("R is 1 from the next get on; W is 3 from the next put on");
-    page.slider("R").wait_value("1");
-    page.slider("W").wait_value("3");
-    compare();
     // By keyboard, in the same column.
     table.get("button", "R = 1, W = 3: gets are never stale").press(keys::DOWN);
     assert_eq!(page.focused().1, "R = 2, W = 3: gets are never stale");
     page.press(keys::ENTER);
     chosen(2, 3);
-    page.press(keys::ESCAPE);
-    page.slider("R").wait_value("2");
     page.button("Undo").click();
     page.slider("R").wait_value("1");
 
@@ -81,7 +74,6 @@ fn a_cell_of_the_table_sets_r_and_w() {
     page.slider("Nodes").set_value("16");
     page.slider("Nodes").wait_value("16");
     page.slider("N").set_value("16");
-    compare();
     page.poll(|| match table.all("button").count() {
         256 => Ok(()),
         cells => Err(format!("{cells} cells")),

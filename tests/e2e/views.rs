@@ -10,7 +10,7 @@ fn the_stage_follows_the_story_until_a_view_is_picked() {
     let page = &visit.page;
     assert_eq!(
         page.get("tablist", "View").all("tab").names(),
-        ["Ring", "Merkle trees", "Gossip", "Rebalancing", "Versions", "Sequence", "Guarantees"]
+        ["Ring", "Quorum", "Sequence", "Versions", "Merkle trees", "Gossip", "Rebalancing", "Guarantees"]
     );
     for (button, view) in [("Repair a stale replica", "Merkle trees"), ("Get", "Ring")] {
         visit.ask(button);

@@ -78,3 +78,48 @@ fn a_long_run_reports_a_violation_that_was_passed_before_it_was_found() {
     );
     assert_eq!(host.value("heard(0, 'marker').map(({ detail }) => detail.text).join()"), "Now.");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_quorum_view_answers_a_slider_while_it_is_dragged() {
+    for controls in ["sliders", "full"] {
+        let host = Host::with_script(&format!(
+            r#"<main><h1>Quorums</h1><ringside-player controls="{controls}" scenario="one-put-three-copies"></ringside-player></main>"#
+        ));
+        let page = &host.page;
+        page.slider("R").wait();
+        assert_eq!(page.button("Play").exists(), controls == "full");
+        page.slider("R")
+            .eval("window.dragged = this; this.value = 1; this.dispatchEvent(new Event('input'))");
+        host.wait_text(0, "drawing", "A read can be stale");
+        assert_eq!(host.value("dragged.isConnected"), true, "the drag can go on");
+        assert_eq!(host.value("players[0].config()")["r"], 2);
+        page.slider("R").set_value("1");
+        assert_eq!(host.value("players[0].config()")["r"], 1);
+        host.picture(&format!("{controls}.png"));
+        page.slider("W").set_value("3");
+        host.wait_text(0, "drawing", "The read is fresh");
+        assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_link_that_was_shared_from_guarantees_shows_its_run() {
+    let host =
+        Host::with_script(r##"<ringside-player src="#s=stale-read&view=guarantees"></ringside-player>"##);
+    host.wait_ready(1);
+    host.wait_text(0, "drawing", "Stale read");
+    host.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_quorum_view_is_visible_without_sliders() {
+    let host =
+        Host::with_script(r#"<ringside-player scenario="stale-read" view="quorum"></ringside-player>"#);
+    host.wait_ready(1);
+    host.wait_text(0, "drawing", "A read can be stale");
+    assert_eq!(host.value("getComputedStyle(part(0, 'board')).display"), "inline");
+}

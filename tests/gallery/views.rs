@@ -133,7 +133,7 @@ fn views() -> Vec<View> {
 
 /// What is open only when somebody opens it.
 fn panels() -> Vec<View> {
-    let compare = vec![Act::Slide("Nodes", "16"), Act::Slide("N", "12"), Act::Press("Compare R and W")];
+    let compare = vec![Act::Slide("Nodes", "16"), Act::Slide("N", "12"), Act::Tab("Quorum")];
     let sandbox = |name, acts| named(name, "#s=sandbox", acts);
     vec![
         sandbox("panel-settings", vec![Act::Unfold(".side details")]),

@@ -101,11 +101,12 @@ mod tests {
         let cases = [
             ("stale-read", "Stale read"),
             ("one-site-is-gone", "west"),
+            ("stale-read", "A read can be stale"),
+            ("stale-read", "get cart"),
+            ("siblings", "concurrent versions"),
             ("merkle-trees", "hashes"),
             ("who-says-it-is-down", "Suspicion of"),
             ("a-node-joins", "has joined"),
-            ("siblings", "concurrent versions"),
-            ("stale-read", "get cart"),
             ("unknown-refused", "down"),
             ("overlap", "Puts answered within"),
         ];

@@ -46,7 +46,7 @@ fn what_makes_no_sense_is_said_with_status_2() {
         (&["--at", "3h"], "after the end of the run"),
         (
             &["--view", "map"],
-            "the views are: ring, cluster, merkle, gossip, rebalancing, versions, spacetime, members, charts",
+            "the views are: ring, cluster, quorum, spacetime, versions, merkle, gossip, rebalancing, members, charts",
         ),
         (&["--theme", "pink"], "neither light nor dark"),
         (&["--size", "9x9"], "640x480"),

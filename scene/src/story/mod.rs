@@ -10,9 +10,9 @@ mod scene;
 
 pub use scene::Scene;
 
-use crate::views::{merkle, rebalancing};
+use crate::views::{merkle, quorum, rebalancing};
 use reader::Reader;
-use ringside_core::{Kind, Message, NodeId, RequestId};
+use ringside_core::{Config, Kind, Message, NodeId, RequestId};
 use ringside_sim::availability::Share;
 use ringside_sim::{Event, MessageId, Recording, Trace, What};
 use std::cell::RefCell;
@@ -29,6 +29,7 @@ pub struct Story {
     pub(crate) replicas: Memo<merkle::Replicas>,
     pub(crate) movement: Memo<rebalancing::Movement>,
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
+    pub(crate) race: Memo<quorum::Case, (Config, Vec<NodeId>)>,
 }
 
 /// An event at which the caption changes.
@@ -78,6 +79,7 @@ impl Story {
             replicas: Memo(RefCell::new(None)),
             ownership: Memo(RefCell::new(None)),
             movement: Memo(RefCell::new(None)),
+            race: Memo(RefCell::new(None)),
         };
         story.extend(recording);
         story
@@ -191,10 +193,10 @@ fn message_of(event: &Event) -> Option<MessageId> {
 
 /// The last result of a computation that replays part of the run, so that frames do not repeat it.
 #[derive(Debug)]
-pub(crate) struct Memo<T>(RefCell<Option<([u64; 2], Rc<T>)>>);
+pub(crate) struct Memo<T, K = [u64; 2]>(RefCell<Option<(K, Rc<T>)>>);
 
-impl<T> Memo<T> {
-    pub(crate) fn get(&self, key: [u64; 2], compute: impl FnOnce() -> T) -> Rc<T> {
+impl<T, K: PartialEq> Memo<T, K> {
+    pub(crate) fn get(&self, key: K, compute: impl FnOnce() -> T) -> Rc<T> {
         let mut last = self.0.borrow_mut();
         last.take_if(|(known, _)| *known != key);
         Rc::clone(&last.get_or_insert_with(|| (key, Rc::new(compute()))).1)

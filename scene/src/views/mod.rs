@@ -5,6 +5,7 @@ pub(crate) mod datacenters;
 pub(crate) mod gossip;
 mod members;
 pub(crate) mod merkle;
+pub(crate) mod quorum;
 pub(crate) mod rebalancing;
 pub(crate) mod ring;
 pub(crate) mod sequence;
@@ -90,6 +91,8 @@ impl Row {
 impl StageView {
     /// Where a key lives, and the fan-out of a request.
     pub const RING: Self = Self(&ring::ROW);
+    /// The worst case for N, R and W.
+    pub const QUORUM: Self = Self(&quorum::ROW);
     /// Datacenters, racks and clients.
     pub const DATACENTERS: Self = Self(&datacenters::ROW);
     /// One anti-entropy exchange.
@@ -111,11 +114,12 @@ impl StageView {
     pub const ALL: &[Self] = &[
         Self::RING,
         Self::DATACENTERS,
+        Self::QUORUM,
+        Self::SEQUENCE,
+        Self::VERSIONS,
         Self::MERKLE,
         Self::GOSSIP,
         Self::REBALANCING,
-        Self::VERSIONS,
-        Self::SEQUENCE,
         Self::MEMBERS,
         Self::CHARTS,
     ];

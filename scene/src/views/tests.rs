@@ -46,7 +46,11 @@ fn every_view_tells_nodes_with_long_names_apart() {
                         text.contains(run.recording.labels().get(*node)) || text.contains(setup.name(*node))
                     })
                 });
-                let least = if [StageView::MERKLE, StageView::VERSIONS].contains(&shown) { 2 } else { 6 };
+                let least = match shown.name() {
+                    "merkle" | "versions" => 2,
+                    "quorum" => 5,
+                    _ => 6,
+                };
                 assert!(named.count() >= least, "{}: {texts:?}", shown.name());
                 let cut = |text: &&str| text.contains(&pattern[..4]) && text.contains('…');
                 assert!(!texts.iter().any(cut), "{}: {texts:?}", shown.name());

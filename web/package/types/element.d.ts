@@ -12,7 +12,7 @@ export interface RingsidePlayerAttributes {
   step?: number | string;
   seed?: number | string;
   view?: View | "both";
-  controls?: "transport" | "full" | "lesson" | "none";
+  controls?: "transport" | "full" | "sliders" | "lesson" | "none";
   theme?: "auto" | "light" | "dark";
   palette?: "wong" | "tol";
   /** A factor on the automatic pace. */

@@ -30,9 +30,14 @@ impl Cluster {
             asked.map(|name| if name == "both" { Ok(StageView::RING) } else { named(name) }).transpose()?;
         Ok(self.scene(|scene| match asked {
             Some(view) if asked != self.awaited || view.empty(scene).is_none() => view,
+            _ if self.is_tuned() => StageView::QUORUM,
             _ if self.pinned => StageView::home(scene.view().setup()),
             _ => scene.best_view(),
         }))
+    }
+
+    fn is_tuned(&self) -> bool {
+        self.tuned == Some((self.session.generation(), self.session.position()))
     }
 
     /// The picture for a room of this size, as an element that takes the place of the figure. `both` is the ring above the
@@ -66,10 +71,10 @@ impl Cluster {
 
     /// The words beside the picture, what just happened first: `{ lead, rest, setting, title }`.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
-        let shown = self.shown(view).ok().filter(|_| view.is_some());
+        let shown = self.shown(view).ok().filter(|_| view.is_some() || self.is_tuned());
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
-        let rest = match self.said_in_still() {
+        let rest = match self.said_in_still().filter(|_| shown != Some(StageView::QUORUM)) {
             Some(said) if !format!("{lead} {rest}").contains(said) => format!("{rest} {said}"),
             _ => rest,
         };

@@ -41,6 +41,8 @@ pub(crate) struct Cluster {
     awaited: Option<StageView>,
     /// Whether a reader is working with the nodes, so that the view must not turn away from them.
     pinned: bool,
+    /// The generation and position at which a reader has moved a slider. There the Quorum view answers.
+    tuned: Option<(u64, u64)>,
     answers: Given,
     /// The search for violations, and the generation that it belongs to.
     violations: RefCell<(u64, BreachSearch)>,
@@ -70,6 +72,7 @@ impl Cluster {
             still: None,
             awaited: None,
             pinned: false,
+            tuned: None,
             answers: Given::default(),
             violations: RefCell::default(),
         })
@@ -156,7 +159,7 @@ impl Cluster {
         if self.still.take() == Some((self.session.generation(), self.session.position())) {
             self.session.go_to(0);
         }
-        self.pinned = false;
+        (self.pinned, self.tuned) = (false, None);
         self.look_ahead();
         self.session.play();
     }

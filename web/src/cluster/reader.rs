@@ -16,7 +16,7 @@ pub(super) const VNODES: &str = "Virtual nodes";
 impl Cluster {
     /// `Controls` of `static/embed/types.d.ts`.
     pub(crate) fn controls(&mut self) -> Json {
-        let config = self.session.snapshot().config.clone();
+        let config = self.session.shown_config();
         let rule = match config.r + config.w > config.n {
             _ if !self.session.recording().setup().centres.is_empty() => "",
             true => "R + W > N",
@@ -27,7 +27,7 @@ impl Cluster {
     }
 
     pub(super) fn slider(&self, name: &str) -> Json {
-        let (config, setup) = (&self.session.snapshot().config, self.session.recording().setup());
+        let (config, setup) = (self.session.shown_config(), self.session.recording().setup());
         let (value, max, level) = match name {
             "N" => (config.n, Config::MAX_N.min(setup.names.len() as u32), None),
             "R" => (config.r, config.n, config.read_level),
@@ -91,13 +91,19 @@ impl Cluster {
     /// Returns whether the run has changed.
     pub(crate) fn perform(&mut self, gesture: &[&str], still: bool) -> Result<bool, String> {
         let before = self.session.generation();
-        if !self.study(gesture, still) {
+        if let ["drag", name, to] = *gesture {
+            self.session.pause();
+            self.session.preview_quorum(quorum(name).zip(to.parse().ok()));
+            self.tuned = Some((before, self.session.position()));
+        } else if !self.study(gesture, still) {
             self.session.finish();
             self.act(gesture)?;
             if self.session.generation() != before {
                 self.pinned = self.session.lesson().is_none();
                 self.session.play_last_action(still);
             }
+            let tunes = self.session.lesson().is_none() && gesture.first() == Some(&"slider");
+            self.tuned = tunes.then(|| (self.session.generation(), self.session.position()));
         }
         Ok(self.session.generation() != before)
     }
@@ -113,16 +119,18 @@ impl Cluster {
                 let down = self.view(|view| view.state(node) == NodeState::Down);
                 self.session.apply(vec![if down { Act::Restart(node) } else { Act::Crash(node) }], None)
             }
-            ["slider", name @ ("N" | "R" | "W"), to] if let Ok(to) = to.parse() => {
-                let which = match name {
-                    "N" => Quorum::N,
-                    "R" => Quorum::R,
-                    _ => Quorum::W,
-                };
+            ["slider", name, to] if let (Some(which), Ok(to)) = (quorum(name), to.parse()) => {
                 self.session.set_quorum(which, to);
                 Ok(())
             }
             _ => Err(format!("\"{}\" is not possible now", text::clipped(&gesture.join(" "), 60))),
         }
     }
+}
+
+fn quorum(name: &str) -> Option<Quorum> {
+    [("N", Quorum::N), ("R", Quorum::R), ("W", Quorum::W)]
+        .into_iter()
+        .find(|(known, _)| *known == name)
+        .map(|(_, which)| which)
 }

@@ -202,7 +202,7 @@ fn a_run_is_shown_and_told() {
         cluster
             .picture(room, Some("map"), palette)
             .unwrap_err()
-            .contains("the views are: ring, cluster, merkle, gossip")
+            .contains("the views are: ring, cluster, quorum, spacetime")
     );
     let tol = cluster.picture(room, Some("ring"), Palette { hues: Hues::Tol, ..palette }).unwrap();
     assert!(tol.contains("#44aa99") && !tol.contains("#0072b2"));
@@ -212,7 +212,7 @@ fn a_run_is_shown_and_told() {
         cluster.svg("ring").unwrap().starts_with("<svg ")
             && cluster.svg("spacetime").unwrap().starts_with("<svg ")
     );
-    assert!(cluster.svg("round").unwrap_err().contains("the views are: ring, cluster, merkle, gossip"));
+    assert!(cluster.svg("round").unwrap_err().contains("the views are: ring, cluster, quorum, spacetime"));
     cluster.run(None).unwrap();
     assert!(cluster.markers().len() > 1, "a lesson stops more than once");
     let broken = told(cluster.violations());

@@ -62,13 +62,16 @@ struct Drawn {
     now: u64,
     selected: u64,
     dressed: u64,
+    previewed: Option<(ringside_player::Quorum, u32)>,
 }
 
 impl Drawn {
     /// Only what a layer depends on; the rest is set to 0, so that it makes no difference.
     const fn of(self, layer: Layer) -> Self {
         match layer {
-            Layer::Ring => Self { beat: None, len: 0, position: 0, now: 0, selected: 0, ..self },
+            Layer::Ring => {
+                Self { beat: None, len: 0, position: 0, now: 0, selected: 0, previewed: None, ..self }
+            }
             Layer::Position => Self { now: 0, ..self },
             Layer::Moment => self,
         }
@@ -181,6 +184,7 @@ impl Stage {
                 // A lesson may speak of another key from a moment on, without an event.
                 selected: self.selected.get().wrapping_add(scene.view().key().map_or(0, hash::position)),
                 dressed: self.dressed.get(),
+                previewed: session.previewed(),
             };
             self.paint(scene, drawn, if hurries { self.turn(&self.pictures.borrow(), tells) } else { None });
         });

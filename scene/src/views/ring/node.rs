@@ -35,9 +35,29 @@ pub(crate) fn draw(
 
 /// Draws a disc: filled if the node is up, hollow with a slash if it is down, dashed if it is no member. Returns whether
 /// its name fits into it.
-pub(crate) fn disc(view: &View<'_>, node: NodeId, (at, radius): (Point, f64), marks: &mut Vec<Mark>) -> bool {
-    let state = view.state(node);
-    let (up, absent) = (view.is_up(node), state == NodeState::Left);
+pub(crate) fn disc(view: &View<'_>, node: NodeId, place: (Point, f64), marks: &mut Vec<Mark>) -> bool {
+    disc_as(view, node, place, (view.is_up(node), view.state(node) == NodeState::Left), marks)
+}
+
+/// Draws a node as if it were up. A label that does not fit inside lies across it.
+pub(crate) fn running_disc(view: &View<'_>, node: NodeId, place: (Point, f64), marks: &mut Vec<Mark>) {
+    if !disc_as(view, node, place, (true, false), marks) && place.1 >= LETTERED {
+        label_across(view, node, place.0, marks);
+    }
+}
+
+fn label_across(view: &View<'_>, node: NodeId, at: Point, marks: &mut Vec<Mark>) {
+    let label = Mark::text(at, view.label(node), Lettering::plain(SMALLEST_LABEL).bold(), Ink::Text);
+    marks.extend(label.plate().into_iter().chain([label]));
+}
+
+fn disc_as(
+    view: &View<'_>,
+    node: NodeId,
+    (at, radius): (Point, f64),
+    (up, absent): (bool, bool),
+    marks: &mut Vec<Mark>,
+) -> bool {
     let inside = name_inside(view, node, radius);
     if absent {
         marks.push(Mark::circle(at, radius).fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)));
@@ -67,8 +87,7 @@ pub(crate) fn labelled_disc(
     marks: &mut Vec<Mark>,
 ) {
     if !disc(view, node, (at, radius), marks) && view.setup().names.len() <= FEW as usize / 2 {
-        let label = Mark::text(at, view.label(node), Lettering::plain(SMALLEST_LABEL).bold(), Ink::Text);
-        marks.extend(label.plate().into_iter().chain([label]));
+        label_across(view, node, at, marks);
     }
 }
 

@@ -20,7 +20,7 @@ use yew::prelude::*;
 /// The choice of no view: the embed follows what is being narrated.
 const AUTO: &str = "automatic";
 /// The controls of an embed; the first is the default.
-const CONTROLS: [&str; 4] = ["transport", "full", "lesson", "none"];
+const CONTROLS: [&str; 5] = ["transport", "full", "sliders", "lesson", "none"];
 
 /// The button in the header; where that has no room, the menu has one.
 pub(crate) fn embed_button(page: &Page) -> Html {

@@ -36,7 +36,7 @@ pub(super) fn Playground() -> Html {
                 </details>
             }
             <RequestForm/>
-            <section class="panel numbers" aria-label="Quorum"><QuorumControls/></section>
+            <section class="panel numbers" aria-label="Quorum settings"><QuorumControls/></section>
             <section class="panel" aria-label="Experiments">
                 <h2>{ "See what happens" }</h2>
                 <Experiments/>

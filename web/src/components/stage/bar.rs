@@ -16,7 +16,7 @@ pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
     match (page.mode(), page.selection().node) {
         (Mode::Workbench, _) => html! { <Acts/> },
         (Mode::Lesson | Mode::Lecture, _) => Html::default(),
-        _ if empty => Html::default(),
+        _ if empty || view == StageView::QUORUM => Html::default(),
         _ if view == StageView::REBALANCING => html! { <>{ vnodes(page) }{ offer(page, view) }</> },
         (_, Some(node)) => of_node(page, node),
         _ if view == StageView::RING => {

@@ -8,8 +8,9 @@ use super::{bar, sites};
 use crate::components::guarantees::{self, Guarantees, Memory};
 use crate::components::inspector::charts::ChartsTab;
 use crate::components::widgets::tabs::Tabs;
+use crate::components::workbench::quorum_table::TradeOffs;
 use crate::components::workbench::request::sentence;
-use crate::hooks::{use_page, use_picture, use_size};
+use crate::hooks::{use_media, use_page, use_picture, use_size};
 use crate::keys;
 use crate::paint::Layer;
 use crate::state::{Mode, UiAction};
@@ -18,6 +19,8 @@ use yew::prelude::*;
 
 /// The most messages that are told one by one; a last line counts the others.
 const TOLD: usize = 50;
+/// The windows with room for a panel beside the picture.
+pub(crate) const ROOM_BESIDE: &str = "(min-width: 1200px)";
 
 #[function_component]
 pub(crate) fn Theatre() -> Html {
@@ -62,6 +65,7 @@ pub(crate) fn Theatre() -> Html {
 fn Stage() -> Html {
     let (page, stage) = (use_page(), use_node_ref());
     let (size, view) = (use_size(&stage), page.view());
+    let beside = use_media(ROOM_BESIDE) && view == StageView::QUORUM && !page.ui.lecture;
     let (playing, skipping) = (page.session().playing(), page.session().skipping());
     let (empty, lines) =
         page.with_scene(|scene| (view.empty(scene), if playing { Vec::new() } else { view.describe(scene) }));
@@ -78,6 +82,7 @@ fn Stage() -> Html {
                 }
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
+            if beside { <TradeOffs/> }
             if !playing {
                 <ul class="off-screen" aria-label="In this picture">{ for lines.into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>
                 { page.with_view(under_way) }

@@ -30,6 +30,9 @@ pub(crate) struct SliderProps {
     pub(crate) described_by: Option<AttrValue>,
     /// Called with the value once it is chosen, not while it is dragged.
     pub(crate) commit: Callback<i32>,
+    /// Called with each value while it is dragged, and with `None` when it is back at `value`.
+    #[prop_or_default]
+    pub(crate) preview: Callback<Option<i32>>,
     /// Whether a choice is expensive: one made by keys then counts only when no key follows for a moment.
     #[prop_or_default]
     pub(crate) patient: bool,
@@ -57,10 +60,13 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
         });
     }
     let oninput = {
-        let dragged = dragged.clone();
+        let (dragged, preview, committed) = (dragged.clone(), props.preview.clone(), props.value);
         Callback::from(move |event: InputEvent| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            dragged.set(Some(input.value_as_number() as i32));
+            let to = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i32;
+            // A drag that comes back to where it began ends without a change event.
+            let to = Some(to).filter(|to| *to != committed);
+            dragged.set(to);
+            preview.emit(to);
         })
     };
     let onchange = {

@@ -37,7 +37,7 @@ pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
             if of_gets { ConfigChange { r: count, ..change } } else { ConfigChange { w: count, ..change } };
         (count.map(|count| count.to_string()).unwrap_or_default(), change)
     });
-    let handle = page.handle.clone();
+    let page = page.clone();
     choices(
         full,
         named.chain(counts).collect(),
@@ -45,7 +45,8 @@ pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
         String::new,
         move |word, change| {
             let (word, change) = (word.to_owned(), change.clone());
-            handle.act(move |session| session.set_mechanism(name, &word, change));
+            super::quorum::answers(&page);
+            page.handle.act(move |session| session.set_mechanism(name, &word, change));
         },
     )
 }

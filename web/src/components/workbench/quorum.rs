@@ -1,58 +1,41 @@
-//! N, R and W, what they mean together, and the table that compares every R and W.
+//! N, R and W, and what they mean together.
 
 use super::levels::{self, Copies};
-use super::quorum_table::QuorumTable;
+use super::quorum_table::TradeOffs;
 use crate::components::dialogs::help;
+use crate::components::stage::theatre::ROOM_BESIDE;
 use crate::components::widgets::controls::Slider;
-use crate::components::widgets::dialog::Dialog;
-use crate::hooks::use_page;
+use crate::hooks::{Page, use_media, use_page};
+use crate::state::{Mode, UiAction};
 
 use ringside_core::{Config, Versions};
 use ringside_player::Quorum;
-use ringside_scene::explain;
+use ringside_scene::StageView;
 use ringside_scene::survival::survive;
+use ringside_sim::ConfigChange;
 use yew::prelude::*;
 
 const MEANING: &str = "meaning";
 
 #[function_component]
 pub(crate) fn QuorumControls() -> Html {
-    let (page, table) = (use_page(), use_state_eq(|| false));
-    let set_table = {
-        let table = table.setter();
-        Callback::from(move |open| table.set(open))
-    };
+    let (page, wide) = (use_page(), use_media(ROOM_BESIDE));
     let session = page.session();
     let (snapshot, setup) = (session.snapshot(), session.recording().setup());
-    let (config, members) = (&snapshot.config, snapshot.plan.members().len() as u32);
-    let slider = |name: &'static str, hint: &'static str, which: Quorum, max: u32, value: u32| {
-        let handle = page.handle.clone();
-        let commit = Callback::from(move |to: i32| {
-            handle.act(move |session| session.set_quorum(which, to.unsigned_abs()));
-        });
-        html! { <Slider {name} {hint} min=1 max={max.max(value) as i32} value={value as i32} {commit} described_by={MEANING}/> }
-    };
-    // The sliders and the table are about numbers of answers, wherever they come from.
+    let (config, shown) = (&snapshot.config, session.shown_config());
+    // The sliders are about numbers of answers, wherever they come from.
     let levels = levels::matter(&page);
-    let in_full = || help::explained(&explain::raised(config, snapshot.replicas(), members).join(" "));
     let meaning = if levels {
         help::explained(&survive(setup, snapshot.plan.ring(), config).join(" "))
     } else {
-        briefly(config, snapshot.replicas())
+        briefly(&shown, if shown.n == config.n { snapshot.replicas() } else { shown.n })
     };
     html! {
         <>
-            <div class="quorum-head">
-                <h2>{ "Quorum" }</h2>
-                if !levels {
-                    <button type="button" class="link" aria-haspopup="dialog" onclick={set_table.reform(|_| true)}>
-                        { "Compare R and W" }
-                    </button>
-                }
-            </div>
+            <h2>{ "Quorum" }</h2>
             <div class={if levels { "levels" } else { "quorum" }}>
                 if setup.centres.is_empty() {
-                    { slider("N", "replicas", Quorum::N, Config::MAX_N.min(setup.names.len() as u32), config.n) }
+                    { slider(&page, Quorum::N, ["N", "replicas"], Config::MAX_N.min(setup.names.len() as u32), config.n) }
                 } else {
                     <Copies/>
                 }
@@ -60,19 +43,50 @@ pub(crate) fn QuorumControls() -> Html {
                     { levels::list(&page, true) }
                     { levels::list(&page, false) }
                 } else {
-                    { slider("R", "read quorum", Quorum::R, config.n, config.r) }
-                    { slider("W", "write quorum", Quorum::W, config.n, config.w) }
+                    { slider(&page, Quorum::R, ["R", "read quorum"], config.n, config.r) }
+                    { slider(&page, Quorum::W, ["W", "write quorum"], config.n, config.w) }
                 }
             </div>
+            // The workbench has it among its mechanisms.
+            if page.mode() == Mode::Playground { { sloppy(&page, config) } }
             <p id={MEANING} class="meaning">{ meaning }</p>
-            if *table {
-                <Dialog class="compare" name="Compare R and W" title="Compare R and W" closed={set_table.reform(|()| false)}>
-                    <QuorumTable handle={page.handle.clone()} config={config.clone()} {members} delays={snapshot.network.delay}/>
-                    <p class="meaning">{ in_full() }</p>
-                </Dialog>
-            }
+            if !wide && page.ui.view == Some(StageView::QUORUM) { <TradeOffs/> }
         </>
     }
+}
+
+fn slider(page: &Page, which: Quorum, [name, hint]: [&'static str; 2], max: u32, value: u32) -> Html {
+    let (handle, page) = (page.handle.clone(), page.clone());
+    let commit = Callback::from(move |to: i32| {
+        handle.act(move |session| session.set_quorum(which, to.unsigned_abs()));
+    });
+    let preview = Callback::from(move |to: Option<i32>| {
+        if answers(&page) {
+            page.handle.change(|session| session.preview_quorum(to.map(|to| (which, to.unsigned_abs()))));
+        }
+    });
+    html! { <Slider {name} {hint} min=1 max={max.max(value) as i32} value={value as i32} {commit} {preview} described_by={MEANING}/> }
+}
+
+fn sloppy(page: &Page, config: &Config) -> Html {
+    use ringside_core::Quorum::{Sloppy, Strict};
+    let (checked, page) = (config.quorum == Sloppy, page.clone());
+    let onchange = Callback::from(move |_: Event| {
+        let (quorum, word) = if checked { (Strict, "strict") } else { (Sloppy, "sloppy") };
+        let change = ConfigChange { quorum: Some(quorum), ..ConfigChange::default() };
+        answers(&page);
+        page.handle.act(move |session| session.set_mechanism("Quorum", word, change));
+    });
+    html! { <label class="sloppy"><input type="checkbox" {checked} {onchange}/>{ "Sloppy quorum" }</label> }
+}
+
+/// In the playground, turns to the Quorum view unless Guarantees answers the change. Returns whether that view is on the stage.
+pub(super) fn answers(page: &Page) -> bool {
+    let turns = page.mode() == Mode::Playground && !page.ui.guarantees;
+    if turns {
+        page.dispatch(UiAction::View(Some(StageView::QUORUM)));
+    }
+    turns || page.ui.view == Some(StageView::QUORUM)
 }
 
 fn briefly(config: &Config, in_use: u32) -> Html {

@@ -1,11 +1,16 @@
-//! The table of all R and W for the present N. A cell says how often a get misses the put before it; choosing one sets
-//! both numbers.
+//! Beside the Quorum view: what the settings cost, and the table of all R and W for this N. A cell says how often a get misses
+//! the put before it; choosing one sets both numbers.
 
+use super::levels;
+use crate::components::dialogs::help;
+use crate::components::widgets::disclosure::Disclosure;
 use crate::components::widgets::roving::rove;
 use crate::handle::Handle;
+use crate::hooks::use_page;
 use crate::judges;
 use crate::paint::after_layout;
 use ringside_core::Config;
+use ringside_scene::explain;
 use ringside_scene::quorum_table::{Figures, QuorumTable as Table, conditions, question};
 use ringside_sim::Delays;
 use wasm_bindgen::JsCast;
@@ -13,43 +18,61 @@ use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The highest N whose cells show the replicas as discs.
-const DISCS: u32 = 4;
+/// The highest N whose table needs no scrolling.
+const FEW: u32 = 4;
 const TITLE: &str = "quorum-table-title";
 const CONDITIONS: &str = "quorum-table-conditions";
 
+#[function_component]
+pub(crate) fn TradeOffs() -> Html {
+    let page = use_page();
+    // The model knows neither levels nor datacenters.
+    if levels::matter(&page) {
+        return Html::default();
+    }
+    let (snapshot, config) = (page.session().snapshot(), page.session().shown_config());
+    let members = snapshot.plan.members().len() as u32;
+    let in_use = if config.n == snapshot.config.n { snapshot.replicas() } else { config.n };
+    let explained = help::explained(&explain::raised(&config, in_use, members).join(" "));
+    html! {
+        <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
+            <QuorumTable handle={page.handle.clone()} {config} {members} delays={snapshot.network.delay}/>
+            <Disclosure title="When nodes fail" class="failures"><p>{ explained }</p></Disclosure>
+        </div>
+    }
+}
+
 /// Everything that the table depends on, so that it is not rendered while the clock runs.
 #[derive(Properties, PartialEq)]
-pub(crate) struct QuorumTableProps {
-    pub(crate) handle: Handle,
+struct QuorumTableProps {
+    handle: Handle,
     /// The settings in force.
-    pub(crate) config: Config,
+    config: Config,
     /// How many nodes are members.
-    pub(crate) members: u32,
+    members: u32,
     /// The delays in force.
-    pub(crate) delays: Delays,
+    delays: Delays,
 }
 
 #[function_component]
-pub(crate) fn QuorumTable(props: &QuorumTableProps) -> Html {
+fn QuorumTable(props: &QuorumTableProps) -> Html {
     let (config, pane) = (&props.config, use_node_ref());
     let replicas = config.n.min(props.members);
     let figures = use_figures(props.delays, replicas);
     let table = Table::new(config, props.members, figures.as_ref());
-    let discs = replicas <= DISCS;
     {
         let pane = pane.clone();
         use_effect_with((replicas, config.r, config.w), move |_| after_layout(move || show_choice(&pane)));
     }
     let column = |w: u32| {
         let class = (w == config.w).then_some("chosen");
-        html! { <th key={w} scope="col" {class}>{ head(w, table.put_takes(w), table.put_spares(w)) }</th> }
+        html! { <th key={w} scope="col" {class}>{ format!("W {w}") }</th> }
     };
     let row = |r: u32| {
         let class = (r == config.r).then_some("chosen");
         html! {
             <tr key={r}>
-                <th scope="row" {class}>{ head(r, table.get_takes(r), table.get_spares(r)) }</th>
+                <th scope="row" {class}>{ format!("R {r}") }</th>
                 { for (1..=replicas).map(|w| cell(&props.handle, config, &table, (r, w))) }
             </tr>
         }
@@ -60,30 +83,15 @@ pub(crate) fn QuorumTable(props: &QuorumTableProps) -> Html {
     };
     html! {
         <div class="quorum-table">
+            if config.r.max(config.w) <= replicas { { costs(&table, config) } }
             <h3 id={TITLE}>{ "How often is a get stale?" }</h3>
-            <p id={CONDITIONS} class="quiet">{ conditions(&props.delays) }</p>
-            <div class={if discs { "cells" } else { "cells many" }} ref={pane} data-columns={replicas.to_string()} {onkeydown}>
+            <div class={if replicas <= FEW { "cells" } else { "cells many" }} ref={pane} data-columns={replicas.to_string()} {onkeydown}>
                 <table aria-labelledby={TITLE} aria-describedby={CONDITIONS}>
-                    <thead>
-                        <tr>
-                            <th scope="col" rowspan="2"><b>{ "R" }</b>{ " answers a get waits for" }</th>
-                            <th scope="colgroup" colspan={replicas.to_string()}><b>{ "W" }</b>{ " acks a put waits for" }</th>
-                        </tr>
-                        <tr>{ for (1..=replicas).map(column) }</tr>
-                    </thead>
+                    <thead><tr><th scope="col"><span class="off-screen">{ "R by W" }</span></th>{ for (1..=replicas).map(column) }</tr></thead>
                     <tbody>{ for (1..=replicas).map(row) }</tbody>
                 </table>
             </div>
-            if let Some(sentence) = table.sentence() {
-                <p class="quorum-choice"><b>{ format!("R = {}, W = {}:", config.r, config.w) }</b>{ " " }{ sentence }</p>
-            }
-            if discs {
-                <p class="signs quiet">
-                    <span>{ signs([(true, false)]) }{ " acked the put" }</span>
-                    <span>{ signs([(false, true)]) }{ " answered the get" }</span>
-                    <span>{ signs([(true, true)]) }{ " did both" }</span>
-                </p>
-            }
+            <p id={CONDITIONS} class="quiet">{ "Predicted for a get right after a put. " }{ conditions(&props.delays) }</p>
         </div>
     }
 }
@@ -106,9 +114,22 @@ fn use_figures(delays: Delays, replicas: u32) -> Option<Figures> {
     known.as_ref().filter(|(asked, _)| *asked == (delays, replicas)).map(|(_, figures)| figures.clone())
 }
 
-/// The heading of a row or a column.
-fn head(number: u32, takes: String, spares: String) -> Html {
-    html! { <div class="head"><b>{ number }</b><span>{ takes }</span><span>{ spares }</span></div> }
+fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> Html {
+    let line = |name: &'static str, value: String, alarm: bool| {
+        html! { <div><dt>{ name }</dt><dd class={alarm.then_some("misses")}>{ value }</dd></div> }
+    };
+    html! {
+        <>
+            <h3>{ "What you get" }</h3>
+            <dl class="costs">
+                { line("Stale gets", table.misses(r, w), table.may_miss(r, w)) }
+                { line("A put answers", table.put_takes(w), false) }
+                { line("A get answers", table.get_takes(r), false) }
+                { line("Nodes, for a put", table.put_spares(w), false) }
+                { line("Nodes, for a get", table.get_spares(r), false) }
+            </dl>
+        </>
+    }
 }
 
 fn cell(handle: &Handle, config: &Config, table: &Table<'_>, (r, w): (u32, u32)) -> Html {
@@ -124,33 +145,9 @@ fn cell(handle: &Handle, config: &Config, table: &Table<'_>, (r, w): (u32, u32))
         <td key={w} class={classes!(table.may_miss(r, w).then_some("misses"), chosen.then_some("chosen"))}>
             <button type="button" aria-pressed={chosen.to_string()} aria-label={table.name(r, w)}
                 tabindex={if stop { "0" } else { "-1" }} {onclick}>
-                if table.replicas() <= DISCS { { signs(table.parts(r, w)) } }
-                <span>{ table.misses(r, w) }</span>
+                { table.misses(r, w) }
             </button>
         </td>
-    }
-}
-
-/// A disc for each replica: its upper half is filled if it acked the put, the lower if it answered the get.
-fn signs(parts: impl IntoIterator<Item = (bool, bool)>) -> Html {
-    /// From one disc to the next, and the height.
-    const STEP: usize = 11;
-    let (mut rims, mut fills, mut width) = (String::new(), String::new(), 0);
-    for (acked, answered) in parts {
-        let left = width + 1;
-        let half = |sweep: u8| format!("M{left} 5.5a4.5 4.5 0 0 {sweep} 9 0z");
-        let (upper, lower) = (half(1), half(0));
-        rims.push_str(&upper);
-        rims.push_str(&lower);
-        fills.push_str(if acked { &upper } else { "" });
-        fills.push_str(if answered { &lower } else { "" });
-        width += STEP;
-    }
-    html! {
-        <svg width={width.to_string()} height={STEP.to_string()} viewBox={format!("0 0 {width} {STEP}")} aria-hidden="true" focusable="false">
-            <path d={rims} fill="none" stroke="currentColor"/>
-            <path d={fills} fill="currentColor"/>
-        </svg>
     }
 }
 

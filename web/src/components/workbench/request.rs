@@ -122,7 +122,9 @@ fn send(
     page.dispatch(UiAction::FollowLatest);
     stage::bring_into_view();
     // In the playground, a request is always seen.
-    let hides = |view| [StageView::MERKLE, StageView::GOSSIP, StageView::REBALANCING].contains(&view);
+    let hides = |view| {
+        [StageView::QUORUM, StageView::MERKLE, StageView::GOSSIP, StageView::REBALANCING].contains(&view)
+    };
     if page.ui.guarantees || page.mode() == Mode::Playground && page.ui.view.is_some_and(hides) {
         page.dispatch(UiAction::View(None));
     }

@@ -1,0 +1,239 @@
+//! The Quorum view: the worst case for the settings in force. It shows a [`Race`] on a copy of the key's replicas, so it
+//! depends on the settings and the members, and not on what has happened in the run.
+
+mod picture;
+
+use super::{Row, layer};
+use crate::narrate::Sentence;
+use crate::{Scene, Size, View, text};
+use ringside_core::{Config, Key, Level, NodeId, Quorum};
+use ringside_sim::race::Race;
+use ringside_sim::vocabulary::level_name;
+use std::rc::Rc;
+
+pub(super) const ROW: Row = Row {
+    name: "quorum",
+    title: "Quorum",
+    size: Size { width: 720.0, height: 440.0 },
+    still: |scene, size| layer(picture::draw(&scene.view, &Case::of(scene), size)),
+    caption: |scene| Some(Case::of(scene).caption(&scene.view)),
+    describe: |scene| Case::of(scene).describe(&scene.view),
+    ..Row::BLANK
+};
+
+/// What a race came to.
+#[derive(Debug)]
+pub(crate) struct Case {
+    /// The replicas, ordered so that each quorum is in one piece.
+    replicas: Vec<NodeId>,
+    /// The replicas that held the new value when the get began.
+    reached: Vec<NodeId>,
+    written: Vec<NodeId>,
+    read: Vec<NodeId>,
+    result: Outcome,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outcome {
+    Fresh,
+    Stale,
+    /// R or W exceeds the replicas that there are.
+    Unavailable,
+}
+
+impl Case {
+    fn of(scene: &Scene<'_>) -> Rc<Self> {
+        let View { snapshot, .. } = scene.view;
+        let key = scene.view.key().cloned().unwrap_or_else(|| Key::new("cart"));
+        let ring = snapshot.plan.ring();
+        let replicas = ring.preference(&key, ring.replicas(snapshot.config.n));
+        scene.story.race.get((snapshot.config.clone(), replicas.clone()), || {
+            let race = Race::worst(scene.view.setup(), &snapshot.config, &replicas);
+            Self::from(&race.expect("a ring keeps its last member"))
+        })
+    }
+
+    fn from(race: &Race) -> Self {
+        let result = match (race.written(), race.read()) {
+            _ if race.is_stale() => Outcome::Stale,
+            (Some(_), Some(_)) => Outcome::Fresh,
+            _ => Outcome::Unavailable,
+        };
+        let (written, read) = (race.written().unwrap_or_default(), race.read().unwrap_or_default());
+        let overlaps = written.iter().any(|node| read.contains(node));
+        // Whether a replica is written, and whether it is read.
+        let places = if overlaps {
+            [(true, false), (true, true), (false, true), (false, false)]
+        } else {
+            [(true, false), (false, false), (false, true), (true, true)]
+        };
+        let at = |place| {
+            race.order()
+                .iter()
+                .filter(|node| (written.contains(node), read.contains(node)) == place)
+                .copied()
+                .collect::<Vec<_>>()
+        };
+        Self { replicas: places.map(at).concat(), reached: race.reached(), written, read, result }
+    }
+
+    fn in_both(&self) -> Vec<NodeId> {
+        self.written.iter().copied().filter(|node| self.read.contains(node)).collect()
+    }
+
+    const fn headline(&self) -> &'static str {
+        match self.result {
+            Outcome::Fresh => "The read is fresh",
+            Outcome::Stale => "A read can be stale",
+            Outcome::Unavailable => "Requests fail",
+        }
+    }
+
+    /// Why, as a clause.
+    fn reason(&self, view: &View<'_>) -> String {
+        let (config, n) = (&view.snapshot.config, self.replicas.len());
+        let (r, w) = (level_name(config.reads()), level_name(config.writes()));
+        let counts = matches!((config.reads(), config.writes()), (Level::Count(_), Level::Count(_)));
+        match (self.result, counts) {
+            (Outcome::Unavailable, _) => format!("the key has only {}", text::counted(n, "replica")),
+            (Outcome::Stale, true) => {
+                format!("{r} + {w} is not more than {n}, so the quorums need not overlap")
+            }
+            (Outcome::Fresh, true) => format!("{r} + {w} is more than {n}, so the quorums overlap"),
+            (Outcome::Stale, false) => format!("{r} and {w} need not overlap"),
+            (Outcome::Fresh, false) => format!("{r} and {w} overlap"),
+        }
+    }
+
+    /// The condition on a fresh read, if there is one besides that disks keep their writes.
+    fn caveat(&self, view: &View<'_>) -> Option<&'static str> {
+        let config: &Config = &view.snapshot.config;
+        let has_spares = view.snapshot.plan.members().len() > self.replicas.len();
+        let fallbacks_count = config.quorum == Quorum::Sloppy || config.writes() == Level::Any;
+        (self.result == Outcome::Fresh && has_spares && fallbacks_count)
+            .then_some("Sloppy quorum: a fallback can still break this")
+    }
+
+    fn caption(&self, view: &View<'_>) -> Sentence {
+        let (writer, reader) = (Race::WRITER, Race::READER);
+        let (reached, read) = (text::few(view, &self.reached), text::few(view, &self.read));
+        let happens = match self.result {
+            Outcome::Stale => {
+                format!("{writer}’s put has reached only {reached} when {reader} reads from {read}.")
+            }
+            Outcome::Fresh => {
+                format!("{reader} reads {writer}’s put from {}.", text::few(view, &self.in_both()))
+            }
+            Outcome::Unavailable => "Add a node, or lower R and W.".to_owned(),
+        };
+        let caveat = self.caveat(view).map(|caveat| format!("{caveat}.")).unwrap_or_default();
+        Sentence::new("The worst case while no node fails.", happens).and(&caveat)
+    }
+
+    fn describe(&self, view: &View<'_>) -> Vec<String> {
+        let quorum = |name: &str, nodes: &[NodeId]| format!("{name}: {}.", text::nodes(view, nodes));
+        let mut lines = vec![format!("{}: {}.", self.headline(), self.reason(view))];
+        if self.result != Outcome::Unavailable {
+            let gets =
+                format!("{} puts {}, and {} gets {}.", Race::WRITER, Race::NEW, Race::READER, self.value());
+            lines.extend([quorum("Written", &self.written), quorum("Read", &self.read), gets]);
+        }
+        lines.extend(self.caveat(view).map(|caveat| format!("{caveat}.")));
+        lines
+    }
+
+    /// What the get returned.
+    fn value(&self) -> &'static str {
+        if self.result == Outcome::Stale { Race::OLD } else { Race::NEW }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::testing::{Run, extent, overlap};
+    use crate::{Selection, Size, StageView, Story};
+    use ringside_sim::{Recording, Scenario};
+
+    /// The text alternative, after a check that no label covers another or leaves the picture.
+    fn shown(cluster: &str) -> String {
+        let scenario = Scenario::parse(&format!("ringside = 1\n[cluster]\n{cluster}")).unwrap();
+        let run = Run { recording: Recording::new(scenario), selection: Selection::default() };
+        let story = Story::of(&run.recording);
+        run.at(0, |view| {
+            story.show(view, false, |scene| {
+                for size in [StageView::QUORUM.size(), Size { width: 360.0, height: 330.0 }] {
+                    let marks = StageView::QUORUM.marks(scene, size);
+                    let words: Vec<_> = marks.iter().filter_map(extent).collect();
+                    for (at, (text, area)) in words.iter().enumerate() {
+                        let covered = words[at + 1..].iter().find(|(_, other)| overlap(area, other));
+                        assert_eq!(covered, None, "{cluster}, {size:?}: {text}");
+                    }
+                }
+                StageView::QUORUM.describe(scene).join(" ")
+            })
+        })
+    }
+
+    #[test]
+    fn the_read_is_stale_exactly_if_r_and_w_are_at_most_n() {
+        for (n, r, w) in (1..=7).flat_map(|n| (1..=n).flat_map(move |r| (1..=n).map(move |w| (n, r, w)))) {
+            let text = shown(&format!("nodes = 7\nn = {n}\nr = {r}\nw = {w}"));
+            let (headline, value) =
+                if r + w <= n { ("A read can be stale", "milk") } else { ("The read is fresh", "eggs") };
+            assert!(
+                text.starts_with(headline) && text.contains(&format!("Bob gets {value}")),
+                "{n} {r} {w}: {text}"
+            );
+        }
+    }
+
+    #[test]
+    fn an_overlap_that_a_fallback_can_break_says_so() {
+        for (cluster, warns) in [
+            ("", true),
+            ("quorum = 'strict'", false),
+            ("nodes = 3", false),
+            ("quorum = 'strict'\nr = 3\nw = 'any'", true),
+        ] {
+            let text = shown(cluster);
+            assert!(
+                text.starts_with("The read is fresh") && text.contains("fallback") == warns,
+                "{cluster}: {text}"
+            );
+        }
+    }
+
+    #[test]
+    fn datacenters_show_their_levels() {
+        let two = "nodes = 6\ncentres = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }\nn = { east = 3, west = 3 }";
+        let text = shown(&format!("{two}\nr = 'local-quorum'\nw = 'local-quorum'"));
+        assert!(
+            text.starts_with("A read can be stale: local-quorum and local-quorum need not overlap."),
+            "{text}"
+        );
+        assert!(
+            shown(&format!("{two}\nr = 'local-quorum'\nw = 'each-quorum'")).starts_with("The read is fresh")
+        );
+    }
+
+    #[test]
+    fn a_datacenter_that_has_lost_nodes_has_fewer_replicas() {
+        let file = "ringside = 1\nstep = [{ at = '1ms', leave = 'E' }]\n[cluster]\nnodes = 5\nr = 2\nw = 2\n\
+                    centres = { east = ['A', 'B', 'C'], west = ['D', 'E'] }\nn = { east = 2, west = 2 }";
+        let mut recording = Recording::new(Scenario::parse(file).unwrap());
+        recording.run_to_end();
+        let run = Run { recording, selection: Selection::default() };
+        let story = Story::of(&run.recording);
+        let told = |position| {
+            run.at(position, |view| {
+                story.show(view, false, |scene| StageView::QUORUM.describe(scene).remove(0))
+            })
+        };
+        assert!(told(0).starts_with("A read can be stale: 2 + 2 is not more than 4"), "{}", told(0));
+        assert!(
+            told(run.end()).starts_with("The read is fresh: 2 + 2 is more than 3"),
+            "{}",
+            told(run.end())
+        );
+    }
+}
