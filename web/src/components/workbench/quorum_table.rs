@@ -84,7 +84,7 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
     html! {
         <div class="quorum-table">
             if config.r.max(config.w) <= replicas { { costs(&table, config) } }
-            <h3 id={TITLE}>{ "How often is a get stale?" }</h3>
+            <h2 id={TITLE}>{ "How often is a get stale?" }</h2>
             <div class={if replicas <= FEW { "cells" } else { "cells many" }} ref={pane} data-columns={replicas.to_string()} {onkeydown}>
                 <table aria-labelledby={TITLE} aria-describedby={CONDITIONS}>
                     <thead><tr><th scope="col"><span class="off-screen">{ "R by W" }</span></th>{ for (1..=replicas).map(column) }</tr></thead>
@@ -120,7 +120,7 @@ fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> Html {
     };
     html! {
         <>
-            <h3>{ "What you get" }</h3>
+            <h2>{ "What you get" }</h2>
             <dl class="costs">
                 { line("Stale gets", table.misses(r, w), table.may_miss(r, w)) }
                 { line("A put answers", table.put_takes(w), false) }
