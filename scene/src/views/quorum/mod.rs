@@ -154,7 +154,7 @@ mod tests {
     use crate::{Selection, Size, StageView, Story};
     use ringside_sim::{Recording, Scenario};
 
-    /// The text alternative, after a check that no label covers another or leaves the picture.
+    /// The text alternative, after a check that no label covers another.
     fn shown(cluster: &str) -> String {
         let scenario = Scenario::parse(&format!("ringside = 1\n[cluster]\n{cluster}")).unwrap();
         let run = Run { recording: Recording::new(scenario), selection: Selection::default() };
