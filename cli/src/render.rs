@@ -5,11 +5,9 @@ mod png;
 use crate::failure::Failure;
 use crate::{input, options, output, print};
 use ringside_core::{Span, Time};
-use ringside_scene::figure;
-
-use ringside_scene::{Hues, Palette, Selection, Size, StageView, Story, Theme, View};
+use ringside_scene::figure::Request;
+use ringside_scene::{Hues, Palette, Size, StageView, Theme};
 use ringside_sim::Recording;
-use ringside_sim::lesson::Spot;
 use ringside_sim::scenario::span;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -31,6 +29,9 @@ pub(crate) struct Options {
     at: Option<Time>,
     #[arg(long, value_parser = view, help = format!("One of {}", StageView::names()))]
     view: Option<StageView>,
+    /// Beside the run, the same steps with these keys of `[cluster]` changed, such as "r=2 w=2"
+    #[arg(long, value_name = "SETTINGS")]
+    versus: Option<String>,
     /// Either light or dark
     #[arg(long, value_parser = theme)]
     theme: Option<Theme>,
@@ -43,27 +44,15 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
-    let Options { file, at, view: picture, theme, size, out } = options;
+    let Options { file, at, view, versus, theme, size, out } = options;
     let out = output::file("--out", out.as_deref(), &file)?;
     let as_png = out.map_or(Ok(false), is_png)?;
     let mut recording = Recording::new(input::scenario(&file)?);
-    let Spot { position, at: now } = match (at, picture) {
-        (Some(at), _) => place(&mut recording, at)?,
-        (None, Some(picture)) => figure::moment_for(&mut recording, picture),
-        (None, None) => figure::moment(&mut recording),
-    };
-    let (snapshot, selection) = (recording.snapshot(position), Selection::default());
-    let view = View { recording: &recording, snapshot: &snapshot, position, now, selection: &selection };
     let palette = theme.map(|theme| Palette { theme, hues: Hues::default() });
-    let drawn = Story::of(&recording).show(&view, false, |scene| {
-        let picture =
-            picture.or(at.map(|_| StageView::home(recording.setup()))).unwrap_or_else(|| scene.best_view());
-        if theme.is_none() && size.is_none() && !as_png {
-            return figure::of_view(&view, picture, &recording.scenario().title);
-        }
-        figure::sized(scene, picture, size.unwrap_or_else(|| picture.size()), palette)
-    });
-    let svg = drawn.map_err(Failure::usage)?;
+    let mut request = Request::default();
+    (request.at, request.view, request.versus) = (at, view, versus);
+    (request.palette, request.size, request.single) = (palette, size, as_png);
+    let svg = request.svg(&mut recording).map_err(Failure::usage)?;
     let Some(out) = out else { return print(&svg) };
     let bytes = if as_png { png::encode(&svg, size, palette.unwrap_or_default())? } else { svg.into_bytes() };
     std::fs::write(out, bytes).map_err(|error| {
@@ -82,18 +71,6 @@ fn is_png(out: &Path) -> Result<bool, Failure> {
             out.display()
         ))),
     }
-}
-
-/// The position of the run at a moment. Runs only as far as that.
-fn place(recording: &mut Recording, at: Time) -> Result<Spot, Failure> {
-    /// Events between two looks at the time.
-    const SOME: u64 = 1_000;
-    while recording.ended() <= at && !recording.run(SOME) {}
-    if recording.finished() && recording.ended() < at {
-        let end = recording.ended();
-        return Err(Failure::usage(format!("--at {at} is after the end of the run, which is at {end}")));
-    }
-    Ok(Spot { position: recording.position_at(at), at })
 }
 
 fn moment(given: &str) -> Result<Time, Failure> {

@@ -131,6 +131,6 @@ impl Session {
     pub(super) fn breach_between(&self, before: u64, after: u64) -> Option<String> {
         let mut breaches = self.verdicts.of(self.generation())?.breaches.iter();
         let Breach { claim, .. } = breaches.find(|breach| (before + 1..=after).contains(&breach.position))?;
-        Some(format!("The property {} is violated.", text::property(*claim)))
+        Some(format!("✕ The property {} is violated.", text::property(*claim)))
     }
 }

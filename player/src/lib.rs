@@ -4,6 +4,7 @@
 mod acts;
 mod by_hand;
 pub mod clock;
+mod compared;
 mod destination;
 mod experiments;
 mod judged;
@@ -23,6 +24,7 @@ mod single;
 pub mod sites;
 mod stage;
 mod status;
+mod steps;
 mod task;
 pub mod units;
 
@@ -32,6 +34,7 @@ pub use sender::Via;
 pub use settings::Quorum;
 
 use clock::Speed;
+use compared::Compared;
 use judged::Verdicts;
 use playback::Playback;
 use ringside_core::{Key, NodeId, RequestId, Time};
@@ -52,6 +55,9 @@ pub struct Session {
     status: Status,
     /// A slider that is being dragged, and its value.
     preview: Option<(Quorum, u32)>,
+    compared: Option<Compared>,
+    /// The change with which a comparison opens.
+    remedy: Option<String>,
 }
 
 /// A visitor's request.
@@ -94,6 +100,8 @@ impl Session {
             verdicts: Verdicts::default(),
             status: Status::default(),
             preview: None,
+            compared: None,
+            remedy: None,
         }
     }
 

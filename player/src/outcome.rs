@@ -5,7 +5,7 @@ use super::playback::Aim;
 use super::run::{AT_ONCE, FARTHEST};
 use ringside_core::{Kind, Note, RequestId, Span, Time};
 use ringside_scene::absence::Backlog;
-use ringside_scene::text;
+use ringside_scene::{Performed, text};
 use ringside_sim::lesson::Deed;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
@@ -163,8 +163,10 @@ impl Session {
             let (said, now) = (self.status.take(), self.snapshot());
             match self.rebalanced(position) {
                 Some(to) => self.go_to(to),
-                None if now.replicas() < now.config.n => self.warn(&said),
-                None => self.say(said),
+                None => match self.awaited_replicas() {
+                    Some(why) => self.warn(&format!("N is not {} yet. {why}", now.config.n)),
+                    None => self.say(said),
+                },
             }
         } else if !self.playing() {
             self.follow_up(position, still, true);
@@ -184,6 +186,8 @@ impl Session {
         let mut outcome = awaited.unwrap_or_else(|| Outcome::of(self.recording(), position));
         if let Outcome::Told(request) = outcome
             && settles
+            // Read repair would hide the cause of a stale answer.
+            && self.recording().trace().op(request).is_some_and(|op| self.recording().missed_write(op).is_none())
         {
             outcome = Outcome::Settled(request);
         }
@@ -263,8 +267,14 @@ impl Session {
 
     /// Jumps to the awaited outcome, since another control was pressed. A workload goes on, so the next act falls
     /// into the middle of it. While nodes catch up, the clock pauses where it is: a get can still find them behind.
+    ///
+    /// It also ends a comparison, and completes a race, whose slow links would otherwise stay.
     pub fn finish(&mut self) {
+        self.end_comparison();
         self.skip_to_outcome();
+        if let Some(end) = Performed::race_until(self.recording(), self.position()) {
+            self.go_to(end);
+        }
     }
 
     pub(super) fn skip_to_outcome(&mut self) {

@@ -3,17 +3,24 @@
 use super::Session;
 use super::clock;
 use super::destination::To;
-use super::outcome::how_it_ended;
+use super::outcome::{Outcome, how_it_ended};
 use super::run::BEYOND;
 use super::units::Unit;
 use ringside_core::{RequestId, Span};
+use ringside_scene::Performed;
 use ringside_sim::{OpOutcome, Standstill, What};
 
 impl Session {
     /// Starts the clock. Past the end of the run, gossip and anti-entropy go on for as long as it runs. If nothing is
     /// left to happen, the status says so instead.
     pub fn play(&mut self) {
+        if self.play_comparison() {
+            return;
+        }
         let scripted = self.run.is_scripted();
+        if let Some(end) = Performed::race_until(self.recording(), self.position()).filter(|_| !scripted) {
+            self.play_to(Outcome::Reached(end), Vec::new());
+        }
         if scripted && self.is_complete() && self.position() == self.recording().len() {
             self.go_to(0);
         }
@@ -46,6 +53,9 @@ impl Session {
     pub fn frame(&mut self, frame_ms: f64) -> bool {
         if !self.playing() {
             return false;
+        }
+        if self.frame_of_comparison(frame_ms) {
+            return true;
         }
         let (before, frame_ms) = (self.position(), frame_ms.clamp(0.0, clock::LONGEST_FRAME_MS));
         let (reached, now) = self.playback.advance(&self.run, frame_ms);

@@ -7,7 +7,8 @@ use super::places::Places;
 use super::{Asked, Session};
 use ringside_core::{Key, NodeId};
 use ringside_scene::text;
-use ringside_sim::{Act, Carried, NodeState, Op, OpOutcome, Snapshot, What};
+use ringside_sim::race::Race;
+use ringside_sim::{Act, Carried, NodeState, Op, OpOutcome, Placed, Snapshot, What};
 
 /// The most nodes of a side that are named.
 const NAMED: usize = 6;
@@ -143,6 +144,15 @@ impl Session {
             let by = requests.filter(|op| op.client == name && op.key == *key);
             by.filter(|op| op.end_by(until).is_some_and(|end| end.outcome == OpOutcome::Ok)).last()
         };
+        // The visitor has watched the write of an experiment, and means to replace it.
+        let watched = answered(Race::WRITER, shared).filter(|put| {
+            let is_manual = |placed: &Placed| placed.after + 1 == put.start_at;
+            let is_latest = answered(Self::CLIENT, here).is_none_or(|own| own.start_at < put.start_at);
+            client == Self::CLIENT && is_latest && self.recording().acts().iter().any(is_manual)
+        });
+        if let Some(put) = watched {
+            return Carried::Of(put.id.clone());
+        }
         let own = answered(client, here).filter(|op| op.end_by(since).is_none());
         match answered(Self::CLIENT, shared).filter(|_| client != Self::CLIENT && own.is_none()) {
             Some(before) => Carried::Of(before.id.clone()),

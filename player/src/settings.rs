@@ -4,6 +4,8 @@ use super::Session;
 use super::rescale;
 use ringside_core::Config;
 use ringside_core::ring::Placement;
+use ringside_scene::compare::Comparison;
+use ringside_scene::text;
 use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
 
 /// One of the three numbers that act from the next request on.
@@ -36,8 +38,10 @@ impl Quorum {
 impl Session {
     /// Sets N, R or W where the clock stands, for the requests that follow. R and W never exceed N: a lower N lowers
     /// them in the same act, and higher values are cut to N.
+    ///
+    /// In a comparison, this and the other changes of settings act on the right side.
     pub fn set_quorum(&mut self, which: Quorum, to: u32) {
-        let now = self.snapshot().config.clone();
+        let now = self.tuned_config();
         let change = which.change(&now, to);
         let mut said = Vec::new();
         if let Some(n) = change.n {
@@ -62,7 +66,7 @@ impl Session {
     /// Shows scenes as if a slider had this value, while it is dragged. The run does not change. [`Session::set_quorum`]
     /// ends the preview, as `None` does.
     pub fn preview_quorum(&mut self, dragged: Option<(Quorum, u32)>) {
-        let now = &self.snapshot().config;
+        let now = &self.tuned_config();
         // A drag that comes back to where it began is never committed.
         self.preview = dragged.filter(|(which, to)| which.change(now, *to).apply(now) != *now);
     }
@@ -72,15 +76,43 @@ impl Session {
         self.preview
     }
 
-    /// The settings where the clock stands, with the slider that is being dragged.
+    /// The settings that the controls change: those where the clock stands, or those of the right side of a comparison.
+    pub fn tuned_config(&self) -> Config {
+        self.comparison().map_or_else(|| self.snapshot().config.clone(), Comparison::config)
+    }
+
+    /// The same, with the slider that is being dragged.
     pub fn shown_config(&self) -> Config {
-        let now = self.snapshot().config.clone();
+        let now = self.tuned_config();
         self.preview.map_or_else(|| now.clone(), |(which, to)| which.change(&now, to).apply(&now))
+    }
+
+    /// The replicas that requests use under [`Session::shown_config`]: fewer than N while the new ones lack their copies.
+    pub fn replicas_in_use(&self) -> u32 {
+        let (now, n) = (self.snapshot(), self.shown_config().n);
+        if n == now.config.n && self.comparison().is_none() { now.replicas() } else { n }
+    }
+
+    /// Why requests use fewer replicas than N, as a sentence; `None` if they do not.
+    pub fn awaited_replicas(&self) -> Option<String> {
+        let (now, in_use) = (self.snapshot(), self.replicas_in_use());
+        let down = now.nodes.iter().filter(|node| now.plan.has(node.id) && !node.runs());
+        let down: Vec<String> = down.map(|node| node.name.clone()).collect();
+        let back = match &down[..] {
+            [] => None,
+            [node] => Some(format!("{node} is back")),
+            _ => Some(format!("{} nodes are back", down.len())),
+        };
+        let waits: Vec<String> =
+            now.is_split().then(|| "the network heals".to_owned()).into_iter().chain(back).collect();
+        let until = if waits.is_empty() { "they have their copies".to_owned() } else { text::list(waits) };
+        (in_use < self.shown_config().n)
+            .then(|| format!("Requests use {in_use}: the new replicas count once {until}."))
     }
 
     /// Sets R and W where the clock stands, in one act. Neither exceeds N.
     pub fn set_r_and_w(&mut self, r: u32, w: u32) {
-        let now = self.snapshot().config.clone();
+        let now = self.tuned_config();
         let changed = |to: u32, from: u32| Some(to.clamp(1, now.n)).filter(|to| *to != from);
         let change = ConfigChange { r: changed(r, now.r), w: changed(w, now.w), ..ConfigChange::default() };
         let r = change.r.map(|r| format!("R is {r} from the next get on"));
@@ -90,8 +122,8 @@ impl Session {
 
     /// Changes settings where the clock stands, and reports it. A change without effect is no act.
     fn set(&mut self, change: ConfigChange, mut said: Vec<String>) {
-        let now = self.snapshot().config.clone();
-        if change.apply(&now) == now {
+        let now = self.tuned_config();
+        if change.apply(&now) == now || self.change_right_side(&change) {
             return;
         }
         let branches = self.branches().len();
@@ -104,7 +136,7 @@ impl Session {
 
     /// Sets a mechanism where the clock stands, and reports it. Settings that depend on it change with it.
     pub fn set_mechanism(&mut self, name: &str, word: &str, mut change: ConfigChange) {
-        let now = self.snapshot().config.clone();
+        let now = self.tuned_config();
         let mut said = vec![format!("{name}: {word}")];
         if change.hinted_handoff == Some(false) && now.quorum == ringside_core::Quorum::Sloppy {
             change.quorum = Some(ringside_core::Quorum::Strict);

@@ -13,13 +13,16 @@ impl Session {
     /// Looks at the scene at any simulated moment, as for an animation towards the clock.
     pub fn show<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         self.run.view(spot, selection, |view| {
-            let previewed = self.preview.map(|_| {
+            let previewed = self.preview.filter(|_| self.comparison().is_none()).map(|_| {
                 let mut snapshot = view.snapshot.clone();
                 snapshot.config = self.shown_config();
                 snapshot
             });
             let view = View { snapshot: previewed.as_ref().unwrap_or(view.snapshot), ..*view };
-            self.run.story().show(&view, self.is_exact(), look)
+            match self.playback.waypoint(&self.run).filter(|step| step.spot().position == spot.position) {
+                Some(step) => self.run.story().show_step(&view, step, look),
+                None => self.run.story().show(&view, self.is_exact(), look),
+            }
         })
     }
 
@@ -54,12 +57,14 @@ impl Session {
         .map(|(position, _)| position)
     }
 
-    /// Plays all steps of the scenario, and pauses at the outcome of the last one. With `still`, it jumps there.
+    /// Plays all steps of the scenario, and pauses at the violation that it expects, or else at the outcome of the last
+    /// one. With `still`, it jumps there.
     pub fn play_steps(&mut self, still: bool) {
         self.run_to_end();
         let (last, recording) = (self.last_step(), self.recording());
         let read = recording.trace().ops.last().filter(|op| Some(op.start_at) == last && !op.kind.is_write());
         let end = read.and_then(|op| op.end.as_ref()).map_or(recording.len(), |end| end.position);
+        let end = self.run.story().violation().unwrap_or(end);
         self.go_to(recording.trace().acts.first().copied().unwrap_or(0));
         self.play_to(super::outcome::Outcome::Reached(end), Vec::new());
         // Every step has a text to read.

@@ -53,7 +53,6 @@ fn first_visit(html: &str) -> Result<String, Box<dyn Error>> {
         ("figure", figure::inline(&view, &recording.scenario().title)),
         ("lead", svg::escape(&sentence.lead)),
         ("rest", svg::escape(&sentence.rest)),
-        ("at", at.to_string()),
     ];
     let filled = known
         .iter()

@@ -2,10 +2,13 @@
 //! The live picture is made of the same parts, so it replaces the ring or the datacenters without a visible change.
 
 mod moment;
+mod request;
 
 pub use moment::{moment, moment_for};
+pub use request::Request;
 
 use crate::board::Board;
+use crate::compare::Pair;
 use crate::draw::parts::transform;
 use crate::mark::{Mark, Point};
 use crate::pictures::Picture;
@@ -76,13 +79,15 @@ fn whole(view: &View<'_>, picture: Picture, title: &str, paint: Paint, boards: &
 
 /// What a player shows around the figure before it has loaded the run.
 fn data_attributes(scene: &Scene<'_>, shown: StageView) -> String {
-    let view = scene.view();
-    let narrate::Sentence { lead, rest } = shown.caption(scene);
-    let (lead, rest, name) = (svg::escape(&lead), svg::escape(&rest), shown.name());
+    // Beside data centres stand the levels of their clients.
+    let setting = if shown == StageView::DATACENTERS { String::new() } else { setting(scene.view()) };
+    attributes(scene.view(), shown, &shown.caption(scene), &setting)
+}
+
+fn attributes(view: &View<'_>, shown: StageView, caption: &narrate::Sentence, setting: &str) -> String {
+    let (lead, rest, name) = (svg::escape(&caption.lead), svg::escape(&caption.rest), shown.name());
     let (position, events) = (view.position, view.recording.len());
     let at = view.now.as_micros() as f64 / 1_000.0;
-    // Beside data centres stand the levels of their clients.
-    let setting = if shown == StageView::DATACENTERS { String::new() } else { setting(view) };
     format!(
         " data-view=\"{name}\" data-position=\"{position}\" data-events=\"{events}\" data-at=\"{at}\" \
          data-setting=\"{setting}\" data-lead=\"{lead}\" data-rest=\"{rest}\""
@@ -126,6 +131,14 @@ pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String,
         let attributes = format!(" class=\"figure\"{}", data_attributes(scene, shown));
         Ok(svg::root(size, &attributes, &shown.alternative(scene), &content))
     })
+}
+
+/// Both sides of a comparison as a standalone file. Without a palette it is for both themes.
+#[must_use]
+pub fn of_pair(pair: &Pair<'_>, shown: StageView, room: Size, palette: Option<Palette>) -> String {
+    let paint = palette.map_or(Paint::Classes, Paint::Fixed);
+    let attributes = attributes(pair.scenes()[0].view(), shown, pair.caption(), "");
+    svg::single(&pair.marks(shown, room), room, paint, &pair.alternative(shown), &attributes)
 }
 
 /// A standalone file with a single layout, for a room of this size. Without a palette it is for both themes.

@@ -5,6 +5,7 @@
 //! Floats are allowed here, since nothing of it goes back into the run; trigonometry goes through `libm`, so that a
 //! figure is the same on every machine.
 
+pub mod compare;
 mod draw;
 pub mod figure;
 pub mod inspect;
@@ -21,7 +22,7 @@ pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, narrate, next, sift, survival, text, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
-pub use story::{Beat, Scene, Story};
+pub use story::{Answer, Beat, Chapter, Path, Performed, Scene, Story, Timeline, Waypoint};
 pub use views::charts::{latency as charts, quorum_table, staleness};
 pub use views::datacenters::sites;
 pub use views::gossip::rumour;
@@ -113,6 +114,11 @@ impl<'a> View<'a> {
     /// The name of a node if all names have at most this many characters, else its label.
     pub(crate) fn name_within(&self, node: NodeId, letters: usize) -> &'a str {
         if self.recording.labels().longest_name() <= letters { self.name(node) } else { self.label(node) }
+    }
+
+    /// Whether an experiment has slowed links down to time its race. They are then no fault, and are not drawn.
+    pub(crate) fn is_racing(&self) -> bool {
+        Performed::race_until(self.recording, self.position).is_some()
     }
 
     /// Whether the node is up at this position.

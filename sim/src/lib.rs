@@ -72,7 +72,7 @@ pub use check::{Breach, Judged, Judgement};
 pub use claim::{Claim, Verdict};
 pub use delay::{Delay, Delays, Preset};
 pub use recording::{Cursor, Placed, Recording};
-pub use scenario::{Expectation, Expected, Scenario, ScenarioError, Step, When};
+pub use scenario::{Expectation, Expected, Scenario, ScenarioError, Step, Versus, When};
 pub use setup::{Centre, Network, Ratio, Setup};
 pub use snapshot::{NodeSnapshot, NodeState, Nodes, Snapshot};
 pub use trace::{Event, Fate, Hinted, Loss, MessageId, MessageRecord, Op, OpEnd, OpOutcome, Trace, What};

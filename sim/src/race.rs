@@ -19,9 +19,9 @@ pub struct Race {
 
 /// The link delays that make the race happen.
 #[derive(Clone, Copy, Debug)]
-struct Timing<'a> {
+pub struct Timing<'a> {
     order: &'a [NodeId],
-    /// Between the arrivals of the write at two replicas. The whole get, with its read repair, takes less.
+    /// Between the arrivals of the write at two replicas. The pause and the whole get, with its read repair, take less.
     slow: Span,
     fast: Span,
 }
@@ -136,27 +136,31 @@ impl Race {
 
 impl<'a> Timing<'a> {
     /// For replicas in the order of [`Race::order`]. All delays stay below half the timeout, so no fallback is asked.
-    fn new(order: &'a [NodeId], timeout: Span) -> Self {
+    #[must_use]
+    pub fn new(order: &'a [NodeId], timeout: Span) -> Self {
         let round = |micros: u64| {
             Span::from_micros(if micros > 1_000 { micros / 1_000 * 1_000 } else { micros.max(1) })
         };
         let replicas = order.len().max(1) as u64;
         let slow = round(timeout.as_micros() / 2 / replicas);
-        Self { order, slow, fast: round(slow.as_micros() / (replicas + 5)) }
+        Self { order, slow, fast: round(slow.as_micros() / (2 * replicas + 6)) }
     }
 
     /// The link changes that precede the put.
-    fn before_put(&self) -> Vec<Act> {
+    #[must_use]
+    pub fn before_put(&self) -> Vec<Act> {
         links(self.order.iter().copied(), |rank| [self.slow.times(rank), self.fast])
     }
 
-    /// The time from the put's answer to the get.
-    const fn pause(&self) -> Span {
-        self.fast
+    /// The time from the put's answer to the get. The next write is then almost half way.
+    #[must_use]
+    pub fn pause(&self) -> Span {
+        self.fast.times(self.order.len() as u64 + 2)
     }
 
     /// The link changes that precede the get. Writes in flight keep their delays.
-    fn before_get(&self) -> Vec<Act> {
+    #[must_use]
+    pub fn before_get(&self) -> Vec<Act> {
         links(self.order.iter().rev().copied(), |rank| [self.fast, self.fast.times(rank)])
     }
 }

@@ -9,8 +9,10 @@ mod placing;
 mod room;
 mod steps;
 mod stops;
+mod twin;
 
 pub use admit::{check_key, check_value};
+pub use twin::Twin;
 
 use self::room::Room;
 use crate::act::{Act, Operation};

@@ -1,7 +1,7 @@
 // The attributes of <ringside-player>, and the mistakes in them that can be found without the simulator.
 
 /** A change of one of these opens another run. */
-export const RUN = ["scenario", "src", "at", "step", "seed", "figure"];
+export const RUN = ["scenario", "src", "at", "step", "seed", "versus", "figure"];
 export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay"];
 
 const CHOICES = new Map([
@@ -20,6 +20,7 @@ export function mistakeIn(name, value) {
   if (!value) return undefined;
   const [wrong, choices] = [`${name}="${value.slice(0, 40)}" is not`, CHOICES.get(name)];
   if (choices && !choices.includes(value)) return `${wrong} one of: ${choices.join(", ")}`;
+  if (name === "view" && value.toLowerCase() === "guarantees") return `${wrong} for embeds: that view is on the page only`;
   if (name === "step" && !(Number.isInteger(Number(value)) && Number(value) > 0)) return `${wrong} a step number, such as 2`;
   if (name === "speed" && !(Number(value) >= 0.05 && Number(value) <= 100)) return `${wrong} a factor from 0.05 to 100, such as 2`;
   return undefined;

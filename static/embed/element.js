@@ -174,8 +174,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     keepInput(player);
     play.onclick = () => this.#use((live) => live.toggle());
     drawing.onclick = () => this.#isInteractive() || player.matches(".failed") || play.click();
-    back.onclick = () => this.#use((live) => live.back());
-    on.onclick = () => this.#use((live) => live.step());
+    back.onclick = () => this.#use((live) => live.perform(["backward"]));
+    on.onclick = () => this.#use((live) => live.perform(["forward"]));
     timeline.oninput = () => {
       const position = timeline.valueAsNumber;
       this.#use((live) => live.seek(position));
@@ -241,6 +241,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     const theme = matchMedia("print").matches ? "light" : option(this, "theme");
     player.classList.toggle("dark", theme === "dark" || (theme !== "light" && isDark(this)));
     player.dataset.controls = option(this, "controls") ?? "transport";
+    player.classList.toggle("compared", Boolean(option(this, "versus") ?? option(this, "src")?.includes("&versus=")));
     caption.textContent = this.getAttribute("caption");
     try {
       this.#live?.dress();

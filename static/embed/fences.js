@@ -9,7 +9,7 @@ const EXCLUDED = "ringside-player, .vp-code-group";
 const ADDED = "data-ringside-fence";
 /** The attributes that a `#:player` line can set. */
 const OPTIONS = [
-  "scenario", "at", "step", "seed", "view", "controls", "theme", "palette", "speed", "caption", "autoplay", "figure",
+  "scenario", "at", "step", "seed", "view", "versus", "controls", "theme", "palette", "speed", "caption", "autoplay", "figure",
 ];
 
 /** @typedef {{ name: string, value: string, line: number, column: number }} Option Lines and columns count from 1. */

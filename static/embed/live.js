@@ -14,9 +14,9 @@ import { prefersStill } from "./surroundings.js";
  * @param {Host} host
  */
 function viewOf({ element, given }) {
-  const [own, linked] = [option(element, "view"), /#.*&view=(\w+)/.exec(given.source ?? "")?.[1]];
-  const asked = [own, linked].find((view) => view && view.toLowerCase() !== "guarantees");
-  return asked ?? (option(element, "controls") === "sliders" ? "quorum" : undefined);
+  const [, linked] = /#.*&view=(?!guarantees)(\w+)/i.exec(given.source ?? "") ?? [];
+  const compares = option(element, "versus") ?? given.source?.includes("&versus=");
+  return option(element, "view") ?? (option(element, "controls") === "sliders" && !compares ? "quorum" : linked);
 }
 
 /** @implements {Live} */
@@ -45,7 +45,7 @@ class Run {
     const { element, parts, signal } = host;
     this.#cluster = cluster;
     this.#host = host;
-    this.#touched = Boolean(option(element, "seed")) || !host.given.name;
+    this.#touched = Boolean(option(element, "seed") ?? option(element, "versus")) || !host.given.name;
     this.#shown.position = cluster.state().position;
     this.#panels = parts.panels && new Panels(parts.panels, (gesture) => this.perform(gesture));
     this.#marks = new Marks(cluster, host);
@@ -291,9 +291,10 @@ async function read(code, { name, source = `#s=${name}`, text }, seed) {
  * @param {Host} host
  */
 async function begin(cluster, host) {
-  const [at, step, controls] = ["at", "step", "controls"].map((name) => option(host.element, name));
+  const [at, step, controls, versus] = ["at", "step", "controls", "versus"].map((name) => option(host.element, name));
   const pause = () => breath().then(() => host.signal.throwIfAborted());
   if (controls === "lesson") cluster.teach();
+  if (versus) cluster.compare(versus);
   if (at) {
     try {
       cluster.headFor(at);

@@ -7,7 +7,7 @@
  */
 export function stageHeight(stage) {
   const [width, tallest] = [stage.clientWidth, parseFloat(getComputedStyle(stage).getPropertyValue("--tallest"))];
-  return width < 480 ? 0.87 * width + 100 : Math.min(0.6 * width, tallest) + 48;
+  return width < 480 ? (stage.closest(".compared") ? 1.4 : 0.87) * width + 100 : Math.min(0.6 * width, tallest) + 48;
 }
 
 export const STYLE = `
@@ -115,6 +115,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 @container (max-width: 479px) {
   .player > * { --control: 44px; }
   .stage { height: calc(87cqw + 100px); padding-top: 12px; }
+  .compared .stage { height: calc(140cqw + 100px); }
   .nodes { top: 12px; }
   .words { min-height: max(60px, var(--longest, 0px)); }
   .row.quorum { flex-wrap: wrap; gap: 0 14px; }

@@ -58,7 +58,7 @@ export type Gesture =
   | ["get" | "delete" | "node" | "button" | "action", name: string]
   | ["slider" | "drag", name: string, value: string]
   | ["answer", choice: string]
-  | ["next" | "back" | "solve"];
+  | ["next" | "back" | "solve" | "forward" | "backward"];
 
 type Call = (...given: unknown[]) => unknown;
 export type Moving = "play" | "pause" | "step" | "back";
@@ -77,6 +77,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   goToFigure(view?: string): void;
   goToMarker(number: number): void;
   teach(): void;
+  compare(versus: string): void;
   frame(ms: number): void;
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;
   buttons(width: number, height: number, view: string | undefined, withoutNodes: boolean): string;

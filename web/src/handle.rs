@@ -1,6 +1,7 @@
 //! The page's handle to a session: shared, outside the virtual DOM, with one listener for changes.
 
 mod aside;
+mod comparing;
 
 use ringside_core::Key;
 use ringside_player::Session;

@@ -34,12 +34,11 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
     if !page.ui.letters && key.chars().count() == 1 && key != " " {
         return false;
     }
-    let unit = if shift { page.ui.unit.larger() } else { page.ui.unit };
     let change = |change: &dyn Fn(&mut Session)| page.handle.change(|session| change(session));
     match key.to_ascii_lowercase().as_str() {
         " " => change(&|session| if session.playing() { session.pause() } else { session.play() }),
-        "arrowright" => change(&|session| session.step_forward(unit)),
-        "arrowleft" => change(&|session| session.step_back(unit)),
+        "arrowright" => page.step(true, shift),
+        "arrowleft" => page.step(false, shift),
         "home" => shortcuts::to_start(page),
         "end" => page.handle.go_to_end(),
         "arrowdown" => select_message(page, true),

@@ -3,9 +3,9 @@
 #![allow(clippy::needless_pass_by_value, reason = "JavaScript hands its values over")]
 
 use ringside_core::Time;
-use ringside_scene::{Hues, Palette, Selection, Size, StageView, Story, Theme, View, figure};
+use ringside_scene::figure::Request;
+use ringside_scene::{Hues, Palette, Size, StageView, Theme};
 use ringside_sim::check::expect::expect;
-use ringside_sim::lesson::Spot;
 use ringside_sim::scenario::span;
 use ringside_sim::{Recording, Scenario};
 use wasm_bindgen::JsError;
@@ -50,39 +50,18 @@ impl ScenarioFile {
         dark: Option<bool>,
         width: Option<f64>,
         height: Option<f64>,
+        versus: Option<String>,
     ) -> Result<String, JsError> {
-        let recording = &mut self.0;
-        let shown = view.as_deref().map(view_named).transpose().map_err(thrown)?;
-        let Spot { position, at: now } = match (&at, shown) {
-            (Some(at), _) => run_until(recording, at).map_err(thrown)?,
-            (None, Some(shown)) => figure::moment_for(recording, shown),
-            (None, None) => figure::moment(recording),
-        };
-        let shown = shown.or(at.map(|_| StageView::home(recording.setup())));
+        let at = at.map(|at| span(&at).map_err(|why| thrown(format!("--at: {why}")))).transpose()?;
         let theme = dark.map(|dark| if dark { Theme::Dark } else { Theme::Light });
-        let palette = theme.map(|theme| Palette { theme, hues: Hues::default() });
-        let size = width.zip(height).map(|(width, height)| Size { width, height });
-
-        let (snapshot, selection) = (recording.snapshot(position), Selection::default());
-        let view = View { recording, snapshot: &snapshot, position, now, selection: &selection };
-        let drawn = Story::of(recording).show(&view, false, |scene| {
-            let shown = shown.unwrap_or_else(|| scene.best_view());
-            if palette.is_none() && size.is_none() {
-                return figure::of_view(&view, shown, &recording.scenario().title);
-            }
-            figure::sized(scene, shown, size.unwrap_or_else(|| shown.size()), palette)
-        });
-        drawn.map_err(thrown)
+        let mut request = Request::default();
+        request.at = at.map(|span| Time::ZERO + span);
+        request.view = view.as_deref().map(view_named).transpose().map_err(thrown)?;
+        request.palette = theme.map(|theme| Palette { theme, hues: Hues::default() });
+        request.size = width.zip(height).map(|(width, height)| Size { width, height });
+        request.versus = versus;
+        request.svg(&mut self.0).map_err(thrown)
     }
-}
-
-fn run_until(recording: &mut Recording, at: &str) -> Result<Spot, String> {
-    let at = Time::ZERO + span(at).map_err(|why| format!("--at: {why}"))?;
-    while recording.ended() <= at && !recording.run(1_000) {}
-    if recording.finished() && recording.ended() < at {
-        return Err(format!("--at {at} is after the end of the run, which is at {}", recording.ended()));
-    }
-    Ok(Spot { position: recording.position_at(at), at })
 }
 
 fn view_named(name: &str) -> Result<StageView, String> {

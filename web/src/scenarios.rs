@@ -127,6 +127,11 @@ pub(crate) fn empty() -> Scenario {
     Scenario { title: "Sandbox".to_owned(), ..Scenario::default() }
 }
 
+/// The position at which the story of a run begins. The playground's earlier steps only preload the store.
+pub(crate) fn origin(name: Option<&str>, session: &ringside_player::Session) -> u64 {
+    if name == Some(FIRST) { session.last_step().unwrap_or(0) } else { 0 }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,8 +1,9 @@
 //! Experiments: a few ordinary actions, chosen for the cluster as it is and timed by what really happens.
 //!
 //! An experiment is simulated whole before it is played. It then is part of the run like any manual action: it can be
-//! scrubbed, shared and undone. One that is impossible changes nothing.
+//! scrubbed, shared and undone. A note before and after it marks it as one story. One that is impossible changes nothing.
 
+mod reads;
 mod recipes;
 mod trial;
 
@@ -10,17 +11,18 @@ use super::Session;
 use super::outcome::Outcome;
 use ringside_core::Key;
 use ringside_core::ring::Placement;
-use ringside_scene::Experiment;
+use ringside_scene::{Experiment, Performed};
 use ringside_sim::{Act, Recording, Setup};
 use std::sync::Arc;
 use trial::Trial;
 
 impl Session {
-    /// The four experiments on offer. While a fault is in force, the one that ends it takes its place.
+    /// The experiments with faults and members that are on offer. While a fault is in force, the one that ends it takes its place.
     pub fn experiments(&self) -> [Experiment; 4] {
         let snapshot = self.snapshot();
         let crash = if recipes::down(&snapshot).is_empty() { Experiment::Crash } else { Experiment::Restart };
-        let split = if snapshot.needs_healing() { Experiment::Heal } else { Experiment::Split };
+        let is_racing = Performed::race_until(self.recording(), self.position()).is_some();
+        let split = if snapshot.needs_healing() && !is_racing { Experiment::Heal } else { Experiment::Split };
         [crash, split, Experiment::Repair, Experiment::AddNode]
     }
 
@@ -49,7 +51,13 @@ impl Session {
             self.run.with_setup(setup)
         };
         let mut trial = Trial::new(recording, self.run.spot(), self.run.at_once() * 20);
+        let is_marked = experiment != Experiment::Put;
+        if is_marked {
+            trial.begin()?;
+        }
         match (experiment, joiner) {
+            (Experiment::Race, _) => reads::race(&mut trial, key),
+            (Experiment::Fallback, _) => reads::fallback(&mut trial, key),
             (_, Some(node)) => recipes::add(&mut trial, node),
             (Experiment::Crash, _) => recipes::crash(&mut trial, key),
             (Experiment::Restart, _) => recipes::restart(&mut trial),
@@ -58,10 +66,15 @@ impl Session {
             (Experiment::Repair, _) => recipes::repair(&mut trial, key),
             _ => recipes::put(&mut trial, key).map(drop),
         }?;
+        if is_marked {
+            trial.act(Act::Note)?;
+        }
+        // Read repair would hide the cause of a stale answer, so playback pauses before it.
+        let stale = trial.stale_answer().filter(|_| experiment == Experiment::Race);
         let (recording, begun, end) = trial.finish();
         self.run.take(recording, experiment.label(), begun - position);
         self.say("");
-        self.play_to(Outcome::Reached(end), Vec::new());
+        self.play_to(Outcome::Reached(stale.unwrap_or(end)), Vec::new());
         if still {
             self.arrive();
         }

@@ -19,7 +19,7 @@ fn running(snapshot: &Snapshot) -> impl Iterator<Item = &NodeSnapshot> {
     snapshot.nodes.iter().filter(|node| node.runs())
 }
 
-fn running_replicas(snapshot: &Snapshot, key: &Key) -> Vec<NodeId> {
+pub(super) fn running_replicas(snapshot: &Snapshot, key: &Key) -> Vec<NodeId> {
     snapshot.owners(key).into_iter().filter(|node| snapshot.reachable(*node, *node)).collect()
 }
 
@@ -47,7 +47,7 @@ pub(super) fn put(trial: &mut Trial, key: &Key) -> Result<RequestId, String> {
 
 /// Waits until a request's coordinator is done. For a replica that it does not suspect, it turns to a fallback only after
 /// half its timeout.
-fn await_fallbacks(trial: &mut Trial, request: RequestId) -> Result<(), String> {
+pub(super) fn await_fallbacks(trial: &mut Trial, request: RequestId) -> Result<(), String> {
     trial
         .wait_for(|now, _| {
             running(now).flat_map(|node| &node.coordinating).all(|open| open.request != request)
@@ -127,7 +127,7 @@ pub(super) fn heal(trial: &mut Trial, key: &Key) -> Result<(), String> {
     for _ in 0..2 {
         trial.pause()?;
         let via = coordinator(&trial.snapshot(), key)?;
-        let request = trial.get(via, key)?;
+        let request = trial.get(Session::CLIENT, via, key)?;
         trial.settle(request)?;
         let held = trial
             .snapshot()

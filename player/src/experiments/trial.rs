@@ -1,12 +1,12 @@
 //! A copy of the run in which an experiment acts and waits.
 
-use crate::Session;
 use crate::outcome::settled;
 use ringside_core::{Key, NodeId, RequestId, Span, Time, Value};
+use ringside_scene::Performed;
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{
-    Act, Carried, Cursor, Op, OpOutcome, Operation, OperationKind, Recording, Snapshot, Trace,
+    Act, Carried, Cursor, Op, OpOutcome, Operation, OperationKind, Recording, Setup, Snapshot, Trace,
 };
 
 /// The values that experiments write, in turn.
@@ -41,6 +41,31 @@ impl Trial {
 
     pub(super) const fn trace(&self) -> &Trace {
         self.recording.trace()
+    }
+
+    pub(super) fn setup(&self) -> &Setup {
+        self.recording.setup()
+    }
+
+    /// Marks the beginning of an experiment, after the end of one that was cut short.
+    pub(super) fn begin(&mut self) -> Result<(), String> {
+        let acts = self.recording.acts();
+        if Performed::is_cut_short(&acts[..acts.partition_point(|placed| placed.after < self.here.position)])
+        {
+            self.act(Act::Note)?;
+        }
+        self.act(Act::Note)
+    }
+
+    pub(super) fn is_stale(&self, request: RequestId) -> bool {
+        self.trace().op(request).is_some_and(|op| self.recording.missed_write(op).is_some())
+    }
+
+    /// The position at which the last request, other than a workload's, had its answer, if that was stale.
+    pub(super) fn stale_answer(&self) -> Option<u64> {
+        let mut begun = self.trace().ops.iter().rev().filter(|op| op.start_at <= self.here.position);
+        let last = begun.find(|op| !op.is_of_workload()).filter(|op| self.is_stale(op.request))?;
+        last.end.as_ref().map(|end| end.position)
     }
 
     pub(super) const fn here(&self) -> Spot {
@@ -113,7 +138,7 @@ impl Trial {
         Ok(true)
     }
 
-    /// The context of the key's latest answer. A write with it supersedes what the visitor last saw, but nothing that was
+    /// The context of the key's latest answer that was not stale. A write with it supersedes what the visitor last saw, but nothing that was
     /// written on another side of a partition than `via`.
     pub(super) fn context(&self, key: &Key, via: NodeId, now: &Snapshot) -> Carried {
         let apart = |op: &Op| now.is_split() && !now.reachable(via, op.via);
@@ -121,6 +146,7 @@ impl Trial {
             op.key == *key
                 && !apart(op)
                 && op.end_by(self.here.position).is_some_and(|end| end.outcome == OpOutcome::Ok)
+                && !self.is_stale(op.request)
         };
         let last = self.trace().ops.iter().rev().find(answered);
         last.filter(|op| !op.is_of_workload()).map_or(Carried::Session, |op| Carried::Of(op.id.clone()))
@@ -142,8 +168,8 @@ impl Trial {
         self.ask(client, via, key, OperationKind::Put { value, context })
     }
 
-    pub(super) fn get(&mut self, via: NodeId, key: &Key) -> Result<RequestId, String> {
-        self.ask(Session::CLIENT, via, key, OperationKind::Get)
+    pub(super) fn get(&mut self, client: &str, via: NodeId, key: &Key) -> Result<RequestId, String> {
+        self.ask(client, via, key, OperationKind::Get)
     }
 
     fn ask(
@@ -156,6 +182,15 @@ impl Trial {
         let id = self.recording.next_op_id();
         self.act(Act::Operation(Operation { id, client: client.to_owned(), via, key: key.clone(), kind }))?;
         Ok(self.trace().ops.last().expect("it was just asked").request)
+    }
+
+    /// Waits until a request is answered, and no longer.
+    pub(super) fn await_answer(&mut self, request: RequestId) -> Result<(), String> {
+        let until = self.here.at + PATIENCE;
+        while self.trace().op(request).is_some_and(|op| op.end_by(self.here.position).is_none())
+            && self.step(until)?
+        {}
+        Ok(())
     }
 
     /// Waits until a request is answered and its messages have arrived.

@@ -1,6 +1,9 @@
 //! The clock: whether it runs, how fast, and where it is going. It reads a [`Run`], and leaves moving it to the session.
 
 mod pace;
+mod stretch;
+
+pub(crate) use stretch::Stretch;
 
 use crate::clock::{self, Speed};
 use crate::destination::To;
@@ -8,6 +11,7 @@ use crate::outcome::Outcome;
 use crate::run::Run;
 use pace::Pace;
 use ringside_core::{Span, Time};
+use ringside_scene::Waypoint;
 use ringside_sim::lesson::{Deed, Spot};
 
 /// A number beside a field's value is the generation of the run that it belongs to. In another run the value is void.
@@ -31,6 +35,8 @@ pub(crate) struct Playback {
     beyond: Option<u64>,
     /// The position of the last exact step.
     stepped: Option<(u64, u64)>,
+    /// The place of the last step through the story.
+    waypoint: Option<(u64, Waypoint)>,
 }
 
 /// The outcome that the clock plays to.
@@ -56,6 +62,7 @@ impl Playback {
             to_words: false,
             beyond: None,
             stepped: None,
+            waypoint: None,
         }
     }
 
@@ -105,6 +112,7 @@ impl Playback {
     /// Stops the clock, and gives up where it was going.
     pub(crate) fn stop(&mut self) {
         (self.playing, self.aim, self.stepped, self.destination) = (false, None, None, None);
+        self.waypoint = None;
     }
 
     /// Sets whether the pace may rise, so that the goal is reached soon.
@@ -174,6 +182,16 @@ impl Playback {
     /// Sets whether the last event is narrated here instead of the story.
     pub(crate) fn narrate_event(&mut self, run: &Run, exact: bool) {
         self.stepped = exact.then(|| (run.generation(), run.position()));
+    }
+
+    pub(crate) const fn narrate_step(&mut self, run: &Run, step: Waypoint) {
+        self.waypoint = Some((run.generation(), step));
+    }
+
+    /// The place of the last step through the story, while the clock stands there.
+    pub(crate) fn waypoint(&self, run: &Run) -> Option<Waypoint> {
+        let (generation, step) = self.waypoint.filter(|_| !self.playing)?;
+        (generation == run.generation() && step.spot() == run.spot()).then_some(step)
     }
 
     pub(crate) fn is_exact(&self, run: &Run) -> bool {

@@ -21,6 +21,8 @@ const IDLE: f64 = 20_000.0;
 const READING: (f64, f64, f64) = (400.0, 210.0, 1_400.0);
 /// How many times faster than real time suspicion rises, and the longest that it takes.
 const WATCH: (f64, f64) = (4.5, 4_500.0);
+/// How long playback rests at a stale answer, a failed request or a violation, before anything moves on.
+const REST: f64 = 3_000.0;
 /// The longest that an action takes to its outcome, or a lesson to its next stop.
 const LONGEST: f64 = 18_500.0;
 /// The most events that are planned at a time.
@@ -46,12 +48,30 @@ pub(super) struct Pace {
 
 /// A stretch at a constant rate.
 #[derive(Clone, Copy, Debug)]
-struct Leg {
+pub(super) struct Leg {
     /// In simulated µs.
-    until: f64,
-    lasts: f64,
+    pub(super) until: f64,
+    pub(super) lasts: f64,
     /// The simulated time that it skips, if it does.
-    skips: Option<Span>,
+    pub(super) skips: Option<Span>,
+}
+
+impl Leg {
+    /// Uses up the legs for some real time. Returns the simulated time after that, and the last leg that it touched.
+    pub(super) fn advance(legs: &mut VecDeque<Self>, mut now: f64, mut left: f64) -> (f64, Option<Self>) {
+        let mut last = None;
+        while let Some(leg) = legs.front_mut() {
+            last = Some(*leg);
+            if leg.lasts > left {
+                now += (leg.until - now).max(0.0) * left / leg.lasts;
+                leg.lasts -= left;
+                break;
+            }
+            (now, left) = (now.max(leg.until), left - leg.lasts);
+            legs.pop_front();
+        }
+        (now, last)
+    }
 }
 
 impl Pace {
@@ -75,22 +95,14 @@ impl Playback {
 
     /// The position and the time after a frame. No frame passes a beat whose caption has to be read.
     pub(super) fn paced(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
-        let (mut position, mut now) = (run.position(), run.now());
+        let (mut position, now) = (run.position(), run.now());
         if self.pace.from != Some((run.generation(), position, now)) || self.pace.legs.is_empty() {
             self.pace = self.plan(run, run.spot(), &self.pace);
         }
-        let mut left = frame_ms * self.hurry(run);
+        let left = frame_ms * self.hurry(run);
         self.pace.spent += frame_ms;
-        while let Some(leg) = self.pace.legs.front_mut() {
-            self.skips = leg.skips;
-            if leg.lasts > left {
-                now += (leg.until - now).max(0.0) * left / leg.lasts;
-                leg.lasts -= left;
-                break;
-            }
-            (now, left) = (now.max(leg.until), left - leg.lasts);
-            self.pace.legs.pop_front();
-        }
+        let (now, last) = Leg::advance(&mut self.pace.legs, now, left);
+        self.skips = last.map_or(self.skips, |leg| leg.skips);
         let passed = run.recording().position_at(Time::from_micros(now as u64));
         position = position.max(if self.pace.legs.is_empty() {
             self.pace.to
@@ -162,6 +174,11 @@ impl Playback {
         if !jumps {
             stretch(&mut legs, start, events * EVENT * (AT_ONCE / run.at_once()).min(8) as f64, |_| true);
         }
+        let is_key = from == Spot { position: beat.position(), at: trace.time_of(beat.position()) }
+            && story.is_key_moment(run.recording(), &beat);
+        if is_key && from.position < to.position && before.read != caption_at(run, from) {
+            legs.insert(0, Leg { until: start, lasts: REST, skips: None });
+        }
         let (mut read, mut shown) =
             (before.read.clone(), before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>());
         if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
@@ -197,7 +214,7 @@ fn caption_at(run: &Run, spot: Spot) -> String {
 }
 
 /// The legs from `now` to `end`: as slow as the fastest message in flight needs, and skips where none is.
-fn follow(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg> {
+pub(super) fn follow(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg> {
     let mut legs = Vec::new();
     while now < end {
         let until =
@@ -228,7 +245,7 @@ fn stretch(legs: &mut Vec<Leg>, start: f64, least: f64, elastic: impl Fn(&Leg) -
 }
 
 /// The time to read a caption. Words that stand at the same place in the one before it are not read again.
-fn reading(caption: &str, before: &str) -> f64 {
+pub(super) fn reading(caption: &str, before: &str) -> f64 {
     let mut known = before.split(' ');
     match caption.split(' ').filter(|word| known.next() != Some(word)).count().min(60) {
         0 => 0.0,

@@ -22,6 +22,14 @@ pub(crate) fn open(name: &str) -> Session {
     Session::new(Scenario::parse(scenario::builtin(name).expect("it is built in")).expect("it is valid"))
 }
 
+pub(crate) fn cluster(settings: &str) -> Session {
+    Session::new(Scenario::parse(&format!("ringside = 1\n[cluster]\n{settings}")).expect("it is valid"))
+}
+
+pub(crate) fn caption(session: &Session) -> String {
+    look(session, |scene| scene.caption().whole())
+}
+
 pub(crate) fn playground() -> Session {
     let mut session = open("playground");
     session.play_last_step(true);

@@ -1,18 +1,14 @@
 //! The experiments, on many clusters and in many orders. `--nocapture` prints their captions.
 
-use crate::common::{FRAME, Seen, cart, described, jump, open, playground, total, tuned, watch};
+use crate::common::{FRAME, Seen, cart, cluster, described, jump, open, playground, total, tuned, watch};
 use ringside_core::Time;
 use ringside_player::{Session, sites};
 use ringside_scene::Experiment::{self, AddNode, Crash, Heal, Put, Repair, Restart, Split};
 use ringside_scene::StageView;
 use ringside_sim::share::link::Link;
-use ringside_sim::{OpOutcome, Scenario, Snapshot};
+use ringside_sim::{OpOutcome, Snapshot};
 
 const ALL: [Experiment; 6] = [Crash, Restart, Split, Heal, Repair, AddNode];
-
-fn cluster(settings: &str) -> Session {
-    Session::new(Scenario::parse(&format!("ringside = 1\n[cluster]\n{settings}")).expect("it is valid"))
-}
 
 fn state(session: &Session) -> (u64, Time, u64, usize, usize) {
     let (recording, position) = (session.recording(), session.position());
@@ -258,7 +254,11 @@ fn only_branches_that_the_current_one_continues_are_pruned() {
 fn a_put_that_is_answered_or_refused_at_once_says_so() {
     for (quorum, experiment, caption) in [
         ([1, 1, 1], Put, "The client puts cart = tea, and it succeeds at once. C acked, which meets W = 1."),
-        ([5, 1, 5], Crash, "The put failed. Only 4 of 5 replicas are available."),
+        (
+            [5, 1, 5],
+            Crash,
+            "Too few nodes are left to meet W. The put failed. Only 4 of 5 replicas are available.",
+        ),
     ] {
         let mut session = tuned(quorum);
         jump(&mut session, experiment);

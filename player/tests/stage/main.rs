@@ -1,7 +1,10 @@
 //! What a visitor sees on the stage, without a browser.
 
 mod common;
+mod comparison;
 mod experiments;
 mod lessons;
 mod manual;
 mod pictures;
+mod points;
+mod steps;

@@ -40,7 +40,8 @@ fn root_hashes_are_those_that_the_nodes_send() {
         let event = trace.events.iter().find(|event| event.notes.iter().any(repairs)).unwrap();
         let What::Delivered(id) = event.what else { panic!("keys arrive in a message") };
         let (fresh, stale) = (trace.message(id).envelope.from, trace.message(id).envelope.to);
-        let before = session.recording().acts().last().unwrap().after;
+        let before =
+            session.recording().acts().iter().rfind(|placed| placed.act.name() == "repair").unwrap().after;
         for (from, to) in [(fresh, stale), (stale, fresh)] {
             session.go_to(before);
             session.act(ringside_sim::Act::Repair(from));
@@ -61,10 +62,11 @@ fn root_hashes_are_those_that_the_nodes_send() {
 #[test]
 fn phi_is_that_of_each_failure_detector() {
     let mut session = playground();
-    let begun = session.position();
     jump(&mut session, Crash);
+    let crashed =
+        session.recording().acts().iter().find(|placed| placed.act.name() == "crash").unwrap().after + 1;
     let mut values = BTreeSet::new();
-    for position in (begun + 1..session.position()).step_by(25) {
+    for position in (crashed..session.position()).step_by(25) {
         session.go_to(position);
         let (now, drawn, described) =
             (session.snapshot(), texts(&session, StageView::GOSSIP), described(&session, StageView::GOSSIP));

@@ -1,12 +1,12 @@
 //! Finds the moment that shows the point of a run, from its checkers and its story.
 
+use crate::story::violation::{self, Violation};
 use crate::story::{Subject, event};
 use crate::views::merkle::Exchange;
 use crate::{Beat, Scene, Selection, StageView, Story, View};
 use ringside_core::Note;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
-use ringside_sim::scenario::Expected;
 use ringside_sim::trace::OpEnd;
 use ringside_sim::{Op, OpOutcome, Recording};
 
@@ -91,14 +91,11 @@ impl<'a> Search<'a> {
     /// The first read that shows a violation, or else the event that causes it. Properties that the scenario expects to
     /// be violated come first.
     fn find_violation(&self) -> Option<Spot> {
-        let violated = |position| {
-            self.recording.judge(position).into_iter().filter(|result| result.verdict == Verdict::Broken)
-        };
-        let expected = |claim: &Claim| {
-            let wanted = Expected::Claim { claim: *claim, verdict: Verdict::Broken };
-            self.recording.scenario().expectations.iter().any(|expectation| expectation.what == wanted)
-        };
-        let mut claims: Vec<Claim> = violated(self.end).map(|result| result.claim).collect();
+        let results = self.recording.judge(self.end).into_iter();
+        let mut claims: Vec<Claim> =
+            results.filter(|result| result.verdict == Verdict::Broken).map(|result| result.claim).collect();
+        let wanted = violation::expected(self.recording);
+        let expected = |claim: &Claim| wanted.contains(claim);
         if claims.iter().any(expected) {
             claims.retain(expected);
         } else {
@@ -109,22 +106,7 @@ impl<'a> Search<'a> {
                 claims.retain(|claim| *claim != Claim::Linearizable);
             }
         }
-        claims.first()?;
-        let violation_at = |position| violated(position).find(|result| claims.contains(&result.claim));
-        let (mut before, mut after) = (0, self.end);
-        while after - before > 1 {
-            let middle = u64::midpoint(before, after);
-            if violation_at(middle).is_some() {
-                after = middle;
-            } else {
-                before = middle;
-            }
-        }
-        let witnesses = violation_at(after)?.ops;
-        let key = self.answers().find(|(op, _)| witnesses.contains(&op.id)).map(|(op, _)| &op.key);
-        let is_read = self.answers().any(|(op, end)| end.position == after && !op.kind.is_write());
-        let read = self.answer(|op, end| !op.kind.is_write() && Some(&op.key) == key && end.position > after);
-        read.filter(|_| !is_read).or(Some(self.spot(after)))
+        Violation::find(self.recording, &claims, self.end).map(|violation| self.spot(violation.position))
     }
 
     /// The outcome of the first membership change.

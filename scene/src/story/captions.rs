@@ -1,11 +1,13 @@
 //! The caption and the headline of a scene. Captions are short, since playback waits until each has been read.
 
-use super::{Scene, Subject, event, requests};
+use super::path::{self, Phase};
+use super::violation::Violation;
+use super::{Scene, Subject, event, points, requests};
 use crate::narrate::{self, Sentence};
 use crate::views::{gossip, merkle, rebalancing};
 use crate::{View, figure, text};
 use ringside_core::{Change, Message, Note};
-use ringside_sim::{Act, MessageId};
+use ringside_sim::{Act, MessageId, Op};
 
 impl Scene<'_> {
     /// What is happening, in a sentence or two.
@@ -14,6 +16,38 @@ impl Scene<'_> {
         if self.exact {
             return narrate::sentence(&self.view);
         }
+        let stepped = self.stepped().filter(|_| self.beat.say.is_none());
+        if let Some(caption) = stepped.and_then(|(op, phase)| path::caption(&self.view, op, phase)) {
+            return caption;
+        }
+        let told = self.told();
+        match self.violation() {
+            Some(Violation { judgement, .. }) => Sentence::new(
+                format!("✕ Violated: {}.", text::property(judgement.claim)),
+                if self.is_read() { told.whole() } else { judgement.why.clone() },
+            ),
+            None => points::caption(self, &told).unwrap_or(told),
+        }
+    }
+
+    fn stepped(&self) -> Option<(&Op, Phase)> {
+        self.phase.and_then(|(request, phase)| Some((self.view.trace().op(request)?, phase)))
+    }
+
+    /// The violation that this beat shows.
+    fn violation(&self) -> Option<&Violation> {
+        let is_shown = self.phase.is_none_or(|(_, phase)| phase == Phase::Answer);
+        self.story.violation.as_ref().filter(|violation| is_shown && violation.position == self.beat.position)
+    }
+
+    /// Whether the beat is about a get that has its answer.
+    fn is_read(&self) -> bool {
+        matches!(self.beat.subject, Subject::Request(_))
+            && self.view.op().is_some_and(|op| !op.kind.is_write() && op.end_by(self.beat.position).is_some())
+    }
+
+    /// The caption of the beat.
+    fn told(&self) -> Sentence {
         let steps = &self.view.recording.scenario().steps;
         if let Some(said) = self.beat.say.and_then(|step| steps.get(step as usize)?.say.as_deref()) {
             let (lead, rest) = said.split_at(said.find(". ").map_or(said.len(), |at| at + 1));
@@ -41,6 +75,12 @@ impl Scene<'_> {
     /// The subject in a few words, and a line below them. `None` for a request, whose quorum is the headline.
     pub(crate) fn headline(&self) -> Option<[String; 2]> {
         let view = &self.view;
+        if let Some((op, phase)) = self.stepped().filter(|(_, phase)| *phase != Phase::Answer) {
+            return path::headline(view, op, phase);
+        }
+        if let Some(violation) = self.violation().filter(|_| !self.is_read()) {
+            return Some(["✕ Violated".to_owned(), text::property(violation.judgement.claim)]);
+        }
         let ends = |id: MessageId, between: &str| {
             let envelope = &view.trace().message(id).envelope;
             format!("{} {between} {}", view.label(envelope.from), view.label(envelope.to))

@@ -3,12 +3,24 @@
 //! The story follows from the trace alone. The view, the headline, the caption and the pace all follow from the story, so they
 //! agree with each other however a position was reached: by playing, scrubbing, a link or `ringside render`.
 
+pub(crate) mod answers;
 mod captions;
+pub(crate) mod chapters;
+mod experiment;
+mod path;
+mod points;
 mod reader;
-mod requests;
+pub(crate) mod requests;
 mod scene;
+pub(crate) mod violation;
+mod waypoints;
 
+pub use answers::Answer;
+pub use chapters::{Chapter, Timeline};
+pub use experiment::Performed;
+pub use path::Path;
 pub use scene::Scene;
+pub use waypoints::Waypoint;
 
 use crate::views::{merkle, quorum, rebalancing};
 use reader::Reader;
@@ -17,6 +29,7 @@ use ringside_sim::availability::Share;
 use ringside_sim::{Event, MessageId, Recording, Trace, What};
 use std::cell::RefCell;
 use std::rc::Rc;
+use violation::Violation;
 
 /// The beats of one run. It grows with the run: see [`Story::extend`].
 #[derive(Debug)]
@@ -26,6 +39,8 @@ pub struct Story {
     read: u64,
     /// Where reading resumes, and the number of beats before that. Later beats may depend on events that are not simulated yet.
     resume: (Reader, usize),
+    /// What a counterexample shows. It is known once the run is over.
+    violation: Option<Violation>,
     pub(crate) replicas: Memo<merkle::Replicas>,
     pub(crate) movement: Memo<rebalancing::Movement>,
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
@@ -76,6 +91,7 @@ impl Story {
             beats: vec![Beat::START],
             read: 0,
             resume: (Reader::new(recording.setup(), scripted), 1),
+            violation: None,
             replicas: Memo(RefCell::new(None)),
             ownership: Memo(RefCell::new(None)),
             movement: Memo(RefCell::new(None)),
@@ -94,6 +110,12 @@ impl Story {
     /// Reads the events that its run has simulated since.
     pub fn extend(&mut self, recording: &Recording) {
         let (reader, certain) = &mut self.resume;
+        if self.violation.is_none()
+            && let Some(violation) = Violation::of_counterexample(recording)
+        {
+            (*reader, *certain) = (reader.again(recording.setup(), violation.position), 1);
+            self.violation = Some(violation);
+        }
         self.beats.truncate(*certain);
         while reader.is_certain(recording) {
             self.beats.extend(reader.next(recording));
@@ -112,6 +134,22 @@ impl Story {
     #[must_use]
     pub fn around(&self, position: u64) -> (&[Beat], &[Beat]) {
         self.beats.split_at(self.beats.partition_point(|beat| beat.position <= position))
+    }
+
+    /// The position at which a counterexample shows the violation that its scenario expects.
+    #[must_use]
+    pub fn violation(&self) -> Option<u64> {
+        self.violation.as_ref().map(|violation| violation.position)
+    }
+
+    /// Whether a beat is a stale answer, a failed request or a violation.
+    #[must_use]
+    pub fn is_key_moment(&self, recording: &Recording, beat: &Beat) -> bool {
+        let op =
+            if let Subject::Request(request) = beat.subject { recording.trace().op(request) } else { None };
+        let ends = op.filter(|op| op.end.as_ref().is_some_and(|end| end.position == beat.position));
+        self.violation() == Some(beat.position)
+            || ends.is_some_and(|op| answers::anomaly(recording, op).is_some())
     }
 
     /// The beat in force at a position.

@@ -1,6 +1,6 @@
 //! Finds the beats of a run, one event at a time.
 
-use super::{Beat, Subject, event, message_of};
+use super::{Beat, Performed, Subject, event, message_of};
 use crate::views::merkle::Exchange;
 use crate::views::rebalancing;
 use ringside_core::{Change, Kind, NodeId, Note, RequestId, Span, Time, Wake};
@@ -35,6 +35,8 @@ pub(super) struct Reader {
     change: Option<(Subject, u32)>,
     /// When a workload last sent a request.
     loaded: Option<Time>,
+    /// The position of a violation, which is a beat whatever its event is.
+    violation: Option<u64>,
 }
 
 impl Reader {
@@ -51,7 +53,13 @@ impl Reader {
             suspected: false,
             change: None,
             loaded: None,
+            violation: None,
         }
+    }
+
+    /// A reader at the beginning that knows of a violation.
+    pub(super) fn again(&self, setup: &Setup, violation: u64) -> Self {
+        Self { violation: Some(violation), ..Self::new(setup, self.scripted) }
     }
 
     /// Whether there is a next event whose beat no later event can change. Hints and exchanges are only narrated if they
@@ -76,7 +84,9 @@ impl Reader {
             say = step.filter(|step| {
                 self.scripted && steps.get(*step as usize).is_some_and(|step| step.say.is_some())
             });
-            let subject = self.action(trace, event, act, *request);
+            let times_race = matches!(act, Act::Link(_) | Act::Heal)
+                && Performed::race_until(recording, self.position).is_some();
+            let subject = if times_race { None } else { self.action(trace, event, act, *request) };
             change.or(subject).or(say.map(|_| self.last.subject))
         } else {
             let free = self.position > self.busy_until;
@@ -85,7 +95,8 @@ impl Reader {
                 .or_else(|| self.episode(trace, event))
                 .or(suspicion.filter(|_| free))
                 .or_else(|| self.background(trace, event))
-        }?;
+        };
+        let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
         let watches = self.silent.as_ref().is_some_and(|(node, _)| subject == Subject::Suspicion(*node));
         self.last = Beat { position: self.position, subject, say, watches };
         Some(self.last)

@@ -1,9 +1,8 @@
 //! The caption of a request: how far it has come, and what it has left behind.
 
 use crate::narrate::Sentence;
-use crate::part::Part;
 use crate::quorum::{Progress, Slot};
-use crate::{View, text, verdict};
+use crate::{View, text};
 use ringside_core::{Kind, Level, Message, NodeId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
@@ -32,7 +31,7 @@ pub(super) fn caption(view: &View<'_>, op: &Op) -> Sentence {
     }
 }
 
-fn asked(op: &Op) -> String {
+pub(crate) fn asked(op: &Op) -> String {
     let (client, key) = (text::client_first(&op.client), text::brief(op.key.as_str()));
     match &op.kind {
         OpKind::Put(value) => format!("{client} puts {key} = {}.", text::brief(value.as_str())),
@@ -99,13 +98,13 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd) -> Sentence {
     Sentence::new(lead, met(view, op, end)).and(&others)
 }
 
+/// The values in an answer, each short enough for a caption.
+pub(super) fn returned(end: &OpEnd) -> Vec<String> {
+    end.returned.iter().flat_map(|found| found.values()).map(|value| text::brief(value.as_str())).collect()
+}
+
 fn read(view: &View<'_>, op: &Op, end: &OpEnd) -> Sentence {
-    let values: Vec<String> = end
-        .returned
-        .iter()
-        .flat_map(|found| found.values())
-        .map(|value| text::brief(value.as_str()))
-        .collect();
+    let values = returned(end);
     if values.len() > 1 {
         let listed =
             if values.len() > 3 { String::new() } else { format!(": {}", text::list(values.clone())) };
@@ -114,7 +113,7 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd) -> Sentence {
             "No version vector covers another. Put a merged value to resolve them.",
         );
     }
-    let stale = Part::of(view).and_then(|part| part.put).is_some_and(|put| !verdict::saw(view, put, end));
+    let stale = view.recording.missed_write(op).is_some();
     let lead =
         format!("{} returned {}.", if stale { "Stale read: the get" } else { "The get" }, text::list(values));
     let repairing = receivers(view, op, Kind::Repair, |fate| fate.is_none());
@@ -145,7 +144,12 @@ fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
 }
 
 /// The receivers of the request's messages of one kind whose fate so far is as wanted.
-fn receivers(view: &View<'_>, op: &Op, kind: Kind, wanted: fn(Option<Fate>) -> bool) -> Vec<NodeId> {
+pub(super) fn receivers(
+    view: &View<'_>,
+    op: &Op,
+    kind: Kind,
+    wanted: fn(Option<Fate>) -> bool,
+) -> Vec<NodeId> {
     let sent =
         op.sent.iter().map(|id| view.trace().message(*id)).filter(|message| message.sent_at <= view.position);
     let mut nodes = Vec::new();

@@ -1,11 +1,12 @@
 //! One moment of a story: the run, and the subject that every picture and caption of that moment is about.
 
+use super::path::Phase;
 use super::reader::request_of;
-use super::{Beat, Story, Subject, event, message_of};
+use super::{Beat, Story, Subject, Waypoint, event, message_of};
 use crate::versions::{Standing, Versions};
 use crate::views::merkle::Exchange;
-use crate::{StageView, View};
-use ringside_core::{Key, Kind, Message};
+use crate::{Selection, StageView, View};
+use ringside_core::{Key, Kind, Message, RequestId};
 use ringside_sim::lesson::{Spot, Stop, Way};
 use ringside_sim::{Act, Event, Op, What};
 
@@ -17,6 +18,8 @@ pub struct Scene<'a> {
     pub(crate) beat: Beat,
     /// Whether the caption is that of the last event, however small.
     pub(crate) exact: bool,
+    /// The phase of a request that a step has led to.
+    pub(super) phase: Option<(RequestId, Phase)>,
 }
 
 impl Story {
@@ -47,7 +50,35 @@ impl Story {
         let mut selection = view.selection.clone();
         selection.key = own.filter(|_| selection.key.is_none() && !taught).or_else(|| view.key()).cloned();
         selection.request = op.or_else(|| view.op()).map(|op| op.request);
-        look(&Scene { view: View { selection: &selection, ..*view }, story: self, beat, exact })
+        look(&Scene { view: View { selection: &selection, ..*view }, story: self, beat, exact, phase: None })
+    }
+
+    /// Looks at the place that a step has led to. `view` is that of its moment.
+    pub fn show_step<T>(&self, view: &View<'_>, step: Waypoint, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        let Some((op, phase)) =
+            step.phase.and_then(|(request, phase)| Some((view.trace().op(request)?, phase)))
+        else {
+            return self.show(view, false, look);
+        };
+        let early = phase.precedes_request();
+        let selection = Selection {
+            request: Some(op.request),
+            key: Some(op.key.clone()),
+            asked: view.selection.asked || phase == Phase::Asks,
+            node: if early { Some(op.via) } else { view.selection.node },
+            ..view.selection.clone()
+        };
+        // An author's text for the step is shown once that has happened.
+        let say = self.at(op.start_at).say.filter(|_| phase == Phase::FanOut);
+        let subject = if early { Subject::Cluster } else { Subject::Request(op.request) };
+        let beat = Beat { position: view.position, subject, say, watches: false };
+        look(&Scene {
+            view: View { selection: &selection, ..*view },
+            story: self,
+            beat,
+            exact: false,
+            phase: step.phase,
+        })
     }
 }
 
@@ -64,6 +95,12 @@ impl<'a> Scene<'a> {
         self.beat
     }
 
+    /// A number that tells apart the steps along a request's path, if a step has led here.
+    #[must_use]
+    pub fn step(&self) -> Option<u8> {
+        self.phase.map(|(_, phase)| phase as u8)
+    }
+
     /// The view that shows the subject best. At a stop of a lesson, it is the view of what the step has led to.
     #[must_use]
     pub fn best_view(&self) -> StageView {
@@ -78,6 +115,7 @@ impl<'a> Scene<'a> {
         }
         let (home, stop) = (StageView::home(view.setup()), stop_at(view));
         match self.beat.subject {
+            _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
             _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,
             Subject::Exchange(_) => StageView::MERKLE,
             Subject::Suspicion(_) => StageView::GOSSIP,

@@ -45,6 +45,10 @@ pub enum Experiment {
     Repair,
     /// Has a new node join.
     AddNode,
+    /// Reads right after a write, with the worst timing.
+    Race,
+    /// Partitions the network so that a write and a read both count fallbacks, and miss each other.
+    Fallback,
 }
 
 /// A node in a drawing: its centre and its radius.
@@ -288,6 +292,24 @@ impl Experiment {
             Self::Heal => "Heal",
             Self::Repair => "Repair a stale replica",
             Self::AddNode => "Add a node",
+            Self::Race => "Read right after a write",
+            Self::Fallback => "Show a fallback",
+        }
+    }
+
+    /// The mechanisms that it shows.
+    #[must_use]
+    pub const fn mechanisms(self) -> &'static str {
+        match self {
+            Self::Put => "replication",
+            Self::Crash => "gossip, hinted handoff",
+            Self::Restart => "hinted handoff",
+            Self::Split => "CAP, sloppy quorum",
+            Self::Heal => "vector clocks, siblings",
+            Self::Repair => "Merkle anti-entropy",
+            Self::AddNode => "consistent hashing",
+            Self::Race => "quorum overlap, read repair",
+            Self::Fallback => "sloppy quorum",
         }
     }
 }

@@ -7,7 +7,7 @@
 use super::Evidence;
 use crate::causality::{WriteId, Writes};
 use crate::setup::Setup;
-use crate::trace::{Op, OpEnd, OpOutcome, Trace};
+use crate::trace::{Op, OpEnd, OpKind, OpOutcome, Trace};
 use ringside_core::{Key, Note, RequestId, Siblings, Version, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -74,9 +74,14 @@ impl<'a> History<'a> {
 
     pub(super) fn of(setup: &'a Setup, trace: &'a Trace, position: u64) -> Self {
         let begun = |op: &&Op| op.start_at <= position;
-        let ops: Vec<&Op> = trace.ops.iter().filter(begun).collect();
+        Self::of_some(setup, trace, position, trace.ops.iter().filter(begun).collect())
+    }
+
+    /// For some of the operations that had begun, with all deletes of their keys.
+    pub(super) fn of_some(setup: &'a Setup, trace: &'a Trace, position: u64, ops: Vec<&'a Op>) -> Self {
         let mut collected: BTreeMap<&Key, BTreeMap<RequestId, (u64, &Op)>> = BTreeMap::new();
-        for (at, key, versions) in collections_in(trace, position) {
+        let searched = if ops.iter().any(|op| op.kind == OpKind::Delete) { position } else { 0 };
+        for (at, key, versions) in collections_in(trace, searched) {
             let deletes = versions.versions().iter().filter_map(|version| trace.op(version.request));
             for delete in deletes {
                 collected.entry(key).or_default().entry(delete.request).or_insert((at, delete));

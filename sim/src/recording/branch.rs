@@ -50,7 +50,7 @@ impl Recording {
 
     /// The run with other acts by hand, run on to `position`. The acts before `same` are unchanged, so the new run
     /// continues from the last checkpoint up to there.
-    fn with_other_acts(&self, acts: Vec<Placed>, same: u64, position: u64) -> Self {
+    pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64, position: u64) -> Self {
         let mut recording =
             self.begun(&acts, same).unwrap_or_else(|| Self::with_acts(Arc::clone(&self.scenario), acts));
         recording.run_on(position.saturating_sub(recording.len()));

@@ -20,6 +20,18 @@ pub(super) fn cluster(item: &Item<'_>, setup: &mut Setup, joiners: &[Item<'_>]) 
     if let Some(store) = preset {
         store.apply(setup);
     }
+    storage(&table, setup)?;
+    let mut change = ConfigChange::read(&table)?;
+    if preset == Some(Store::Cassandra) && !table.get("n").is_some_and(|item| item.is_table()) {
+        change.n = Some(in_each_datacenter(&table, change.n.unwrap_or(setup.config.n), setup)?);
+    }
+    check(&table, &change, &setup.config)?;
+    setup.config = fixed(&table, change.apply(&setup.config))?;
+    copies(&table, setup)
+}
+
+/// Reads how keys are placed, and when they are synced.
+pub(super) fn storage(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     if let Some(item) = table.get("vnodes") {
         // A preset's fixed partitions would ignore this explicit key.
         setup.placement = Placement::Random;
@@ -31,13 +43,7 @@ pub(super) fn cluster(item: &Item<'_>, setup: &mut Setup, joiners: &[Item<'_>]) 
     if let Some(item) = table.get("sync") {
         setup.sync = sync(&item)?;
     }
-    let mut change = ConfigChange::read(&table)?;
-    if preset == Some(Store::Cassandra) && !table.get("n").is_some_and(|item| item.is_table()) {
-        change.n = Some(in_each_datacenter(&table, change.n.unwrap_or(setup.config.n), setup)?);
-    }
-    check(&table, &change, &setup.config)?;
-    setup.config = fixed(&table, change.apply(&setup.config))?;
-    copies(&table, setup)
+    Ok(())
 }
 
 /// N, where one replication factor applies to each datacenter.
@@ -52,7 +58,7 @@ fn in_each_datacenter(table: &Table<'_>, factor: u32, setup: &Setup) -> Read<u32
 }
 
 /// Gives each datacenter its copies: as `n` says, or as even shares of it.
-fn copies(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
+pub(super) fn copies(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     let Some(item) = table.get("n").filter(Item::is_table) else {
         let shares = ring::Centre::share(setup.config.n, setup.centres.iter().map(|_| Vec::new()));
         for (centre, share) in setup.centres.iter_mut().zip(shares) {
@@ -100,7 +106,7 @@ pub(super) fn check_copies(set: &Table<'_>, setup: &Setup) -> Read<()> {
 }
 
 /// Reads the settings that no step can change into `config`.
-fn fixed(table: &Table<'_>, mut config: Config) -> Read<Config> {
+pub(super) fn fixed(table: &Table<'_>, mut config: Config) -> Read<Config> {
     if let Some(item) = table.get("versions") {
         config.versions = read_word(&item)?;
     }

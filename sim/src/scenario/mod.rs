@@ -19,10 +19,12 @@ mod step;
 mod tests;
 mod topology;
 mod typing;
+mod versus;
 mod write;
 
 pub use crate::spelling::{ScenarioError, delay::delay, value::span};
 pub use builtin::{BUILTIN, builtin};
+pub use versus::Versus;
 pub(crate) use {action::MAX_COUNT, expect::MAX_EXPECTATIONS, fault::MAX_FACTOR, step::MAX_STEPS};
 
 use crate::act::Act;

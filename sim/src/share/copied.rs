@@ -27,6 +27,14 @@ pub fn fragment(text: &str) -> String {
     inside.replace("&amp;", "&").replace('?', "&")
 }
 
+/// The value of a part such as `&versus=r=2%20w=2`, whose spaces and quotes count.
+#[must_use]
+pub fn value(text: &str, name: &str) -> Option<String> {
+    let mut parts = text.split(['&', '?']).map(|part| part.trim_start_matches("amp;"));
+    let value = parts.find_map(|part| part.strip_prefix(name)?.strip_prefix('='))?;
+    Some(unescaped(value.trim_end_matches(['.', ')', ']', '>', '”'])))
+}
+
 /// White space, invisible characters, and quotes of all kinds.
 fn is_foreign(letter: char) -> bool {
     letter.is_whitespace()

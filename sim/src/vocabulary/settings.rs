@@ -72,6 +72,15 @@ macro_rules! settings {
                 change
             }
 
+            /// This change followed by another one.
+            pub(crate) fn then(&self, later: &Self) -> Self {
+                let mut both = Self { $($field: later.$field.or(self.$field),)+ ..self.clone() };
+                $($(if later.$field.is_some() || later.$level.is_some() {
+                    (both.$field, both.$level) = (later.$field, later.$level);
+                })?)+
+                both
+            }
+
             /// The settings with the new values, whether they fit together or not.
             pub(crate) fn replace(&self, config: &Config) -> Config {
                 let mut new = Config { $($field: self.$field.unwrap_or(config.$field),)+ ..config.clone() };
@@ -325,6 +334,14 @@ impl ConfigChange {
             }
         }
         Ok(change)
+    }
+
+    /// The smallest change that leads from some settings to others.
+    #[must_use]
+    pub fn between(from: &Config, to: &Config) -> Self {
+        let (from, to) = (Self::to(from), Self::to(to));
+        let differs = SETTINGS.iter().filter(|setting| setting.only(&from) != setting.only(&to));
+        differs.fold(Self::default(), |change, setting| change.then(&setting.only(&to)))
     }
 
     /// Whether it sets a level.

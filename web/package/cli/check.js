@@ -105,6 +105,7 @@ function checkOption(source, name, value) {
   const cluster = Cluster.open(source, name === "seed" ? value : undefined);
   try {
     if (name === "at") cluster.headFor(value);
+    if (name === "versus") cluster.compare(value);
     if (name === "view") cluster.picture(640, 400, value, undefined, false);
     if (name === "step") {
       while (!cluster.lookAhead());

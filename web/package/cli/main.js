@@ -16,6 +16,7 @@ Usage: ringside-player COMMAND
   render FILE    draws a moment of a scenario as an SVG
     --at TIME      the moment, such as 120ms; by default one that suits the view
     --view VIEW    such as ring, merkle or spacetime
+    --versus TEXT  beside the run, the same steps under other settings, such as "r=2 w=2"
     --theme NAME   light or dark; by default one file for both
     --size SIZE    in pixels, such as 640x480
     --out FILE     by default standard output

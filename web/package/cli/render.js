@@ -8,8 +8,8 @@ import { locate, messageOf, readArguments, readBytes } from "./input.js";
 
 /** @param {string[]} args */
 export async function render(args) {
-  const { options, paths } = readArguments(args, ["at", "view", "theme", "size", "out"]);
-  const { at, view, theme, size, out = "-" } = options;
+  const { options, paths } = readArguments(args, ["at", "view", "versus", "theme", "size", "out"]);
+  const { at, view, versus, theme, size, out = "-" } = options;
   if (paths.length !== 1) throw new Error("render needs one FILE: a scenario, or - for standard input");
   if (theme && theme !== "light" && theme !== "dark") throw new Error(`--theme ${theme} is neither light nor dark`);
   if (!["", ".svg"].includes(extname(out).toLowerCase())) {
@@ -17,7 +17,7 @@ export async function render(args) {
   }
   const [width, height] = size ? readSize(size) : [];
   await init();
-  const svg = (await open(paths[0])).render(at, view, theme ? theme === "dark" : undefined, width, height);
+  const svg = (await open(paths[0])).render(at, view, theme ? theme === "dark" : undefined, width, height, versus);
   if (out === "-") process.stdout.write(svg);
   else writeFileSync(out, svg);
 }

@@ -12,6 +12,8 @@ export interface RingsidePlayerAttributes {
   step?: number | string;
   seed?: number | string;
   view?: View | "both";
+  /** Beside the run, the same steps with these keys of `[cluster]` changed, such as `r=2 w=2`. */
+  versus?: string;
   controls?: "transport" | "full" | "sliders" | "lesson" | "none";
   theme?: "auto" | "light" | "dark";
   palette?: "wong" | "tol";

@@ -244,6 +244,14 @@ impl Class {
         self.0.check_ahead().is_some()
     }
 
+    /// Shows the latest story beside the same steps under other settings: `compare("r=2 w=2")`.
+    ///
+    /// # Errors
+    /// A mistake in them, or why the story cannot be compared.
+    pub fn compare(&mut self, versus: JsValue) -> Thrown<()> {
+        self.0.compare(&text(&versus)?).map_err(thrown)
+    }
+
     /// Makes playback pause at the stops of the scenario's lesson.
     ///
     /// # Errors

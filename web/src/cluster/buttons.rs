@@ -18,7 +18,7 @@ const KEY: &str = "cart";
 impl Cluster {
     /// The buttons for a room of this size, as an element that lies on the picture; empty in views without buttons.
     pub(crate) fn buttons(&self, room: Size, view: Option<&str>, without_nodes: bool) -> String {
-        if self.shown(view) != Ok(StageView::DATACENTERS) {
+        if self.shown(view) != Ok(StageView::DATACENTERS) || self.session.comparison().is_some() {
             return String::new();
         }
         let size = Board::for_sites(room).size;

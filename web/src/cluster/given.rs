@@ -16,6 +16,8 @@ pub(super) struct Opened {
     pub(super) acts: Vec<Placed>,
     /// The place in the run to begin at.
     pub(super) place: Option<Place>,
+    /// The settings to compare it with.
+    pub(super) versus: Option<String>,
 }
 
 /// The top-level keys of a scenario file. Every other setting belongs to `[cluster]`.
@@ -42,24 +44,24 @@ pub(super) fn open(given: &str) -> Result<Opened, String> {
 }
 
 fn by_itself(scenario: Scenario) -> Opened {
-    Opened { name: None, scenario, acts: Vec::new(), place: None }
+    Opened { name: None, scenario, acts: Vec::new(), place: None, versus: None }
 }
 
 fn linked(fragment: &str) -> Result<Opened, String> {
-    let Route { scenario: name, link, at, notice, .. } = Route::parse(fragment);
+    let Route { scenario: name, link, at, versus, notice, .. } = Route::parse(fragment);
     if let Some(notice) = notice {
         return Err(notice);
     }
     let place = at.map(Place::Moment);
     if let Some(link) = link {
         let place = place.or(link.place);
-        return Ok(Opened { name: link.name, scenario: link.scenario, acts: link.acts, place });
+        return Ok(Opened { name: link.name, scenario: link.scenario, acts: link.acts, place, versus });
     }
     let name = name.ok_or("a link begins with #v1. or with #s= and the name of a scenario")?;
     let scenario = scenarios::open(&name).ok_or_else(|| {
         format!("there is no built-in scenario \"{}\"; the page lists them", text::clipped(&name, 40))
     })?;
-    Ok(Opened { name: Some(name), scenario, acts: Vec::new(), place })
+    Ok(Opened { name: Some(name), scenario, acts: Vec::new(), place, versus })
 }
 
 /// The text of a scenario file with these settings.

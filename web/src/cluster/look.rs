@@ -3,6 +3,7 @@
 use super::Cluster;
 
 use ringside_scene::board::Board;
+use ringside_scene::compare::Pair;
 use ringside_scene::mark::{Anchor, Ink, Lettering, Mark, Point};
 use ringside_scene::narrate::Sentence;
 
@@ -28,6 +29,9 @@ impl Cluster {
     pub(super) fn shown(&self, asked: Option<&str>) -> Result<StageView, String> {
         let asked =
             asked.map(|name| if name == "both" { Ok(StageView::RING) } else { named(name) }).transpose()?;
+        if let Some(shown) = self.session.pair(|pair| asked.unwrap_or_else(|| pair.best_view())) {
+            return Ok(shown);
+        }
         Ok(self.scene(|scene| match asked {
             Some(view) if asked != self.awaited || view.empty(scene).is_none() => view,
             _ if self.is_tuned() => StageView::QUORUM,
@@ -49,7 +53,16 @@ impl Cluster {
         let shown = self.shown(view)?;
         let drawn =
             |picture, height| self.scene(|scene| element(scene, picture, Size { height, ..room }, palette));
-        let inside = if view == Some("both") {
+        let compared = self.session.pair(|pair| {
+            (
+                svg::element(&pair.marks(shown, room), room, "board comparison", colours(palette)),
+                pair.describe(shown),
+            )
+        });
+        let (compared, lines) = compared.unzip();
+        let inside = if let Some(compared) = compared {
+            compared
+        } else if view == Some("both") {
             let half = room.height / 2.0;
             let (ring, diagram) = (drawn(StageView::RING, half), drawn(StageView::SEQUENCE, half));
             format!("<svg height=\"50%\">{ring}</svg><svg y=\"50%\" height=\"50%\">{diagram}</svg>")
@@ -63,7 +76,8 @@ impl Cluster {
         let (title, class) =
             (svg::escape(title), if shown == StageView::DATACENTERS { " sites" } else { "" });
 
-        let described = svg::escape(&self.scene(|scene| shown.describe(scene)).join(" "));
+        let described =
+            svg::escape(&lines.unwrap_or_else(|| self.scene(|scene| shown.describe(scene))).join(" "));
         Ok(format!(
             "<svg class=\"figure live{class}\" width=\"100%\" height=\"100%\" role=\"img\"><title>{title}</title><desc>{described}</desc>{inside}</svg>"
         ))
@@ -71,6 +85,9 @@ impl Cluster {
 
     /// The words beside the picture, what just happened first: `{ lead, rest, setting, title }`.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
+        if let Some(Sentence { lead, rest }) = self.session.pair(|pair| pair.caption().clone()) {
+            return json!({ "lead": lead, "rest": rest, "setting": "", "title": self.title() });
+        }
         let shown = self.shown(view).ok().filter(|_| view.is_some() || self.is_tuned());
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
@@ -98,7 +115,8 @@ impl Cluster {
     /// There is no such view, or nothing to be seen in it yet.
     pub(crate) fn svg(&self, view: &str) -> Result<String, String> {
         let (picture, title) = (named(view)?, self.title());
-        self.session.view(&Selection::default(), |view| figure::of_view(view, picture, title))
+        let alone = || self.session.view(&Selection::default(), |view| figure::of_view(view, picture, title));
+        self.session.pair(|pair| figure::of_pair(pair, picture, Pair::SIZE, None)).map_or_else(alone, Ok)
     }
 
     /// The title of the scenario.
@@ -120,9 +138,13 @@ fn named(name: &str) -> Result<StageView, String> {
     })
 }
 
-/// A view for a room. It has the colours of the document around it, unless the hues are not the default ones.
+/// Those of the document around the picture, unless the hues are not the default ones.
+fn colours(palette: Palette) -> Colours {
+    if palette.hues == Hues::default() { Colours::Variables } else { Colours::Of(palette) }
+}
+
+/// A view for a room.
 fn element(scene: &Scene<'_>, picture: StageView, room: Size, palette: Palette) -> String {
-    let colours = if palette.hues == Hues::default() { Colours::Variables } else { Colours::Of(palette) };
     let board = board(picture, room);
     let (marks, size) = if has_boards(picture) {
         Ok((picture.marks(scene, board.size), board.size))
@@ -138,7 +160,7 @@ fn element(scene: &Scene<'_>, picture: StageView, room: Size, palette: Palette) 
         ([0.0, 1.0].into_iter().zip(why.split(": ")).map(line).collect(), room)
     });
     let class = if has_boards(picture) { board.name } else { picture.name() };
-    svg::element(&marks, size, &format!("board {class}"), colours)
+    svg::element(&marks, size, &format!("board {class}"), colours(palette))
 }
 
 pub(super) fn board(picture: StageView, room: Size) -> &'static Board {

@@ -13,7 +13,7 @@ mod reader;
 mod tests;
 
 use crate::scenarios;
-use crate::state::Given;
+use crate::state::{Given, share};
 use given::Opened;
 use ringside_core::{Key, NodeId, Time};
 use ringside_player::Session;
@@ -58,14 +58,14 @@ impl Cluster {
     /// # Errors
     /// What is wrong with it, in the words of the command line.
     pub(crate) fn open(given: &str, seed: Option<&str>) -> Result<Self, String> {
-        let Opened { name, mut scenario, acts, place } = given::open(given)?;
+        let Opened { name, mut scenario, acts, place, versus } = given::open(given)?;
         if let Some(seed) = seed {
             let number = seed.parse().ok().filter(|seed| *seed <= i64::MAX.unsigned_abs());
             scenario.setup.seed = number.ok_or_else(|| {
                 format!("seed {} is not a whole number from 0 to {}", text::clipped(seed, 40), i64::MAX)
             })?;
         }
-        Ok(Self {
+        let mut cluster = Self {
             name,
             session: Session::scripted(scenario, acts),
             destination: place,
@@ -75,7 +75,35 @@ impl Cluster {
             tuned: None,
             answers: Given::default(),
             violations: RefCell::default(),
-        })
+        };
+        versus.map_or(Ok(()), |versus| cluster.compare(&versus)).map(|()| cluster)
+    }
+
+    /// Shows the latest story beside the same steps under other settings, such as `r=2 w=2`.
+    ///
+    /// # Errors
+    /// A mistake in them, or why the story cannot be compared.
+    pub(crate) fn compare(&mut self, versus: &str) -> Result<(), String> {
+        while self.name.as_deref() == Some(scenarios::FIRST)
+            && self.session.last_step().is_none()
+            && !self.look_ahead()
+        {}
+        self.session.compare(self.origin(), Some(versus))
+    }
+
+    fn origin(&self) -> u64 {
+        scenarios::origin(self.name.as_deref(), &self.session)
+    }
+
+    /// Makes a change to the run. A comparison then goes on with the new story.
+    fn still_comparing<T>(
+        &mut self,
+        change: impl FnOnce(&mut Self) -> Result<T, String>,
+    ) -> Result<T, String> {
+        let versus = self.session.comparison().map(|comparison| comparison.versus().to_string());
+        self.session.end_comparison();
+        let result = change(self);
+        versus.map_or(Ok(()), |versus| self.compare(&versus)).and(result)
     }
 
     /// The state of the run: `{ position, events, at_ms, playing }`.
@@ -138,7 +166,8 @@ impl Cluster {
     /// Goes to the moment that the figure of this view shows, unless the clock has another destination. A lesson stays at
     /// its beginning.
     pub(crate) fn go_to_figure(&mut self, view: Option<&str>) {
-        if self.destination.is_none() && !self.session.is_seeking() && self.session.lesson().is_none() {
+        let is_placed = self.destination.is_some() || self.session.comparison().is_some();
+        if !is_placed && !self.session.is_seeking() && self.session.lesson().is_none() {
             let view = view.and_then(|name| StageView::named(if name == "both" { "ring" } else { name }));
             self.session.go_to_figure(view);
             self.still = Some((self.session.generation(), self.session.position()));
@@ -209,8 +238,7 @@ impl Cluster {
     /// Carries out these acts here and now. A setup other than the run's has one more machine.
     fn carry_out(&mut self, acts: Vec<Act>, setup: Option<Setup>) -> Result<Option<String>, String> {
         let id = if let [Act::Operation(operation)] = &acts[..] { Some(operation.id.clone()) } else { None };
-        self.session.apply(acts, setup)?;
-        Ok(id)
+        self.still_comparing(|cluster| cluster.session.apply(acts, setup)).map(|()| id)
     }
 
     /// The settings in force, by the keys of `[cluster]`.
@@ -257,7 +285,7 @@ impl Cluster {
             place: Some(self.session.place()),
             view: None,
         };
-        link.to_text_with(scenarios::open)
+        link.to_text_with(scenarios::open) + &share::versus(&self.session)
     }
 
     /// The fingerprint of what has happened: 16 hex digits, at the end of a run those of `ringside digest`.

@@ -43,7 +43,7 @@ impl Cluster {
     /// The nodes that a reader can click, each with its disc in a room of this size if the view has one.
     pub(crate) fn nodes(&self, mut room: Size, asked: Option<&str>) -> Result<Vec<Json>, String> {
         let (shown, selects) = (self.shown(asked)?, self.session.lesson().is_some());
-        if selects && self.to_select().is_none() {
+        if selects && self.to_select().is_none() || self.session.comparison().is_some() {
             return Ok(Vec::new());
         }
         if asked == Some("both") {
@@ -91,7 +91,12 @@ impl Cluster {
     /// Returns whether the run has changed.
     pub(crate) fn perform(&mut self, gesture: &[&str], still: bool) -> Result<bool, String> {
         let before = self.session.generation();
-        if let ["drag", name, to] = *gesture {
+        if let [way @ ("forward" | "backward")] = *gesture {
+            self.session.step_story(way == "forward", self.origin());
+            self.tuned = None;
+        } else if self.session.comparison().is_some() {
+            return self.perform_compared(gesture);
+        } else if let ["drag", name, to] = *gesture {
             self.session.pause();
             self.session.preview_quorum(quorum(name).zip(to.parse().ok()));
             self.tuned = Some((before, self.session.position()));
@@ -106,6 +111,16 @@ impl Cluster {
             self.tuned = tunes.then(|| (self.session.generation(), self.session.position()));
         }
         Ok(self.session.generation() != before)
+    }
+
+    /// Sliders act on the right side of a comparison, and other gestures on the story of both.
+    fn perform_compared(&mut self, gesture: &[&str]) -> Result<bool, String> {
+        match *gesture {
+            ["drag", name, to] => self.session.preview_quorum(quorum(name).zip(to.parse().ok())),
+            ["slider", ..] => self.act(gesture)?,
+            _ => self.still_comparing(|cluster| cluster.act(gesture))?,
+        }
+        Ok(gesture.first() != Some(&"drag"))
     }
 
     fn act(&mut self, gesture: &[&str]) -> Result<(), String> {

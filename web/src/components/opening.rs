@@ -79,6 +79,7 @@ struct Opening {
     acts: Vec<Placed>,
     place: Option<Place>,
     look: Look,
+    versus: Option<String>,
     notice: Option<String>,
     /// The speed of the clock; `None` for the usual one.
     speed: Option<Speed>,
@@ -91,7 +92,7 @@ impl Opening {
 
     /// Opens what a link asks for. Where that fails, it opens something else and says so in the notice.
     fn asked(fragment: &str) -> Self {
-        let Route { scenario, link, at, depth, view, mut notice } = Route::parse(fragment);
+        let Route { scenario, link, at, depth, view, versus, mut notice } = Route::parse(fragment);
         let (speed, look) = (None, Look::named(depth, view.as_deref()));
         if let Some(name) = view.filter(|_| look.view.is_none() && !look.guarantees) {
             notice.get_or_insert(format!(
@@ -103,7 +104,7 @@ impl Opening {
         let place = at.map(Place::Moment);
         if let Some(link) = link {
             let Link { name, scenario, acts, place: carried, view: _ } = *link;
-            return Self { name, scenario, acts, place: place.or(carried), look, notice, speed };
+            return Self { name, scenario, acts, place: place.or(carried), look, versus, notice, speed };
         }
         let named = scenario.as_deref().unwrap_or(scenarios::FIRST);
         let (name, scenario) = match scenarios::open(named) {
@@ -113,7 +114,7 @@ impl Opening {
                 ("sandbox", scenarios::open("sandbox").unwrap_or_else(scenarios::empty))
             }
         };
-        Self { name: Some(name.to_owned()), scenario, acts: Vec::new(), place, look, notice, speed }
+        Self { name: Some(name.to_owned()), scenario, acts: Vec::new(), place, look, versus, notice, speed }
     }
 
     /// The run of a kept visit. Where this release cannot open it, such as one from before a scenario was changed, the page
@@ -147,13 +148,20 @@ impl Opening {
     /// Once its scenario is open, goes to the moment that the link asks for and shows the notice.
     fn finish(&self, session: &mut Session) {
         entitle(&session.recording().scenario().title);
-        match self.place {
+        let go = |session: &mut Session| match self.place {
             Some(Place::Moment(at)) => session.go_to_time(at),
             Some(Place::Event(position)) => session.go_to_event(position),
-            None if self.name.as_deref() == Some(scenarios::FIRST) => {
+            None if self.name.as_deref() == Some(scenarios::FIRST) && session.comparison().is_none() => {
                 session.play_last_step(media(STILL) || self.notice.is_some());
             }
             None => {}
+        };
+        go(session);
+        if let Some(versus) = &self.versus {
+            Handle::compare_now(session, scenarios::origin(self.name.as_deref(), session), Some(versus));
+            if session.comparison().is_some() {
+                go(session);
+            }
         }
         session.set_speed(self.speed);
         if let Some(notice) = &self.notice {

@@ -73,7 +73,29 @@ impl Page {
 
     /// The view on the stage: the visitor's pick, or else that of the story.
     pub(crate) fn view(&self) -> StageView {
-        self.ui.view.unwrap_or_else(|| self.with_scene(|scene| scene.best_view()))
+        let compared = || self.session().pair(|pair| pair.best_view());
+        self.ui.view.or_else(compared).unwrap_or_else(|| self.with_scene(|scene| scene.best_view()))
+    }
+
+    /// Whether the stage shows a comparison.
+    pub(crate) fn compares(&self) -> bool {
+        self.session().comparison().is_some()
+    }
+
+    /// Whether steps go by exact events, as in the workbench, instead of following the story.
+    pub(crate) fn steps_by_events(&self) -> bool {
+        self.mode() == Mode::Workbench && !self.compares()
+    }
+
+    /// One step. A `large` one by events takes the next larger unit.
+    pub(crate) fn step(&self, forward: bool, large: bool) {
+        let (by_events, origin) = (self.steps_by_events(), self.origin());
+        let unit = if large { self.ui.unit.larger() } else { self.ui.unit };
+        self.handle.change(|session| match (by_events, forward) {
+            (true, true) => session.step_forward(unit),
+            (true, false) => session.step_back(unit),
+            (false, _) => session.step_story(forward, origin),
+        });
     }
 
     /// The layout of the page.
@@ -93,7 +115,7 @@ impl Page {
 
     /// The position at which the timeline begins.
     pub(crate) fn origin(&self) -> u64 {
-        self.is_preloaded().then(|| self.session().last_step()).flatten().unwrap_or(0)
+        scenarios::origin(self.ui.scenario.as_deref(), &self.session())
     }
 
     /// Selects a thing; with a message also its request.

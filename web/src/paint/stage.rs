@@ -4,7 +4,8 @@ use super::glide::Glide;
 use super::surface::Surface;
 use crate::handle::Handle;
 use ringside_core::{Time, hash};
-use ringside_scene::{Palette, Scene, Selection, StageView};
+use ringside_scene::compare::Pair;
+use ringside_scene::{Mark, Palette, Scene, Selection, Size, StageView};
 use ringside_sim::lesson::Spot;
 use std::cell::{Cell, RefCell};
 use std::fmt;
@@ -27,6 +28,20 @@ pub(crate) enum Layer {
     Position,
     /// Also every new moment.
     Moment,
+}
+
+impl Layer {
+    /// Of both sides of a comparison if there is one, else of the scene.
+    fn marks(self, view: StageView, scene: &Scene<'_>, pair: Option<&Pair<'_>>, size: Size) -> Vec<Mark> {
+        match (self, pair) {
+            (Self::Ring, Some(pair)) => pair.base(view, size),
+            (Self::Position, Some(pair)) => pair.still(view, size),
+            (Self::Moment, Some(pair)) => pair.moving(view, size),
+            (Self::Ring, None) => view.base(scene, size),
+            (Self::Position, None) => view.still(scene, size).marks,
+            (Self::Moment, None) => view.moving(scene, size).marks,
+        }
+    }
 }
 
 /// Everything that the frame loop needs.
@@ -56,6 +71,8 @@ struct Drawn {
     view: StageView,
     /// What is being narrated.
     beat: Option<ringside_scene::Beat>,
+    /// Several steps along a request's path may share a moment.
+    step: Option<u8>,
     shape: u64,
     len: u64,
     position: u64,
@@ -63,16 +80,34 @@ struct Drawn {
     selected: u64,
     dressed: u64,
     previewed: Option<(ringside_player::Quorum, u32)>,
+    /// In a comparison: its revision, and the shape, position and time of its right side.
+    compared: Option<[u64; 4]>,
 }
 
 impl Drawn {
     /// Only what a layer depends on; the rest is set to 0, so that it makes no difference.
-    const fn of(self, layer: Layer) -> Self {
+    fn of(self, layer: Layer) -> Self {
+        let (beat, previewed, right) = (None, None, self.compared);
         match layer {
             Layer::Ring => {
-                Self { beat: None, len: 0, position: 0, now: 0, selected: 0, previewed: None, ..self }
+                let compared = right.map(|[revision, shape, ..]| [revision, shape, 0, 0]);
+                Self {
+                    beat,
+                    step: None,
+                    len: 0,
+                    position: 0,
+                    now: 0,
+                    selected: 0,
+                    previewed,
+                    compared,
+                    ..self
+                }
             }
-            Layer::Position => Self { now: 0, ..self },
+            Layer::Position => Self {
+                now: 0,
+                compared: right.map(|[revision, shape, position, _]| [revision, shape, position, 0]),
+                ..self
+            },
             Layer::Moment => self,
         }
     }
@@ -177,6 +212,7 @@ impl Stage {
                 generation: session.generation(),
                 view: self.picked.get().unwrap_or_else(|| scene.best_view()),
                 beat: Some(scene.beat()),
+                step: scene.step(),
                 shape: ringside_scene::ring::shape(scene.view()),
                 len: session.recording().len(),
                 position,
@@ -185,13 +221,34 @@ impl Stage {
                 selected: self.selected.get().wrapping_add(scene.view().key().map_or(0, hash::position)),
                 dressed: self.dressed.get(),
                 previewed: session.previewed(),
+                compared: None,
             };
-            self.paint(scene, drawn, if hurries { self.turn(&self.pictures.borrow(), tells) } else { None });
+            let turn = if hurries { self.turn(&self.pictures.borrow(), tells) } else { None };
+            let compared = session.pair(|pair| {
+                let [left, right] = pair.scenes().each_ref().map(Scene::view);
+                let revision = session.comparison_revision().unwrap_or(0);
+                let drawn = Drawn {
+                    view: self.picked.get().unwrap_or_else(|| pair.best_view()),
+                    beat: Some(pair.scenes()[0].beat()),
+                    position: left.position,
+                    compared: Some([
+                        revision,
+                        ringside_scene::ring::shape(right),
+                        right.position,
+                        right.now.as_micros(),
+                    ]),
+                    ..drawn
+                };
+                self.paint(scene, Some(pair), drawn, turn);
+            });
+            if compared.is_none() {
+                self.paint(scene, None, drawn, turn);
+            }
         });
     }
 
     /// Paints the canvases that are out of date, except those that wait for their turn.
-    fn paint(&self, scene: &Scene<'_>, drawn: Drawn, turn: Option<usize>) {
+    fn paint(&self, scene: &Scene<'_>, pair: Option<&Pair<'_>>, drawn: Drawn, turn: Option<usize>) {
         for (at, shown) in self.pictures.borrow().iter().enumerate() {
             let (room, view) = (shown.surface.size(), shown.fixed.unwrap_or(drawn.view));
             let wanted = Drawn { view, ..drawn.of(shown.layer) };
@@ -201,13 +258,9 @@ impl Stage {
             let stale = shown.drawn.get() != Some(wanted) && !waits;
             if (shown.surface.fit() || stale) && room.width >= 1.0 && room.height >= 1.0 {
                 shown.drawn.set(Some(wanted));
-                let (size, fit) = shown.fixed.is_none().then(|| view.fit(room)).unzip();
-                let size = size.unwrap_or(room);
-                let marks = match shown.layer {
-                    Layer::Ring => view.base(scene, size),
-                    Layer::Position => view.still(scene, size).marks,
-                    Layer::Moment => view.moving(scene, size).marks,
-                };
+                let pair = pair.filter(|_| shown.fixed.is_none());
+                let (size, fit) = (shown.fixed.is_none() && pair.is_none()).then(|| view.fit(room)).unzip();
+                let marks = shown.layer.marks(view, scene, pair, size.unwrap_or(room));
                 shown.surface.paint(&marks, fit, &self.palette.get(), self.forced.get());
             }
         }
@@ -233,6 +286,9 @@ impl Stage {
         let session = self.handle.read();
         let (position, now) = (session.position(), session.now());
         let trace = session.recording().trace();
+        if session.comparison().is_some() {
+            return (position, now);
+        }
         if self.still.get() {
             // While playing, the picture jumps from event to event; once stopped, it shows the exact moment.
             let event = trace.time_of(position).as_micros() as f64;

@@ -86,7 +86,12 @@ impl Embedded {
 
     /// The built-in scenario and the moment, if the fragment holds nothing else.
     fn named(&self) -> Option<(&str, Option<&str>)> {
-        let (name, rest) = self.fragment.strip_prefix("#s=")?.split_once('&').unzip();
+        let (name, rest) = self
+            .fragment
+            .strip_prefix("#s=")
+            .filter(|rest| !rest.contains("&versus="))?
+            .split_once('&')
+            .unzip();
         let name = name.or_else(|| self.fragment.strip_prefix("#s="))?;
         Some((name, rest.and_then(|rest: &str| rest.strip_prefix("at="))))
     }

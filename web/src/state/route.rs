@@ -1,4 +1,5 @@
-//! The contents of a link's fragment: `#s=<name>`, optionally `&at=120ms`, `&stage=story` and `&view=merkle`; or a share link, `#v1.…`.
+//! The contents of a link's fragment: `#s=<name>`, optionally `&at=120ms`, `&stage=story`, `&view=merkle` and `&versus=r=2+w=2`;
+//! or a share link, `#v1.…`.
 
 use super::{Depth, Ui};
 use crate::scenarios;
@@ -20,6 +21,8 @@ pub(crate) struct Route {
     pub(crate) depth: Depth,
     /// The name of the view, as it is written.
     pub(crate) view: Option<String>,
+    /// The settings of the right side of a comparison, as they are written.
+    pub(crate) versus: Option<String>,
     /// A sentence about a part that could not be read.
     pub(crate) notice: Option<String>,
 }
@@ -43,6 +46,7 @@ impl Route {
                 Some(("stage", "explore")) => depth = Some(Depth::Explore),
                 // These parts are for an embedded player; the page ignores them.
                 Some(("step", _) | ("view", "both")) => {}
+                Some(("versus", _)) => route.versus = copied::value(fragment, "versus"),
                 Some(("view", name)) => route.view = Some(name.to_owned()),
                 None if part.starts_with('v') => match Link::parse_with(part, scenarios::open) {
                     Ok(link) => route.link = Some(Box::new(link)),

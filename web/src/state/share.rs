@@ -16,6 +16,8 @@ struct Shown {
     generation: u64,
     link: Link,
     look: Look,
+    /// The part of the fragment that opens its comparison.
+    versus: String,
 }
 
 /// Remembers what is on the page, for [`last_shown`].
@@ -23,21 +25,35 @@ pub(crate) fn remember(session: &Session, name: Option<&str>, look: Look) {
     SHOWN.with_borrow_mut(|shown| match shown {
         Some(shown) if shown.generation == session.generation() && shown.link.name.as_deref() == name => {
             shown.link.place = Some(session.place());
-            shown.look = look;
+            (shown.look, shown.versus) = (look, versus(session));
         }
-        _ => *shown = Some(Shown { generation: session.generation(), link: link(session, name), look }),
+        _ => {
+            *shown = Some(Shown {
+                generation: session.generation(),
+                link: link(session, name),
+                look,
+                versus: versus(session),
+            });
+        }
     });
 }
 
 /// The URL fragment that opens the run last shown; `None` if there was none.
 pub(crate) fn last_shown() -> Option<String> {
-    SHOWN.with_borrow(|shown| shown.as_ref().map(|shown| text(&shown.link, shown.look)))
+    SHOWN.with_borrow(|shown| shown.as_ref().map(|shown| text(&shown.link, shown.look) + &shown.versus))
 }
 
 /// The URL fragment that opens the run on the page. An unchanged built-in scenario goes by its name, which people can
 /// read. `name` is the built-in scenario that the run began with.
 pub(crate) fn fragment(session: &Session, name: Option<&str>, look: Look) -> String {
-    text(&link(session, name), look)
+    text(&link(session, name), look) + &versus(session)
+}
+
+/// The part of a fragment that opens the session's comparison; empty without one.
+pub(crate) fn versus(session: &Session) -> String {
+    let Some(comparison) = session.comparison() else { return String::new() };
+    let escapes = [(" ", "+"), ("\"", "%22"), ("{", "%7B"), ("}", "%7D")];
+    escapes.iter().fold(format!("&versus={}", comparison.versus()), |text, (from, to)| text.replace(from, to))
 }
 
 fn link(session: &Session, name: Option<&str>) -> Link {

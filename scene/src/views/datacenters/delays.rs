@@ -20,8 +20,9 @@ impl<'a> PairDelays<'a> {
         let centres = &view.setup().centres;
         let datacenter =
             |node: NodeId| centres.iter().position(|centre| centre.nodes.binary_search(&node).is_ok());
+        let is_racing = view.is_racing();
         let mut overrides = BTreeMap::<_, (usize, Vec<Delay>)>::new();
-        for ((from, to), delay) in view.snapshot.link_delays() {
+        for ((from, to), delay) in view.snapshot.link_delays().filter(|_| !is_racing) {
             let Some(pair) = datacenter(from).zip(datacenter(to)).filter(|(from, to)| from != to) else {
                 continue;
             };

@@ -5,7 +5,7 @@ mod picture;
 
 use super::{Row, layer};
 use crate::narrate::Sentence;
-use crate::{Scene, Size, View, text};
+use crate::{Experiment, Scene, Size, View, text};
 use ringside_core::{Config, Key, Level, NodeId, Quorum};
 use ringside_sim::race::Race;
 use ringside_sim::vocabulary::level_name;
@@ -16,6 +16,7 @@ pub(super) const ROW: Row = Row {
     title: "Quorum",
     size: Size { width: 720.0, height: 440.0 },
     still: |scene, size| layer(picture::draw(&scene.view, &Case::of(scene), size)),
+    offer: |scene| Case::of(scene).shows_fallback(&scene.view).then_some(Experiment::Fallback),
     caption: |scene| Some(Case::of(scene).caption(&scene.view)),
     describe: |scene| Case::of(scene).describe(&scene.view),
     ..Row::BLANK
@@ -112,6 +113,16 @@ impl Case {
         let fallbacks_count = config.quorum == Quorum::Sloppy || config.writes() == Level::Any;
         (self.result == Outcome::Fresh && has_spares && fallbacks_count)
             .then_some("Sloppy quorum: a fallback can still break this")
+    }
+
+    /// Whether one partition is enough to show the caveat: each side needs a replica, and nodes for its quorum.
+    fn shows_fallback(&self, view: &View<'_>) -> bool {
+        let (config, members) = (&view.snapshot.config, view.snapshot.plan.members().len());
+        let counts = config.read_level.or(config.write_level).is_none() && view.setup().centres.is_empty();
+        self.caveat(view).is_some()
+            && counts
+            && self.replicas.len() > 1
+            && (config.r + config.w) as usize <= members
     }
 
     fn caption(&self, view: &View<'_>) -> Sentence {

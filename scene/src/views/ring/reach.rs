@@ -17,7 +17,7 @@ const MOST: usize = 48;
 pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
     walls(view, layout, marks);
     let changed: Vec<_> = view.snapshot.changed_links().take(MOST + 1).collect();
-    if !changed.is_empty() && changed.len() <= MOST {
+    if !changed.is_empty() && changed.len() <= MOST && !view.is_racing() {
         links(view, layout, &changed, marks);
     }
 }

@@ -11,6 +11,7 @@ use crate::state::embed::{Embedded, block};
 use crate::state::route::Look;
 use crate::state::{UiAction, file_name, share};
 use ringside_player::Session;
+use ringside_scene::compare::Pair;
 use ringside_scene::{Selection, StageView, figure};
 use ringside_sim::share::acts_to_bytes;
 use web_sys::HtmlTextAreaElement;
@@ -113,9 +114,13 @@ pub(crate) fn Embed() -> Html {
 
 /// The button that saves the figure of this view, or the reason why there is none. That of `both` is the ring.
 fn figure_file(page: &Page, run: &Embedded, view: &str) -> Html {
-    let shown = StageView::named(view).unwrap_or_else(|| page.with_scene(|scene| scene.best_view()));
+    let shown = StageView::named(view).or_else(|| page.session().pair(|pair| pair.best_view()));
+    let shown = shown.unwrap_or_else(|| page.with_scene(|scene| scene.best_view()));
     // As the player will show it: without what is selected on this page.
-    let drawn = page.session().view(&Selection::default(), |view| figure::of_view(view, shown, &run.title));
+    let alone =
+        || page.session().view(&Selection::default(), |view| figure::of_view(view, shown, &run.title));
+    let drawn =
+        page.session().pair(|pair| figure::of_pair(pair, shown, Pair::SIZE, None)).map_or_else(alone, Ok);
     let (figure, name) = match drawn {
         Ok(figure) => (figure, run.file.clone()),
         Err(why) => return html! { <p class="embed-file">{ sentence(&why) }</p> },

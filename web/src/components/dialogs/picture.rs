@@ -10,6 +10,7 @@ use crate::paint::png;
 use crate::state::{UiAction, file_name};
 use ringside_player::Session;
 
+use ringside_scene::compare::Pair;
 use ringside_scene::{StageView, svg};
 use yew::prelude::*;
 
@@ -38,9 +39,14 @@ pub(crate) fn SavePicture() -> Html {
     };
     let options: Vec<_> =
         StageView::ALL.iter().map(|view| (view.name().to_owned(), view.title().to_owned())).collect();
-    let drawn = page.with_scene(|scene| {
-        let (marks, size) = picture.draw(scene, picture.size())?;
-        Ok::<_, String>((marks, size, picture.alternative(scene)))
+    let compared = page
+        .session()
+        .pair(|pair| Ok((pair.marks(*picture, Pair::SIZE), Pair::SIZE, pair.alternative(*picture))));
+    let drawn = compared.unwrap_or_else(|| {
+        page.with_scene(|scene| {
+            let (marks, size) = picture.draw(scene, picture.size())?;
+            Ok::<_, String>((marks, size, picture.alternative(scene)))
+        })
     });
     let file = {
         let session = page.session();

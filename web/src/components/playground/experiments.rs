@@ -20,9 +20,14 @@ pub(crate) fn Experiments() -> Html {
             (Mode::Workbench, Experiment::Heal) => "Heal and get",
             _ => experiment.label(),
         };
-        html! { <button type="button" {class} onclick={run(&page, experiment)}>{ label }</button> }
+        // The style sheet shows the title as a second line.
+        html! {
+            <button type="button" {class} aria-label={label} title={experiment.mechanisms()} onclick={run(&page, experiment)}>
+                { label }
+            </button>
+        }
     };
-    let offered = page.session().experiments();
+    let offered = [Experiment::Race].into_iter().chain(page.session().experiments());
     html! { <div class="experiments">{ for offered.map(button) }</div> }
 }
 

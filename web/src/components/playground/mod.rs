@@ -3,10 +3,12 @@
 pub(super) mod experiments;
 
 use super::opening;
+use super::stage::theatre::{ROOM_BESIDE, has_trail};
+use super::stage::trail::Trail;
 use super::widgets::about::About;
 use super::workbench::quorum::QuorumControls;
 use super::workbench::request::RequestForm;
-use crate::hooks::use_page;
+use crate::hooks::{use_media, use_page};
 use crate::scenarios;
 use crate::state::{Depth, UiAction};
 use experiments::Experiments;
@@ -15,7 +17,7 @@ use yew::prelude::*;
 
 #[function_component]
 pub(super) fn Playground() -> Html {
-    let page = use_page();
+    let (page, wide) = (use_page(), use_media(ROOM_BESIDE));
     let lesson = scenarios::lesson_after(0).map(|first| opening::link(first.name, Depth::Story));
     let title = page.session().recording().scenario().title.clone();
     let summary = match title.as_str() {
@@ -41,6 +43,7 @@ pub(super) fn Playground() -> Html {
                 <h2>{ "See what happens" }</h2>
                 <Experiments/>
             </section>
+            if !wide && has_trail(&page) { <Trail/> }
             <p class="onward">
                 { "New to quorums? " }<a href={lesson}>{ "Start lesson 1" }</a><br/>
                 { "Running Cassandra? " }

@@ -8,7 +8,7 @@ use crate::components::workbench::settings::VNODES;
 use crate::hooks::Page;
 use crate::state::{Mode, UiAction};
 use ringside_core::{Config, NodeId};
-use ringside_scene::StageView;
+use ringside_scene::{Experiment, StageView};
 use ringside_sim::{Act, ConfigChange, NodeState};
 use yew::prelude::*;
 
@@ -16,7 +16,8 @@ pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
     match (page.mode(), page.selection().node) {
         (Mode::Workbench, _) => html! { <Acts/> },
         (Mode::Lesson | Mode::Lecture, _) => Html::default(),
-        _ if empty || view == StageView::QUORUM => Html::default(),
+        _ if empty => Html::default(),
+        _ if view == StageView::QUORUM => watch(page),
         _ if view == StageView::REBALANCING => html! { <>{ vnodes(page) }{ offer(page, view) }</> },
         (_, Some(node)) => of_node(page, node),
         _ if view == StageView::RING => {
@@ -38,6 +39,19 @@ pub(super) fn offer(page: &Page, view: StageView) -> Html {
     let Some(experiment) = page.with_scene(|scene| view.offer(scene)) else { return Html::default() };
     let label = format!("Try it: {}", experiment.label().to_ascii_lowercase());
     html! { <button type="button" onclick={experiments::run(page, experiment)}>{ label }</button> }
+}
+
+/// The buttons that play the Quorum view's race, and its caveat, on the visitor's cluster.
+fn watch(page: &Page) -> Html {
+    let caveat = page.with_scene(|scene| StageView::QUORUM.offer(scene));
+    html! {
+        <>
+            <button type="button" class="primary" onclick={experiments::run(page, Experiment::Race)}>{ "Watch it" }</button>
+            if let Some(caveat) = caveat {
+                <button type="button" onclick={experiments::run(page, caveat)}>{ caveat.label() }</button>
+            }
+        </>
+    }
 }
 
 fn vnodes(page: &Page) -> Html {

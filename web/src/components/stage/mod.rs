@@ -8,6 +8,7 @@ pub(super) mod nodes;
 pub(super) mod pointer;
 pub(super) mod sites;
 pub(super) mod theatre;
+pub(super) mod trail;
 pub(super) mod why;
 
 /// Scrolls to the picture in a window that is too low to show it beside the controls (static/sizes.css).

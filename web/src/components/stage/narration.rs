@@ -20,7 +20,9 @@ pub(crate) fn Narration() -> Html {
     let session = page.session();
     let (mode, view) = (page.mode(), page.view());
     let at_stop = !session.playing() && session.stop_here().is_some();
-    let mut sentence = page.with_scene(|scene| view.caption(scene));
+    let compared = session.pair(|pair| pair.caption().clone());
+    let compares = compared.is_some();
+    let mut sentence = compared.unwrap_or_else(|| page.with_scene(|scene| view.caption(scene)));
     // The rest of the sentence may answer the question that is asked here.
     let open = |number| page.ui.given.answer(number).is_none();
     let asks = session.stop().is_some_and(|(number, stop)| stop.question.is_some() && open(number));
@@ -28,13 +30,15 @@ pub(crate) fn Narration() -> Html {
         sentence.rest.clear();
     }
     // The keys that a node has missed are worked out only while the clock stands, and once for each event.
-    let skips = mode != Mode::Workbench || session.playing() || at_stop && asks;
+    let skips = mode != Mode::Workbench || session.playing() || compares || at_stop && asks;
     let missed = use_memo((session.generation(), session.position(), skips), |(.., skips)| {
         if *skips { String::new() } else { page.with_view(absence::news) }
     });
     let sentence = sentence.and(&missed);
     let long = (sentence.lead.len() + sentence.rest.len() > LONG).then_some("long");
-    let sentence = html! { <><b>{ sentence.lead }</b>{ " " }{ help::explained(&sentence.rest) }</> };
+    let alarm = |text: &str| text.starts_with('✕').then_some("alarm");
+    let class = alarm(&sentence.lead);
+    let sentence = html! { <><b {class}>{ sentence.lead }</b>{ " " }{ help::explained(&sentence.rest) }</> };
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
@@ -58,12 +62,12 @@ pub(crate) fn Narration() -> Html {
             if playing { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
             <p class="status" role="status">
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
-                <span class={said}>{ session.status() }</span>
+                <span class={classes!(said, alarm(session.status()))}>{ session.status() }</span>
                 if !playing && !page.is_preloaded() {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }
             </p>
-            if !playing && !yields {
+            if !playing && !yields && !compares {
                 <div class="asides" key={page.ui.scenario.clone().unwrap_or_default()}>
                     if *differs { <Why of={Of::Differences}/> }
                     <Why of={Of::Event}/>

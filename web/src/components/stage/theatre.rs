@@ -4,13 +4,14 @@ use super::availability::Survival;
 use super::legend::Legend;
 use super::nodes::Nodes;
 use super::pointer::Pointer;
+use super::trail::Trail;
 use super::{bar, sites};
 use crate::components::guarantees::{self, Guarantees, Memory};
 use crate::components::inspector::charts::ChartsTab;
 use crate::components::widgets::tabs::Tabs;
 use crate::components::workbench::quorum_table::TradeOffs;
 use crate::components::workbench::request::sentence;
-use crate::hooks::{use_media, use_page, use_picture, use_size};
+use crate::hooks::{Page, use_media, use_page, use_picture, use_size};
 use crate::keys;
 use crate::paint::Layer;
 use crate::state::{Mode, UiAction};
@@ -26,9 +27,14 @@ pub(crate) const ROOM_BESIDE: &str = "(min-width: 1200px)";
 pub(crate) fn Theatre() -> Html {
     let page = use_page();
     let memory = use_mut_ref(Memory::default);
+    let stage = if page.compares() {
+        html! { <Compared/> }
+    } else {
+        html! { <Stage/> }
+    };
     // A lesson chooses the view itself.
     if matches!(page.mode(), Mode::Lesson | Mode::Lecture) && page.ui.view.is_none() && !page.ui.guarantees {
-        return html! { <div class="theatre"><Stage/></div> };
+        return html! { <div class="theatre">{ stage }</div> };
     }
     let shown = page.view();
     let in_inspector = [StageView::MEMBERS, StageView::CHARTS];
@@ -49,7 +55,7 @@ pub(crate) fn Theatre() -> Html {
     html! {
         <div class="theatre">
             <Tabs label="View" {names} {open} choose={choose.clone()} focusable=false>
-                if page.ui.guarantees { <Guarantees {memory}/> } else { <Stage/> }
+                if page.ui.guarantees { <Guarantees {memory}/> } else { { stage } }
             </Tabs>
             if page.handle.set_aside().is_some() {
                 <button type="button" class="follow primary" onclick={choose.reform(move |_| last)}>{ "Back to your run" }</button>
@@ -65,7 +71,7 @@ pub(crate) fn Theatre() -> Html {
 fn Stage() -> Html {
     let (page, stage) = (use_page(), use_node_ref());
     let (size, view) = (use_size(&stage), page.view());
-    let beside = use_media(ROOM_BESIDE) && view == StageView::QUORUM && !page.ui.lecture;
+    let beside = use_media(ROOM_BESIDE) && !page.ui.lecture;
     let (playing, skipping) = (page.session().playing(), page.session().skipping());
     let (empty, lines) =
         page.with_scene(|scene| (view.empty(scene), if playing { Vec::new() } else { view.describe(scene) }));
@@ -82,9 +88,10 @@ fn Stage() -> Html {
                 }
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
-            if beside { <TradeOffs/> }
+            if beside && view == StageView::QUORUM { <TradeOffs/> }
+            if beside && has_trail(&page) { <Trail/> }
             if !playing {
-                <ul class="off-screen" aria-label="In this picture">{ for lines.into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+                { alternative(lines) }
                 { page.with_view(under_way) }
             }
             <div class="stage-bar">
@@ -95,6 +102,35 @@ fn Stage() -> Html {
             if view == StageView::RING && !page.ui.lecture { <Legend/> }
         </section>
     }
+}
+
+/// Whether the request's path belongs to the view on the stage.
+pub(crate) fn has_trail(page: &Page) -> bool {
+    let home = StageView::home(page.session().recording().setup());
+    page.mode() == Mode::Playground && !page.compares() && !page.ui.guarantees && page.view() == home
+}
+
+/// Both sides of a comparison. Nothing in them can be selected.
+#[function_component]
+fn Compared() -> Html {
+    let page = use_page();
+    let layers = [
+        use_picture(Layer::Ring, None),
+        use_picture(Layer::Position, None),
+        use_picture(Layer::Moment, None),
+    ];
+    let view = page.view();
+    let lines = page.session().pair(|pair| pair.describe(view)).filter(|_| !page.session().playing());
+    html! {
+        <section class="ring compared" aria-label="Comparison" tabindex="0" onkeydown={keys::listener(&page)}>
+            <div class="stage">{ for layers.map(|layer| html! { <canvas ref={layer} aria-hidden="true"/> }) }</div>
+            { for lines.map(alternative) }
+        </section>
+    }
+}
+
+fn alternative(lines: Vec<String>) -> Html {
+    html! { <ul class="off-screen" aria-label="In this picture">{ for lines.into_iter().map(|line| html! { <li>{ line }</li> }) }</ul> }
 }
 
 #[derive(Properties, PartialEq)]

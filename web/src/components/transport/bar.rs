@@ -1,6 +1,7 @@
 //! Play, pause, step both ways, jump, undo; how fast, how far, which branch.
 
 use super::branches::Branches;
+use super::chapters::Chapters;
 use super::timeline::Timeline;
 use crate::components::widgets::controls::{List, Slider};
 use crate::components::widgets::icons::{self, icon};
@@ -10,12 +11,13 @@ use crate::state::{Mode, UiAction};
 use ringside_player::Session;
 use ringside_player::clock::Speed;
 use ringside_player::units::Unit;
+use ringside_scene::StageView;
 use yew::prelude::*;
 
 #[function_component]
 pub(crate) fn Transport() -> Html {
     let page = use_page();
-    let (unit, wide) = (page.ui.unit, use_media("(min-width: 900px)"));
+    let (mode, wide) = (page.mode(), use_media("(min-width: 900px)"));
     let playing = page.session().playing();
     let play =
         page.on(|session: &mut Session| if session.playing() { session.pause() } else { session.play() });
@@ -31,25 +33,37 @@ pub(crate) fn Transport() -> Html {
         let page = page.clone();
         Callback::from(move |_: MouseEvent| to_start(&page))
     };
+    let step = |forward| {
+        let page = page.clone();
+        Callback::from(move |_: MouseEvent| page.step(forward, false))
+    };
+    // Chapters lead to the start and to the end by themselves.
+    let has_chapters = mode == Mode::Playground || page.compares();
     let title = if page.session().speed().is_some() { "Speed: manual" } else { "Speed: auto" };
     html! {
         <section class="transport" aria-label="Transport">
             <div class="buttons">
-                { button("To start", icons::START, rewind) }
-                { button("Step back", icons::BACK, page.on(move |session| session.step_back(unit))) }
+                if mode != Mode::Playground { { button("To start", icons::START, rewind) } }
+                { button("Step back", icons::BACK, step(false)) }
                 <button type="button" class="square primary" aria-label={play_name} title={play_name}
                     onclick={play}>{ icon(play_icon) }</button>
-                { button("Step forward", icons::FORWARD, page.on(move |session| session.step_forward(unit))) }
-                { button("To end", icons::END, to_end) }
+                { button("Step forward", icons::FORWARD, step(true)) }
+                if mode != Mode::Playground { { button("To end", icons::END, to_end) } }
             </div>
-            <Timeline/>
-            if wide && page.mode() == Mode::Workbench {
+            if has_chapters { <Chapters/> } else { <Timeline/> }
+            if wide && mode == Mode::Workbench {
+                { compare(&page) }
                 <div class="transport-row">{ history(&page) }{ options(&page) }</div>
             } else if wide {
-                if page.mode() == Mode::Playground { { history(&page) } }
+                if mode == Mode::Playground { { history(&page) }{ compare(&page) } }
                 <Popover class="options" {title}>{ options(&page) }</Popover>
             } else {
-                <Popover class="options" title="More controls">{ history(&page) }{ options(&page) }</Popover>
+                if mode == Mode::Playground { { compare(&page) } }
+                <Popover class="options" title="More controls">
+                    { history(&page) }
+                    if mode == Mode::Workbench { { compare(&page) } }
+                    { options(&page) }
+                </Popover>
             }
         </section>
     }
@@ -60,6 +74,25 @@ pub(crate) fn to_start(page: &Page) {
     match page.origin() {
         0 => page.handle.change(Session::go_to_start),
         origin => page.handle.change(|session| session.go_to(origin)),
+    }
+}
+
+fn compare(page: &Page) -> Html {
+    let (compares, page) = (page.compares(), page.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if compares {
+            return page.handle.change(Session::end_comparison);
+        }
+        // These two answer for settings, not for a story.
+        if page.ui.guarantees || page.ui.view == Some(StageView::QUORUM) {
+            page.dispatch(UiAction::View(None));
+        }
+        page.dispatch(UiAction::Clear);
+        page.handle.compare(page.origin());
+    });
+    html! {
+        <button type="button" class="compare" aria-pressed={compares.to_string()} {onclick}
+            title="The same steps under other settings">{ "Compare" }</button>
     }
 }
 
@@ -109,12 +142,17 @@ fn options(page: &Page) -> Html {
     });
     html! {
         <>
-            <List name="Step size" shown=true options={units.to_vec()} value={page.ui.unit.name().to_owned()} choose={choose_unit}/>
+            if page.steps_by_events() {
+                <List name="Step size" shown=true options={units.to_vec()} value={page.ui.unit.name().to_owned()} choose={choose_unit}/>
+            }
             <Branches/>
-            <Slider name="Speed" min={Speed::MIN} max={Speed::MAX} value={manual.step()} commit={set_speed} {words}/>
-            <label class="auto">
-                <input type="checkbox" aria-label="Automatic speed" checked={speed.is_none()} onchange={toggle}/>{ "Auto" }
-            </label>
+            // A comparison keeps its own pace.
+            if !page.compares() {
+                <Slider name="Speed" min={Speed::MIN} max={Speed::MAX} value={manual.step()} commit={set_speed} {words}/>
+                <label class="auto">
+                    <input type="checkbox" aria-label="Automatic speed" checked={speed.is_none()} onchange={toggle}/>{ "Auto" }
+                </label>
+            }
         </>
     }
 }

@@ -2,4 +2,5 @@
 
 pub(super) mod bar;
 pub(super) mod branches;
+mod chapters;
 pub(super) mod timeline;

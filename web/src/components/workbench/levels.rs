@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// Whether gets and puts wait for more than a number of answers, wherever these come from.
 pub(crate) fn matter(page: &Page) -> bool {
     let session = page.session();
-    let config = &session.snapshot().config;
+    let config = session.tuned_config();
     !session.recording().setup().centres.is_empty()
         || config.read_level.is_some()
         || config.write_level.is_some()
@@ -20,7 +20,7 @@ pub(crate) fn matter(page: &Page) -> bool {
 
 /// The list of what gets (R) or puts (W) wait for.
 pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
-    let config = page.session().snapshot().config.clone();
+    let config = page.session().tuned_config();
     let (name, full) = if of_gets { ("R", "R, gets wait for") } else { ("W", "W, puts wait for") };
     let named = LEVELS.iter().filter(|(_, level)| !of_gets || *level != Level::Any).map(|(name, level)| {
         let (change, level) = (ConfigChange::default(), Some(*level));
@@ -46,7 +46,7 @@ pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
         move |word, change| {
             let (word, change) = (word.to_owned(), change.clone());
             super::quorum::answers(&page);
-            page.handle.act(move |session| session.set_mechanism(name, &word, change));
+            page.handle.tune(move |session| session.set_mechanism(name, &word, change));
         },
     )
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn Mechanisms() -> Html {
     let page = use_page();
-    let config = page.session().snapshot().config.clone();
+    let config = page.session().tuned_config();
     // Made anew only when the configuration changes.
     let lists = use_memo(config, |_| html! { { for SETTINGS.iter().map(|setting| list(&page, setting)) } });
     (*lists).clone()
@@ -27,14 +27,14 @@ fn list(page: &Page, setting: &'static Setting) -> Html {
     if offered.is_empty() {
         return Html::default();
     }
-    let config = page.session().snapshot().config.clone();
+    let config = page.session().tuned_config();
     let value = |change: &ConfigChange| setting.value(change).unwrap_or_default();
     let choices = offered.into_iter().map(|change| (value(&change), change)).collect();
     let in_force = |change: &ConfigChange| change.apply(&config) == config;
     let handle = page.handle.clone();
     let chosen = move |word: &str, change: &ConfigChange| {
         let (word, change) = (word.to_owned(), change.clone());
-        handle.act(move |session| session.set_mechanism(setting.label, &word, change));
+        handle.tune(move |session| session.set_mechanism(setting.label, &word, change));
     };
     controls::choices(setting.label, choices, in_force, || value(&ConfigChange::to(&config)), chosen)
 }

@@ -22,17 +22,19 @@ pub(crate) fn QuorumControls() -> Html {
     let (page, wide) = (use_page(), use_media(ROOM_BESIDE));
     let session = page.session();
     let (snapshot, setup) = (session.snapshot(), session.recording().setup());
-    let (config, shown) = (&snapshot.config, session.shown_config());
+    let (config, shown) = (&session.tuned_config(), session.shown_config());
     // The sliders are about numbers of answers, wherever they come from.
     let levels = levels::matter(&page);
     let meaning = if levels {
         help::explained(&survive(setup, snapshot.plan.ring(), config).join(" "))
+    } else if let Some(why) = session.awaited_replicas() {
+        html! { <><b>{ "N is rising." }</b>{ " " }{ why }</> }
     } else {
-        briefly(&shown, if shown.n == config.n { snapshot.replicas() } else { shown.n })
+        briefly(&shown)
     };
     html! {
         <>
-            <h2>{ "Quorum" }</h2>
+            <h2>{ if page.compares() { "Quorum of the right side" } else { "Quorum" } }</h2>
             <div class={if levels { "levels" } else { "quorum" }}>
                 if setup.centres.is_empty() {
                     { slider(&page, Quorum::N, ["N", "replicas"], Config::MAX_N.min(setup.names.len() as u32), config.n) }
@@ -50,7 +52,7 @@ pub(crate) fn QuorumControls() -> Html {
             // The workbench has it among its mechanisms.
             if page.mode() == Mode::Playground { { sloppy(&page, config) } }
             <p id={MEANING} class="meaning">{ meaning }</p>
-            if !wide && page.ui.view == Some(StageView::QUORUM) { <TradeOffs/> }
+            if !wide && !page.compares() && page.ui.view == Some(StageView::QUORUM) { <TradeOffs/> }
         </>
     }
 }
@@ -58,7 +60,7 @@ pub(crate) fn QuorumControls() -> Html {
 fn slider(page: &Page, which: Quorum, [name, hint]: [&'static str; 2], max: u32, value: u32) -> Html {
     let (handle, page) = (page.handle.clone(), page.clone());
     let commit = Callback::from(move |to: i32| {
-        handle.act(move |session| session.set_quorum(which, to.unsigned_abs()));
+        handle.tune(move |session| session.set_quorum(which, to.unsigned_abs()));
     });
     let preview = Callback::from(move |to: Option<i32>| {
         if answers(&page) {
@@ -75,13 +77,17 @@ fn sloppy(page: &Page, config: &Config) -> Html {
         let (quorum, word) = if checked { (Strict, "strict") } else { (Sloppy, "sloppy") };
         let change = ConfigChange { quorum: Some(quorum), ..ConfigChange::default() };
         answers(&page);
-        page.handle.act(move |session| session.set_mechanism("Quorum", word, change));
+        page.handle.tune(move |session| session.set_mechanism("Quorum", word, change));
     });
     html! { <label class="sloppy"><input type="checkbox" {checked} {onchange}/>{ "Sloppy quorum" }</label> }
 }
 
-/// In the playground, turns to the Quorum view unless Guarantees answers the change. Returns whether that view is on the stage.
+/// In the playground, turns to the Quorum view unless Guarantees or a comparison answers the change. Returns whether that
+/// view follows a drag.
 pub(super) fn answers(page: &Page) -> bool {
+    if page.compares() {
+        return false;
+    }
     let turns = page.mode() == Mode::Playground && !page.ui.guarantees;
     if turns {
         page.dispatch(UiAction::View(Some(StageView::QUORUM)));
@@ -89,9 +95,8 @@ pub(super) fn answers(page: &Page) -> bool {
     turns || page.ui.view == Some(StageView::QUORUM)
 }
 
-fn briefly(config: &Config, in_use: u32) -> Html {
+fn briefly(config: &Config) -> Html {
     let (rule, consequence) = match config.n {
-        n if in_use < n => ("N is rising.", "The new replicas still wait for their copies."),
         1 => ("R + W > N.", "Each key has one copy, so no node may fail."),
         n if config.r + config.w > n && config.versions != Versions::Dotted => {
             ("R + W > N.", "Quorums overlap, but these version rules can lose writes.")

@@ -32,7 +32,7 @@ pub(crate) fn TradeOffs() -> Html {
     }
     let (snapshot, config) = (page.session().snapshot(), page.session().shown_config());
     let members = snapshot.plan.members().len() as u32;
-    let in_use = if config.n == snapshot.config.n { snapshot.replicas() } else { config.n };
+    let in_use = page.session().replicas_in_use();
     let explained = help::explained(&explain::raised(&config, in_use, members).join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
@@ -139,7 +139,7 @@ fn cell(handle: &Handle, config: &Config, table: &Table<'_>, (r, w): (u32, u32))
     let stop = if in_force { chosen } else { (r, w) == (1, 1) };
     let onclick = {
         let handle = handle.clone();
-        Callback::from(move |_: MouseEvent| handle.act(move |session| session.set_r_and_w(r, w)))
+        Callback::from(move |_: MouseEvent| handle.tune(move |session| session.set_r_and_w(r, w)))
     };
     html! {
         <td key={w} class={classes!(table.may_miss(r, w).then_some("misses"), chosen.then_some("chosen"))}>

@@ -1,0 +1,79 @@
+//! The experiments that end in a read right after a write.
+
+use super::recipes::{await_fallbacks, running_replicas};
+use super::trial::Trial;
+use ringside_core::{Key, NodeId, RequestId};
+use ringside_sim::race::{Race, Timing};
+use ringside_sim::{Act, Snapshot};
+
+/// Plays the race of the Quorum view, and its read repair.
+pub(super) fn race(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    let snapshot = trial.snapshot();
+    if snapshot.needs_healing() {
+        return Err("This race needs a network without faults. Heal it first.".to_owned());
+    }
+    let race = Race::worst(trial.setup(), &snapshot.config, &running_replicas(&snapshot, key));
+    let race = race.ok_or("No replica of this key is running. Restart one first.")?;
+    let (order, timing) = (race.order(), Timing::new(race.order(), snapshot.config.timeout));
+    timing.before_put().into_iter().try_for_each(|act| trial.act(act))?;
+    let put = write(trial, order[0], key)?;
+    trial.wait_until(trial.here().at + timing.pause())?;
+    timing.before_get().into_iter().try_for_each(|act| trial.act(act))?;
+    let get = trial.get(Race::READER, order[order.len() - 1], key)?;
+    trial.settle(get)?;
+    // A late write that met the next request would blur both.
+    trial.settle(put)?;
+    if order.len() > 1 { trial.act(Act::Heal) } else { Ok(()) }
+}
+
+/// Cuts off a replica with just enough other nodes for W, fallbacks first. The other side then reads without them.
+pub(super) fn fallback(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    let snapshot = trial.snapshot();
+    let (replicas, members) = (snapshot.owners(key), snapshot.plan.members().len() as u32);
+    if snapshot.needs_healing() || running_replicas(&snapshot, key) != replicas {
+        return Err(
+            "This needs a cluster without faults. Heal the network and restart the nodes first.".to_owned()
+        );
+    }
+    let spares =
+        snapshot.plan.ring().preference(key, members).into_iter().filter(|node| !replicas.contains(node));
+    let (writer, reader) = (replicas[0], replicas[replicas.len() - 1]);
+    let side = [writer].into_iter().chain(spares).chain(replicas[1..].iter().copied());
+    trial.act(Act::Partition(vec![side.take(snapshot.config.w as usize).collect()]))?;
+    // A coordinator tries one fallback for each replica. If that is on the other side, it has to suspect it first.
+    for waits in [false, true] {
+        let mut attempt = trial.fork();
+        if waits {
+            await_suspicion(&mut attempt, [writer, reader])?;
+        }
+        attempt.pause()?;
+        let put = write(&mut attempt, writer, key)?;
+        await_fallbacks(&mut attempt, put)?;
+        attempt.pause()?;
+        let get = attempt.get(Race::READER, reader, key)?;
+        attempt.await_answer(get)?;
+        if attempt.is_stale(get) {
+            *trial = attempt;
+            return Ok(());
+        }
+    }
+    Err("One partition does not make a read stale on this cluster. Guarantees searches for other faults."
+        .to_owned())
+}
+
+/// Waits until these nodes suspect all that they cannot reach.
+fn await_suspicion(trial: &mut Trial, observers: [NodeId; 2]) -> Result<(), String> {
+    let knows = |now: &Snapshot, observer: NodeId| {
+        let mind = now.nodes.get(observer.index()).and_then(|node| node.mind.as_ref());
+        let mut apart = now.nodes.iter().filter(|peer| peer.runs() && !now.reachable(observer, peer.id));
+        apart.all(|peer| mind.is_none_or(|mind| !mind.detector.believes_up(now.at, peer.id)))
+    };
+    trial.wait_for(|now, _| observers.iter().all(|observer| knows(now, *observer))).map(drop)
+}
+
+/// Has the writer put the key, and waits for its answer.
+fn write(trial: &mut Trial, via: NodeId, key: &Key) -> Result<RequestId, String> {
+    let snapshot = trial.snapshot();
+    let request = trial.put(Race::WRITER, via, key, trial.context(key, via, &snapshot))?;
+    trial.await_answer(request).map(|()| request)
+}

@@ -1,0 +1,26 @@
+//! The pace of a comparison from one stop to the next: slow enough for the messages of either side.
+
+use super::pace::{Leg, follow, reading};
+use ringside_scene::compare::{Comparison, Progress};
+use ringside_sim::Recording;
+use std::collections::VecDeque;
+
+/// The rest of the way to the next stop. Its legs end at simulated µs since the last stop.
+#[derive(Debug)]
+pub(crate) struct Stretch(VecDeque<Leg>);
+
+impl Stretch {
+    /// With `rests`, it begins with the time to read the caption.
+    pub(crate) fn of(comparison: &Comparison, left: &Recording, from: Progress, rests: bool) -> Self {
+        let lasts = reading(&comparison.caption(left, from).whole(), "");
+        let rest = rests.then_some(Leg { until: from.elapsed, lasts, skips: None });
+        let legs = follow(&comparison.flights(left, from.stop), from.elapsed, comparison.span(from.stop));
+        Self(rest.into_iter().chain(legs).collect())
+    }
+
+    /// The time after a frame; `None` at the next stop.
+    pub(crate) fn advance(&mut self, now: f64, frame_ms: f64) -> Option<f64> {
+        let (now, _) = Leg::advance(&mut self.0, now, frame_ms);
+        (!self.0.is_empty()).then_some(now)
+    }
+}

@@ -1,0 +1,100 @@
+//! Steps along the write path and the read path, and the timeline's chapters.
+
+use crate::common::{caption, cart, jump, look, open, playground, tuned};
+use ringside_player::{Asked, Session};
+use ringside_scene::Experiment::{Crash, Race};
+use ringside_sim::{OperationKind, scenario};
+
+/// The captions of all steps in one direction.
+fn walk(session: &mut Session, forward: bool, origin: u64) -> Vec<String> {
+    let mut captions = Vec::new();
+    loop {
+        let before = session.waypoint();
+        session.step_story(forward, origin);
+        if session.waypoint() == before {
+            return captions;
+        }
+        captions.push(caption(session));
+        assert!(captions.len() < 2_000, "the steps do not end");
+    }
+}
+
+#[test]
+fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
+    let mut session = playground();
+    let origin = session.last_step().unwrap();
+    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, OperationKind::Get)));
+    walk(&mut session, false, origin);
+    let mut paths = Vec::new();
+    for _ in 0..10 {
+        let path = look(&session, |scene| scene.path()).unwrap();
+        paths.push((path.title, path.lines[path.current].clone()));
+        assert!(!caption(&session).contains("gossip"), "{}", caption(&session));
+        session.step_story(true, origin);
+    }
+    paths.dedup();
+    let lines = |title| {
+        paths.iter().filter(|(of, _)| *of == title).map(|(_, line)| line.as_str()).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        lines("Write path"),
+        [
+            "The client asks the coordinator, C",
+            "Preference list: C, B and D",
+            "C writes, and sends it to B and D",
+            "C needs W = 2 acks",
+            "The put succeeded"
+        ]
+    );
+    assert_eq!(
+        lines("Read path"),
+        [
+            "The client asks the coordinator, C",
+            "C asks the replicas C, B and D",
+            "C answers after R = 2 replies",
+            "No read repair took place"
+        ]
+    );
+}
+
+#[test]
+fn steps_back_retrace_the_steps_forward_and_reach_every_stop_of_a_lesson() {
+    for (name, _) in scenario::BUILTIN.iter().filter(|(_, file)| !file.contains("workload")) {
+        let mut session = open(name);
+        let mut forward = walk(&mut session, true, 0);
+        let mut back = walk(&mut session, false, 0);
+        forward.pop();
+        back.truncate(forward.len());
+        back.reverse();
+        assert_eq!(forward, back, "{name}");
+    }
+    let mut session = open("stale-read");
+    let mut stops = std::collections::BTreeSet::new();
+    for _ in 0..100 {
+        stops.extend(session.stop_here().map(|stop| stop.name.clone()));
+        session.step_story(true, 0);
+    }
+    assert_eq!(stops.len(), session.lesson().unwrap().stops.len());
+}
+
+#[test]
+fn the_timeline_has_a_chapter_for_each_request_fault_and_mechanism() {
+    let mut session = tuned([3, 1, 1]);
+    let origin = session.last_step().unwrap();
+    jump(&mut session, Race);
+    let labels = |session: &Session| -> Vec<String> {
+        session.timeline(origin).chapters.into_iter().map(|chapter| chapter.label).collect()
+    };
+    assert_eq!(labels(&session), ["put eggs", "settings", "put tea", "✕ stale get", "read repair"]);
+    assert_eq!(session.timeline(origin).current(), 3);
+    jump(&mut session, Crash);
+    assert_eq!(labels(&session)[5..], ["crash D", "gossip", "put jam"]);
+    for chapter in 0..8 {
+        for part in [0.01, 0.5, 1.0] {
+            session.scrub(origin, chapter as f64 + part);
+            assert_eq!(session.timeline(origin).current(), chapter, "{part}");
+        }
+    }
+    session.scrub(origin, 2.5);
+    assert_eq!(labels(&session)[3], "get", "a chapter gives its outcome away only once it is reached");
+}

@@ -1,0 +1,82 @@
+//! Which part of a run is its latest story: an experiment, the manual actions since the last one, or else the scenario.
+
+use crate::{Performed, Story, text};
+use ringside_core::Config;
+use ringside_sim::{Act, NodeState, Placed, Recording};
+
+/// The most events of a story, so that a comparison does not keep a visitor waiting.
+const MAX_EVENTS: u64 = 60_000;
+/// Events times nodes: an event costs more in a large cluster.
+const MAX_WORK: u64 = 2_000_000;
+
+#[derive(Clone, Debug)]
+pub(super) struct Extent {
+    /// The position of its first action.
+    pub(super) begins: u64,
+    pub(super) ends: u64,
+    /// The settings of its last step.
+    pub(super) config: Config,
+    /// The settings that a visitor has chosen since, if they differ.
+    pub(super) later_config: Option<Config>,
+    /// Whether it ends on the violation that its scenario expects.
+    pub(super) is_counterexample: bool,
+}
+
+pub(super) fn most_events(run: &Recording) -> u64 {
+    (MAX_WORK / run.setup().names.len().max(1) as u64).min(MAX_EVENTS)
+}
+
+pub(super) fn too_long(most: u64) -> String {
+    format!("this story takes more than {} events; compare a shorter one", text::grouped(most as usize))
+}
+
+impl Extent {
+    pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
+        let most = most_events(run);
+        let limit = run.acts().last().map_or(0, |last| last.after) + most;
+        while run.len() < limit && run.standstill().is_none() && !run.run(256) {}
+        if !run.finished() && run.standstill().is_none() {
+            return Err(too_long(most));
+        }
+        let (run, story) = (&*run, Story::of(run));
+        let is_step = |placed: &Placed| !matches!(placed.act, Act::Set(_));
+        let (steps, sets) =
+            run.acts().split_at(run.acts().iter().rposition(is_step).map_or(0, |last| last + 1));
+        let until = sets.first().filter(|_| !steps.is_empty()).map_or(run.len(), |set| set.after);
+        let begins = steps.last().map_or(origin, |last| beginning(run, last.after + 1));
+        let is_manual = |position: u64| sets.iter().any(|set| set.after + 1 == position);
+        let acts = run.trace().acts().map(|(position, _)| position);
+        let last =
+            acts.filter(|position| (begins..=until).contains(position) && !is_manual(*position)).last();
+        let last = last.ok_or("nothing has happened yet; put and get something, or run an experiment")?;
+        let ops = run.trace().ops.iter().filter(|op| (begins..=last).contains(&op.start_at));
+        let answered = ops.filter_map(|op| Some(op.end.as_ref()?.position)).fold(last, u64::max);
+        let violation = story.violation().filter(|_| steps.is_empty());
+        let told =
+            story.around(until).0.iter().map(crate::Beat::position).rfind(|position| !is_manual(*position));
+        let is_experiment = Performed::latest(run, last).is_some_and(|experiment| experiment.ends == last);
+        let ends = violation.or(told.filter(|_| !is_experiment)).map_or(answered, |told| told.max(answered));
+        let (config, later) = (run.snapshot(last).config, run.snapshot(run.len()).config);
+        let later_config = Some(later).filter(|later| *later != config);
+        Ok(Self { begins, ends, config, later_config, is_counterexample: violation.is_some() })
+    }
+}
+
+/// The first position of the story that a manual action belongs to. That includes the stories whose faults are still in force.
+fn beginning(run: &Recording, action: u64) -> u64 {
+    let experiment = Performed::latest(run, action);
+    let begins = match experiment {
+        Some(experiment) if action <= experiment.ends => experiment.begins,
+        _ => {
+            let since = experiment.map_or(0, |experiment| experiment.ends);
+            let own =
+                run.acts().iter().find(|placed| placed.after >= since && !matches!(placed.act, Act::Set(_)));
+            own.map_or(action, |placed| placed.after + 1)
+        }
+    };
+    let before = run.snapshot(begins - 1);
+    let is_faulty = before.is_split() || before.nodes.iter().any(|node| node.state == NodeState::Down);
+    let earlier =
+        run.acts().iter().rfind(|placed| placed.after + 1 < begins && !matches!(placed.act, Act::Set(_)));
+    earlier.filter(|_| is_faulty).map_or(begins, |placed| beginning(run, placed.after + 1))
+}

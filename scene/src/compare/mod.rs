@@ -1,0 +1,323 @@
+//! A comparison: the latest story of a run beside the same steps under other settings.
+//!
+//! Both sides stop at corresponding outcomes. From one stop to the next they run on one clock, and the side that gets there
+//! first waits for the other.
+
+mod difference;
+mod extent;
+mod picture;
+mod suggestions;
+
+pub use picture::Pair;
+
+use crate::narrate::Sentence;
+use crate::story::{Chapter, Timeline, answers, chapters};
+use crate::{Scene, Selection, Story, View};
+use extent::Extent;
+use ringside_core::{Config, RequestId, Span};
+use ringside_sim::lesson::Spot;
+use ringside_sim::recording::Twin;
+use ringside_sim::{Act, Cursor, Op, Recording, Snapshot, Versus, What};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The right-hand side of a comparison, and how it corresponds to a run. Methods take that run as `left`.
+#[derive(Debug)]
+pub struct Comparison {
+    extent: Extent,
+    versus: Versus,
+    twin: Twin,
+    story: Story,
+    /// The first is before the story's first action, and the last at its end.
+    stops: Vec<Stop>,
+    /// The stop that shows the point, and the sentence that states it.
+    point: difference::Point,
+    /// The last snapshot of the right-hand side.
+    shown: RefCell<(Cursor, Option<Rc<Snapshot>>)>,
+}
+
+/// Corresponding places of the left and the right side.
+#[derive(Clone, Copy, Debug)]
+struct Stop {
+    spots: [Spot; 2],
+    /// The request that ends here.
+    requests: Option<[RequestId; 2]>,
+}
+
+/// A moment of a comparison.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Progress {
+    /// The index of the last stop that both sides have reached.
+    pub stop: usize,
+    /// The simulated µs since then.
+    pub elapsed: f64,
+}
+
+impl Progress {
+    /// At a stop.
+    #[must_use]
+    pub const fn at(stop: usize) -> Self {
+        Self { stop, elapsed: 0.0 }
+    }
+}
+
+impl Comparison {
+    /// Compares the latest story of a run from position `origin` on. Without `versus` it takes the change that teaches most.
+    /// Simulates the run to the end of that story.
+    ///
+    /// # Errors
+    /// A clause that says why: `versus` has a mistake, nothing has happened yet, or the story is too long.
+    pub fn new(left: &mut Recording, origin: u64, versus: Option<&str>) -> Result<Self, String> {
+        let extent = Extent::latest(left, origin)?;
+        if let Some(text) = versus {
+            let versus =
+                Versus::parse(text, left.setup(), &extent.config).map_err(|why| format!("versus: {why}"))?;
+            return Self::of(left, extent, versus);
+        }
+        let mut first = None;
+        for versus in suggestions::all(left, &extent) {
+            let comparison = Self::of(left, extent.clone(), versus)?;
+            if comparison.point.differs || extent.later_config.is_some() {
+                return Ok(comparison);
+            }
+            first.get_or_insert(comparison);
+        }
+        first.map_or_else(|| Self::new(left, origin, Some("")), Ok)
+    }
+
+    /// The same story under further changes.
+    ///
+    /// # Errors
+    /// As [`Comparison::new`].
+    pub fn with(&self, left: &Recording, change: &ringside_sim::ConfigChange) -> Result<Self, String> {
+        Self::of(left, self.extent.clone(), self.versus.with(change))
+    }
+
+    fn of(left: &Recording, extent: Extent, versus: Versus) -> Result<Self, String> {
+        let most = extent::most_events(left);
+        let mut twin =
+            left.twin(extent.begins..=extent.ends, &versus, most).ok_or_else(|| extent::too_long(most))?;
+        let mut stops = stops(left, &twin, &extent);
+        // Some violations show only once the cluster is quiet.
+        if extent.is_counterexample && !twin.finish() {
+            return Err(extent::too_long(most));
+        }
+        let story = Story::of(twin.run());
+        if let Some((last, violation)) = stops.last_mut().zip(story.violation()) {
+            last.spots[1] = spot(twin.run(), violation.max(last.spots[1].position));
+        }
+        let point = difference::Point::of([left, twin.run()], &stops, &extent, &versus, twin.omitted());
+        Ok(Self { extent, versus, twin, story, stops, point, shown: RefCell::default() })
+    }
+
+    /// The settings in which the right-hand side differs.
+    #[must_use]
+    pub const fn versus(&self) -> &Versus {
+        &self.versus
+    }
+
+    /// The index of the stop that shows the difference, or that there is none.
+    #[must_use]
+    pub const fn point(&self) -> usize {
+        self.point.stop
+    }
+
+    /// The index of the last stop.
+    #[must_use]
+    pub const fn last(&self) -> usize {
+        self.stops.len() - 1
+    }
+
+    /// Where the left and the right side are.
+    #[must_use]
+    pub fn spots(&self, left: &Recording, progress: Progress) -> [Spot; 2] {
+        let from = self.stops[progress.stop.min(self.last())].spots;
+        let Some(to) = self.stops.get(progress.stop + 1).filter(|_| progress.elapsed > 0.0) else {
+            return from;
+        };
+        [(0, left), (1, self.twin.run())].map(|(side, run)| {
+            let (from, to) = (from[side], to.spots[side]);
+            let at = (from.at + Span::from_micros(progress.elapsed as u64)).min(to.at);
+            Spot { position: run.position_at(at).clamp(from.position, to.position), at }
+        })
+    }
+
+    /// The moment at which the left side is at a place, as near as the story allows.
+    #[must_use]
+    pub fn progress(&self, left: Spot) -> Progress {
+        let is_at = |stop: &Stop| stop.spots[0] == left;
+        if is_at(&self.stops[self.point.stop]) {
+            return Progress::at(self.point.stop);
+        }
+        let stop = self.stops.partition_point(|stop| stop.spots[0].position <= left.position).max(1) - 1;
+        let since = self.stops[stop].spots[0].at;
+        Progress { stop, elapsed: (left.at.max(since).since(since).as_micros() as f64).min(self.span(stop)) }
+    }
+
+    /// The simulated µs that the slower side takes from a stop to the next.
+    #[must_use]
+    pub fn span(&self, stop: usize) -> f64 {
+        let Some([from, to]) = self.stops.get(stop..stop + 2) else { return 0.0 };
+        [0, 1]
+            .map(|side| to.spots[side].at.since(from.spots[side].at).as_micros())
+            .into_iter()
+            .max()
+            .unwrap_or(0) as f64
+    }
+
+    /// When the messages of the request that ends at the next stop leave and arrive, in µs since this stop.
+    #[must_use]
+    pub fn flights(&self, left: &Recording, stop: usize) -> Vec<(f64, f64)> {
+        let mut flights = Vec::new();
+        let ops = self.stops.get(stop + 1).and_then(|next| next.ops([left, self.twin.run()]));
+        for (side, (op, run)) in ops.into_iter().flatten().zip([left, self.twin.run()]).enumerate() {
+            let since = self.stops[stop].spots[side].at.as_micros() as f64;
+            let ways = op.sent.iter().filter_map(|id| run.trace().message(*id).travel);
+            flights.extend(
+                ways.map(|way| (way.from.as_micros() as f64 - since, way.due.as_micros() as f64 - since)),
+            );
+        }
+        flights
+    }
+
+    /// A chapter for the way to each stop.
+    #[must_use]
+    pub fn timeline(&self, left: &Recording, progress: Progress) -> Timeline {
+        let runs = [left, self.twin.run()];
+        let reached = progress.stop as f64 + progress.elapsed / self.span(progress.stop).max(1.0);
+        Timeline::new(self.last(), reached, |at| {
+            let stop = &self.stops[at + 1];
+            let Some(ops) = stop.ops(runs) else {
+                let label = action(left, stop.spots[0].position).filter(|_| at + 1 < self.last());
+                return Chapter {
+                    label: label.map_or("end".to_owned(), |act| chapters::label(left, act)),
+                    alarm: false,
+                };
+            };
+            let anomaly = [0, 1].into_iter().find_map(|side| answers::anomaly(runs[side], ops[side]));
+            chapters::request_chapter(ops[0], anomaly.filter(|_| at < progress.stop))
+        })
+    }
+
+    /// What is said at a moment: the point at its stop and at the end, and otherwise what the sides are doing.
+    #[must_use]
+    pub fn caption(&self, left: &Recording, progress: Progress) -> Sentence {
+        let is_moving = progress.elapsed > 0.0 && progress.stop < self.last();
+        if !is_moving && (progress.stop == self.point.stop || progress.stop >= self.last()) {
+            return self.point.sentence.clone();
+        }
+        let (stop, runs) = (&self.stops[progress.stop + usize::from(is_moving)], [left, self.twin.run()]);
+        match (stop.ops(runs), action(left, stop.spots[0].position)) {
+            (Some(ops), _) if is_moving => Sentence::new(crate::story::requests::asked(ops[0]), ""),
+            (Some(ops), _) => difference::of_request(runs, ops, &self.point.names),
+            (None, Some(act)) if !is_moving && progress.stop > 0 => {
+                Sentence::new(format!("On both sides: {}.", chapters::label(left, act)), "")
+            }
+            _ => Sentence::new(
+                "The same steps under other settings.",
+                format!("Left: {}. Right: {}.", self.point.names[0], self.point.names[1]),
+            ),
+        }
+    }
+
+    /// Looks at both sides at a moment. `left` is the view of the left side at its place in [`Comparison::spots`].
+    pub fn show<T>(
+        &self,
+        story: &Story,
+        left: &View<'_>,
+        progress: Progress,
+        look: impl FnOnce(&Pair<'_>) -> T,
+    ) -> T {
+        let stop = self.stops.get(progress.stop + usize::from(progress.elapsed > 0.0));
+        let requests = stop.and_then(|stop| stop.requests);
+        let selections =
+            [0, 1].map(|side| Selection { request: requests.map(|both| both[side]), ..Selection::default() });
+        let [_, Spot { position, at }] = self.spots(left.recording, progress);
+        let snapshot = self.snapshot(position);
+        let right = View {
+            recording: self.twin.run(),
+            snapshot: &snapshot,
+            position,
+            now: at,
+            selection: &selections[1],
+        };
+        story.show(&View { selection: &selections[0], ..*left }, false, |left: &Scene<'_>| {
+            self.story.show(&right, false, |right| {
+                let caption = self.caption(left.view.recording, progress);
+                look(&Pair { scenes: [*left, *right], names: &self.point.names, caption })
+            })
+        })
+    }
+
+    /// The settings of the right-hand side.
+    #[must_use]
+    pub fn config(&self) -> Config {
+        self.versus.config()
+    }
+
+    fn snapshot(&self, position: u64) -> Rc<Snapshot> {
+        let (cursor, last) = &mut *self.shown.borrow_mut();
+        last.take_if(|last| last.position != position);
+        Rc::clone(last.get_or_insert_with(|| Rc::new(self.twin.run().snapshot_from(cursor, position))))
+    }
+}
+
+impl Stop {
+    fn ops<'a>(&self, runs: [&'a Recording; 2]) -> Option<[&'a Op; 2]> {
+        let [left, right] = self.requests?;
+        Some([runs[0].trace().op(left)?, runs[1].trace().op(right)?])
+    }
+}
+
+fn spot(run: &Recording, position: u64) -> Spot {
+    Spot { position, at: run.trace().time_of(position) }
+}
+
+fn action(run: &Recording, position: u64) -> Option<&Act> {
+    if let What::Act { act, .. } = &crate::story::event(run.trace(), position)?.what {
+        Some(act)
+    } else {
+        None
+    }
+}
+
+/// The start, each fault, each request's answer, and the end.
+fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
+    let right = twin.run();
+    let acts =
+        || left.trace().acts().filter(|(position, _)| (extent.begins..=extent.ends).contains(position));
+    let outcome = |(position, event): (u64, &ringside_sim::Event)| {
+        let What::Act { act, request, .. } = &event.what else { return None };
+        if let Some(op) = request.and_then(|request| left.trace().op(request)) {
+            let ops = [op, right.trace().op_named(&op.id)?];
+            let ends = [ops[0].end_by(extent.ends)?.position, ops[1].end.as_ref()?.position];
+            return Some((ends, Some(ops.map(|op| op.request))));
+        }
+        let is_fault = act.stops().or(act.starts()).is_some()
+            || matches!(
+                act,
+                Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
+            );
+        let is_shown = is_fault && crate::Performed::race_until(left, position).is_none();
+        is_shown.then_some(([position, twin.action(position)?], None))
+    };
+    let mut outcomes: Vec<([u64; 2], Option<[RequestId; 2]>)> = acts().filter_map(outcome).collect();
+    outcomes.sort_by_key(|(positions, _)| positions[0]);
+    let first = acts().find_map(|(position, _)| Some([position, twin.action(position)?]));
+    let first = first.unwrap_or([extent.begins.max(1), 1]);
+    let before = |run: &Recording, position: u64| Spot {
+        position: position - 1,
+        ..spot(run, position.min(run.len()))
+    };
+    let mut stops = vec![Stop { spots: [before(left, first[0]), before(right, first[1])], requests: None }];
+    for (positions, requests) in outcomes.into_iter().chain([([extent.ends, right.len()], None)]) {
+        let last = stops[stops.len() - 1].spots;
+        // Concurrent requests may end in another order on the right.
+        let spots = [spot(left, positions[0]), spot(right, positions[1].max(last[1].position))];
+        if requests.is_some() || spots != last || stops.len() == 1 {
+            stops.push(Stop { spots, requests });
+        }
+    }
+    stops
+}

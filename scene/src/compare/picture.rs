@@ -1,0 +1,154 @@
+//! The two sides of a comparison in one picture: side by side, or stacked where the room is narrow.
+
+use crate::draw::parts::{self, left, transform};
+use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
+use crate::narrate::Sentence;
+use crate::{Scene, Size, StageView, figure, text};
+
+/// The space around and between the panels, in pixels.
+const GAP: f64 = 8.0;
+/// The height of a panel's heading.
+const HEADING: f64 = 30.0;
+/// The smallest size at which a ring is laid out. A smaller panel scales it down.
+const LEAST: Size = Size { width: 300.0, height: 230.0 };
+
+/// Both sides of a comparison at one moment.
+#[derive(Debug)]
+pub struct Pair<'a> {
+    pub(super) scenes: [Scene<'a>; 2],
+    pub(super) names: &'a [String; 2],
+    pub(super) caption: Sentence,
+}
+
+impl<'a> Pair<'a> {
+    /// The default size of its picture.
+    pub const SIZE: Size = Size { width: 960.0, height: 440.0 };
+
+    /// The left and the right side.
+    #[must_use]
+    pub const fn scenes(&self) -> &[Scene<'a>; 2] {
+        &self.scenes
+    }
+
+    /// What is said of both.
+    #[must_use]
+    pub const fn caption(&self) -> &Sentence {
+        &self.caption
+    }
+
+    /// The view that shows the left side's subject, if the right side has something to show in it too.
+    #[must_use]
+    pub fn best_view(&self) -> StageView {
+        let [left, right] = &self.scenes;
+        Some(left.best_view())
+            .filter(|view| view.empty(right).is_none())
+            .unwrap_or(StageView::home(left.view.setup()))
+    }
+
+    /// The lowest layer, with the frames of the panels. See [`StageView::base`].
+    #[must_use]
+    pub fn base(&self, view: StageView, room: Size) -> Vec<Mark> {
+        let frame = |(corner, size): (Point, Size)| {
+            let (half, tall) = (size.width / 2.0, size.height / 2.0);
+            Mark::plaque(corner.moved(half, tall), half, tall).line_of(Ink::Hair, 1.2)
+        };
+        [panels(room).map(frame).to_vec(), self.both(view, room, StageView::base)].concat()
+    }
+
+    /// The middle layer, with the headings of the panels.
+    #[must_use]
+    pub fn still(&self, view: StageView, room: Size) -> Vec<Mark> {
+        let mut marks = self.both(view, room, |view, scene, size| view.still(scene, size).marks);
+        for (side, (corner, size)) in panels(room).into_iter().enumerate() {
+            let (scene, title) = (&self.scenes[side], self.title(side));
+            let (bold, small) = (left(14.5).bold(), Lettering::plain(12.5).anchor(Anchor::End));
+            let (line, width) = (corner.moved(12.0, HEADING / 2.0 + 2.0), size.width - 24.0);
+            let setting = figure::setting(&scene.view);
+            if bold.width(&title) + small.width(&setting) + 12.0 < width {
+                marks.push(Mark::text(line.moved(width, 0.0), setting, small, Ink::Muted));
+            }
+            marks.push(Mark::text(line, parts::fitted(&title, bold, width), bold, Ink::Text));
+            if let Some(why) = view.empty(scene) {
+                let (middle, plain) =
+                    (corner.moved(size.width / 2.0, size.height / 2.0), Lettering::plain(13.0));
+                marks.push(Mark::text(
+                    middle,
+                    parts::fitted(&text::capital(why), plain, width),
+                    plain,
+                    Ink::Muted,
+                ));
+            }
+        }
+        marks
+    }
+
+    /// The top layer.
+    #[must_use]
+    pub fn moving(&self, view: StageView, room: Size) -> Vec<Mark> {
+        self.both(view, room, |view, scene, size| view.moving(scene, size).marks)
+    }
+
+    /// All layers.
+    #[must_use]
+    pub fn marks(&self, view: StageView, room: Size) -> Vec<Mark> {
+        [self.base(view, room), self.still(view, room), self.moving(view, room)].concat()
+    }
+
+    /// Its text alternative: a line for each side.
+    #[must_use]
+    pub fn describe(&self, view: StageView) -> Vec<String> {
+        let line =
+            |side: usize| format!("{}: {}", self.title(side), view.describe(&self.scenes[side]).join(" "));
+        vec![line(0), line(1)]
+    }
+
+    /// The caption and the text alternative as one text.
+    #[must_use]
+    pub fn alternative(&self, view: StageView) -> String {
+        self.caption.clone().and(&self.describe(view).join(" ")).whole()
+    }
+
+    fn title(&self, side: usize) -> String {
+        text::capital(self.names[side].trim_start_matches("a "))
+    }
+
+    /// One layer of a view, in both panels.
+    fn both(
+        &self,
+        view: StageView,
+        room: Size,
+        layer: fn(StageView, &Scene<'_>, Size) -> Vec<Mark>,
+    ) -> Vec<Mark> {
+        let drawn = |(scene, (corner, panel)): (&Scene<'_>, (Point, Size))| {
+            let room = Size { width: panel.width, height: (panel.height - HEADING).max(1.0) };
+            let scale = if [StageView::RING, StageView::DATACENTERS].contains(&view) {
+                (room.width / LEAST.width).min(room.height / LEAST.height).min(1.0)
+            } else {
+                view.fit(room).1.scale
+            };
+            let mut marks =
+                layer(view, scene, Size { width: room.width / scale, height: room.height / scale });
+            transform(&mut marks, scale, corner.moved(0.0, HEADING));
+            marks
+        };
+        self.scenes
+            .iter()
+            .zip(panels(room))
+            .filter(|(scene, _)| view.empty(scene).is_none())
+            .flat_map(drawn)
+            .collect()
+    }
+}
+
+/// The top left corner and the size of each panel.
+fn panels(room: Size) -> [(Point, Size); 2] {
+    let (width, height) = ((room.width - GAP * 2.0).max(20.0), (room.height - GAP).max(20.0));
+    let corner = Point::new(GAP, GAP / 2.0);
+    if parts::is_narrow(room) && room.height > room.width * 0.75 {
+        let size = Size { width, height: (height - GAP) / 2.0 };
+        [(corner, size), (corner.moved(0.0, size.height + GAP), size)]
+    } else {
+        let size = Size { width: (width - GAP) / 2.0, height };
+        [(corner, size), (corner.moved(size.width + GAP, 0.0), size)]
+    }
+}

@@ -1,0 +1,214 @@
+//! The timeline as chapters: one for each request, fault or mechanism, all equally long. In linear time a put would be a pixel.
+
+use super::waypoints::Waypoint;
+use super::{Beat, Story, Subject, answers, event};
+use crate::text;
+use ringside_core::Kind;
+use ringside_sim::lesson::Spot;
+use ringside_sim::vocabulary::SETTINGS;
+use ringside_sim::{Act, Op, Recording, What};
+use std::mem::discriminant;
+use std::ops::Range;
+
+/// A part of a timeline.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Chapter {
+    /// A word or two.
+    pub label: String,
+    /// Whether it has shown a stale answer or a failed request.
+    pub alarm: bool,
+}
+
+/// The chapters of a story, and how far playback has come.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Timeline {
+    /// The number of chapters.
+    pub count: usize,
+    /// All of them; none if there are too many to tell apart.
+    pub chapters: Vec<Chapter>,
+    /// From 0 to `count`: 1.5 is half of the second chapter.
+    pub reached: f64,
+}
+
+impl Timeline {
+    /// The most chapters that are listed.
+    const MOST: usize = 48;
+
+    pub(crate) fn new(count: usize, reached: f64, chapter: impl Fn(usize) -> Chapter) -> Self {
+        let listed = if count > Self::MOST { 0 } else { count };
+        Self { count, chapters: (0..listed).map(chapter).collect(), reached }
+    }
+
+    /// The index of the chapter that is being played.
+    #[must_use]
+    pub fn current(&self) -> usize {
+        chapter_at(self.reached, self.count)
+    }
+}
+
+fn chapter_at(reached: f64, count: usize) -> usize {
+    (reached.ceil() as usize).clamp(1, count.max(1)) - 1
+}
+
+impl Story {
+    /// The chapters from position `origin` on, seen from a place.
+    #[must_use]
+    pub fn timeline(&self, recording: &Recording, origin: u64, here: Waypoint) -> Timeline {
+        let chapters = self.chapters(recording, origin);
+        let position = here.spot().position;
+        let begun = chapters.partition_point(|beats| self.beats[beats.start].position <= here.order().0);
+        let reached = begun.checked_sub(1).map_or(0.0, |current| {
+            let (passed, all) = match self.course(recording, &chapters[current]) {
+                Course::Steps(steps) => {
+                    (steps.partition_point(|step| step.order() <= here.order()) as u64, steps.len() as u64)
+                }
+                Course::Events(events) => {
+                    ((position + 1).saturating_sub(events.start), events.end - events.start)
+                }
+            };
+            current as f64 + (passed.max(1) as f64 / all.max(1) as f64).min(1.0)
+        });
+        Timeline::new(chapters.len(), reached, |at| self.chapter(recording, &chapters[at], position))
+    }
+
+    /// The place at which the timeline has come that far. See [`Timeline::reached`].
+    #[must_use]
+    pub fn scrubbed(&self, recording: &Recording, origin: u64, reached: f64) -> Option<Waypoint> {
+        let chapters = self.chapters(recording, origin);
+        let current = chapter_at(reached, chapters.len());
+        let part = reached - current as f64;
+        match self.course(recording, chapters.get(current)?) {
+            Course::Steps(steps) => steps.get(chapter_at(part * steps.len() as f64, steps.len())).copied(),
+            Course::Events(events) => {
+                let count = (events.end - events.start) as usize;
+                let position = events.start + chapter_at(part * count as f64, count) as u64;
+                Some(Waypoint::at(Spot { position, at: recording.trace().time_of(position) }))
+            }
+        }
+    }
+
+    /// The indices of each chapter's beats.
+    fn chapters(&self, recording: &Recording, origin: u64) -> Vec<Range<usize>> {
+        let trace = recording.trace();
+        let mut chapters: Vec<Range<usize>> = Vec::new();
+        for (at, beat) in self.beats.iter().enumerate().filter(|(_, beat)| beat.position >= origin.max(1)) {
+            let first = chapters.last().map(|chapter| &self.beats[chapter.start]);
+            let begins = match (beat.subject, action(recording, beat), first) {
+                (.., None) => true,
+                (_, Some(Act::Set(_)), Some(first)) => !matches!(action(recording, first), Some(Act::Set(_))),
+                (_, Some(Act::ToMessage { .. }), _) => false,
+                (Subject::Cluster, Some(_), _) => {
+                    !self.beats[at - 1].prepares(trace, beat)
+                        || self.beats[at - 1].subject != Subject::Cluster
+                }
+                (_, Some(_), _) => true,
+                (Subject::Request(_), None, Some(first)) => {
+                    repairs(recording, beat) && !repairs(recording, first)
+                }
+                (Subject::Cluster, None, _) => false,
+                (subject, None, Some(first)) => discriminant(&subject) != discriminant(&first.subject),
+            };
+            match chapters.last_mut() {
+                Some(chapter) if !begins => chapter.end = at + 1,
+                _ => chapters.push(at..at + 1),
+            }
+        }
+        chapters
+    }
+
+    fn course(&self, recording: &Recording, beats: &Range<usize>) -> Course {
+        let (first, next) = (self.beats[beats.start], self.beats.get(beats.end).map(|next| next.position));
+        let last = self.beats[beats.end - 1].position;
+        match first.subject {
+            Subject::Request(_) => {
+                let mut steps = self.waypoints(recording, beats.clone());
+                steps.retain(|step| (first.position..next.unwrap_or(u64::MAX)).contains(&step.order().0));
+                Course::Steps(steps)
+            }
+            Subject::Workload => Course::Events(first.position..next.unwrap_or(recording.len() + 1)),
+            Subject::Cluster
+            | Subject::Handoff(_)
+            | Subject::Exchange(_)
+            | Subject::Suspicion(_)
+            | Subject::Rebalance(_) => Course::Events(first.position..last + 1),
+        }
+    }
+
+    fn chapter(&self, recording: &Recording, beats: &Range<usize>, position: u64) -> Chapter {
+        let beat = &self.beats[beats.start];
+        let plain = |label: &str| Chapter { label: label.to_owned(), alarm: false };
+        let sets = self.beats[beats.clone()]
+            .iter()
+            .filter(|beat| matches!(action(recording, beat), Some(Act::Set(_))));
+        match (beat.subject, action(recording, beat)) {
+            (_, Some(Act::Set(_))) if sets.count() > 1 => plain("settings"),
+            (Subject::Request(request), Some(Act::Operation(_)) | None)
+                if let Some(op) = recording.trace().op(request) =>
+            {
+                if repairs(recording, beat) {
+                    return plain("read repair");
+                }
+                request_chapter(op, op.end_by(position).and_then(|_| answers::anomaly(recording, op)))
+            }
+            (_, Some(act)) => plain(&label(recording, act)),
+            (Subject::Workload, _) => plain("workload"),
+            (Subject::Handoff(_), _) => plain("handoff"),
+            (Subject::Exchange(_), _) => plain("anti-entropy"),
+            (Subject::Suspicion(_), _) => plain("gossip"),
+            (Subject::Rebalance(_), _) => plain("rebalance"),
+            (Subject::Cluster | Subject::Request(_), _) => plain("cluster"),
+        }
+    }
+}
+
+/// What a timeline moves through within a chapter.
+enum Course {
+    Steps(Vec<Waypoint>),
+    Events(Range<u64>),
+}
+
+pub(crate) fn request_chapter(op: &Op, anomaly: Option<&str>) -> Chapter {
+    let label = match anomaly {
+        Some("stale") => "✕ stale get".to_owned(),
+        Some(anomaly) => format!("✕ {} {anomaly}", op.kind.name()),
+        None => answers::request(op),
+    };
+    Chapter { label, alarm: anomaly.is_some() }
+}
+
+/// An action in a word or two.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other actions go by their key in a file")]
+pub(crate) fn label(recording: &Recording, act: &Act) -> String {
+    match act {
+        Act::Crash(node)
+        | Act::Restart(node)
+        | Act::Wipe(node)
+        | Act::Pause(node)
+        | Act::Resume(node)
+        | Act::Join(node)
+        | Act::Leave(node) => {
+            format!("{} {}", act.name(), recording.labels().get(*node))
+        }
+        Act::Partition(_) => "split".to_owned(),
+        Act::Set(change) => {
+            let named = SETTINGS.iter().find_map(|setting| Some((setting.label, setting.value(change)?)));
+            named.map_or_else(String::new, |(name, value)| text::clipped(&format!("{name} = {value}"), 24))
+        }
+        _ => act.name().to_owned(),
+    }
+}
+
+fn action<'a>(recording: &'a Recording, beat: &Beat) -> Option<&'a Act> {
+    if let What::Act { act, .. } = &event(recording.trace(), beat.position)?.what { Some(act) } else { None }
+}
+
+/// Whether a beat comes after the answer to a get that repairs a replica.
+fn repairs(recording: &Recording, beat: &Beat) -> bool {
+    let (Subject::Request(request), trace) = (beat.subject, recording.trace()) else { return false };
+    trace.op(request).is_some_and(|op| {
+        op.end_by(beat.position - 1).is_some()
+            && op.sent.iter().any(|id| trace.message(*id).envelope.message.kind() == Kind::Repair)
+    })
+}

@@ -1,0 +1,66 @@
+//! The experiments in a run. Each lies between two manual notes, so a link tells where they are.
+
+use crate::Experiment;
+use ringside_sim::{Act, Op, Placed, Recording};
+
+/// An experiment that was run to its end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Performed {
+    pub(crate) kind: Experiment,
+    /// The position of its first note.
+    pub(crate) begins: u64,
+    /// The position of its last note.
+    pub(crate) ends: u64,
+}
+
+impl Performed {
+    /// The latest one that has begun at a position.
+    #[must_use]
+    pub fn latest(recording: &Recording, position: u64) -> Option<Self> {
+        let acts = recording.acts();
+        let notes: Vec<usize> = (0..acts.len()).filter(|at| acts[*at].act == Act::Note).collect();
+        notes.chunks_exact(2).rev().filter(|pair| acts[pair[0]].after < position).find_map(|pair| {
+            let kind = kind(&acts[pair[0] + 1..pair[1]])?;
+            Some(Self { kind, begins: acts[pair[0]].after + 1, ends: acts[pair[1]].after + 1 })
+        })
+    }
+
+    /// Whether the last note of these manual actions begins an experiment, which another action has then cut short.
+    #[must_use]
+    pub fn is_cut_short(acts: &[Placed]) -> bool {
+        acts.iter().filter(|placed| placed.act == Act::Note).count() % 2 == 1
+    }
+
+    /// The end of the race that is in progress at a position. A race slows links down to get its timing and then restores
+    /// them, which is no part of its story.
+    #[must_use]
+    pub fn race_until(recording: &Recording, position: u64) -> Option<u64> {
+        let races = |latest: &Self| latest.kind == Experiment::Race && position < latest.ends;
+        Self::latest(recording, position).filter(races).map(|race| race.ends)
+    }
+
+    /// Its requests.
+    pub(crate) fn ops(self, recording: &Recording) -> Vec<&Op> {
+        let ops = &recording.trace().ops;
+        let within = ops[ops.partition_point(|op| op.start_at < self.begins)..].iter();
+        within.take_while(|op| op.start_at < self.ends).filter(|op| !op.is_of_workload()).collect()
+    }
+}
+
+/// The experiment that consists of these actions.
+fn kind(placed: &[Placed]) -> Option<Experiment> {
+    let acts: Vec<&Act> = placed.iter().map(|placed| &placed.act).collect();
+    let is_get = |act: &Act| matches!(act, Act::Operation(operation) if !operation.kind.is_write());
+    Some(match acts[..] {
+        [Act::Link(_), .., Act::Heal] => Experiment::Race,
+        [Act::Operation(_), get] if is_get(get) => Experiment::Race,
+        [Act::Crash(_), Act::Operation(_)] => Experiment::Crash,
+        [Act::Restart(_), ..] => Experiment::Restart,
+        [Act::Partition(_), Act::Operation(_), get] if is_get(get) => Experiment::Fallback,
+        [Act::Partition(_), Act::Operation(_), Act::Operation(_)] => Experiment::Split,
+        [Act::Heal, ..] => Experiment::Heal,
+        [Act::Operation(_), .., Act::Repair(_)] => Experiment::Repair,
+        [Act::Join(_)] => Experiment::AddNode,
+        _ => return None,
+    })
+}

@@ -1,0 +1,208 @@
+//! The write path and the read path: the phases of one request, where each is seen best, and what is said of it.
+
+use super::{Scene, Subject, answers, requests};
+use crate::View;
+use crate::narrate::Sentence;
+use crate::quorum::Progress;
+use crate::text::{self, few};
+use ringside_core::{Kind, NodeId, ReadRepair, Span};
+use ringside_sim::lesson::Spot;
+use ringside_sim::{Op, OpOutcome, Recording};
+
+/// In the order of a request. The first two are shown before it begins, since its first event does all up to the fan-out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Phase {
+    Asks,
+    /// Of a write only.
+    Preference,
+    FanOut,
+    /// Of a write only.
+    Acks,
+    Answer,
+    /// Of a read only.
+    Repair,
+}
+
+/// The path of the request on the stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Path {
+    /// `Write path` or `Read path`.
+    pub title: &'static str,
+    /// A line for each phase. Those that are still to come give nothing away.
+    pub lines: Vec<String>,
+    /// The index of the current one.
+    pub current: usize,
+}
+
+impl Phase {
+    pub(crate) const fn precedes_request(self) -> bool {
+        matches!(self, Self::Asks | Self::Preference)
+    }
+}
+
+/// The phases that a request goes through, as far as it is simulated, each with the moment that shows it.
+pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
+    let trace = recording.trace();
+    let spot = |position| Spot { position, at: trace.time_of(position) };
+    let halfway = |from: u64, to: u64| {
+        let at = spot(from).at + Span::from_micros(spot(to).at.since(spot(from).at).as_micros() / 2);
+        if to > from {
+            Spot { position: recording.position_at(at).clamp(from, to - 1), at }
+        } else {
+            spot(from)
+        }
+    };
+    let arrivals = |wanted: fn(Kind) -> bool| {
+        let sent = op.sent.iter().map(|id| trace.message(*id));
+        sent.filter(move |sent| wanted(sent.envelope.message.kind()))
+            .filter_map(|sent| Some(sent.fate?.position))
+    };
+    let (before, writes) = (Spot { position: op.start_at - 1, at: op.start }, op.kind.is_write());
+    let mut phases = vec![(Phase::Asks, before)];
+    let Some(end) = &op.end else { return phases };
+    let coordinated = op.coordinator.map(|(_, since)| since).filter(|since| *since <= end.position);
+    if let Some(since) = coordinated {
+        let between = || arrivals(|_| true).filter(|position| (since + 1..end.position).contains(position));
+        phases.extend(writes.then_some((Phase::Preference, before)));
+        phases.push((Phase::FanOut, halfway(since, between().min().unwrap_or(end.position))));
+        phases.extend(writes.then(|| (Phase::Acks, halfway(between().max().unwrap_or(since), end.position))));
+    }
+    phases.push((Phase::Answer, spot(end.position)));
+    if !writes && end.outcome == OpOutcome::Ok {
+        let last_reply = arrivals(|kind| kind == Kind::ReadReply).chain([end.position]).max();
+        phases.extend(
+            arrivals(|kind| kind == Kind::Repair).max().or(last_reply).map(|at| (Phase::Repair, spot(at))),
+        );
+    }
+    // A blocking read repair comes before the answer.
+    phases.sort_by_key(|(phase, spot)| (spot.position, spot.at, *phase));
+    phases
+}
+
+impl Scene<'_> {
+    /// The path of the request that the story is about, or was about last. `None` before the first one.
+    #[must_use]
+    pub fn path(&self) -> Option<Path> {
+        let view = &self.view;
+        let latest = || {
+            self.latest(|subject| if let Subject::Request(request) = subject { Some(request) } else { None })
+        };
+        let op = view.trace().op(self.phase.map(|(request, _)| request).or_else(latest)?)?;
+        let phases = phases(view.recording, op);
+        let since = op.coordinator.map_or(u64::MAX, |(_, since)| since);
+        let is_reached = |(phase, spot): &(Phase, Spot)| match (self.phase, phase) {
+            (Some((_, stepped)), _) => *phase == stepped,
+            (None, Phase::Preference | Phase::FanOut) => since <= view.position,
+            (None, _) => (spot.position, spot.at) <= (view.position, view.now),
+        };
+        let current = phases.iter().rposition(is_reached).unwrap_or(0);
+        let lines = phases.iter().enumerate().map(|(at, (phase, _))| line(view, op, *phase, at <= current));
+        Some(Path {
+            title: if op.kind.is_write() { "Write path" } else { "Read path" },
+            lines: lines.collect(),
+            current,
+        })
+    }
+}
+
+/// The coordinator, the preference list and the number of answers that it needs.
+fn plan(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
+    let progress =
+        op.coordinator.and_then(|(_, position)| Progress::outline(&View { position, ..*view }, op));
+    progress.map_or((op.via, Vec::new(), 0), |progress| {
+        (progress.coordinator, progress.slots.iter().map(|slot| slot.node).collect(), progress.need as usize)
+    })
+}
+
+fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
+    requests::receivers(view, op, Kind::Repair, |fate| fate.is_some_and(|fate| fate.lost.is_none()))
+}
+
+fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
+    let (node, replicas, need) = plan(view, op);
+    let (client, coordinator) = (text::client_first(&op.client), view.label(node));
+    let names = |nodes: &[NodeId]| if nodes.len() > 5 { few(view, nodes) } else { text::labels(view, nodes) };
+    let others: Vec<NodeId> = replicas.iter().copied().filter(|other| *other != node).collect();
+    let anomaly = answers::anomaly(view.recording, op).filter(|_| is_reached && phase == Phase::Answer);
+    match phase {
+        Phase::Asks if node == op.via => format!("{client} asks the coordinator, {coordinator}"),
+        Phase::Asks => format!("{client} asks {}, which forwards to {coordinator}", view.label(op.via)),
+        Phase::Preference => format!("Preference list: {}", names(&replicas)),
+        Phase::FanOut if !op.kind.is_write() => {
+            format!("{coordinator} asks the replicas {}", names(&replicas))
+        }
+        Phase::FanOut if others.is_empty() => format!("{coordinator} writes its own copy"),
+        Phase::FanOut if others == replicas => format!("{coordinator} sends it to {}", names(&others)),
+        Phase::FanOut => format!("{coordinator} writes, and sends it to {}", names(&others)),
+        Phase::Acks => format!("{coordinator} needs W = {}", text::counted(need, "ack")),
+        Phase::Answer if let Some(anomaly @ ("failed" | "timed out")) = anomaly => {
+            format!("The {} {anomaly}", op.kind.name())
+        }
+        Phase::Answer if op.kind.is_write() && is_reached => format!("The {} succeeded", op.kind.name()),
+        Phase::Answer if op.kind.is_write() || need == 0 => "The client gets its answer".to_owned(),
+        Phase::Answer => {
+            format!("{coordinator} answers after R = {need} {}", if need == 1 { "reply" } else { "replies" })
+        }
+        Phase::Repair if view.snapshot.config.read_repair == ReadRepair::Off => {
+            "Read repair is off".to_owned()
+        }
+        Phase::Repair if !is_reached => "Read repair, if a replica is stale".to_owned(),
+        Phase::Repair if repaired(view, op).is_empty() => "No read repair took place".to_owned(),
+        Phase::Repair => format!("Read repair updated {}", names(&repaired(view, op))),
+    }
+}
+
+/// `None` where the story's own caption says it.
+pub(super) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence> {
+    let (node, replicas, _) = plan(view, op);
+    let lead = format!("{}.", line(view, op, phase, true));
+    Some(match phase {
+        Phase::Asks if op.coordinator.is_none() => {
+            Sentence::new(requests::asked(op), format!("It asks {}.", view.name(op.via)))
+        }
+        Phase::Asks if node == op.via => Sentence::new(
+            requests::asked(op),
+            format!("It asks {}, which coordinates the request.", view.name(node)),
+        ),
+        Phase::Asks => Sentence::new(
+            requests::asked(op),
+            format!(
+                "It asks {}, which forwards the request to the coordinator {}.",
+                view.name(op.via),
+                view.name(node)
+            ),
+        ),
+        Phase::Preference => Sentence::new(
+            lead,
+            format!(
+                "The key’s hash is a position on the ring. Its N = {} replicas follow clockwise.",
+                replicas.len()
+            ),
+        ),
+        Phase::FanOut => Sentence::new(lead, "It asks all replicas at once, and waits only for a quorum."),
+        Phase::Acks => {
+            let acked = Progress::outline(view, op)?.counted();
+            let so_far = if op.end_by(view.position).is_some() { "" } else { " so far" };
+            let acks = if acked.is_empty() { "No replica".to_owned() } else { few(view, &acked) };
+            Sentence::new(lead, format!("{acks} acked{so_far}."))
+        }
+        Phase::Answer => return None,
+        Phase::Repair if repaired(view, op).is_empty() => Sentence::new(lead, ""),
+        Phase::Repair => {
+            Sentence::new(lead, "The coordinator compares all replies, and sends the newest version back.")
+        }
+    })
+}
+
+/// For the phases before the request begins, in place of its quorum.
+pub(super) fn headline(view: &View<'_>, op: &Op, phase: Phase) -> Option<[String; 2]> {
+    match phase {
+        Phase::Asks => Some([
+            format!("{} asks {}", text::client_first(&op.client), view.label(op.via)),
+            answers::request(op),
+        ]),
+        Phase::Preference => Some(["Preference list".to_owned(), text::labels(view, &plan(view, op).1)]),
+        Phase::FanOut | Phase::Acks | Phase::Answer | Phase::Repair => None,
+    }
+}

@@ -1,0 +1,205 @@
+//! The point on which an experiment ends, in the words of textbooks. Each is worked out from what happened in the run, and
+//! is left out if that does not show it.
+
+use super::experiment::Performed;
+use super::{Scene, Subject, event, requests};
+use crate::narrate::Sentence;
+use crate::text::{self, few};
+use crate::{Experiment, View};
+use ringside_core::{Config, Kind, NodeId, Note, Quorum, Versions};
+use ringside_sim::{Op, OpEnd, OpOutcome};
+
+/// The point that takes the place of the caption `told`, from an experiment's last beat on.
+pub(super) fn caption(scene: &Scene<'_>, told: &Sentence) -> Option<Sentence> {
+    let view = &scene.view;
+    let experiment = Performed::latest(view.recording, view.position)?;
+    let ops = experiment.ops(view.recording);
+    let is_over = (scene.story.at(experiment.ends).position..=experiment.ends).contains(&scene.beat.position);
+    if let (Experiment::Race | Experiment::Fallback, [put, get]) = (experiment.kind, &ops[..]) {
+        let end = succeeded(view, put).and(succeeded(view, get))?;
+        let is_answered =
+            scene.beat.position == end.position && scene.beat.subject == Subject::Request(get.request);
+        return match view.recording.missed_write(get) {
+            Some(_) if is_answered => Some(stale(view, put, get, experiment.kind)),
+            Some(_) if is_over => Some(repaired(view, get)),
+            None if is_over => Some(fresh(view, put, get)),
+            Some(_) | None => None,
+        };
+    }
+    let leading = |lead: &str| Some(Sentence::new(lead, told.whole()));
+    match (experiment.kind, &ops[..], scene.beat.subject) {
+        _ if !is_over => None,
+        (Experiment::Crash, [put], _) => crashed(view, put, told),
+        (Experiment::Restart, ..) => restarted(view, experiment),
+        (Experiment::Split, [one, other], _) => split(view, [one, other]),
+        (Experiment::Heal, [.., get], _) => healed(view, get),
+        (Experiment::Repair, _, Subject::Exchange(_)) => {
+            leading("Merkle trees find the differences cheaply.")
+        }
+        (Experiment::AddNode, _, Subject::Rebalance(_)) => {
+            leading("Consistent hashing moves only the new node’s ranges.")
+        }
+        _ => None,
+    }
+}
+
+fn succeeded<'a>(view: &View<'_>, op: &'a Op) -> Option<&'a OpEnd> {
+    op.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)
+}
+
+/// The nodes whose answers counted although they are no replicas of the key.
+fn fallbacks(view: &View<'_>, op: &Op) -> Vec<NodeId> {
+    let owners = view.snapshot.owners(&op.key);
+    op.end.iter().flat_map(|end| &end.replies).copied().filter(|node| !owners.contains(node)).collect()
+}
+
+/// Whether R + W > N; `None` where levels or datacenters decide.
+fn overlaps(view: &View<'_>) -> Option<bool> {
+    let Config { n, r, w, read_level, write_level, .. } = view.snapshot.config;
+    let counts = read_level.is_none() && write_level.is_none() && n == view.snapshot.replicas();
+    counts.then_some(r + w > n)
+}
+
+fn stale(view: &View<'_>, put: &Op, get: &Op, kind: Experiment) -> Sentence {
+    let (writer, reader) = (text::client(&put.client), text::client(&get.client));
+    let found =
+        if get.end.iter().any(|end| requests::returned(end).is_empty()) { "nothing" } else { "an old value" };
+    let stand_ins = [fallbacks(view, put), fallbacks(view, get)].concat();
+    if kind == Experiment::Fallback && !stand_ins.is_empty() {
+        let although = if overlaps(view) == Some(true) { ", although R + W > N" } else { "" };
+        return Sentence::new(
+            format!("Sloppy quorum: {reader} read {found}{although}."),
+            format!(
+                "{} counted in place of a replica, so the quorums did not overlap.",
+                few(view, &stand_ins)
+            ),
+        );
+    }
+    Sentence::new(
+        format!("Eventual consistency: {reader} read {found} after {writer}’s put had succeeded."),
+        if overlaps(view) == Some(false) { "R + W ≤ N. Compare it with quorums that overlap." } else { "" },
+    )
+}
+
+fn repaired(view: &View<'_>, get: &Op) -> Sentence {
+    let updated =
+        requests::receivers(view, get, Kind::Repair, |fate| fate.is_some_and(|fate| fate.lost.is_none()));
+    let lead = if updated.is_empty() {
+        "No read repair took place.".to_owned()
+    } else {
+        format!("Read repair updated {} after the stale read.", few(view, &updated))
+    };
+    let held = |node: &NodeId| view.snapshot.nodes.get(node.index()).map(|node| node.store.get(&get.key));
+    let owners = view.snapshot.owners(&get.key);
+    let agree = owners.iter().all(|node| held(node) == owners.first().and_then(held));
+    Sentence::new(
+        lead,
+        if agree {
+            "The replicas agree again: that is eventual consistency."
+        } else {
+            "The replicas still differ."
+        },
+    )
+}
+
+fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
+    let (writer, reader) = (text::client(&put.client), text::client_first(&get.client));
+    let acked: Vec<NodeId> = put.end.iter().flat_map(|end| end.replies.clone()).collect();
+    let both: Vec<NodeId> =
+        get.end.iter().flat_map(|end| end.replies.clone()).filter(|node| acked.contains(node)).collect();
+    if both.is_empty() {
+        return Sentence::new(
+            format!("{reader} read {writer}’s put."),
+            "The quorums did not overlap: it arrived in time.",
+        );
+    }
+    let rule = match (overlaps(view), view.snapshot.config.quorum) {
+        (Some(true), Quorum::Strict) => "With R + W > N, every read quorum meets every write quorum.",
+        (Some(true), Quorum::Sloppy) => "R + W > N ensures this unless a fallback stands in.",
+        (Some(false), _) => "With R + W ≤ N, that is not guaranteed.",
+        (None, _) => "",
+    };
+    Sentence::new(format!("Quorum overlap: {reader} read {writer}’s put from {}.", few(view, &both)), rule)
+}
+
+fn crashed(view: &View<'_>, put: &Op, told: &Sentence) -> Option<Sentence> {
+    let stand_ins = fallbacks(view, put);
+    Some(match put.end_by(view.position)?.outcome {
+        OpOutcome::Ok if stand_ins.is_empty() => {
+            Sentence::new("Fault tolerance: the other replicas met W.", told.whole())
+        }
+        OpOutcome::Ok => Sentence::new(
+            format!("Sloppy quorum: the put met W only with the fallback {}.", few(view, &stand_ins)),
+            &told.rest,
+        ),
+        OpOutcome::Failed | OpOutcome::Unknown if view.snapshot.config.quorum == Quorum::Strict => {
+            Sentence::new("Strict quorum: no fallback counts, so writes are unavailable.", told.whole())
+        }
+        OpOutcome::Failed | OpOutcome::Unknown => {
+            Sentence::new("Too few nodes are left to meet W.", told.whole())
+        }
+    })
+}
+
+fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
+    let trace = view.trace();
+    let replayed = (experiment.begins..experiment.ends).filter_map(|position| {
+        let event = event(trace, position)?;
+        event.notes.iter().find(|note| matches!(note, Note::HintMerged { changed: true, .. }))?;
+        Some(&trace.message(super::message_of(event)?).envelope)
+    });
+    let (mut holders, mut owners) = (Vec::new(), Vec::new());
+    for envelope in replayed {
+        for (nodes, node) in [(&mut holders, envelope.from), (&mut owners, envelope.to)] {
+            if !nodes.contains(&node) {
+                nodes.push(node);
+            }
+        }
+    }
+    owners.first()?;
+    Some(Sentence::new(
+        format!("Hinted handoff delivered the missed writes to {}.", few(view, &owners)),
+        format!("{} kept them as hints, and replayed them after the restart.", few(view, &holders)),
+    ))
+}
+
+fn split(view: &View<'_>, puts: [&Op; 2]) -> Option<Sentence> {
+    let failed: Vec<&Op> = puts.into_iter().filter(|put| succeeded(view, put).is_none()).collect();
+    let lands =
+        failed.iter().any(|put| put.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Unknown));
+    let Config { n, w, quorum, .. } = view.snapshot.config;
+    let is_consistent = quorum == Quorum::Strict && overlaps(view) == Some(true) && w * 2 > n;
+    let lead = match failed[..] {
+        _ if view.snapshot.side(puts[0].via) == view.snapshot.side(puts[1].via) => return None,
+        [] => {
+            return Some(Sentence::new(
+                "Both sides accepted writes: the store chose availability (AP).",
+                "By the CAP theorem it gives up consistency: the sides now disagree.",
+            ));
+        }
+        [_] if is_consistent => "Only the majority accepted a write: the store chose consistency (CP).",
+        [_] => "Only one side accepted a write: the other has too few nodes for W.",
+        _ => "Neither side accepted a write: each has too few nodes for W.",
+    };
+    let cost = if is_consistent { "By the CAP theorem it gives up availability." } else { "" };
+    Some(Sentence::new(lead, cost).and(if lands {
+        "A put that timed out may still take effect."
+    } else {
+        ""
+    }))
+}
+
+fn healed(view: &View<'_>, get: &Op) -> Option<Sentence> {
+    let values = requests::returned(succeeded(view, get)?);
+    match view.snapshot.config.versions {
+        Versions::LastWriteWins => Some(Sentence::new(
+            format!("Last write wins: the get returned {}.", text::list(values)),
+            "Of concurrent writes, the store silently discards all but the latest timestamp.",
+        )),
+        _ if values.len() > 1 => Some(Sentence::new(
+            format!("Vector clocks detect the conflict: the get returned {} siblings.", values.len()),
+            "Neither write saw the other, so a client must put a merged value.",
+        )),
+        Versions::Dotted | Versions::Plain => None,
+    }
+}

@@ -1,0 +1,57 @@
+//! The moment at which a run shows that a property is violated.
+
+use ringside_sim::check::{Claim, Verdict};
+use ringside_sim::scenario::Expected;
+use ringside_sim::{Judgement, Op, Recording};
+
+/// The longest run in which a story marks a violation.
+const MAX_EVENTS: u64 = 20_000;
+
+/// A violated property, and the position that shows it.
+#[derive(Clone, Debug)]
+pub(crate) struct Violation {
+    pub(crate) position: u64,
+    pub(crate) judgement: Judgement,
+}
+
+/// The properties that a run's scenario expects to be violated.
+pub(crate) fn expected(recording: &Recording) -> Vec<Claim> {
+    let violated = |what: &Expected| {
+        if let Expected::Claim { claim, verdict: Verdict::Broken } = what { Some(*claim) } else { None }
+    };
+    recording.scenario().expectations.iter().filter_map(|expectation| violated(&expectation.what)).collect()
+}
+
+impl Violation {
+    /// That of a counterexample: a complete run whose scenario expects one. A lesson explains its own.
+    pub(crate) fn of_counterexample(recording: &Recording) -> Option<Self> {
+        let is_searched =
+            recording.finished() && recording.len() <= MAX_EVENTS && recording.scenario().lesson.is_none();
+        is_searched.then(|| Self::find(recording, &expected(recording), recording.len()))?
+    }
+
+    /// The first read up to position `end` that shows a violation of one of these properties, or else the event that causes it.
+    pub(crate) fn find(recording: &Recording, claims: &[Claim], end: u64) -> Option<Self> {
+        let violation_at = |position| {
+            let mut results = recording.judge(position).into_iter();
+            results.find(|result| result.verdict == Verdict::Broken && claims.contains(&result.claim))
+        };
+        claims.first()?;
+        let (mut judgement, mut before, mut after) = (violation_at(end)?, 0, end);
+        while after - before > 1 {
+            let middle = u64::midpoint(before, after);
+            match violation_at(middle) {
+                Some(earlier) => (judgement, after) = (earlier, middle),
+                None => before = middle,
+            }
+        }
+        let answers =
+            || recording.trace().ops.iter().filter_map(|op: &Op| Some((op, op.end_by(end)?.position)));
+        let key = answers().find(|(op, _)| judgement.ops.contains(&op.id)).map(|(op, _)| &op.key);
+        let mut reads = answers().filter(|(op, _)| !op.kind.is_write());
+        let is_read = reads.clone().any(|(_, position)| position == after);
+        let read =
+            reads.find(|(op, position)| !op.is_of_workload() && Some(&op.key) == key && *position > after);
+        Some(Self { position: read.filter(|_| !is_read).map_or(after, |(_, position)| position), judgement })
+    }
+}

@@ -1,0 +1,106 @@
+//! Where a step through the story stops: at each phase of a request, and at every other beat.
+
+use super::path::{self, Phase};
+use super::{Beat, Story, Subject};
+use ringside_core::{RequestId, Time};
+use ringside_sim::Recording;
+use ringside_sim::lesson::Spot;
+
+/// The beats on either side of a place that are searched for the next step.
+const NEAR: usize = 32;
+
+/// A place in a story. Several may share a moment, since one event can take a request through several phases.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Waypoint {
+    spot: Spot,
+    pub(super) phase: Option<(RequestId, Phase)>,
+}
+
+impl Waypoint {
+    /// A moment, with all that has happened by then.
+    #[must_use]
+    pub const fn at(spot: Spot) -> Self {
+        Self { spot, phase: None }
+    }
+
+    /// The moment that shows it.
+    #[must_use]
+    pub const fn spot(&self) -> Spot {
+        self.spot
+    }
+
+    /// Whether it shows all that has happened at its moment.
+    fn shows_outcome(&self) -> bool {
+        self.phase.is_none_or(|(_, phase)| phase >= Phase::Answer)
+    }
+
+    /// Its place in the order of the story. Phases that are shown before a request's first event belong to that event.
+    pub(super) fn order(&self) -> (u64, Time, u8) {
+        let early = self.phase.is_some_and(|(_, phase)| phase.precedes_request());
+        (
+            self.spot.position + u64::from(early),
+            self.spot.at,
+            self.phase.map_or(u8::MAX, |(_, phase)| phase as u8),
+        )
+    }
+}
+
+impl Story {
+    /// The next step from a place, forward or back, as far as the run is simulated. It also stops at `stops`.
+    #[must_use]
+    pub fn step(
+        &self,
+        recording: &Recording,
+        from: Waypoint,
+        forward: bool,
+        stops: &[Spot],
+    ) -> Option<Waypoint> {
+        let here = self.around(from.spot.position).0.len();
+        let near = here.saturating_sub(NEAR)..(here + NEAR).min(self.beats.len());
+        let mut all = self.waypoints(recording, near);
+        for stop in stops {
+            if !all.iter().any(|known| known.spot == *stop && known.shows_outcome()) {
+                all.push(Waypoint::at(*stop));
+            }
+        }
+        let all = all.into_iter();
+        if forward {
+            return all.filter(|to| to.order() > from.order()).min_by_key(Waypoint::order);
+        }
+        // A moment at which a request is answered already shows that phase.
+        let is_shown = |to: &Waypoint| from.phase.is_none() && to.spot == from.spot && to.shows_outcome();
+        all.filter(|to| to.order() < from.order() && !is_shown(to)).max_by_key(Waypoint::order)
+    }
+
+    /// Those of the beats with these indices, in order.
+    pub(super) fn waypoints(&self, recording: &Recording, beats: std::ops::Range<usize>) -> Vec<Waypoint> {
+        let trace = recording.trace();
+        let mut all = Vec::new();
+        for at in beats {
+            let Beat { position, subject, say, .. } = self.beats[at];
+            let op = if let Subject::Request(request) = subject { trace.op(request) } else { None };
+            let phases = op.map(|op| path::phases(recording, op)).unwrap_or_default();
+            let is_phase = op.is_some_and(|op| {
+                let begins =
+                    op.start_at == position || op.coordinator.is_some_and(|(_, since)| since == position);
+                begins
+                    || say.is_none()
+                        && phases
+                            .iter()
+                            .any(|(phase, spot)| *phase >= Phase::Answer && spot.position == position)
+            });
+            let prepares = self.beats.get(at + 1).is_some_and(|next| self.beats[at].prepares(trace, next));
+            if !is_phase && !prepares {
+                all.push(Waypoint::at(Spot { position, at: trace.time_of(position) }));
+            }
+            all.extend(
+                phases
+                    .into_iter()
+                    .map(|(phase, spot)| Waypoint { spot, phase: op.map(|op| (op.request, phase)) }),
+            );
+        }
+        all.sort_by_key(Waypoint::order);
+        all.dedup();
+        all
+    }
+}

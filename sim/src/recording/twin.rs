@@ -1,0 +1,273 @@
+//! The same steps under other settings. A step that followed a request follows it there too, after the same pause, however
+//! long that request takes.
+
+use super::{Placed, Recording};
+use crate::act::Act;
+use crate::scenario::{Scenario, Versus};
+use crate::setup::Setup;
+use crate::trace::{Event, MessageId, MessageRecord, Op, What};
+use ringside_core::{Change, Note, Time};
+use std::ops::RangeInclusive;
+
+/// How many of the latest messages are searched for the one that an action is about.
+const RECENT: usize = 512;
+/// The most events that new replicas get to fetch their copies.
+const COPYING: u64 = 4_000;
+
+/// A run that repeats the steps of another one. See [`Recording::twin`].
+#[derive(Clone, Debug)]
+pub struct Twin {
+    run: Recording,
+    /// The position of each repeated action in the original and here.
+    actions: Vec<(u64, u64)>,
+    omitted: usize,
+    /// A moment of the original, and the moment here that corresponds to it. Later moments keep their distance.
+    anchor: (Time, Time),
+    /// The position that it may not pass.
+    limit: u64,
+}
+
+impl Recording {
+    /// Repeats the actions at these positions under other settings, and runs as far as corresponds to the last position.
+    /// Manual actions branch off this run where the settings allow it; otherwise the whole run is repeated. `None` if that takes
+    /// more than `max_events` events.
+    #[must_use]
+    pub fn twin(&self, story: RangeInclusive<u64>, versus: &Versus, max_events: u64) -> Option<Twin> {
+        let is_manual = |event: &Event| matches!(event.what, What::Act { step: None, .. });
+        let first = self.trace.acts().find(|(position, _)| story.contains(position));
+        let branches = first.filter(|(_, event)| is_manual(event) && versus.restarts_from().is_none());
+        let mut twin = match branches {
+            Some((position, event)) => Twin::branched(self, position - 1, event.at, versus, max_events),
+            None => Twin::restarted(self, versus, max_events),
+        };
+        let repeats = |(position, event): &(u64, &Event)| {
+            position <= story.end() && branches.is_none_or(|(from, _)| from <= *position && is_manual(event))
+        };
+        let mut pending: Vec<&Op> = Vec::new();
+        for (position, event) in self.trace.acts().filter(repeats) {
+            let What::Act { act, request, .. } = &event.what else { continue };
+            if let Act::ToMessage { message, deed } = *act {
+                match twin.counterpart(self, message, event.at)? {
+                    Some((message, at)) => twin.act(position, at, 0, Act::ToMessage { message, deed })?,
+                    None => twin.omitted += 1,
+                }
+                continue;
+            }
+            twin.await_ended(&mut pending, position - 1)?;
+            let act = if let Act::Set(set) = act { Act::Set(set.then(versus.change())) } else { act.clone() };
+            twin.act(position, twin.time(event.at), self.simultaneous(position - 1, event.at), act)?;
+            twin.anchor = (event.at, twin.run.head.now());
+            pending.extend(request.and_then(|request| self.trace.op(request)));
+        }
+        twin.await_ended(&mut pending, *story.end())?;
+        let end = twin.time(self.trace.time_of(*story.end()));
+        twin.run_while(|run| run.head.next_at().is_some_and(|next| next <= end))?;
+        Some(twin)
+    }
+
+    /// How many of the events that lead up to a position are at this very time and come after the last action.
+    fn simultaneous(&self, position: u64, at: Time) -> usize {
+        let events = self.trace.events.iter().take(usize::try_from(position).unwrap_or(usize::MAX)).rev();
+        events.take_while(|event| event.at == at && !matches!(event.what, What::Act { .. })).count()
+    }
+}
+
+impl Twin {
+    /// Its run.
+    #[must_use]
+    pub const fn run(&self) -> &Recording {
+        &self.run
+    }
+
+    /// Runs on to the end, within the same limit of events. Returns whether it got there.
+    pub fn finish(&mut self) -> bool {
+        self.run.run(self.limit.saturating_sub(self.run.len()))
+    }
+
+    /// The position of the action that repeats the one at this position of the original.
+    #[must_use]
+    pub fn action(&self, original: u64) -> Option<u64> {
+        self.actions.iter().find(|(position, _)| *position == original).map(|(_, here)| *here)
+    }
+
+    /// How many actions on single messages are left out, since it has no such message in flight.
+    #[must_use]
+    pub const fn omitted(&self) -> usize {
+        self.omitted
+    }
+
+    fn branched(original: &Recording, position: u64, at: Time, versus: &Versus, max_events: u64) -> Self {
+        let earlier = original.acts.iter().filter(|placed| placed.after < position).cloned();
+        let set = Placed { after: position, at, act: Act::Set(versus.change().clone()) };
+        let mut run = original.with_other_acts(earlier.chain([set]).collect(), position, position + 1);
+        if versus.config().n > run.snapshot(run.len()).replicas() {
+            let switches = |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(_), .. });
+            let mut copied = run.clone();
+            let has_switched = |run: &Recording| {
+                run.trace.events.iter().last().is_some_and(|last| last.notes.iter().any(switches))
+            };
+            while !has_switched(&copied) && copied.len() < position + COPYING && copied.advance() {}
+            // While a fault keeps N from rising, the steps run with the replicas that there are.
+            if has_switched(&copied) {
+                run = copied;
+            }
+        }
+        Self {
+            anchor: (at, run.head.now()),
+            limit: position + max_events,
+            run,
+            actions: Vec::new(),
+            omitted: 0,
+        }
+    }
+
+    fn restarted(original: &Recording, versus: &Versus, max_events: u64) -> Self {
+        let setup = versus.restarts_from().unwrap_or(original.setup());
+        let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
+        let expectations = original.scenario.expectations.clone();
+        let mut run = Recording::new(Scenario { setup, expectations, ..Scenario::default() });
+        if original.head.remembers_messages() {
+            run.head.remember_messages();
+            run.checkpoints[0].world = run.head.clone().into();
+        }
+        Self { run, actions: Vec::new(), omitted: 0, anchor: (Time::ZERO, Time::ZERO), limit: max_events }
+    }
+
+    /// The moment here that corresponds to one of the original.
+    fn time(&self, original: Time) -> Time {
+        (self.anchor.1 + original.max(self.anchor.0).since(self.anchor.0)).max(self.run.head.now())
+    }
+
+    /// Runs while a condition holds and something happens. `None` at the limit.
+    fn run_while(&mut self, condition: impl Fn(&Recording) -> bool) -> Option<()> {
+        while condition(&self.run) && self.run.advance() {
+            self.run.finished = false;
+            if self.run.len() > self.limit {
+                return None;
+            }
+        }
+        (!self.run.is_cut_short()).then_some(())
+    }
+
+    /// Waits for the pending requests that had ended at this position of the original.
+    fn await_ended(&mut self, pending: &mut Vec<&Op>, position: u64) -> Option<()> {
+        let mut last: Option<(Time, Time)> = None;
+        for op in pending.extract_if(.., |op| op.end_by(position).is_some()) {
+            let request = self.run.trace.op_named(&op.id)?.request;
+            let end = |run: &Recording| Some(run.trace.op(request)?.end.as_ref()?.at);
+            self.run_while(|run| end(run).is_none())?;
+            let ends = (op.end.as_ref()?.at, end(&self.run)?);
+            last = Some(last.map_or(ends, |last| (last.0.max(ends.0), last.1.max(ends.1))));
+        }
+        self.anchor = last.unwrap_or(self.anchor);
+        Some(())
+    }
+
+    /// Performs an action at a time, after up to `simultaneous` other events of that time.
+    fn act(&mut self, original: u64, at: Time, simultaneous: usize, act: Act) -> Option<()> {
+        let index = self.run.acts.len();
+        self.run.acts.push(Placed { after: u64::MAX, at, act });
+        self.run_while(|run| run.done == index && run.simultaneous(run.len(), at) < simultaneous)?;
+        if self.run.done == index {
+            self.run.acts[index].after = self.run.len();
+            self.run_while(|run| run.done == index)?;
+        }
+        self.actions.push((original, self.run.len()));
+        Some(())
+    }
+
+    /// The message in flight that corresponds to one of the original, and the moment at which it is as old as that one is `at`.
+    /// The outer `None` is the limit.
+    fn counterpart(
+        &mut self,
+        original: &Recording,
+        id: MessageId,
+        at: Time,
+    ) -> Option<Option<(MessageId, Time)>> {
+        let Some(wanted) = original.trace.messages.get(id.0 as usize) else { return Some(None) };
+        let purpose = |run: &Recording, MessageRecord { envelope, .. }: &MessageRecord| {
+            let request = envelope.message.request().and_then(|request| run.trace.op(request));
+            (envelope.from, envelope.to, envelope.message.kind(), request.map(|op| op.id.clone()))
+        };
+        let sought = purpose(original, wanted);
+        let find = |run: &Recording| {
+            let ids = (0..u32::try_from(run.trace.messages.len()).unwrap_or(u32::MAX))
+                .rev()
+                .take(RECENT)
+                .map(MessageId);
+            let mut in_flight = ids.filter(|id| run.trace.message(*id).fate.is_none());
+            in_flight.find(|id| purpose(run, run.trace.message(*id)) == sought)
+        };
+        let latest = self.time(at);
+        self.run_while(|run| find(run).is_none() && run.head.next_at().is_some_and(|next| next <= latest))?;
+        Some(find(&self.run).map(|id| {
+            let message = self.run.trace.message(id);
+            let at = message.sent + at.since(wanted.sent);
+            (id, message.travel.map_or(at, |way| at.min(way.due)).max(self.run.head.now()))
+        }))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::BUILTIN;
+    use crate::trace::OpEnd;
+    use ringside_core::Span;
+
+    fn twin_of(file: &str, versus: &str) -> Option<(Recording, Twin)> {
+        let mut run = Recording::new(Scenario::parse(file).unwrap());
+        run.run(20_000).then_some(())?;
+        let versus = Versus::parse(versus, run.setup(), &run.setup().config).unwrap();
+        let twin = run.twin(0..=run.len(), &versus, 40_000).unwrap();
+        Some((run, twin))
+    }
+
+    #[test]
+    fn under_the_same_settings_every_request_ends_as_in_the_original() {
+        let ends = |run: &Recording| -> Vec<(Time, Option<OpEnd>)> {
+            run.trace().ops.iter().map(|op| (op.start, op.end.clone())).collect()
+        };
+        let mut compared = 0;
+        for (name, file) in BUILTIN {
+            let Some((run, twin)) = twin_of(file, "") else { continue };
+            assert_eq!((ends(twin.run()), twin.omitted()), (ends(&run), 0), "{name}");
+            compared += 1;
+        }
+        assert!(compared > 20, "{compared} scenarios were compared");
+    }
+
+    #[test]
+    fn a_step_that_followed_a_request_still_follows_it() {
+        let file = |w| {
+            format!(
+                "ringside = 1\n[cluster]\nw = {w}\n[network]\ndelay = '10ms'\n\
+                 [[step]]\nat = '1ms'\nput = {{ id = 'w', key = 'k', value = 'v' }}\n\
+                 [[step]]\nat = '{}ms'\nget = {{ id = 'r', key = 'k' }}",
+                if w == 1 { 3 } else { 23 }
+            )
+        };
+        for (w, versus, put_ends) in [(1, "w=3", 21), (3, "w=1", 1)] {
+            let (_, twin) = twin_of(&file(w), versus).unwrap();
+            let op = |id| twin.run().trace().op_named(id).unwrap();
+            let end = op("w").end.as_ref().unwrap().at;
+            assert_eq!(end, Time::ZERO + Span::from_millis(put_ends), "{versus}");
+            assert_eq!(op("r").start.since(end), Span::from_millis(2), "{versus}");
+        }
+    }
+
+    #[test]
+    fn a_set_step_does_not_undo_the_difference() {
+        let file = "ringside = 1\nstep = [{ at = '1ms', set = { r = 3, w = 3 } }]";
+        let (_, twin) = twin_of(file, "r=1").unwrap();
+        let config = twin.run().snapshot(u64::MAX).config;
+        assert_eq!((config.r, config.w), (1, 3));
+    }
+
+    #[test]
+    fn a_twin_that_takes_too_many_events_is_given_up() {
+        let (run, _) = twin_of("ringside = 1\nstep = [{ at = '9s', crash = 'A' }]", "").unwrap();
+        let versus = Versus::parse("r=1", run.setup(), &run.setup().config).unwrap();
+        assert!(run.twin(0..=run.len(), &versus, 10).is_none());
+    }
+}

@@ -1,0 +1,30 @@
+//! Comparing, and the settings, which act on the right side of a comparison while there is one.
+
+use super::Handle;
+use ringside_player::Session;
+
+const BUSY: &str = "Busy: running the steps under other settings …";
+
+impl Handle {
+    /// Compares the latest story from position `origin` on with the change that teaches most.
+    pub(crate) fn compare(&self, origin: u64) {
+        let slowly = self.read().returns_slowly() || !self.read().recording().finished();
+        self.change_noticed(slowly, BUSY, Box::new(move |session| Self::compare_now(session, origin, None)));
+    }
+
+    /// Compares, or says why that is not possible.
+    pub(crate) fn compare_now(session: &mut Session, origin: u64, versus: Option<&str>) {
+        if let Err(why) = session.compare(origin, versus) {
+            session.warn(&format!("There is no comparison: {why}."));
+        }
+    }
+
+    /// Changes a setting: of the right side of a comparison, or else as [`Handle::act`] does.
+    pub(crate) fn tune(&self, change: impl FnOnce(&mut Session) + 'static) {
+        if self.read().comparison().is_none() {
+            return self.act(change);
+        }
+        let slowly = self.read().returns_slowly();
+        self.change_noticed(slowly, BUSY, Box::new(change));
+    }
+}
