@@ -60,6 +60,7 @@ fn main() -> ExitCode {
     }
     if wanted("seeks") {
         page::seeks(&mut table);
+        page::sliders(&mut table);
     }
     if wanted("wasm") {
         wasm::against_native(&mut table);

@@ -74,13 +74,27 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
             document.querySelector('[aria-label=Play]') ? done(window.framesTaken) : setTimeout(look, 20);
         })();";
     page.execute_async(until_paused, &[]);
-    for name in
-        ["Crash a replica", "Restart", "Split the network", "Heal", "Repair a stale replica", "Add a node"]
-    {
+    for name in [
+        "Read right after a write",
+        "Crash a replica",
+        "Restart",
+        "Split the network",
+        "Heal",
+        "Repair a stale replica",
+        "Add a node",
+    ] {
         page.button(name).click();
         page.button("Pause").wait();
         let took = profiled(&page, || numbers(&page.execute_async(until_paused, &[])));
         add(table, &format!("playground, {name}"), &took, budgets);
+        if name == "Heal" {
+            page.button("Compare").click();
+            page.region("Comparison").wait();
+            page.button("Play").click();
+            page.button("Pause").wait();
+            let took = profiled(&page, || numbers(&page.execute_async(until_paused, &[])));
+            add(table, "playground, comparison of Split and Heal", &took, [12.0, 24.0]);
+        }
     }
     page.assert_no_errors();
 }
@@ -91,24 +105,42 @@ fn add(table: &mut Table, what: &str, took: &[f64], budgets: [f64; 2]) {
     table.add(format!("{what}: frame, longest"), quantile(took, 1.0), None);
 }
 
-/// Drags the timeline all over a run of 100,000 events. Each time is taken from the slider's event to the end of the
-/// frame that shows the new moment, so it includes the panels, the browser's layout and the wait for that frame.
-pub(crate) fn seeks(table: &mut Table) {
-    const SCRIPT: &str = "const done = arguments[arguments.length - 1], slider = document.querySelector('[aria-label=Timeline]');
-      const took = [], length = Number(slider.max);
+/// Drags a slider through some values. Each time is taken from the slider's event to the end of the frame that shows the
+/// answer, so it includes the panels, the browser's layout and the wait for that frame.
+fn drag(page: &Browser, name: &str, values: impl Iterator<Item = u64>) -> Vec<f64> {
+    const SCRIPT: &str = "const [name, values, done] = arguments, slider = document.querySelector(`input[aria-label=${name}]`);
+      const took = [];
       const turn = () => new Promise((go) => { const both = new MessageChannel(); both.port1.onmessage = go; both.port2.postMessage(0); });
       (async () => {
-        for (let seek = 1; seek <= 60; seek++) {
+        for (const value of values) {
           await new Promise((go) => requestAnimationFrame(go));
           await turn();
           const began = performance.now(), frames = window.framesTaken.length;
-          slider.value = seek * 61803 % Math.min(length, 100000);
+          slider.value = value;
           slider.dispatchEvent(new InputEvent('input', {bubbles: true}));
           while (window.framesTaken.length === frames) await turn();
           took.push(window.frameEnded - began);
         }
         done(took);
       })();";
+    profiled(page, || numbers(&page.execute_async(SCRIPT, &[json!(name), json!(values.collect::<Vec<_>>())])))
+}
+
+/// Drags N, R and W in the playground, each time to another value, which the Quorum view answers.
+pub(crate) fn sliders(table: &mut Table) {
+    let site = Site::start(&dist(), &[]);
+    let page = hooked(&site, "");
+    page.button("Play").wait();
+    let drags = [("N", 5), ("R", 3), ("W", 3)]
+        .map(|(name, most)| drag(&page, name, (0..30).map(|turn| 1 + turn % most)));
+    page.region("Quorum").wait();
+    table.add("slider to the Quorum view, median", quantile(&drags.concat(), 0.5), None);
+    table.add("slider to the Quorum view, p95", quantile(&drags.concat(), 0.95), Some(50.0));
+    page.assert_no_errors();
+}
+
+/// Drags the timeline all over a run of 100,000 events.
+pub(crate) fn seeks(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
     let page = open(&site, &runs::small(), StageView::RING);
     for _ in 0..40 {
@@ -119,7 +151,7 @@ pub(crate) fn seeks(table: &mut Table) {
         }
         frames_taken(&page, 30);
     }
-    let took = profiled(&page, || numbers(&page.execute_async(SCRIPT, &[])));
+    let took = drag(&page, "Timeline", (1..=60).map(|seek| seek * 61_803 % 100_000));
     table.add("seek in 100,000 events, page, median", quantile(&took, 0.5), None);
     table.add("seek in 100,000 events, page, p95", quantile(&took, 0.95), Some(50.0));
     page.assert_no_errors();

@@ -88,7 +88,10 @@ impl Lab {
     fn restart(&mut self) -> &mut Self {
         self.run("Restart");
         let [holder, owner] = self.hint();
-        self.visit.page.status().wait_text(&format!("{holder} replayed its hint to {owner}."));
+        self.visit
+            .page
+            .status()
+            .wait_text(&format!("Hinted handoff delivered the missed writes to {owner}. {holder} kept them"));
         assert_eq!(self.rise("hints", "delivered") + self.rise("hints", "superseded"), 1);
         self
     }
@@ -103,7 +106,7 @@ impl Lab {
         self.run("Heal");
         let get = self.requests().last().expect("healing ends with a get");
         assert_eq!(list(&get["values"]), written);
-        self.visit.page.status().wait_text("The get returned 2 siblings");
+        self.visit.page.status().wait_text("Vector clocks detect the conflict: the get returned 2 siblings");
         let siblings = list(&self.after["keys"]["cart"][word(&get["coordinator"])]);
         assert_eq!(siblings.len(), 2);
         for sibling in siblings {

@@ -37,6 +37,7 @@ mod tasks;
 mod trouble;
 mod views;
 mod visit;
+mod what_if;
 mod why;
 
 use ringside_tests::browser::{Browser, Site, dist};

@@ -122,7 +122,12 @@ impl Visit {
     #[track_caller]
     pub(crate) fn moment(&self) -> Moment {
         let words = self.page.slider("Timeline").attribute("aria-valuetext").unwrap_or_default();
-        Moment::read(&words).unwrap_or_else(|| panic!("the timeline says {words:?}"))
+        // Chapters name themselves first.
+        words
+            .rsplit("; ")
+            .next()
+            .and_then(Moment::read)
+            .unwrap_or_else(|| panic!("the timeline says {words:?}"))
     }
 
     /// Waits until the clock stands where `good` says, and gives where that is.

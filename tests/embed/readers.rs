@@ -123,3 +123,49 @@ fn the_quorum_view_is_visible_without_sliders() {
     host.wait_text(0, "drawing", "A read can be stale");
     assert_eq!(host.value("getComputedStyle(part(0, 'board')).display"), "inline");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn versus_shows_both_sides_and_the_sliders_act_on_the_right_one() {
+    let host = Host::with_script(
+        r#"<main><h1>Quorums</h1><pre><code class="language-ringside">#:player versus="r=2 w=2" controls=sliders
+           ringside = 1
+           cluster = { r = 1, w = 1 }
+           step = [
+             { at = "1ms", put = { id = "w", key = "cart", value = "milk", via = "cart#1" } },
+             { after = "w", get = { key = "cart", via = "cart#3" } },
+           ]</code></pre></main>"#,
+    );
+    host.wait_text(0, "words", "which is stale; with R = 2 and W = 2, it returns milk.");
+    host.picture("versus.png");
+    host.page.slider("W").set_value("3");
+    host.wait_text(0, "drawing", "R = 2 and W = 3");
+    assert!(host.value("players[0].link()").as_str().is_some_and(|link| link.ends_with("&versus=r=2+w=3")));
+    assert_eq!(host.page.accessibility_violations(), Vec::<String>::new());
+    host.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_step_buttons_follow_the_request_and_the_method_keeps_events() {
+    let host =
+        Host::with_script(r#"<ringside-player scenario="one-put-three-copies" at="0ms"></ringside-player>"#);
+    for words in ["which coordinates the request", "Preference list"] {
+        host.page.button("Step forward").click();
+        host.wait_text(0, "words", words);
+    }
+    let before = host.value("players[0].state()")["position"].as_u64();
+    host.value("players[0].step()");
+    assert_eq!(host.value("players[0].state()")["position"].as_u64(), before.map(|position| position + 1));
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_wrong_versus_and_a_view_that_embeds_lack_are_reported() {
+    let host = Host::with_script(
+        r#"<ringside-player scenario="stale-read" versus="r=9"></ringside-player>
+           <ringside-player scenario="stale-read" view="guarantees"></ringside-player>"#,
+    );
+    host.wait_text(0, "problem", "versus: r = 9 is more than n = 3");
+    host.wait_text(1, "problem", "that view is on the page only");
+}

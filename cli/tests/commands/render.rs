@@ -31,7 +31,7 @@ fn every_view_is_an_svg_for_both_themes_or_says_why_not() {
 #[test]
 fn the_moment_and_the_theme_are_what_was_asked_for() {
     let (early, late) = (render(&["--at", "1ms"]), render(&["--at", "24.8ms"]));
-    assert!(text(&late.stdout).contains(">Stale read<") && !text(&early.stdout).contains(">Stale read<"));
+    assert!(text(&late.stdout).contains("Stale read<") && !text(&early.stdout).contains("Stale read<"));
     let dark = text(&render(&["--theme", "dark", "--size", "440x300"]).stdout);
     assert!(
         dark.contains("#0f1214") && dark.contains("viewBox=\"0 0 440 300\"") && !dark.contains("var("),
@@ -104,4 +104,18 @@ fn every_figure_has_the_attributes_that_a_player_reads() {
             assert!(root.contains(&format!(" data-{attribute}")), "{arguments:?}: {root}");
         }
     }
+}
+
+#[test]
+fn versus_draws_both_sides_at_the_moment_that_they_differ() {
+    let svg = text(&render(&["--versus", "r=2 w=2"]).stdout);
+    for part in ["R = 1 and W = 1<", "Stale read<", "R = 2 and W = 2<", "Fresh read<", "it returns oat milk."]
+    {
+        assert!(svg.contains(part), "{part}: {svg}");
+    }
+    let early = text(&render(&["--versus", "r=2 w=2", "--at", "0ms"]).stdout);
+    assert!(early.contains("R = 2 and W = 2<") && !early.contains("Stale read<"), "{early}");
+    let wrong = render(&["--versus", "r=4"]);
+    assert_eq!(wrong.status.code(), Some(2));
+    assert!(text(&wrong.stderr).contains("versus: r = 4 is more than n = 3"), "{}", text(&wrong.stderr));
 }

@@ -65,13 +65,15 @@ impl<'d> Wait<'d> {
             "let [left, done] = arguments;
              (function look() {{
                let thrown = '';
-               try {{ if ({expression}) return done(null); }} catch (error) {{ thrown = String(error); }}
-               if (left-- === 0) return done(thrown);
+               try {{ if ({expression}) return done([left, null]); }} catch (error) {{ thrown = String(error); }}
+               if (left-- === 0) return done([0, thrown]);
                globalThis.ringsideTick?.();
                requestAnimationFrame(look);
              }})();"
         );
-        self.run(&script, SLICE).as_str().map_or(Ok(()), |thrown| Err(thrown.to_owned()))
+        let result = self.run(&script, SLICE);
+        self.frames -= result[0].as_u64().and_then(|left| u32::try_from(left).ok()).unwrap_or(0);
+        result[1].as_str().map_or(Ok(()), |thrown| Err(thrown.to_owned()))
     }
 
     /// Why more waiting is pointless, if it is.

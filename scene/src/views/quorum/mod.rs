@@ -165,7 +165,7 @@ mod tests {
     use crate::{Selection, Size, StageView, Story};
     use ringside_sim::{Recording, Scenario};
 
-    /// The text alternative, after a check that no label covers another.
+    /// The text alternative, after a check that no label leaves the picture or covers another.
     fn shown(cluster: &str) -> String {
         let scenario = Scenario::parse(&format!("ringside = 1\n[cluster]\n{cluster}")).unwrap();
         let run = Run { recording: Recording::new(scenario), selection: Selection::default() };
@@ -176,6 +176,9 @@ mod tests {
                     let marks = StageView::QUORUM.marks(scene, size);
                     let words: Vec<_> = marks.iter().filter_map(extent).collect();
                     for (at, (text, area)) in words.iter().enumerate() {
+                        let [left, right, top, bottom] = *area;
+                        let is_inside = left.min(top) >= 0.0 && right <= size.width && bottom <= size.height;
+                        assert!(is_inside, "{cluster}, {size:?}: {text} at {area:?}");
                         let covered = words[at + 1..].iter().find(|(_, other)| overlap(area, other));
                         assert_eq!(covered, None, "{cluster}, {size:?}: {text}");
                     }
@@ -212,6 +215,11 @@ mod tests {
                 "{cluster}: {text}"
             );
         }
+    }
+
+    #[test]
+    fn with_fewer_nodes_than_w_requests_fail() {
+        assert_eq!(shown("nodes = 2\nn = 3\nw = 3"), "Requests fail: the key has only 2 replicas.");
     }
 
     #[test]

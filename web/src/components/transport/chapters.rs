@@ -25,6 +25,7 @@ pub(crate) fn Chapters() -> Html {
             }
         });
     }
+    let moment = super::timeline::moment(&page.session()).join(", ");
     let oninput = {
         let handle = page.handle.clone();
         Callback::from(move |event: InputEvent| {
@@ -47,7 +48,7 @@ pub(crate) fn Chapters() -> Html {
     html! {
         <div class={classes!("chapters", (count > LABELLED).then_some("many"))}>
             <ol aria-hidden="true">{ bars(&timeline, &words) }</ol>
-            <input ref={input} type="range" aria-label="Timeline" aria-valuetext={words}
+            <input ref={input} type="range" aria-label="Timeline" aria-valuetext={format!("{words}; {moment}")}
                 min="0" max={(count as f64 * PARTS).to_string()} step="1" {value} {oninput} {onkeydown}/>
         </div>
     }

@@ -17,7 +17,7 @@ pub(crate) fn Timeline() -> Html {
     let input = use_node_ref();
     let session = page.session();
     let (position, len) = (session.position(), session.recording().len());
-    let (event, time) = (format!("event {position} of {len}"), session.time().to_string());
+    let [event, time] = moment(&session);
     let words = format!("{event}, {time}");
     {
         let (input, value) = (input.clone(), position.to_string());
@@ -74,6 +74,11 @@ pub(crate) fn Timeline() -> Html {
             </span>
         </div>
     }
+}
+
+/// Such as `event 18 of 52` and `5.3 ms`.
+pub(super) fn moment(session: &Session) -> [String; 2] {
+    [format!("event {} of {}", session.position(), session.recording().len()), session.time().to_string()]
 }
 
 /// Bands where something was broken, up to the clock's position.

@@ -1,0 +1,117 @@
+//! From a slider to a stale read, along its path, and to its twin under other settings.
+
+use super::visit::{Visit, assert_in_sight};
+use ringside_tests::browser::keys;
+
+/// The playground, paused at the stale answer of the race.
+fn stale_read(visit: Visit) -> Visit {
+    visit.page.slider("R").set_value("1");
+    visit.picture("Quorum").wait_text("A read can be stale");
+    visit.page.button("Watch it").click();
+    visit.page.status().wait_text("Eventual consistency: Bob read an old value");
+    visit
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_slider_leads_to_a_stale_read_in_one_click_and_to_its_fresh_twin_in_another() {
+    let visit = stale_read(Visit::moving(""));
+    let page = &visit.page;
+    visit.picture("Ring").wait_text("Stale read");
+    page.get("list", "What clients saw").wait_text("eggs ✕ stale");
+    assert_eq!(page.button("Read right after a write").description(), "quorum overlap, read repair");
+
+    page.button("Compare").click();
+    page.status().wait_text("With R = 1, the get returns eggs, which is stale; with R = 2, it returns tea.");
+    visit.picture("Comparison").wait_text("R = 2: Fresh read");
+    page.slider("R").wait_value("2");
+    page.slider("W").set_value("1");
+    page.status().wait_text("No difference for clients.");
+    page.slider("R").set_value("3");
+    page.status().wait_text("with R = 3 and W = 1, it returns tea.");
+
+    let link = visit.link();
+    page.button("Play").click();
+    page.button("Pause").wait();
+    page.status().wait_text("with R = 3 and W = 1, it returns tea.");
+    page.button("Compare").click();
+    page.slider("R").wait_value("1");
+    page.button("Play").click();
+    page.status().wait_text("Read repair updated");
+
+    visit.anew(&link[link.find('#').expect("a link has a fragment")..]);
+    page.status().wait_text("with R = 3 and W = 1, it returns tea.");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn steps_and_chapters_follow_the_request() {
+    let visit = stale_read(Visit::to(""));
+    let page = &visit.page;
+    let current =
+        |path: &str| page.get("list", path).eval("return this.querySelector('[aria-current]').textContent");
+    assert_eq!(current("Read path"), "D answers after R = 1 reply");
+    page.slider("Timeline").press(keys::LEFT);
+    page.status().wait_text("D asks the replicas C, B and D.");
+    page.button("Step back").click();
+    page.status().wait_text("Bob gets cart. It asks D, which coordinates");
+    page.slider("Timeline").set_value("140");
+    page.status().wait_text("Preference list: C, B and D.");
+    assert_eq!(current("Write path"), "Preference list: C, B and D");
+    assert!(
+        page.slider("Timeline")
+            .attribute("aria-valuetext")
+            .is_some_and(|text| text.starts_with("put tea, chapter 3 of 5"))
+    );
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_fallback_breaks_an_overlap_and_a_strict_quorum_refuses_instead() {
+    let visit = Visit::to("#s=playground&view=quorum");
+    let page = &visit.page;
+    page.button("Show a fallback").click();
+    page.status().wait_text("Sloppy quorum: Bob read an old value, although R + W > N.");
+    page.button("Compare").click();
+    page.status().wait_text("CAP: the same partition, two choices.");
+    assert_eq!(page.get("checkbox", "Sloppy quorum").eval("return this.checked"), false);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_violations() {
+    let visit = stale_read(Visit::to(""));
+    let page = &visit.page;
+    for (size, theme) in [((1280, 720), "light"), ((390, 844), "dark")] {
+        page.resize(size.0, size.1);
+        page.emulate_media(&[("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")]);
+        for stage in ["Ring", "Comparison"] {
+            visit.picture(stage);
+            assert_in_sight(&page.slider("W"));
+            let clear = "const box = (part) => document.querySelector(part).getBoundingClientRect(), words = document.querySelector('.narration');
+                return words.scrollHeight <= words.clientHeight && (innerWidth > 899 || box('.meaning').bottom <= box('.transport').top)";
+            assert_eq!(page.execute(clear, &[]), true, "{stage}, {size:?}: a text is cut");
+            assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{stage}, {size:?}");
+            page.button("Compare").click();
+        }
+    }
+    visit.pick("Rebalancing");
+    assert_in_sight(&page.button("Try it: add a node"));
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_comparison_that_is_not_possible_says_why() {
+    let visit = Visit::to("#s=stale-read&versus=r=9");
+    visit.page.status().wait_text("There is no comparison: versus: r = 9 is more than n = 3");
+    visit.anew("#s=sandbox");
+    visit.page.button("Compare").click();
+    visit.page.status().wait_text("nothing has happened yet");
+    visit.anew("#s=stale-read&versus=r=2%20w=2");
+    visit.picture("Comparison").wait_text("R = 2 and W = 2: Fresh read");
+    visit.page.assert_no_errors();
+}
