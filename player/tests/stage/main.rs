@@ -7,4 +7,5 @@ mod lessons;
 mod manual;
 mod pictures;
 mod points;
+mod ring;
 mod steps;

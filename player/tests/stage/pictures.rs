@@ -118,6 +118,20 @@ fn rebalancing_counts_the_keys_in_the_stores() {
     }
 }
 
+#[test]
+fn a_counter_that_includes_other_keys_is_explained() {
+    let mut session = playground();
+    jump(&mut session, Put);
+    let (dot, _) = session.recording().trace().ops.last().unwrap().dot.unwrap();
+    let (node, counter) = (session.recording().setup().name(dot.actor.node), dot.counter);
+    let note = format!("{node}:{counter} is {node}’s write no. {counter}, counting all keys.");
+    assert!(texts(&session, StageView::VERSIONS).contains(&note), "{note}");
+    assert!(described(&session, StageView::VERSIONS).ends_with(&note));
+    let mut session = open("siblings");
+    session.go_to_end();
+    assert!(!described(&session, StageView::VERSIONS).contains("all keys"), "one key needs no note");
+}
+
 /// Whether a canvas accepts it: it refuses a negative radius.
 fn is_drawable(mark: &Mark) -> bool {
     let sum = |points: &[Point]| points.iter().map(|at| at.x + at.y).sum::<f64>();

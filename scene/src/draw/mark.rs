@@ -36,7 +36,7 @@ pub enum Ink {
     Answer(NodeId),
     /// Letters on such a fill.
     OnAnswer(NodeId),
-    /// A failed request or a broken claim, and nothing else.
+    /// A failed request, a stale answer or a violated property, and nothing else.
     Alarm,
 }
 

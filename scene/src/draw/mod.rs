@@ -1,6 +1,7 @@
 //! Drawing primitives: shapes, colours, sizes, hit testing and the SVG writer.
 
 pub mod board;
+pub(crate) mod gaps;
 pub mod hit;
 pub mod mark;
 pub mod palette;

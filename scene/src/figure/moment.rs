@@ -237,10 +237,10 @@ mod tests {
     #[test]
     fn a_figure_shows_the_point_with_or_without_a_lesson_and_expectations() {
         for (name, view, label) in [
-            ("stale-read", "ring", ">Stale read<"),
-            ("not-linearizable", "ring", ">Older"),
+            ("stale-read", "ring", ">✕ Stale read<"),
+            ("not-linearizable", "ring", ">✕ Older"),
             ("truncated-clock-loss", "versions", "1 lost write<"),
-            ("unknown", "ring", ">The put timed out<"),
+            ("unknown", "ring", ">✕ The put timed out<"),
             ("hinted-handoff", "ring", "for C"),
             ("merkle-trees", "merkle", "that differed"),
             ("who-says-it-is-down", "gossip", "although it is running"),

@@ -1,11 +1,11 @@
 //! The nodes with their beliefs and their gossip, beside a bar for each node's suspicion.
 
 use super::{Suspicion, threshold};
+use crate::draw::gaps;
 use crate::draw::parts::{bar, chip, chip_size, fitted, headline, is_narrow, left};
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead, cross};
 use crate::messages::Course;
 use crate::views::ring::dial::Dial;
-use crate::views::ring::seated;
 use crate::views::split::{Panel, bar_label, split};
 use crate::{Size, View, node, reach};
 use ringside_core::{Exchange, Message};
@@ -26,19 +26,20 @@ pub(super) fn dial(view: &View<'_>, size: Size) -> Dial {
 pub(super) fn draw(view: &View<'_>, found: &Suspicion, size: Size) -> Vec<Mark> {
     let (dial, panel) = layout(view, size);
     let mut marks = vec![Mark::circle(dial.centre, dial.orbit).line_of(Ink::Hair, 3.0)];
-    reach::draw(view, &dial, &mut marks);
-    rounds(view, &dial, &mut marks);
+    let mut lines = Vec::new();
+    reach::draw(view, &dial, &mut lines);
+    rounds(view, &dial, &mut lines);
     for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(200) as usize) {
         node::labelled_disc(view, node, (at, radius), &mut marks);
     }
     headline(dial.centre, &found.headline(view), (dial.orbit - dial.disc) * 1.85, &mut marks);
     if found.observers.len() <= FEW {
-        let (mut placer, name) = (seated::placer(&dial), view.label(found.member));
+        let (mut placer, name) = (dial.placer(), view.label(found.member));
+        placer.take(dial.centre, (dial.orbit * 0.55, dial.orbit * 0.2));
         let half = chip_size(&format!("{name} is down"), dial.small - 0.5);
         for observer in &found.observers {
             let at = placer.place(
                 (dial.node(observer.node), dial.disc + 5.0),
-                0.0,
                 dial.direction(observer.node),
                 half,
             );
@@ -51,6 +52,8 @@ pub(super) fn draw(view: &View<'_>, found: &Suspicion, size: Size) -> Vec<Mark> 
             );
         }
     }
+    let texts: Vec<_> = marks.iter().chain(&lines).filter_map(gaps::extent).collect();
+    marks.splice(1..1, gaps::around(&texts, lines));
     bars(view, found, &panel, is_narrow(size), &mut marks);
     marks
 }

@@ -1,9 +1,12 @@
 //! A ring as one scene lays it out: its geometry, where its nodes sit, and the headline in its middle.
 
-use crate::layout::{GaugePlace, Layout, clockwise, direction};
+use crate::draw::placer::Placer;
+use crate::layout::{Layout, clockwise, direction};
 use crate::mark::{Ink, Mark, Point, Shape};
+use crate::story::Subject;
 use crate::{Scene, Size, View, band, ring};
 use ringside_core::{NodeId, hash};
+use ringside_sim::MessageId;
 use std::f64::consts::TAU;
 use std::ops::Deref;
 
@@ -18,6 +21,8 @@ pub(crate) struct Dial {
     seats: Vec<Seat>,
     /// Takes the place of a request's quorum and clients, when the scene is about something else.
     pub(crate) headline: Option<[String; 2]>,
+    /// The message that the scene is about, if it is a handoff or an exchange.
+    pub(crate) message: Option<MessageId>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -31,7 +36,7 @@ struct Seat {
 impl Dial {
     /// Nodes spaced evenly, whatever their tokens.
     pub(crate) const fn even(layout: Layout) -> Self {
-        Self { layout, seats: Vec::new(), headline: None }
+        Self { layout, seats: Vec::new(), headline: None, message: None }
     }
 
     /// The dial of the Ring view.
@@ -39,7 +44,12 @@ impl Dial {
         let radius = (size.height * 0.385).min(size.width * 0.335);
         let seated = Self::around(&scene.view, size, Point::new(size.width / 2.0, size.height / 2.0), radius);
         let dial = if seated.is_seated() { seated } else { Self::even(ring::layout(&scene.view, size)) };
-        Self { headline: scene.headline(), ..dial }
+        let message = if let Subject::Handoff(id) | Subject::Exchange(id) = scene.beat.subject {
+            Some(id)
+        } else {
+            None
+        };
+        Self { headline: scene.headline(), message, ..dial }
     }
 
     /// Nodes on a circle: at their tokens if each has one, else spaced evenly.
@@ -59,7 +69,12 @@ impl Dial {
             nodes,
             small,
         };
-        Self { layout, seats: seats(view, (layout.edge() * 2.0 + 3.0) / radius), headline: None }
+        Self {
+            layout,
+            seats: seats(view, (layout.edge() * 2.0 + 3.0) / radius),
+            headline: None,
+            message: None,
+        }
     }
 
     /// Moves nodes that do not sit at tokens inside the band.
@@ -131,20 +146,19 @@ impl Dial {
             .collect()
     }
 
-    pub(crate) fn gauge(&self, node: NodeId) -> GaugePlace {
-        GaugePlace { centre: self.node(node), ..self.layout.gauge(node) }
+    /// The places that the band and the nodes take.
+    pub(crate) fn placer(&self) -> Placer {
+        let mut placer = Placer::new(self.size, (self.centre, self.band_inner, self.band_outer));
+        if self.nodes > ring::CROWD {
+            placer.take_arc(self.centre, (self.orbit, 3.0), 0.0, TAU);
+        } else {
+            self.discs().into_iter().for_each(|(_, at, radius)| placer.take_disc(at, radius));
+        }
+        placer
     }
 
     pub(crate) fn hides_a_node(&self, at: Point, half: (f64, f64)) -> bool {
         (0..self.nodes).any(|node| self.covers_disc(self.node(NodeId(node)), at, half))
-    }
-
-    pub(crate) fn room_at(&self, y: f64, tall: f64) -> f64 {
-        if self.is_seated() { self.orbit - self.edge() - 4.0 } else { self.layout.room_at(y, tall) }
-    }
-
-    pub(crate) fn middle(&self, tall: f64) -> Point {
-        if self.is_seated() { self.centre } else { self.layout.middle(tall) }
     }
 }
 

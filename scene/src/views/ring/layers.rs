@@ -2,10 +2,11 @@
 //! (condition of the nodes), [`still`] (position, selection) and [`moving`] (every frame).
 
 use super::dial::Dial;
-use super::seated;
-use crate::mark::{Area, Ink, Mark, Shape, Thing};
+use super::{labels, middle};
+use crate::draw::gaps;
+use crate::mark::{Area, Ink, Mark, Thing};
 use crate::values::Values;
-use crate::{Layout, Size, View, clients, messages, node, part, quorum, reach, verdict, walk};
+use crate::{Layout, Size, View, clients, messages, node, part, quorum, reach, walk};
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 
@@ -84,70 +85,53 @@ pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
 }
 
 pub(super) fn still_on(view: &View<'_>, dial: &Dial) -> Layer {
-    let mut layer = Layer::default();
-    reach::draw(view, dial, &mut layer.marks);
-    if let Some(op) = view.op().filter(|_| dial.headline.is_none()) {
-        messages::losses(view, dial, op.request, &mut layer.marks);
-        part::tracks(view, dial, &mut layer.marks);
-    }
-    if dial.is_seated() {
-        verdict::draw(view, dial, &mut layer.marks);
-        seated::draw(view, dial, &mut layer);
-    } else {
-        inside_the_band(view, dial, &mut layer);
-    }
+    let (mut layer, mut lines, mut placer) = (Layer::default(), Vec::new(), dial.placer());
+    reach::draw(view, dial, &mut lines);
+    placer.take_marks(&lines);
+    placer.take_marks(&messages::routes(view, dial));
+    let named = nodes(view, dial, &mut layer);
+    let badges = node::badges(view, dial);
+    placer.take_marks(&badges);
+    layer.marks.extend(badges);
+    walk::draw(view, dial, &mut placer, &mut layer);
+    middle::draw(view, dial, &mut placer, &mut layer.marks);
+
+    let (values, roles) =
+        (Values::of_key(view), if dial.headline.is_none() { part::roles(view) } else { Vec::new() });
+    let role = |node| roles.iter().find(|(of, _)| *of == node).map(|(_, role)| role);
+    let mut all: Vec<_> = named
+        .into_iter()
+        .flat_map(|(node, radius)| node::labels(view, dial, (node, radius), values.as_ref(), role(node)))
+        .collect();
+    all.extend(clients::labels(view, dial));
+    labels::draw(dial, &placer, &all, &mut layer, &mut lines);
+
+    messages::trails(view, dial, &mut lines);
+    walk::spokes(view, dial, &mut lines);
+    let texts: Vec<_> = layer.marks.iter().chain(&lines).filter_map(gaps::extent).collect();
+    layer.marks.splice(..0, gaps::around(&texts, lines));
     layer
 }
 
-/// Nodes that are spaced evenly inside the band, with the key's walk and the clients outside it.
-fn inside_the_band(view: &View<'_>, layout: &Dial, Layer { marks, areas }: &mut Layer) {
-    let hovered = match view.selection.hover {
-        Some(Thing::Node(node)) => Some(node),
-        _ => None,
-    };
-    for node in
-        view.selection.node.iter().chain(hovered.iter().filter(|node| view.selection.node != Some(**node)))
-    {
-        walk::spokes(view, layout, *node, marks);
-    }
-
-    walk::draw(view, layout, marks, areas);
-    if layout.headline.is_none() {
-        clients::draw(view, layout, marks, areas);
-    }
-    let crowded = layout.nodes > CROWD;
+/// Draws the discs. Returns the nodes that are drawn by themselves, with their radii.
+fn nodes(view: &View<'_>, dial: &Dial, Layer { marks, areas }: &mut Layer) -> Vec<(NodeId, f64)> {
+    let crowded = dial.nodes > CROWD;
     let parties = if crowded { parties(view) } else { Vec::new() };
     let downs = view.snapshot.nodes.iter().filter(|node| node.state != NodeState::Up).count();
-    let alone = Dial::even(Layout { disc: 7.0, ..**layout });
-    let values = Values::of_key(view);
-    let rumour = view.selection.rumour.filter(|_| layout.nodes <= 24);
-    let heard = rumour.map(|rumour| rumour.beside(view)).unwrap_or_default();
-    let heard = |of: NodeId| heard.iter().find(|(node, _)| *node == of).map(|(_, words)| words.as_str());
-
-    // Before the nodes, whose words keep clear of it.
-    verdict::draw(view, layout, marks);
+    let mut drawn = Vec::new();
     for node in view.setup().nodes() {
-        let at = layout.node(node);
+        let at = dial.node(node);
         // In a crowd, the pointer means the nearest node.
-        let reach = if crowded { layout.disc.max(3.0) } else { layout.disc.max(12.0) };
+        let reach = dial.disc.max(if crowded { 3.0 } else { 12.0 });
         areas.push(Area { thing: Thing::Node(node), from: at, to: at, reach });
-        if !crowded {
-            node::draw(view, layout, (node, heard(node)), values.as_ref(), marks);
-        } else if apart(view, node, &parties, downs) {
-            node::draw(view, &alone, (node, None), values.as_ref(), marks);
+        if !crowded || apart(view, node, &parties, downs) {
+            let radius = if crowded { 7.0 } else { node::radius(view, dial, node) };
+            node::halo(view, dial, node, radius, marks);
+            node::disc(view, node, (at, radius), marks);
+            drawn.push((node, radius));
         }
     }
-}
-
-/// The words that stand in the middle and at links, and all others on the ring: what moves keeps clear of both.
-pub(crate) fn words(view: &View<'_>, layout: &Dial) -> (Vec<Mark>, Vec<Mark>) {
-    let (mut free, mut others) = (Vec::new(), still_on(view, layout).marks);
-    reach::draw(view, layout, &mut free);
-    verdict::draw(view, layout, &mut free);
-    for marks in [&mut free, &mut others] {
-        marks.retain(|mark| matches!(mark.shape, Shape::Text { .. }));
-    }
-    (free, others)
+    drawn
 }
 
 /// The nodes with a part in the selected request: the one that was asked, its coordinator, the replicas and their

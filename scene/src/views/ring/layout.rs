@@ -21,7 +21,7 @@ pub struct Layout {
     pub orbit: f64,
     /// Radius of a node's disc.
     pub disc: f64,
-    /// Whether there is room for a ring round each node, and for what it holds.
+    /// Whether there is room at each node for its number, and for what it holds.
     pub around: bool,
     /// How many nodes there are, at least 1.
     pub nodes: u32,
@@ -30,6 +30,7 @@ pub struct Layout {
 }
 
 /// The place of the ring round a node that shows its part in a request.
+#[deprecated(note = "words at the nodes have replaced the gauges")]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct GaugePlace {
     /// The middle of the node.
@@ -65,7 +66,7 @@ impl Layout {
         let word = if band_outer >= Self::ROOMY { small } else { 0.0 };
         let with = band_inner - edge(wanted) - chip(small) - word - 4.0;
         let without = band_inner - wanted.min(16.0) - 14.0;
-        // Rings round neighbours do not touch.
+        // The margins of neighbours do not touch.
         let disc = wanted.min((chord(with, nodes) - 5.0) * 0.36);
         let around = disc >= LETTERED && edge(disc) * 2.0 + 4.0 <= chord(with, nodes);
         let (orbit, disc) =
@@ -92,13 +93,6 @@ impl Layout {
         self.disc >= LETTERED
     }
 
-    /// The ring round a node that shows its part in the request.
-    #[must_use]
-    pub fn gauge(&self, node: NodeId) -> GaugePlace {
-        let outer = edge(self.disc);
-        GaugePlace { centre: self.node(node), inner: outer - (self.disc * 0.16).clamp(2.0, 5.0), outer }
-    }
-
     /// The distance from a node's middle to the edge of its drawing.
     #[must_use]
     pub fn edge(&self) -> f64 {
@@ -121,6 +115,29 @@ impl Layout {
     #[must_use]
     pub fn chip(&self) -> f64 {
         chip(self.small)
+    }
+
+    /// Whether a box round `at`, with this half width and half height, would cover a disc.
+    #[must_use]
+    pub fn hides_a_node(&self, at: Point, half: (f64, f64)) -> bool {
+        (0..self.nodes).any(|node| self.covers_disc(self.node(NodeId(node)), at, half))
+    }
+
+    /// The same for the disc around one point.
+    pub(crate) fn covers_disc(&self, disc: Point, at: Point, (half, tall): (f64, f64)) -> bool {
+        let (x, y) = ((disc.x - at.x).abs() - half, (disc.y - at.y).abs() - tall);
+        libm::hypot(x.max(0.0), y.max(0.0)) < self.disc + 2.0
+    }
+}
+
+#[deprecated(note = "the ring places its labels around what is drawn, and has no gauges")]
+#[expect(deprecated, reason = "`gauge` returns a type that is deprecated with it")]
+impl Layout {
+    /// The ring round a node that shows its part in the request.
+    #[must_use]
+    pub fn gauge(&self, node: NodeId) -> GaugePlace {
+        let outer = edge(self.disc);
+        GaugePlace { centre: self.node(node), inner: outer - (self.disc * 0.16).clamp(2.0, 5.0), outer }
     }
 
     /// The distance from a node's middle to the middle of its chip.
@@ -151,18 +168,6 @@ impl Layout {
             }
         }
         (left, right)
-    }
-
-    /// Whether a box round `at`, with this half width and half height, would cover a disc.
-    #[must_use]
-    pub fn hides_a_node(&self, at: Point, half: (f64, f64)) -> bool {
-        (0..self.nodes).any(|node| self.covers_disc(self.node(NodeId(node)), at, half))
-    }
-
-    /// The same for the disc around one point.
-    pub(crate) fn covers_disc(&self, disc: Point, at: Point, (half, tall): (f64, f64)) -> bool {
-        let (x, y) = ((disc.x - at.x).abs() - half, (disc.y - at.y).abs() - tall);
-        libm::hypot(x.max(0.0), y.max(0.0)) < self.disc + 2.0
     }
 
     /// The place nearest to `at`, at its height, where a box of this half width and half height lies within the band;
@@ -224,7 +229,7 @@ impl Layout {
     }
 }
 
-/// The outer radius of the ring round a disc of this radius.
+/// The radius of a disc with its margin, in which lines end.
 fn edge(disc: f64) -> f64 {
     disc + (disc * 0.32).clamp(4.0, 10.0)
 }
@@ -276,20 +281,7 @@ mod tests {
             );
             for node in 1..layout.nodes {
                 let (one, two) = (layout.node(NodeId(node - 1)), layout.node(NodeId(node)));
-                assert!(one.distance(two) >= 2.0 * layout.disc * 1.2, "{layout:?}");
-            }
-        }
-    }
-
-    #[test]
-    fn the_rings_round_nodes_touch_neither_each_other_nor_the_band() {
-        for layout in layouts().filter(|layout| layout.around) {
-            for node in (0..layout.nodes).map(NodeId) {
-                let (gauge, next) = (layout.gauge(node), layout.gauge(NodeId((node.0 + 1) % layout.nodes)));
-                assert!(layout.disc < gauge.inner && gauge.inner < gauge.outer, "{layout:?}");
-                assert!(gauge.centre.distance(layout.centre) + gauge.outer < layout.band_inner);
-                let apart = gauge.centre.distance(next.centre) >= gauge.outer * 2.0;
-                assert!(apart || layout.nodes == 1, "{layout:?} {node:?}");
+                assert!(one.distance(two) >= 2.0 * layout.edge().max(layout.disc * 1.2), "{layout:?}");
             }
         }
     }

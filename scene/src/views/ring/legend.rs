@@ -1,7 +1,7 @@
 //! The legend of the ring: each mark beside its meaning. The ring's own functions draw the marks.
 
 use crate::mark::{Ink, Lettering, Mark, Point, cross};
-use crate::{Size, messages, node, part, values};
+use crate::{Size, messages, node, values};
 use ringside_core::{Kind, NodeId};
 use std::f64::consts::FRAC_PI_2;
 
@@ -9,7 +9,7 @@ use std::f64::consts::FRAC_PI_2;
 pub const SIGN: Size = Size { width: 44.0, height: 26.0 };
 /// The meaning of a version's name.
 pub const VERSION: &str =
-    "A version: D:1 is the first write that node D coordinated. D′ is D after a restart.";
+    "A version: D:1 is the first write that node D coordinated, counting all keys. D′ is D after a restart.";
 
 const MIDDLE: Point = Point::new(SIGN.width / 2.0, SIGN.height / 2.0);
 /// The node that stands for all.
@@ -26,7 +26,6 @@ pub fn groups() -> [(&'static str, Vec<Entry>); 3] {
 
 fn of_nodes() -> Vec<Entry> {
     let disc = |radius| Mark::circle(MIDDLE, radius).fill(Ink::Node(NODE)).line_of(Ink::Rim, 1.0);
-    let half = |start, outer| vec![disc(7.0), part::half(MIDDLE, (9.0, outer), start)];
     let arc = |node, start| {
         Mark::arc(MIDDLE.moved(0.0, 38.0), 40.0, start, 0.42).line_of(Ink::Node(NodeId(node)), 6.0)
     };
@@ -38,12 +37,13 @@ fn of_nodes() -> Vec<Entry> {
             vec![arc(0, -0.44), arc(1, 0.02)],
             "Ranges of keys, coloured as their first replica. The next replicas follow clockwise.",
         ),
-        (half(-FRAC_PI_2, 12.0), "Acked the put."),
-        (half(FRAC_PI_2, 12.0), "Answered the get."),
-        (half(-FRAC_PI_2, 10.2), "Thin: came too late to count."),
+        (node::badge(MIDDLE, 9.0, 1).into(), "A replica's place in the key's preference list."),
         (vec![disc(5.0)], "Small: has no copy of the key."),
         (down, "Down."),
-        (vec![Mark::text(MIDDLE, "timeout", Lettering::plain(11.0), Ink::Alarm)], "The put timed out."),
+        (
+            vec![Mark::text(MIDDLE, "✕", Lettering::plain(16.0).bold(), Ink::Alarm)],
+            "A stale answer, or a request that failed or timed out.",
+        ),
     ]
 }
 

@@ -3,17 +3,21 @@
 
 mod bundle;
 mod form;
+mod trails;
 
 use crate::views::ring::dial::Dial;
 use bundle::bundle;
 pub(crate) use form::{bars, form};
+pub(super) use trails::{routes, trails};
 
 use crate::View;
+use crate::draw::gaps;
+use crate::draw::placer::Placer;
 use crate::layout::Layout;
 use crate::mark::{Area, Ink, Lettering, Mark, Point, Shape, Stroke, Thing, cross};
-use crate::{ring, text, values};
+use crate::{clients, ring, text, values};
 use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Key, Kind, Message, NodeId, RequestId, Siblings, Time, Transfer};
+use ringside_core::{Key, Kind, Message, NodeId, Siblings, Time, Transfer};
 use ringside_sim::{MessageId, MessageRecord};
 
 /// More messages under way than this are bundled by link.
@@ -164,12 +168,14 @@ pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
 /// Draws what is under way.
 pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas: &mut Vec<Area>) {
     let moving = under_way(view);
+    if moving.is_empty() {
+        return;
+    }
     let chosen = view.op().filter(|op| view.key() == Some(&op.key)).map(|op| op.request);
     let crowded = moving.len() > MOST;
     if crowded {
         bundle(view, layout, &moving, marks);
     }
-    let (free, standing) = if moving.is_empty() { Default::default() } else { ring::words(view, layout) };
     let (mut lines, mut dots) = (Vec::new(), Vec::new());
     let course = |message: &MessageRecord| crate::reach::course(view, layout, message);
     let selected = |message: &MessageRecord| {
@@ -179,7 +185,11 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
         of_request || !crowded && arrives && brings(view, message)
     };
     let records = moving.iter().map(|(id, _)| view.trace().message(*id));
-    let courses: Vec<Course> = records.filter(|message| selected(message)).map(course).collect();
+    let courses: Vec<Mark> =
+        records.filter(|message| selected(message)).map(|message| course(message).mark()).collect();
+    let (standing, mut placer) = (ring::still_on(view, layout).marks, layout.placer());
+    placer.take_marks(&standing);
+    placer.take_marks(&courses);
     for (id, stand) in moving {
         let message = view.trace().message(id);
         let (course, selected) = (course(message), selected(message));
@@ -187,7 +197,7 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
             continue;
         }
         let at = one(
-            (view, layout, &standing, &courses),
+            (view, layout, &standing, &placer),
             message,
             &course,
             stand,
@@ -196,22 +206,9 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
         );
         areas.push(Area { thing: Thing::Message(id), from: at, to: at, reach: 14.0 });
     }
-    marks.append(&mut lines);
-    // Words that a line runs through lie above it.
-    let runs_through = |words: &Mark, course: &Course| {
-        (0..=24).any(|part| words.reaches_into(course.at(f64::from(part) / 24.0), 1.0, 1.0))
-    };
-    for words in free.into_iter().filter(|words| courses.iter().any(|course| runs_through(words, course))) {
-        marks.extend(words.plate());
-        marks.push(words);
-    }
+    let texts: Vec<_> = standing.iter().chain(&dots).filter_map(gaps::extent).collect();
+    marks.extend(gaps::around(&texts, lines));
     marks.append(&mut dots);
-}
-
-/// The coordinator of the selected request, once there is one.
-pub(crate) fn coordinator(view: &View<'_>) -> Option<NodeId> {
-    let begun = view.op()?.coordinator.filter(|(_, since)| *since <= view.position);
-    begun.map(|(node, _)| node)
 }
 
 fn marked(view: &View<'_>, id: MessageId) -> bool {
@@ -227,7 +224,7 @@ struct Emphasis {
 }
 
 fn one(
-    (view, layout, standing, courses): (&View<'_>, &Dial, &[Mark], &[Course]),
+    (view, layout, standing, placer): (&View<'_>, &Dial, &[Mark], &Placer),
     message: &MessageRecord,
     course: &Course,
     stand: Stand,
@@ -237,6 +234,7 @@ fn one(
     let strong = emphasis.selected || emphasis.marked;
     let (ink, size) = if strong { (Ink::Text, 6.5) } else { (Ink::Muted, 4.5) };
     let kind = message.envelope.message.kind();
+    let is_text = |mark: &Mark| gaps::extent(mark).is_some();
     match stand {
         Stand::Absent => course.from,
         Stand::Moving(part) => {
@@ -258,11 +256,15 @@ fn one(
             }
             let dot = marks.len();
             form(kind, at, heading(course, part), size, ink, marks);
-            if standing.iter().any(|words| words.reaches_into(at, size, size)) {
+            if standing
+                .iter()
+                .chain(&marks[..dot])
+                .any(|mark| is_text(mark) && mark.reaches_into(at, size, size))
+            {
                 // It passes behind them.
                 marks[dot..].iter_mut().for_each(|mark| mark.opacity = 0.2);
             } else if strong {
-                label((view, layout, standing, courses), (course, at), &caption(view, message), marks);
+                label(layout, placer, at, &caption(message), marks);
             }
             at
         }
@@ -274,9 +276,9 @@ fn one(
             }
             form(kind, at, heading(course, 0.0), size, ink, marks);
             let beside = at.moved(size + 6.0, 0.0);
-            marks.extend(bars(beside));
+            lines.extend(bars(beside));
             if strong {
-                label((view, layout, standing, courses), (course, beside.moved(7.0, 0.0)), "held", marks);
+                label(layout, placer, beside, "held", marks);
             }
             at
         }
@@ -285,7 +287,7 @@ fn one(
             if strong {
                 lines.push(course.until(part).mark().line_of(ink, 1.4).faded(left * 0.7));
             }
-            marks.extend(cross(at, 5.0, ink, 0.25 + left * 0.75));
+            lines.extend(cross(at, 5.0, ink, 0.25 + left * 0.75));
             at
         }
     }
@@ -313,92 +315,39 @@ fn versions<'m>(message: &'m Message, key: &Key) -> Option<&'m Siblings> {
 
 /// The value that a message brings, where there is room for it on the line.
 fn carried(view: &View<'_>, layout: &Dial, message: &MessageRecord) -> Option<String> {
-    /// The most letters of it.
-    const LETTERS: usize = 12;
-    let versions = versions(&message.envelope.message, view.key()?)?;
-    let mut values = versions.values().map(ringside_core::Value::as_str);
-    let told = match (values.next(), values.count()) {
-        (None, _) => "delete".to_owned(),
-        (Some(value), 0) => text::clipped(&text::typed(value), LETTERS),
-        (Some(_), more) => format!("{} siblings", more + 1),
-    };
+    let told = clients::values(versions(&message.envelope.message, view.key()?)?, "delete");
     (layout.is_seated()
         || layout.around && layout.band_outer >= Layout::ROOMY && layout.nodes <= Layout::WITH_VALUES)
         .then_some(told)
 }
 
-/// The caption of a dot: the kind, and for an answer to a get also the versions in it.
-fn caption(view: &View<'_>, message: &MessageRecord) -> String {
-    let mut told = text::kind(message.envelope.message.kind()).to_owned();
-    if let Message::ReadReply { versions, .. } = &message.envelope.message {
-        told.push_str(": ");
-        let dots: Vec<String> =
-            versions.versions().iter().map(|version| text::dot_label(view, version.dot)).collect();
-        told.push_str(&if dots.is_empty() {
-            "nothing".to_owned()
-        } else {
-            text::clipped(&dots.join(", "), 12)
-        });
-    }
-    told
+/// The caption of a dot: the kind, and for a reply also its value.
+fn caption(message: &MessageRecord) -> String {
+    let kind = text::kind(message.envelope.message.kind());
+    let Message::ReadReply { versions, .. } = &message.envelope.message else { return kind.to_owned() };
+    format!("{kind}: {}", clients::values(versions, if versions.is_empty() { "nothing" } else { "deleted" }))
 }
 
-/// Writes a caption beside a dot. It is left out where it would cover a node, the band, the line of a message or the
-/// words in `standing`.
-fn label(
-    (view, layout, standing, courses): (&View<'_>, &Dial, &[Mark], &[Course]),
-    (course, at): (&Course, Point),
-    told: &str,
-    marks: &mut Vec<Mark>,
-) {
-    let lettering = Lettering::plain(13.0).halo();
-    let half = lettering.width(told) / 2.0;
-    let coordinator = coordinator(view);
+/// Writes a caption beside a dot, if there is room for it inside the ring.
+fn label(layout: &Dial, placer: &Placer, at: Point, told: &str, marks: &mut Vec<Mark>) {
+    let lettering = Lettering::plain(layout.small - 0.5).halo();
+    let (half, tall) = (lettering.width(told) / 2.0, lettering.size / 2.0);
     let beside = half + 12.0;
     let (near, far) = ([(1.0, 0.0), (0.0, 18.0), (0.0, -18.0)], [(1.0, 14.0), (1.0, -14.0), (1.0, 22.0)]);
     let places = near.into_iter().chain(far).flat_map(|(x, y)| [(x * beside, y), (-x * beside, y)]);
     let free = |place: &Point| {
-        let nearest = |node: NodeId| {
-            let disc = layout.node(node);
-            let (x, y) =
-                (((disc.x - place.x).abs() - half).max(0.0), ((disc.y - place.y).abs() - 8.0).max(0.0));
-            libm::hypot(x, y)
-        };
-        let inside = layout.centre.distance(*place) + half * 0.8 < layout.band_inner;
-        let over = |course: &Course| {
-            (0..=24)
-                .map(|part| course.at(f64::from(part) / 24.0))
-                .any(|point| (point.x - place.x).abs() < half + 2.0 && (point.y - place.y).abs() < 8.0)
-        };
-        !courses.iter().chain([course]).any(over)
-            && inside
-            && !marks.iter().chain(standing).any(|mark| mark.reaches_into(*place, half, 6.0))
-            && (0..layout.nodes).map(NodeId).all(|node| nearest(node) > layout.rim(node, coordinator))
+        layout.centre.distance(*place) < layout.band_inner
+            && placer.is_free(*place, (half, tall))
+            && !marks.iter().any(|mark| mark.reaches_into(*place, half + 4.0, tall + 3.0))
     };
     let place = places.map(|(x, y)| at.moved(x, y)).find(free);
-    if let Some(place) = place {
-        marks.push(Mark::text(place, told, lettering, Ink::Text));
-    }
+    marks.extend(place.map(|place| Mark::text(place, told, lettering, Ink::Text)));
 }
 
 /// The direction of travel, in radians clockwise from twelve o'clock.
 fn heading(course: &Course, part: f64) -> f64 {
     let (one, two) = (course.at((part - 0.02).max(0.0)), course.at((part + 0.02).min(1.0)));
     libm::atan2(two.x - one.x, one.y - two.y)
-}
-
-/// Draws crosses where the selected request has lost messages.
-pub(crate) fn losses(view: &View<'_>, layout: &Dial, request: RequestId, marks: &mut Vec<Mark>) {
-    let Some(op) = view.trace().op(request) else { return };
-    for message in op.sent.iter().map(|id| view.trace().message(*id)) {
-        let lost = message.fate.filter(|fate| fate.position <= view.position && fate.lost.is_some());
-        let Some(fate) = lost else { continue };
-        let course = crate::reach::course(view, layout, message);
-        let way = message.travel.map_or(0.1, |travel| part(travel.from, travel.due, fate.at));
-        let at = way.clamp(0.1, 0.9);
-        marks.push(course.until(at).mark().line_of(Ink::Muted, 1.0).faded(0.5));
-        marks.extend(cross(course.at(at), 4.0, Ink::Muted, 0.9));
-    }
 }
 
 #[cfg(test)]

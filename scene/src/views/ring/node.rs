@@ -1,10 +1,13 @@
 //! A node on the ring: its disc, its versions of the key in question, and a few words about it.
 
+use super::labels::{Form, Label, Row, Topic};
+use crate::draw::parts::fitted;
 use crate::layout::LETTERED;
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
 use crate::palette::{Pattern, pattern};
+use crate::part::Role;
 use crate::ring::CROWD;
-use crate::values::Values;
+use crate::values::{self, Values};
 use crate::views::ring::dial::Dial;
 use crate::{View, reach, text};
 use ringside_core::{NodeId, Time};
@@ -16,22 +19,6 @@ const FEW: u32 = 24;
 const SMALLEST_LABEL: f64 = 10.0;
 /// The longest names that stand beside their nodes in full.
 const FULL_NAME: usize = 10;
-
-/// Draws a node; `heard` tells when the selected news reached it.
-pub(crate) fn draw(
-    view: &View<'_>,
-    layout: &Dial,
-    (node, heard): (NodeId, Option<&str>),
-    values: Option<&Values>,
-    marks: &mut Vec<Mark>,
-) {
-    let at = layout.node(node);
-    let radius = radius(view, layout, node);
-    halo(view, layout, node, radius, marks);
-    let named = disc(view, node, (at, radius), marks);
-    let chip = values.and_then(|values| values.draw(view, layout, node, marks));
-    beside(view, layout, node, (named, heard, chip), marks);
-}
 
 /// Draws a disc: filled if the node is up, hollow with a slash if it is down, dashed if it is no member. Returns whether
 /// its name fits into it.
@@ -65,7 +52,8 @@ fn disc_as(
         marks.push(Mark::circle(at, radius).fill(Ink::Node(node)).line_of(Ink::Rim, 1.3));
         // A shortened name fills its disc, and could not be read over a pattern.
         if inside.is_none() || view.label(node) == view.name(node) {
-            texture(node, (at, radius), marks);
+            let letters = inside.map(|inside| libm::hypot(inside.width(view.label(node)), inside.size) / 2.0);
+            texture(node, (at, radius), letters, marks);
         }
     } else {
         hollow(node, (at, radius), marks);
@@ -141,7 +129,7 @@ pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64, ma
     let at = layout.node(node);
     let ring = Mark::circle(at, radius + 4.0);
     if view.selection.node == Some(node) || view.selection.picked.contains(&node) {
-        // Four corners, since a ring would mean that the node took part in a request.
+        // Four corners, since a ring would mean that the node is cut off or moving.
         let (out, long) = (layout.edge().max(radius + 3.0) + 2.0, (radius * 0.5).max(4.0));
         for (x, y) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
             let corner = at.moved(x * out, y * out);
@@ -155,56 +143,67 @@ pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64, ma
     }
 }
 
-/// Writes words above or below a disc, on the side away from the ring's middle and beyond the node's chip. `chip` is
-/// the distance from the disc's middle to the outer edge of the chip. Where the band is in the way, the words stand on
-/// the other side.
-fn beside(
-    view: &View<'_>,
-    layout: &Dial,
-    node: NodeId,
-    (named, heard, chip): (bool, Option<&str>, Option<f64>),
-    marks: &mut Vec<Mark>,
-) {
-    let mut words = words(view, layout, node, named);
-    words.extend(heard.map(str::to_owned));
-    if words.is_empty() {
-        return;
-    }
-    let (told, lettering) = (words.join(" · "), Lettering::plain(layout.small).halo());
-    let (half, tall) = (lettering.width(&told) / 2.0, layout.small / 2.0);
-    let disc = layout.node(node);
-    let away = layout.away(node);
-    let outwards = disc.moved(0.0, away * (chip.unwrap_or(layout.edge()) + 2.0 + tall));
-    let inwards = disc.moved(0.0, -away * (layout.edge() + 2.0 + tall));
-    let places = [outwards, inwards].map(|at| layout.within_band(at, half, tall));
-    let free = |at: &Point| {
-        // The rim of these words would cut into letters beside them.
-        let words = marks.iter().any(|mark| mark.reaches_into(*at, half + 3.0, tall + 2.0));
-        !words && !hides_another(layout, node, *at, half, tall)
-    };
-    let place = places.into_iter().flatten().find(free);
-    let Some(at) = place else { return };
-    // The band may push the words between two nodes. A line then says whose they are.
-    let as_near = |other: NodeId| other != node && layout.node(other).distance(at) < disc.distance(at) * 1.3;
-    if (at.x - disc.x).abs() > half && view.setup().nodes().any(as_near) {
-        let end = at.moved((disc.x - at.x).signum() * half * 0.2, (disc.y - at.y).signum() * (tall + 2.0));
-        let rim = disc.towards(end, (layout.edge() + 1.0) / disc.distance(end));
-        marks.push(Mark::line(rim, end).line_of(Ink::Muted, 1.0));
-    }
-    marks.push(Mark::text(at, told, lettering, Ink::Muted));
+/// Numbers the replicas of the key in the order of its preference list.
+pub(super) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
+    let key = view.key().filter(|_| dial.around && dial.lettered() && !view.selection.asked);
+    let radius = (dial.disc * 0.4).clamp(6.5, 10.0);
+    // On the outer side, since messages come and go on the inner one.
+    let at = |node| dial.node(node).polar(dial.disc + radius * 0.45, dial.direction(node) + 1.15);
+    let replicas = key.into_iter().flat_map(|key| view.snapshot.owners(key));
+    replicas.zip(1..).flat_map(|(node, number)| badge(at(node), radius, number)).collect()
 }
 
-/// Whether words round `at` would cover the disc of a node other than `theirs`.
-fn hides_another(layout: &Dial, theirs: NodeId, at: Point, half: f64, tall: f64) -> bool {
-    (0..layout.nodes).map(NodeId).filter(|other| *other != theirs).any(|other| {
-        let disc = layout.node(other);
-        let (x, y) = ((disc.x - at.x).abs() - half, (disc.y - at.y).abs() - tall);
-        libm::hypot(x.max(0.0), y.max(0.0)) < layout.disc
-    })
+pub(super) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {
+    let number = Mark::text(at, number.to_string(), Lettering::plain(radius + 3.0).bold(), Ink::Text);
+    [Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.1), number]
+}
+
+/// What a node holds of the key, its condition, and its part in the request.
+pub(super) fn labels(
+    view: &View<'_>,
+    dial: &Dial,
+    (node, radius): (NodeId, f64),
+    values: Option<&Values>,
+    role: Option<&Role>,
+) -> [Label; 2] {
+    let small = Lettering::plain(dial.small - 0.5);
+    let line = |words: &String| Row::text(fitted(words, small, dial.orbit.max(120.0)), small, Ink::Muted);
+    let holding = values.and_then(|values| values.at(view, node));
+    let dot: Vec<Row> = holding.iter().map(|holding| values::dot(view, holding)).collect();
+    let chips = |letters: f64| match &holding {
+        Some(holding) if dial.around => vec![values::row(view, holding, small.size, letters * small.size)],
+        _ => dot.clone(),
+    };
+    let named = name_inside(view, node, radius).is_some();
+    let mut state = words(view, dial, node, named);
+    let name: Vec<Row> = state.iter().take(usize::from(!named)).map(line).collect();
+    let heard = view
+        .selection
+        .rumour
+        .filter(|_| dial.nodes <= FEW)
+        .into_iter()
+        .flat_map(|rumour| rumour.beside(view));
+    state.extend(heard.filter(|(of, _)| *of == node).map(|(_, heard)| heard));
+    let role = role.filter(|_| dial.around);
+    let owner = role.and_then(|role| role.fallback_for);
+    state.extend(
+        holding.iter().filter(|_| dial.around).filter_map(|holding| values::word(view, holding, owner)),
+    );
+    let state = if state.is_empty() { Vec::new() } else { vec![line(&state.join(" · "))] };
+    let states =
+        [[dot.clone(), name.clone()], [chips(5.5), name.clone()], [chips(12.0), name], [chips(12.0), state]];
+    let words = |full| {
+        Form::of(role.iter().flat_map(|role| role.words(view, full)).map(|words| line(&words)).collect())
+    };
+    let label = |topic, forms| Label { node, radius: radius + (radius * 0.2).clamp(2.5, 5.0), forms, topic };
+    [
+        label(Topic::State, states.map(|rows| Form::of(rows.concat())).into()),
+        label(Topic::Role, vec![words(false), words(true)]),
+    ]
 }
 
 /// The words for a node: its name where that does not fit inside, its zone, its condition.
-pub(super) fn words(view: &View<'_>, layout: &Dial, node: NodeId, named: bool) -> Vec<String> {
+fn words(view: &View<'_>, layout: &Dial, node: NodeId, named: bool) -> Vec<String> {
     let pointed = view.selection.hover == Some(Thing::Node(node)) || view.selection.node == Some(node);
     let mut words = Vec::new();
     if layout.nodes > FEW && !pointed {
@@ -263,13 +262,16 @@ fn ails(view: &View<'_>, node: NodeId) -> Option<String> {
     (!told.is_empty()).then(|| told.join(" · "))
 }
 
-/// The pattern of a node that shares its hue with another. The middle stays free for the letter.
-fn texture(node: NodeId, (at, radius): (Point, f64), marks: &mut Vec<Mark>) {
+/// The pattern of a node that shares its hue with another. It has the colour of the label, so it is faint and keeps away
+/// from the label, whose corners lie `letters` pixels from the middle.
+fn texture(node: NodeId, (at, radius): (Point, f64), letters: Option<f64>, marks: &mut Vec<Mark>) {
     let kind = pattern(node);
     let ink = Ink::OnNode(node);
-    if kind == Pattern::Plain || radius < 5.0 {
+    let plain = letters.map(|letters| (letters + 1.0).max(radius * 0.68));
+    if kind == Pattern::Plain || radius < 5.0 || plain.is_some_and(|plain| plain > radius - 1.5) {
         return;
     }
+    let first = marks.len();
     let step = (radius / 3.0).max(3.0);
     let lines = (radius / step) as i32;
     for line in -lines..=lines {
@@ -292,7 +294,6 @@ fn texture(node: NodeId, (at, radius): (Point, f64), marks: &mut Vec<Mark>) {
             marks.push(Mark::line(at.moved(-half, off), at.moved(half, off)).line_of(ink, 1.1));
         }
     }
-    if radius >= LETTERED {
-        marks.push(Mark::circle(at, radius * 0.62).fill(Ink::Node(node)));
-    }
+    marks[first..].iter_mut().for_each(|mark| mark.opacity = 0.55);
+    marks.extend(plain.map(|plain| Mark::circle(at, plain).fill(Ink::Node(node))));
 }

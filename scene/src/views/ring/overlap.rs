@@ -3,15 +3,18 @@
 
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::quorum::{Answered, Progress, Slot};
+use crate::verdict::saw;
 use crate::{Size, View};
 use ringside_core::NodeId;
-use ringside_sim::trace::OpEnd;
+use ringside_core::config::Versions;
+use ringside_sim::trace::{OpEnd, OpKind};
 use ringside_sim::{Op, OpOutcome};
 
 /// A put and a get of the same key, and the nodes that took part.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Overlap<'a> {
-    /// The last put or delete that had completed when the get began, or the one under way whose value it returned.
+    /// A put or delete that had succeeded when the get began, and that it missed. Else the one in flight whose value it
+    /// returned, else the last that had succeeded.
     pub put: &'a Op,
     /// The get.
     pub get: &'a Op,
@@ -39,7 +42,7 @@ impl<'a> Overlap<'a> {
         let selected = view.op().filter(|op| !op.kind.is_write() && op.key == *key);
         let get = selected
             .or_else(|| view.begun().iter().rev().find(|op| !op.kind.is_write() && op.key == *key))?;
-        let put = put_under_way(view, get).or_else(|| last_put(view, get))?;
+        let put = missed(view, get).or_else(|| put_under_way(view, get)).or_else(|| last_put(view, get))?;
         let progress = Progress::outline(view, get)?;
         // Acks that came too late to count are included: those nodes had the write when the get began.
         let then = View { position: get.start_at, ..*view };
@@ -81,6 +84,29 @@ impl<'a> Overlap<'a> {
     }
 }
 
+/// A write that had succeeded when the get began, and that the get's answer lacks. This is what makes a get stale.
+pub(super) fn missed<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
+    let end = get.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)?;
+    let last = last_put(view, get)?;
+    if !saw(view, last, end) {
+        return Some(last);
+    }
+    // A sibling of the last write, as from the other side of a partition. Only exact version vectors can tell.
+    let config = &view.snapshot.config;
+    let exact = config.versions == Versions::Dotted && config.clock_limit == 0;
+    let recent = view.begun().iter().rev().take(View::AROUND).filter(|op| exact && op.key == get.key);
+    recent.clone().find(|put| {
+        let succeeded = put.end_by(get.start_at).is_some_and(|end| end.outcome == OpOutcome::Ok);
+        let supersedes = |other: &Op| {
+            other.start_at < end.position && put.write.is_some_and(|write| other.saw.contains(write))
+        };
+        matches!(put.kind, OpKind::Put(_))
+            && succeeded
+            && !saw(view, put, end)
+            && !recent.clone().any(supersedes)
+    })
+}
+
 /// The write that was still under way when the get began, and whose value it returned.
 fn put_under_way<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
     let found = get.end_by(view.position)?.returned.as_ref()?;
@@ -93,7 +119,7 @@ fn put_under_way<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
 }
 
 /// The last write of the get's key that had completed when the get began.
-fn last_put<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
+pub(super) fn last_put<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
     let ops = &view.trace().ops;
     let before = &ops[..ops.partition_point(|op| op.start_at <= get.start_at)];
     let patience = view.patience();

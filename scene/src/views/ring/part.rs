@@ -1,15 +1,10 @@
-//! The nodes that took part in a request. The upper half of the ring round a node means that it acked the put, the
-//! lower half that it answered the get. Where the ring is closed, put and get met. An answer that came too late to
-//! count is a thin line.
+//! The nodes that took part in a request, and the words that say so at each of them.
 
-use crate::View;
-use crate::mark::{Ink, Mark, Point, Shape};
 use crate::overlap::Overlap;
 use crate::quorum::{Answered, Progress, Slot};
-use crate::views::ring::dial::Dial;
+use crate::{View, text};
 use ringside_core::NodeId;
 use ringside_sim::Op;
-use std::f64::consts::PI;
 
 /// A put, or a get and the put before it, with the nodes that answered each.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -18,7 +13,7 @@ pub struct Part<'a> {
     pub put: Option<&'a Op>,
     /// The get.
     pub get: Option<&'a Op>,
-    /// The nodes whose acks counted for the put. If there is a get, all nodes that had acked when it began.
+    /// The nodes whose acks counted for the put. If a get began after the put had ended, all nodes that had acked by then.
     pub acked: Vec<NodeId>,
     /// The nodes whose answers counted for the get.
     pub answered: Vec<NodeId>,
@@ -49,9 +44,13 @@ impl<'a> Part<'a> {
         }
         let before = Overlap::of(view).filter(|overlap| overlap.get.request == op.request);
         let acked = before.iter().flat_map(|overlap| &overlap.cells);
-        let acked: Vec<NodeId> = acked.filter(|cell| cell.acked).map(|cell| cell.node).collect();
+        let mut acked: Vec<NodeId> = acked.filter(|cell| cell.acked).map(|cell| cell.node).collect();
         let put = before.map(|overlap| overlap.put);
         let later = put.and_then(|put| Progress::outline(view, put));
+        // A put that was still in flight had not yet collected its quorum.
+        if put.is_some_and(|put| put.end_by(op.start_at).is_none()) {
+            acked = later.as_ref().map(Progress::counted).unwrap_or_default();
+        }
         let late = (came_but(later.as_ref(), &acked), late);
         Some(Self { put, get: Some(op), acked, answered: counted, late, asked })
     }
@@ -64,44 +63,63 @@ fn came_but(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeId> {
     came.map(Slot::answerer).filter(|node| !known.contains(node)).collect()
 }
 
-/// Draws the rings, below the discs.
-pub(crate) fn tracks(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
-    let Some(part) = Part::of(view).filter(|_| layout.around) else { return };
-    let (acks, answers) = (&part.late.0, &part.late.1);
-    let halves = [(&part.acked, acks, -PI / 2.0), (&part.answered, answers, PI / 2.0)];
-    let took_part = |node: &NodeId| {
-        part.asked.contains(node)
-            || halves.iter().any(|(now, late, _)| now.contains(node) || late.contains(node))
-    };
-    for node in view.setup().nodes().filter(took_part) {
-        let place = layout.gauge(node);
-        let middle = f64::midpoint(place.inner, place.outer);
-        marks.push(Mark::circle(place.centre, middle).line_of(Ink::Hair, 1.2));
-        for (in_time, late, start) in halves {
-            if in_time.contains(&node) {
-                marks.push(half(place.centre, (place.inner, place.outer), start));
-            } else if late.contains(&node) {
-                marks.push(half(place.centre, (middle - 0.8, middle + 0.8), start));
+/// The part of one node in a request, and in the put before it.
+#[derive(Default)]
+pub(super) struct Role {
+    coordinates: bool,
+    pub(super) fallback_for: Option<NodeId>,
+    /// What it did, for which kind of request, and whether that counted.
+    did: Vec<(&'static str, &'static str, bool)>,
+}
+
+impl Role {
+    /// A phrase for each part: `coordinator`, `fallback for C`, `acked the put`. Unless they are `full`, one word each.
+    pub(super) fn words(&self, view: &View<'_>, full: bool) -> Vec<String> {
+        let coordinator = self.coordinates.then(|| "coordinator".to_owned());
+        let fallback = self.fallback_for.map(|owner| {
+            if full {
+                format!("fallback for {}", text::labels(view, &[owner]))
+            } else {
+                "fallback".to_owned()
             }
-        }
+        });
+        let did = self.did.iter().filter_map(|(verb, kind, counted)| match (full, counted) {
+            (true, true) => Some(format!("{verb} the {kind}")),
+            (true, false) => Some(format!("{verb} late")),
+            (false, counted) => counted.then(|| (*verb).to_owned()),
+        });
+        coordinator.into_iter().chain(fallback).chain(did).collect()
     }
 }
 
-/// Half a ring round a node, from the angle `start` on.
-pub(crate) fn half(centre: Point, (inner, outer): (f64, f64), start: f64) -> Mark {
-    /// The gap at each end of a half, in radians, which keeps the two halves apart.
-    const GAP: f64 = 0.06;
-    Mark::new(Shape::Arc { centre, inner, outer, start: start + GAP, sweep: PI - GAP * 2.0 }).fill(Ink::Text)
-}
-
-/// The sign of one of the halves, for a legend: `upper` for the put.
-pub(crate) fn sign(at: Point, radius: f64, upper: bool, marks: &mut Vec<Mark>) {
-    let start = if upper { -PI / 2.0 } else { PI / 2.0 };
-    marks.push(Mark::circle(at, radius).fill(Ink::Ground));
-    marks.push(
-        Mark::new(Shape::Arc { centre: at, inner: 0.0, outer: radius, start, sweep: PI }).fill(Ink::Text),
-    );
-    marks.push(Mark::circle(at, radius).line_of(Ink::Text, 1.0));
+/// The nodes with a part in the view's request, in the order of their numbers.
+pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
+    let Some(part) = Part::of(view) else { return Vec::new() };
+    let mut roles = std::collections::BTreeMap::<NodeId, Role>::new();
+    let requests = [
+        (part.put, "acked", &part.acked, &part.late.0),
+        (part.get, "answered", &part.answered, &part.late.1),
+    ];
+    for (op, verb, counted, late) in requests {
+        let Some((op, progress)) = op.and_then(|op| Some((op, Progress::outline(view, op)?))) else {
+            continue;
+        };
+        let is_current = part.get.is_none_or(|get| get.request == op.request);
+        if is_current {
+            roles.entry(progress.coordinator).or_default().coordinates = true;
+        }
+        for slot in &progress.slots {
+            if let Some(fallback) = slot.fallback.filter(|fallback| is_current || counted.contains(fallback))
+            {
+                roles.entry(fallback).or_default().fallback_for = Some(slot.node);
+            }
+        }
+        // Beside a get, a late ack would not say which request it was late for.
+        for node in counted.iter().chain(late.iter().filter(|_| is_current)) {
+            roles.entry(*node).or_default().did.push((verb, op.kind.name(), counted.contains(node)));
+        }
+    }
+    roles.into_iter().collect()
 }
 
 #[cfg(test)]

@@ -2,10 +2,10 @@
 //! drawing.
 
 use crate::layout::clockwise;
-use crate::mark::{self, Ink, Lettering, Mark, Shape, Stroke};
+use crate::mark::{self, Ink, Lettering, Mark, Point, Shape, Stroke};
 use crate::messages::Course;
 use crate::views::ring::dial::Dial;
-use crate::{View, messages, text};
+use crate::{View, text};
 use ringside_core::NodeId;
 use ringside_sim::{LinkState, Loss, MessageRecord, NodeSnapshot};
 use std::f64::consts::TAU;
@@ -18,7 +18,7 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
     walls(view, layout, marks);
     let changed: Vec<_> = view.snapshot.changed_links().take(MOST + 1).collect();
     if !changed.is_empty() && changed.len() <= MOST && !view.is_racing() {
-        links(view, layout, &changed, marks);
+        links(layout, &changed, marks);
     }
 }
 
@@ -54,30 +54,31 @@ fn walls(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
 }
 
 /// Draws the links with a changed property.
-fn links(view: &View<'_>, layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], marks: &mut Vec<Mark>) {
-    let coordinator = messages::coordinator(view);
+fn links(layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], marks: &mut Vec<Mark>) {
     for ((from, to), state) in changed {
         let both = changed.iter().any(|(ends, other)| *ends == (*to, *from) && other == state);
         if both && from > to {
             continue;
         }
-        let (one, other) = (layout.node(*from), layout.node(*to));
-        // The arrow keeps clear of the rings round nodes, which would hide its direction.
-        let part = |node| (layout.rim(node, coordinator) + 3.0) / one.distance(other).max(1.0);
-        let (start, tip) = (one.towards(other, part(*from)), other.towards(one, part(*to)));
-        marks.push(Mark::line(start, tip).stroke(Stroke::dashed(Ink::Muted, 1.4)));
-        marks.push(mark::arrowhead(start, tip, 8.0, Ink::Muted));
+        // The same way as its messages, which keeps clear of the middle.
+        let course = Course::on(layout, *from, *to, None);
+        marks.push(course.mark().stroke(Stroke::dashed(Ink::Muted, 1.4)));
+        marks.push(mark::arrowhead(course.control, course.to, 8.0, Ink::Muted));
         if both {
-            marks.push(mark::arrowhead(tip, start, 8.0, Ink::Muted));
+            marks.push(mark::arrowhead(course.control, course.from, 8.0, Ink::Muted));
         }
-        // Not in the middle of the ring, where the words stand.
-        let at = start.towards(tip, 0.3);
         if state.cut {
-            marks.extend(mark::cross(at, 5.0, Ink::Text, 1.0));
-        } else {
-            let lettering = Lettering::plain(layout.small).halo();
-            marks.push(Mark::text(at, state_words(state), lettering, Ink::Text));
+            marks.extend(mark::cross(course.at(0.3), 5.0, Ink::Text, 1.0));
+            continue;
         }
+        let (words, lettering) = (state_words(state), Lettering::plain(layout.small - 0.5).halo());
+        let half = (lettering.width(&words) / 2.0, lettering.size / 2.0 + 2.0);
+        let free = |at: &Point| {
+            !layout.hides_a_node(*at, half)
+                && !marks.iter().any(|mark| mark.reaches_into(*at, half.0, half.1))
+        };
+        let at = [0.5, 0.35, 0.65].map(|part| course.at(part)).into_iter().find(free);
+        marks.extend(at.map(|at| Mark::text(at, words, lettering, Ink::Muted)));
     }
 }
 

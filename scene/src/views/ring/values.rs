@@ -1,15 +1,12 @@
 //! Chips at the nodes with what each holds of the key in question: the newest version is filled, an older one hollow
 //! and dashed, a hint hatched.
 
-use crate::layout::Layout;
+use super::labels::Row;
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::{View, text};
 use ringside_core::version::Rules;
 use ringside_core::{Content, Key, NodeId, Siblings};
 use ringside_sim::Snapshot;
-
-/// How wide the chips of a node are at most, in heights of their letters.
-const WIDEST: f64 = 12.0;
 
 /// The key in question, and its newest versions: those that its replicas would agree on.
 #[derive(Clone, Debug)]
@@ -69,51 +66,6 @@ impl Values {
             behind: true,
         })
     }
-
-    /// Draws the chips of a node. Returns how far from its middle they reach; `None` if there are no chips.
-    pub(crate) fn draw(
-        &self,
-        view: &View<'_>,
-        layout: &Layout,
-        node: NodeId,
-        marks: &mut Vec<Mark>,
-    ) -> Option<f64> {
-        let holding = self.at(view, node)?;
-        let (disc, away) = (layout.node(node), layout.away(node));
-        if !layout.around {
-            // No room for words: a dot, filled or not.
-            let at = disc.moved(0.0, away * (layout.disc + 6.0));
-            let dot = Mark::circle(at, 3.0);
-            marks.push(if holding.behind { dot.line_of(Ink::Muted, 1.2) } else { dot.fill(Ink::Text) });
-            return Some(layout.disc + 9.0);
-        }
-        let tall = layout.chip() / 2.0;
-        let lettering = Lettering::plain(layout.small - 0.5).mono();
-        let (from, to) = layout.span(node);
-        // Replicas that hold the same look the same: where one has no room for its siblings, none shows them.
-        let room = |node: NodeId| {
-            let (from, to) = layout.span(node);
-            (to - from).min(WIDEST * lettering.size)
-        };
-        let siblings = |node: &NodeId| self.at(view, *node).is_some_and(|held| held.versions.len() > 1);
-        let narrowest = view.setup().nodes().filter(siblings).map(room).fold(room(node), f64::min);
-        let widest = if holding.versions.len() > 1 { narrowest } else { room(node) };
-        let chips = fitting(&holding, &lettering, widest);
-        let whole = width(&chips);
-        let x = disc.x.min(to - whole / 2.0).max(from + whole / 2.0);
-        let centre = Point::new(x, disc.y + away * layout.chip_off());
-        row(view, &holding, chips, (centre, tall), lettering, marks);
-        let mut end = layout.chip_off() + tall;
-        if let Some(word) = word(view, layout.band_outer >= Layout::ROOMY, &holding) {
-            let (small, at) =
-                (Lettering::plain(layout.small - 1.0).halo(), centre.moved(0.0, away * (tall + 8.0)));
-            if let Some(at) = layout.within_band(at, small.width(&word) / 2.0, layout.small * 0.4) {
-                marks.push(Mark::text(at, word, small, Ink::Muted));
-                end += layout.small + 1.0;
-            }
-        }
-        Some(end)
-    }
 }
 
 impl Holding {
@@ -141,46 +93,49 @@ pub(crate) fn newest(snapshot: &Snapshot, key: &Key) -> Siblings {
     newest
 }
 
-/// The word beyond a chip: the owner of a hint, or `stale`. While a question is open, `stale` would give the answer away.
-pub(super) fn word(view: &View<'_>, roomy: bool, holding: &Holding) -> Option<String> {
+/// The word at a chip: the owner of a hint, or `stale`. While a question is open, `stale` would give the answer away.
+/// An owner that is `named` at the node already is not repeated.
+pub(super) fn word(view: &View<'_>, holding: &Holding, named: Option<NodeId>) -> Option<String> {
+    if named.is_some_and(|owner| holding.hint_for == [owner]) {
+        return Some("hint".to_owned());
+    }
     if !holding.hint_for.is_empty() {
-        return Some(format!(
-            "{}for {}",
-            if roomy { "hint " } else { "" },
-            text::labels(view, &holding.hint_for)
-        ));
+        return Some(format!("hint for {}", text::labels(view, &holding.hint_for)));
     }
     // One of several concurrent versions is not stale.
     let current = holding.versions.iter().any(|(_, newest)| *newest);
-    (!current && roomy && !view.selection.quiz).then(|| "stale".to_owned())
+    (!current && !view.selection.quiz).then(|| "stale".to_owned())
 }
 
-/// The width of chips side by side.
-pub(super) fn width(chips: &[(String, bool, f64)]) -> f64 {
-    chips.iter().map(|(_, _, width)| width + 3.0).sum::<f64>() - 3.0
+/// For where a chip has no room: a dot, hollow if the node is stale.
+pub(super) fn dot(view: &View<'_>, holding: &Holding) -> Row {
+    let dot = Mark::circle(Point::default(), 3.0);
+    let dot = if holding.behind && !view.selection.quiz {
+        dot.line_of(Ink::Muted, 1.2)
+    } else {
+        dot.fill(Ink::Text)
+    };
+    Row { marks: vec![dot], width: 5.0, height: 5.0 }
 }
 
-/// Draws chips side by side around `centre`, with this half height.
-pub(super) fn row(
-    view: &View<'_>,
-    holding: &Holding,
-    chips: Vec<(String, bool, f64)>,
-    (centre, tall): (Point, f64),
-    lettering: Lettering,
-    marks: &mut Vec<Mark>,
-) {
-    let mut left = centre.x - width(&chips) / 2.0;
+/// A node's chips side by side, with letters of this size and at most `widest` pixels wide.
+pub(super) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) -> Row {
+    let (lettering, tall) = (Lettering::plain(size).mono(), size / 2.0 + 3.0);
+    let chips = fitting(holding, &lettering, widest);
+    let whole = chips.iter().map(|(_, _, width)| width + 3.0).sum::<f64>() - 3.0;
+    let (mut marks, mut left) = (Vec::new(), -whole / 2.0);
     for (told, newest, width) in chips {
-        let (at, hint) = (Point::new(left + width / 2.0, centre.y), !holding.hint_for.is_empty());
+        let (at, hint) = (Point::new(left + width / 2.0, 0.0), !holding.hint_for.is_empty());
         if view.selection.quiz && !newest && !hint {
             // A dashed rim would say that the node is stale.
             marks.push(Mark::plaque(at, width / 2.0, tall).fill(Ink::Ground).line_of(Ink::Text, 1.2));
             marks.push(Mark::text(at, told, lettering, Ink::Text));
         } else {
-            chip(at, (width / 2.0, tall), (&told, newest, hint), lettering, marks);
+            chip(at, (width / 2.0, tall), (&told, newest, hint), lettering, &mut marks);
         }
         left += width + 3.0;
     }
+    Row { marks, width: whole, height: tall * 2.0 + 2.0 }
 }
 
 /// The first `most` cells of a text, on one line.
@@ -259,7 +214,7 @@ pub(crate) fn chip(
         (_, true) => {
             marks.push(plate.clone().fill(Ink::Ground));
             // Slanted lines, from the left to the right edge.
-            let lines = (half * 2.0 / 6.0) as i32;
+            let lines = ((half * 2.0 - tall * 0.9) / 6.0) as i32;
             for line in 0..lines {
                 let x = at.x - half + 3.0 + 6.0 * f64::from(line);
                 let slant = Mark::line(

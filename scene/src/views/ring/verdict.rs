@@ -1,31 +1,48 @@
-//! The words in the middle of the ring: how far the request in question has come, then its outcome, and the nodes that
-//! took part.
+//! The words in the middle of the ring: how far the request in question has come, then its outcome and the cause of that.
 
-use crate::draw::parts;
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
-use crate::part::{self, Part};
-use crate::quorum::Progress;
-use crate::views::ring::dial::Dial;
+use crate::overlap::{last_put, missed};
+use crate::part::Part;
+use crate::quorum::{Answered, Progress, Slot};
 use crate::{View, text};
 use ringside_core::{NodeId, Siblings};
 use ringside_sim::trace::{OpEnd, OpKind};
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Op, OpOutcome};
 
-/// The smallest outer radius of the band, in pixels, with room for more than a heading.
-const ROOMY: f64 = 150.0;
-
 /// The words in the middle.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// The heading, and shorter ones for where it does not fit.
     pub heading: Vec<String>,
-    /// Whether it is a failure.
+    /// Whether the request failed or timed out.
     pub failed: bool,
     /// The nodes that acked the put, as a sentence; empty where no put is shown.
     pub acked: String,
     /// The nodes that answered the get; empty where no get is shown.
     pub answered: String,
+}
+
+/// What is wrong with an answer. These, and nothing else on the ring, are red.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Flaw {
+    Failed,
+    TimedOut,
+    /// A get missed a write that had succeeded before it began.
+    Stale,
+    /// A get missed a write that the previous get had returned.
+    Older,
+}
+
+impl Flaw {
+    /// The word that follows its ✕.
+    pub(crate) const fn word(self) -> &'static str {
+        match self {
+            Self::Failed => "failed",
+            Self::TimedOut => "timeout",
+            Self::Stale => "stale",
+            Self::Older => "older",
+        }
+    }
 }
 
 impl Verdict {
@@ -38,25 +55,35 @@ impl Verdict {
             1..=4 => text::labels(view, nodes),
             more => format!("{more} nodes"),
         };
-        let told = |op: Option<&Op>, nodes: &[NodeId], late: &[NodeId], did: &str| {
-            let what = |op: &Op| {
-                if late.is_empty() { format!("the {}", op.kind.name()) } else { "in time".to_owned() }
-            };
-            op.map(|op| format!("{} {did} {}", names(nodes), what(op))).unwrap_or_default()
+        let told = |op: Option<&Op>, nodes: &[NodeId], did: &str| {
+            op.map(|op| format!("{} {did} the {}", names(nodes), op.kind.name())).unwrap_or_default()
         };
-        let (heading, failed) = heading(view, op, &part);
-        let acked = told(part.put, &part.acked, &part.late.0, "acked");
-        let answered = told(part.get, &part.answered, &part.late.1, "answered");
+        let (heading, failed) =
+            (heading(view, op, &part), matches!(flaw(view, op), Some(Flaw::Failed | Flaw::TimedOut)));
+        let (acked, answered) =
+            (told(part.put, &part.acked, "acked"), told(part.get, &part.answered, "answered"));
         Some(Self { heading, failed, acked, answered })
     }
 }
 
-fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> (Vec<String>, bool) {
+/// What is wrong with the answer to a request; `None` also while it is pending, and while a question is open.
+pub(crate) fn flaw(view: &View<'_>, op: &Op) -> Option<Flaw> {
+    let end = op.end_by(view.position).filter(|_| !view.selection.quiz)?;
+    match end.outcome {
+        OpOutcome::Failed => Some(Flaw::Failed),
+        OpOutcome::Unknown => Some(Flaw::TimedOut),
+        OpOutcome::Ok if op.kind.is_write() => None,
+        OpOutcome::Ok if missed(view, op).is_some() => Some(Flaw::Stale),
+        OpOutcome::Ok => goes_back(view, op, end).then_some(Flaw::Older),
+    }
+}
+
+fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
     let said = |told: &[&str]| told.iter().map(|told| (*told).to_owned()).collect::<Vec<_>>();
     if view.selection.quiz {
         let config = &view.snapshot.config;
         let (n, r, w) = (view.snapshot.replicas(), level_name(config.reads()), level_name(config.writes()));
-        return (vec![format!("N = {n}, R = {r}, W = {w}"), format!("{n}, {r}, {w}")], false);
+        return vec![format!("N = {n}, R = {r}, W = {w}"), format!("{n}, {r}, {w}")];
     }
     let kind = op.kind.name();
     let progress = Progress::outline(view, op).filter(|progress| !progress.slots.is_empty());
@@ -69,34 +96,82 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> (Vec<String>, bool) {
         }
         None => vec![format!("{kind}: no coordinator yet"), "waiting".to_owned()],
     };
-    match op.end_by(view.position) {
-        None if progress.as_ref().is_some_and(|progress| progress.crashed) => {
-            (said(&["The coordinator crashed", "coordinator down", "down"]), false)
+    match (flaw(view, op), op.end_by(view.position)) {
+        (Some(Flaw::Failed), _) => vec![format!("The {kind} failed"), "Failed".to_owned()],
+        (Some(Flaw::TimedOut), _) => vec![format!("The {kind} timed out"), "Timeout".to_owned()],
+        (Some(Flaw::Stale), _) => said(&["Stale read", "Stale"]),
+        (Some(Flaw::Older), _) => said(&["Older than the last read", "Older read", "Older"]),
+        (None, None) if progress.as_ref().is_some_and(|progress| progress.crashed) => {
+            said(&["The coordinator crashed", "coordinator down", "down"])
         }
-        None => (count(), false),
-        Some(end) => match (end.outcome, part.put.filter(|_| !op.kind.is_write())) {
-            (OpOutcome::Failed, _) => (vec![format!("The {kind} failed"), "failed".to_owned()], true),
-            (OpOutcome::Unknown, _) => (vec![format!("The {kind} timed out"), "timeout".to_owned()], true),
-            (OpOutcome::Ok, None) => (count(), false),
-            (OpOutcome::Ok, Some(put)) if saw(view, put, end) && goes_back(view, put, (op, end)) => {
-                (said(&["Older than the last read", "Older read", "older"]), false)
-            }
-            (OpOutcome::Ok, Some(put)) => (
-                said(if saw(view, put, end) { &["Fresh read", "fresh"] } else { &["Stale read", "stale"] }),
-                false,
-            ),
-        },
+        (None, Some(_)) if part.get.and(part.put).is_some() => said(&["Fresh read", "Fresh"]),
+        (None, _) => count(),
     }
 }
 
-/// Whether the previous get had already returned a put newer than `put`, which this get misses.
-fn goes_back(view: &View<'_>, put: &Op, (get, end): (&Op, &OpEnd)) -> bool {
-    let recent = view
-        .begun()
-        .iter()
-        .rev()
-        .take(View::AROUND)
-        .filter(|op| op.key == get.key && op.start_at > put.start_at);
+/// Why the view's request ended as it did, in a few words; empty if there is nothing to say.
+pub(crate) fn cause(view: &View<'_>) -> String {
+    let told = || {
+        let (op, part) = (view.op().filter(|_| !view.selection.quiz)?, Part::of(view)?);
+        let end = op.end_by(view.position)?;
+        match flaw(view, op) {
+            Some(Flaw::Failed | Flaw::TimedOut) => {
+                let why = end.error.as_deref()?.rsplit(": ").next()?;
+                let short = why.starts_with(|first| ('1'..='9').contains(&first));
+                Some(format!("{}{why}", if short { "only " } else { "" }))
+            }
+            Some(Flaw::Stale) => why_stale(view, &part),
+            Some(Flaw::Older) => Some("it missed a put that the last get saw".to_owned()),
+            None => why_fresh(view, part.put?, (part.get?, end)),
+        }
+    };
+    told().unwrap_or_default()
+}
+
+fn why_stale(view: &View<'_>, part: &Part<'_>) -> Option<String> {
+    let put = part.put?;
+    let (write, read) = (Progress::outline(view, put)?, Progress::of(view, part.get?)?);
+    let counted = |slot: &&Slot| matches!(slot.answer, Answered::Counted(..));
+    let fell_back = |of: &Progress| of.slots.iter().filter(counted).any(|slot| slot.fallback.is_some());
+    let mut replicas = read.slots.iter().filter(counted).filter(|slot| slot.fallback.is_none());
+    if let Some(both) = replicas.find(|slot| part.acked.contains(&slot.node)) {
+        let (dot, _) = put.dot?;
+        let had_it = both.versions.as_ref()?.versions().iter().any(|version| version.dot == dot);
+        let lost = format!("{} acked the write, but did not keep it", view.label(both.node));
+        return Some(if had_it { "the merge discarded the write".to_owned() } else { lost });
+    }
+    let same = read.slots.iter().all(|slot| write.slots.iter().any(|other| other.node == slot.node));
+    let cause = match (fell_back(&write), fell_back(&read)) {
+        (true, _) => "a fallback took the write",
+        (_, true) => "a fallback answered the get",
+        _ if same => "the quorums did not overlap",
+        _ => "the replicas had changed",
+    };
+    Some(cause.to_owned())
+}
+
+fn why_fresh(view: &View<'_>, put: &Op, (get, end): (&Op, &OpEnd)) -> Option<String> {
+    let Some(acks) = put.end_by(get.start_at) else {
+        return Some(format!("concurrent with the {}", put.kind.name()));
+    };
+    let concurrent = |op: &&Op| {
+        op.kind.is_write()
+            && op.key == get.key
+            && op.start_at < end.position
+            && op.end_by(get.start_at).is_none()
+    };
+    if let Some(newer) = view.begun().iter().rev().take(View::AROUND).find(concurrent) {
+        return Some(format!("a newer {} was still in flight", newer.kind.name()));
+    }
+    let both: Vec<NodeId> = end.replies.iter().copied().filter(|node| acks.replies.contains(node)).collect();
+    (!both.is_empty()).then(|| format!("the quorums overlap at {}", text::few(view, &both)))
+}
+
+/// Whether the previous get had already returned a put that this get misses, and that is newer than the last that succeeded.
+fn goes_back(view: &View<'_>, get: &Op, end: &OpEnd) -> bool {
+    let since = last_put(view, get).map_or(0, |put| put.start_at);
+    let recent =
+        view.begun().iter().rev().take(View::AROUND).filter(|op| op.key == get.key && op.start_at > since);
     let previous = recent.clone().filter(|op| !op.kind.is_write()).find_map(|op| op.end_by(get.start_at - 1));
     let mut newer = recent.filter(|op| op.kind.is_write());
     previous.is_some_and(|previous| newer.any(|newer| saw(view, newer, previous) && !saw(view, newer, end)))
@@ -115,107 +190,5 @@ pub(crate) fn saw(view: &View<'_>, put: &Op, end: &OpEnd) -> bool {
     put.dot.zip(end.returned.as_ref()).is_some_and(|(dot, found)| sees(found, dot.0))
 }
 
-/// Draws the words.
-pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
-    if let Some(words) = &layout.headline {
-        let middle = layout.middle(36.0);
-        return parts::headline(middle, words, layout.room_at(middle.y, 18.0) * 2.0, marks);
-    }
-    let Some(verdict) = Verdict::of(view) else { return };
-    let big = (layout.band_outer * 0.055 + 7.5).clamp(12.0, 24.0);
-    let heading = Lettering::plain(big).bold();
-    let small = Lettering::plain(layout.small);
-    let step = layout.small + 6.0;
-    let lines = [(true, &verdict.acked), (false, &verdict.answered)];
-    let lines: Vec<_> = lines
-        .into_iter()
-        .filter(|(_, told)| !told.is_empty() && layout.around && layout.band_outer >= ROOMY)
-        .collect();
-    let block = big + step * lines.len() as f64;
-    let middle = layout.middle(block);
-    let top = middle.moved(0.0, (big - block) / 2.0);
-    let room = layout.room_at(top.y, big / 2.0) * 2.0;
-    let fits = |told: &&String| heading.width(told) * 0.92 <= room;
-    let told = verdict.heading.iter().find(fits).or(verdict.heading.last());
-    let ink = if verdict.failed { Ink::Alarm } else { Ink::Text };
-    // A plate behind the words covers the lines between nodes.
-    let told = told.map(|told| Mark::text(top, told.clone(), heading, ink));
-    marks.extend(told.as_ref().and_then(Mark::plate));
-    marks.extend(told);
-    for (at, (upper, told)) in (1..).zip(lines) {
-        let place = top.moved(0.0, big * 0.3 + step * f64::from(at));
-        line(layout, place, (upper, told), small, marks);
-    }
-}
-
-/// A line with its sign before it, in the middle; left out where it does not fit.
-fn line(layout: &Dial, at: Point, (upper, told): (bool, &str), lettering: Lettering, marks: &mut Vec<Mark>) {
-    /// The sign's radius, and the room that it takes.
-    const SIGN: (f64, f64) = (5.0, 16.0);
-    let width = lettering.width(told) * 0.94;
-    if (width + SIGN.1) / 2.0 > layout.room_at(at.y, lettering.size / 2.0) {
-        return;
-    }
-    let left = at.x - (width + SIGN.1) / 2.0;
-    part::sign(Point::new(left + SIGN.0, at.y), SIGN.0, upper, marks);
-    let place = Point::new(left + SIGN.1, at.y);
-    let words = Mark::text(place, told, lettering.anchor(Anchor::Start), Ink::Muted);
-    marks.extend(words.plate());
-    marks.push(words);
-}
-
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::testing::{Run, builtin, get, ms, put, setup, stale_read, walk};
-    use ringside_sim::Act;
-
-    fn headings(run: &Run, at: u64) -> (String, bool) {
-        run.at(run.recording.position_at(ms(at)), |view| {
-            let verdict = Verdict::of(view).expect("something was asked");
-            (verdict.heading[0].clone(), verdict.failed)
-        })
-    }
-
-    #[test]
-    fn acks_are_counted_and_a_get_says_whether_it_saw_the_put() {
-        let walk = walk();
-        let run = Run::of(setup(), vec![(1, put("w1", walk[0], "milk")), (500, get("r1", walk[2]))]);
-        assert_eq!(headings(&run, 2), ("1 of 2 acks".to_owned(), false));
-        assert_eq!(headings(&run, 9), ("2 of 2 acks".to_owned(), false));
-        assert_eq!(headings(&run, 501), ("1 of 2 answers".to_owned(), false));
-        assert_eq!(headings(&run, 600), ("Fresh read".to_owned(), false));
-        let missed = stale_read(Vec::new());
-        assert_eq!(headings(&missed, 600), ("Stale read".to_owned(), false));
-    }
-
-    #[test]
-    fn a_value_that_an_older_tombstone_killed_was_not_seen() {
-        let (_, run) = builtin().find(|(name, _)| *name == "stale-tombstone").expect("it is built in");
-        let told = run.at(run.end(), |view| Verdict::of(view).expect("something was asked").heading);
-        assert_eq!(told[0], "Stale read");
-    }
-
-    #[test]
-    fn an_open_question_gets_the_settings_and_no_verdict() {
-        let mut run = stale_read(Vec::new());
-        run.selection.quiz = true;
-        assert_eq!(headings(&run, 600).0, "N = 3, R = 1, W = 1");
-    }
-
-    #[test]
-    fn a_failure_and_a_timeout_look_like_failures() {
-        let walk = walk();
-        let down = |acts: Vec<(u64, Act)>| {
-            let mut all = vec![(0, Act::Crash(walk[1])), (0, Act::Crash(walk[2]))];
-            all.extend(acts);
-            let config = ringside_core::Config { hinted_handoff: false, ..setup().config };
-            let config = ringside_core::Config { quorum: ringside_core::Quorum::Strict, ..config };
-            Run::of(ringside_sim::Setup { config, ..setup() }, all)
-        };
-        let (told, failed) = headings(&down(vec![(1, get("r1", walk[0]))]), 900);
-        assert_eq!((told.as_str(), failed), ("The get failed", true));
-        let (told, failed) = headings(&down(vec![(1, put("w1", walk[0], "milk"))]), 900);
-        assert_eq!((told.as_str(), failed), ("The put timed out", true), "one copy is stored");
-    }
-}
+mod tests;

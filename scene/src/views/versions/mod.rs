@@ -29,7 +29,9 @@ pub(super) const ROW: Row = Row {
         Some(Sentence::new(format!("The key {heading}."), format!("{}.", text::capital(&below))))
     },
     describe: |scene| {
-        versions(scene).map(|versions| versions.sentences(&scene.view).collect()).unwrap_or_default()
+        let told =
+            |versions: Versions| versions.sentences(&scene.view).chain(counter(scene, &versions)).collect();
+        versions(scene).map(told).unwrap_or_default()
     },
     ..Row::BLANK
 };
@@ -68,9 +70,19 @@ fn summary(scene: &Scene<'_>, versions: &Versions) -> [String; 2] {
     [format!("{key} has {has}"), why.to_owned()]
 }
 
+/// Explains a counter that is higher than the number of the key's writes.
+fn counter(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
+    let writes = (versions.earlier + versions.shown.len()) as u64;
+    let dot = versions.shown.iter().rev().map(|version| version.dot).find(|dot| dot.counter > writes)?;
+    let (name, node) = (text::dot_label(&scene.view, dot), scene.view.label(dot.actor.node));
+    Some(format!("{name} is {node}’s write no. {}, counting all keys.", dot.counter))
+}
+
 fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
     let words = summary(scene, &versions);
-    let (head, foot) = (if size.height < 420.0 { 54.0 } else { 76.0 }, 36.0);
+    let counter = counter(scene, &versions);
+    let (head, foot) =
+        (if size.height < 420.0 { 54.0 } else { 76.0 }, if counter.is_some() { 53.0 } else { 36.0 });
     let room = size.height - head - foot;
     let largest = (size.width / 480.0).min(room / 264.0).clamp(1.0, 1.5);
     while history::height(&versions, size.width / largest) * largest * 0.85 > room
@@ -90,9 +102,10 @@ fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
         earlier => format!("Not shown: {}.", text::counted(earlier, "earlier version")),
     };
     let lettering = Lettering::plain(if is_narrow(size) { 11.5 } else { 13.0 });
-    for (up, line) in [(27.0, "Version vector: the write’s node:counter, and what it saw."), (10.0, &more)]
-    {
-        marks.push(Mark::text(Point::new(size.width / 2.0, size.height - up), line, lettering, Ink::Muted));
+    let key = "Version vector: the write’s node:counter, and what it saw.".to_owned();
+    for (row, line) in (0..).zip([key].into_iter().chain(counter).chain([more])) {
+        let at = Point::new(size.width / 2.0, size.height - foot + 9.0 + 17.0 * f64::from(row));
+        marks.push(Mark::text(at, line, lettering, Ink::Muted));
     }
     marks
 }

@@ -4,6 +4,7 @@
 use super::floor::{CHIPPED, Floor, Frame, Site};
 use crate::View;
 use crate::clients::{asked, shown, told};
+use crate::draw::gaps;
 use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
 
 use crate::quorum::Progress;
@@ -135,8 +136,15 @@ fn after(
 ) {
     let small = Lettering::plain(floor.small).anchor(Anchor::Start);
     let (told, ink) = told(view, op);
+    let letters = ((room - 10.0) / small.width("n")).max(2.0) as usize;
     let said = if told.is_empty() { asked(op) } else { format!("{}: {told}", asked(op)) };
-    let said = text::clipped(&said, ((room - 10.0) / small.width("n")).max(2.0) as usize);
+    // Red text is cut before its ✕, so that the sign and its word stay.
+    let said = match told.find('✕') {
+        Some(sign) if text::cells(&said) > letters => {
+            told[if text::cells(&told) > letters { sign } else { 0 }..].to_owned()
+        }
+        _ => text::clipped(&said, letters),
+    };
     let ink = if ink == Ink::Alarm { ink } else { Ink::Muted };
     let to = at.moved(6.0 + small.width(&said), 0.0);
     marks.push(Mark::text(at.moved(6.0, 0.0), said, small, ink));
@@ -174,7 +182,7 @@ fn beside(
     let end = if let Some(there) = refused {
         let there = text::clipped(there, (client.room / small.width("n")) as usize);
         let end = at.x + small.width(&there);
-        marks.push(Mark::text(at, there, small, Ink::Alarm));
+        marks.push(Mark::text(at, there, small, ink));
         end
     } else {
         cells(view, floor, op, at, marks)
@@ -188,15 +196,18 @@ fn beside(
         marks.push(arrowhead(before, tip, 6.0, ink));
         return;
     }
-    // The answer stands in a gap of the line.
+    // The answer stands in a gap of the line, which is too short for a value and its verdict.
+    let (told, verdict) =
+        told.split_at(told.rfind(" ✕ ").filter(|_| ink == Ink::Alarm).unwrap_or(told.len()));
     let lettering = Lettering::plain(floor.small).bold();
-    let (long, half) = (client.distance(next).max(1.0), lettering.width(&told) * 0.46 + 3.0);
+    let (long, half) = (client.distance(next).max(1.0), lettering.width(told) * 0.46 + 3.0);
     let middle = client.towards(next, (0.5_f64).max((half + 12.0) / long).min(1.0));
-    let gap = |off: f64| middle.towards(if off < 0.0 { client } else { next }, half / (long / 2.0).max(half));
-    marks.push(Mark::line(client, gap(-1.0)).line_of(ink, 1.6));
-    marks.push(Mark::path(&[&[gap(1.0)], &line[1..]].concat()).line_of(ink, 1.6));
-    marks.push(arrowhead(next, client, 8.0, ink));
-    marks.push(Mark::text(middle, told, lettering, ink));
+    let words = Mark::text(middle, told, lettering, ink);
+    let pieces = line.windows(2).map(|ends| Mark::line(ends[0], ends[1]).line_of(ink, 1.6)).collect();
+    marks.extend(gaps::around(gaps::extent(&words).as_slice(), pieces));
+    marks.extend([arrowhead(next, client, 8.0, ink), words]);
+    let below = middle.moved(0.0, floor.small + 1.0);
+    marks.extend((!verdict.is_empty()).then(|| Mark::text(below, verdict.trim_start(), lettering, ink)));
 }
 
 /// The request in few words, with its level where that has a name: `put, each-quorum`.

@@ -2,7 +2,9 @@
 
 use super::*;
 use crate::Board;
-use crate::testing::{builtin, extent, overlap};
+use crate::mark::{Point, Shape};
+use crate::testing::{Run, builtin, extent, overlap, setup};
+use ringside_sim::Setup;
 
 #[test]
 fn no_words_lie_on_one_another_or_outside_of_any_board() {
@@ -32,4 +34,26 @@ fn no_words_lie_on_one_another_or_outside_of_any_board() {
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn a_pattern_leaves_the_name_of_its_node_free() {
+    let run = Run::of(
+        Setup { names: (0..24).map(ringside_sim::names::node_name).collect(), ..setup() },
+        Vec::new(),
+    );
+    for (node, radius) in
+        [6, 12, 18].into_iter().flat_map(|node| [9.0, 12.0, 16.0, 30.0].map(|radius| (node, radius)))
+    {
+        let mut marks = Vec::new();
+        run.at(0, |view| node::disc(view, NodeId(node), (Point::default(), radius), &mut marks));
+        let [.., below, name] = &marks[..] else { panic!("it has a disc and a name") };
+        let Shape::Circle { radius: plain, .. } = below.shape else { panic!("{below:?}") };
+        let (_, [_, right, _, bottom]) = extent(name).expect("the name is on top");
+        assert!(
+            below.fill == Some(Ink::Node(NodeId(node))) && plain > libm::hypot(right, bottom) + 1.5,
+            "{node}, {radius}"
+        );
+        assert!(radius < 12.0 || marks.len() > 3, "a disc with room has its pattern");
+    }
 }

@@ -23,11 +23,7 @@ fn a_message_is_at_its_ends_exactly_when_it_leaves_and_when_it_arrives() {
         let layout = ring::layout(view, Size { width: 760.0, height: 560.0 });
         let course = Course::new(&layout, walk[0], walk[1], Some(walk[0]));
         assert_eq!((course.at(0.0), course.at(1.0)), (course.from, course.to));
-        let gauge = layout.gauge(walk[0]);
-        assert!(
-            course.from.distance(gauge.centre) >= gauge.outer,
-            "it leaves outside of the ring round a node"
-        );
+        assert!(course.from.distance(layout.node(walk[0])) >= layout.edge(), "it leaves outside of the node");
         assert!((course.to.distance(layout.node(walk[1])) - layout.edge() - 2.0).abs() < 1e-9);
     });
     run.at(0, |view| assert!(under_way(view).is_empty(), "nothing is sent yet"));

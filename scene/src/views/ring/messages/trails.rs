@@ -1,0 +1,54 @@
+//! The lines of the scene's subject: the ways that its messages take, and what they leave behind.
+
+use super::{Course, part};
+use crate::mark::{Ink, Mark, arrowhead, cross};
+use crate::part::Part;
+use crate::views::ring::dial::Dial;
+use crate::{View, reach};
+use ringside_core::Kind;
+use ringside_sim::MessageRecord;
+use std::collections::BTreeSet;
+
+/// The subject's messages so far.
+fn sent<'a>(view: &View<'a>, dial: &'a Dial) -> impl Iterator<Item = &'a MessageRecord> {
+    let op = view.op().filter(|op| dial.headline.is_none() && view.key() == Some(&op.key));
+    let (trace, position) = (view.trace(), view.position);
+    let ids = op.into_iter().flat_map(|op| &op.sent).chain(&dial.message);
+    ids.map(|id| trace.message(*id)).filter(move |message| message.sent_at <= position)
+}
+
+/// The ways that labels keep clear of. They include the way back, so that no label moves when an answer is sent.
+pub(crate) fn routes(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
+    let ends = |message: &MessageRecord| (message.envelope.from, message.envelope.to);
+    let mut links: BTreeSet<_> =
+        sent(view, dial).map(ends).flat_map(|(from, to)| [(from, to), (to, from)]).collect();
+    if let Some(Part { put: Some(put), get: Some(get), .. }) =
+        Part::of(view).filter(|_| dial.headline.is_none())
+    {
+        let in_flight = |message: &&MessageRecord| {
+            message.sent_at <= get.start_at && message.fate.is_none_or(|fate| fate.position > get.start_at)
+        };
+        links.extend(put.sent.iter().map(|id| view.trace().message(*id)).filter(in_flight).map(ends));
+    }
+    links.into_iter().map(|(from, to)| Course::on(dial, from, to, None).mark()).collect()
+}
+
+/// Draws a cross where a message was lost. On a ring with room in its middle, delivered ones leave arrows, so that a paused
+/// picture still shows the fan-out.
+pub(crate) fn trails(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
+    for message in sent(view, dial) {
+        let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else { continue };
+        let course = reach::course(view, dial, message);
+        let answers =
+            matches!(message.envelope.message.kind(), Kind::WriteAck | Kind::ReadReply | Kind::RepairAck);
+        if fate.lost.is_some() {
+            let at =
+                message.travel.map_or(0.1, |travel| part(travel.from, travel.due, fate.at)).clamp(0.1, 0.9);
+            marks.push(course.until(at).mark().line_of(Ink::Muted, 1.0).faded(0.5));
+            marks.extend(cross(course.at(at), 4.0, Ink::Muted, 0.9));
+        } else if dial.is_seated() && !answers {
+            marks.push(course.until(0.97).mark().line_of(Ink::Muted, 1.2));
+            marks.push(arrowhead(course.control, course.to, 8.0, Ink::Muted));
+        }
+    }
+}

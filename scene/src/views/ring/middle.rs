@@ -1,0 +1,75 @@
+//! Draws the words in the middle of the ring, where the lines of the subject leave room for them.
+
+use super::dial::Dial;
+use super::labels::{Form, Row};
+use crate::View;
+use crate::draw::parts::fitted;
+use crate::draw::placer::Placer;
+use crate::mark::{Ink, Lettering, Mark, Point};
+use crate::verdict::{self, Verdict};
+use std::f64::consts::FRAC_PI_4;
+
+/// Draws the scene's headline, or the verdict on its request.
+pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mut Vec<Mark>) {
+    let (headings, below, ink) = if let Some([heading, below]) = &dial.headline {
+        (vec![heading.clone()], below.clone(), Ink::Text)
+    } else if let Some((Verdict { heading, .. }, op)) = Verdict::of(view).zip(view.op()) {
+        let (sign, ink) =
+            if verdict::flaw(view, op).is_some() { ("✕ ", Ink::Alarm) } else { ("", Ink::Text) };
+        (heading.iter().map(|words| format!("{sign}{words}")).collect(), verdict::cause(view), ink)
+    } else {
+        return;
+    };
+    let largest = (dial.band_outer * 0.06 + if ink == Ink::Alarm { 11.0 } else { 7.5 }).clamp(12.0, 28.0);
+    let heading =
+        |words: &str, share: f64| Row::text(words, Lettering::plain((largest * share).max(12.0)).bold(), ink);
+    let small = |words: &str| Row {
+        height: dial.small * 1.35,
+        ..Row::text(words, Lettering::plain(dial.small), Ink::Muted)
+    };
+    let causes = match halves(&below) {
+        _ if below.is_empty() => Vec::new(),
+        Some([first, second]) => vec![vec![small(&below)], vec![small(first), small(second)]],
+        None => vec![vec![small(&below)]],
+    };
+    let forms = |causes: &[Vec<Row>]| {
+        let sized = headings.iter().flat_map(|words| [1.0, 0.85, 0.7].map(|share| heading(words, share)));
+        let with = |row: Row| causes.iter().map(move |cause| Form::of([&[row.clone()], &cause[..]].concat()));
+        sized.flat_map(with).collect::<Vec<_>>()
+    };
+    let (whole, terse) = (forms(&causes), forms(&[Vec::new()]));
+    // A line that is interrupted matters less than the cause of a failure, but more than other remarks.
+    let urgent = if ink == Ink::Alarm { &whole[..] } else { &[] };
+    let (bare, air) = (placer.solid(), dial.orbit * 0.05);
+    let tries =
+        [(&whole[..], &*placer, air), (urgent, &bare, 0.0), (&terse, placer, air), (&terse, &bare, 0.0)];
+    let found = tries.into_iter().find_map(|(forms, placer, air)| {
+        let fits = |at: &Point, (half, tall): (f64, f64)| {
+            // A wider text would leave the nodes beside it no room for their values.
+            half < dial.orbit * 0.85 && placer.is_free(*at, (half + air, tall + air / 2.0))
+        };
+        forms.iter().find_map(|form| Some((places(dial).find(|at| fits(at, form.half))?, form.clone())))
+    });
+    let (at, form) = found.unwrap_or_else(|| {
+        let (words, room) = (headings.last().map_or("", String::as_str), (dial.orbit - dial.edge()) * 2.0);
+        (dial.centre, Form::of(vec![heading(&fitted(words, Lettering::plain(12.0).bold(), room), 0.0)]))
+    });
+    // On a small ring, the nodes need that air for their values.
+    let air = if dial.orbit < 100.0 { 0.0 } else { air };
+    placer.take(at, (form.half.0 + air, form.half.1 + air));
+    form.draw(at, (0.0, 1.0), marks);
+}
+
+/// The centre of the ring, then places farther and farther from it.
+fn places(dial: &Dial) -> impl Iterator<Item = Point> {
+    let around = |off: f64| {
+        [0, 4, 6, 2, 7, 1, 5, 3].map(|way| dial.centre.polar(off * dial.orbit, f64::from(way) * FRAC_PI_4))
+    };
+    [dial.centre].into_iter().chain([0.1, 0.2, 0.3, 0.42].into_iter().flat_map(around))
+}
+
+/// A text in two lines, broken at the space nearest to its middle.
+fn halves(words: &str) -> Option<[&str; 2]> {
+    let (at, _) = words.match_indices(' ').min_by_key(|(at, _)| at.abs_diff(words.len() / 2))?;
+    Some([&words[..at], &words[at + 1..]])
+}
