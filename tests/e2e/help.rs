@@ -57,7 +57,7 @@ fn the_legend_and_the_table_of_quorums_are_a_click_away_in_a_lesson() {
     let page = &visit.page;
     page.region("Ring").get("button", "Legend").click();
     let legend = page.get("group", "Marks of the ring");
-    for part in ["Ranges of keys", "Acked the put", "Stale: an older value", "D:1 is the first write"] {
+    for part in ["Ranges of keys", "preference list", "Stale: an older value", "D:1 is the first write"] {
         legend.wait_text(part);
     }
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());

@@ -10,6 +10,7 @@ pub use floor::{Floor, Frame, Rack, Site};
 pub use handles::{Does, Handle, handles, of_node};
 
 use super::delays::PairDelays;
+use crate::draw::gaps;
 use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Stroke, Thing};
 use crate::messages::{self, Course, Stand};
 use crate::ring::Layer;
@@ -74,7 +75,7 @@ pub(super) fn with_ownership(view: &View<'_>, floor: &Floor<'_>, ownership: &[(N
 /// The messages under way: changes with every moment.
 #[must_use]
 pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
-    let mut layer = Layer::default();
+    let (mut layer, mut lines) = (Layer::default(), Vec::new());
     let request = view.op().filter(|op| view.key() == Some(&op.key)).map(|op| op.request);
     for (id, stand) in messages::under_way(view) {
         let message = view.trace().message(id);
@@ -90,7 +91,7 @@ pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
         };
         if strong {
             let line = course.mark();
-            layer.marks.push(match stand {
+            lines.push(match stand {
                 Stand::Held => line.stroke(Stroke::dashed(Ink::Muted, 1.2)),
                 Stand::Absent | Stand::Moving(_) | Stand::Lost(..) => line.line_of(Ink::Text, 1.4),
             });
@@ -101,6 +102,13 @@ pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
             layer.marks.push(Mark::circle(at, size).fill(ink));
         }
         layer.areas.push(Area { thing: Thing::Message(id), from: at, to: at, reach: 12.0 });
+    }
+    if !lines.is_empty() {
+        // In a narrow picture, the clients stand between the datacenters.
+        let mut words = Vec::new();
+        clients::draw(view, floor, &mut words, &mut Vec::new());
+        let texts: Vec<_> = words.iter().filter_map(gaps::extent).collect();
+        layer.marks.splice(..0, gaps::around(&texts, lines));
     }
     layer
 }

@@ -60,14 +60,14 @@ fn form(view: &View<'_>, dial: &Dial, op: &Op, detail: Detail) -> Form {
     };
     match verdict::flaw(view, op) {
         None if detail == Detail::Least => {
-            rows.push(Row::text(text::clipped(&answer(view, op), 9), bold, Ink::Text))
+            rows.push(Row::text(text::clipped(&answer(view, op), 9), bold, Ink::Text));
         }
         None => rows.push(Row::text(answer(view, op), bold, Ink::Text)),
         Some(flaw) if detail == Detail::Least || matches!(flaw, Flaw::Failed | Flaw::TimedOut) => {
             rows.push(red(format!("✕ {}", flaw.word())));
         }
         Some(flaw) => {
-            rows.extend([red(answer(view, op)), Row::text(format!("✕ {}", flaw.word()), bold, Ink::Alarm)])
+            rows.extend([red(answer(view, op)), Row::text(format!("✕ {}", flaw.word()), bold, Ink::Alarm)]);
         }
     }
     Form::of(rows)

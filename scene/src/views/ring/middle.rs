@@ -34,21 +34,24 @@ pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mu
     };
     let forms = |causes: &[Vec<Row>]| {
         let sized = headings.iter().flat_map(|words| [1.0, 0.85, 0.7].map(|share| heading(words, share)));
-        let with = |row: Row| causes.iter().map(move |cause| Form::of([&[row.clone()], &cause[..]].concat()));
+        let with =
+            |row: Row| causes.iter().map(move |cause| Form::of([std::slice::from_ref(&row), cause].concat()));
         sized.flat_map(with).collect::<Vec<_>>()
     };
     let (whole, terse) = (forms(&causes), forms(&[Vec::new()]));
     // A line that is interrupted matters less than the cause of a failure, but more than other remarks.
     let urgent = if ink == Ink::Alarm { &whole[..] } else { &[] };
     let (bare, air) = (placer.solid(), dial.orbit * 0.05);
-    let tries =
-        [(&whole[..], &*placer, air), (urgent, &bare, 0.0), (&terse, placer, air), (&terse, &bare, 0.0)];
-    let found = tries.into_iter().find_map(|(forms, placer, air)| {
-        let fits = |at: &Point, (half, tall): (f64, f64)| {
+    let tries = [(&whole[..], &*placer), (urgent, &bare), (&terse, placer), (&terse, &bare)];
+    let found = tries.into_iter().find_map(|(forms, placer)| {
+        let fits = |at: &Point, (half, tall): (f64, f64), air: f64| {
             // A wider text would leave the nodes beside it no room for their values.
             half < dial.orbit * 0.85 && placer.is_free(*at, (half + air, tall + air / 2.0))
         };
-        forms.iter().find_map(|form| Some((places(dial).find(|at| fits(at, form.half))?, form.clone())))
+        let place = |form: &Form| {
+            [air, air / 4.0].into_iter().find_map(|air| places(dial).find(|at| fits(at, form.half, air)))
+        };
+        forms.iter().find_map(|form| Some((place(form)?, form.clone())))
     });
     let (at, form) = found.unwrap_or_else(|| {
         let (words, room) = (headings.last().map_or("", String::as_str), (dial.orbit - dial.edge()) * 2.0);

@@ -4,6 +4,7 @@ use crate::overlap::{last_put, missed};
 use crate::part::Part;
 use crate::quorum::{Answered, Progress, Slot};
 use crate::{View, text};
+use ringside_core::config::Versions;
 use ringside_core::{NodeId, Siblings};
 use ringside_sim::trace::{OpEnd, OpKind};
 use ringside_sim::vocabulary::level_name;
@@ -187,7 +188,17 @@ pub(crate) fn saw(view: &View<'_>, put: &Op, end: &OpEnd) -> bool {
         OpKind::Delete => true,
         OpKind::Put(_) | OpKind::Get => found.clock().covers(dot) && view.begun().iter().any(later),
     };
-    put.dot.zip(end.returned.as_ref()).is_some_and(|(dot, found)| sees(found, dot.0))
+    // Truncated version vectors and timestamps tell less than the true history, which the checkers use.
+    let by_time = view.snapshot.config.versions == Versions::LastWriteWins;
+    let supersedes = |writer: &Op| {
+        writer.request == put.request
+            || put.write.is_some_and(|write| writer.saw.contains(write))
+            || by_time && put.end_by(writer.start_at).is_some()
+    };
+    put.dot.zip(end.returned.as_ref()).is_some_and(|(dot, found)| {
+        let mut writers = found.versions().iter().filter_map(|version| view.trace().op(version.request));
+        sees(found, dot.0) || writers.any(supersedes)
+    })
 }
 
 #[cfg(test)]

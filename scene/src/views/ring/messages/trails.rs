@@ -19,18 +19,30 @@ fn sent<'a>(view: &View<'a>, dial: &'a Dial) -> impl Iterator<Item = &'a Message
 
 /// The ways that labels keep clear of. They include the way back, so that no label moves when an answer is sent.
 pub(crate) fn routes(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
-    let ends = |message: &MessageRecord| (message.envelope.from, message.envelope.to);
-    let mut links: BTreeSet<_> =
-        sent(view, dial).map(ends).flat_map(|(from, to)| [(from, to), (to, from)]).collect();
+    let arrived = |message: &MessageRecord, by: u64| {
+        message.fate.is_some_and(|fate| fate.lost.is_none() && fate.position <= by)
+    };
+    // Inside the band, a delivered message leaves no arrow, so its way is free again once the client has its answer.
+    let over = !dial.is_seated() && view.op().is_some_and(|op| op.end_by(view.position).is_some());
+    let mut messages: Vec<_> =
+        sent(view, dial).filter(|message| !over || !arrived(message, view.position)).collect();
     if let Some(Part { put: Some(put), get: Some(get), .. }) =
         Part::of(view).filter(|_| dial.headline.is_none())
     {
         let in_flight = |message: &&MessageRecord| {
             message.sent_at <= get.start_at && message.fate.is_none_or(|fate| fate.position > get.start_at)
         };
-        links.extend(put.sent.iter().map(|id| view.trace().message(*id)).filter(in_flight).map(ends));
+        messages.extend(put.sent.iter().map(|id| view.trace().message(*id)).filter(in_flight));
     }
-    links.into_iter().map(|(from, to)| Course::on(dial, from, to, None).mark()).collect()
+    let (mut known, mut marks) = (BTreeSet::new(), Vec::new());
+    for message in messages {
+        let (from, to) = (message.envelope.from, message.envelope.to);
+        marks.extend(known.insert((from, to)).then(|| reach::course(view, dial, message).mark()));
+        if view.snapshot.passes(to, from) && known.insert((to, from)) {
+            marks.push(Course::on(dial, to, from, None).mark());
+        }
+    }
+    marks
 }
 
 /// Draws a cross where a message was lost. On a ring with room in its middle, delivered ones leave arrows, so that a paused

@@ -4,7 +4,7 @@ use super::*;
 use crate::testing::{Run, builtin, extent, get, ms, put, setup, stale_read, walk};
 use crate::{Ink, StageView, Story};
 use ringside_core::{Config, Quorum};
-use ringside_sim::{Act, Setup};
+use ringside_sim::{Act, Claim, Recording, Setup, explore};
 
 fn headings(run: &Run, at: u64) -> (String, bool) {
     run.at(run.recording.position_at(ms(at)), |view| {
@@ -134,4 +134,21 @@ fn a_get_during_a_put_is_called_concurrent_and_shows_the_whole_write_quorum() {
     assert!(!red && words.starts_with("Fresh read: a newer put was still in flight."), "{words}");
     let (words, ..) = race(walk[2], 200);
     assert!(words.starts_with("Fresh read: the quorums overlap at D."), "{words}");
+}
+
+#[test]
+fn no_read_is_called_stale_unless_the_checker_agrees() {
+    let mut stale_runs = 0;
+    for seed in (0..20).chain(100..120) {
+        let mut recording = Recording::new(explore::draw::scenario(seed));
+        recording.run(3_000);
+        let run = Run { recording, selection: crate::Selection::default() };
+        let stale =
+            run.at(run.end(), |view| view.begun().iter().any(|op| flaw(view, op) == Some(Flaw::Stale)));
+        let checked =
+            run.recording.judge(run.end()).into_iter().find(|checked| checked.claim == Claim::FreshReads);
+        assert!(!stale || checked.unwrap().verdict == ringside_sim::Verdict::Broken, "seed {seed}");
+        stale_runs += usize::from(stale);
+    }
+    assert!(stale_runs > 2, "{stale_runs}");
 }
