@@ -2,7 +2,7 @@
 
 use crate::common::{cart, look, open, playground};
 use ringside_player::Session;
-use ringside_scene::Experiment::{AddNode, Crash, Heal, Put, Repair, Restart, Split};
+use ringside_scene::Experiment::{AddNode, Crash, Heal, Put, Race, Repair, Restart, Split};
 use ringside_scene::{Ink, Mark, Point, Scene, Shape, Size, StageView};
 use ringside_sim::scenario::BUILTIN;
 use std::collections::BTreeSet;
@@ -109,7 +109,7 @@ fn the_ring_is_legible_in_every_built_in_scenario() {
 #[test]
 fn the_ring_is_legible_while_the_experiments_play() {
     let (mut session, mut found) = (playground(), BTreeSet::new());
-    for experiment in [Put, Crash, Restart, Split, Heal, Repair, AddNode, AddNode, Put, Split] {
+    for experiment in [Put, Race, Crash, Restart, Split, Heal, Repair, AddNode, AddNode, Put, Split] {
         session.experiment(experiment, &cart(), false).unwrap();
         let mut playing = true;
         while playing {

@@ -6,8 +6,7 @@ use crate::quorum::{Answered, Progress, Slot};
 use crate::verdict::saw;
 use crate::{Size, View};
 use ringside_core::NodeId;
-use ringside_core::config::Versions;
-use ringside_sim::trace::{OpEnd, OpKind};
+use ringside_sim::trace::OpEnd;
 use ringside_sim::{Op, OpOutcome};
 
 /// A put and a get of the same key, and the nodes that took part.
@@ -85,26 +84,14 @@ impl<'a> Overlap<'a> {
 }
 
 /// A write that had succeeded when the get began, and that the get's answer lacks. This is what makes a get stale.
-pub(super) fn missed<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
+pub(super) fn missed<'a>(view: &View<'a>, get: &'a Op) -> Option<&'a Op> {
     let end = get.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)?;
-    let last = last_put(view, get)?;
-    if !saw(view, last, end) {
-        return Some(last);
+    let last = last_put(view, get).filter(|last| !saw(view, last, end));
+    // The checker reads all earlier requests, which is too slow for every get of a workload.
+    if get.is_of_workload() {
+        return last;
     }
-    // A sibling of the last write, as from the other side of a partition. Only exact version vectors can tell.
-    let config = &view.snapshot.config;
-    let exact = config.versions == Versions::Dotted && config.clock_limit == 0;
-    let recent = view.begun().iter().rev().take(View::AROUND).filter(|op| exact && op.key == get.key);
-    recent.clone().find(|put| {
-        let succeeded = put.end_by(get.start_at).is_some_and(|end| end.outcome == OpOutcome::Ok);
-        let supersedes = |other: &Op| {
-            other.start_at < end.position && put.write.is_some_and(|write| other.saw.contains(write))
-        };
-        matches!(put.kind, OpKind::Put(_))
-            && succeeded
-            && !saw(view, put, end)
-            && !recent.clone().any(supersedes)
-    })
+    view.recording.missed_write(get).map(|first| last.unwrap_or(first))
 }
 
 /// The write that was still under way when the get began, and whose value it returned.

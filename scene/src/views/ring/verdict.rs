@@ -68,7 +68,7 @@ impl Verdict {
 }
 
 /// What is wrong with the answer to a request; `None` also while it is pending, and while a question is open.
-pub(crate) fn flaw(view: &View<'_>, op: &Op) -> Option<Flaw> {
+pub(crate) fn flaw<'a>(view: &View<'a>, op: &'a Op) -> Option<Flaw> {
     let end = op.end_by(view.position).filter(|_| !view.selection.quiz)?;
     match end.outcome {
         OpOutcome::Failed => Some(Flaw::Failed),

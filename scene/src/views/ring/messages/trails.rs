@@ -27,7 +27,7 @@ pub(crate) fn routes(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     let mut messages: Vec<_> =
         sent(view, dial).filter(|message| !over || !arrived(message, view.position)).collect();
     if let Some(Part { put: Some(put), get: Some(get), .. }) =
-        Part::of(view).filter(|_| dial.headline.is_none())
+        dial.headline.is_none().then(|| Part::of(view)).flatten()
     {
         let in_flight = |message: &&MessageRecord| {
             message.sent_at <= get.start_at && message.fate.is_none_or(|fate| fate.position > get.start_at)
