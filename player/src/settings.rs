@@ -1,9 +1,9 @@
 //! N, R, W, the nodes and their tokens: what the sliders change.
 
 use super::Session;
-use super::rescale;
-use ringside_core::Config;
+use super::{rescale, sites};
 use ringside_core::ring::Placement;
+use ringside_core::{Config, NodeId};
 use ringside_scene::compare::Comparison;
 use ringside_scene::text;
 use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
@@ -230,17 +230,30 @@ impl Session {
         scenario
     }
 
-    /// The cluster with the settings and the network that are in force, and with the nodes that have joined so far.
+    /// The cluster with the settings and the network that are in force, founded by its current members. Where nodes have
+    /// left, the others are renumbered, and N is lowered if they are too few.
     pub fn setup_in_force(&self) -> Setup {
-        let (setup, now) = (self.recording().setup(), self.snapshot());
-        let joined =
-            setup.nodes().skip(setup.founding().count()).take_while(|node| now.plan.has(*node)).count();
-        Setup {
+        let (all, now) = (self.recording().setup(), self.snapshot());
+        let members = now.plan.ring().members();
+        let renumbered = |node: &NodeId| members.binary_search(node).ok().map(|at| NodeId(at as u32));
+        let mut setup = Setup {
+            names: members.iter().map(|node| all.name(*node).to_owned()).collect(),
+            joiners: 0,
+            zones: all
+                .zones
+                .iter()
+                .filter_map(|(node, zone)| Some((renumbered(node)?, zone.clone())))
+                .collect(),
             config: now.config.clone(),
             network: now.network.clone(),
-            joiners: setup.joiners - joined as u32,
-            ..setup.clone()
+            ..all.clone()
+        };
+        for centre in &mut setup.centres {
+            centre.nodes = centre.nodes.iter().filter_map(renumbered).collect();
         }
+        setup.centres.retain(|centre| !centre.nodes.is_empty());
+        sites::fit(&mut setup);
+        setup
     }
 
     /// Puts a new run on the page. Returns the words that the old run is kept, if there is anything in it.
@@ -264,5 +277,37 @@ mod tests {
         session.set_nodes(6);
         let Setup { config, network, names, .. } = session.recording().setup();
         assert_eq!((names.len(), config.r, config.w, network.loss), (6, 1, 3, loss));
+    }
+
+    /// The cluster in force after these actions, which must be one that the search's workers can decode.
+    fn in_force_after(cluster: &str, acts: &[Act]) -> Setup {
+        let mut session = Session::new(Scenario::parse(&format!("ringside = 1\n{cluster}")).unwrap());
+        for act in acts {
+            session.act(act.clone());
+            session.run_to_end();
+            session.go_to_end();
+        }
+        let scenario = Scenario { setup: session.setup_in_force(), ..Scenario::default() };
+        Scenario::from_encoded(&scenario.to_bytes()).unwrap().setup
+    }
+
+    #[test]
+    fn the_cluster_in_force_has_exactly_the_members() {
+        let five = "cluster = { nodes = 5 }";
+        assert_eq!(in_force_after(five, &[]).names, ["A", "B", "C", "D", "E"]);
+        assert_eq!(in_force_after(five, &[Act::Leave(NodeId(1))]).names, ["A", "C", "D", "E"]);
+        let removed =
+            in_force_after("cluster = { nodes = 3 }", &[Act::Crash(NodeId(2)), Act::Remove(NodeId(2))]);
+        assert_eq!((removed.names.len(), removed.config.n), (2, 2));
+    }
+
+    #[test]
+    fn the_members_keep_their_datacenters_and_racks() {
+        let cluster = "[cluster]\nnodes = 4\ncentres = { east = ['A'], west = ['B', 'C', 'D'] }\n\
+                       zones = { top = ['C'] }\nn = { east = 0, west = 2 }";
+        let setup = in_force_after(cluster, &[Act::Leave(NodeId(0))]);
+        assert_eq!(setup.names, ["B", "C", "D"]);
+        assert_eq!((setup.group("west/top"), setup.group("west").len()), (vec![NodeId(1)], 3));
+        assert_eq!(setup.centres.len(), 1);
     }
 }
