@@ -1,6 +1,6 @@
 //! Why? The page's sentences are those of the same run natively; the list opens in place and closes with Esc.
 
-use super::visit::{Visit, native};
+use super::visit::{Visit, assert_in_sight, native};
 use ringside_scene::{Selection, View, why};
 use ringside_tests::browser::keys;
 
@@ -49,4 +49,23 @@ fn an_event_and_an_answer_say_why_in_place() {
     tab.get("button", "Why?").click();
     list.wait_gone();
     page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_list_opens_next_to_its_button() {
+    for fragment in ["", "#s=stale-read&at=24ms"] {
+        let visit = Visit::to(fragment);
+        let narration = visit.page.region("Narration");
+        narration.get("button", "Why?").click();
+        for (width, height) in [(1366, 768), (390, 844)] {
+            visit.page.resize(width, height);
+            let list = narration.get("list", "Why this happened");
+            assert_in_sight(&list);
+            let (list, button) = (list.bounds(), narration.get("button", "Why?").bounds());
+            let gap = (button.y - list.y - list.height).max(list.y - button.y - button.height);
+            let aligned = (list.x..list.x + list.width).contains(&button.x);
+            assert!(aligned && (0.0..40.0).contains(&gap), "{fragment}, {width}: {list:?}, {button:?}");
+        }
+    }
 }

@@ -1,5 +1,4 @@
-//! Why something happened: its causes, walked back, as sentences. The most important stand first, and there are never
-//! more than [`MOST`].
+//! Why something happened, as sentences that read from the first cause to the outcome. There are never more than [`MOST`].
 
 mod answer;
 mod chain;
@@ -18,38 +17,51 @@ pub const MOST: usize = 8;
 pub fn event(view: &View<'_>) -> Vec<String> {
     let ended = |op: &&Op| op.end.as_ref().is_some_and(|end| end.position == view.position);
     let answered = view.trace().ops.iter().find(ended);
-    let mut told = answered.map(|op| answer(view, op)).unwrap_or_default();
-    told.extend(chain::causes(view, view.position));
-    if told.is_empty() {
-        told.push("Nothing has happened yet.".to_owned());
+    let mut causes = chain::causes(view, view.position);
+    let Some(op) = answered else {
+        if causes.is_empty() {
+            causes.push("Nothing has happened yet.".to_owned());
+        }
+        return shortened(causes, MOST);
+    };
+    // The answer tells this event in more detail, unless it is the request itself.
+    if op.start_at < view.position {
+        causes.pop();
     }
-    told.truncate(MOST);
-    told
+    let answer = answer::of(view, op, MOST - 1);
+    [shortened(causes, MOST - answer.len()), answer].concat()
 }
 
 /// Why a request got this answer, or has none yet.
 #[must_use]
 pub fn answer(view: &View<'_>, op: &Op) -> Vec<String> {
-    let mut told = answer::of(view, op);
-    told.truncate(MOST);
-    told
+    answer::of(view, op, MOST)
 }
 
-/// Why a property is broken: what the judges say, and then why the operations of the witness went as they did.
+/// Why a property is violated: why the operations of the witness went as they did, and then what the checker says. Where
+/// there is no room for all operations, the first ones are left out.
 #[must_use]
 pub fn property(view: &View<'_>, judgement: &Judgement) -> Vec<String> {
     let mut told = vec![judgement.why.clone()];
-    let witness = judgement.ops.iter().rev().filter_map(|id| view.trace().op_named(id));
-    for op in witness {
-        let why = answer::of(view, op);
-        let first = why.first().map(|first| format!("{}: {first}", op.id));
-        told.extend(first.into_iter().chain(why.into_iter().skip(1)));
-        if told.len() >= MOST {
+    for op in judgement.ops.iter().rev().filter_map(|id| view.trace().op_named(id)) {
+        let mut why = answer::of(view, op, MOST - 1);
+        if told.len() + why.len() > MOST {
             break;
         }
+        if let Some(first) = why.first_mut() {
+            *first = format!("{}: {first}", op.id);
+        }
+        told.splice(..0, why);
     }
-    told.truncate(MOST);
     told
+}
+
+/// The first cause and the latest ones, `most` in all.
+fn shortened(mut causes: Vec<String>, most: usize) -> Vec<String> {
+    if causes.len() > most {
+        causes.drain(1..=causes.len() - most);
+    }
+    causes
 }
 
 /// The event that leads to a position.

@@ -10,33 +10,37 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome};
 
-pub(super) fn of(view: &View<'_>, op: &Op) -> Vec<String> {
+/// At most `most` sentences: the causes, and then the outcome.
+pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
     let end = op.end_by(view.position);
     // Later events had no part in the answer.
     let then = View { position: end.map_or(view.position, |end| end.position), ..*view };
     let Some(progress) = Progress::of(&then, op).filter(|progress| !progress.slots.is_empty()) else {
         return nobody(&then, op, end);
     };
-    let mut told = match end {
+    let mut outcome = match end {
         None => vec![so_far(&then, op, &progress)],
         Some(end) if end.outcome == OpOutcome::Ok => vec![enough(&then, op, &progress)],
         Some(end) => short(&then, op, &progress, end),
     };
+    let mut causes = Vec::new();
     if let Some(end) = end.filter(|end| end.outcome == OpOutcome::Ok && op.kind == OpKind::Get) {
         let returned = end.returned.clone().unwrap_or_default();
-        told.push(chosen(&then, &progress, &returned));
-        missed(&then, op, &progress, &returned, &mut told);
+        outcome.push(chosen(&then, &progress, &returned));
+        missed(&then, op, &progress, &returned, &mut causes);
     }
-    told.extend(stand_ins(&then, op));
     if let Some(end) = end.filter(|end| end.refused().is_some()) {
-        told.extend(believed_down(view, &progress, end));
+        causes.extend(believed_down(view, &progress, end));
     } else if end.is_none_or(|end| end.outcome != OpOutcome::Ok) {
         let silent = progress.slots.iter().filter(|slot| !came(slot));
-        told.extend(silent.map(|slot| absent(&then, op, &progress, slot.answerer())));
+        causes.extend(silent.map(|slot| absent(&then, op, &progress, slot.answerer())));
     } else if op.kind.is_write() {
-        told.extend(not_waited_for(&then, &progress));
+        outcome.extend(not_waited_for(&then, &progress));
     }
-    told
+    causes.extend(stand_ins(&then, op));
+    outcome.truncate(most);
+    causes.truncate(most - outcome.len());
+    [causes, outcome].concat()
 }
 
 const fn counted(slot: &Slot) -> bool {
@@ -363,9 +367,6 @@ fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> String {
 fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
     let via = view.name(op.via);
     let mut told = Vec::new();
-    if let Some(error) = end.and_then(|end| end.error.as_ref()) {
-        told.push(format!("{} received an error: {error}.", text::client_first(&op.client)));
-    }
     let mut forwards = view.trace().messages.iter().filter(|record| record.sent_at <= view.position);
     let forward = forwards.rfind(|record| {
         record.envelope.message.kind() == Kind::Forward
@@ -385,8 +386,8 @@ fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
             let crash = latest(op.start_at, false).filter(|crash| Some(*crash) >= latest(op.start_at, true));
             match crash {
                 Some(crash) => {
-                    told.push(format!("{via} was down, so the request had no coordinator."));
                     told.push(at(view, crash));
+                    told.push(format!("{via} was down, so the request had no coordinator."));
                 }
                 None if view.state(op.via) == NodeState::Paused => {
                     told.push(format!("{via} is paused, so the request waits."));
@@ -396,6 +397,9 @@ fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
                 }
             }
         }
+    }
+    if let Some(error) = end.and_then(|end| end.error.as_ref()) {
+        told.push(format!("{} received an error: {error}.", text::client_first(&op.client)));
     }
     told
 }

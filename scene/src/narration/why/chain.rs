@@ -4,21 +4,33 @@
 use super::{aside, at, happened, held_since, latest_act};
 use crate::{View, text};
 use ringside_core::{NodeId, RequestId, Wake};
-use ringside_sim::{Act, Loss, MessageId, MessageRecord, Scenario, What};
+use ringside_sim::{Act, Loss, MessageId, MessageRecord, What};
 
 /// The most links of the chain that are told; earlier ones are left out.
 const LINKS: usize = 6;
 
-/// The causes of the event that leads to `position`, the nearest first.
+/// The causes of the event that leads to `position`, from the first one to that event itself.
 pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
     let mut told = Vec::new();
-    let mut here = position;
-    for _ in 0..LINKS {
-        let Some(before) = link(view, here, &mut told) else { break };
-        told.push(at(view, before));
-        here = before;
+    let mut next = Some(position);
+    for _ in 0..=LINKS {
+        let Some((here, event)) = next.and_then(|here| Some((here, happened(view, here)?))) else { break };
+        told.push(format!("{}{}", at(view, here), origin(&event.what)));
+        next = link(view, here, &mut told);
     }
+    told.reverse();
     told
+}
+
+/// Who began a chain. A step of the scenario needs no remark: the visitor may never have seen its file.
+const fn origin(what: &What) -> &'static str {
+    if matches!(what, What::Act { step: None, .. }) {
+        " It was a manual action."
+    } else if matches!(what, What::Asked(..)) {
+        " The workload made this request."
+    } else {
+        ""
+    }
 }
 
 /// Tells what led to an event, and gives the position of the event behind it, if there is one.
@@ -44,23 +56,7 @@ fn link(view: &View<'_>, position: u64, told: &mut Vec<String>) -> Option<u64> {
             started(view, *request)
         }
         What::Woke(node, wake) => woke(view, *node, *wake, told),
-        What::Act { step: None, .. } => {
-            told.push("It was a manual action.".to_owned());
-            None
-        }
-        What::Act { step: Some(step), .. } => {
-            let Scenario { steps, lesson, .. } = view.recording.scenario();
-            // The steps of a lesson that a visitor knows are its stops, not those of its file.
-            told.push(match lesson {
-                Some(_) => "It is part of the lesson.".to_owned(),
-                None => format!("It is step {} of {} in the scenario file.", step + 1, steps.len()),
-            });
-            None
-        }
-        What::Asked(..) => {
-            told.push("The workload made this request.".to_owned());
-            None
-        }
+        What::Act { .. } | What::Asked(..) => None,
     }
 }
 
@@ -121,7 +117,8 @@ fn delay(view: &View<'_>, id: MessageId, position: u64) -> Option<String> {
     let waited = (travel.from > record.sent).then(|| travel.from.to_string())?;
     let since = held_since(view, record, travel.from_at);
     let why = since.map_or_else(String::new, |since| aside(view, since));
-    Some(format!("It was held back until {waited}{why}."))
+    let (kind, to) = (text::kind(record.envelope.message.kind()), view.name(record.envelope.to));
+    Some(format!("The {kind} to {to} was held back until {waited}{why}."))
 }
 
 /// That a message was lost, and why, as a sentence without its end.

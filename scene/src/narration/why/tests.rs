@@ -26,12 +26,12 @@ fn a_stale_read_names_the_newer_write_who_had_it_and_the_settings() {
     assert_eq!(
         told,
         [
-            "R = 1: C decided, as the coordinator. It needed 1 answer, and had it from C itself.",
-            "C held milk (D:1): that is the answer.",
             "w2 (D:2), a newer write, was acknowledged at 18 ms, but was on B and D when the get began.",
             "C did not have it: the write from D to C was held back (at 15 ms: From now on writes to C are held back).",
             "B and D were asked, too, but 1 answer came sooner, and that was enough.",
             "R + W = 1 + 1 is not more than N = 3: a get may miss every node that has it.",
+            "R = 1: C decided, as the coordinator. It needed 1 answer, and had it from C itself.",
+            "C held milk (D:1): that is the answer.",
         ]
     );
     assert_eq!(why("stale-read", "r2").len(), 2, "nothing was missed");
@@ -41,14 +41,13 @@ fn a_stale_read_names_the_newer_write_who_had_it_and_the_settings() {
 fn an_unknown_put_says_where_it_is_and_who_was_cut_off() {
     let told = why("unknown", "w1").join(" ");
     assert!(
-        told.starts_with("W = 2: D needed 2 acks, and had 1 when its timeout of 250 ms expired."),
+        told.starts_with(
+            "The write from D to B was lost (at 2 ms: The link from D to B is cut), so B could not answer."
+        ),
         "{told}"
     );
-    assert!(told.contains("the write is on D, and is not rolled back"), "{told}");
-    assert!(
-        told.contains("to B was lost (at 2 ms: The link from D to B is cut), so B could not answer."),
-        "{told}"
-    );
+    assert!(told.contains("W = 2: D needed 2 acks, and had 1 when its timeout of 250 ms expired."), "{told}");
+    assert!(told.ends_with("the write is on D, and is not rolled back."), "{told}");
 }
 
 /// Why the last get found nothing or something old, in a cluster with these settings.
@@ -121,20 +120,21 @@ fn a_request_that_nobody_takes_says_who_is_down() {
     let mut asked = run.branch(down, crate::testing::ms(3), crate::testing::get("g", node)).unwrap();
     asked.run_to_end();
     let told = look(&asked, asked.len(), |view| answer(view, asked.trace().op_named("g").unwrap())).join(" ");
-    assert!(told.contains("C was down, so the request had no coordinator. At 2 ms: C crashes."), "{told}");
+    assert!(told.starts_with("At 2 ms: C crashes. C was down, so the request had no coordinator."), "{told}");
     let gave_up = asked.trace().op_named("g").and_then(|op| op.end.as_ref()).unwrap().position;
-    let told = look(&asked, gave_up, event).join(" ");
-    assert!(told.contains("C was down") && told.ends_with("It was a manual action."), "{told}");
+    let told = look(&asked, gave_up, event);
+    assert!(told[0].ends_with("It was a manual action."), "{told:?}");
+    assert_eq!(told.last().unwrap(), "Bob received an error: unavailable: node C is down.");
 }
 
 #[test]
-fn the_causes_of_an_event_lead_back_to_who_began_it() {
+fn the_causes_of_an_event_lead_from_who_began_it_to_the_event() {
     let run = run("one-put-three-copies");
     let told = look(&run, 7, event);
     let expected = [
-        "At 7.412 ms: C stores cart = milk (D:1).",
         "At 4 ms: Alice asks D to put cart = milk.",
-        "It is part of the lesson.",
+        "At 7.412 ms: C stores cart = milk (D:1).",
+        "At 10.994 ms: C’s ack reaches D.",
     ];
     assert_eq!(told, expected);
     assert_eq!(look(&run, 0, event), ["Nothing has happened yet."]);
@@ -147,14 +147,28 @@ fn the_causes_of_an_event_lead_back_to_who_began_it() {
 }
 
 #[test]
-fn a_broken_property_begins_with_the_judges_and_explains_the_last_of_the_witness() {
+fn the_playground_explains_its_put_without_naming_its_file() {
+    let run = run("playground");
+    let put = run.trace().op_named("w2").unwrap();
+    let told = look(&run, put.end.as_ref().unwrap().position, event);
+    assert!(told[0].starts_with("At 20 s: ") && told[0].ends_with("to put cart = eggs."), "{told:?}");
+    assert!(told.ends_with(&why("playground", "w2")) && !told.concat().contains("scenario"), "{told:?}");
+}
+
+#[test]
+fn a_long_chain_keeps_its_first_cause_and_its_outcome() {
+    assert_eq!(shortened(["a", "b", "c", "d", "e"].map(str::to_owned).into(), 3), ["a", "d", "e"]);
+}
+
+#[test]
+fn a_violated_property_explains_its_witness_and_ends_with_the_checker() {
     let run = run("stale-read");
     let judged = run.judge(run.len());
     let broken = judged.iter().find(|one| one.claim == Claim::FreshReads).unwrap();
     assert_eq!(broken.verdict, Verdict::Broken);
     let told = look(&run, run.len(), |view| property(view, broken));
-    assert_eq!(told[0], broken.why);
-    assert!(told[1].starts_with("r1: R = 1: C decided"), "{told:?}");
+    assert!(told[0].starts_with("r1: w2 (D:2), a newer write"), "{told:?}");
+    assert_eq!(told[told.len() - 2..], ["C held milk (D:1): that is the answer.", &broken.why]);
 }
 
 #[test]

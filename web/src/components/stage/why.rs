@@ -1,4 +1,4 @@
-//! Why? A button, and in place below it the causes as an ordered list.
+//! Why? A button, and next to it an ordered list, from the first cause to the outcome.
 
 use crate::hooks::use_page;
 use ringside_core::RequestId;
