@@ -147,7 +147,10 @@ impl Link {
     /// A link to a scenario alone, without acts, place or view. A built-in scenario is linked by its name.
     #[must_use]
     pub fn to(scenario: Scenario) -> Self {
-        let same = |file: &str| Scenario::parse(file).is_ok_and(|known| known == scenario);
+        // Parsing every file takes 30 ms in a browser. No built-in title has escapes, so its file contains it.
+        let same = |file: &str| {
+            file.contains(&scenario.title) && Scenario::parse(file).is_ok_and(|known| known == scenario)
+        };
         let name = BUILTIN.iter().find(|(_, file)| same(file)).map(|(name, _)| (*name).to_owned());
         Self { name, scenario, ..Self::default() }
     }
