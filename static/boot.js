@@ -43,7 +43,7 @@ globalThis.ringsideJudges = async (...call) => {
   return ask(page, call);
 };
 
-// Starts a search of web/src/search.rs, and returns the function that cancels it.
+// Starts a search of web/src/search/, and returns the function that cancels it.
 globalThis.ringsideSearch = (scenario, writers, report) => {
   const running = new AbortController();
   Promise.all([loaded, import(`./search.js${version}`)])

@@ -50,18 +50,20 @@ pub(crate) fn guarantees(table: &mut Table, budgets: [f64; 2]) {
     let site = Site::start(&dist(), &[]);
     let page = hooked(&site, "");
     let script = "const done = arguments[0], began = performance.now();
-        let first;
+        let first, shown;
         window.framesTaken.length = 0;
         document.querySelector('#view-guarantees').click();
         (function look() {
             if (document.querySelector('.guarantees .violated')) first ??= performance.now() - began;
-            if (first && !document.querySelector('.searched progress')) done([first, performance.now() - began, ...window.framesTaken]);
+            if (first && !document.querySelector('.guarantees button.pending')) shown ??= performance.now() - began;
+            if (shown && !document.querySelector('.searched progress')) done([first, shown, performance.now() - began, ...window.framesTaken]);
             else setTimeout(look, 20);
         })();";
     let times: Vec<f64> = serde_json::from_value(page.execute_async(script, &[])).expect("they are numbers");
     table.add("Guarantees, first counterexample", times[0], Some(1_000.0));
-    table.add("Guarantees, complete with remedies", times[1], Some(15_000.0));
-    add(table, "during that search", &times[2..], budgets);
+    table.add("Guarantees, the rows shown at first", times[1], Some(3_000.0));
+    table.add("Guarantees, complete with remedies", times[2], Some(15_000.0));
+    add(table, "during that search", &times[3..], budgets);
 }
 
 /// Plays the playground's experiments at the automatic pace, and measures all frames of each.

@@ -1,4 +1,4 @@
-//! The Guarantees view: its search in a worker, and its counterexamples on the stage.
+//! The Guarantees view: its search in workers, and its counterexamples on the stage.
 
 use super::visit::Visit;
 use ringside_sim::explore::find::Search;
@@ -17,7 +17,7 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
     let page = &visit.page;
     let before = visit.ask("Put");
     page.tab("Guarantees").click();
-    page.button("Fresh reads, Slow messages: violated, 2 steps").click();
+    page.button("Fresh reads: violated with slow messages or worse").click();
     page.button("Replay with r = 3").wait();
     page.button("Cancel").wait_gone();
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
@@ -52,14 +52,39 @@ fn the_search_is_cancelled_and_restarts_when_a_slider_moves() {
     page.execute(cancel, &[]);
     page.tab("Guarantees").click();
     page.button("Search again").click();
-    page.button("Fresh reads, Slow messages: guaranteed").wait();
+    page.button("Fresh reads: guaranteed up to clock skew").wait();
     page.slider("W").set_value("1");
-    page.wait_until(
-        "it is violated",
-        "document.querySelector('[aria-label^=\"Fresh reads, Slow messages: violated\"]')",
-    );
+    page.button("Fresh reads: violated with slow messages or worse").wait();
     page.wait_until("the URL has the view", "location.hash.endsWith('&view=guarantees')");
     page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_playground_shows_the_same_findings_with_several_workers_and_with_none() {
+    let several = "Object.defineProperty(navigator, 'hardwareConcurrency', { value: 3 });
+        window.Worker = class extends Worker {
+            constructor(...given) { super(...given); window.started++; }
+            terminate() { super.terminate(); window.ended++; }
+        }";
+    let refused = "window.Worker = function () { throw new Error('sandboxed'); }";
+    let broken =
+        "window.Worker = class extends Worker { constructor() { super('icon.svg', { type: 'module' }); } }";
+    let shown = [(several, 3), (refused, 0), (broken, 0)].map(|(script, workers)| {
+        let visit = Visit::to("");
+        let (page, view) = (&visit.page, visit.page.region("Guarantees"));
+        page.execute(&format!("window.started = window.ended = 0; {script}"), &[]);
+        page.tab("Guarantees").click();
+        view.wait_text("Fresh reads fail although R + W > N");
+        page.button("Cancel").wait_gone();
+        page.wait_until("the workers have ended", &format!("started === {workers} && ended === started"));
+        let hidden = page.button("Convergence: violated with a partition or worse");
+        assert!(!hidden.exists());
+        page.button("5 internal properties 1 violated 4 guaranteed").click();
+        hidden.wait();
+        view.text()
+    });
+    assert_eq!([&shown[1], &shown[2]], [&shown[0]; 2]);
 }
 
 #[test]

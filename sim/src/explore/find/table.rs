@@ -4,7 +4,6 @@ use super::lab::Lab;
 use super::{Counterexample, Fault, Search, rules};
 use crate::check::Claim;
 
-/// The properties that clients notice come first.
 const ROWS: [Claim; Claim::ALL.len()] = [
     Claim::FreshReads,
     Claim::ReadYourWrites,
@@ -44,29 +43,42 @@ pub struct Cell {
 }
 
 impl Search {
+    /// The rows of the table. The properties that a client can observe come first.
+    pub const PROPERTIES: &[Claim] = &ROWS;
+
     /// Searches every cell that is not guaranteed, column by column. `progress` gets the table before each of them.
     pub fn table(&self, progress: &mut dyn FnMut(&[Row])) -> Vec<Row> {
-        let lab = Lab::new(self.setup.clone());
-        let row = |property| {
-            let cell = |(column, fault): (usize, &Fault)| Cell {
-                fault: *fault,
-                guarantee: rules::guarantee(&lab, &self.goal(property, &self.faults[..=column])),
-                runs: None,
-            };
-            Row { property, cells: self.faults.iter().enumerate().map(cell).collect(), counterexample: None }
-        };
-        let mut rows: Vec<Row> = ROWS.into_iter().map(row).collect();
+        let mut rows = Vec::from(ROWS.map(|property| self.row(property)));
         for column in 0..self.faults.len() {
             // Monotonic reads and linearizability take the least to violate, so they give the first results.
             for at in (2..4).chain(0..2).chain(4..rows.len()) {
                 if rows[at].counterexample.is_none() && rows[at].cells[column].guarantee.is_err() {
                     progress(&rows);
-                    let found = self.column(rows[at].property, column, &mut |_| ());
-                    (rows[at].cells[column].runs, rows[at].counterexample) =
-                        (Some(found.runs), found.counterexample);
+                    self.fill(&mut rows[at], column);
                 }
             }
         }
         rows
+    }
+
+    /// A row with what the rules say about each cell, before any search.
+    #[must_use]
+    pub fn row(&self, property: Claim) -> Row {
+        let lab = Lab::new(self.setup.clone());
+        let cell = |(column, fault): (usize, &Fault)| Cell {
+            fault: *fault,
+            guarantee: rules::guarantee(&lab, &self.goal(property, &self.faults[..=column])),
+            runs: None,
+        };
+        Row { property, cells: self.faults.iter().enumerate().map(cell).collect(), counterexample: None }
+    }
+
+    /// Searches one cell of a [`Search::row`], and replaces the row's counterexample by the result. That does not depend on
+    /// other cells, so cells can be searched in parallel. A column that does not exist changes nothing.
+    pub fn fill(&self, row: &mut Row, column: usize) {
+        if let Some(cell) = row.cells.get_mut(column).filter(|_| column < self.faults.len()) {
+            let found = self.column(row.property, column, &mut |_| ());
+            (cell.runs, row.counterexample) = (Some(found.runs), found.counterexample);
+        }
     }
 }

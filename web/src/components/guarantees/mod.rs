@@ -12,10 +12,12 @@ use crate::hooks::{Page, use_page};
 use crate::paint::after_layout;
 use crate::search::Running;
 use crate::state::UiAction;
-use ringside_scene::{figure, text};
-use ringside_sim::explore::find::Search;
+use ringside_core::{Level, Quorum};
+use ringside_scene::text;
+use ringside_sim::explore::find::{Fault, Search};
 use ringside_sim::share::link::Link;
-use ringside_sim::{ConfigChange, Setup};
+use ringside_sim::vocabulary::level_name;
+use ringside_sim::{Claim, ConfigChange, Setup};
 use serde_json::Value as Json;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -30,8 +32,10 @@ pub(super) struct Memory {
     question: Option<(Setup, u32)>,
     /// The latest report of the search.
     table: Json,
-    /// Row and column.
+    /// The row and column that the visitor chose.
     chosen: Option<(usize, usize)>,
+    /// Whether the internal properties are shown.
+    unfolded: bool,
     cancelled: bool,
 }
 
@@ -61,7 +65,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
             <div class="guarantees-head">
                 <div>
                     <h2>{ "What can go wrong with these settings?" }</h2>
-                    <p class="quiet">{ page.with_view(figure::setting) }{ ". Each column allows its fault and those to its left." }</p>
+                    <p class="quiet">{ summary(&setup) }{ ". Each fault includes the milder ones." }</p>
                 </div>
                 <div class="guarantees-settings">
                     // The workbench has these among its settings.
@@ -73,6 +77,27 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
             <Results question={(setup, *writers)} memory={Rc::clone(&props.memory)} {watch}/>
         </section>
     }
+}
+
+/// The cluster that is searched. While N is being raised, it differs from the one on the stage.
+fn summary(Setup { names, config, .. }: &Setup) -> String {
+    let (r, w) = (level_name(config.reads()), level_name(config.writes()));
+    let nodes = if names.len() == 1 { "node" } else { "nodes" };
+    format!("{} {nodes} · N {} · R {r} · W {w}", names.len(), config.n)
+}
+
+/// Whether fresh reads fail because the quorum is sloppy, although R + W > N.
+fn fallbacks_break_overlap(Setup { names, config, centres, .. }: &Setup, rows: &[Json]) -> bool {
+    let levels = [config.reads(), config.writes()];
+    let local =
+        centres.len() > 1 && levels.iter().any(|level| matches!(level, Level::LocalOne | Level::LocalQuorum));
+    let overlap = !local && levels.iter().map(|level| level.of(config.n)).sum::<u32>() > config.n;
+    let fresh_reads = rows.iter().find(|row| row["property"] == Claim::FreshReads.name());
+    // Worse faults lose or reorder writes, which breaks strict quorums too.
+    let violated = fresh_reads
+        .and_then(table::first_violated)
+        .is_some_and(|column| Fault::ALL[column] <= Fault::Partition);
+    config.quorum == Quorum::Sloppy && names.len() > config.n as usize && overlap && violated
 }
 
 fn watch(page: &Page, link: &str) {
@@ -107,15 +132,16 @@ struct ResultsProps {
 fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
     let render = use_force_update();
     if memory.borrow().question.as_ref() != Some(question) {
-        memory.replace(Memory { question: Some(question.clone()), ..Memory::default() });
+        memory.replace_with(|old| Memory {
+            question: Some(question.clone()),
+            unfolded: old.unfolded,
+            ..Memory::default()
+        });
     }
     let asked = question.clone();
     let report = updating(memory, &render, move |memory, table: Json| {
         // The search for earlier settings is cancelled only after this render.
         if memory.question.as_ref() == Some(&asked) {
-            let mut rows = list(&table["properties"]).iter().enumerate();
-            memory.chosen =
-                memory.chosen.or_else(|| rows.find_map(|(at, row)| Some((at, table::first_violated(row)?))));
             memory.table = table;
         }
     });
@@ -127,7 +153,8 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
         after_layout(move || bring(&below));
     });
     let toggle = updating(memory, &render, |memory, _: MouseEvent| memory.cancelled = !memory.cancelled);
-    let Memory { table, chosen, cancelled, .. } = &*memory.borrow();
+    let fold = updating(memory, &render, |memory, _: MouseEvent| memory.unfolded = !memory.unfolded);
+    let Memory { table, chosen, unfolded, cancelled, .. } = &*memory.borrow();
     let done = table["done"] == true;
     use_effect_with((question.clone(), done || *cancelled), move |((setup, writers), rests)| {
         let running = (!rests).then(|| Running::start(setup, *writers, &report));
@@ -137,21 +164,24 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
         return html! { <p class="finding" role="alert">{ sentence(why) }</p> };
     }
     let rows = list(&table["properties"]);
-    let chosen = *chosen;
+    let chosen = chosen.or_else(|| table::mildest_violation(rows));
     let cells =
         || rows.iter().flat_map(|row| list(&row["cells"])).filter(|cell| cell["result"] != "guaranteed");
     let settled = cells().filter(|cell| cell["result"] != "pending").count();
     html! {
         <>
-            if !rows.is_empty() { { table::table(rows, chosen, &choose) } }
+            if !rows.is_empty() { { table::table(rows, chosen, &choose, *unfolded, fold) } }
             <p class="searched quiet">
-                <span class="short">{ "✓ guaranteed · ✕ violated · ? none found" }</span>
                 if !done {
                     <progress aria-label="Search" max={(cells().count() + 1).to_string()} value={settled.to_string()}/>
                     <button type="button" class="link" onclick={toggle}>{ if *cancelled { "Search again" } else { "Cancel" } }</button>
                 }
-                <span>{ format!("{} runs searched{}. “None found” is not a proof.", count(&table["runs"]), if done { "" } else { " so far" }) }</span>
+                <span>{ format!("{} runs searched{}. Finding no violation is not a proof.", count(&table["runs"]), if done { "" } else { " so far" }) }</span>
             </p>
+            if fallbacks_break_overlap(&question.0, rows) {
+                <p class="explanation"><b>{ "Fresh reads fail although R + W > N:" }</b>{ " a sloppy quorum lets fallbacks answer for slow or \
+                    unreachable replicas, so a put and a get can both succeed without a replica in common." }</p>
+            }
             if let Some((row, column)) = chosen { <div ref={card}>{ card::card(&table["properties"][row], column, watch) }</div> }
         </>
     }
@@ -183,4 +213,30 @@ fn count(json: &Json) -> String {
 
 fn property(row: &Json) -> String {
     text::capital(&word(&row["property"]).replace('-', " "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringside_sim::Scenario;
+
+    #[test]
+    fn the_sloppy_quorum_is_blamed_only_where_it_breaks_an_overlap() {
+        let blamed = |cluster: &str| {
+            let setup = Scenario::parse(&format!("ringside = 1\ncluster = {{ {cluster} }}")).unwrap().setup;
+            let search = Search::new(&setup).unwrap().with_tries(300);
+            let mut row = search.row(Claim::FreshReads);
+            row.counterexample = search.find(Claim::FreshReads, &mut |_| ()).counterexample;
+            assert!(row.counterexample.is_some(), "{cluster}");
+            fallbacks_break_overlap(
+                &setup,
+                list(&ringside_report::find::table(&search, &[row])["properties"]),
+            )
+        };
+        assert!(blamed("r = 2, w = 2") && blamed("r = 'quorum', w = 'all'"));
+        for cluster in ["r = 1, w = 2", "quorum = 'strict'", "nodes = 3"] {
+            assert!(!blamed(cluster), "{cluster}");
+        }
+        assert!(!fallbacks_break_overlap(&Setup::default(), &[]), "nothing is found yet");
+    }
 }

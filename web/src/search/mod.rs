@@ -1,53 +1,60 @@
-//! The search for counterexamples, on both sides of its worker (`static/search.js`).
+//! The search for counterexamples, on both sides of its workers (`static/search.js`).
+
+mod schedule;
+
+pub(crate) use schedule::OBSERVABLE;
 
 use js_sys::{Function, Uint8Array};
-use ringside_report::find as report;
 use ringside_sim::explore::find::Search;
 use ringside_sim::{Scenario, Setup};
+use schedule::Schedule;
 use serde_json::{Value as Json, json};
 use wasm_bindgen::prelude::{Closure, JsError, JsValue, wasm_bindgen};
 use yew::Callback;
 
+/// Takes a reply and the number of free workers, and returns their tasks.
+type Listener = Closure<dyn FnMut(String, usize) -> Vec<usize>>;
+
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_name = ringsideSearch, catch)]
-    fn start(
-        scenario: &Uint8Array,
-        writers: u32,
-        report: &Closure<dyn Fn(String)>,
-    ) -> Result<Function, JsValue>;
+    fn start(scenario: &Uint8Array, writers: u32, listener: &Listener) -> Result<Function, JsValue>;
 }
 
-/// In the worker: searches the table of `ringside find --json`, and reports it whenever it grows; the last time with `done`.
+/// In a worker: [`schedule::perform`], with replies as text.
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
-pub fn search(scenario: &[u8], writers: u32, listener: &Function) -> Result<(), JsError> {
+pub fn search(
+    scenario: &[u8],
+    writers: u32,
+    interim: &Function,
+    task: Option<usize>,
+) -> Result<String, JsError> {
     let scenario = Scenario::from_encoded(scenario).map_err(|error| JsError::new(&error.to_string()))?;
     let search = Search::new(&scenario.setup).map_err(|why| JsError::new(&why))?.with_writers(writers);
-    let mut post = |table: &Json| {
-        drop(listener.call1(&JsValue::NULL, &table.to_string().into()).expect("a text can be posted"));
+    let mut post = |reply: &Json| {
+        drop(interim.call1(&JsValue::NULL, &reply.to_string().into()).expect("a text can be posted"));
     };
-    let rows = search.table(&mut |rows| post(&report::table(&search, rows)));
-    let mut table = report::table(&search, &rows);
-    report::add_remedies(&mut table, &search, &rows, &mut post);
-    table["done"] = json!(true);
-    post(&table);
-    Ok(())
+    Ok(schedule::perform(&search, task, &mut post).to_string())
 }
 
 /// On the page: a search in progress. Dropping it cancels it.
 pub(crate) struct Running {
     cancel: Function,
-    _listener: Closure<dyn Fn(String)>,
+    _listener: Listener,
 }
 
 impl Running {
-    /// `report` gets what [`search`] reports, or `{ error }`.
+    /// `report` gets the table of `ringside find --json` whenever it grows, the last time with `done`; or `{ error }`.
     pub(crate) fn start(setup: &Setup, writers: u32, report: &Callback<Json>) -> Option<Self> {
-        let read = report.reform(|text: String| {
-            serde_json::from_str(&text).unwrap_or_else(|error| json!({ "error": error.to_string() }))
+        let (mut schedule, listening) = (Schedule::default(), report.clone());
+        let listener = Closure::new(move |text: String, free| {
+            schedule.enter(
+                serde_json::from_str(&text).unwrap_or_else(|error| json!({ "error": error.to_string() })),
+            );
+            listening.emit(schedule.table());
+            std::iter::from_fn(|| schedule.next_task()).take(free).collect()
         });
-        let listener = Closure::new(move |text| read.emit(text));
         let scenario = Scenario { setup: setup.clone(), ..Scenario::default() }.to_bytes();
         let cancel = start(&Uint8Array::from(&*scenario), writers, &listener);
         let cancel = cancel
