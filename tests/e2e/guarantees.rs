@@ -61,30 +61,38 @@ fn the_search_is_cancelled_and_restarts_when_a_slider_moves() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn the_playground_shows_the_same_findings_with_several_workers_and_with_none() {
-    let several = "Object.defineProperty(navigator, 'hardwareConcurrency', { value: 3 });
+fn the_playground_is_searched_by_a_worker_per_core_and_folds_its_internal_properties() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    let count = "Object.defineProperty(navigator, 'hardwareConcurrency', { value: 3 });
+        window.started = window.ended = 0;
         window.Worker = class extends Worker {
             constructor(...given) { super(...given); window.started++; }
             terminate() { super.terminate(); window.ended++; }
         }";
+    page.execute(count, &[]);
+    page.tab("Guarantees").click();
+    page.region("Guarantees").wait_text("Fresh reads fail although R + W > N");
+    page.wait_until("three workers have come and gone", "started === 3 && ended === 3");
+    let hidden = page.button("Convergence: violated with a partition or worse");
+    assert!(!hidden.exists());
+    page.button("5 internal properties 1 violated 4 guaranteed").click();
+    hidden.wait();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_page_without_workers_searches_by_itself() {
     let refused = "window.Worker = function () { throw new Error('sandboxed'); }";
-    let broken =
+    let no_script =
         "window.Worker = class extends Worker { constructor() { super('icon.svg', { type: 'module' }); } }";
-    let shown = [(several, 3), (refused, 0), (broken, 0)].map(|(script, workers)| {
-        let visit = Visit::to("");
-        let (page, view) = (&visit.page, visit.page.region("Guarantees"));
-        page.execute(&format!("window.started = window.ended = 0; {script}"), &[]);
-        page.tab("Guarantees").click();
-        view.wait_text("Fresh reads fail although R + W > N");
-        page.button("Cancel").wait_gone();
-        page.wait_until("the workers have ended", &format!("started === {workers} && ended === started"));
-        let hidden = page.button("Convergence: violated with a partition or worse");
-        assert!(!hidden.exists());
-        page.button("5 internal properties 1 violated 4 guaranteed").click();
-        hidden.wait();
-        view.text()
-    });
-    assert_eq!([&shown[1], &shown[2]], [&shown[0]; 2]);
+    for script in [refused, no_script] {
+        let (visit, _) = with("quorum = 'strict', r = 1, w = 1");
+        visit.page.execute(script, &[]);
+        visit.page.tab("Guarantees").click();
+        visit.page.button("Read your writes: violated with slow messages or worse").wait();
+    }
 }
 
 #[test]

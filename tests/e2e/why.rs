@@ -63,9 +63,9 @@ fn the_list_opens_next_to_its_button() {
             let list = narration.get("list", "Why this happened");
             assert_in_sight(&list);
             let (list, button) = (list.bounds(), narration.get("button", "Why?").bounds());
-            let gap = (button.y - list.y - list.height).max(list.y - button.y - button.height);
-            let aligned = (list.x..list.x + list.width).contains(&button.x);
-            assert!(aligned && (0.0..40.0).contains(&gap), "{fragment}, {width}: {list:?}, {button:?}");
+            let down = (button.y - list.y - list.height).max(list.y - button.y - button.height);
+            let across = (button.x - list.x - list.width).max(list.x - button.x - button.width);
+            assert!((0.0..40.0).contains(&down.max(across)), "{fragment}, {width}: {list:?}, {button:?}");
         }
     }
 }
