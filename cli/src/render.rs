@@ -29,7 +29,7 @@ pub(crate) struct Options {
     at: Option<Time>,
     #[arg(long, value_parser = view, help = format!("One of {}", StageView::names()))]
     view: Option<StageView>,
-    /// Beside the run, the same steps with these keys of `[cluster]` changed, such as "r=2 w=2"
+    /// Also draw the same steps under other settings, such as "r=2 w=2"
     #[arg(long, value_name = "SETTINGS")]
     versus: Option<String>,
     /// Either light or dark

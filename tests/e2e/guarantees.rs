@@ -18,19 +18,20 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
     let before = visit.ask("Put");
     page.tab("Guarantees").click();
     page.button("Fresh reads: violated with slow messages or worse").click();
-    page.button("Replay with r = 3").wait();
+    page.button("Compare with r = 3").wait();
     page.button("Cancel").wait_gone();
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
 
     page.button("Watch it").click();
-    page.region("Narration").wait_text("gets nothing");
+    page.region("Narration").wait_text("✕ Violated: fresh reads.");
     let link = visit.link();
     let shared = Link::parse(link.split('&').next().unwrap()).unwrap().scenario;
     let native = Search::new(&own.setup).unwrap().find(Claim::FreshReads, &mut |_| ());
     assert_eq!(shared, native.counterexample.unwrap().scenario);
 
     page.button("Back to your run").click();
-    page.button("Replay with r = 3").click();
+    page.button("Compare with r = 3").click();
+    page.status().wait_text("The violation is gone.");
     page.slider("R").wait_value("3");
     page.button("Back to your run").click();
     page.slider("R").wait_value("1");

@@ -7,6 +7,8 @@ use crate::{Scene, Size, StageView, figure, text};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;
+/// The space between a panel's frame and its picture.
+const PADDING: f64 = 6.0;
 /// The height of a panel's heading.
 const HEADING: f64 = 30.0;
 /// The smallest size at which a ring is laid out. A smaller panel scales it down.
@@ -120,7 +122,10 @@ impl<'a> Pair<'a> {
         layer: fn(StageView, &Scene<'_>, Size) -> Vec<Mark>,
     ) -> Vec<Mark> {
         let drawn = |(scene, (corner, panel)): (&Scene<'_>, (Point, Size))| {
-            let room = Size { width: panel.width, height: (panel.height - HEADING).max(1.0) };
+            let room = Size {
+                width: (panel.width - PADDING * 2.0).max(1.0),
+                height: (panel.height - HEADING - PADDING).max(1.0),
+            };
             let scale = if [StageView::RING, StageView::DATACENTERS].contains(&view) {
                 (room.width / LEAST.width).min(room.height / LEAST.height).min(1.0)
             } else {
@@ -128,7 +133,7 @@ impl<'a> Pair<'a> {
             };
             let mut marks =
                 layer(view, scene, Size { width: room.width / scale, height: room.height / scale });
-            transform(&mut marks, scale, corner.moved(0.0, HEADING));
+            transform(&mut marks, scale, corner.moved(PADDING, HEADING));
             marks
         };
         self.scenes

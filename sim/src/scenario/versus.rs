@@ -67,13 +67,15 @@ impl Versus {
         self.values().into_iter().map(|(key, _)| key)
     }
 
-    /// The keys that differ, each with its value on the other side, without quotes.
+    /// The keys that differ, each with its value on the other side. A single word has no quotes.
     #[must_use]
     pub fn values(&self) -> Vec<(&'static str, String)> {
         let is_fixed = |name| self.fixed.iter().any(|(key, _)| *key == name);
         let live = SETTINGS.iter().filter(|setting| !is_fixed(setting.key.name));
         let live = live.filter_map(|setting| Some((setting.key.name, setting.written(&self.change)?)));
-        let bare = |value: String| if value.starts_with('"') { value.replace('"', "") } else { value };
+        let bare = |value: String| {
+            if value.starts_with('"') && !value.contains(' ') { value.replace('"', "") } else { value }
+        };
         live.chain(self.fixed.iter().cloned()).map(|(key, value)| (key, bare(value))).collect()
     }
 
@@ -181,7 +183,8 @@ mod tests {
             ("n=1", "n=1 r=1 w=1"),
             ("quorum='strict' hinted_handoff=false", "quorum=strict hinted_handoff=false"),
             ("versions = \"last-write-wins\", sync=1s", "versions=last-write-wins sync=1s"),
-            ("tombstones = { grace = '10s' } r=all", "r=all tombstones={ grace = \"10s\" }"),
+            ("partitioning = { partitions = 8 } r=all", "r=all partitioning={ partitions = 8 }"),
+            ("failure_detector='phi 3'", "failure_detector=\"phi 3\""),
             ("versions=dotted", ""),
         ] {
             assert_eq!(read("", text).as_deref(), Ok(expected), "{text}");

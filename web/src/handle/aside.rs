@@ -6,20 +6,26 @@ use ringside_sim::Scenario;
 use std::cell::Ref;
 
 impl Handle {
-    /// Plays a scenario in place of the visitor's run.
-    pub(crate) fn watch(&self, scenario: Scenario) {
+    /// Plays a scenario in place of the visitor's run, or `compares` it at once. A comparison opens with the `remedy`.
+    pub(crate) fn watch(&self, scenario: Scenario, remedy: Option<String>, compares: bool) {
         self.change(|session| {
             self.restore(session);
             session.pause();
             let own = std::mem::replace(session, Session::new(scenario));
             session.succeed(&own);
+            session.suggest(remedy);
             self.0.aside.replace(Some((self.0.name.take(), own)));
         });
         let (long, still) = (!self.read().recording().finished(), self.0.still.get());
         self.change_noticed(
             long,
             "Busy: simulating the run …",
-            Box::new(move |session| session.play_steps(still)),
+            Box::new(move |session| {
+                session.play_steps(still || compares);
+                if compares {
+                    Self::compare_now(session, 0, None);
+                }
+            }),
         );
     }
 

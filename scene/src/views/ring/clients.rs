@@ -64,10 +64,10 @@ fn form(view: &View<'_>, dial: &Dial, op: &Op, detail: Detail) -> Form {
         }
         None => rows.push(Row::text(answer(view, op), bold, Ink::Text)),
         Some(flaw) if detail == Detail::Least || matches!(flaw, Flaw::Failed | Flaw::TimedOut) => {
-            rows.push(red(format!("✕ {}", flaw.word())));
+            rows.push(red(flaw.marked().to_owned()));
         }
         Some(flaw) => {
-            rows.extend([red(answer(view, op)), Row::text(format!("✕ {}", flaw.word()), bold, Ink::Alarm)]);
+            rows.extend([red(answer(view, op)), Row::text(flaw.marked().to_owned(), bold, Ink::Alarm)]);
         }
     }
     Form::of(rows)
@@ -87,7 +87,7 @@ pub(crate) fn asked(op: &Op) -> String {
 pub(crate) fn told(view: &View<'_>, op: &Op) -> (String, Ink) {
     match verdict::flaw(view, op) {
         None => (answer(view, op), Ink::Text),
-        Some(flaw @ (Flaw::Failed | Flaw::TimedOut)) => (format!("✕ {}", flaw.word()), Ink::Alarm),
+        Some(flaw @ (Flaw::Failed | Flaw::TimedOut)) => (flaw.marked().to_owned(), Ink::Alarm),
         Some(flaw) => (format!("{} ✕ {}", answer(view, op), flaw.word()), Ink::Alarm),
     }
 }

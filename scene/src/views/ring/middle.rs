@@ -12,7 +12,7 @@ use std::f64::consts::FRAC_PI_4;
 /// Draws the scene's headline, or the verdict on its request.
 pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mut Vec<Mark>) {
     let (headings, below, ink) = if let Some([heading, below]) = &dial.headline {
-        (vec![heading.clone()], below.clone(), Ink::Text)
+        (vec![heading.clone()], below.clone(), if heading.starts_with('✕') { Ink::Alarm } else { Ink::Text })
     } else if let Some((Verdict { heading, .. }, op)) = Verdict::of(view).zip(view.op()) {
         let (sign, ink) =
             if verdict::flaw(view, op).is_some() { ("✕ ", Ink::Alarm) } else { ("", Ink::Text) };

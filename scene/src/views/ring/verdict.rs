@@ -35,14 +35,18 @@ pub(crate) enum Flaw {
 }
 
 impl Flaw {
-    /// The word that follows its ✕.
-    pub(crate) const fn word(self) -> &'static str {
+    /// Its ✕ and its word.
+    pub(crate) const fn marked(self) -> &'static str {
         match self {
-            Self::Failed => "failed",
-            Self::TimedOut => "timeout",
-            Self::Stale => "stale",
-            Self::Older => "older",
+            Self::Failed => "✕ failed",
+            Self::TimedOut => "✕ timeout",
+            Self::Stale => "✕ stale",
+            Self::Older => "✕ older",
         }
+    }
+
+    pub(crate) fn word(self) -> &'static str {
+        self.marked().trim_start_matches("✕ ")
     }
 }
 

@@ -1,7 +1,7 @@
 //! What the chosen cell means: its rule, its search, or its counterexample and the remedy.
 
 use super::table::first_violated;
-use super::{count, list, property, word};
+use super::{Watched, count, list, property, word};
 use ringside_sim::Claim;
 use ringside_sim::explore::find::Fault;
 use serde_json::Value as Json;
@@ -11,7 +11,7 @@ pub(super) fn meaning(row: &Json) -> &'static str {
     Claim::ALL.into_iter().find(|claim| row["property"] == claim.name()).map_or("", Claim::meaning)
 }
 
-pub(super) fn card(row: &Json, column: usize, watch: &Callback<String>) -> Html {
+pub(super) fn card(row: &Json, column: usize, watch: &Callback<Watched>) -> Html {
     let (cell, name) = (&row["cells"][column], property(row));
     let (why, runs) = (word(&cell["why"]), count(&cell["runs"]));
     let plain = |title: String, text: String| html! { <><h3>{ title }</h3><p>{ text }</p></> };
@@ -22,7 +22,7 @@ pub(super) fn card(row: &Json, column: usize, watch: &Callback<String>) -> Html 
             format!("This follows from the settings, not from a search: {why}."),
         ),
         "none-found" => plain(
-            format!("None found in {runs} runs"),
+            format!("No violation found in {runs} runs"),
             format!("It is not guaranteed: {why}. {}", word(&row["not_searched"])),
         ),
         _ => plain("Not searched yet".to_owned(), format!("It is not guaranteed: {why}.")),
@@ -35,19 +35,19 @@ pub(super) fn card(row: &Json, column: usize, watch: &Callback<String>) -> Html 
     }
 }
 
-fn counterexample(found: &Json, column: usize, watch: &Callback<String>) -> Html {
-    let plays = |run: &Json| {
-        let link = word(&run["link"]).to_owned();
-        watch.reform(move |_: MouseEvent| link.clone())
-    };
+fn counterexample(found: &Json, column: usize, watch: &Callback<Watched>) -> Html {
     let remedy = &found["remedy"];
-    let class = Fault::ALL[column].title();
+    let plays = |compares| {
+        let (link, remedy) = (word(&found["link"]).to_owned(), remedy["setting"].as_str().map(str::to_owned));
+        watch.reform(move |_: MouseEvent| Watched { link: link.clone(), remedy: remedy.clone(), compares })
+    };
+    let class = Fault::ALL[column].title().to_lowercase();
     let effect = match remedy["guaranteed"].as_bool() {
         _ if found.get("remedy").is_none() => "The search for a remedy comes last.".to_owned(),
         None => "No single change of settings prevents this.".to_owned(),
-        Some(true) => format!("That makes it guaranteed at least up to the column “{class}”."),
+        Some(true) => format!("That makes it guaranteed for faults at least up to “{class}”."),
         Some(false) => format!(
-            "With that, none was found in {} runs up to the column “{class}”; worse faults were not tried.",
+            "With that, no violation was found in {} runs with faults up to “{class}”; worse ones were not tried.",
             count(&remedy["runs"])
         ),
     };
@@ -56,9 +56,9 @@ fn counterexample(found: &Json, column: usize, watch: &Callback<String>) -> Html
             <h3>{ word(&found["title"]) }</h3>
             <p>{ list(&found["story"]).iter().map(word).collect::<Vec<_>>().join(" ") }</p>
             <div class="remedy">
-                <button type="button" class="primary" onclick={plays(found)}>{ "Watch it" }</button>
+                <button type="button" class="primary" onclick={plays(false)}>{ "Watch it" }</button>
                 if !remedy.is_null() {
-                    <button type="button" onclick={plays(remedy)}>{ format!("Replay with {}", word(&remedy["setting"]).replace('"', "").replace('_', " ")) }</button>
+                    <button type="button" onclick={plays(true)}>{ format!("Compare with {}", word(&remedy["setting"]).replace('"', "").replace('_', " ")) }</button>
                 }
                 <p>{ format!("{effect} {}", word(&remedy["cost"])) }</p>
             </div>

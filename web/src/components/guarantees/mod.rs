@@ -59,7 +59,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
     let set = writers.setter();
     let choose = Callback::from(move |count: String| set.set(count.parse().unwrap_or(1)));
     let watcher = page.clone();
-    let watch = use_callback((), move |link: String, ()| watch(&watcher, &link));
+    let watch = use_callback((), move |watched: Watched, ()| watch(&watcher, watched));
     html! {
         <section class="guarantees" aria-label={TITLE} tabindex="0">
             <div class="guarantees-head">
@@ -100,9 +100,18 @@ fn fallbacks_break_overlap(Setup { names, config, centres, .. }: &Setup, rows: &
     config.quorum == Quorum::Sloppy && names.len() > config.n as usize && overlap && violated
 }
 
-fn watch(page: &Page, link: &str) {
-    match Link::parse(link) {
-        Ok(link) => page.handle.watch(link.scenario),
+/// A counterexample to put on the stage.
+struct Watched {
+    link: String,
+    /// The settings that remove the violation, once they are found.
+    remedy: Option<String>,
+    /// Whether it opens beside its remedy, instead of being played.
+    compares: bool,
+}
+
+fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
+    match Link::parse(&link) {
+        Ok(link) => page.handle.watch(link.scenario, remedy, compares),
         Err(why) => {
             page.handle.change(|session| session.warn(&format!("This run cannot be opened: {why}.")));
             return page.dispatch(UiAction::View(None));
@@ -123,8 +132,7 @@ pub(super) fn open(page: &Page) {
 struct ResultsProps {
     question: (Setup, u32),
     memory: Rc<RefCell<Memory>>,
-    /// Plays the run of a link.
-    watch: Callback<String>,
+    watch: Callback<Watched>,
 }
 
 /// It does not follow the page's revisions, so playback does not render it again.

@@ -5,6 +5,7 @@ use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Stroke, Thing, arro
 use crate::messages::form;
 use crate::ring::Layer;
 use crate::scale::Scale;
+use crate::verdict;
 use crate::{View, text};
 use ringside_core::{Kind, Time};
 use ringside_sim::trace::OpEnd;
@@ -316,12 +317,14 @@ fn operations(view: &View<'_>, chart: &Chart, words: &mut Words<'_>, layer: &mut
         if let Some(node) = chart.node(from).filter(|_| end.error.is_none() || end.returned.is_some()) {
             upright(layer, op, (x, node, lane), (past, own), true);
         }
-        let ink = match end.outcome {
-            OpOutcome::Failed | OpOutcome::Unknown if past => Ink::Alarm,
-            _ if past && own => Ink::Text,
-            OpOutcome::Ok | OpOutcome::Unknown | OpOutcome::Failed => Ink::Muted,
+        // Checking each get of a workload would take longer than a frame.
+        let flaw =
+            (end.outcome != OpOutcome::Ok || !op.is_of_workload()).then(|| verdict::flaw(view, op)).flatten();
+        let (outcome, ink) = match flaw {
+            Some(flaw) => (flaw.marked(), Ink::Alarm),
+            None if end.outcome == OpOutcome::Unknown => ("timeout", Ink::Muted),
+            None => (end.outcome.name(), if past && own { Ink::Text } else { Ink::Muted }),
         };
-        let outcome = if end.outcome == OpOutcome::Unknown { "timeout" } else { end.outcome.name() };
         if own || ink == Ink::Alarm {
             words.add((x, lane), outcome, ink, true, layer);
         } else {
