@@ -30,7 +30,7 @@ pub(crate) struct Options {
     #[arg(long, value_parser = view, help = format!("One of {}", StageView::names()))]
     view: Option<StageView>,
     /// Also draw the same steps under other settings, such as "r=2 w=2"
-    #[arg(long, value_name = "SETTINGS")]
+    #[arg(long, value_name = "KEYS")]
     versus: Option<String>,
     /// Either light or dark
     #[arg(long, value_parser = theme)]

@@ -137,7 +137,7 @@ pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String,
 #[must_use]
 pub fn of_pair(pair: &Pair<'_>, shown: StageView, room: Size, palette: Option<Palette>) -> String {
     let paint = palette.map_or(Paint::Classes, Paint::Fixed);
-    let attributes = attributes(pair.scenes()[0].view(), shown, pair.caption(), "");
+    let attributes = attributes(pair.scenes()[0].view(), shown, &pair.caption(shown), "");
     svg::single(&pair.marks(shown, room), room, paint, &pair.alternative(shown), &attributes)
 }
 

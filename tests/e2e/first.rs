@@ -105,7 +105,7 @@ fn a_click_between_the_start_of_the_wasm_and_its_first_picture_is_not_lost() {
 fn the_static_picture_has_the_live_controls_in_their_places() {
     const CONTROLS: &str = "const parts = ':is(header, .theatre, .side, .transport > .buttons)';
         return [...document.querySelectorAll(`${parts} :is(button, input, a, h2, .tagline, .meaning, .stage)`)]
-            .filter((e) => e.checkVisibility()).map((e) => {
+            .filter((e) => e.checkVisibility() && !e.closest('.trail')).map((e) => {
                 const { x, y, width, height } = e.getBoundingClientRect();
                 const name = e.matches('.stage') ? 'stage' : e.ariaLabel ?? e.textContent.trim();
                 return [name, e.value, e.max, e.hash, ...[x, y, width, height].map(Math.round)].join(' ');

@@ -62,7 +62,7 @@ fn playback_passes_through_the_views_and_shows_that_it_skips() {
         }).observe(document.body, { subtree: true, childList: true, attributes: true });";
     let visit = Visit::moving("");
     let page = &visit.page;
-    visit.to_end();
+    visit.at_rest();
     page.execute(WATCH, &[]);
     page.button("Crash a replica").click();
     page.wait_until("suspicion is shown", "views.includes('Gossip')");

@@ -150,7 +150,7 @@ fn versus_shows_both_sides_and_the_sliders_act_on_the_right_one() {
 fn the_step_buttons_follow_the_request_and_the_method_keeps_events() {
     let host =
         Host::with_script(r#"<ringside-player scenario="one-put-three-copies" at="0ms"></ringside-player>"#);
-    for words in ["which coordinates the request", "Preference list"] {
+    for words in ["first three distinct nodes", "which coordinates the request", "Preference list"] {
         host.page.button("Step forward").click();
         host.wait_text(0, "words", words);
     }

@@ -8,6 +8,7 @@ use ringside_sim::{Act, Snapshot};
 
 /// Plays the race of the Quorum view, and its read repair.
 pub(super) fn race(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    trial.settle_latest(key)?;
     let snapshot = trial.snapshot();
     if snapshot.needs_healing() {
         return Err("This race needs a network without faults. Heal it first.".to_owned());
@@ -28,6 +29,7 @@ pub(super) fn race(trial: &mut Trial, key: &Key) -> Result<(), String> {
 
 /// Cuts off a replica with just enough other nodes for W, fallbacks first. The other side then reads without them.
 pub(super) fn fallback(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    trial.settle_latest(key)?;
     let snapshot = trial.snapshot();
     let (replicas, members) = (snapshot.owners(key), snapshot.plan.members().len() as u32);
     if snapshot.needs_healing() || running_replicas(&snapshot, key) != replicas {

@@ -184,6 +184,13 @@ impl Trial {
         Ok(self.trace().ops.last().expect("it was just asked").request)
     }
 
+    /// Waits for the latest request of a key, so that the next one is not concurrent with it.
+    pub(super) fn settle_latest(&mut self, key: &Key) -> Result<(), String> {
+        let mut begun = self.trace().ops.iter().rev().filter(|op| op.start_at <= self.here.position);
+        let latest = begun.find(|op| op.key == *key && !op.is_of_workload());
+        latest.map(|op| op.request).map_or(Ok(()), |request| self.settle(request))
+    }
+
     /// Waits until a request is answered, and no longer.
     pub(super) fn await_answer(&mut self, request: RequestId) -> Result<(), String> {
         let until = self.here.at + PATIENCE;

@@ -2,6 +2,7 @@
 
 use super::branch::{Branch, Parent, label};
 use super::{AT_ONCE, Run};
+use ringside_scene::Performed;
 use ringside_sim::{Recording, Scenario, Setup};
 use std::sync::Arc;
 
@@ -77,12 +78,20 @@ impl Run {
             self.move_to(parent.position, parent.now);
             return format!("Undone: {}.", gone.name);
         }
-        let (Some(last), Some(recording)) =
-            (branch.recording.acts().last().cloned(), branch.recording.undo())
-        else {
+        let acts = branch.recording.acts();
+        let ends = acts.last().map_or(0, |last| last.after + 1);
+        // An experiment that came by a link has no branch of its own.
+        let experiment =
+            Performed::latest(&branch.recording, ends).filter(|experiment| experiment.ends() == ends);
+        let begins = experiment.map_or(ends, |experiment| experiment.begins());
+        let undone = &acts[acts.partition_point(|placed| placed.after + 1 < begins)..];
+        let recording = undone.iter().try_fold(branch.recording.clone(), |recording, _| recording.undo());
+        let (Some(last), Some(recording)) = (undone.first().cloned(), recording) else {
             return "Nothing to undo: there was no manual action.".to_owned();
         };
-        let said = format!("Undone: {}.", label(&recording, &last.act));
+        let name = experiment
+            .map_or_else(|| label(&recording, &last.act), |experiment| experiment.kind().label().to_owned());
+        let said = format!("Undone: {name}.");
         self.change(recording);
         self.move_to(last.after, last.at.as_micros() as f64);
         self.renew();

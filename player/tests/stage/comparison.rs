@@ -9,7 +9,7 @@ use ringside_sim::explore::find::Search;
 use ringside_sim::{OperationKind, scenario};
 
 fn said(session: &Session) -> String {
-    session.pair(|pair| pair.caption().whole()).expect("it compares")
+    session.pair(|pair| pair.caption(pair.best_view()).whole()).expect("it compares")
 }
 
 /// The change and the point of a comparison.
@@ -77,7 +77,7 @@ fn under_the_same_settings_no_experiment_differs() {
         jump(&mut session, experiment);
         let (_, point) = compare(&mut session, Some(""));
         assert_eq!(
-            point, "No difference for clients in this run. Other timing or faults may still show one.",
+            point, "No difference for clients in these steps. Other timing or faults may still show one.",
             "{experiment:?}"
         );
     }
@@ -110,7 +110,7 @@ fn playback_stops_both_sides_at_corresponding_outcomes() {
     let labels = |session: &Session| -> Vec<String> {
         session.timeline(0).chapters.into_iter().map(|chapter| chapter.label).collect()
     };
-    assert_eq!(labels(&session)[..5], ["split", "put tea", "✕ put timed out", "heal", "get"]);
+    assert_eq!(labels(&session)[..5], ["split", "put tea", "✕ timed out", "heal", "get"]);
     session.play();
     let (mut frames, mut captions) = (0, vec![said(&session)]);
     while session.frame(FRAME.into()) {
@@ -163,4 +163,20 @@ fn every_built_in_scenario_is_compared_or_says_why_not() {
         compared += 1;
     }
     assert!(compared > 25, "{compared} were compared");
+}
+
+#[test]
+fn a_setting_that_changed_during_the_story_is_named_and_constant_on_the_right() {
+    let mut session = cluster("quorum = 'strict'\nw = 1");
+    jump(&mut session, Split);
+    session.play_out(true, |session| session.set_quorum(Quorum::W, 2));
+    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, OperationKind::Get)));
+    for versus in [None, Some("w=2")] {
+        let (versus, point) = compare(&mut session, versus);
+        assert_eq!(versus, "w=2");
+        assert!(
+            point.ends_with("With W = 1, then 2, the put succeeds; with W = 2, it times out."),
+            "{point}"
+        );
+    }
 }

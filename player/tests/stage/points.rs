@@ -74,6 +74,7 @@ fn each_point_is_true_of_its_settings() {
         ("", &[Split], "Both sides accepted writes: the store chose availability (AP)."),
         ("quorum = 'strict'", &[Split], "the store chose consistency (CP)."),
         ("quorum = 'strict'\nr = 1", &[Split], "Only one side accepted a write"),
+        ("quorum = 'strict'\nr = 3\nw = 1", &[Split], "too few nodes for R, so its reads fail"),
         ("quorum = 'strict'\nw = 3", &[Split], "Neither side"),
         ("", &[Split, Heal], "Vector clocks detect the conflict"),
         ("versions = 'last-write-wins'", &[Split, Heal], "Last write wins"),
@@ -148,4 +149,29 @@ fn an_n_that_cannot_rise_says_what_it_waits_for() {
     let why = session.awaited_replicas().unwrap();
     assert!(why.starts_with("Requests use 3: the new replicas count once the network heals and"), "{why}");
     assert!(why.ends_with(" is back.") && session.warns() && session.status().ends_with(&why));
+}
+
+#[test]
+fn a_race_waits_for_a_put_in_flight_and_names_the_coordinators_own_repair() {
+    let mut session = crate::common::open("playground");
+    session.play_last_step(false);
+    session.play_out(true, |session| session.set_quorum(Quorum::R, 1));
+    jump(&mut session, Race);
+    session.finish();
+    assert!(caption(&session).starts_with("Read repair updated D after"), "{}", caption(&session));
+    assert_eq!(holders(&session, "tea"), 3);
+}
+
+#[test]
+fn one_undo_takes_back_an_experiment_that_came_by_a_link() {
+    let mut session = playground();
+    [Race, Split].into_iter().for_each(|experiment| jump(&mut session, experiment));
+    let mut opened = Session::with_acts(session.opened().clone(), session.recording().acts().to_vec());
+    opened.run_to_end();
+    opened.undo();
+    session.undo();
+    assert_eq!(
+        (opened.status(), opened.recording().acts()),
+        ("Undone: Split the network.", session.recording().acts())
+    );
 }

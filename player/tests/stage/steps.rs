@@ -98,3 +98,12 @@ fn the_timeline_has_a_chapter_for_each_request_fault_and_mechanism() {
     session.scrub(origin, 2.5);
     assert_eq!(labels(&session)[3], "get", "a chapter gives its outcome away only once it is reached");
 }
+
+#[test]
+fn a_fault_right_before_a_request_is_a_step() {
+    let mut session = playground();
+    let origin = session.position();
+    session.play_out(true, |session| session.act(ringside_sim::Act::Crash(ringside_core::NodeId(1))));
+    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, OperationKind::Get)));
+    assert!(walk(&mut session, false, origin).iter().any(|caption| caption.starts_with("B crashes.")));
+}

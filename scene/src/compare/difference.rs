@@ -4,7 +4,7 @@ use super::{Extent, Stop};
 use crate::narrate::Sentence;
 use crate::story::{answers, violation};
 use crate::text;
-use ringside_core::{Config, Span};
+use ringside_core::Span;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::vocabulary::{SETTINGS, Words};
 use ringside_sim::{ConfigChange, Op, OpOutcome, Recording, Versus};
@@ -31,7 +31,7 @@ impl Point {
         versus: &Versus,
         omitted: usize,
     ) -> Self {
-        let (names, last) = (names(runs[0], &extent.config, versus), stops.len() - 1);
+        let (names, last) = (names(runs[0], extent, versus), stops.len() - 1);
         let requests = || stops.iter().enumerate().filter_map(|(at, stop)| Some((at, stop.ops(runs)?)));
         let anomalies = |ops: [&Op; 2]| [0, 1].map(|side| answers::anomaly(runs[side], ops[side]));
         let unequal = |[left, right]: [Option<&str>; 2]| left != right;
@@ -46,7 +46,7 @@ impl Point {
             let (sentence, differs) = remedy(runs, checked, &names);
             (alarm().filter(|(at, _)| at + 1 >= last).map_or(last, |(at, _)| at), sentence, differs)
         } else if let Some((at, ops)) = answer {
-            let lead = topic(runs, &stops[at], anomalies(ops), [&extent.config, &versus.config()]);
+            let lead = topic(runs, ops, anomalies(ops), extent.configs.len() == 1);
             (at, Sentence::new(lead, contrast(runs, ops, &names)), true)
         } else if let Some(sentence) =
             workload(runs, checked, extent, &names).or_else(|| property(runs, checked, &names))
@@ -87,19 +87,23 @@ pub(super) fn of_request(runs: Runs<'_>, ops: [&Op; 2], names: &[String; 2]) -> 
 }
 
 /// Such as `R = 1, W = 1` or `strict quorum`.
-fn names(left: &Recording, config: &Config, versus: &Versus) -> [String; 2] {
-    let (setup, all) = (left.setup(), ConfigChange::to(config));
+fn names(left: &Recording, Extent { config, configs, .. }: &Extent, versus: &Versus) -> [String; 2] {
+    let setup = left.setup();
     let original = |key: &str| match key {
         "vnodes" => setup.vnodes.to_string(),
         "versions" => config.versions.word().name.to_owned(),
         "counters" => config.counters.word().name.to_owned(),
         "sync" => setup.sync.map_or("every-write".to_owned(), |every| every.to_string()),
         _ => {
-            let written = SETTINGS
-                .iter()
-                .find(|setting| setting.key.name == key)
-                .and_then(|setting| setting.written(&all));
-            written.map_or("as before".to_owned(), |value| value.replace('"', ""))
+            let setting = SETTINGS.iter().find(|setting| setting.key.name == key);
+            let mut values: Vec<String> =
+                configs.iter().filter_map(|config| setting?.written(&ConfigChange::to(config))).collect();
+            values.dedup();
+            match &values[..] {
+                [] => "as before".to_owned(),
+                [_] | [_, _] => values.join(", then ").replace('"', ""),
+                _ => "varying".to_owned(),
+            }
         }
     };
     let phrase = |key: &str, value: &str| match key {
@@ -116,10 +120,13 @@ fn names(left: &Recording, config: &Config, versus: &Versus) -> [String; 2] {
     [left, right].map(text::list)
 }
 
-fn topic(runs: Runs<'_>, stop: &Stop, anomalies: [Option<&str>; 2], configs: [&Config; 2]) -> &'static str {
-    let overlaps = configs
-        .map(|config| config.r + config.w > config.n && config.read_level.or(config.write_level).is_none());
-    let is_split = runs[0].snapshot(stop.spots[0].position).is_split();
+/// R and W explain a read only if they were the same for the write: if the settings are `constant`.
+fn topic(runs: Runs<'_>, ops: [&Op; 2], anomalies: [Option<&str>; 2], constant: bool) -> &'static str {
+    let then = [0, 1].map(|side| runs[side].snapshot(ops[side].start_at));
+    let (configs, is_split) = ([&then[0].config, &then[1].config], then[0].is_split());
+    let overlaps = configs.map(|config| {
+        constant && config.r + config.w > config.n && config.read_level.or(config.write_level).is_none()
+    });
     match anomalies {
         [Some("stale"), None] if overlaps == [false, true] => "Overlapping quorums make this read fresh.",
         [None, Some("stale")] if overlaps == [true, false] => {
@@ -163,9 +170,9 @@ fn speeds(ops: [&Op; 2], [left, right]: &[String; 2]) -> Option<String> {
 
 fn same(slowest: Option<[&Op; 2]>, names: &[String; 2]) -> Sentence {
     match slowest.and_then(|ops| speeds(ops, names)) {
-        Some(speeds) => Sentence::new("The same answers in this run, at another speed.", speeds),
+        Some(speeds) => Sentence::new("The same answers to these steps, at another speed.", speeds),
         None => Sentence::new(
-            "No difference for clients in this run.",
+            "No difference for clients in these steps.",
             "Other timing or faults may still show one.",
         ),
     }

@@ -2,7 +2,7 @@
 
 use crate::{Performed, Story, text};
 use ringside_core::Config;
-use ringside_sim::{Act, NodeState, Placed, Recording};
+use ringside_sim::{Act, NodeState, Placed, Recording, What};
 
 /// The most events of a story, so that a comparison does not keep a visitor waiting.
 const MAX_EVENTS: u64 = 60_000;
@@ -16,6 +16,10 @@ pub(super) struct Extent {
     pub(super) ends: u64,
     /// The settings of its last step.
     pub(super) config: Config,
+    /// The settings that its requests ran under, in order and without repetition.
+    pub(super) configs: Vec<Config>,
+    /// Whether it consists of manual actions, and not of a scenario's steps.
+    pub(super) is_manual: bool,
     /// The settings that a visitor has chosen since, if they differ.
     pub(super) later_config: Option<Config>,
     /// Whether it ends on the violation that its scenario expects.
@@ -34,8 +38,15 @@ impl Extent {
     pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
         let most = most_events(run);
         let limit = run.acts().last().map_or(0, |last| last.after) + most;
-        while run.len() < limit && run.standstill().is_none() && !run.run(256) {}
-        if !run.finished() && run.standstill().is_none() {
+        // A run that waits for an action is complete, unless that action is still to come.
+        let is_complete = |run: &Recording| {
+            run.finished()
+                || run.standstill().is_some() && run.acts().last().is_none_or(|last| last.after < run.len())
+        };
+        while run.len() < limit && !is_complete(run) {
+            run.run(256);
+        }
+        if !is_complete(run) {
             return Err(too_long(most));
         }
         let (run, story) = (&*run, Story::of(run));
@@ -58,8 +69,37 @@ impl Extent {
         let ends = violation.or(told.filter(|_| !is_experiment)).map_or(answered, |told| told.max(answered));
         let (config, later) = (run.snapshot(last).config, run.snapshot(run.len()).config);
         let later_config = Some(later).filter(|later| *later != config);
-        Ok(Self { begins, ends, config, later_config, is_counterexample: violation.is_some() })
+        let (configs, is_manual) = (configs(run, begins, last), !steps.is_empty());
+        Ok(Self {
+            begins,
+            ends,
+            config,
+            configs,
+            is_manual,
+            later_config,
+            is_counterexample: violation.is_some(),
+        })
     }
+}
+
+/// The settings under which the requests between two positions began.
+fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
+    let (mut config, mut configs) = (run.setup().config.clone(), Vec::new());
+    for (position, event) in run.trace().acts().take_while(|(position, _)| *position <= to) {
+        let What::Act { act, .. } = &event.what else { continue };
+        if let Act::Set(change) = act {
+            config = change.apply(&config);
+        } else if position >= from
+            && matches!(act, Act::Operation(_) | Act::Workload(_))
+            && configs.last() != Some(&config)
+        {
+            configs.push(config.clone());
+        }
+    }
+    if configs.last() != Some(&config) {
+        configs.push(config);
+    }
+    configs
 }
 
 /// The first position of the story that a manual action belongs to. That includes the stories whose faults are still in force.

@@ -73,11 +73,11 @@ impl Comparison {
         if let Some(text) = versus {
             let versus =
                 Versus::parse(text, left.setup(), &extent.config).map_err(|why| format!("versus: {why}"))?;
-            return Self::of(left, extent, versus);
+            return Self::of(left, extent, &versus);
         }
         let mut first = None;
         for versus in suggestions::all(left, &extent) {
-            let comparison = Self::of(left, extent.clone(), versus)?;
+            let comparison = Self::of(left, extent.clone(), &versus)?;
             if comparison.point.differs || extent.later_config.is_some() {
                 return Ok(comparison);
             }
@@ -91,10 +91,11 @@ impl Comparison {
     /// # Errors
     /// As [`Comparison::new`].
     pub fn with(&self, left: &Recording, change: &ringside_sim::ConfigChange) -> Result<Self, String> {
-        Self::of(left, self.extent.clone(), self.versus.with(change))
+        Self::of(left, self.extent.clone(), &self.versus.with(change))
     }
 
-    fn of(left: &Recording, extent: Extent, versus: Versus) -> Result<Self, String> {
+    fn of(left: &Recording, extent: Extent, versus: &Versus) -> Result<Self, String> {
+        let versus = versus.constant(&extent.configs, extent.is_manual);
         let most = extent::most_events(left);
         let mut twin =
             left.twin(extent.begins..=extent.ends, &versus, most).ok_or_else(|| extent::too_long(most))?;
@@ -203,7 +204,9 @@ impl Comparison {
     /// What is said at a moment: the point at its stop and at the end, and otherwise what the sides are doing.
     #[must_use]
     pub fn caption(&self, left: &Recording, progress: Progress) -> Sentence {
-        let is_moving = progress.elapsed > 0.0 && progress.stop < self.last();
+        // Only a request is worth a caption of its own while it is on its way.
+        let next = self.stops.get(progress.stop + 1);
+        let is_moving = progress.elapsed > 0.0 && next.is_some_and(|next| next.requests.is_some());
         if !is_moving && (progress.stop == self.point.stop || progress.stop >= self.last()) {
             return self.point.sentence.clone();
         }
@@ -211,7 +214,7 @@ impl Comparison {
         match (stop.ops(runs), action(left, stop.spots[0].position)) {
             (Some(ops), _) if is_moving => Sentence::new(crate::story::requests::asked(ops[0]), ""),
             (Some(ops), _) => difference::of_request(runs, ops, &self.point.names),
-            (None, Some(act)) if !is_moving && progress.stop > 0 => {
+            (None, Some(act)) if progress.stop > 0 => {
                 Sentence::new(format!("On both sides: {}.", chapters::label(left, act)), "")
             }
             _ => Sentence::new(

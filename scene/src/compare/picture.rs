@@ -32,10 +32,16 @@ impl<'a> Pair<'a> {
         &self.scenes
     }
 
-    /// What is said of both.
+    /// What is said of both in a view. The Quorum view shows their settings, and not their story.
     #[must_use]
-    pub const fn caption(&self) -> &Sentence {
-        &self.caption
+    pub fn caption(&self, view: StageView) -> Sentence {
+        if view == StageView::QUORUM {
+            return Sentence::new(
+                "The worst case for each side’s settings, while no node fails.",
+                "The other views show your steps.",
+            );
+        }
+        self.caption.clone()
     }
 
     /// The view that shows the left side's subject, if the right side has something to show in it too.
@@ -107,7 +113,7 @@ impl<'a> Pair<'a> {
     /// The caption and the text alternative as one text.
     #[must_use]
     pub fn alternative(&self, view: StageView) -> String {
-        self.caption.clone().and(&self.describe(view).join(" ")).whole()
+        self.caption(view).and(&self.describe(view).join(" ")).whole()
     }
 
     fn title(&self, side: usize) -> String {

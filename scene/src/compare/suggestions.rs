@@ -10,6 +10,9 @@ pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
     if let Some(later) = &extent.later_config {
         return vec![live(ConfigChange::between(config, later))];
     }
+    if extent.is_manual && extent.configs.len() > 1 {
+        return vec![live(ConfigChange::default())];
+    }
     let story = extent.begins..=extent.ends;
     let ops: Vec<&Op> =
         run.trace().ops.iter().filter(|op| story.contains(&op.start_at) && !op.is_of_workload()).collect();

@@ -1,9 +1,8 @@
 //! The timeline as chapters: one for each request, fault or mechanism, all equally long. In linear time a put would be a pixel.
 
 use super::waypoints::Waypoint;
-use super::{Beat, Story, Subject, answers, event};
+use super::{Beat, Story, Subject, answers, event, requests};
 use crate::text;
-use ringside_core::Kind;
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, Op, Recording, What};
@@ -97,7 +96,9 @@ impl Story {
             let first = chapters.last().map(|chapter| &self.beats[chapter.start]);
             let begins = match (beat.subject, action(recording, beat), first) {
                 (.., None) => true,
-                (_, Some(Act::Set(_)), Some(first)) => !matches!(action(recording, first), Some(Act::Set(_))),
+                (_, Some(act @ (Act::Set(_) | Act::Link(_))), Some(first)) => {
+                    action(recording, first).is_none_or(|first| discriminant(first) != discriminant(act))
+                }
                 (_, Some(Act::ToMessage { .. }), _) => false,
                 (Subject::Cluster, Some(_), _) => {
                     !self.beats[at - 1].prepares(trace, beat)
@@ -172,7 +173,7 @@ enum Course {
 pub(crate) fn request_chapter(op: &Op, anomaly: Option<&str>) -> Chapter {
     let label = match anomaly {
         Some("stale") => "✕ stale get".to_owned(),
-        Some(anomaly) => format!("✕ {} {anomaly}", op.kind.name()),
+        Some(anomaly) => format!("✕ {anomaly}"),
         None => answers::request(op),
     };
     Chapter { label, alarm: anomaly.is_some() }
@@ -192,6 +193,7 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
             format!("{} {}", act.name(), recording.labels().get(*node))
         }
         Act::Partition(_) => "split".to_owned(),
+        Act::Link(_) => "links".to_owned(),
         Act::Set(change) => {
             let named = SETTINGS.iter().find_map(|setting| Some((setting.label, setting.value(change)?)));
             named.map_or_else(String::new, |(name, value)| text::clipped(&format!("{name} = {value}"), 24))
@@ -207,8 +209,7 @@ fn action<'a>(recording: &'a Recording, beat: &Beat) -> Option<&'a Act> {
 /// Whether a beat comes after the answer to a get that repairs a replica.
 fn repairs(recording: &Recording, beat: &Beat) -> bool {
     let (Subject::Request(request), trace) = (beat.subject, recording.trace()) else { return false };
-    trace.op(request).is_some_and(|op| {
-        op.end_by(beat.position - 1).is_some()
-            && op.sent.iter().any(|id| trace.message(*id).envelope.message.kind() == Kind::Repair)
-    })
+    trace
+        .op(request)
+        .is_some_and(|op| op.end_by(beat.position - 1).is_some() && !requests::repairs(trace, op).is_empty())
 }

@@ -7,9 +7,7 @@ use ringside_sim::{Act, Op, Placed, Recording};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Performed {
     pub(crate) kind: Experiment,
-    /// The position of its first note.
     pub(crate) begins: u64,
-    /// The position of its last note.
     pub(crate) ends: u64,
 }
 
@@ -23,6 +21,24 @@ impl Performed {
             let kind = kind(&acts[pair[0] + 1..pair[1]])?;
             Some(Self { kind, begins: acts[pair[0]].after + 1, ends: acts[pair[1]].after + 1 })
         })
+    }
+
+    /// The position of its first note.
+    #[must_use]
+    pub const fn begins(&self) -> u64 {
+        self.begins
+    }
+
+    /// The position of its last note.
+    #[must_use]
+    pub const fn ends(&self) -> u64 {
+        self.ends
+    }
+
+    /// Which experiment it is.
+    #[must_use]
+    pub const fn kind(&self) -> Experiment {
+        self.kind
     }
 
     /// Whether the last note of these manual actions begins an experiment, which another action has then cut short.

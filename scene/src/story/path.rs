@@ -1,5 +1,6 @@
 //! The write path and the read path: the phases of one request, where each is seen best, and what is said of it.
 
+use super::requests::repaired;
 use super::{Scene, Subject, answers, requests};
 use crate::View;
 use crate::narrate::Sentence;
@@ -72,7 +73,12 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
     if !writes && end.outcome == OpOutcome::Ok {
         let last_reply = arrivals(|kind| kind == Kind::ReadReply).chain([end.position]).max();
         phases.extend(
-            arrivals(|kind| kind == Kind::Repair).max().or(last_reply).map(|at| (Phase::Repair, spot(at))),
+            requests::repairs(trace, op)
+                .into_iter()
+                .map(|(_, at)| at)
+                .max()
+                .or(last_reply)
+                .map(|at| (Phase::Repair, spot(at))),
         );
     }
     // A blocking read repair comes before the answer.
@@ -113,10 +119,6 @@ fn plan(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
     progress.map_or((op.via, Vec::new(), 0), |progress| {
         (progress.coordinator, progress.slots.iter().map(|slot| slot.node).collect(), progress.need as usize)
     })
-}
-
-fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
-    requests::receivers(view, op, Kind::Repair, |fate| fate.is_some_and(|fate| fate.lost.is_none()))
 }
 
 fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {

@@ -6,7 +6,7 @@ use super::{Scene, Subject, event, requests};
 use crate::narrate::Sentence;
 use crate::text::{self, few};
 use crate::{Experiment, View};
-use ringside_core::{Config, Kind, NodeId, Note, Quorum, Versions};
+use ringside_core::{Config, NodeId, Note, Quorum, Versions};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
 /// The point that takes the place of the caption `told`, from an experiment's last beat on.
@@ -82,8 +82,7 @@ fn stale(view: &View<'_>, put: &Op, get: &Op, kind: Experiment) -> Sentence {
 }
 
 fn repaired(view: &View<'_>, get: &Op) -> Sentence {
-    let updated =
-        requests::receivers(view, get, Kind::Repair, |fate| fate.is_some_and(|fate| fate.lost.is_none()));
+    let updated = requests::repaired(view, get);
     let lead = if updated.is_empty() {
         "No read repair took place.".to_owned()
     } else {
@@ -168,25 +167,49 @@ fn split(view: &View<'_>, puts: [&Op; 2]) -> Option<Sentence> {
     let lands =
         failed.iter().any(|put| put.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Unknown));
     let Config { n, w, quorum, .. } = view.snapshot.config;
-    let is_consistent = quorum == Quorum::Strict && overlaps(view) == Some(true) && w * 2 > n;
+    let is_consistent = quorum == Quorum::Strict
+        && overlaps(view) == Some(true)
+        && w * 2 > n
+        && puts.iter().all(|put| succeeded(view, put).is_none() || can_read(view, put));
     let lead = match failed[..] {
         _ if view.snapshot.side(puts[0].via) == view.snapshot.side(puts[1].via) => return None,
-        [] => {
+        [] if puts.iter().all(|put| can_read(view, put)) => {
             return Some(Sentence::new(
                 "Both sides accepted writes: the store chose availability (AP).",
                 "By the CAP theorem it gives up consistency: the sides now disagree.",
             ));
         }
+        [] => {
+            let rest = if overlaps(view).is_some() {
+                "But a side has too few nodes for R, so its reads fail."
+            } else {
+                ""
+            };
+            return Some(Sentence::new("Both sides accepted writes, and now disagree.", rest));
+        }
         [_] if is_consistent => "Only the majority accepted a write: the store chose consistency (CP).",
         [_] => "Only one side accepted a write: the other has too few nodes for W.",
         _ => "Neither side accepted a write: each has too few nodes for W.",
     };
-    let cost = if is_consistent { "By the CAP theorem it gives up availability." } else { "" };
+    let cost =
+        if is_consistent && failed.len() == 1 { "Reads are fresh, though not linearizable." } else { "" };
     Some(Sentence::new(lead, cost).and(if lands {
         "A put that timed out may still take effect."
     } else {
         ""
     }))
+}
+
+/// Whether the side of a request's coordinator has enough nodes for R. With levels, that is not worked out.
+fn can_read(view: &View<'_>, op: &Op) -> bool {
+    let Config { r, quorum, read_level, .. } = view.snapshot.config;
+    let nodes = if quorum == Quorum::Sloppy {
+        view.snapshot.plan.ring().members().to_vec()
+    } else {
+        view.snapshot.owners(&op.key)
+    };
+    let near = nodes.into_iter().filter(|node| view.snapshot.reachable(op.via, *node)).count();
+    read_level.is_none() && near >= r as usize
 }
 
 fn healed(view: &View<'_>, get: &Op) -> Option<Sentence> {

@@ -3,10 +3,10 @@
 use crate::narrate::Sentence;
 use crate::quorum::{Progress, Slot};
 use crate::{View, text};
-use ringside_core::{Kind, Level, Message, NodeId};
+use ringside_core::{Kind, Level, Message, NodeId, Note};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Fate, Op, OpEnd, OpOutcome};
+use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
 
 pub(super) fn caption(view: &View<'_>, op: &Op) -> Sentence {
     let (kind, progress) = (op.kind.name(), Progress::outline(view, op));
@@ -117,13 +117,49 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd) -> Sentence {
     let lead =
         format!("{} returned {}.", if stale { "Stale read: the get" } else { "The get" }, text::list(values));
     let repairing = receivers(view, op, Kind::Repair, |fate| fate.is_none());
-    let repaired = receivers(view, op, Kind::Repair, |fate| fate.is_some_and(|fate| fate.lost.is_none()));
+    let repaired = repaired(view, op);
     let repair = match (&repairing[..], &repaired[..]) {
         ([], []) => String::new(),
         ([], nodes) => format!("Read repair updated {}.", text::few(view, nodes)),
         (nodes, _) => format!("Read repair sends the newest version to {}.", text::few(view, nodes)),
     };
     Sentence::new(lead, met(view, op, end)).and(&repair)
+}
+
+/// The replicas that a get's read repair updates, each with the position at which it does. The coordinator repairs its own
+/// copy without a message.
+pub(super) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
+    /// The most events that are searched: a coordinator that crashes never finishes.
+    const SEARCHED: u64 = 2_000;
+    let Some((coordinator, since)) = op.coordinator.filter(|_| !op.kind.is_write()) else {
+        return Vec::new();
+    };
+    let events =
+        (since..since + SEARCHED).map_while(|position| Some((position, super::event(trace, position)?)));
+    let notes = events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)));
+    let mut open = notes
+        .take_while(|(_, note)| !matches!(note, Note::Finished { request, .. } if *request == op.request));
+    let own = open.find(|(_, note)| matches!(note, Note::Repairs { request, to, .. } if (*request, *to) == (op.request, coordinator)));
+    let sent = op
+        .sent
+        .iter()
+        .map(|id| trace.message(*id))
+        .filter(|sent| sent.envelope.message.kind() == Kind::Repair);
+    let others = sent
+        .filter_map(|sent| Some((sent.envelope.to, sent.fate.filter(|fate| fate.lost.is_none())?.position)));
+    own.map(|(position, _)| (coordinator, position)).into_iter().chain(others).collect()
+}
+
+/// The replicas that a get's read repair has updated so far.
+pub(super) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
+    let mut nodes: Vec<NodeId> = repairs(view.trace(), op)
+        .into_iter()
+        .filter(|(_, at)| *at <= view.position)
+        .map(|(node, _)| node)
+        .collect();
+    nodes.sort_unstable();
+    nodes.dedup();
+    nodes
 }
 
 /// `B and C acked, which meets W = 2.`
@@ -144,12 +180,7 @@ fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
 }
 
 /// The receivers of the request's messages of one kind whose fate so far is as wanted.
-pub(super) fn receivers(
-    view: &View<'_>,
-    op: &Op,
-    kind: Kind,
-    wanted: fn(Option<Fate>) -> bool,
-) -> Vec<NodeId> {
+fn receivers(view: &View<'_>, op: &Op, kind: Kind, wanted: fn(Option<Fate>) -> bool) -> Vec<NodeId> {
     let sent =
         op.sent.iter().map(|id| view.trace().message(*id)).filter(|message| message.sent_at <= view.position);
     let mut nodes = Vec::new();

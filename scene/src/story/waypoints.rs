@@ -89,8 +89,7 @@ impl Story {
                             .iter()
                             .any(|(phase, spot)| *phase >= Phase::Answer && spot.position == position)
             });
-            let prepares = self.beats.get(at + 1).is_some_and(|next| self.beats[at].prepares(trace, next));
-            if !is_phase && !prepares {
+            if !is_phase {
                 all.push(Waypoint::at(Spot { position, at: trace.time_of(position) }));
             }
             all.extend(

@@ -104,7 +104,7 @@ impl Twin {
             let switches = |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(_), .. });
             let mut copied = run.clone();
             let has_switched = |run: &Recording| {
-                run.trace.events.iter().last().is_some_and(|last| last.notes.iter().any(switches))
+                run.trace.events.iter().next_back().is_some_and(|last| last.notes.iter().any(switches))
             };
             while !has_switched(&copied) && copied.len() < position + COPYING && copied.advance() {}
             // While a fault keeps N from rising, the steps run with the replicas that there are.

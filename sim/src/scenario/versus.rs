@@ -5,7 +5,7 @@ use super::text::{listed, quoted};
 use super::{cluster, format};
 use crate::act::ConfigChange;
 use crate::setup::Setup;
-use crate::vocabulary::{SETTINGS, names};
+use crate::vocabulary::{SETTINGS, Setting, names};
 use ringside_core::Config;
 use std::fmt;
 use toml::de::DeTable;
@@ -21,12 +21,14 @@ const FIXED: [&str; 5] = ["vnodes", "partitioning", "versions", "counters", "syn
 /// let versus = Versus::parse("quorum = \"strict\", r=1", &setup, &setup.config).unwrap();
 /// assert_eq!(versus.to_string(), "r=1 quorum=strict");
 /// ```
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Versus {
     /// The settings that it was read against.
     base: Config,
     /// Only those that differ from `base`.
     change: ConfigChange,
+    /// The keys that were asked for, whether they differ from `base` or not.
+    given: ConfigChange,
     /// The keys that cannot change while a cluster runs, with their values as TOML.
     fixed: Vec<(&'static str, String)>,
     /// With the keys of `fixed` applied.
@@ -46,13 +48,41 @@ impl Versus {
     #[must_use]
     pub fn of(change: &ConfigChange, setup: &Setup, config: &Config) -> Self {
         let (base, setup) = (config.clone(), setup.clone());
-        Self { base, change: ConfigChange::default(), fixed: Vec::new(), setup }.with(change)
+        Self {
+            base,
+            change: ConfigChange::default(),
+            given: ConfigChange::default(),
+            fixed: Vec::new(),
+            setup,
+        }
+        .with(change)
     }
 
     /// With a further change. As in a `set`, a lower N lowers R and W.
     #[must_use]
     pub fn with(&self, change: &ConfigChange) -> Self {
-        Self { change: ConfigChange::between(&self.base, &change.apply(&self.config())), ..self.clone() }
+        let given = self.given.then(change);
+        Self {
+            change: ConfigChange::between(&self.base, &change.apply(&self.config())),
+            given,
+            ..self.clone()
+        }
+    }
+
+    /// For a story whose requests ran under several `configs`. The other side keeps one value throughout for each of their
+    /// differences that was asked for or, with `all`, for every one.
+    #[must_use]
+    pub fn constant(&self, configs: &[Config], all: bool) -> Self {
+        let (values, none) = (ConfigChange::to(&self.config()), ConfigChange::default());
+        let varies = |setting: &&Setting| {
+            configs.windows(2).any(|pair| setting.only(&ConfigChange::between(&pair[0], &pair[1])) != none)
+                && (all || setting.only(&self.given) != none)
+        };
+        let change = SETTINGS
+            .iter()
+            .filter(varies)
+            .fold(self.change.clone(), |change, setting| change.then(&setting.only(&values)));
+        Self { change, ..self.clone() }
     }
 
     /// The settings of the other side.
@@ -168,7 +198,8 @@ mod tests {
     fn read(cluster: &str, text: &str) -> Result<String, String> {
         let setup = Scenario::parse(&format!("ringside = 1\n[cluster]\n{cluster}")).unwrap().setup;
         let versus = Versus::parse(text, &setup, &setup.config)?;
-        assert_eq!(Versus::parse(&versus.to_string(), &setup, &setup.config).as_ref(), Ok(&versus), "{text}");
+        let again = Versus::parse(&versus.to_string(), &setup, &setup.config)?;
+        assert_eq!((again.config(), &again.setup), (versus.config(), &versus.setup), "{text}");
         Ok(versus.to_string())
     }
 

@@ -85,7 +85,9 @@ impl Cluster {
 
     /// The words beside the picture, what just happened first: `{ lead, rest, setting, title }`.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
-        if let Some(Sentence { lead, rest }) = self.session.pair(|pair| pair.caption().clone()) {
+        if let Some(Sentence { lead, rest }) =
+            self.session.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)))
+        {
             return json!({ "lead": lead, "rest": rest, "setting": "", "title": self.title() });
         }
         let shown = self.shown(view).ok().filter(|_| view.is_some() || self.is_tuned());

@@ -157,7 +157,7 @@ impl Opening {
             None => {}
         };
         go(session);
-        if let Some(versus) = &self.versus {
+        if let Some(versus) = self.versus.as_ref().filter(|_| !self.look.guarantees) {
             Handle::compare_now(session, scenarios::origin(self.name.as_deref(), session), Some(versus));
             if session.comparison().is_some() {
                 go(session);

@@ -28,6 +28,11 @@ pub(super) fn labels(view: &View<'_>, dial: &Dial) -> Vec<Label> {
             radius: dial.edge() + 3.0,
             forms: [Detail::Least, Detail::Answer, Detail::Request].map(form).into(),
             topic,
+            cut_off: view
+                .setup()
+                .nodes()
+                .filter(|node| view.snapshot.side(*node) != view.snapshot.side(op.via))
+                .collect(),
         }
     };
     ops.into_iter().map(label).collect()

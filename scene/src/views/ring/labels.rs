@@ -32,6 +32,8 @@ pub(super) struct Label {
     /// From terse to full. The second is the first with a value, for which more is given up than for the others.
     pub(super) forms: Vec<Form>,
     pub(super) topic: Topic,
+    /// The nodes on other sides of a partition. A client stands nearer to its own node, if there is room.
+    pub(super) cut_off: Vec<NodeId>,
 }
 
 /// What a label is about.
@@ -110,8 +112,12 @@ impl Label {
                 .filter(|at| at.distance(dial.centre) > dial.band_outer)
                 .chain([20.0, 36.0].into_iter().flat_map(around))
         };
-        let anywhere = || places().find(|at| insist && free(at).is_some());
-        places().find(|at| free(at).is_some_and(open)).or_else(anywhere)
+        let anywhere =
+            |wanted: &dyn Fn(&Point) -> bool| places().find(|at| insist && wanted(at) && free(at).is_some());
+        let is_home =
+            |at: &Point| self.cut_off.iter().all(|node| at.distance(hub) < at.distance(dial.node(*node)));
+        let anywhere = || anywhere(&is_home).or_else(|| anywhere(&|_| true));
+        places().find(|at| is_home(at) && free(at).is_some_and(open)).or_else(anywhere)
     }
 
     /// A free place at the node, or next to the box of its `state`.

@@ -195,7 +195,13 @@ pub(super) fn labels(
     let words = |full| {
         Form::of(role.iter().flat_map(|role| role.words(view, full)).map(|words| line(&words)).collect())
     };
-    let label = |topic, forms| Label { node, radius: radius + (radius * 0.2).clamp(2.5, 5.0), forms, topic };
+    let label = |topic, forms| Label {
+        node,
+        radius: radius + (radius * 0.2).clamp(2.5, 5.0),
+        forms,
+        topic,
+        cut_off: Vec::new(),
+    };
     [
         label(Topic::State, states.map(|rows| Form::of(rows.concat())).into()),
         label(Topic::Role, vec![words(false), words(true)]),

@@ -122,6 +122,7 @@ fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
 
 /// Shows the table of the visitor's own run, which comes back if a counterexample is on the stage.
 pub(super) fn open(page: &Page) {
+    page.handle.change(ringside_player::Session::end_comparison);
     if let Some(name) = page.handle.come_back() {
         page.dispatch(UiAction::Opened(name));
     }

@@ -43,12 +43,12 @@ pub(super) fn Playground() -> Html {
                 <h2>{ "See what happens" }</h2>
                 <Experiments/>
             </section>
-            if !wide && has_trail(&page) { <Trail/> }
             <p class="onward">
                 { "New to quorums? " }<a href={lesson}>{ "Start lesson 1" }</a><br/>
                 { "Running Cassandra? " }
                 <button type="button" class="link" aria-haspopup="dialog" onclick={paste}>{ "Paste a cluster" }</button>
             </p>
+            if !wide && has_trail(&page) { <Trail/> }
         </div>
     }
 }

@@ -20,7 +20,7 @@ pub(crate) fn Narration() -> Html {
     let session = page.session();
     let (mode, view) = (page.mode(), page.view());
     let at_stop = !session.playing() && session.stop_here().is_some();
-    let compared = session.pair(|pair| pair.caption().clone());
+    let compared = session.pair(|pair| pair.caption(view));
     let compares = compared.is_some();
     let mut sentence = compared.unwrap_or_else(|| page.with_scene(|scene| view.caption(scene)));
     // The rest of the sentence may answer the question that is asked here.

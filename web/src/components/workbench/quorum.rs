@@ -102,7 +102,7 @@ fn briefly(config: &Config) -> Html {
             ("R + W > N.", "Quorums overlap, but these version rules can lose writes.")
         }
         n if config.r + config.w > n && config.quorum == ringside_core::Quorum::Strict => {
-            ("R + W > N.", "Reads see the latest write unless a disk loses it.")
+            ("R + W > N.", "Reads see writes made at this W, unless a disk loses them.")
         }
         n if config.r + config.w > n => {
             ("R + W > N.", "Reads see the latest write unless nodes fail or lag.")
