@@ -15,7 +15,7 @@ const NETWORK: (f64, f64) = (9_000_000.0, 85.0);
 /// How many times slower the processor is made.
 const SLOWER: u32 = 4;
 /// The longest wait for a click, in milliseconds.
-const BUDGET: f64 = 2_200.0;
+const BUDGET: f64 = 1_900.0;
 
 /// Presses *Get* as soon as the button is there, and notes when the live page narrates that get. The next frame shows it.
 const HOOK: &str = "new MutationObserver((_, watch) => {
