@@ -3,7 +3,7 @@
 
 use ringside_core::{Key, NodeId, Time};
 use ringside_scene::values::Values;
-use ringside_scene::{Selection, View, figure};
+use ringside_scene::{Selection, StageView, Story, View};
 use ringside_sim::check::lesson::walk;
 use ringside_sim::lesson::{Stop, Way};
 use ringside_sim::scenario::BUILTIN;
@@ -401,12 +401,18 @@ fn no_caption_is_contradicted_by_its_run() {
     assert!(counts.values().sum::<u32>() >= LEAST && counts.len() >= 12, "{counts:?}");
 }
 
-/// Whether the ring lists the acks of exactly these nodes. Beside a get, it includes acks that arrived after the quorum.
+/// The nodes that the ring marks with “acked the put”. Beside a get, they include those that acked after the quorum.
+fn marked_as_acked(view: &View<'_>) -> Vec<NodeId> {
+    let lines = Story::of(view.recording).show(view, false, |scene| StageView::RING.describe(scene));
+    let roles =
+        lines.iter().filter_map(|line| line.split_once(": ")).filter(|(_, role)| role.contains("acked the"));
+    roles.filter_map(|(name, _)| view.setup().node(name)).collect()
+}
+
+/// Whether the ring marks the acks of exactly these nodes.
 fn ring_lists_acks(view: &View<'_>, nodes: &[NodeId]) -> bool {
-    let (known, svg) = (Words::of(view), figure::inline(view, ""));
-    let mut labels = svg.split("</text>").filter_map(|part| part.rsplit('>').next());
-    let drawn = labels.find_map(|label| known.list(&words(label.split_once(" acked")?.0)));
-    drawn.is_some_and(|(drawn, _)| drawn.len() == nodes.len() && nodes.iter().all(|id| drawn.contains(id)))
+    let marked = marked_as_acked(view);
+    marked.len() == nodes.len() && nodes.iter().all(|id| marked.contains(id))
 }
 
 /// For each phrase such as “D and B acknowledged”, whether the ring says the same.
@@ -417,7 +423,7 @@ fn acks_match_the_ring(view: &View<'_>, text: &str) -> Vec<bool> {
         let last = view.trace().acts().take_while(|(position, _)| *position <= view.position).last();
         let restarted =
             last.is_some_and(|(_, event)| matches!(event.what, What::Act { act: Act::Restart(_), .. }));
-        (!restarted || figure::inline(view, "").contains(" acked")).then(|| ring_lists_acks(view, &nodes))
+        (!restarted || !marked_as_acked(view).is_empty()).then(|| ring_lists_acks(view, &nodes))
     };
     Words::of(view).facts(text).into_iter().filter_map(matches).collect()
 }
