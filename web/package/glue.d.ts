@@ -14,6 +14,6 @@ export const Cluster: Code["Cluster"] & (new (scenario?: Scenario | string) => o
 export class ScenarioFile {
   constructor(bytes: Uint8Array);
   failedExpectation(): string | undefined;
-  render(at?: string, view?: string, dark?: boolean, width?: number, height?: number): string;
+  render(at?: string, view?: string, dark?: boolean, width?: number, height?: number, versus?: string): string;
   free(): void;
 }
