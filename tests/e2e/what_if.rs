@@ -3,6 +3,14 @@
 use super::visit::{Visit, assert_in_sight};
 use ringside_tests::browser::keys;
 
+/// Whether the middle layer of a comparison has something in its left and in its right half.
+const PAINTED: &str = "[0, 1].every((half) => {
+    const canvas = document.querySelectorAll('.compared canvas')[1], width = canvas.width >> 1;
+    const copy = new OffscreenCanvas(width, canvas.height).getContext('2d');
+    copy.drawImage(canvas, -half * width, 0);
+    return copy.getImageData(0, 0, width, canvas.height).data.some(Boolean);
+})";
+
 /// The playground, paused at the stale answer of the race.
 fn stale_read(visit: Visit) -> Visit {
     visit.page.slider("R").set_value("1");
@@ -33,7 +41,9 @@ fn a_slider_leads_to_a_stale_read_in_one_click_and_to_its_fresh_twin_in_another(
     let link = visit.link();
     page.button("Play").click();
     page.button("Pause").wait();
+    page.wait_until("both sides are painted while they play", PAINTED);
     page.status().wait_text("with R = 3 and W = 1, it returns tea.");
+    page.wait_until("both sides are painted at the point", PAINTED);
     page.button("Compare").click();
     page.slider("R").wait_value("1");
     page.button("Play").click();

@@ -124,7 +124,8 @@ fn Compared() -> Html {
     html! {
         <section class="ring compared" aria-label="Comparison" tabindex="0" onkeydown={keys::listener(&page)}>
             <div class="stage">{ for layers.map(|layer| html! { <canvas ref={layer} aria-hidden="true"/> }) }</div>
-            { for lines.map(alternative) }
+            // It keeps its place while it is absent. Otherwise Yew would replace the canvases, which are then not painted.
+            if let Some(lines) = lines { { alternative(lines) } }
         </section>
     }
 }
