@@ -11,7 +11,8 @@ pub fn table(search: &Search, rows: &[Row]) -> Json {
     let runs: u64 = rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.runs).sum();
     let row = |row: &Row| {
         let cells: Vec<Json> = row.cells.iter().map(|one| cell(row, one)).collect();
-        let open = cells.iter().any(|cell| cell["result"] == "none-found");
+        let open =
+            cells.iter().any(|cell| cell["result"] == "none-found" || cell["result"] == "not-searched");
         json!({
             "property": row.property.name(), "cells": cells, "counterexample": row.counterexample.as_ref().map(counterexample),
             "not_searched": search.blind_spot(row.property).filter(|_| open),
@@ -49,17 +50,20 @@ fn cell(row: &Row, cell: &Cell) -> Json {
     let result = match cell.runs {
         _ if row.counterexample.as_ref().is_some_and(|found| found.fault <= cell.fault) => "counterexample",
         _ if cell.guarantee.is_ok() => "guaranteed",
+        _ if cell.unsearchable.is_some() => "not-searched",
         Some(_) => "none-found",
         None => "pending",
     };
     let (Ok(why) | Err(why)) = &cell.guarantee;
-    json!({ "fault": cell.fault.name(), "result": result, "runs": cell.runs.unwrap_or(0), "why": why })
+    json!({
+        "fault": cell.fault.name(), "result": result, "runs": cell.runs.unwrap_or(0), "why": why, "assumptions": cell.assumptions,
+    })
 }
 
 fn counterexample(found: &Counterexample) -> Json {
     json!({
         "fault": found.fault.name(), "title": found.scenario.title, "steps": found.scenario.steps.len(), "story": found.story,
-        "why": found.why, "link": Link::to(found.scenario.clone()).to_text(), "scenario": found.scenario.to_toml(),
+        "why": found.why, "difference": found.difference, "link": Link::to(found.scenario.clone()).to_text(), "scenario": found.scenario.to_toml(),
     })
 }
 
@@ -67,7 +71,48 @@ fn remedy(remedy: Option<&Remedy>) -> Json {
     remedy.map_or(Json::Null, |remedy| {
         json!({
             "setting": remedy.setting, "guaranteed": remedy.guaranteed, "runs": remedy.runs, "cost": remedy.cost,
-            "link": Link::to(remedy.replay.clone()).to_text(),
+            "assumptions": remedy.assumptions, "advice": remedy.advice, "link": Link::to(remedy.replay.clone()).to_text(),
         })
     })
+}
+
+/// The assumptions of the guaranteed cells in these rows of a [`table`], each once. Their places number the footnotes.
+#[must_use]
+pub fn assumptions(rows: &[Json]) -> Vec<&str> {
+    let cells = rows.iter().filter_map(|row| row["cells"].as_array()).flatten();
+    let mut all = Vec::new();
+    for assumption in
+        cells.filter_map(|cell| cell["assumptions"].as_array()).flatten().filter_map(Json::as_str)
+    {
+        if !all.contains(&assumption) {
+            all.push(assumption);
+        }
+    }
+    all
+}
+
+/// The numbers of the footnotes that any of these cells has: `1,3`.
+#[must_use]
+pub fn footnotes(cells: &[Json], assumptions: &[&str]) -> String {
+    let has = |cell: &Json, one: &str| {
+        cell["assumptions"].as_array().is_some_and(|its| its.iter().any(|it| it == one))
+    };
+    let numbers = (1..).zip(assumptions).filter(|(_, one)| cells.iter().any(|cell| has(cell, one)));
+    numbers.map(|(number, _): (u32, _)| number.to_string()).collect::<Vec<_>>().join(",")
+}
+
+/// What the remedy of a counterexample achieves, as sentences. `faults` names the classes that it was checked with.
+#[must_use]
+pub fn effect(remedy: &Json, faults: &str) -> String {
+    let assumed: Vec<&str> =
+        remedy["assumptions"].as_array().into_iter().flatten().filter_map(Json::as_str).collect();
+    let effect = match remedy["guaranteed"].as_bool() {
+        None => return "No change of one or two settings is known to prevent this.".to_owned(),
+        Some(true) if assumed.is_empty() => format!("That makes it guaranteed {faults}."),
+        Some(true) => format!("That makes it guaranteed {faults}, assuming that {}.", assumed.join("; ")),
+        Some(false) => {
+            format!("This is unproved: no violation was found in {} runs {faults}.", remedy["runs"])
+        }
+    };
+    remedy["advice"].as_str().map_or_else(|| effect.clone(), |advice| format!("{effect} {advice}"))
 }

@@ -180,6 +180,11 @@ impl Causality {
         id
     }
 
+    /// Whether the context of a request truly covered a write.
+    pub(crate) fn saw(&self, request: RequestId, write: WriteId) -> bool {
+        self.requests.get(request.0).is_some_and(|asked| asked.saw.contains(write))
+    }
+
     /// Adds to `writes` everything that a client sees in the answer `returned`. What it shares with `before` is there
     /// already.
     pub(crate) fn see(&self, writes: &mut Writes, returned: &Siblings, before: &[Arc<Version>]) {

@@ -39,6 +39,43 @@ impl Store {
         }
     }
 
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Dynamo => "Dynamo",
+            Self::Riak => "Riak",
+            Self::Cassandra => "Cassandra",
+        }
+    }
+
+    /// The store whose preset these settings resemble. A setup does not record its preset, and a file may override any part
+    /// of one. So it is the store with the same kind of versions, and at least half of the other settings that mark it.
+    pub(crate) fn of(setup: &Setup) -> Option<Self> {
+        let Config { versions, quorum, clock_limit, hint_window, anti_entropy, tombstones, timeout, .. } =
+            setup.config;
+        Self::WORDS.into_iter().map(|(_, store)| store).find(|store| {
+            let its = store.config();
+            let marks: &[bool] = match store {
+                Self::Dynamo => &[clock_limit == its.clock_limit, hint_window == its.hint_window],
+                Self::Riak => &[
+                    matches!(setup.placement, Placement::Partitions(_)),
+                    clock_limit == its.clock_limit,
+                    hint_window == its.hint_window,
+                    anti_entropy == its.anti_entropy,
+                    tombstones == its.tombstones,
+                    timeout == its.timeout,
+                ],
+                Self::Cassandra => &[
+                    quorum == its.quorum,
+                    anti_entropy == its.anti_entropy,
+                    matches!(tombstones, Tombstones::Grace(_)),
+                    timeout == its.timeout,
+                    setup.config.read_level.is_some() || setup.config.write_level.is_some(),
+                ],
+            };
+            versions == its.versions && 2 * marks.iter().filter(|mark| **mark).count() >= marks.len()
+        })
+    }
+
     fn config(self) -> Config {
         let defaults = Config::default();
         match self {

@@ -5,8 +5,10 @@ mod nodes;
 use crate::act::Matcher;
 use crate::clock::Clock;
 use crate::delay::Delays;
+use crate::growing::Growing;
 use crate::setup::Network;
 use crate::trace::MessageId;
+use crate::world::LostWrite;
 use crate::world::links::{self, LinkState, Links};
 use ringside_core::merkle::Tree;
 use ringside_core::node::hints::Hints;
@@ -46,6 +48,8 @@ pub struct Snapshot {
     pub loads: usize,
     /// The state of the network between nodes.
     pub(crate) links: Links,
+    /// The acknowledged writes that were on no disk when their key was written again.
+    pub(crate) lost_writes: Growing<LostWrite>,
 }
 
 /// One node at one moment.

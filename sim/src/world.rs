@@ -15,6 +15,7 @@ mod detail;
 mod draft;
 mod host;
 pub(crate) mod links;
+mod lost_writes;
 mod nodes;
 mod picture;
 mod queue;
@@ -26,6 +27,7 @@ mod zipf;
 
 pub(crate) use detail::Detail;
 pub use links::LinkState;
+pub(crate) use lost_writes::LostWrite;
 pub(crate) use picture::Pictured;
 pub use quiet::Standstill;
 
@@ -38,6 +40,7 @@ use client::Clients;
 use draft::Draft;
 use host::Host;
 use links::Links;
+use lost_writes::LostWrites;
 use queue::{Due, Queue, Rank};
 use ringside_core::hash::Fingerprint;
 use ringside_core::{
@@ -73,6 +76,7 @@ pub struct World {
     wakes: BTreeSet<(Time, NodeId)>,
     clients: Clients,
     causality: Causality,
+    lost_writes: LostWrites,
     delays: Rng,
     losses: Rng,
     copies: Rng,
@@ -137,6 +141,7 @@ impl World {
             wakes,
             clients: Clients::default(),
             causality: Causality::default(),
+            lost_writes: LostWrites::default(),
             delays,
             losses,
             copies: Rng::new(setup.seed, Purpose::Copy),

@@ -18,7 +18,7 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
     let before = visit.ask("Put");
     page.tab("Guarantees").click();
     page.button("Fresh reads: violated with slow messages or worse").click();
-    page.button("Compare with r = 3").wait();
+    page.button("Compare with w = 2, r = 2").wait();
     page.button("Cancel").wait_gone();
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
 
@@ -30,9 +30,9 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
     assert_eq!(shared, native.counterexample.unwrap().scenario);
 
     page.button("Back to your run").click();
-    page.button("Compare with r = 3").click();
+    page.button("Compare with w = 2, r = 2").click();
     page.status().wait_text("The violation is gone.");
-    page.slider("R").wait_value("3");
+    page.slider("R").wait_value("2");
     page.button("Back to your run").click();
     page.slider("R").wait_value("1");
     page.tab("Ring").click();
@@ -53,7 +53,9 @@ fn the_search_is_cancelled_and_restarts_when_a_slider_moves() {
     page.execute(cancel, &[]);
     page.tab("Guarantees").click();
     page.button("Search again").click();
-    page.button("Fresh reads: guaranteed up to clock skew").wait();
+    let synced = "Assumes that every write is synced before it is acknowledged.";
+    assert_eq!(page.button("Fresh reads: guaranteed up to clock skew").description(), synced);
+    page.region("Guarantees").wait_text(synced);
     page.slider("W").set_value("1");
     page.button("Fresh reads: violated with slow messages or worse").wait();
     page.wait_until("the URL has the view", "location.hash.endsWith('&view=guarantees')");
@@ -74,6 +76,7 @@ fn the_playground_is_searched_by_a_worker_per_core_and_folds_its_internal_proper
     page.execute(count, &[]);
     page.tab("Guarantees").click();
     page.region("Guarantees").wait_text("Fresh reads fail although R + W > N");
+    page.button("No lost writes: not searched up to clock skew").wait();
     page.wait_until("three workers have come and gone", "started === 3 && ended === 3");
     let hidden = page.button("Convergence: violated with a partition or worse");
     assert!(!hidden.exists());

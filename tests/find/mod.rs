@@ -1,9 +1,12 @@
 //! The search for counterexamples finds what is known to be possible, and nothing that is guaranteed.
 
+mod guarantees;
+mod verdicts;
+
 use ringside_core::{Health, Mutant};
 use ringside_sim::explore::draw;
-use ringside_sim::explore::find::{Counterexample, Fault, Search};
-use ringside_sim::{Claim, Expected, Recording, Scenario, Setup, Verdict};
+use ringside_sim::explore::find::{Cell, Counterexample, Fault, Search};
+use ringside_sim::{Claim, Expected, Recording, Scenario, Setup, Verdict, Versus};
 
 /// The cluster with these lines of a file.
 fn cluster(lines: &str) -> Setup {
@@ -40,7 +43,11 @@ fn the_known_failures_are_found_with_their_remedies() {
         (include_str!("cases/sloppy.toml"), Fault::Loss, "quorum = \"strict\""),
         (include_str!("cases/last-write-wins.toml"), Fault::Clock, "versions = \"dotted\""),
         (include_str!("cases/grace-period.toml"), Fault::Partition, "tombstones = \"keep\""),
-        (include_str!("cases/periodic-sync.toml"), Fault::Crash, "sync = \"every-write\""),
+        (
+            include_str!("cases/periodic-sync.toml"),
+            Fault::Crash,
+            "sync = \"every-write\", quorum = \"strict\"",
+        ),
         (include_str!("cases/local-quorum.toml"), Fault::Timing, "w = \"each-quorum\""),
     ] {
         let Scenario { setup, expectations, .. } = Scenario::parse(case).unwrap();
@@ -91,7 +98,113 @@ fn a_remedy_states_its_cost_or_is_missing() {
     let remedy = |lines, property| search(&cluster(lines)).remedy(&found(&cluster(lines), property));
     let slower = remedy("quorum = 'strict'; r = 1; w = 1", Claim::FreshReads).unwrap();
     assert!(slower.guaranteed && slower.cost.contains("takes 2 ms instead of 0"), "{}", slower.cost);
+    assert_eq!(slower.setting, "w = 2, r = 2", "W = 3 would tolerate no failure");
+    assert!(
+        slower.cost.starts_with("With 2 of the 3 replicas down, puts and gets now fail."),
+        "{}",
+        slower.cost
+    );
     assert_eq!(remedy("quorum = 'strict'", Claim::NoLostWrites), None, "all disks can be lost");
+    let fragile = remedy("nodes = 2; n = 2; r = 1; w = 1", Claim::FreshReads).unwrap();
+    assert!(fragile.cost.starts_with("With 1 of the 2 replicas down, puts now fail."), "{}", fragile.cost);
+}
+
+const TWO_DATACENTERS: &str = "datacenters = { east = ['e1', 'e2', 'e3'], west = ['w1', 'w2', 'w3'] }";
+
+#[test]
+fn a_remedy_is_guaranteed_even_if_it_takes_two_settings_and_is_one_that_the_store_offers() {
+    let two = format!("preset = 'cassandra'; {TWO_DATACENTERS}; [network]; between = {{ delay = '40ms' }}");
+    let blocking = "In Cassandra: leave the table's read_repair at BLOCKING, its default; read at QUORUM.";
+    for (lines, setting, advice) in [
+        ("", "read_repair = \"blocking\", quorum = \"strict\"", None),
+        (&two, "read_repair = \"blocking\", r = \"quorum\"", Some(blocking)),
+        (
+            "preset = 'cassandra'; r = 'ONE'; w = 'ONE'",
+            "read_repair = \"blocking\", r = \"quorum\"",
+            Some(blocking),
+        ),
+        (
+            "preset = 'riak'; tombstones = 'keep'",
+            "quorum = \"strict\", r = \"all\"",
+            Some("In Riak: set pr and pw to the values of r and w; set r = all."),
+        ),
+    ] {
+        let setup = cluster(lines);
+        let remedy = search(&setup).remedy(&found(&setup, Claim::MonotonicReads)).unwrap();
+        assert_eq!((remedy.guaranteed, &*remedy.setting, remedy.advice.as_deref()), (true, setting, advice));
+        let versus =
+            Versus::parse(&remedy.setting, &setup, &setup.config).expect("the page can compare with it");
+        assert_eq!(versus.config(), remedy.replay.setup.config);
+    }
+}
+
+#[test]
+fn what_takes_several_faults_or_a_very_late_message_is_found() {
+    let quorum = "preset = 'cassandra'; r = 'QUORUM'; w = 'QUORUM'";
+    for (lines, property, fault) in [
+        ("preset = 'riak'", Claim::FreshReads, Fault::Timing),
+        (quorum, Claim::FreshReads, Fault::Partition),
+        ("tombstones = 'all-replicas'", Claim::NoResurrection, Fault::Partition),
+        ("quorum = 'strict'", Claim::NoResurrection, Fault::Disk),
+    ] {
+        assert_eq!(found(&cluster(lines), property).fault, fault, "{lines}");
+    }
+    let crashes = search(&cluster(quorum)).with_faults(&[Fault::Crash]);
+    assert!(crashes.find(Claim::Convergence, &mut |_| ()).counterexample.is_some());
+}
+
+#[test]
+fn a_counterexample_says_when_it_comes_from_a_difference_to_the_store() {
+    let difference = |lines, property| found(&cluster(lines), property).difference.unwrap_or_default();
+    assert!(difference("preset = 'cassandra'", Claim::FreshReads).contains("stamps a forwarded write"));
+    assert!(difference("preset = 'cassandra'", Claim::MonotonicReads).contains("repairs before it answers"));
+    assert_eq!(difference("preset = 'cassandra'; r = 'ONE'; w = 'ONE'", Claim::FreshReads), "");
+    assert_eq!(difference("quorum = 'strict'", Claim::MonotonicReads), "");
+}
+
+#[test]
+fn the_two_reads_of_a_counterexample_differ_visibly_and_fallbacks_are_named() {
+    let setup = cluster("preset = 'cassandra'; nodes = 3");
+    for seed in 0..20 {
+        let found = search(&setup).with_seed(seed).find(Claim::MonotonicReads, &mut |_| ());
+        let story = found.counterexample.unwrap().story;
+        let answers: Vec<_> =
+            story.iter().filter_map(|step| step.split_once(" gets ")?.1.split(' ').next()).collect();
+        assert!(answers.len() == 2 && answers[0] != answers[1], "{story:?}");
+    }
+    let story = found(&cluster(""), Claim::FreshReads).story;
+    assert!(story.iter().any(|step| step.contains("the fallback ")), "{story:?}");
+}
+
+#[test]
+fn a_cell_shows_its_assumptions_or_that_it_was_not_searched() {
+    let cells = |lines: &str, property| {
+        let kind = |cell: &Cell| match (&cell.guarantee, &cell.unsearchable) {
+            (Ok(why), _) => {
+                assert!(cell.assumptions.iter().all(|assumed| why.contains(assumed)), "{why}");
+                char::from_digit(cell.assumptions.len() as u32, 10).unwrap()
+            }
+            (Err(_), Some(_)) => '-',
+            (Err(_), None) => '?',
+        };
+        search(&cluster(lines)).row(property).cells.iter().map(kind).collect::<String>()
+    };
+    let register = "quorum = 'strict'; read_repair = 'blocking'";
+    for (lines, property, expected) in [
+        ("quorum = 'strict'", Claim::FreshReads, "00011?"),
+        ("quorum = 'strict'; sync = '1s'", Claim::FreshReads, "000???"),
+        (register, Claim::Linearizable, "2?????"),
+        (&format!("{register}; [network]; delay = 'uniform 100ms 150ms'"), Claim::Linearizable, "??????"),
+        (&format!("{register}; [network]; delay = 'exponential 1ms'"), Claim::Linearizable, "??????"),
+        ("", Claim::NoLostWrites, "0----?"),
+        ("", Claim::NoResurrection, "01122?"),
+        ("preset = 'cassandra'", Claim::FreshReads, "33????"),
+        ("preset = 'cassandra'; nodes = 3", Claim::FreshReads, "2223??"),
+        ("preset = 'cassandra'; gc_grace_seconds = 60", Claim::FreshReads, "??????"),
+        ("preset = 'cassandra'", Claim::NoResurrection, "--????"),
+    ] {
+        assert_eq!(cells(lines, property), expected, "{} with {lines}", property.name());
+    }
 }
 
 #[test]

@@ -83,7 +83,7 @@ fn named<T: Copy>(option: &str, given: &str, all: &[T], name: fn(T) -> &'static 
 fn table(search: &Search, json: bool) -> Result<ExitCode, Failure> {
     let bar = progress::bar(1);
     let rows = search.table(&mut |rows| {
-        let cells = || rows.iter().flat_map(|row| &row.cells).filter(|cell| cell.guarantee.is_err());
+        let cells = || rows.iter().flat_map(|row| &row.cells).filter(|cell| cell.needs_search());
         bar.set_length(cells().count() as u64);
         bar.set_position(cells().filter(|cell| cell.runs.is_some()).count() as u64);
     });

@@ -1,16 +1,16 @@
 //! The results of `ringside find` for people, from the same JSON as on the page.
 
+use ringside_report::find::{assumptions, effect, footnotes};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
 pub(super) fn table(table: &Json) -> String {
     let rows = list(&table["properties"]);
-    let line = |name: &str, cells: Vec<String>| {
-        let cells: String = cells.iter().map(|cell| format!("{cell:<17}  ")).collect();
-        format!("{name:<19}{cells}").trim_end().to_owned()
-    };
-    let mut lines =
-        vec![line("", list(&rows[0]["cells"]).iter().map(|cell| word(&cell["fault"]).to_owned()).collect())];
+    let assumed = assumptions(rows);
+    let mut grid = vec![(
+        "",
+        list(&rows[0]["cells"]).iter().map(|cell| word(&cell["fault"]).to_owned()).collect::<Vec<_>>(),
+    )];
     for row in rows {
         let found = &row["counterexample"];
         let cell = |cell: &Json| match word(&cell["result"]) {
@@ -19,14 +19,27 @@ pub(super) fn table(table: &Json) -> String {
             }
             "counterexample" => "violated".to_owned(),
             "none-found" => format!("none found ({})", cell["runs"]),
-            other => other.to_owned(),
+            "guaranteed" if !list(&cell["assumptions"]).is_empty() => {
+                format!("guaranteed[{}]", footnotes(std::slice::from_ref(cell), &assumed))
+            }
+            other => other.replace('-', " "),
         };
-        lines.push(line(word(&row["property"]), list(&row["cells"]).iter().map(cell).collect()));
+        grid.push((word(&row["property"]), list(&row["cells"]).iter().map(cell).collect()));
     }
+    let width = grid.iter().flat_map(|(_, cells)| cells).map(String::len).fold(17, usize::max);
+    let line = |(name, cells): &(&str, Vec<String>)| {
+        let cells: String = cells.iter().map(|cell| format!("{cell:<width$}  ")).collect();
+        format!("{name:<19}{cells}").trim_end().to_owned()
+    };
+    let mut lines: Vec<String> = grid.iter().map(line).collect();
     lines.push(format!(
-        "\nEach column allows its fault and those to its left. {} runs searched; \"none found (runs)\" is not a proof.",
+        "\nEach column allows its fault and those to its left, with fixed members and settings.\n\
+         {} runs searched; \"none found (runs)\" is not a proof.",
         table["runs"]
     ));
+    lines.extend(
+        (1..).zip(&assumed).map(|(number, assumption)| format!("[{number}] Assumes that {assumption}.")),
+    );
     lines.extend(
         rows.iter()
             .filter_map(|row| row["not_searched"].as_str().map(str::to_owned))
@@ -71,8 +84,9 @@ fn story(result: &Json) -> String {
         .zip(list(&found["story"]))
         .map(|(number, step)| format!("\n  {number}. {}", word(step)))
         .collect();
+    let difference = found["difference"].as_str().map(|text| format!("\n  {text}")).unwrap_or_default();
     format!(
-        "{} is violated ({}): {}.{steps}",
+        "{} is violated ({}): {}.{steps}{difference}",
         word(&result["property"]),
         word(&found["fault"]),
         word(&found["title"])
@@ -81,14 +95,11 @@ fn story(result: &Json) -> String {
 
 fn remedy(found: &Json) -> String {
     let remedy = &found["remedy"];
-    let effect = match remedy["guaranteed"].as_bool() {
-        None => return "Remedy: no single change of settings helps.".to_owned(),
-        Some(true) => "makes it guaranteed under these faults".to_owned(),
-        Some(false) => {
-            format!("leaves none found in {} runs with these faults, which is not a proof", remedy["runs"])
-        }
-    };
-    format!("Remedy: {} {effect}.\nCost: {}", word(&remedy["setting"]), word(&remedy["cost"]))
+    let effect = effect(remedy, "with these faults");
+    if remedy.is_null() {
+        return format!("Remedy: none. {effect}");
+    }
+    format!("Remedy: {}\n{effect}\nCost: {}", word(&remedy["setting"]), word(&remedy["cost"]))
 }
 
 fn word(json: &Json) -> &str {

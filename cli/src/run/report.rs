@@ -5,7 +5,7 @@ use crate::text::{BAD, GOOD, NOTICE, cut, escaped, line, section, sentences, tab
 use ringside_core::Time;
 use ringside_report::{Report, Stopped};
 use ringside_sim::check::words;
-use ringside_sim::{Op, OpEnd, OpOutcome, Setup, Verdict};
+use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Scenario, Setup, Verdict};
 use std::collections::BTreeMap;
 
 /// Without `--verbose`, a table has at most this many rows.
@@ -71,8 +71,8 @@ fn headline(checked: &Checked, prefix: &str) -> String {
 }
 
 /// The counts behind the verdict, and every failure. A passing expectation never hides a violated guarantee.
-fn failures(out: &mut String, Checked { report, failure, .. }: &Checked) {
-    line(out, &verdict(report));
+fn failures(out: &mut String, Checked { recording, report, failure, .. }: &Checked) {
+    line(out, &[reproduced(recording.scenario(), report), verdict(report)].concat());
     let failed_stops = || report.lesson.iter().filter(|stop| !stop.is_good());
     match (report.lesson.len(), failed_stops().count()) {
         (0, _) => {}
@@ -98,6 +98,24 @@ fn failures(out: &mut String, Checked { report, failure, .. }: &Checked) {
     }
     for stop in failed_stops() {
         alarm("Failed stop", &stop.name, &stop.why);
+    }
+}
+
+/// Under "PASSED", an expected violation must not read as if all were well.
+fn reproduced(scenario: &Scenario, report: &Report) -> String {
+    let mut violated = Vec::new();
+    for (expectation, result) in scenario.expectations.iter().zip(&report.expect) {
+        if let Expected::Claim { claim, verdict: Verdict::Broken } = expectation.what
+            && result.holds
+            && !violated.contains(&claim.name())
+        {
+            violated.push(claim.name());
+        }
+    }
+    match violated.len() {
+        0 => String::new(),
+        1 => format!("The violation of {} was reproduced. ", violated[0]),
+        _ => format!("The violations of {} were reproduced. ", words::list(&violated)),
     }
 }
 

@@ -32,7 +32,10 @@ fn a_counterexample_is_printed_or_written_as_a_scenario() {
     fs::write(folder.join("printed.toml"), printed).unwrap();
     assert_eq!(ringside(&folder, "find own.toml --break monotonic-reads --out written.toml").0, Some(0));
     assert_eq!(ringside(&folder, "digest written.toml"), ringside(&folder, "digest printed.toml"));
-    assert_eq!(ringside(&folder, "run --strict written.toml").0, Some(0), "it expects its violation");
+    let (status, printed) = ringside(&folder, "run --strict written.toml");
+    assert_eq!(status, Some(0), "it expects its violation");
+    let reproduced = "The violation of monotonic-reads was reproduced. The expectation holds.";
+    assert_eq!(printed.lines().nth(1), Some(reproduced));
     let (status, printed) =
         ringside(&folder, "find own.toml --break fresh-reads --faults loss,timing --tries 60");
     assert!(status == Some(1) && printed.contains("none found in 120 runs. It is guaranteed"), "{printed}");
@@ -51,6 +54,22 @@ fn the_table_has_every_property_and_fault_class() {
         status == Some(0) && printed.contains("none found (1)") && printed.contains("not a proof"),
         "{printed}"
     );
+}
+
+#[test]
+fn the_table_shows_assumptions_and_what_was_not_searched() {
+    let folder = folder("assumptions");
+    fs::write(folder.join("c.toml"), "ringside = 1\ncluster = { preset = 'cassandra', nodes = 3 }").unwrap();
+    let (_, printed) = ringside(&folder, "find c.toml --tries 1 --faults timing");
+    let words = printed.split_whitespace().collect::<Vec<_>>().join(" ");
+    for said in [
+        "fresh-reads guaranteed[1,2]",
+        "no-resurrection not searched",
+        "[2] Assumes that no tombstone has been collected, which happens 10 days after a delete.",
+        "The grace period of 10 days is too long to simulate",
+    ] {
+        assert!(words.contains(said), "{printed}");
+    }
 }
 
 #[test]

@@ -42,7 +42,7 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
             ) {
                 // A collected tombstone excuses breaches of its own key only.
                 let forgotten = record.collected.contains_key(key);
-                if !forgotten || owed::promise(Claim::NoResurrection, evidence).is_ok() {
+                if !forgotten || owed::promise(Claim::NoResurrection, history, evidence).is_ok() {
                     return broken;
                 }
                 let key = quoted(key.as_str());

@@ -7,25 +7,30 @@
 //! * a hint that may have held the write expired, or
 //! * a node that had lost such a disk took the write, not knowing that it was no longer an owner.
 //!
-//! No fault excuses the loss of a write that another disk must still hold.
+//! A write that superseded it and was not acknowledged counts as a copy of it. No fault excuses the loss of a write that
+//! another disk must still hold, and no fault excuses an earlier loss.
 
 use super::Evidence;
-use super::history::grouped;
-use super::no_lost_writes::is_abandoned;
+use super::history::{History, grouped};
+use super::no_lost_writes::{Lost, is_abandoned};
 use super::reached::{Record, carried};
 use super::settings::configs;
 use super::words::{list, quoted};
 use crate::act::Act;
 use crate::snapshot::NodeState;
-use crate::trace::{Event, HintFact, Op, What};
+use crate::trace::{Event, HintFact, Op, OpOutcome, What};
 use ringside_core::{Change, Key, Message, NodeId, Note, RequestId, Siblings, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Lost writes, with the faults that may have destroyed copies of them.
 pub(super) struct Copies<'a> {
     evidence: Evidence<'a>,
-    /// The lost writes, with their keys.
-    lost: BTreeMap<RequestId, &'a Key>,
+    /// The position after the event that is being followed.
+    position: u64,
+    /// The lost writes, with their keys and the positions at which they were found missing.
+    lost: BTreeMap<RequestId, (&'a Key, u64)>,
+    /// For a write, the lost writes that it counts as a copy of.
+    stands_for: BTreeMap<RequestId, Vec<RequestId>>,
     /// When each lost write last came to each node. It counts as present there until a wipe.
     came: BTreeMap<NodeId, BTreeMap<RequestId, Time>>,
     /// For each lost write, clauses that say where it had been and what happened there.
@@ -39,12 +44,13 @@ pub(super) struct Copies<'a> {
 }
 
 impl<'a> Copies<'a> {
-    pub(super) fn of(evidence: Evidence<'a>, lost: &[&'a Op]) -> Self {
-        let keys = grouped(lost.iter(), |op| op.request);
-        let lost = keys.into_iter().map(|(request, ops)| (request, &ops[0].key)).collect();
+    /// `lost` is in the order of its positions.
+    pub(super) fn of(history: &History<'a>, evidence: Evidence<'a>, lost: &[Lost<'a>]) -> Self {
         let mut copies = Self {
             evidence,
-            lost,
+            position: 0,
+            lost: lost.iter().map(|lost| (lost.op.request, (&lost.op.key, lost.position))).collect(),
+            stands_for: stands_for(history, lost),
             came: BTreeMap::new(),
             taken: BTreeMap::new(),
             forgetful: BTreeMap::new(),
@@ -54,6 +60,7 @@ impl<'a> Copies<'a> {
         let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
         let mut hints = evidence.trace.hints.iter().peekable();
         for (position, event) in (1..).zip(evidence.trace.events.iter().take(happened)) {
+            copies.position = position;
             if let What::Act { act, .. } = &event.what {
                 copies.act(act, event.at);
             }
@@ -64,6 +71,8 @@ impl<'a> Copies<'a> {
                 }
             }
         }
+        // What follows is about the whole run.
+        copies.position = 0;
         // A replacement asks so many other nodes that it finds every write which two of them had.
         if configs(evidence.setup, evidence.trace, evidence.position).iter().any(|config| config.w < 2) {
             copies.replaces();
@@ -71,7 +80,7 @@ impl<'a> Copies<'a> {
             copies.abandons();
         }
         copies.misplaces();
-        copies.settles();
+        copies.settles(lost);
         copies
     }
 
@@ -155,15 +164,17 @@ impl<'a> Copies<'a> {
     }
 
     fn comes(&mut self, node: NodeId, request: RequestId, at: Time) {
-        if self.lost.contains_key(&request) {
-            self.came.entry(node).or_default().insert(request, at);
+        for lost in self.stands_for.get(&request).into_iter().flatten() {
+            if self.lost[lost].1 >= self.position {
+                self.came.entry(node).or_default().insert(*lost, at);
+            }
         }
     }
 
     /// Renews the time at which the lost writes of a key came to a node: they may only now be on their way to the disk.
     fn is_written_again(&mut self, node: NodeId, key: &Key, at: Time) {
         for (request, came) in self.came.get_mut(&node).into_iter().flatten() {
-            if self.lost.get(request).is_some_and(|of| *of == key) {
+            if self.lost[request].0 == key {
                 *came = at;
             }
         }
@@ -194,12 +205,11 @@ impl<'a> Copies<'a> {
         let snapshot = self.evidence.snapshot;
         for node in snapshot.nodes.iter().filter(|node| is_abandoned(snapshot, node)) {
             let Some(began) = self.replaced.get(&node.id) else { continue };
-            for (request, key) in &self.lost {
-                let hinted = node.hints.of_key(key).map(|(_, hint)| &hint.versions);
-                let mut held = hinted.chain(node.store.get(key)).flat_map(Siblings::versions);
-                if held.any(|version| version.request == *request) {
-                    self.taken.entry(*request).or_default().push(format!("{}, {began}", node.name));
-                }
+            let hinted = node.hints.iter().map(|(_, _, hint)| &hint.versions);
+            let held = hinted.chain(node.store.iter().map(|(_, kept)| kept)).flat_map(Siblings::versions);
+            let lost = held.filter_map(|version| self.stands_for.get(&version.request)).flatten();
+            for request in lost.collect::<BTreeSet<_>>() {
+                self.taken.entry(*request).or_default().push(format!("{}, {began}", node.name));
             }
         }
     }
@@ -225,7 +235,8 @@ impl<'a> Copies<'a> {
     /// Notes what happened at a node for each lost write that had come there and matches `which`.
     fn takes(&mut self, node: NodeId, which: impl Fn(&Key, Time) -> bool, what: &str) {
         for (request, came) in self.came.get(&node).into_iter().flatten() {
-            if self.lost.get(request).is_some_and(|key| which(key, *came)) {
+            let (key, found_missing) = self.lost[request];
+            if self.position <= found_missing && which(key, *came) {
                 let taken = self.taken.entry(*request).or_default();
                 if taken.last().is_none_or(|last| last != what) {
                     taken.push(what.to_owned());
@@ -235,24 +246,35 @@ impl<'a> Copies<'a> {
     }
 
     /// Removes the excuses for writes that some disk must still hold.
-    fn settles(&mut self) {
-        if self.taken.is_empty() {
-            return;
-        }
-        let record = Record::of(self.evidence);
-        let disks = record.disks.iter().filter(|(node, disk)| !disk.unsure && !self.left(**node));
-        let mut kept = BTreeSet::new();
-        for (_, disk) in disks {
-            for (request, key) in &self.lost {
-                let reached = disk.keys.get(key).filter(|reached| !reached.unsure);
-                let write = self.evidence.trace.op(*request).and_then(|op| op.write);
-                if reached.zip(write).is_some_and(|(reached, write)| reached.writes.contains(write)) {
-                    kept.insert(*request);
-                }
+    fn settles(&mut self, lost: &[Lost<'_>]) {
+        let mut record = Record::new(self.evidence);
+        for Lost { op, position, .. } in lost {
+            let Some(write) = op.write.filter(|_| self.taken.contains_key(&op.request)) else { continue };
+            record.follow_until(*position);
+            let disks = record.disks.iter().filter(|(node, disk)| !disk.unsure && !self.left(**node));
+            let mut copies = disks.filter_map(|(_, disk)| disk.keys.get(&op.key));
+            if copies.any(|reached| !reached.unsure && reached.writes.contains(write)) {
+                self.taken.remove(&op.request);
             }
         }
-        self.taken.retain(|request, _| !kept.contains(request));
     }
+}
+
+/// Each lost write stands for itself, and so does each write that superseded it while that was not acknowledged.
+fn stands_for(history: &History<'_>, lost: &[Lost<'_>]) -> BTreeMap<RequestId, Vec<RequestId>> {
+    let mut all: BTreeMap<_, _> = lost.iter().map(|lost| (lost.op.request, vec![lost.op.request])).collect();
+    let by_key = grouped(lost.iter(), |lost| &lost.op.key);
+    for (op, lost) in history.writes().filter_map(|op| Some((op, by_key.get(&op.key)?))) {
+        let acknowledged = history.end(op).filter(|end| end.outcome == OpOutcome::Ok).map(|end| end.position);
+        let later = &lost[lost.partition_point(|lost| lost.position < op.start_at)..];
+        let superseded = history.overtaken(std::iter::once(op));
+        for lost in later.iter().take_while(|lost| acknowledged.is_none_or(|at| lost.position < at)) {
+            if history.is_overtaken(lost.op, &superseded) {
+                all.entry(op.request).or_default().push(lost.op.request);
+            }
+        }
+    }
+    all
 }
 
 /// Whether a disk that syncs at this interval had, by `at`, synced a write that came at `came`.

@@ -5,6 +5,7 @@
 //! `WriteId`, since dots repeat under unsafe rules.
 
 use super::Evidence;
+use super::timestamps::Clocks;
 use crate::causality::{WriteId, Writes};
 use crate::setup::Setup;
 use crate::trace::{Op, OpEnd, OpKind, OpOutcome, Trace};
@@ -20,6 +21,8 @@ pub(super) struct History<'a> {
     /// In the order of invocation.
     pub(super) ops: Vec<&'a Op>,
     pub(super) trace: &'a Trace,
+    /// Empty unless the last write wins.
+    pub(super) clocks: Clocks,
     /// The deletes whose tombstones were collected, each with the position at which the first node forgot it.
     collected: BTreeMap<&'a Key, BTreeMap<RequestId, (u64, &'a Op)>>,
 }
@@ -87,7 +90,12 @@ impl<'a> History<'a> {
                 collected.entry(key).or_default().entry(delete.request).or_insert((at, delete));
             }
         }
-        Self { setup, position, ops, trace, collected }
+        let clocks = if setup.config.versions == Versions::LastWriteWins {
+            Clocks::of(trace)
+        } else {
+            Clocks::default()
+        };
+        Self { setup, position, ops, trace, clocks, collected }
     }
 
     /// The end of an operation, if it had ended.
@@ -164,7 +172,13 @@ impl<'a> History<'a> {
         })
     }
 
-    fn latest_wins(&self) -> bool {
+    /// Whether, under last-write-wins, a write wins over another one that does not supersede it.
+    fn wins(&self, write: &Op, over: &Op) -> bool {
+        self.clocks.rank(self.trace, write) > self.clocks.rank(self.trace, over)
+            && !self.is_overtaken(write, &self.overtaken(std::iter::once(over)))
+    }
+
+    pub(super) fn latest_wins(&self) -> bool {
         self.setup.config.versions == Versions::LastWriteWins
     }
 
@@ -204,17 +218,21 @@ impl<'a> History<'a> {
         }
     }
 
-    /// A due write that `get` neither returned nor superseded, preferably one that was due early.
+    /// A due write that `get` neither returned nor superseded, preferably one that was due early. Under last-write-wins, a
+    /// concurrent write that has won over it is as good.
     fn missing(&self, dues: &Dues<'a>, get: Get<'a>) -> Option<Due<'a>> {
         let left_out: Vec<&Op> = self.left_out(get).collect();
         let mut returned = BTreeSet::new();
         returned.extend(get.versions().iter().map(|version| version.request));
         returned.extend(left_out.iter().map(|delete| delete.request));
-        let overtaken = self.overtaken(self.returned(get).chain(left_out));
+        let answer = || self.returned(get).chain(left_out.iter().copied());
+        let overtaken = self.overtaken(answer());
         let missed = |due: &&Due<'a>| !returned.contains::<RequestId>(&due.write.request);
         let unseen = overtaken.seen.outside(&dues.by_write).filter_map(|mut dues| dues.find(missed));
         let late = dues.by_end.range((overtaken.began, WriteId::FIRST)..).map(|(_, due)| due);
-        let late = late.filter(missed).find(|due| !self.is_overtaken(due.write, &overtaken));
+        let late = late.filter(missed).find(|due| {
+            !self.is_overtaken(due.write, &overtaken) && !answer().any(|write| self.wins(write, due.write))
+        });
         unseen.chain(late).min_by_key(|due| due.since).copied()
     }
 }

@@ -34,6 +34,16 @@ pub(super) fn alike(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     by_key(evidence, configs).values().all(|(gets, _)| gets.len() <= 1)
 }
 
+/// Whether every get waits for every replica of its key.
+pub(super) fn gets_wait_for_all(evidence: Evidence<'_>, configs: &[Config]) -> bool {
+    let all = |level: Level| {
+        (evidence.setup.centres.is_empty() || !level.is_local() && level != Level::EachQuorum)
+            && level.of(configs[0].n) >= configs[0].n
+    };
+    let own = ops(evidence).filter(|op| !op.kind.is_write()).filter_map(|op| op.level);
+    configs.iter().map(Config::reads).chain(own).all(all)
+}
+
 fn ops(evidence: Evidence<'_>) -> impl Iterator<Item = &Op> {
     evidence.trace.ops.iter().take_while(move |op| op.start_at <= evidence.position)
 }

@@ -25,14 +25,15 @@ mod ring_agreement;
 mod settings;
 #[cfg(test)]
 mod story;
+mod timestamps;
 mod unique_dots;
 mod verdict;
 pub mod words;
 
 pub use crate::claim::{Claim, Verdict};
 pub use breaches::{Breach, BreachSearch, Judged, breaches};
-pub(crate) use no_lost_writes::required_writes;
-pub(crate) use verdict::{Cause, cause, guarantee, is_violated, needs_messages};
+pub(crate) use settings::loses_disk;
+pub(crate) use verdict::{Cause, cause, guarantee, is_violated, last_get_shows, needs_messages};
 
 use crate::recording::Recording;
 use crate::setup::Setup;
@@ -95,10 +96,12 @@ pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
             finding(claim, &history, evidence);
         let promise = match (shown, excuse) {
             // Settings and faults after the breach had no part in it.
-            (Some((position, reason)), _) => owed::promise(claim, Evidence { position, ..evidence })
-                .map_err(|missing| reason.map_or(missing, |reason| reason.clause(&history))),
+            (Some((position, reason)), _) => {
+                owed::promise(claim, &history, Evidence { position, ..evidence })
+                    .map_err(|missing| reason.map_or(missing, |reason| reason.clause(&history)))
+            }
             (None, Some(excuse)) => Err(excuse),
-            (None, None) => owed::promise(claim, evidence),
+            (None, None) => owed::promise(claim, &history, evidence),
         };
         if verdict == Verdict::Broken {
             why.push_str(&match &promise {
@@ -111,7 +114,7 @@ pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     Claim::ALL.into_iter().map(judge).collect()
 }
 
-fn finding(claim: Claim, history: &History<'_>, evidence: Evidence<'_>) -> Finding {
+fn finding<'a>(claim: Claim, history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     match claim {
         Claim::FreshReads => fresh_reads::judge(history),
         Claim::ReadYourWrites => read_your_writes::judge(history),

@@ -1,17 +1,44 @@
-//! `no-lost-writes`: every acknowledged write that was not superseded has a copy left. Any disk counts, even that of a
-//! node that is down, and so does a hint. The disk of a node that was removed or replaced counts only while it runs again.
+//! `no-lost-writes`: some disk holds every acknowledged write, or a write that supersedes it. This is checked before each
+//! write of the key, and at the end. Any disk counts, even that of a node that is down, and so does a hint. The disk of a
+//! node that was removed or replaced counts only while it runs again.
 
 use super::copies::Copies;
 use super::history::{History, grouped};
 use super::words::{content, count, dot, nodes, quoted, were, who};
 use super::{Claim, Evidence, Finding};
 use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_evicted};
-use crate::trace::{Op, OpEnd};
-use ringside_core::{RequestId, Siblings};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::trace::{Op, OpEnd, OpOutcome};
+use ringside_core::version::Rules;
+use ringside_core::{Key, RequestId, Siblings};
+use std::collections::BTreeSet;
 
-pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
-    let snapshot = evidence.snapshot;
+/// An acknowledged write that is lost.
+pub(super) struct Lost<'a> {
+    pub(super) op: &'a Op,
+    pub(super) end: &'a OpEnd,
+    /// A position at which no disk held it.
+    pub(super) position: u64,
+    /// What the disks held of its key then, if that was before the snapshot.
+    remains: Option<&'a Siblings>,
+}
+
+impl Lost<'_> {
+    /// What all disks held of its key when it was found missing, merged.
+    pub(super) fn remains(&self, snapshot: &Snapshot) -> Siblings {
+        self.remains.cloned().unwrap_or_else(|| {
+            let (key, mut merged) = (&self.op.key, Siblings::new());
+            for node in snapshot.nodes.iter().filter(|node| !is_abandoned(snapshot, node)) {
+                let hints = node.hints.of_key(key).map(|(_, hint)| &hint.versions);
+                for versions in node.store.get(key).filter(|_| serves(node, key)).into_iter().chain(hints) {
+                    Rules::of(&snapshot.config).merge(&mut merged, versions);
+                }
+            }
+            merged
+        })
+    }
+}
+
+pub(super) fn judge<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     let acknowledged = history.acknowledged().count();
     if acknowledged == 0 {
         return Finding::nothing(
@@ -19,20 +46,15 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
             "No put or delete has been acknowledged, so none can be lost.",
         );
     }
-    let stored = stored(snapshot);
-    let standing = standing(history).into_iter();
-    let (kept, gone): (Vec<_>, Vec<_>) = standing.partition(|(op, _)| stored.contains(&op.request));
-    let (collected, mut lost): (Vec<_>, Vec<_>) =
-        gone.into_iter().partition(|(op, _)| history.is_collected(op));
-    lost.sort_by_key(|(_, end)| end.position);
+    let lost = lost(history, evidence.snapshot);
     if let Some(first) = lost.first() {
-        let ops: Vec<&Op> = lost.iter().map(|(op, _)| *op).collect();
-        let copies = Copies::of(evidence, &ops);
+        let copies = Copies::of(history, evidence, &lost);
         // Report a loss that no fault excuses, if there is one.
-        let unexcused = lost.iter().find(|(op, _)| copies.excuse(op).is_none());
-        let (op, end) = unexcused.unwrap_or(first);
-        return broken(history, snapshot, op, end).excused(copies.excuse(op));
+        let lost = lost.iter().find(|lost| copies.excuse(lost.op).is_none()).unwrap_or(first);
+        return broken(history, evidence.snapshot, lost).excused(copies.excuse(lost.op));
     }
+    let (collected, kept): (Vec<_>, Vec<_>) =
+        standing(history).into_iter().partition(|op| history.is_collected(op));
     let acknowledged =
         format!("{} {} acknowledged.", count(acknowledged, "write", "writes"), were(acknowledged));
     let kept = match (kept.len(), collected.len()) {
@@ -52,25 +74,40 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
 }
 
 /// The acknowledged writes that no other write supersedes.
-fn standing<'a>(history: &History<'a>) -> Vec<(&'a Op, &'a OpEnd)> {
-    // An unacknowledged write supersedes others, too: it was given a dot, so it was stored.
-    let mut overtaken = BTreeMap::new();
-    for (key, writes) in grouped(history.writes(), |op| &op.key) {
-        overtaken.insert(key, history.overtaken(writes.into_iter()));
+fn standing<'a>(history: &History<'a>) -> Vec<&'a Op> {
+    not_superseded(history, |_| true)
+}
+
+/// The acknowledged writes that are not superseded by any write that `counts`.
+fn not_superseded<'a>(history: &History<'a>, counts: impl Fn(&Op) -> bool) -> Vec<&'a Op> {
+    let of_key = |writes: Vec<&'a Op>| {
+        let by = history.overtaken(writes.iter().copied().filter(|op| counts(op)));
+        writes.into_iter().filter(move |op| is_acknowledged(history, op) && !history.is_overtaken(op, &by))
+    };
+    grouped(history.writes(), |op| &op.key).into_values().flat_map(of_key).collect()
+}
+
+fn is_acknowledged(history: &History<'_>, op: &Op) -> bool {
+    op.end_by(history.position).is_some_and(|end| end.outcome == OpOutcome::Ok)
+}
+
+/// The lost writes, in the order in which they were found missing.
+pub(super) fn lost<'a>(history: &History<'a>, snapshot: &'a Snapshot) -> Vec<Lost<'a>> {
+    let stored = stored(snapshot);
+    let is_kept = |op: &Op| stored.contains(&op.request) || history.is_collected(op);
+    // A write that timed out excuses the absence of an earlier one only while it survives itself.
+    let required = not_superseded(history, |op| is_kept(op) || is_acknowledged(history, op));
+    let at_the_end = required.into_iter().filter(|op| !is_kept(op)).map(|op| (op, history.position, None));
+    let earlier = snapshot
+        .lost_writes
+        .latest()
+        .filter_map(|lost| Some((history.trace.op(lost.request)?, lost.position, Some(&lost.remains))));
+    let (mut known, mut all) = (BTreeSet::new(), Vec::new());
+    for (op, position, remains) in earlier.chain(at_the_end).filter(|(op, ..)| known.insert(op.request)) {
+        all.extend(history.end(op).map(|end| Lost { op, end, position, remains }));
     }
-    let stands = |op: &Op| !overtaken.get(&op.key).is_some_and(|by| history.is_overtaken(op, by));
-    history.acknowledged().filter(|(op, _)| stands(op)).collect()
-}
-
-/// The writes that the cluster must still have: acknowledged, not superseded, and not purged as tombstones.
-pub(crate) fn required_writes(evidence: Evidence<'_>) -> Vec<&Op> {
-    let history = History::new(evidence);
-    standing(&history).into_iter().map(|(op, _)| op).filter(|op| !history.is_collected(op)).collect()
-}
-
-pub(super) fn is_violated(evidence: Evidence<'_>) -> bool {
-    let stored = stored(evidence.snapshot);
-    required_writes(evidence).iter().any(|op| !stored.contains(&op.request))
+    all.sort_by_key(|lost| (lost.position, lost.end.position));
+    all
 }
 
 /// Whether the cluster has given up this node's disk, by removing or replacing the node.
@@ -78,14 +115,16 @@ pub(super) fn is_abandoned(snapshot: &Snapshot, node: &NodeSnapshot) -> bool {
     node.mind.is_none() && is_evicted(&snapshot.plan, node.id)
 }
 
-/// The requests whose writes are on a disk, as data or as a hint. The data of a node that has left counts only while
-/// the node still has to hand it over.
+/// The data of a node that has left counts only while the node still has to hand it over.
+fn serves(node: &NodeSnapshot, key: &Key) -> bool {
+    node.state != NodeState::Left || node.owed.has(key)
+}
+
+/// The requests whose writes are on a disk, as data or as a hint.
 fn stored(snapshot: &Snapshot) -> BTreeSet<RequestId> {
-    let counts =
-        |node: &NodeSnapshot, key: &ringside_core::Key| node.state != NodeState::Left || node.owed.has(key);
     let nodes = || snapshot.nodes.iter().filter(|node| !is_abandoned(snapshot, node));
     let data = nodes().flat_map(|node| {
-        let kept = node.store.iter().filter(move |(key, _)| counts(node, key));
+        let kept = node.store.iter().filter(move |(key, _)| serves(node, key));
         kept.map(|(_, kept)| kept)
     });
     let hints = nodes().flat_map(|node| node.hints.iter().map(|(_, _, hint)| &hint.versions));
@@ -94,16 +133,24 @@ fn stored(snapshot: &Snapshot) -> BTreeSet<RequestId> {
     stored
 }
 
-fn broken(history: &History<'_>, snapshot: &Snapshot, op: &Op, end: &OpEnd) -> Finding {
+fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>) -> Finding {
+    let Lost { op, end, .. } = *lost;
+    let when = if lost.remains.is_some() {
+        format!(
+            "At {}, when the key was written again, no disk held it",
+            history.trace.time_of(lost.position + 1)
+        )
+    } else {
+        format!("At {} no disk in the cluster holds it", snapshot.at)
+    };
     let why = format!(
-        "{} wrote {} to {}{}, acknowledged at {} by {}. No write superseded it, yet at {} no disk in the cluster holds it.",
+        "{} wrote {} to {}{}, acknowledged at {} by {}. {when}, or a write that supersedes it.",
         who(history.setup, op),
         content(op),
         quoted(op.key.as_str()),
         op.dot.map_or_else(String::new, |(name, _)| format!(" as {}", dot(history.setup, name))),
         end.at,
         nodes(history.setup, &end.replies),
-        snapshot.at,
     );
     Finding::broken(Claim::NoLostWrites, &[op], end.replies.clone(), why)
 }
@@ -195,6 +242,14 @@ mod tests {
         story.put("w2", "bob", "A", "eggs").sees(&["w1"]).at(4, 5).unknown();
         story.stores("A", &["w2"]);
         assert_eq!(story.judged(Claim::NoLostWrites).verdict, Verdict::Holds);
+    }
+
+    #[test]
+    fn a_write_that_timed_out_and_survives_nowhere_excuses_no_loss() {
+        let mut story = Story::new();
+        story.put("w1", "alice", "A", "milk").at(1, 3).ok();
+        story.put("w2", "bob", "A", "eggs").sees(&["w1"]).at(4, 5).unknown();
+        assert_eq!(story.judged(Claim::NoLostWrites).ops, ["w1"]);
     }
 
     #[test]

@@ -1,5 +1,5 @@
 //! `no-resurrection`: once some owner has collected the tombstone of an acknowledged delete, no owner gains a put that
-//! the delete had seen.
+//! the delete had seen. Nor does such a put outlive the last copy of the tombstone, and reach a client or a replica.
 //!
 //! The tombstone itself may come back, from a node that wrote it and missed the end of its collection. That brings no
 //! deleted data back.
@@ -8,8 +8,10 @@
 //! node also gains such a write if it has it on its disk when it becomes a member. A replica that never heard of the
 //! delete and still has the old value gains nothing.
 
-use super::history::{History, collections};
-use super::owed::{durable, require};
+use super::copies::Copies;
+use super::history::{History, collections, grouped};
+use super::no_lost_writes;
+use super::owed::{durable, ranges_move_safely, require};
 use super::reached::{Gain, Record};
 use super::reason::Reason;
 use super::settings::{configs, loses_disk};
@@ -23,7 +25,7 @@ use std::collections::BTreeMap;
 /// The collections of each key: the position, and the delete whose tombstone was collected.
 type Collected<'a> = BTreeMap<&'a Key, Vec<(u64, &'a Op)>>;
 
-pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
+pub(super) fn judge<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     let deleted = history.acknowledged().filter(|(op, _)| op.kind == OpKind::Delete).count();
     if deleted == 0 {
         return Finding::nothing(
@@ -42,6 +44,9 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
             return broken(history, evidence, gain, delete).shown(gain.position, reason);
         }
     }
+    if let Some(finding) = after_a_lost_delete(history, evidence) {
+        return finding;
+    }
     let why = match collections {
         0 => "no tombstone has been collected yet.".to_owned(),
         _ => format!(
@@ -52,6 +57,48 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
     };
     let why = format!("{} {} acknowledged; {why}", count(deleted, "delete", "deletes"), were(deleted));
     Finding::holds(Claim::NoResurrection, why)
+}
+
+/// A deleted value that outlived the last copy of its tombstone, and that a get returned or a replica gained after the delete.
+fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Option<Finding> {
+    let mut lost = no_lost_writes::lost(history, evidence.snapshot);
+    lost.retain(|lost| lost.op.kind == OpKind::Delete);
+    if lost.is_empty() {
+        return None;
+    }
+    // Where each write turned up: since when it had to be gone, the position, the node, and the get if it was one.
+    let returned = history.gets().flat_map(|get| {
+        history
+            .returned(get)
+            .map(move |op| (op.request, get.op.start_at, get.end.position, get.op.via, Some(get.op)))
+    });
+    let gains = Record::of(evidence).gains.into_iter();
+    let gained = gains.map(|gain| (gain.op.request, gain.position, gain.position, gain.node, None));
+    let seen = grouped(gained.chain(returned), |(write, ..)| *write);
+    let (delete, put, (_, _, position, node, get)) = lost.iter().find_map(|delete| {
+        let (remains, deleted) =
+            (delete.remains(evidence.snapshot), history.overtaken([delete.op].into_iter()));
+        let puts = remains.versions().iter().filter_map(|version| history.writer(version));
+        puts.filter(|op| op.kind != OpKind::Delete && history.is_overtaken(op, &deleted)).find_map(|put| {
+            let last = seen.get(&put.request)?.iter().rfind(|(_, since, ..)| delete.end.position < *since)?;
+            Some((delete.op, put, *last))
+        })
+    })?;
+    let why = format!(
+        "{} deleted {}, which superseded {}. No copy of its tombstone is left, and at {} {} {}: deleted data came back.",
+        who(history.setup, delete),
+        quoted(delete.key.as_str()),
+        written(put),
+        evidence.trace.time_of(position),
+        get.map_or_else(|| format!("{} got", history.setup.name(node)), |get| format!("{} returned", get.id)),
+        written(put),
+    );
+    let configs = configs(evidence.setup, evidence.trace, evidence.position);
+    let rule = || super::reason::rule(history, evidence.position).map(|reason| reason.clause(history));
+    let excuse = Copies::of(history, evidence, &lost).excuse(delete);
+    let excuse = excuse.or_else(rule).or_else(|| ranges_move_safely(evidence, &configs).err());
+    let ops: Vec<&Op> = [put, delete].into_iter().chain(get).collect();
+    Some(Finding::broken(Claim::NoResurrection, &ops, vec![node], why).excused(excuse))
 }
 
 /// Which tombstones were collected, and when.

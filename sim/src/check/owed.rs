@@ -4,7 +4,7 @@
 
 use super::history::{History, grouped};
 use super::settings::{configs, loses_disk, quiet};
-use super::{Claim, Evidence, convergence, levels, no_resurrection};
+use super::{Claim, Evidence, convergence, levels, no_resurrection, timestamps};
 use crate::trace::{Op, OpOutcome, What};
 use ringside_core::{Change, Config, Counters, Note, PendingAcks, Quorum, ReadRepair, StreamFrom, Versions};
 
@@ -12,11 +12,12 @@ use ringside_core::{Change, Config, Counters, Note, PendingAcks, Quorum, ReadRep
 pub(super) type Promise = Result<String, String>;
 
 /// The promise of a claim up to the position of the evidence. It leaves out the excuses that only the judge knows.
-pub(super) fn promise(claim: Claim, evidence: Evidence<'_>) -> Promise {
+pub(super) fn promise(claim: Claim, history: &History<'_>, evidence: Evidence<'_>) -> Promise {
     let configs = &configs(evidence.setup, evidence.trace, evidence.position);
     let because = match claim {
         Claim::FreshReads | Claim::ReadYourWrites => {
             overlap(evidence, configs)?;
+            replicas_keep(history, evidence, configs)?;
             if levels::plain(evidence, configs) {
                 "R + W stayed above N, so every get sees the writes acknowledged before it"
             } else {
@@ -24,28 +25,41 @@ pub(super) fn promise(claim: Claim, evidence: Evidence<'_>) -> Promise {
             }
         }
         Claim::MonotonicReads => {
-            overlap(evidence, configs)?;
-            forward(evidence, configs)?;
-            if levels::plain(evidence, configs) {
-                "R + W stayed above N, and read repair is blocking"
-            } else {
-                "the read and write levels overlap, and read repair is blocking"
-            }
+            same_replicas(configs)?;
+            replicas_keep(history, evidence, configs)?;
+            return forward(evidence, configs).map(|how| format!("quorums are strict, and {how}"));
         }
         Claim::Linearizable => {
             overlap(evidence, configs)?;
-            forward(evidence, configs)?;
+            replicas_keep(history, evidence, configs)?;
+            let how = forward(evidence, configs)?;
+            if history.latest_wins() {
+                return Ok(format!("timestamps order all writes, quorums overlap, and {how}"));
+            }
             complete(configs)?;
             let several =
                 "the writes of a key did not come from one client, each acknowledged before the next";
             require(register(&History::new(evidence)), several)?;
-            "each key has one writer, quorums overlap, and read repair is blocking"
+            return Ok(format!("each key has one writer, quorums overlap, and {how}"));
         }
+        // The checker excuses a tombstone that was lost by a fault.
         Claim::NoResurrection => {
             one_each(configs)?;
-            no_resurrection::promise(evidence, configs)?
+            let because = no_resurrection::promise(evidence, configs)?;
+            if history.latest_wins() {
+                timestamps::in_order(history, evidence.position)?;
+            } else {
+                dotted(configs).and(complete(configs))?;
+            }
+            because
         }
         // The judge excuses losses due to faults, write by write.
+        Claim::NoLostWrites if history.latest_wins() => {
+            timestamps::in_order(history, evidence.position)?;
+            require(in_sequence(history), "the last write wins, even over writes it had not seen")?;
+            ranges_move_safely(evidence, configs)?;
+            "each write of a key began after the one before it had ended, so the later one wins"
+        }
         Claim::NoLostWrites => {
             safe(evidence, configs)?;
             "a write stays on disk until a newer write supersedes it"
@@ -98,6 +112,10 @@ fn dotted(configs: &[Config]) -> Result<(), String> {
 /// Checks that nothing makes a version look newer or older than it is, and that no range moved without its writes.
 fn safe(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
     errs(configs)?;
+    ranges_move_safely(evidence, configs)
+}
+
+pub(super) fn ranges_move_safely(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
     let unsafe_move =
         |config: &Config| config.pending_acks == PendingAcks::Count || config.stream_from == StreamFrom::Any;
     let begun = |note: &Note| matches!(note, Note::ChangeBegun { .. });
@@ -175,35 +193,58 @@ fn overlap(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
         least_w = least_w.min(config.w);
         config.r + least_w > config.n
     };
+    same_replicas(configs)?;
+    if plain {
+        require(configs.iter().all(overlaps), "R + W did not stay above N")
+    } else {
+        require(levels::overlap(evidence, configs), "the read and write levels do not overlap")
+    }
+}
+
+/// Checks that all requests count the answers of the same N nodes.
+fn same_replicas(configs: &[Config]) -> Result<(), String> {
     let strict = configs.iter().all(|config| config.quorum == Quorum::Strict);
     require(strict, "sloppy quorums need not have a replica in common")?;
-    require(configs.iter().all(|config| config.n == configs[0].n), "N changed during the run")?;
-    if plain {
-        require(configs.iter().all(overlaps), "R + W did not stay above N")?;
+    require(configs.iter().all(|config| config.n == configs[0].n), "N changed during the run")
+}
+
+/// Checks that a replica which had a write keeps answering with it, or with a newer one.
+fn replicas_keep(history: &History<'_>, evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
+    if history.latest_wins() {
+        timestamps::in_order(history, evidence.position)?;
     } else {
-        require(levels::overlap(evidence, configs), "the read and write levels do not overlap")?;
+        dotted(configs)?;
     }
-    dotted(configs)?;
     one_each(configs)?;
     durable(evidence)?;
     require(!collected(evidence), "a tombstone was collected")?;
     require(!moved(evidence, configs), "ranges moved to other replicas")
 }
 
-/// Checks that every get reaches a replica with what an earlier one returned. Blocking read repair leaves that on N − R + 1
-/// replicas, which is enough unless R falls.
-fn forward(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
+/// Checks that every get reaches a replica with what an earlier one returned, and says how. Blocking read repair leaves that
+/// on N − R + 1 replicas, which is enough unless R falls.
+fn forward(evidence: Evidence<'_>, configs: &[Config]) -> Result<&'static str, String> {
+    let blocking = configs.iter().all(|config| config.read_repair == ReadRepair::Blocking);
+    if !blocking && levels::gets_wait_for_all(evidence, configs) {
+        return Ok("every get waits for all replicas");
+    }
     let enough = if levels::plain(evidence, configs) {
         configs.windows(2).all(|pair| pair[0].r <= pair[1].r)
     } else {
         levels::alike(evidence, configs)
     };
-    let blocking = configs.iter().all(|config| config.read_repair == ReadRepair::Blocking);
     require(blocking, "read repair is not blocking")?;
     require(
         enough,
         "read repair updates only enough replicas for gets at the same level, in the same datacenter",
-    )
+    )?;
+    Ok("read repair is blocking")
+}
+
+/// Whether each write began after the one before it on its key had ended.
+fn in_sequence(history: &History<'_>) -> bool {
+    let in_turn = |pair: &[&Op]| pair[0].end_by(pair[1].start_at.saturating_sub(1)).is_some();
+    grouped(history.writes(), |op| &op.key).values().all(|writes| writes.windows(2).all(in_turn))
 }
 
 /// Whether each key has a single writer, which waits for each write and has seen it before the next.

@@ -65,7 +65,14 @@ pub(super) struct Record<'a> {
 impl<'a> Record<'a> {
     /// Up to the position of the evidence.
     pub(super) fn of(evidence: Evidence<'a>) -> Self {
-        let mut record = Self {
+        let mut record = Self::new(evidence);
+        record.follow_until(evidence.position);
+        record
+    }
+
+    /// Before the first event.
+    pub(super) const fn new(evidence: Evidence<'a>) -> Self {
+        Self {
             evidence,
             position: 0,
             gains: Vec::new(),
@@ -76,13 +83,16 @@ impl<'a> Record<'a> {
             replies: BTreeMap::new(),
             hinted: BTreeSet::new(),
             mirrored: BTreeSet::new(),
-        };
-        let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
-        for (position, event) in (1..).zip(evidence.trace.events.iter().take(happened)) {
-            record.position = position;
-            record.follow(event);
         }
-        record
+    }
+
+    /// Goes on to a later position.
+    pub(super) fn follow_until(&mut self, position: u64) {
+        let [from, to] = [self.position, position].map(|at| usize::try_from(at).unwrap_or(usize::MAX));
+        for event in self.evidence.trace.events.iter().take(to).skip(from) {
+            self.position += 1;
+            self.follow(event);
+        }
     }
 
     fn follow(&mut self, event: &'a Event) {

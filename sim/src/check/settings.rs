@@ -43,7 +43,7 @@ pub(super) fn quiet(setup: &Setup, trace: &Trace) -> u64 {
 }
 
 /// The node whose disk loses data by this act. A crash loses what was not synced.
-pub(super) fn loses_disk(setup: &Setup, act: &Act) -> Option<NodeId> {
+pub(crate) fn loses_disk(setup: &Setup, act: &Act) -> Option<NodeId> {
     let (Act::Wipe(node) | Act::RestartOld(node) | Act::Crash(node)) = act else { return None };
     (setup.sync.is_some() || !matches!(act, Act::Crash(_))).then_some(*node)
 }

@@ -272,6 +272,7 @@ impl Story {
             network: self.setup.network.clone(),
             loads: 0,
             links: self.links.clone(),
+            lost_writes: crate::growing::Growing::default(),
             config: self.setup.config.clone(),
             nodes: self.setup.nodes().zip(&self.stores).map(node).collect(),
             plan: Arc::new(Plan::founded(Arc::clone(&ring), self.setup.config.n)),

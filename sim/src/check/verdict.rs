@@ -1,6 +1,6 @@
 //! One property at a time, for searches that check thousands of runs.
 
-use super::history::History;
+use super::history::{History, Missed};
 use super::reason::Reason;
 use super::{
     Claim, Evidence, Verdict, finding, fresh_reads, linearizable, monotonic_reads, no_lost_writes, owed,
@@ -8,7 +8,8 @@ use super::{
 };
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
-use crate::trace::Trace;
+use crate::trace::{Op, OpKind, Trace};
+use ringside_core::RequestId;
 use std::mem::{Discriminant, discriminant};
 
 /// The kind of reason for a violation, without its nodes and times.
@@ -16,6 +17,13 @@ use std::mem::{Discriminant, discriminant};
 pub(crate) struct Cause {
     reason: Option<Discriminant<Reason>>,
     excused: bool,
+}
+
+impl Cause {
+    /// Whether an earlier get returned the write before enough replicas had it.
+    pub(crate) fn is_missing_repair(self) -> bool {
+        self.reason == Some(discriminant(&Reason::NotRepaired { get: RequestId(0) }))
+    }
 }
 
 /// Whether [`is_violated`] reads more of a trace than its requests and its collections of tombstones.
@@ -44,9 +52,7 @@ pub(crate) fn is_violated(
         Claim::ReadYourWrites => read_your_writes::violation(&history()).1.is_some(),
         Claim::MonotonicReads => monotonic_reads::violation(&history()).1.is_some(),
         Claim::Linearizable => linearizable::is_violated(&history()),
-        Claim::NoLostWrites => {
-            no_lost_writes::is_violated(Evidence { setup, trace, position, snapshot: &snapshot() })
-        }
+        Claim::NoLostWrites => !no_lost_writes::lost(&history(), &snapshot()).is_empty(),
         Claim::CausalSiblings
         | Claim::UniqueDots
         | Claim::HintConservation
@@ -59,6 +65,25 @@ pub(crate) fn is_violated(
     }
 }
 
+/// Whether the values of the last request show that it violates one of the three properties about stale reads. They do not if
+/// it has only missed a tombstone: a client cannot tell that from a key that was never written.
+pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool {
+    let history = History::of(setup, trace, trace.events.len() as u64);
+    let (_, missed) = if claim == Claim::MonotonicReads {
+        monotonic_reads::violation(&history)
+    } else if claim == Claim::ReadYourWrites {
+        read_your_writes::violation(&history)
+    } else {
+        fresh_reads::violation(&history)
+    };
+    missed.is_some_and(|Missed { get, due }| {
+        let deleted = history.overtaken(std::iter::once(due.write));
+        let is_deleted = |write: &Op| write.kind != OpKind::Delete && history.is_overtaken(write, &deleted);
+        trace.ops.last().is_some_and(|last| last.request == get.op.request)
+            && (due.write.kind != OpKind::Delete || history.returned(get).any(is_deleted))
+    })
+}
+
 pub(crate) fn cause(claim: Claim, evidence: Evidence<'_>) -> Cause {
     let found = finding(claim, &History::new(evidence), evidence);
     Cause {
@@ -69,5 +94,5 @@ pub(crate) fn cause(claim: Claim, evidence: Evidence<'_>) -> Cause {
 
 /// Why the settings and faults of a run guarantee a property, or why not.
 pub(crate) fn guarantee(claim: Claim, evidence: Evidence<'_>) -> Result<String, String> {
-    owed::promise(claim, evidence)
+    owed::promise(claim, &History::new(evidence), evidence)
 }

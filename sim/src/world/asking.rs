@@ -91,6 +91,7 @@ impl World {
         let waiting = self.clients.stop(request).expect("only a waiting client loses patience");
         let outcome = if waiting.operation.kind.is_write() { OpOutcome::Unknown } else { OpOutcome::Failed };
         let error = format!("no answer within {}", waiting.patience);
+        self.request_ended(request, &waiting.operation, outcome);
         draft.end(request, outcome, None, Vec::new(), Some(error), self.position + 1);
         self.ended(waiting.operation, draft);
     }
@@ -102,6 +103,7 @@ impl World {
         if let Some(returned) = &returned {
             self.clients.learn(&waiting, returned, &self.causality);
         }
+        self.request_ended(request, &waiting.operation, outcome);
         draft.end(request, outcome, returned, answer.replies.clone(), error, self.position + 1);
         self.ended(waiting.operation, draft);
         if self.detail != Detail::Nothing {

@@ -109,6 +109,10 @@ impl Clients {
         Some(waiting)
     }
 
+    pub(crate) fn waits_for(&self, request: RequestId) -> bool {
+        self.waiting.contains_key(&request)
+    }
+
     /// How many requests are waited for.
     pub(crate) fn waiting(&self) -> usize {
         self.waiting.len()

@@ -1,6 +1,7 @@
 //! Nodes: handing them their inputs, and carrying out what they ask for.
 
 use super::host::Waiting;
+use super::lost_writes::{copies, key_to_write};
 use super::{Detail, Draft, Due, Rank, World};
 use crate::trace::{Trace, What};
 use ringside_core::node::outbox::Out;
@@ -65,6 +66,8 @@ impl World {
         let mut outbox = std::mem::take(&mut self.outbox);
         let now = Now { mono: self.now, wall: host.clock.shows(self.now) };
         let rank = node.membership().plan().rank();
+        let key = key_to_write(&input).filter(|_| self.detail != Detail::Nothing);
+        let held: Vec<_> = key.into_iter().flat_map(|key| copies(node.disk(), key, true)).cloned().collect();
         node.handle(now, input, &mut outbox);
         if node.membership().plan().rank() != rank {
             self.choice = None;
@@ -81,6 +84,9 @@ impl World {
                     if let Note::Minted { request, key, dot } = &note {
                         let write = self.causality.minted(*request, key, *dot);
                         draft.wrote(*request, *dot, write);
+                        self.written(*request, key, write, &held);
+                    } else if let Note::Collected { key, versions } = &note {
+                        self.collected(key, versions);
                     }
                     if let (Note::Coordinates { request, key, .. }, Some(log)) = (&note, &mut draft.log) {
                         let disk = self.hosts[id.index()].disk();

@@ -47,6 +47,7 @@ impl World {
             network: self.network.clone(),
             loads: self.queue.iter().filter(|due| matches!(due, Due::Load(_))).count(),
             links: self.links.clone(),
+            lost_writes: self.lost_writes.found.clone(),
         }
     }
 

@@ -42,7 +42,36 @@ fn quorum(r: u32, w: u32, read_repair: ReadRepair) -> Story {
 fn overlapping_quorums_owe_fresh_reads_and_no_more() {
     assert_eq!(owed(&quorum(2, 2, ReadRepair::Async)), FRESH);
     assert_eq!(owed(&quorum(1, 3, ReadRepair::Off)), FRESH);
-    assert_eq!(owed(&quorum(1, 2, ReadRepair::Blocking)), ALWAYS);
+    assert_eq!(owed(&quorum(1, 2, ReadRepair::Async)), ALWAYS);
+}
+
+#[test]
+fn monotonic_reads_do_not_depend_on_w() {
+    let monotonic = [&["monotonic-reads"], &ALWAYS[..]].concat();
+    assert_eq!(owed(&quorum(1, 2, ReadRepair::Blocking)), monotonic);
+    assert!(owed(&quorum(3, 1, ReadRepair::Off)).contains(&"monotonic-reads"));
+}
+
+#[test]
+fn last_write_wins_guarantees_reads_while_timestamps_follow_the_order_of_writes() {
+    let story = |second_begins| {
+        let mut story = Story::new();
+        let versions = Versions::LastWriteWins;
+        story.config(Config { versions, r: 2, w: 2, read_repair: ReadRepair::Blocking, ..Config::bare() });
+        story.put("w1", "alice", "A", "milk").at(2, 4).ok();
+        story.put("w2", "bob", "B", "eggs").at(second_begins, 6).ok();
+        story
+    };
+    let (reads, always) =
+        (&["fresh-reads", "read-your-writes", "monotonic-reads", "linearizable"], &ALWAYS[2..4]);
+    assert_eq!(owed(&story(5)), [reads, &["no-lost-writes"][..], always, &["no-resurrection"]].concat());
+    assert_eq!(owed(&story(3)), [reads, always, &["no-resurrection"]].concat(), "concurrent writes");
+    assert_eq!(owed(&story(2)), always, "equal timestamps");
+    for (node, expected) in [("B", 2), ("C", 8)] {
+        let mut skewed = story(5);
+        skewed.act(1, Act::Skew { node: skewed.node(node), by: -9 });
+        assert_eq!(owed(&skewed).len(), expected, "a wrong clock at {node}");
+    }
 }
 
 #[test]
@@ -171,18 +200,11 @@ fn versions_that_err_void_what_they_err_in() {
         owed(&story)
     };
     let default = Config::bare;
-    assert_eq!(
-        owes(Config { versions: Versions::Plain, ..default() }),
-        ["unique-dots", "hint-conservation", "no-resurrection"]
-    );
-    assert_eq!(
-        owes(Config { versions: Versions::LastWriteWins, ..default() }),
-        ["unique-dots", "hint-conservation", "no-resurrection"]
-    );
+    assert_eq!(owes(Config { versions: Versions::Plain, ..default() }), ["unique-dots", "hint-conservation"]);
     let reads = ["fresh-reads", "read-your-writes", "monotonic-reads", "linearizable"];
     assert_eq!(
         owes(Config { clock_limit: 3, ..default() }),
-        [&reads[..3], &["unique-dots", "hint-conservation", "no-resurrection"]].concat()
+        [&reads[..3], &["unique-dots", "hint-conservation"]].concat()
     );
     assert_eq!(
         owes(Config { counters: Counters::PerKey, ..default() }),
@@ -207,6 +229,6 @@ fn ranges_that_may_move_without_their_writes_void_what_depends_on_them_once_they
 fn a_limit_that_was_ever_set_voids_causality() {
     let mut story = quorum(1, 1, ReadRepair::Async);
     story.set(3, ConfigChange { clock_limit: Some(2), ..ConfigChange::default() });
-    assert_eq!(owed(&story), ["unique-dots", "hint-conservation", "no-resurrection"]);
+    assert_eq!(owed(&story), ["unique-dots", "hint-conservation"]);
     assert!(story.judged_at(Claim::CausalSiblings, 2).owed);
 }

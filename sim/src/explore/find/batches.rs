@@ -87,7 +87,8 @@ impl Search {
         for batch in done.into_iter().take_while(|batch| batch.number < end) {
             runs += batch.runs;
             if let Some(hit) = batch.hit {
-                hits.insert(hits.partition_point(|known| known.rank() <= hit.rank()), hit);
+                let timeout = self.setup.config.timeout;
+                hits.insert(hits.partition_point(|known| known.rank(timeout) <= hit.rank(timeout)), hit);
             }
         }
         (runs, hits)

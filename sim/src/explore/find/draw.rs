@@ -31,6 +31,10 @@ pub(super) fn put() -> OperationKind {
     OperationKind::Put { value: Value::new(""), context: Carried::Session }
 }
 
+pub(super) const fn slow_link(from: NodeId, to: NodeId, delay: Span) -> Act {
+    Act::Link(LinkChange { from, to, delay: Some(Delay::Fixed(delay)), loss: None, cut: None })
+}
+
 impl Draw<'_> {
     /// Writes and then reads, without any fault, of the kinds that the property speaks of.
     pub(super) fn requests(&mut self) -> Vec<Move> {
@@ -111,6 +115,9 @@ impl Draw<'_> {
             }
             return plan;
         };
+        if let Some(plan) = self.delay_a_write(&plan, ops) {
+            return plan;
+        }
         // The milder classes have been searched by themselves.
         let newest = self.goal.faults.last().copied().filter(|_| self.one_in(2));
         let fault = newest.unwrap_or_else(|| self.pick(self.goal.faults));
@@ -130,6 +137,13 @@ impl Draw<'_> {
         let later = &requests[number + 1..];
         let afterwards =
             fault == Fault::Disk || matches!(fault, Fault::Crash | Fault::Partition) && self.one_in(2);
+        // After the last request, only a write leaves anything for a fault to destroy.
+        if afterwards && later.is_empty() && op.kind.is_write() {
+            let recovers = self.one_in(2);
+            let steps = begin.into_iter().chain(end.into_iter().filter(|_| recovers));
+            plan.extend(steps.map(|act| Move::new(Wait::Answer, act)));
+            return plan;
+        }
         let from = if afterwards && !later.is_empty() { at + 1 } else { at };
         if fault == Fault::Timing && !later.is_empty() && !self.one_in(4) {
             // Only the messages that the request sends at once are affected.
@@ -194,10 +208,10 @@ impl Draw<'_> {
             let slow = |factor| vec![Act::Slow { node, factor }];
             return (slow(factor.clamp(2, crate::scenario::MAX_FACTOR)), slow(1));
         }
-        let (delay, back) = (Some(Delay::Fixed(Span::from_micros(micros))), self.one_in(4));
+        let back = self.one_in(4);
         let link = |node: &NodeId| {
             let (from, to) = if back { (*node, coordinator) } else { (coordinator, *node) };
-            Act::Link(LinkChange { from, to, delay, loss: None, cut: None })
+            slow_link(from, to, Span::from_micros(micros))
         };
         (nodes.iter().filter(|node| **node != coordinator).map(link).collect(), vec![Act::Heal])
     }
@@ -262,11 +276,11 @@ impl Draw<'_> {
         self.rng.below(odds) == 0
     }
 
-    fn below(&mut self, bound: usize) -> usize {
+    pub(super) fn below(&mut self, bound: usize) -> usize {
         usize::try_from(self.rng.below(bound as u64)).unwrap_or(0)
     }
 
-    fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
+    pub(super) fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
         choices[self.below(choices.len())]
     }
 }

@@ -1,6 +1,7 @@
 //! The classes of faults that a search may inject.
 
-use crate::act::Act;
+use crate::act::{Act, LinkChange};
+use ringside_core::Span;
 
 /// A class of faults. The order is from mild to severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,8 +51,11 @@ impl Fault {
 
     /// The class of a step that the search has drawn. Requests and recoveries have none.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the search draws no other faults")]
-    pub(super) const fn of(act: &Act) -> Option<Self> {
+    pub(super) fn of(act: &Act, timeout: Span) -> Option<Self> {
         match act {
+            Act::Link(LinkChange { delay: Some(delay), .. }) if delay.median() > timeout => {
+                Some(Self::Partition)
+            }
             Act::Link(_) | Act::Slow { .. } => Some(Self::Timing),
             Act::Drop { .. } => Some(Self::Loss),
             Act::Partition(_) => Some(Self::Partition),

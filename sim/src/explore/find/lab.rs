@@ -91,8 +91,10 @@ impl Lab {
         // Slowdowns multiply, so their effect is known only now.
         let cut_off = world.longest_delay() > self.waits.timeout
             && plan.iter().any(|step| matches!(step.act, Act::Slow { .. }));
+        // A request may also fail if the search has slowed nothing down.
+        let is_slowed = plan.iter().any(|step| matches!(step.act, Act::Slow { .. } | Act::Link(_)));
         let counts = events < MOST_EVENTS
-            && (goal.loses_messages(&self.setup) || trace.ops.iter().all(succeeded))
+            && (goal.loses_messages(&self.setup) || !is_slowed || trace.ops.iter().all(succeeded))
             && (goal.faults.contains(&Fault::Partition) || !cut_off);
         Trial { world, trace, events, counts, stale: stale.unwrap_or_default() }
     }

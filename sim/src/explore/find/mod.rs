@@ -11,6 +11,10 @@
 //! ```
 
 mod batches;
+mod changes;
+mod cost;
+mod delays;
+mod difference;
 mod draw;
 mod faults;
 mod lab;
@@ -33,7 +37,7 @@ use crate::setup::Setup;
 use crate::trace::Op;
 use crate::world::Detail;
 use lab::Lab;
-use plan::{Move, Wait, Waits};
+use plan::{Move, Waits};
 
 /// The most steps of a counterexample.
 const MOST_STEPS: usize = 8;
@@ -73,6 +77,8 @@ pub struct Counterexample {
     pub story: Vec<String>,
     /// The checker's explanation.
     pub why: String,
+    /// If the settings resemble a preset, and the violation comes from a rule that its store does not share: sentences that say so.
+    pub difference: Option<String>,
     plan: Vec<Move>,
     ops: Vec<Op>,
 }
@@ -162,25 +168,22 @@ impl Search {
         Self { jobs, ..self }
     }
 
-    /// Why the property is guaranteed under all allowed faults, as a clause.
+    /// Why the property is guaranteed under all allowed faults, and what that assumes, as a clause.
     ///
     /// # Errors
     /// Why it is not.
     pub fn guarantee(&self, property: Claim) -> Result<String, String> {
-        rules::guarantee(&Lab::new(self.setup.clone()), &self.goal(property, &self.faults))
+        rules::ruling(&Lab::new(self.setup.clone()), &self.goal(property, &self.faults)).guarantee
     }
 
     /// What the search leaves out that matters to this property, as a sentence.
     #[must_use]
     pub fn blind_spot(&self, property: Claim) -> Option<String> {
         if property == Claim::RingAgreement {
-            return Some("The search makes no membership changes.".to_owned());
+            return Some(rules::NO_CHANGES.to_owned());
         }
-        Waits::of(&self.setup).out_of_reach(if property == Claim::NoLostWrites {
-            Wait::HintWindow
-        } else {
-            Wait::Grace
-        })
+        let lab = Lab::new(self.setup.clone());
+        rules::blind_spot(&lab, &self.goal(property, &self.faults))
     }
 
     /// Searches for a violation, also where the property is guaranteed. It begins with the mildest class and adds the others
@@ -202,10 +205,19 @@ impl Search {
         let (runs, hits) = self.hits(self.goal(property, &self.faults[..=column]), progress);
         let confirmed = |plan: Vec<Move>| {
             let told = story::tell(&self.setup, &plan, Waits::of(&self.setup).steps(&plan), property);
-            let story::Told { scenario, ops, judgement, story } =
+            let story::Told { scenario, ops, judgement, story, difference } =
                 told.filter(|told| told.judgement.verdict == Verdict::Broken)?;
             let fault = self.faults[self.mildest(property, &plan, column)];
-            Some(Counterexample { property, fault, scenario, story, why: judgement.why, plan, ops })
+            Some(Counterexample {
+                property,
+                fault,
+                scenario,
+                story,
+                why: judgement.why,
+                difference,
+                plan,
+                ops,
+            })
         };
         // With the real periods, the last read may miss the damage that it showed with the short ones.
         let mut counterexample = None;
@@ -220,7 +232,7 @@ impl Search {
 
     /// The first column that allows a plan. Shrinking may have removed the fault that led to it.
     fn mildest(&self, property: Claim, plan: &[Move], column: usize) -> usize {
-        let worst = plan.iter().filter_map(|step| Fault::of(&step.act)).max();
+        let worst = plan.iter().filter_map(|step| Fault::of(&step.act, self.setup.config.timeout)).max();
         let allows = |column: &usize| {
             let goal = self.goal(property, &self.faults[..=*column]);
             worst <= Some(self.faults[*column])

@@ -1,6 +1,7 @@
 //! A candidate run: requests and faults in order. Its waits are symbolic, and get their lengths from a configuration.
 
 use crate::act::{Act, Operation, OperationKind};
+use crate::delay::Delay;
 use crate::rng::Rng;
 use crate::scenario::{Step, When};
 use crate::setup::Setup;
@@ -21,6 +22,8 @@ pub(super) enum Wait {
     /// Messages at the normal delay arrive.
     Delivery,
     Timeout,
+    /// A message arrives that was delayed beyond the timeout.
+    Late,
     /// Failure detectors notice a silent node.
     Detection,
     Grace,
@@ -51,6 +54,10 @@ pub(super) struct Waits {
     /// A delay that few messages exceed.
     pub(super) hop: Span,
     pub(super) timeout: Span,
+    /// Whether the network's own delays can make a put time out.
+    pub(super) puts_can_time_out: bool,
+    /// Whether they can keep a forwarded request in flight until its client has given up.
+    pub(super) forwards_can_be_late: bool,
     detection: Option<Span>,
     grace: Option<Span>,
     hint_window: Option<Span>,
@@ -85,7 +92,15 @@ impl Waits {
                 + rounds(config.anti_entropy) * 3);
         // Gossip messages grow with the cluster.
         let longest = day.as_micros() * Self::EVENTS / events_a_day.saturating_mul(nodes.div_ceil(8)).max(1);
+        let between = setup.between.filter(|_| setup.centres.len() > 1);
+        let slowest =
+            |leg: Delay| between.into_iter().chain([leg]).map(longest_draw).max().unwrap_or_default();
+        let (forward, round_trip) = (slowest(delays.other), slowest(delays.write) + slowest(delays.ack));
+        // A client waits twice as long as a coordinator.
+        let patience = config.timeout.times(2);
         Self {
+            puts_can_time_out: round_trip > config.timeout || forward + round_trip > patience,
+            forwards_can_be_late: forward > patience,
             hop: rounded(high.max().unwrap_or_default().max(Span::from_micros(1))),
             timeout: config.timeout,
             detection,
@@ -105,10 +120,16 @@ impl Waits {
             Wait::Concurrent | Wait::Answer => Some(Span::ZERO),
             Wait::Delivery => Some(self.hop.times(4)),
             Wait::Timeout => Some(self.timeout.times(2)),
+            Wait::Late => Some(self.late() + self.timeout),
             Wait::Detection => self.detection.filter(|span| *span <= self.longest),
             Wait::Grace => beyond(self.grace),
             Wait::HintWindow => beyond(self.hint_window),
         }
+    }
+
+    /// A delay during which a client gives up, the next request ends, and all replicas confirm a tombstone.
+    pub(super) fn late(&self) -> Span {
+        self.timeout.times(5)
     }
 
     /// A sentence about a period that the search cannot wait out.
@@ -169,6 +190,13 @@ impl Waits {
             Step { when: when.clone(), act, say: None }
         };
         plan.iter().map(step).collect()
+    }
+}
+
+fn longest_draw(delay: Delay) -> Span {
+    match delay {
+        Delay::Fixed(longest) | Delay::Uniform { high: longest, .. } => longest,
+        Delay::Exponential { .. } | Delay::Pareto { .. } | Delay::Preset(_) => Delay::LONGEST,
     }
 }
 

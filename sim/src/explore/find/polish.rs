@@ -1,10 +1,10 @@
 //! Turns a hit into a story: short, independent of lucky delays, and ending on the read that shows the damage.
 
-use super::draw::{CLIENTS, Draw, insert, request};
+use super::draw::{CLIENTS, Draw, insert, request, slow_link};
 use super::lab::{Trial, last_answer, succeeded};
 use super::plan::{Move, Wait};
 use super::{Fault, MOST_STEPS};
-use crate::act::{Act, LinkChange, OperationKind};
+use crate::act::{Act, OperationKind};
 use crate::check::{self, Cause, Claim};
 use crate::delay::Delay;
 use crate::setup::Setup;
@@ -38,8 +38,8 @@ pub(super) struct Hit {
 
 impl Hit {
     /// The better story has the lower rank.
-    pub(super) fn rank(&self) -> impl Ord + use<> {
-        let faults = || self.plan.iter().filter_map(|step| Fault::of(&step.act));
+    pub(super) fn rank(&self, timeout: Span) -> impl Ord + use<> {
+        let faults = || self.plan.iter().filter_map(|step| Fault::of(&step.act, timeout));
         let severity: usize = faults().map(|fault| fault as usize).sum();
         (
             self.flaws,
@@ -87,7 +87,7 @@ pub(super) fn polish(draw: &mut Draw<'_>, plan: Vec<Move>) -> Option<Hit> {
 fn without_races(draw: &Draw<'_>, plan: &[Move]) -> Vec<Move> {
     let (trace, mut plan) = (draw.lab.run(&draw.goal, plan, Detail::Data, 0).trace, plan.to_vec());
     let Some((last, end)) = trace.ops.last().and_then(|op| Some((op, op.end.as_ref()?))) else { return plan };
-    let delay = Some(Delay::Fixed(Span::from_micros(draw.lab.waits.timeout.as_micros() / 5 * 2)));
+    let delay = Span::from_micros(draw.lab.waits.timeout.as_micros() / 5 * 2);
     for message in trace.messages.iter().filter(|message| message.sent_at <= end.position) {
         let (from, to, kind) = (message.envelope.from, message.envelope.to, message.envelope.message.kind());
         let races = if end.replies.contains(&to) {
@@ -100,12 +100,7 @@ fn without_races(draw: &Draw<'_>, plan: &[Move]) -> Vec<Move> {
         if races && is_quick && message.fate.is_none_or(|fate| fate.position > last.start_at) {
             let number = trace.ops.partition_point(|op| op.start_at <= message.sent_at).saturating_sub(1);
             let at = (0..plan.len()).filter(|at| plan[*at].request().is_some()).nth(number).unwrap_or(0);
-            insert(
-                &mut plan,
-                at,
-                vec![Act::Link(LinkChange { from, to, delay, loss: None, cut: None })],
-                true,
-            );
+            insert(&mut plan, at, vec![slow_link(from, to, delay)], true);
         }
     }
     plan
@@ -188,14 +183,15 @@ fn cause(draw: &Draw<'_>, trial: &Trial) -> Option<Cause> {
 fn shows(draw: &Draw<'_>, plan: &[Move], trial: &Trial) -> bool {
     let reads = plan.last().and_then(Move::request).is_some_and(|request| !request.kind.is_write())
         && trial.trace.ops.last().is_some_and(succeeded);
+    let shows = |property| reads && check::last_get_shows(property, &draw.lab.setup, &trial.trace);
+    let values = last_answer(&trial.trace.ops).map_or(0, |values| values.len());
     match draw.goal.property {
-        Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable => reads,
-        Claim::NoLostWrites => reads && draw.lab.violates(trial, Claim::FreshReads),
-        Claim::NoResurrection => {
-            reads
-                && draw.lab.violates(trial, Claim::FreshReads)
-                && last_answer(&trial.trace.ops).is_some_and(|values| !values.is_empty())
+        property @ (Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads) => shows(property),
+        Claim::Linearizable => {
+            reads && values > 1 || shows(Claim::FreshReads) || shows(Claim::MonotonicReads)
         }
+        Claim::NoLostWrites => shows(Claim::FreshReads),
+        Claim::NoResurrection => shows(Claim::FreshReads) && values > 0,
         Claim::CausalSiblings => reads,
         Claim::UniqueDots | Claim::HintConservation | Claim::RingAgreement | Claim::Convergence => true,
     }

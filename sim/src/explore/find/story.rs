@@ -1,12 +1,12 @@
 //! Replays a hit in full, and narrates it.
 
-use super::plan::{KEY, Move, Wait};
+use super::plan::{KEY, Move, Wait, Waits};
 use crate::act::{Act, Matcher};
 use crate::check::{Claim, Judgement, words};
 use crate::recording::Recording;
 use crate::scenario::{Expectation, Expected, Scenario, Step};
 use crate::setup::Setup;
-use crate::trace::{Op, OpKind, OpOutcome};
+use crate::trace::{Op, OpKind, OpOutcome, What};
 use ringside_core::Kind;
 
 /// A replay is given up after this many events.
@@ -19,6 +19,7 @@ pub(super) struct Told {
     pub(super) judgement: Judgement,
     /// A sentence or two for each step, with its outcome.
     pub(super) story: Vec<String>,
+    pub(super) difference: Option<String>,
 }
 
 /// `steps` are those of `plan`. `None` if the run is too long.
@@ -30,13 +31,22 @@ pub(super) fn tell(setup: &Setup, plan: &[Move], steps: Vec<Step>, property: Cla
     }
     let judgement = recording.judge(recording.len()).into_iter().find(|found| found.claim == property)?;
     let (trace, mut story) = (recording.trace(), Vec::new());
-    for (step, planned) in scenario.steps.iter_mut().zip(plan) {
+    let waits = Waits::of(setup);
+    // The position of each step.
+    let began = |number: usize| {
+        let is_step =
+            |what: &What| matches!(what, What::Act { step: Some(step), .. } if *step as usize == number);
+        trace.acts().find(|(_, event)| is_step(&event.what)).map(|(position, _)| position)
+    };
+    for (number, (step, planned)) in scenario.steps.iter_mut().zip(plan).enumerate() {
         let op = crate::lesson::operation(&step.act).and_then(|request| trace.op_named(&request.id));
         let overlaps = op.is_some_and(|op| {
             trace.ops.iter().any(|other| other.start_at < op.start_at && other.end_by(op.start_at).is_none())
         });
         let clause = op.map_or_else(|| fault(setup, &step.act), |op| request(setup, op));
-        let said = format!("{}{clause}", opening(planned.wait, overlaps));
+        // A period that is switched off takes no time.
+        let wait = if waits.span(planned.wait).is_some() { planned.wait } else { Wait::Answer };
+        let said = format!("{}{clause}", opening(wait, overlaps));
         // A node's name keeps its case.
         let said = if setup.names.iter().any(|name| said.starts_with(&format!("{name} "))) {
             said
@@ -44,8 +54,12 @@ pub(super) fn tell(setup: &Setup, plan: &[Move], steps: Vec<Step>, property: Cla
             capital(&said)
         };
         story.push(match op {
-            Some(_) if planned.unawaited => format!("{said}, and waits."),
-            Some(op) => format!("{said}{}.", outcome(setup, op)),
+            Some(op)
+                if planned.unawaited && began(number + 1).is_some_and(|next| op.end_by(next).is_none()) =>
+            {
+                format!("{said}, and waits.")
+            }
+            Some(op) => format!("{said}{}.", outcome(&recording, op)),
             None => format!("{said}."),
         });
         // A request that ends at once has no later moment at which its outcome would be narrated.
@@ -61,7 +75,8 @@ pub(super) fn tell(setup: &Setup, plan: &[Move], steps: Vec<Step>, property: Cla
     scenario.about = story.join(" ");
     scenario.expectations =
         vec![Expectation { at: None, what: Expected::Claim { claim: property, verdict: judgement.verdict } }];
-    Some(Told { scenario, ops: trace.ops.clone(), judgement, story })
+    let difference = super::difference::behind(&recording, property);
+    Some(Told { scenario, ops: trace.ops.clone(), judgement, story, difference })
 }
 
 const fn headline(property: Claim) -> &'static str {
@@ -87,6 +102,7 @@ const fn opening(wait: Wait, overlaps: bool) -> &'static str {
         Wait::Answer => "",
         Wait::Delivery => "a moment later, ",
         Wait::Timeout => "after the timeout, ",
+        Wait::Late => "once the delayed message is due, ",
         Wait::Detection => "once failure detectors have had time to react, ",
         Wait::Grace => "after the grace period for tombstones, ",
         Wait::HintWindow => "after the hint window, ",
@@ -103,12 +119,12 @@ fn request(setup: &Setup, op: &Op) -> String {
     format!("{} {does} through {}{datacenter}", capital(&op.client), setup.name(op.via))
 }
 
-fn outcome(setup: &Setup, op: &Op) -> String {
+fn outcome(recording: &Recording, op: &Op) -> String {
     let Some(end) = &op.end else { return String::new() };
+    // The search changes no members, so the replicas are those of the start.
+    let (setup, replicas) = (recording.setup(), recording.snapshot(0).owners(&op.key));
     let name = |node: &_| {
-        let stands_in = op.hinted.iter().any(|(hint, _)| hint.holder == *node)
-            && op.coordinator.is_some_and(|(own, _)| own != *node);
-        format!("{}{}", if stands_in { "the fallback " } else { "" }, setup.name(*node))
+        format!("{}{}", if replicas.contains(node) { "" } else { "the fallback " }, setup.name(*node))
     };
     let (nodes, values) = (
         words::list(&end.replies.iter().map(name).collect::<Vec<_>>()),

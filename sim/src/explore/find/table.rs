@@ -1,7 +1,8 @@
 //! The table of all properties by fault class.
 
 use super::lab::Lab;
-use super::{Counterexample, Fault, Search, rules};
+use super::rules::{self, Ruling};
+use super::{Counterexample, Fault, Search};
 use crate::check::Claim;
 
 const ROWS: [Claim; Claim::ALL.len()] = [
@@ -38,21 +39,33 @@ pub struct Cell {
     pub fault: Fault,
     /// Why the property is guaranteed or why not, as a clause. This follows from rules, never from the search.
     pub guarantee: Result<String, String>,
+    /// What a guarantee rests on besides the settings, as clauses. The text of `guarantee` ends with them.
+    pub assumptions: Vec<String>,
+    /// Why it is not searched although it is not guaranteed, as a sentence.
+    pub unsearchable: Option<String>,
     /// How many runs were searched; `None` if it has not been searched.
     pub runs: Option<u64>,
+}
+
+impl Cell {
+    /// Whether a search can tell more than the rules do.
+    #[must_use]
+    pub const fn needs_search(&self) -> bool {
+        self.guarantee.is_err() && self.unsearchable.is_none()
+    }
 }
 
 impl Search {
     /// The rows of the table. The properties that a client can observe come first.
     pub const PROPERTIES: &[Claim] = &ROWS;
 
-    /// Searches every cell that is not guaranteed, column by column. `progress` gets the table before each of them.
+    /// Searches every cell that needs it, column by column. `progress` gets the table before each of them.
     pub fn table(&self, progress: &mut dyn FnMut(&[Row])) -> Vec<Row> {
         let mut rows = Vec::from(ROWS.map(|property| self.row(property)));
         for column in 0..self.faults.len() {
             // Monotonic reads and linearizability take the least to violate, so they give the first results.
             for at in (2..4).chain(0..2).chain(4..rows.len()) {
-                if rows[at].counterexample.is_none() && rows[at].cells[column].guarantee.is_err() {
+                if rows[at].counterexample.is_none() && rows[at].cells[column].needs_search() {
                     progress(&rows);
                     self.fill(&mut rows[at], column);
                 }
@@ -65,10 +78,10 @@ impl Search {
     #[must_use]
     pub fn row(&self, property: Claim) -> Row {
         let lab = Lab::new(self.setup.clone());
-        let cell = |(column, fault): (usize, &Fault)| Cell {
-            fault: *fault,
-            guarantee: rules::guarantee(&lab, &self.goal(property, &self.faults[..=column])),
-            runs: None,
+        let cell = |(column, fault): (usize, &Fault)| {
+            let Ruling { guarantee, assumptions, unsearchable } =
+                rules::ruling(&lab, &self.goal(property, &self.faults[..=column]));
+            Cell { fault: *fault, guarantee, assumptions, unsearchable, runs: None }
         };
         Row { property, cells: self.faults.iter().enumerate().map(cell).collect(), counterexample: None }
     }

@@ -2,6 +2,7 @@
 
 use super::table::first_violated;
 use super::{Watched, count, list, property, word};
+use ringside_report::find::effect;
 use ringside_sim::Claim;
 use ringside_sim::explore::find::Fault;
 use serde_json::Value as Json;
@@ -19,10 +20,16 @@ pub(super) fn card(row: &Json, column: usize, watch: &Callback<Watched>) -> Html
         "counterexample" => counterexample(&row["counterexample"], first_violated(row).unwrap_or(0), watch),
         "guaranteed" => plain(
             "Guaranteed".to_owned(),
-            format!("This follows from the settings, not from a search: {why}."),
+            format!(
+                "This follows from the settings, not from a search: {why}. Members and settings stay as they are."
+            ),
         ),
         "none-found" => plain(
             format!("No violation found in {runs} runs"),
+            format!("It is not guaranteed: {why}. {}", word(&row["not_searched"])),
+        ),
+        "not-searched" => plain(
+            "Not searched".to_owned(),
             format!("It is not guaranteed: {why}. {}", word(&row["not_searched"])),
         ),
         _ => plain("Not searched yet".to_owned(), format!("It is not guaranteed: {why}.")),
@@ -42,19 +49,15 @@ fn counterexample(found: &Json, column: usize, watch: &Callback<Watched>) -> Htm
         watch.reform(move |_: MouseEvent| Watched { link: link.clone(), remedy: remedy.clone(), compares })
     };
     let class = Fault::ALL[column].title().to_lowercase();
-    let effect = match remedy["guaranteed"].as_bool() {
-        _ if found.get("remedy").is_none() => "The search for a remedy comes last.".to_owned(),
-        None => "No single change of settings prevents this.".to_owned(),
-        Some(true) => format!("That makes it guaranteed for faults at least up to “{class}”."),
-        Some(false) => format!(
-            "With that, no violation was found in {} runs with faults up to “{class}”; worse ones were not tried.",
-            count(&remedy["runs"])
-        ),
+    let effect = match found.get("remedy") {
+        Some(remedy) => effect(remedy, &format!("with faults up to “{class}”")),
+        None => "The search for a remedy comes last.".to_owned(),
     };
     html! {
         <>
             <h3>{ word(&found["title"]) }</h3>
             <p>{ list(&found["story"]).iter().map(word).collect::<Vec<_>>().join(" ") }</p>
+            if let Some(difference) = found["difference"].as_str() { <p class="explanation">{ difference }</p> }
             <div class="remedy">
                 <button type="button" class="primary" onclick={plays(false)}>{ "Watch it" }</button>
                 if !remedy.is_null() {

@@ -174,8 +174,11 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
     }
     let rows = list(&table["properties"]);
     let chosen = chosen.or_else(|| table::mildest_violation(rows));
-    let cells =
-        || rows.iter().flat_map(|row| list(&row["cells"])).filter(|cell| cell["result"] != "guaranteed");
+    let cells = || {
+        rows.iter()
+            .flat_map(|row| list(&row["cells"]))
+            .filter(|cell| cell["result"] != "guaranteed" && cell["result"] != "not-searched")
+    };
     let settled = cells().filter(|cell| cell["result"] != "pending").count();
     html! {
         <>

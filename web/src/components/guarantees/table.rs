@@ -3,6 +3,7 @@
 use super::card::meaning;
 use super::{list, property, word};
 use crate::search::OBSERVABLE;
+use ringside_report::find::{assumptions, footnotes};
 use ringside_sim::explore::find::Fault;
 use serde_json::Value as Json;
 use std::ops::RangeInclusive;
@@ -13,6 +14,7 @@ use yew::prelude::*;
 enum Status {
     Violated,
     Pending,
+    NotSearched,
     NoneFound,
     Guaranteed,
 }
@@ -22,6 +24,7 @@ impl Status {
         match word(&cell["result"]) {
             "guaranteed" => Self::Guaranteed,
             "counterexample" => Self::Violated,
+            "not-searched" => Self::NotSearched,
             "none-found" => Self::NoneFound,
             _ => Self::Pending,
         }
@@ -32,6 +35,7 @@ impl Status {
         match self {
             Self::Violated => ("violated", "✕", "violated"),
             Self::Pending => ("pending", "…", "not searched yet"),
+            Self::NotSearched => ("unproved", "?", "not searched"),
             Self::NoneFound => ("unproved", "?", "no violation found"),
             Self::Guaranteed => ("proved", "✓", "guaranteed"),
         }
@@ -60,13 +64,15 @@ pub(super) fn table(
     fold: Callback<MouseEvent>,
 ) -> Html {
     let head = |fault: &Fault| html! { <th scope="col">{ fault.title() }</th> };
+    let shown = &rows[..if unfolded { rows.len() } else { OBSERVABLE.min(rows.len()) }];
+    let assumed = assumptions(shown);
     let line = |(at, row): (usize, &Json)| {
         let chosen = chosen.filter(|(row, _)| *row == at).map(|(_, column)| column);
         let choose = choose.reform(move |column| (at, column));
         html! {
             <tr>
                 <th scope="row" title={meaning(row)}>{ property(row) }</th>
-                { for spans(row).into_iter().map(|(status, columns)| cell(row, status, columns, chosen, &choose)) }
+                { for spans(row).into_iter().map(|(status, columns)| cell(row, (status, columns), &assumed, chosen, &choose)) }
             </tr>
         }
     };
@@ -76,19 +82,27 @@ pub(super) fn table(
         let with = if status == Status::NoneFound { "with " } else { "" };
         html! { <>{ " " }<span {class}><span aria-hidden="true">{ sign }{ " " }</span>{ format!("{rows} {with}{words}") }</span></> }
     };
+    let note = |(number, assumption): (u32, &&str)| {
+        html! { <li><sup>{ number }</sup>{ format!(" Assumes that {assumption}.") }</li> }
+    };
     html! {
-        <table aria-label="Properties by fault class">
-            <thead><tr><th scope="col">{ "What clients see" }</th>{ for Fault::ALL.iter().map(head) }</tr></thead>
-            <tbody>{ for rows.iter().enumerate().take(OBSERVABLE).map(line) }</tbody>
-            <tbody>
-                <tr><td colspan={(Fault::ALL.len() + 1).to_string()}>
-                    <button type="button" class="internal" aria-expanded={unfolded.to_string()} onclick={fold}>
-                        <b>{ format!("{} internal properties", internal.len()) }</b>{ for tally(internal).into_iter().map(count) }
-                    </button>
-                </td></tr>
-                if unfolded { { for rows.iter().enumerate().skip(OBSERVABLE).map(line) } }
-            </tbody>
-        </table>
+        <>
+            <table aria-label="Properties by fault class">
+                <thead><tr><th scope="col">{ "What clients see" }</th>{ for Fault::ALL.iter().map(head) }</tr></thead>
+                <tbody>{ for rows.iter().enumerate().take(OBSERVABLE).map(line) }</tbody>
+                <tbody>
+                    <tr><td colspan={(Fault::ALL.len() + 1).to_string()}>
+                        <button type="button" class="internal" aria-expanded={unfolded.to_string()} onclick={fold}>
+                            <b>{ format!("{} internal properties", internal.len()) }</b>{ for tally(internal).into_iter().map(count) }
+                        </button>
+                    </td></tr>
+                    if unfolded { { for rows.iter().enumerate().skip(OBSERVABLE).map(line) } }
+                </tbody>
+            </table>
+            if !assumed.is_empty() {
+                <ol class="assumptions quiet" aria-label="Assumptions">{ for (1..).zip(&assumed).map(note) }</ol>
+            }
+        </>
     }
 }
 
@@ -122,8 +136,8 @@ fn faults(columns: &RangeInclusive<usize>) -> String {
 
 fn cell(
     row: &Json,
-    status: Status,
-    columns: RangeInclusive<usize>,
+    (status, columns): (Status, RangeInclusive<usize>),
+    assumed: &[&str],
     chosen: Option<usize>,
     choose: &Callback<usize>,
 ) -> Html {
@@ -131,18 +145,28 @@ fn cell(
     let (first, last) = (*columns.start(), *columns.end());
     let faults = match status {
         Status::Pending => String::new(),
-        Status::Guaranteed | Status::NoneFound if columns == (0..=Fault::ALL.len() - 1) => {
+        Status::Guaranteed | Status::NoneFound | Status::NotSearched
+            if columns == (0..=Fault::ALL.len() - 1) =>
+        {
             " with any of these faults".to_owned()
         }
-        Status::Guaranteed | Status::NoneFound | Status::Violated => format!(" {}", faults(&columns)),
+        Status::Guaranteed | Status::NoneFound | Status::NotSearched | Status::Violated => {
+            format!(" {}", faults(&columns))
+        }
     };
     // The strongest statement: a violation with the mildest faults, anything else with the worst.
     let onclick = choose.reform(move |_| if status == Status::Violated { first } else { last });
+    let cells = &list(&row["cells"])[columns.clone()];
+    let notes = footnotes(cells, assumed);
+    // The strongest cell has the most assumptions.
+    let description =
+        list(&row["cells"][last]["assumptions"]).iter().map(word).collect::<Vec<_>>().join("; ");
+    let description = (!notes.is_empty()).then(|| format!("Assumes that {description}."));
     let pressed = chosen.is_some_and(|column| columns.contains(&column));
     html! {
         <td key={first} colspan={(last + 1 - first).to_string()}>
-            <button type="button" {class} aria-label={format!("{}: {words}{faults}", property(row))} aria-pressed={pressed.to_string()} {onclick}>
-                <span aria-hidden="true">{ sign }{ " " }</span><b>{ words }</b><span class="faults">{ faults }</span>
+            <button type="button" {class} aria-label={format!("{}: {words}{faults}", property(row))} title={description} aria-pressed={pressed.to_string()} {onclick}>
+                <span aria-hidden="true">{ sign }{ " " }</span><b>{ words }</b>if !notes.is_empty() { <sup>{ notes }</sup> }<span class="faults">{ faults }</span>
             </button>
         </td>
     }

@@ -1,0 +1,136 @@
+//! Records acknowledged writes that no disk held when their key was written again.
+//!
+//! A later write supersedes a lost one, so the final state does not show such a loss. The world therefore looks at the
+//! disks just before each write. Usually the coordinator's own disk settles it.
+
+use super::{Detail, World};
+use crate::act::Operation;
+use crate::causality::WriteId;
+use crate::growing::{Growing, Table};
+use crate::snapshot::{NodeState, is_evicted};
+use crate::trace::OpOutcome;
+use ringside_core::version::Rules;
+use ringside_core::{Disk, Input, Key, Message, NodeId, RequestId, Siblings, Versions};
+
+/// An acknowledged write of which no disk had a copy, or a write that supersedes it.
+#[derive(Clone, Debug)]
+pub(crate) struct LostWrite {
+    pub(crate) request: RequestId,
+    /// A position at which that was so.
+    pub(crate) position: u64,
+    /// What all disks held of its key then, merged.
+    pub(crate) remains: Siblings,
+}
+
+/// A write that is pending or acknowledged, and that no acknowledged write supersedes.
+#[derive(Clone, Copy, Debug)]
+struct Latest {
+    request: RequestId,
+    write: WriteId,
+    /// Once it is acknowledged: the first request that began afterwards.
+    before: Option<RequestId>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct LostWrites {
+    latest: Table<Key, Vec<Latest>>,
+    pub(super) found: Growing<LostWrite>,
+}
+
+impl LostWrites {
+    fn of(&mut self, key: &Key) -> &mut Vec<Latest> {
+        self.latest.entry_with(key.clone(), Vec::new)
+    }
+}
+
+/// The key, if this input may make a node write it.
+pub(super) fn key_to_write(input: &Input) -> Option<&Key> {
+    let request = match input {
+        Input::Asked(request) => request,
+        Input::Delivered(envelope) if let Message::Forward { request } = &envelope.message => request,
+        Input::Delivered(_) | Input::Woke | Input::Configured(_) | Input::Repair | Input::Admin(_) => {
+            return None;
+        }
+    };
+    request.ask.is_write().then_some(&request.key)
+}
+
+/// The versions of a key on a disk: its hints and, if `data`, its store.
+pub(super) fn copies<'d>(disk: &'d Disk, key: &'d Key, data: bool) -> impl Iterator<Item = &'d Siblings> {
+    let hints = disk.hints.of_key(key).map(|(_, hint)| &hint.versions);
+    disk.keys.get(key).filter(|_| data).into_iter().chain(hints)
+}
+
+impl World {
+    /// A node has made a write. `held` is what its disk had of the key before.
+    pub(super) fn written(&mut self, request: RequestId, key: &Key, write: WriteId, held: &[Siblings]) {
+        let mut latest = std::mem::take(self.lost_writes.of(key));
+        let mut here: Vec<RequestId> =
+            held.iter().flat_map(Siblings::versions).map(|it| it.request).collect();
+        here.sort_unstable();
+        let mut lost = Vec::new();
+        latest.retain(|earlier| {
+            if earlier.before.is_none() || here.binary_search(&earlier.request).is_ok() {
+                return true;
+            }
+            let all = || held.iter().chain(self.copies_elsewhere(key, write.actor.node));
+            let keeps = |later| later == earlier.request || self.supersedes(later, earlier);
+            if all().flat_map(Siblings::versions).any(|version| keeps(version.request)) {
+                return true;
+            }
+            let mut remains = Siblings::new();
+            all().for_each(|versions| Rules::of(&self.config).merge(&mut remains, versions));
+            lost.push(LostWrite { request: earlier.request, position: self.position, remains });
+            false
+        });
+        lost.into_iter().for_each(|lost| self.lost_writes.found.push(lost));
+        if self.clients.waits_for(request) && latest.iter().all(|known| known.request != request) {
+            latest.push(Latest { request, write, before: None });
+        }
+        *self.lost_writes.of(key) = latest;
+    }
+
+    /// A client has stopped waiting.
+    pub(super) fn request_ended(&mut self, request: RequestId, operation: &Operation, outcome: OpOutcome) {
+        if !operation.kind.is_write() || self.detail == Detail::Nothing {
+            return;
+        }
+        let (key, acknowledged) = (&operation.key, outcome == OpOutcome::Ok);
+        let mut latest = std::mem::take(self.lost_writes.of(key));
+        latest.retain_mut(|write| {
+            if write.request == request {
+                write.before = Some(RequestId(self.requests));
+                return acknowledged;
+            }
+            !(acknowledged && self.supersedes(request, write))
+        });
+        *self.lost_writes.of(key) = latest;
+    }
+
+    /// A node has collected these tombstones, so they and what they superseded are gone on purpose.
+    pub(super) fn collected(&mut self, key: &Key, tombstones: &Siblings) {
+        let mut latest = std::mem::take(self.lost_writes.of(key));
+        for delete in tombstones.versions().iter().map(|version| version.request) {
+            latest.retain(|write| write.request != delete && !self.supersedes(delete, write));
+        }
+        *self.lost_writes.of(key) = latest;
+    }
+
+    fn supersedes(&self, later: RequestId, earlier: &Latest) -> bool {
+        let by_time = self.config.versions == Versions::LastWriteWins;
+        self.causality.saw(later, earlier.write)
+            || by_time && earlier.before.is_some_and(|first| first <= later)
+    }
+
+    /// The versions of a key on all other disks that the cluster has not given up, as `no-lost-writes` counts them.
+    fn copies_elsewhere<'w>(&'w self, key: &'w Key, here: NodeId) -> impl Iterator<Item = &'w Siblings> {
+        let plan = self.plan();
+        let hosts = self.scenario.setup.nodes().zip(&self.hosts).filter(move |(id, host)| {
+            let has_any = copies(host.disk(), key, true).next().is_some();
+            *id != here && has_any && (host.node.is_some() || !is_evicted(plan, *id))
+        });
+        hosts.flat_map(move |(id, host)| {
+            copies(host.disk(), key, host.state(id, plan) != NodeState::Left || host.disk().owed.has(key))
+        })
+    }
+}
