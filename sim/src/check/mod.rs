@@ -15,7 +15,7 @@ mod linearizable;
 mod monotonic_reads;
 mod no_lost_writes;
 mod no_resurrection;
-mod noted;
+pub(crate) mod noted;
 mod owed;
 mod reached;
 mod read_your_writes;

@@ -5,7 +5,7 @@ use ringside_core::{NodeId, Note};
 
 /// The notes in the events after `since` and up to `until`, each with the position after its event and the node that
 /// made it.
-pub(super) fn noted(trace: &Trace, since: u64, until: u64) -> impl Iterator<Item = (u64, NodeId, &Note)> {
+pub(crate) fn noted(trace: &Trace, since: u64, until: u64) -> impl Iterator<Item = (u64, NodeId, &Note)> {
     let at = |position: u64| usize::try_from(position).unwrap_or(usize::MAX).min(trace.events.len());
     let events = (since + 1..).zip(&trace.events[at(since)..at(until).max(at(since))]);
     events.flat_map(move |(position, event)| {
