@@ -1,4 +1,4 @@
-//! An operator's own cluster: pasting `nodetool status`, presets, and differences from Cassandra.
+//! An operator's own cluster: pasting `nodetool status`, presets, and differences from Cassandra and Riak.
 
 use super::files::give;
 use super::visit::Visit;
@@ -80,5 +80,20 @@ fn a_difference_from_cassandra_is_shown_once_it_took_effect() {
     page.get("list", "Differences from Cassandra").wait_text("repairs only the replicas that it read");
     page.button("To start").click();
     page.button("Differs from Cassandra").wait_gone();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_difference_from_riak_is_shown_under_its_name() {
+    let visit = Visit::to("#s=sandbox");
+    let page = &visit.page;
+    let file = "ringside = 1\ntitle = 'Alone'\ncluster = { preset = 'riak', nodes = 1 }\n\
+                step = [{ at = '1ms', get = { key = 'k' } }]";
+    give(&visit, "alone.toml", file.as_bytes());
+    page.combobox("Scenario").wait_chosen("Alone");
+    visit.to_end();
+    page.button("Differs from Riak").click();
+    page.get("list", "Differences from Riak").wait_text("Riak counts vnodes");
     page.assert_no_errors();
 }

@@ -10,7 +10,7 @@ pub mod refusal;
 mod unreached;
 pub mod waits;
 
-pub use differences::differences;
+pub use differences::{compared_store, differences};
 pub use unreached::not_begun;
 
 use crate::recording::Recording;
@@ -30,7 +30,7 @@ pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     [obstacles(recording, snapshot), differences(recording, snapshot)].concat()
 }
 
-/// The warnings about what keeps the run from going as written: all but the [`differences`] from Cassandra.
+/// The warnings about what keeps the run from going as written: all but the [`differences`] from other stores.
 #[must_use]
 pub fn obstacles(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     KINDS.iter().flat_map(|kind| kind(recording, snapshot)).collect()

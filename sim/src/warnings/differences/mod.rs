@@ -1,30 +1,41 @@
-//! Warnings about rules in which Cassandra differs, once such a rule has taken effect. `docs/comparison.md` lists them.
+//! Warnings about rules in which Cassandra or Riak differs, once such a rule has taken effect. `docs/comparison.md` lists them.
 
 mod hint_window;
+mod ranges;
 mod requests;
 #[cfg(test)]
 mod tests;
+mod timestamps;
 
 use crate::act::Act;
 use crate::recording::Recording;
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::What;
-use requests::{RULES, Request};
+use requests::{CASSANDRA_RULES, RIAK_RULES, Request};
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Level, Quorum, Versions};
 
-/// One sentence or two for each rule that Cassandra does not share and that has affected the run up to the snapshot.
+/// The name of the store that [`differences`] compares a run with: Riak for a ring of fixed partitions, else Cassandra.
+#[must_use]
+pub const fn compared_store(setup: &Setup) -> &'static str {
+    if suggests_riak(setup) { "Riak" } else { "Cassandra" }
+}
+
+/// One sentence or two for each rule that the [`compared_store`] does not share and that has affected the run up to the
+/// snapshot.
 ///
-/// Only requests that suggest Cassandra are examined: those at a named level, with datacenters, or with strict quorums and
-/// last-write-wins. Lessons and rings of fixed partitions, as Riak has them, get no such warnings.
+/// A setup does not record its preset. So for Cassandra, only runs with requests that suggest it are examined: those at a
+/// named level, with datacenters, or with strict quorums and last-write-wins. Lessons get no such warnings.
 #[must_use]
 pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let (setup, trace) = (recording.setup(), recording.trace());
-    if recording.scenario().lesson.is_some() || matches!(setup.placement, Placement::Partitions(_)) {
+    if recording.scenario().lesson.is_some() {
         return Vec::new();
     }
-    let mut found: [Option<String>; RULES.len()] = Default::default();
+    let is_riak = suggests_riak(setup);
+    let rules = if is_riak { RIAK_RULES } else { CASSANDRA_RULES };
+    let mut found = vec![None; rules.len()];
     let (mut config, mut acts, mut examined) = (setup.config.clone(), trace.acts().peekable(), false);
     for op in trace.ops.iter().take_while(|op| op.start_at <= snapshot.position) {
         while let Some((_, event)) = acts.next_if(|(position, _)| *position <= op.start_at) {
@@ -33,24 +44,27 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
             }
         }
         let level = op.level.unwrap_or(if op.kind.is_write() { config.writes() } else { config.reads() });
-        let Some(end) = op.end_by(snapshot.position).filter(|_| suggests_cassandra(setup, &config, level))
+        let Some(end) =
+            op.end_by(snapshot.position).filter(|_| is_riak || suggests_cassandra(setup, &config, level))
         else {
             continue;
         };
         let request = Request { recording, position: snapshot.position, config: &config, op, end, level };
-        for (warning, rule) in found.iter_mut().zip(RULES).filter(|(warning, _)| warning.is_none()) {
+        for (warning, rule) in found.iter_mut().zip(rules).filter(|(warning, _)| warning.is_none()) {
             *warning = rule(&request);
         }
         examined = true;
     }
-    if !examined {
-        return Vec::new();
+    if examined && !is_riak {
+        found.extend([divided_replicas(setup), hint_window::warning(recording, snapshot)]);
+        found.extend(ranges::warnings(recording, snapshot));
+        found.extend(timestamps::warnings(recording, snapshot.position));
     }
-    found
-        .into_iter()
-        .chain([divided_replicas(setup), hint_window::warning(recording, snapshot)])
-        .flatten()
-        .collect()
+    found.into_iter().flatten().collect()
+}
+
+const fn suggests_riak(setup: &Setup) -> bool {
+    matches!(setup.placement, Placement::Partitions(_))
 }
 
 fn suggests_cassandra(setup: &Setup, config: &Config, level: Level) -> bool {

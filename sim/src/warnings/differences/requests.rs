@@ -1,9 +1,9 @@
-//! The differences from Cassandra that show in a single request.
+//! The differences from Cassandra and Riak that show in a single request.
 
 use crate::recording::Recording;
 use crate::trace::{Event, MessageRecord, Op, OpEnd, OpOutcome};
 use crate::vocabulary::level_name;
-use ringside_core::node::outbox::Outcome;
+use ringside_core::node::outbox::{Answer, Outcome, Refusal};
 use ringside_core::version::Rules;
 use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time, hash};
 
@@ -20,8 +20,9 @@ pub(super) struct Request<'r> {
 /// Returns a warning if the rule affected the request.
 type Rule = fn(&Request<'_>) -> Option<String>;
 
-pub(super) const RULES: [Rule; 7] =
-    [counted_fallback, blocking_repair, remote_repair, lost_forward, free_reply, early_hint, balanced_racks];
+pub(super) const CASSANDRA_RULES: &[Rule] =
+    &[counted_fallback, blocking_repair, remote_repair, lost_forward, free_reply, early_hint, balanced_racks];
+pub(super) const RIAK_RULES: &[Rule] = &[distinct_nodes];
 
 /// Comparing placements walks the ring. Where they differ at all, they do so for a large share of the keys.
 const PLACEMENTS_COMPARED: u64 = 256;
@@ -38,6 +39,11 @@ impl Request<'_> {
 
     fn event(&self, position: u64) -> Option<&Event> {
         self.recording.trace().events.get(usize::try_from(position).ok()?.checked_sub(1)?)
+    }
+
+    fn answer(&self) -> Option<&Answer> {
+        let answers = &self.event(self.end.position)?.answers;
+        answers.iter().find(|(id, _)| *id == self.op.request).map(|(_, answer)| answer)
     }
 
     fn messages(&self, kind: Kind) -> impl Iterator<Item = &MessageRecord> {
@@ -82,7 +88,7 @@ fn blocking_repair(request: &Request<'_>) -> Option<String> {
     if config.read_repair != ReadRepair::Blocking || op.kind.is_write() {
         return None;
     }
-    let (_, answer) = request.event(end.position)?.answers.iter().find(|(id, _)| *id == op.request)?;
+    let answer = request.answer()?;
     let waited = if let Outcome::NotRepaired { have, .. } = answer.outcome {
         have as usize >= answer.replies.len()
     } else {
@@ -202,5 +208,21 @@ fn first_repeats(ring: &Ring, datacenter: u32, position: u64) -> impl Iterator<I
         let repeats = met.iter().any(|other| ring.zone(*other) == ring.zone(*node));
         met.push(*node);
         repeats
+    })
+}
+
+fn distinct_nodes(request: &Request<'_>) -> Option<String> {
+    let Outcome::Refused(Refusal::TooFewNodes { have: have @ 1.., need }) = request.answer()?.outcome else {
+        return None;
+    };
+    // A strict quorum stands for Riak's `pr` and `pw`, which a node that is down makes fail there, too.
+    let is_everyone = have as usize >= request.recording.ring().members().len();
+    (request.config.quorum == Quorum::Sloppy || is_everyone).then(|| {
+        format!(
+            "The {} {} failed because it needs {need} distinct nodes and had {have}. Riak counts vnodes, and one node can run \
+             all vnodes of a key, so it succeeds there.",
+            request.op.kind.name(),
+            request.op.id
+        )
     })
 }

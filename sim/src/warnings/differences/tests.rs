@@ -96,3 +96,64 @@ fn a_request_forwarded_to_another_datacenter() {
     let file = file(cluster, &[(1, "get = { key = 'k', via = 'b' }")]);
     warns_unless(&file, "about 40 ms", ("via = 'b'", "via = 'c'"));
 }
+
+#[test]
+fn a_higher_replication_factor_that_streams_keys() {
+    let file = file("nodes = 3\nrf = 1", &[(1, PUT), (2, "set = { rf = 3 }")]);
+    warns_unless(&file, "Raising N to 3 streamed existing keys", (PUT, "get = { key = 'k' }"));
+}
+
+#[test]
+fn a_previous_owner_that_drops_its_keys() {
+    let puts = "workload = { rate = 30, keys = 999, for = '1s' }";
+    for change in ["join = 'D'", "set = { rf = 1 }"] {
+        let file = file("nodes = 3\nrf = 2", &[(1, puts), (3, change)]);
+        warns_unless(&file, "until nodetool cleanup", (change, "leave = 'C'"));
+        assert_eq!(warnings(&file.replace(puts, "get = { key = 'k' }")), [""; 0], "there is nothing to drop");
+    }
+}
+
+#[test]
+fn a_write_that_is_passed_on_during_a_leave_has_no_previous_owner() {
+    let steps = [(1, "workload = { rate = 50, keys = 500, for = '5s' }"), (2, "leave = 'C'")];
+    assert_eq!(warnings(&file("nodes = 4", &steps)), [""; 0]);
+}
+
+#[test]
+fn a_forwarded_write_that_another_clock_would_order_otherwise() {
+    let (first, second) =
+        ("delete = { key = 'k', via = 'k#4' }", "put = { key = 'k', value = 'v', via = 'k#2' }");
+    for fault in ["skew = { node = 'k#4', by = '5s' }", "drift = { node = 'k#4', rate = '50%' }"] {
+        let file = file("", &[(1, fault), (10, first), (11, second)]);
+        warns_unless(&file, "the nodes that were asked, the delete op1 wins", ("'11s'", "'60s'"));
+        assert_eq!(
+            warnings(&file.replace("k#4", "k#3")),
+            [""; 0],
+            "a replica stamps the write in both stores"
+        );
+        assert_eq!(warnings(&file.replace(second, first)), [""; 0], "the key is deleted either way");
+    }
+    let replica_is_ahead = file("", &[(1, "skew = { node = 'k#1', by = '5s' }"), (10, first), (11, second)]);
+    warns_unless(&replica_is_ahead, "The delete op1 wins over the put op2", ("k#1", "k#3"));
+}
+
+#[test]
+fn equal_timestamps_that_cassandra_resolves_by_content() {
+    let apple = "put = { key = 'k', value = 'apple', via = 'B', client = 'b' }";
+    for loser in ["put = { key = 'k', value = 'pear', via = 'A' }", "delete = { key = 'k', via = 'A' }"] {
+        let file = file("nodes = 3", &[(1, loser), (1, apple)]);
+        warns_unless(&file, "op1, which has the same timestamp", ("via = 'A'", "via = 'C'"));
+        assert_eq!(warnings(&file.replace("nodes = 3", "nodes = 3\nversions = 'dotted'")), [""; 0]);
+    }
+}
+
+#[test]
+fn too_few_nodes_for_a_request_that_riak_serves_with_vnodes() {
+    let riak = |cluster, steps| file(cluster, steps).replace("cassandra", "riak");
+    let warning = "needs 2 distinct nodes and had 1. Riak counts vnodes";
+    for cluster in ["nodes = 1", "nodes = 1\nquorum = 'strict'"] {
+        warns_unless(&riak(cluster, &[(1, PUT)]), warning, ("nodes = 1", "nodes = 2"));
+    }
+    let alone = [(1, "partition = [['A']]"), (60, "get = { key = 'k', via = 'A' }")];
+    warns_unless(&riak("nodes = 5", &alone), warning, ("nodes = 5", "nodes = 5\nquorum = 'strict'"));
+}

@@ -4,7 +4,7 @@ use crate::hooks::use_page;
 use ringside_core::RequestId;
 use ringside_scene::{View, why};
 use ringside_sim::Claim;
-use ringside_sim::warnings::differences;
+use ringside_sim::warnings::{compared_store, differences};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -17,18 +17,18 @@ pub(crate) enum Of {
     Answer(RequestId),
     /// A broken property.
     Property(Claim),
-    /// Results that Cassandra would not have.
+    /// Results that Cassandra or Riak would not have.
     Differences,
 }
 
 impl Of {
-    /// The list's id, which the button names, and the list's accessible name.
+    /// The list's id, which the button names, and the list's accessible name, which for differences lacks the store.
     const fn names(self) -> (&'static str, &'static str) {
         match self {
             Self::Event => ("why-event", "Why this happened"),
             Self::Answer(_) => ("why-answer", "Why this answer"),
             Self::Property(_) => ("why-property", "Why this property is violated"),
-            Self::Differences => ("why-differences", "Differences from Cassandra"),
+            Self::Differences => ("why-differences", "Differences from"),
         }
     }
 }
@@ -63,10 +63,11 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
         })
     };
     let told = if *open { causes(&page, props.of) } else { Vec::new() };
-    let (class, label) = if props.of == Of::Differences {
-        ("why differences", "Differs from Cassandra")
+    let (class, label, name) = if props.of == Of::Differences {
+        let store = compared_store(page.session().recording().setup());
+        ("why differences", format!("Differs from {store}"), format!("{name} {store}"))
     } else {
-        ("why", "Why?")
+        ("why", "Why?".to_owned(), name.to_owned())
     };
     html! {
         <div class={classes!(class, open.then_some("open"))} {onkeydown}>

@@ -1,0 +1,60 @@
+//! Our nodes stream keys when N is raised, and drop the keys that they no longer own. Cassandra leaves both to the operator.
+
+use crate::act::Act;
+use crate::check::noted::noted;
+use crate::recording::Recording;
+use crate::snapshot::Snapshot;
+use crate::trace::What;
+use ringside_core::Note;
+use ringside_core::node::plan::Change;
+
+/// The warnings about the first keys that were streamed for a higher N, and the first that a member dropped.
+pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<String>; 2] {
+    let setup = recording.setup();
+    let (mut streamed, mut dropped, mut raised_to) = (None, None, None);
+    let mut shrunk_at = lowered_at(recording).unwrap_or(u64::MAX);
+    for (position, node, note) in noted(recording.trace(), 0, snapshot.position) {
+        if let Note::ChangeBegun { change, .. } = note {
+            raised_to = if let Change::Replicas(n) = change { Some(*n) } else { None };
+            if matches!(change, Change::Join(_)) {
+                shrunk_at = shrunk_at.min(position);
+            }
+        } else if let (Note::BatchReceived { keys: 1.., .. }, Some(n)) = (note, raised_to) {
+            streamed.get_or_insert((node, n));
+        } else if let Note::RangeDropped { keys, .. } = note {
+            // A node also passes on and drops writes that came before it heard of a change. It can only have lost a key that
+            // it owned at first, or after a join or a lower N.
+            let was_owner = position >= shrunk_at
+                || keys.iter().any(|key| recording.ring().owns(node, key, setup.config.n));
+            // What a node keeps after it has left the cluster is never read.
+            if was_owner && snapshot.plan.has(node) {
+                dropped.get_or_insert(node);
+            }
+        }
+    }
+    let streamed = streamed.map(|(node, n)| {
+        format!(
+            "Raising N to {n} streamed existing keys to the new replica {}. In Cassandra new replicas are empty until a full \
+             repair, and reads can miss the data until then.",
+            setup.name(node)
+        )
+    });
+    let dropped = dropped.map(|node| {
+        format!(
+            "{} dropped keys that it no longer owned. Cassandra keeps them until nodetool cleanup, so deleted data can return \
+             if the node owns them again.",
+            setup.name(node)
+        )
+    });
+    [streamed, dropped]
+}
+
+/// The position at which N was first lowered.
+fn lowered_at(recording: &Recording) -> Option<u64> {
+    let mut n = recording.setup().config.n;
+    recording.trace().acts().find_map(|(position, event)| {
+        let What::Act { act: Act::Set(change), .. } = &event.what else { return None };
+        let before = std::mem::replace(&mut n, change.n?);
+        (n < before).then_some(position)
+    })
+}
