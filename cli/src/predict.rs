@@ -1,5 +1,6 @@
 //! `ringside predict`: how stale reads are and how long requests take, by the WARS model.
 
+mod levels;
 mod table;
 
 use crate::failure::Failure;
@@ -8,7 +9,6 @@ use ringside_core::{Level, Span};
 use ringside_report::ms;
 use ringside_sim::predict::{Coordinator, Grid, Latency, Model, Prediction, Trials, Waits};
 use ringside_sim::scenario::span;
-use ringside_sim::vocabulary::level_named;
 use serde::Serialize;
 use serde_json::Value as Json;
 use std::process::ExitCode;
@@ -20,6 +20,8 @@ without a name comes first and applies to all legs not named: 'lnkd-ssd,write=ex
 
 --coordinator outside is no replica, as in the WARS model (Bailis and others, VLDB 2012). --coordinator replica is a
 random replica for each operation, whose own legs take no time, as in scenarios.
+
+A level counts replicas in one datacenter, and 'any' counts one replica. The report says what it has assumed.
 
 --table shows what each R and W waits for, how many nodes may be down, and how many reads miss a write that was
 acknowledged right before. It excludes --r, --w and --at, and runs at most 1000000 trials.
@@ -46,10 +48,10 @@ pub(crate) struct Arguments {
     #[arg(long, value_parser = options::number("--n", 1..=Model::MAX_N))]
     n: Option<u32>,
     /// Replies that a read waits for: 1 to N, or a level such as one, quorum or all
-    #[arg(long, value_parser = |given: &str| level(given, "--r"))]
+    #[arg(long, value_parser = |given: &str| levels::parse(given, "--r"))]
     r: Option<Level>,
     /// Acknowledgements that a write waits for: 1 to N, or a level
-    #[arg(long, value_parser = |given: &str| level(given, "--w"))]
+    #[arg(long, value_parser = |given: &str| levels::parse(given, "--w"))]
     w: Option<Level>,
     /// How long each leg of a request takes; see below
     #[arg(long, value_name = "L")]
@@ -78,6 +80,8 @@ pub(crate) struct Arguments {
 #[derive(Debug)]
 struct Options {
     numbers: (u32, u32, u32),
+    /// R and W as they were given.
+    levels: [Level; 2],
     /// As it was written.
     latency: String,
     coordinator: Coordinator,
@@ -112,7 +116,7 @@ fn checked(arguments: Arguments) -> Result<Options, Failure> {
         (r, w) = (Some(Level::One), Some(Level::One));
     }
     let (n, r, w) = (needed(n, "--n N")?, needed(r, "--r R")?, needed(w, "--w W")?);
-    let (r, w) = (r.of(n), w.of(n));
+    let (levels, r, w) = ([r, w], r.of(n), w.of(n));
     for (option, given, what) in [("--r", r, "replies"), ("--w", w, "acknowledgements")] {
         if given > n {
             return Err(Failure::usage(format!(
@@ -124,18 +128,7 @@ fn checked(arguments: Arguments) -> Result<Options, Failure> {
     let legs = Latency::parse(&latency).map_err(|why| Failure::usage(format!("--latency: {why}")))?;
     let model = Model::new(n, r, w, legs, coordinator).map_err(Failure::usage)?;
     let at = moments(at.as_deref().unwrap_or(MOMENTS))?;
-    Ok(Options { numbers: (n, r, w), latency, coordinator, model, at, trials, seed, json, table })
-}
-
-/// The value of `--r` or `--w`. The model has one datacenter, so local levels count all replicas.
-fn level(given: &str, option: &str) -> Result<Level, Failure> {
-    let most = Model::MAX_N;
-    let count = given.parse().ok().filter(|count| (1..=most).contains(count)).map(Level::Count);
-    let named = level_named(given).filter(|level| *level != Level::Any || option == "--w");
-    count.or(named).ok_or_else(|| {
-        let (given, levels) = (given.escape_debug(), "a modelled level such as one, quorum or all");
-        Failure::usage(format!("{option} {given} is not a whole number from 1 to {most}, or {levels}"))
-    })
+    Ok(Options { numbers: (n, r, w), levels, latency, coordinator, model, at, trials, seed, json, table })
 }
 
 fn needed<T>(value: Option<T>, option: &str) -> Result<T, Failure> {
@@ -181,6 +174,8 @@ struct Report<'a> {
     n: u32,
     r: u32,
     w: u32,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    assumptions: Vec<String>,
     latency: &'a str,
     trials: u32,
     fresh: Vec<Fresh>,
@@ -230,6 +225,7 @@ fn json(options: &Options, prediction: &Prediction) -> String {
         n,
         r,
         w,
+        assumptions: levels::assumptions(n, options.levels),
         latency: &options.latency,
         trials: options.trials,
         fresh: options.at.iter().map(fresh).collect(),
@@ -283,8 +279,10 @@ fn tables(options: &Options, prediction: &Prediction) -> String {
         (Some(most), None) => format!("99 % are fresh from t = {most} on, 99.9 % not within 1 h"),
         (None, _) => "Less than 99 % are fresh within 1 h".to_owned(),
     };
+    let assumed: String =
+        levels::assumptions(n, options.levels).into_iter().map(|line| line + "\n").collect();
     format!(
-        "N = {n}, R = {r}, W = {w}, latency {}, {}\ntrials: {}, seed {}\n\n\
+        "N = {n}, R = {r}, W = {w}, latency {}, {}\ntrials: {}, seed {}\n{assumed}\n\
          Reads that begin t after a write was acknowledged\n{fresh}\n\
          {}.{}\n\n\
          Time until the client has its answer\n{took}",
@@ -293,7 +291,7 @@ fn tables(options: &Options, prediction: &Prediction) -> String {
         options.trials,
         options.seed,
         fresh_from,
-        if r + w > n { " R + W > N: every read meets every write." } else { "" },
+        levels::overlap(n, options.levels),
     )
 }
 

@@ -77,6 +77,29 @@ fn the_tables_are_for_people() {
 }
 
 #[test]
+fn a_level_is_reported_with_what_was_assumed_and_promises_no_more() {
+    for (r, w, assumed, is_guaranteed) in [
+        ("all", "any", "--w any is taken as 1 of 3 replicas, assuming that a replica acknowledges.", false),
+        (
+            "LOCAL_QUORUM",
+            "2",
+            "--r local-quorum is taken as 2 of 3 replicas, assuming one datacenter.",
+            false,
+        ),
+        ("3", "local-one", "--w local-one is taken as 1 of 3 replicas, assuming one datacenter.", false),
+        ("2", "each-quorum", "--w each-quorum is taken as 2 of 3 replicas, assuming one datacenter.", false),
+        ("quorum", "2", "--r quorum is taken as 2 of 3 replicas.", true),
+    ] {
+        let levels = ["--r", r, "--w", w, "--trials", "100"];
+        let text = String::from_utf8(ringside(&[&BASIC[..], &levels].concat()).stdout).unwrap();
+        let line = text.lines().find(|line| line.starts_with(assumed)).unwrap_or_else(|| panic!("{text}"));
+        assert_eq!(text.contains("every read meets every write"), is_guaranteed, "{text}");
+        assert_eq!(text.contains("this is no guarantee"), !is_guaranteed, "{text}");
+        assert!(report(&levels)["assumptions"].as_array().unwrap().contains(&json!(line)), "{line}");
+    }
+}
+
+#[test]
 fn bad_usage_is_one_line_on_stderr_and_status_2() {
     for more in [
         &["--r", "4"][..],

@@ -3,7 +3,7 @@
 use super::Cluster;
 use super::look::{board, has_boards};
 use crate::state::lesson::MOST_VNODES;
-use ringside_core::{Config, NodeId};
+use ringside_core::{Config, Level, NodeId};
 use ringside_player::Quorum;
 use ringside_scene::{Size, ring, text};
 use ringside_sim::vocabulary::level_name;
@@ -18,7 +18,8 @@ impl Cluster {
     pub(crate) fn controls(&mut self) -> Json {
         let config = self.session.shown_config();
         let rule = match config.r + config.w > config.n {
-            _ if !self.session.recording().setup().centres.is_empty() => "",
+            // The sum says nothing of local levels, or of a write that only a hint holds.
+            _ if !self.session.recording().setup().centres.is_empty() || config.writes() == Level::Any => "",
             true => "R + W > N",
             false => "R + W ≤ N",
         };

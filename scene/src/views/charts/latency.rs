@@ -63,6 +63,7 @@ impl Measured {
         let begun = view.begun();
         let numbers = |act: &Act| {
             matches!(act, Act::Set(to) if to.n.or(to.r).or(to.w).is_some())
+                || matches!(act, Act::Set(to) if to.read_level.or(to.write_level).is_some())
                 || matches!(act, Act::Network(to) if to.delay.is_some())
         };
         let sets = view.trace().acts().take_while(|(position, _)| *position <= view.position);
@@ -121,6 +122,13 @@ impl Measured {
 pub fn in_force(view: &View<'_>) -> Scenario {
     let setup = Setup { network: view.snapshot.network.clone(), ..Setup::bare() };
     Scenario { setup, ..Scenario::default() }
+}
+
+/// Why the model does not apply to a run, if it does not. It would count a local quorum among the replicas of all
+/// datacenters and ignore the delay between them, and so predict fresher gets than the run can have.
+#[must_use]
+pub fn unpredictable(setup: &Setup) -> Option<&'static str> {
+    (setup.centres.len() > 1).then_some("the model has only one datacenter")
 }
 
 /// The WARS model of these delays, in which a replica coordinates.
@@ -186,7 +194,10 @@ pub(crate) fn picture(view: &View<'_>, size: Size) -> Option<Vec<Mark>> {
     const ROWS: (f64, f64) = (28.0, 10.0);
     let measured = Some(Measured::of(view)).filter(|all| !all.puts.is_empty() || !all.gets.is_empty())?;
     let config = &view.snapshot.config;
-    let predicted = model(view.snapshot.network.delay, config.n, config.r, config.w).map(predicted);
+    let predicted = match unpredictable(view.setup()) {
+        Some(why) => Err(why.to_owned()),
+        None => model(view.snapshot.network.delay, config.n, config.r, config.w).map(predicted),
+    };
     let legend = match &predicted {
         Ok(_) => "Solid: measured. Dashed: predicted.".to_owned(),
         Err(why) => format!("Measured. No prediction: {why}"),
@@ -266,8 +277,9 @@ fn chart(title: &str, measured: &[u64], predicted: &[f64], down: f64, size: Size
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{get, put, stale_read, walk};
-    use ringside_sim::{Delay, Delays, NetworkChange};
+    use crate::testing::{Run, extent, get, put, stale_read, walk};
+    use ringside_core::{Level, NodeId};
+    use ringside_sim::{ConfigChange, Delay, Delays, NetworkChange};
 
     #[test]
     fn a_stale_get_is_measured_as_one() {
@@ -317,6 +329,24 @@ mod tests {
             assert_eq!(picture(view, size), None, "nothing was asked with these delays");
             let model = model(view.snapshot.network.delay, 3, 2, 2).unwrap();
             assert_eq!(predicted_percentile(&predicted(model).puts, 500), Some(Span::from_millis(200)));
+        });
+    }
+
+    #[test]
+    fn several_datacenters_get_no_prediction_and_a_new_level_gets_new_measurements() {
+        let file =
+            "ringside = 1\n[cluster]\npreset = 'cassandra'\nrf = 1\ndatacenters = { x = ['a'], y = ['b'] }";
+        let setup = Scenario::parse(file).unwrap().setup;
+        let all = Act::Set(ConfigChange { write_level: Some(Level::All), ..ConfigChange::default() });
+        let run = Run::of(
+            setup,
+            vec![(1, put("w1", NodeId(0), "milk")), (50, all), (60, put("w2", NodeId(0), "tea"))],
+        );
+        run.at(run.end(), |view| {
+            let marks = picture(view, Size { width: 560.0, height: 320.0 }).unwrap();
+            assert!(marks.iter().all(|mark| mark.stroke != Some(Stroke::dashed(Ink::Text, 1.6))));
+            assert!(marks.iter().filter_map(extent).any(|(text, _)| text.contains("only one datacenter")));
+            assert_eq!(Measured::of(view).puts.len(), 1);
         });
     }
 

@@ -23,6 +23,12 @@ fn perform(cluster: &mut Cluster, gesture: &[&str]) {
 }
 
 #[test]
+fn the_sliders_claim_no_overlap_for_a_write_that_a_hint_can_acknowledge() {
+    let rule = |w| open(&format!(r#"{{"r": "all", "w": "{w}"}}"#)).controls()["rule"].clone();
+    assert_eq!([rule("one"), rule("any")], ["R + W > N", ""]);
+}
+
+#[test]
 fn sliders_and_nodes_decide_whether_a_put_succeeds() {
     let mut cluster = open(r#"{"nodes": 3, "quorum": "strict"}"#);
     let put = |cluster: &mut Cluster| {

@@ -3,9 +3,10 @@
 use crate::components::widgets::drawing::Drawing;
 use crate::hooks::{use_page, use_size};
 use crate::judges;
-use ringside_core::Span;
+use ringside_core::{Config, Level, Span};
 use ringside_scene::charts::{
     Measured, PERCENTILES, Predicted, SINCE, in_force, latencies, percentile, predicted_percentile,
+    unpredictable,
 };
 use ringside_scene::{Size, text};
 use yew::platform::spawn_local;
@@ -31,16 +32,30 @@ pub(crate) fn ChartsTab() -> Html {
         });
     }
     let measured = page.with_view(Measured::of);
+    let (predicted, note) = match unpredictable(session.recording().setup()) {
+        Some(why) => (&Predicted::default(), format!("No prediction: {why}.")),
+        None => (&*predicted, assumptions(&config)),
+    };
     html! {
         <div class="drawn" ref={place}>
-            { requests(&measured, &predicted, width) }
-            { freshness(&measured, &predicted) }
-            <p class="quiet">
-                { "Predicted by the WARS model from link delays; it ignores faults, loss, repair and other \
-                   traffic." }
-            </p>
+            { requests(&measured, predicted, width) }
+            { freshness(&measured, predicted) }
+            <p class="quiet">{ note }</p>
         </div>
     }
+}
+
+fn assumptions(config: &Config) -> String {
+    let Config { n, r, w, .. } = config;
+    let hints = if config.writes() == Level::Any {
+        " At level any a hint suffices, which no get sees until it is replayed."
+    } else {
+        ""
+    };
+    format!(
+        "Predicted by the WARS model from link delays, for R = {r} and W = {w} of {n} replicas; it ignores faults, loss, repair \
+         and other traffic.{hints}"
+    )
 }
 
 fn requests(measured: &Measured, predicted: &Predicted, width: f64) -> Html {
