@@ -36,11 +36,19 @@ pub(super) fn open(given: &str) -> Result<Opened, String> {
         let scenario = Scenario::parse(&document(settings)).map_err(|error| error.message)?;
         return Ok(by_itself(scenario));
     }
-    let address = given.split_once('#').map(|(_, fragment)| fragment);
-    match address.filter(|_| !given.contains(['\n', '"'])) {
+    match fragment(given) {
         Some(fragment) => linked(fragment),
         None => Scenario::from_bytes(text.as_bytes()).map(by_itself).map_err(|error| error.to_string()),
     }
+}
+
+/// The part after the `#`, if the text is a link. In a scenario of one line, a `#` begins a comment instead.
+pub(crate) fn fragment(text: &str) -> Option<&str> {
+    let (before, fragment) = text.trim().split_once('#')?;
+    // A URL has a `=` only after a `?`, which no key has.
+    let is_setting = before.split_once('=').is_some_and(|(key, _)| !key.contains(['?', '/']));
+    let is_player_line = before.is_empty() && fragment.trim_start().starts_with(':');
+    (!is_setting && !is_player_line && !text.trim().contains(['\n', '\r', '"'])).then_some(fragment)
 }
 
 fn by_itself(scenario: Scenario) -> Opened {

@@ -220,6 +220,24 @@ fn a_run_is_shown_and_told() {
 }
 
 #[test]
+fn a_comment_does_not_make_a_link_of_a_scenario() {
+    for text in [
+        "ringside = 1 # x",
+        "ringside=1#s=siblings",
+        "\u{feff}'ringside' = 1 # https://example.org/#s=siblings\n",
+    ] {
+        assert_eq!(open(text).name, None, "{text}");
+    }
+    for link in [
+        "#s=siblings\n",
+        "<https://example.org/?from=chat#s=siblings>",
+        "index.html?a=b#s=siblings&versus=r=1 w=1",
+    ] {
+        assert_eq!(open(link).name.as_deref(), Some("siblings"), "{link}");
+    }
+}
+
+#[test]
 fn wrong_input_is_told_in_the_words_of_the_command_line() {
     for (given, must_say) in [
         (r#"{"nodse": 5}"#, "unknown key \"nodse\" in \"cluster\", did you mean \"nodes\"?"),
@@ -229,6 +247,8 @@ fn wrong_input_is_told_in_the_words_of_the_command_line() {
         ("{", "this is not JSON"),
         ("", "missing \"ringside = 1\""),
         ("ringside = 1\n[cluster]\nnodse = 5", "3:1: unknown key \"nodse\""),
+        ("seed = 1 # x", "missing \"ringside = 1\""),
+        ("#:player controls=full", "missing \"ringside = 1\""),
         ("#s=no-such", "there is no built-in scenario \"no-such\""),
         ("#v1.p.AAAA", "cannot be opened"),
         ("#v9.p.AAAA", "version 9"),
