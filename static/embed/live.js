@@ -1,6 +1,7 @@
 // The live run of a <ringside-player>: connects the wasm's class `Cluster` to the element and to animation frames.
 
 import { option } from "./attributes.js";
+import { begin, viewFor } from "./begin.js";
 import { messageOf, scenarioAt } from "./files.js";
 import { Marks, breath } from "./marks.js";
 import { draw, make } from "./markup.js";
@@ -9,15 +10,8 @@ import { prefersStill } from "./surroundings.js";
 
 /** @import { Changing, Cluster, Code, Gesture, Given, Host, Live, Moving, Reading } from "./types.js" */
 
-/**
- * The view that the element or its link asks for. Guarantees is on the page only, so such a link shows its run.
- * @param {Host} host
- */
-function viewOf({ element, given }) {
-  const [, linked] = /#.*&view=(?!guarantees)(\w+)/i.exec(given.source ?? "") ?? [];
-  const compares = option(element, "versus") ?? given.source?.includes("&versus=");
-  return option(element, "view") ?? (option(element, "controls") === "sliders" && !compares ? "quorum" : linked);
-}
+/** @param {Host} host */
+const viewOf = ({ element, given }) => viewFor((name) => option(element, name), given.source);
 
 /** @implements {Live} */
 class Run {
@@ -286,33 +280,6 @@ async function read(code, { name, source = `#s=${name}`, text }, seed) {
 }
 
 /**
- * Goes to the first moment: the element's `at` or `step`, else that of its link, else that of its still.
- * @param {Cluster} cluster
- * @param {Host} host
- */
-async function begin(cluster, host) {
-  const [at, step, controls, versus] = ["at", "step", "controls", "versus"].map((name) => option(host.element, name));
-  const pause = () => breath().then(() => host.signal.throwIfAborted());
-  if (controls === "lesson") cluster.teach();
-  if (versus) cluster.compare(versus);
-  if (at) {
-    try {
-      cluster.headFor(at);
-    } catch (cause) {
-      throw new Error(`at: ${messageOf(cause)}`, { cause });
-    }
-  } else if (step) {
-    while (cluster.markers().length < Number(step) && !cluster.lookAhead()) await pause();
-    cluster.goToMarker(Number(step));
-  } else {
-    cluster.goToFigure(viewOf(host));
-  }
-  while (!cluster.headOn()) await pause();
-  // Whatever keeps it from drawing shows now, while the host's fallback text is still in place.
-  draw(make("div"), cluster.picture(320, 240, viewOf(host), undefined, false));
-}
-
-/**
  * @param {Host} host
  * @param {Code} code
  * @returns {Promise<Live>}
@@ -322,7 +289,10 @@ export async function open(host, code) {
   await breath();
   const cluster = await read(code, host.given, option(host.element, "seed"));
   try {
-    await begin(cluster, host);
+    const pause = () => breath().then(() => host.signal.throwIfAborted());
+    const picture = await begin(cluster, (name) => option(host.element, name), viewOf(host), pause);
+    // Whatever keeps it from drawing shows now, while the host's fallback text is still in place.
+    draw(make("div"), picture);
     host.signal.throwIfAborted();
   } catch (error) {
     cluster.free();

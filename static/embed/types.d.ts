@@ -73,6 +73,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   headFor(when: unknown): void;
   headOn(): boolean;
   lookAhead(): boolean;
+  incomplete(): string | undefined;
   checkAhead(): boolean;
   goToFigure(view?: string): void;
   goToMarker(number: number): void;

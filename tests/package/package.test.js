@@ -30,16 +30,19 @@ test("a cluster explains misuse", async () => {
   assert.throws(() => new Cluster(), /await init\(\)/);
   await init();
   assert.throws(() => new Cluster({ nodse: 5 }), /did you mean "nodes"/);
+  assert.equal(new Cluster("ringside = 1 # not a link").config().n, 3);
 });
 
 test("check accepts valid blocks and skips what is not a block", () => {
   write("good/options.md", fence(`#:player controls=full view = "spacetime", at=2ms caption='A put' autoplay\n${SCENARIO}`));
   write("good/built-in.mdx", fence("#:player scenario=stale-read step=2\n"));
   write("good/quoted.md", `\`\`\`\`markdown\n${fence(TYPO)}\`\`\`\`\n<!--\n${fence(TYPO)}-->\n`);
+  write("good/lines.md", `${fence("ringside=1#s=no-such\n")}${fence("https://example.org/#s=siblings\n")}`);
+  write("good/unclosed.md", `> \`\`\`ringside\n> ringside = 1\n\nText.\n`);
   write("good/nested/put.toml", SCENARIO);
   write("good/book.toml", "[book]\n");
   const { status, stdout, stderr } = run("check", "good");
-  assert.deepEqual([status, stderr, stdout], [0, "", "Checked 3 scenarios in 4 files: 0 errors.\n"]);
+  assert.deepEqual([status, stderr, stdout], [0, "", "Checked 6 scenarios in 6 files: 0 errors.\n"]);
 });
 
 test("check reports each mistake at its position in the file", () => {
@@ -49,6 +52,12 @@ test("check reports each mistake at its position in the file", () => {
     ["second.md", `${fence(SCENARIO)}\n${fence(`\n${TYPO}`)}`, "12:1", "nodse"],
     ["admonition.md", `!!! note\n\n${indent(fence(TYPO), "    ")}`, "6:5", "nodse"],
     ["quote.md", indent(fence(TYPO), "> "), "4:3", "nodse"],
+    ["tabs.md", `-\tText.\n\n${indent(fence(TYPO), "\t")}`, "6:2", "nodse"],
+    ["after-quote.md", `> \`\`\`text\n> a\n\n${indent(fence(TYPO), "> ")}`, "7:3", "nodse"],
+    ["after-item.md", `- \`\`\`text\n  a\n${fence(TYPO)}`, "6:1", "nodse"],
+    ["after-lazy-item.md", `1. a\nb\n   \`\`\`text\n2. c\n${indent(fence(TYPO), "   ")}`, "8:4", "nodse"],
+    ["after-admonition.md", `!!! note\n    \`\`\`text\n\n${fence(TYPO)}`, "7:1", "nodse"],
+    ["after-comment.md", `- a\n  <!--\n\n${fence(TYPO)}`, "7:1", "nodse"],
     ["myst.md", `~~~{note}\n${fence(TYPO)}~~~\n`, "5:1", "nodse"],
     ["windows.md", Buffer.from(`\ufeff${fence(TYPO).replaceAll("\n", "\r\n")}`, "utf16le"), "4:1", "nodse"],
     ["sphinx.rst", `.. code-block:: ringside\n   :linenos:\n\n${indent(TYPO, "   ")}\nText.\n`, "6:4", "nodse"],
@@ -59,6 +68,8 @@ test("check reports each mistake at its position in the file", () => {
     ["at.md", withOptions("at=soon"), "2:10", "soon"],
     ["seed.md", withOptions("seed=-1"), "2:10", "seed"],
     ["step.md", withOptions("step=3"), "2:10", "no step 3"],
+    ["lesson.md", withOptions("autoplay controls=lesson"), "2:19", "needs a scenario with a .lesson. table"],
+    ["versus.md", withOptions("versus=nodse=5"), "2:10", "nodse"],
     ["name.md", fence("#:player scenario=no-such\n"), "1:1", "no-such"],
   ];
   const { status, stderr } = run("check", ...cases.map(([file, content]) => write(`bad/${file}`, content)));
@@ -72,6 +83,13 @@ test("check reports each mistake at its position in the file", () => {
 test("check fails when an expectation does not hold", () => {
   const { status, stderr } = run("check", write("unmet.md", fence(`${SCENARIO}[[expect]]\nop = "op1"\noutcome = "failed"\n`)));
   assert.match(stderr, /^error: unmet.md:1:1: an expectation does not hold: .*op1/);
+  assert.equal(status, 1);
+});
+
+test("check fails when a run is incomplete, with or without expectations", () => {
+  const huge = 'ringside = 1\n[[step]]\nat = "0ms"\nworkload = { rate = 1000, for = "300s", keys = 100000 }\n';
+  const { status, stderr } = run("check", write("huge.toml", `${huge}[[expect]]\nhints = 0\n`), write("huge.md", fence(huge)));
+  assert.match(stderr, /^error: huge.toml: the run is incomplete.*\nerror: huge.md:1:1: the run is incomplete/);
   assert.equal(status, 1);
 });
 

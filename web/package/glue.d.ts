@@ -13,6 +13,8 @@ export const Cluster: Code["Cluster"] & (new (scenario?: Scenario | string) => o
 /** See web/src/package.rs. */
 export class ScenarioFile {
   constructor(bytes: Uint8Array);
+  static isLink(text: string): boolean;
+  incomplete(): string | undefined;
   failedExpectation(): string | undefined;
   render(at?: string, view?: string, dark?: boolean, width?: number, height?: number, versus?: string): string;
   free(): void;

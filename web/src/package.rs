@@ -2,6 +2,7 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "JavaScript hands its values over")]
 
+use crate::cluster::given;
 use ringside_core::Time;
 use ringside_scene::figure::Request;
 use ringside_scene::{Hues, Palette, Size, StageView, Theme};
@@ -26,6 +27,19 @@ impl ScenarioFile {
     pub fn new(bytes: &[u8]) -> Result<Self, JsError> {
         let scenario = Scenario::from_bytes(bytes).map_err(|error| thrown(error.to_string()))?;
         Ok(Self(Recording::new(scenario)))
+    }
+
+    /// Whether `Cluster` opens this text as a link.
+    #[wasm_bindgen(js_name = isLink)]
+    #[must_use]
+    pub fn is_link(text: &str) -> bool {
+        given::fragment(text).is_some()
+    }
+
+    /// Runs the scenario, and says where it ended if it has reached the memory limit.
+    pub fn incomplete(&mut self) -> Option<String> {
+        self.0.run_to_end();
+        incomplete(&self.0)
     }
 
     /// Describes the first expectation that does not hold. A scenario without expectations is not run.
@@ -62,6 +76,18 @@ impl ScenarioFile {
         request.versus = versus;
         request.svg(&mut self.0).map_err(thrown)
     }
+}
+
+/// Says where a run ended, if it reached its memory limit.
+pub(crate) fn incomplete(recording: &Recording) -> Option<String> {
+    recording.is_cut_short().then(|| {
+        format!(
+            "the run is incomplete: it reached a player's memory limit at {}, after {} events; use fewer requests, nodes or \
+             messages",
+            recording.ended(),
+            recording.len()
+        )
+    })
 }
 
 fn view_named(name: &str) -> Result<StageView, String> {

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { mistakeIn } from "../embed/attributes.js";
+import { AttributeError, applying, begin, viewFor } from "../embed/begin.js";
 import { fenceOptions } from "../embed/fences.js";
 import { Cluster, ScenarioFile } from "../glue.js";
 import init from "../node.js";
@@ -12,10 +13,9 @@ import { decode, locate, messageOf, readArguments, readBytes } from "./input.js"
 
 /** HTML is among them because reveal.js has its Markdown there. */
 const DOCUMENT = /\.(md|mdx|markdown|qmd|html?|rst)$/i;
-/** A share link, which a block may hold instead of a scenario. */
-const LINK = /^\s*\S*#(s=|v\d+\.)\S*\s*$/;
 
-class FailedExpectation extends Error {}
+/** A valid scenario whose run is incomplete or misses an expectation. */
+class FailedRun extends Error {}
 
 /** @param {string[]} args */
 export async function check(args) {
@@ -28,7 +28,7 @@ export async function check(args) {
   const report = (error, file, block) => {
     console.error(`error: ${locate(messageOf(error), file, block)}`);
     errors += 1;
-    status = Math.max(status, error instanceof FailedExpectation ? 1 : 2);
+    status = Math.max(status, error instanceof FailedRun ? 1 : 2);
   };
   for (const file of files) {
     const bytes = await readBytes(file).catch((error) => report(error, file));
@@ -37,7 +37,7 @@ export async function check(args) {
     for (const block of DOCUMENT.test(file) ? blocksOf(decode(bytes)) : [undefined]) {
       scenarios += 1;
       try {
-        if (block) checkBlock(block.lines.map(({ text }) => text).join("\n"));
+        if (block) await checkBlock(block.lines.map(({ text }) => text).join("\n"));
         else checkScenario(bytes);
       } catch (error) {
         report(error, file, block);
@@ -71,47 +71,48 @@ function filesIn(directory) {
 /** @param {Uint8Array} bytes */
 function checkScenario(bytes) {
   const scenario = new ScenarioFile(bytes);
-  const failed = scenario.failedExpectation();
+  const incomplete = scenario.incomplete();
+  const failed = incomplete ? undefined : scenario.failedExpectation();
   scenario.free();
-  if (failed) throw new FailedExpectation(`an expectation does not hold: ${failed}`);
+  if (incomplete) throw new FailedRun(incomplete);
+  if (failed) throw new FailedRun(`an expectation does not hold: ${failed}`);
 }
 
 /** @param {string} text */
-function checkBlock(text) {
+async function checkBlock(text) {
   const options = fenceOptions(text);
-  const builtIn = options.findLast(({ name }) => name === "scenario");
+  const named = (/** @type {string} */ wanted) => options.findLast(({ name }) => name === wanted);
+  const builtIn = named("scenario");
   const source = builtIn ? `#s=${builtIn.value}` : text;
-  if (LINK.test(source)) Cluster.open(source).free();
-  else checkScenario(new TextEncoder().encode(text));
-  for (const { name, value, line, column } of options) {
-    try {
-      checkOption(source, name, value);
-    } catch (cause) {
-      throw new Error(`${line}:${column}: ${messageOf(cause)}`, { cause });
-    }
+  // First without the seed, so that a mistake in the scenario is not taken for one in that option.
+  Cluster.open(source).free();
+  for (const option of options) {
+    const mistake = mistakeIn(option.name, option.value);
+    if (mistake) throw errorAt(option, mistake);
   }
+  await play(source, (name) => named(name)?.value).catch((error) => {
+    const option = error instanceof AttributeError && named(error.attribute);
+    throw option ? errorAt(option, error.message) : error;
+  });
+  if (!ScenarioFile.isLink(source)) checkScenario(new TextEncoder().encode(text));
 }
 
+/** @type {(option: import("../embed/fences.js").Option, message: string) => Error} */
+const errorAt = ({ line, column }, message) => new Error(`${line}:${column}: ${message}`);
+
 /**
- * Makes the calls that the player makes for an option.
+ * Starts a run as the player does, and simulates it to its end.
  *
  * @param {string} source
- * @param {string} name
- * @param {string} value
+ * @param {import("../embed/begin.js").Attributes} attribute
  */
-function checkOption(source, name, value) {
-  const mistake = mistakeIn(name, value);
-  if (mistake) throw new Error(mistake);
-  const cluster = Cluster.open(source, name === "seed" ? value : undefined);
+async function play(source, attribute) {
+  const cluster = applying("seed", () => Cluster.open(source, attribute("seed")));
   try {
-    if (name === "at") cluster.headFor(value);
-    if (name === "versus") cluster.compare(value);
-    if (name === "view") cluster.picture(640, 400, value, undefined, false);
-    if (name === "step") {
-      while (!cluster.lookAhead());
-      const { length } = cluster.markers();
-      if (Number(value) > length) throw new Error(`there is no step ${value}; this scenario has ${length}`);
-    }
+    await begin(cluster, attribute, viewFor(attribute), () => {});
+    while (!cluster.lookAhead());
+    const incomplete = cluster.incomplete();
+    if (incomplete) throw new FailedRun(incomplete);
   } finally {
     cluster.free();
   }

@@ -22,7 +22,7 @@ Usage: ringside-player COMMAND
     --out FILE     by default standard output
 
 A FILE of - is a scenario on standard input.
-Exit status: 2 for bad input or usage, 1 if an expectation of a scenario does not hold, else 0.`;
+Exit status: 2 for bad input or usage, 1 if a run is incomplete or an expectation does not hold, else 0.`;
 
 const COMMANDS = new Map(Object.entries({ copy, check, render }));
 

@@ -223,6 +223,12 @@ impl Class {
         self.0.look_ahead()
     }
 
+    /// Says where the run ended, if the part that is simulated has reached the memory limit.
+    #[must_use]
+    pub fn incomplete(&self) -> Option<String> {
+        crate::package::incomplete(self.0.session.recording())
+    }
+
     /// Goes to the moment that the scenario's figure shows, or that of a view.
     #[wasm_bindgen(js_name = goToFigure)]
     pub fn go_to_figure(&mut self, view: JsValue) {

@@ -4,7 +4,7 @@
 
 mod api;
 mod buttons;
-mod given;
+pub(crate) mod given;
 mod lesson;
 mod look;
 mod marks;

@@ -1,0 +1,68 @@
+// Takes a run to the first moment that a player shows. It needs no DOM, so `ringside-player check` meets the same errors.
+
+import { messageOf } from "./files.js";
+
+/** @import { Cluster } from "./types.js" */
+/** @typedef {(name: string) => string | undefined} Attributes The value of an attribute, unless it is missing or wrong. */
+
+/** An error that one attribute has caused. */
+export class AttributeError extends Error {
+  /**
+   * @param {string} attribute
+   * @param {unknown} cause
+   */
+  constructor(attribute, cause) {
+    // A time is parsed in many places, so that message alone does not name its attribute.
+    super(`${attribute === "at" ? "at: " : ""}${messageOf(cause)}`, { cause });
+    this.attribute = attribute;
+  }
+}
+
+/**
+ * The view that the attributes or the link ask for. Guarantees is on the page only, so such a link shows its run.
+ * @param {Attributes} attribute
+ * @param {string} [link]
+ */
+export function viewFor(attribute, link = "") {
+  const [, linked] = /#.*&view=(?!guarantees)(\w+)/i.exec(link) ?? [];
+  const compares = attribute("versus") ?? link.includes("&versus=");
+  return attribute("view") ?? (attribute("controls") === "sliders" && !compares ? "quorum" : linked);
+}
+
+/**
+ * Goes to the first moment: that of `at` or `step`, else that of the link, else that of the still. Returns its picture.
+ * @param {Cluster} cluster
+ * @param {Attributes} attribute
+ * @param {string | undefined} view
+ * @param {() => unknown} pause Awaited between slices of the simulation.
+ * @throws {AttributeError}
+ */
+export async function begin(cluster, attribute, view, pause) {
+  const [at, step, controls, versus] = ["at", "step", "controls", "versus"].map(attribute);
+  if (controls === "lesson") applying("controls", () => cluster.teach());
+  if (versus) applying("versus", () => cluster.compare(versus));
+  if (at) {
+    applying("at", () => cluster.headFor(at));
+  } else if (step) {
+    while (cluster.markers().length < Number(step) && !cluster.lookAhead()) await pause();
+    applying("step", () => cluster.goToMarker(Number(step)));
+  } else {
+    cluster.goToFigure(view);
+  }
+  while (!cluster.headOn()) await pause();
+  return applying("view", () => cluster.picture(320, 240, view, undefined, false));
+}
+
+/**
+ * Blames an attribute for what `apply` throws.
+ * @template T
+ * @param {string} attribute
+ * @param {() => T} apply
+ */
+export function applying(attribute, apply) {
+  try {
+    return apply();
+  } catch (cause) {
+    throw new AttributeError(attribute, cause);
+  }
+}
