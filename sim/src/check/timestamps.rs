@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 
 /// The wall clocks that were ever wrong, each with its state from a position on.
 #[derive(Debug, Default)]
-pub(super) struct Clocks(BTreeMap<NodeId, Vec<(u64, Clock)>>);
+pub(crate) struct Clocks(BTreeMap<NodeId, Vec<(u64, Clock)>>);
 
 impl Clocks {
-    pub(super) fn of(trace: &Trace) -> Self {
+    pub(crate) fn of(trace: &Trace) -> Self {
         let mut clocks = Self::default();
         for (position, event) in trace.acts() {
             let What::Act { act: act @ (Act::Skew { node, .. } | Act::Drift { node, .. }), .. } = &event.what
@@ -31,13 +31,16 @@ impl Clocks {
         clocks
     }
 
-    /// Of two writes, the one with the higher rank wins.
-    pub(super) fn rank(&self, trace: &Trace, write: &Op) -> Option<(Time, Dot)> {
-        let (dot, position) = write.dot?;
-        let states = self.0.get(&dot.actor.node).map_or(&[][..], Vec::as_slice);
+    /// What the clock of a node showed in the event that leads to a position.
+    pub(crate) fn shows(&self, trace: &Trace, node: NodeId, position: u64) -> Time {
+        let states = self.0.get(&node).map_or(&[][..], Vec::as_slice);
         let before = &states[..states.partition_point(|(since, _)| *since < position)];
-        let clock = before.last().map(|(_, clock)| *clock).unwrap_or_default();
-        Some((clock.shows(trace.time_of(position)), dot))
+        before.last().map(|(_, clock)| *clock).unwrap_or_default().shows(trace.time_of(position))
+    }
+
+    /// Of two writes, the one with the higher rank wins, as in `core/src/version/last_write_wins.rs`.
+    pub(crate) fn rank(&self, trace: &Trace, write: &Op) -> Option<(Time, Dot)> {
+        write.dot.map(|(dot, position)| (self.shows(trace, dot.actor.node, position), dot))
     }
 }
 
