@@ -6,15 +6,15 @@ use crate::failure::Failure;
 use crate::{input, options, print};
 use ringside_core::ring::{Change, Member, PER_MILLION, Placement, Ring};
 use ringside_core::{Config, Key, NodeId, hash};
-use ringside_sim::Setup;
 use ringside_sim::names::node_name;
+use ringside_sim::{Scenario, Setup};
 use serde::Serialize;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 const NOTES: &str = "\
 With FILE, shows what each node owns and, per consistency level, the share of keys still available after losing the
-worst node, rack or datacenter. Only --key and --json combine with FILE.
+worst node, rack or datacenter, on top of the nodes that crash at time 0. Only --key and --json combine with FILE.
 
 Without FILE, shares are those of the primary ranges. max_over_mean, min_over_mean and moved_on_join are means over
 the token sets; cv, the coefficient of variation, is a root mean square. Partitions are always assigned in the
@@ -66,19 +66,20 @@ struct Options {
 
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let options = checked(arguments)?;
-    let setup =
-        options.file.as_ref().map(|file| input::scenario(file)).transpose()?.map(|scenario| scenario.setup);
-    match (&options.key, setup) {
-        (Some(key), setup) => {
-            let in_file = |setup: Setup| {
+    let scenario = options.file.as_deref().map(input::scenario).transpose()?;
+    match (&options.key, scenario) {
+        (Some(key), scenario) => {
+            let in_file = |Scenario { setup, .. }: Scenario| {
                 Walk::new(&setup.ring(), setup.config.n, key, |node| setup.name(node).to_owned())
             };
-            let walk = setup.map_or_else(|| walk(&options, key), in_file);
+            let walk = scenario.map_or_else(|| walk(&options, key), in_file);
             print(&if options.json { json(&walk) } else { walk.to_table() })
         }
-        (None, Some(setup)) => {
-            print(&if options.json { json(&cluster::to_json(&setup)) } else { cluster::to_text(&setup) })
-        }
+        (None, Some(scenario)) => print(&if options.json {
+            json(&cluster::to_json(&scenario))
+        } else {
+            cluster::to_text(&scenario)
+        }),
         (None, None) => {
             let report = report(&options);
             print(&if options.json { json(&report) } else { report.to_table(options.seeds) })

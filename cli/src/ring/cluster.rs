@@ -1,21 +1,22 @@
 //! `ringside ring FILE`: ownership and availability of a scenario's cluster.
 
 use ringside_scene::text::cells;
-use ringside_sim::Setup;
+use ringside_sim::Scenario;
 use ringside_sim::availability::{Availability, Outage, Row, Scope};
 use ringside_sim::vocabulary::level_name;
 use serde_json::{Value, json};
 
-pub(super) fn to_json(setup: &Setup) -> Value {
-    let table = Availability::of(setup);
+pub(super) fn to_json(scenario: &Scenario) -> Value {
+    let (setup, table) = (&scenario.setup, Availability::at_start(scenario));
     let nodes = table.ownership.iter().map(|(node, share)| {
         let (name, datacenter, rack) = (setup.name(*node), setup.centre(*node), setup.zone(*node));
-        json!({ "node": name, "datacenter": datacenter, "rack": rack, "owns": share.fraction() })
+        let state = table.state(*node).name();
+        json!({ "node": name, "datacenter": datacenter, "rack": rack, "owns": share.fraction(), "state": state })
     });
     let level = |row: &Row| {
         let mut level = json!({ "level": level_name(row.level), "blocking_gets": row.blocking_gets });
-        for (scope, outage) in table.scopes.iter().zip(&row.worst) {
-            level[scope.name()] = json!({ "available": outage.available.fraction(), "lost": outage.lost });
+        for (column, outage) in columns(&table).zip(row.now.iter().chain(&row.worst)) {
+            level[column] = json!({ "available": outage.available.fraction(), "lost": outage.lost });
         }
         level
     };
@@ -26,28 +27,40 @@ pub(super) fn to_json(setup: &Setup) -> Value {
     })
 }
 
-pub(super) fn to_text(setup: &Setup) -> String {
-    let table = Availability::of(setup);
-    let scopes = || table.scopes.iter().map(|scope| scope.name().to_owned());
-    let mut nodes = vec![scopes().chain(["owns".to_owned()]).collect()];
+pub(super) fn to_text(scenario: &Scenario) -> String {
+    let (setup, table) = (&scenario.setup, Availability::at_start(scenario));
+    let (scopes, degraded) = (table.scopes.iter().map(|scope| scope.name()), table.is_degraded());
+    let mut nodes =
+        vec![scopes.chain(["owns"]).chain(degraded.then_some("state")).map(str::to_owned).collect()];
     for (node, share) in &table.ownership {
         let rack = table.scopes.contains(&Scope::Rack).then(|| setup.zone(*node).unwrap_or("-"));
-        let place = [Some(setup.name(*node)), rack, setup.centre(*node)].into_iter().flatten();
-        nodes.push(place.map(str::to_owned).chain([share.to_string()]).collect());
+        let (share, state) = (share.to_string(), degraded.then(|| table.state(*node).name()));
+        let cells = [Some(setup.name(*node)), rack, setup.centre(*node), Some(&share), state];
+        nodes.push(cells.into_iter().flatten().map(str::to_owned).collect());
     }
     let cell = |Outage { available, lost, .. }: &Outage| {
         lost.as_ref().map_or_else(|| available.to_string(), |lost| format!("{available} ({lost})"))
     };
-    let mut levels = vec![["level".to_owned()].into_iter().chain(scopes()).collect()];
+    let mut levels = vec![["level"].into_iter().chain(columns(&table)).map(str::to_owned).collect()];
     for row in &table.rows {
-        levels.push([row.title()].into_iter().chain(row.worst.iter().map(cell)).collect());
+        levels.push([row.title()].into_iter().chain(row.now.iter().chain(&row.worst).map(cell)).collect());
     }
+    let when = if degraded {
+        "available now, and after the worst further"
+    } else {
+        "still available after the worst"
+    };
     format!(
-        "{}\nKeys still available after the worst failure of each kind:\n\n{}\n{}\n",
+        "{}\nKeys {when} failure of each kind:\n\n{}\n{}\n",
         aligned(&nodes),
         aligned(&levels),
         table.assumptions.join("\n")
     )
+}
+
+/// The names of a row's outages.
+fn columns(table: &Availability) -> impl Iterator<Item = &'static str> {
+    table.is_degraded().then_some("now").into_iter().chain(table.scopes.iter().map(|scope| scope.name()))
 }
 
 /// Rows of equal length, the first being the heading.

@@ -3,8 +3,7 @@
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::use_page;
 use ringside_scene::View;
-use ringside_scene::text::{self, capital};
-use ringside_sim::NodeState;
+use ringside_scene::text::capital;
 use ringside_sim::availability::{Availability, Outage, Scope};
 use yew::prelude::*;
 
@@ -30,9 +29,10 @@ pub(super) fn Survival() -> Html {
 fn tables(view: &View<'_>) -> Html {
     let setup = view.setup();
     let table = Availability::at(setup, view.snapshot);
-    let scopes = || table.scopes.iter().map(|scope| html! { <th scope="col">{ capital(scope.name()) }</th> });
+    let degraded = table.is_degraded();
+    let scopes = || table.scopes.iter().map(|scope| heading(&capital(scope.name())));
     let levels = table.rows.iter().map(|row| {
-        html! { <tr><th scope="row">{ row.title() }</th>{ for row.worst.iter().map(outage) }</tr> }
+        html! { <tr><th scope="row">{ row.title() }</th>{ for row.now.iter().chain(&row.worst).map(outage) }</tr> }
     });
     let nodes = table.ownership.iter().map(|(node, share)| {
         html! {
@@ -41,29 +41,34 @@ fn tables(view: &View<'_>) -> Html {
                 if table.scopes.contains(&Scope::Rack) { <td>{ setup.zone(*node).unwrap_or("–") }</td> }
                 if let Some(datacenter) = setup.centre(*node) { <td>{ datacenter }</td> }
                 <td>{ share.to_string() }</td>
+                if degraded { <td>{ table.state(*node).name() }</td> }
             </tr>
         }
     });
-    let down: Vec<_> = setup.nodes().filter(|node| view.state(*node) == NodeState::Down).collect();
+    let caption = if degraded {
+        "Keys available now, and after the worst further failure"
+    } else {
+        "Keys still available after the worst failure"
+    };
     html! {
         <div class="availability-tables" role="group" aria-label="Availability and ownership" tabindex="0">
-            if !down.is_empty() {
-                <p><b>{ format!("Down now: {}. ", text::nodes(view, &down)) }</b>
-                    { "This table counts every node as up, so right now the cluster may survive less." }</p>
-            }
             <table>
-                <caption>{ "Keys still available after the worst failure" }</caption>
-                <thead><tr><th scope="col">{ "Level" }</th>{ for scopes() }</tr></thead>
+                <caption>{ caption }</caption>
+                <thead><tr>{ heading("Level") }if degraded { { heading("Now") } }{ for scopes() }</tr></thead>
                 <tbody>{ for levels }</tbody>
             </table>
             <p class="quiet">{ table.assumptions.join(" ") }</p>
             <table>
                 <caption>{ "Ownership, counting every replica" }</caption>
-                <thead><tr>{ for scopes() }<th scope="col">{ "Owns" }</th></tr></thead>
+                <thead><tr>{ for scopes() }{ heading("Owns") }if degraded { { heading("State") } }</tr></thead>
                 <tbody>{ for nodes }</tbody>
             </table>
         </div>
     }
+}
+
+fn heading(name: &str) -> Html {
+    html! { <th scope="col">{ name }</th> }
 }
 
 fn outage(Outage { available, lost, .. }: &Outage) -> Html {
