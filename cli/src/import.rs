@@ -20,7 +20,7 @@ pub(crate) struct Options {
     /// The output of nodetool status, with an optional CREATE KEYSPACE statement; - is standard input
     #[arg(value_parser = options::path())]
     file: PathBuf,
-    /// Replication factor per datacenter: 3, or dc1=3,dc2=2 [default: that of the keyspace, else 3]
+    /// Replication factor per datacenter: 3, or dc1=3,dc2=2 [default: from the keyspace or Owns, else assumed]
     #[arg(long, value_parser = replication)]
     rf: Option<Replication>,
 }

@@ -33,7 +33,8 @@ pub(crate) fn scenario(file: &Path) -> Result<Scenario, Failure> {
     Scenario::from_bytes(&bytes).map_err(|mut error| {
         if Import::recognises(&bytes) {
             error.message =
-                "this is the output of nodetool; 'ringside import' turns it into a scenario".to_owned();
+                "this is a cluster's status; 'ringside import' turns the output of nodetool into a scenario"
+                    .to_owned();
         }
         invalid(file, &bytes, &error)
     })

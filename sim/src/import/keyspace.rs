@@ -1,23 +1,25 @@
-//! Replication factors: from a `CREATE KEYSPACE` statement, from `--rf`, or assumed.
+//! The replication that the user states: in a `CREATE KEYSPACE` statement, or with `--rf`.
 
-use super::{Group, status::words};
-use crate::scenario::ScenarioError;
+use super::status::words;
 use crate::spelling::read::{Read, mistake};
-use crate::spelling::text::{listed, place, quoted, same_word};
+use crate::spelling::text::{place, quoted, same_word};
 use ringside_core::Config;
-use ringside_core::ring::Centre;
 use std::str::FromStr;
 
 /// Replication factors, parsed from `3` (in each datacenter) or `dc1=3,dc2=2`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replication {
-    named: Vec<(String, u32)>,
+    pub(super) named: Vec<(String, u32)>,
     /// The factor of all other datacenters, or of the whole cluster if `simple`.
-    others: Option<u32>,
+    pub(super) others: Option<u32>,
+    /// Datacenters with a list of racks instead of a number, and each of these racks.
+    pub(super) racks: Vec<(String, String)>,
     /// Whether the class is `SimpleStrategy`.
     pub(super) simple: bool,
+    /// Whether the input allows other factors, too.
+    pub(super) assumed: bool,
     /// Where the statement begins.
-    place: Option<(u32, u32)>,
+    pub(super) place: Option<(u32, u32)>,
 }
 
 const FACTOR: &str = "replication_factor";
@@ -56,138 +58,163 @@ impl Replication {
         earlier.map_or(Ok(()), |_| Err(format!("{} is given twice", quoted(name))))
     }
 
-    fn of(&self, datacenter: &str) -> Option<u32> {
+    pub(super) fn of(&self, datacenter: &str) -> Option<u32> {
         self.named.iter().find(|(name, _)| name == datacenter).map(|(_, factor)| *factor)
     }
 
-    /// Reads the first map of a statement. Text between its entries, such as the prefix of a line, is skipped.
+    pub(super) const fn has_factors(&self) -> bool {
+        !self.named.is_empty() || self.others.is_some()
+    }
+
+    /// Whether the datacenter has a list of racks without this one.
+    pub(super) fn excludes(&self, datacenter: &str, rack: &str) -> bool {
+        let listed = || self.racks.iter().filter(|(name, _)| name == datacenter);
+        listed().next().is_some() && !listed().any(|(_, name)| name == rack)
+    }
+
+    /// Reads the `replication` map of a statement. Text between its entries, such as the prefix of a line, is skipped.
     fn of_statement(statement: &str) -> Result<Self, String> {
         const SHAPE: &str =
             "this keyspace needs a map such as {'class': 'NetworkTopologyStrategy', 'dc1': 3}";
-        let (map, _) = statement.split_once('{').and_then(|(_, rest)| rest.split_once('}')).ok_or(SHAPE)?;
-        let map = map.replace(['‘', '’'], "'").replace(['“', '”'], "\"");
+        let map = replication_map(statement).ok_or(SHAPE)?.replace(['‘', '’'], "'").replace(['“', '”'], "\"");
         let quote = if map.contains('\'') { '\'' } else { '"' };
         let (mut replication, mut rest) = (Self::default(), map.as_str());
         while let Some((_, entry)) = rest.split_once(quote) {
             let (name, after) = entry.split_once(quote).ok_or(SHAPE)?;
-            let after =
-                after.trim_start().strip_prefix(':').ok_or(SHAPE)?.trim_start().trim_start_matches(quote);
+            let after = after.trim_start().strip_prefix(':').ok_or(SHAPE)?.trim_start();
             let value;
-            (value, rest) =
-                after.split_once([quote, '"', '\\', '\u{1b}', ',', ' ', '\n']).unwrap_or((after, ""));
-            let class = value.rsplit('.').next().unwrap_or(value);
-            if !same_word(name, "class") {
-                replication.add(name, value.trim())?;
-            } else if same_word(class, "SimpleStrategy") {
-                replication.simple = true;
-            } else if !same_word(class, "NetworkTopologyStrategy") {
-                return Err(format!(
-                    "{} is not modelled; use NetworkTopologyStrategy or SimpleStrategy",
-                    quoted(class)
-                ));
+            if after.starts_with('[') {
+                (value, rest) = after.split_once(']').ok_or(SHAPE)?;
+                replication.add_racks(name, value, quote)?;
+            } else {
+                let after = after.trim_start_matches(quote);
+                (value, rest) =
+                    after.split_once([quote, '"', '\\', '\u{1b}', ',', ' ', '\n']).unwrap_or((after, ""));
+                replication.add_option(name, value.trim())?;
             }
             if replication.named.len() > crate::Setup::MAX_NODES as usize {
                 return Err("this keyspace names more than 1,024 datacenters".to_owned());
             }
         }
-        if replication.named.is_empty() && replication.others.is_none() {
+        // ScyllaDB allows a map without factors, but an entry without quotes must not pass for none.
+        if !replication.has_factors() && (replication.simple || rest.contains(':')) {
             return Err(SHAPE.to_owned());
         }
         Ok(replication)
     }
+
+    fn add_option(&mut self, name: &str, value: &str) -> Result<(), String> {
+        if !same_word(name, "class") {
+            return self.add(name, value);
+        }
+        let class = value.rsplit('.').next().unwrap_or(value);
+        self.simple = same_word(class, "SimpleStrategy");
+        if self.simple || same_word(class, "NetworkTopologyStrategy") {
+            return Ok(());
+        }
+        Err(format!("{} is not modelled; use NetworkTopologyStrategy or SimpleStrategy", quoted(class)))
+    }
+
+    /// Reads ScyllaDB's `['r1', 'r2'`: one replica in each of these racks.
+    fn add_racks(&mut self, datacenter: &str, list: &str, quote: char) -> Result<(), String> {
+        let racks: Vec<&str> = list.split(quote).skip(1).step_by(2).collect();
+        self.add(datacenter, &racks.len().to_string())?;
+        let repeats = (0..racks.len()).any(|at| racks[..at].contains(&racks[at]));
+        if repeats || racks.is_empty() && list.contains(char::is_alphanumeric) {
+            return Err(format!(
+                "{} needs a list of distinct racks, such as ['r1', 'r2']",
+                quoted(datacenter)
+            ));
+        }
+        self.racks.extend(racks.into_iter().map(|rack| (datacenter.to_owned(), rack.to_owned())));
+        Ok(())
+    }
 }
 
-/// The replication of the keyspace that `nodetool status` was asked about, or else of the first one that is not Cassandra's own.
+/// The text between the braces of the `replication` option, which need not be the first.
+fn replication_map(statement: &str) -> Option<&str> {
+    const OPTION: &str = "replication";
+    let lower = statement.to_ascii_lowercase();
+    let mut values = lower.match_indices(OPTION).map(|(at, _)| statement[at + OPTION.len()..].trim_start());
+    let value = values.find(|value| value.starts_with(['=', '{']))?;
+    Some(value.split_once('{')?.1.split_once('}')?.0)
+}
+
+/// A `CREATE KEYSPACE` or `ALTER KEYSPACE` statement about replication, with the text up to the next one.
+struct Statement<'t> {
+    /// In lower case.
+    keyspace: &'t str,
+    start: usize,
+    end: usize,
+}
+
+/// The replication of the keyspace that `nodetool status` was asked about. If it was asked about none, that of the first
+/// one that is not Cassandra's own.
 pub(super) fn find(text: &str, assumptions: &mut Vec<String>) -> Read<Option<Replication>> {
     let lower = text.to_ascii_lowercase();
-    let mut statements: Vec<(&str, usize)> = Vec::new();
-    let mut end = lower.len();
+    let statements = statements(&lower);
+    let asked = lower.lines().find_map(|line| asked_keyspace(line, &statements));
+    let is_users = |name: &&str| !name.starts_with("system");
+    // The list runs backwards: this finds the first of the best keyspaces, and then its last statement.
+    let name = asked.or_else(|| statements.iter().map(|statement| statement.keyspace).max_by_key(is_users));
+    let Some(name) = name else { return Ok(None) };
+    let Some(chosen) = statements.iter().find(|statement| statement.keyspace == name) else {
+        let name = quoted(name);
+        assumptions.push(format!("The command names the keyspace {name}, whose replication was not pasted."));
+        return Ok(None);
+    };
+    let read = |statement: &Statement<'_>| Replication::of_statement(&text[statement.start..statement.end]);
+    let replication = read(chosen).map_err(|why| mistake(text, chosen.start, why))?;
+    let mut others = statements.iter().filter(|statement| statement.keyspace != name).peekable();
+    if others.peek().is_some() {
+        assumptions.push(format!("Of several keyspaces, {} is used.", quoted(name)));
+    }
+    let assumed = asked.is_none()
+        && others.any(|other| is_users(&other.keyspace) && read(other).as_ref() != Ok(&replication));
+    Ok(Some(Replication { assumed, place: Some(place(text.as_bytes(), chosen.start)), ..replication }))
+}
+
+/// From the last to the first.
+fn statements(lower: &str) -> Vec<Statement<'_>> {
+    let (mut statements, mut end) = (Vec::new(), lower.len());
     for (at, _) in lower.rmatch_indices("keyspace") {
         let before = lower[..at].trim_end();
-        let Some(start) = before.strip_suffix("create").or_else(|| before.strip_suffix("alter")) else {
+        let Some(before) = before.strip_suffix("create").or_else(|| before.strip_suffix("alter")) else {
             continue;
         };
         let statement = &lower[at..end];
-        if let [_, "if", "not", "exists", name, ..] | [_, name, ..] = words(statement)[..]
+        if let [_, "if", "not", "exists", keyspace, ..] | [_, keyspace, ..] = words(statement)[..]
             && statement.contains("replication")
         {
-            statements.push((name, start.len()));
+            statements.push(Statement { keyspace, start: before.len(), end });
         }
         end = at;
     }
-    let command = lower.lines().find(|line| line.contains("nodetool") && line.contains("status"));
-    let asked = command.and_then(|line| words(line).pop());
-    let rank = |name: &str| (Some(name) == asked, !name.starts_with("system"));
-    // The list runs backwards: this finds the first of the best keyspaces, and then its last statement.
-    let name = statements.iter().map(|(name, _)| *name).max_by_key(|name| rank(name));
-    let Some(&(name, start)) = statements.iter().find(|(other, _)| Some(*other) == name) else {
-        return Ok(None);
-    };
-    if statements.iter().any(|(other, _)| *other != name) {
-        assumptions.push(format!("Of several keyspaces, {} is used.", quoted(name)));
-    }
-    let replication = Replication::of_statement(&text[start..]).map_err(|why| mistake(text, start, why))?;
-    Ok(Some(Replication { place: Some(place(text.as_bytes(), start)), ..replication }))
+    statements
 }
 
-/// Effective ownership adds up to 100 % per replica. A sum of 100 % says nothing: it may count tokens only.
-fn implied_factor(datacenter: &Group<'_>) -> Option<u32> {
-    let percent = datacenter
-        .rows
-        .iter()
-        .try_fold(0_u32, |sum, row| Some(sum + row.owns.filter(|owns| *owns <= 100)?))?;
-    let factor = percent.div_ceil(100);
-    // Each row has lost its fraction.
-    (factor > 1 && (factor * 100 - percent) as usize <= datacenter.rows.len() && datacenter.rows.len() < 100)
-        .then_some(factor)
-}
-
-/// The replication factor of each datacenter.
-pub(super) fn factors(
-    given: Option<&Replication>,
-    datacenters: &[Group<'_>],
-    assumptions: &mut Vec<String>,
-) -> Read<Vec<u32>> {
-    let count = |items: usize| u32::try_from(items).unwrap_or(u32::MAX);
-    let Some(given) = given else {
-        let most = (Config::MAX_N / count(datacenters.len())).max(1);
-        let each = most.min(3);
-        let implied = |datacenter| implied_factor(datacenter).filter(|factor| *factor <= most);
-        assumptions.push(if datacenters.iter().all(|datacenter| implied(datacenter).is_some()) {
-"Without CREATE KEYSPACE, the replication factors are those that the Owns column adds up to.".to_owned()
-} else {
-format!("Without CREATE KEYSPACE, the replication factor is {each} per datacenter, or its number of nodes if lower, unless its Owns column adds up to another.")
-});
-        return Ok(datacenters
-            .iter()
-            .map(|datacenter| implied(datacenter).unwrap_or(each).min(count(datacenter.rows.len())))
-            .collect());
-    };
-    let wrong = |message: String| Err(ScenarioError { place: given.place, message });
-    let names = || datacenters.iter().map(|datacenter| datacenter.name);
-    if let Some((name, _)) =
-        given.named.iter().find(|(name, factor)| *factor > 0 && !names().any(|known| known == name))
-    {
-        let (name, all) = (quoted(name), listed(names()));
-        return wrong(format!("{name} has a replication factor but no nodes; the datacenters are {all}"));
-    }
-    let others = given.others.unwrap_or(0);
-    let mut factors: Vec<u32> = names().map(|name| given.of(name).unwrap_or(others)).collect();
-    if given.simple {
-        factors =
-            Centre::share(others, names().map(|_| Vec::new())).iter().map(|share| share.copies).collect();
-        assumptions.push("SimpleStrategy ignores racks, so they are left out.".to_owned());
-        if factors.len() > 1 {
-            assumptions.push(
-                "Replicas are divided among the datacenters; SimpleStrategy may put all into one.".to_owned(),
-            );
+/// The keyspace in `nodetool [OPTIONS] status [OPTIONS] KEYSPACE [TABLE]`, unless the line is a sentence about the command.
+fn asked_keyspace<'t>(line: &'t str, pasted: &[Statement<'_>]) -> Option<&'t str> {
+    const OPTIONS_WITH_VALUE: &str =
+        "-h --host -p --port -u --username -pw --password -pwf --password-file -s --sort -o --order";
+    const PROSE: &str = "output outputs result results command shows says gives reports returns prints is below here from on of for";
+    let is_among = |word: &str, list: &str| list.split(' ').any(|listed| listed == word);
+    let after = line
+        .split("nodetool")
+        .skip(1)
+        .find_map(|rest| rest.split_once(" status")?.1.strip_prefix(char::is_whitespace))?;
+    let mut words =
+        words(after.split(['|', '>', '&', ';', '#', '`', ',', '\\', '\u{1b}']).next()?).into_iter();
+    let mut arguments = Vec::new();
+    while let Some(word) = words.next() {
+        if is_among(word, OPTIONS_WITH_VALUE) {
+            words.next();
+        } else if !word.starts_with('-') {
+            arguments.push(word);
         }
     }
-    match factors.iter().sum() {
-        1..=Config::MAX_N => Ok(factors),
-        sum => wrong(format!(
-            "the replication factors add up to {sum}; a key has 1 to {} replicas",
-            Config::MAX_N
-        )),
-    }
+    let name = arguments.first()?.split(['.', ':']).next()?;
+    let is_name = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+    let is_command = arguments.len() <= 2 && is_name && !is_among(name, PROSE);
+    (is_command || pasted.iter().any(|statement| statement.keyspace == name)).then_some(name)
 }

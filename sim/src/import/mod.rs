@@ -8,21 +8,26 @@
 //! # Ok::<(), ringside_sim::ScenarioError>(())
 //! ```
 
+mod factors;
 mod keyspace;
 mod ownership;
 mod status;
 #[cfg(test)]
 mod tests;
 
+pub use factors::assumed_replication;
 pub use keyspace::Replication;
 
+use crate::labels::Labels;
+use crate::names::MAX_NAME;
 use crate::scenario::{Scenario, ScenarioError, source};
 use crate::setup::Setup;
 use crate::spelling::read::Read;
-use crate::spelling::text::listed;
+use crate::spelling::text::{self, listed};
 use crate::spelling::write::{Fields, key, list, quoted, text};
-use ringside_core::Key;
-use status::Row;
+use factors::Factor;
+use ringside_core::{Key, NodeId};
+use status::{Row, at_line};
 
 /// An imported cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,11 +69,15 @@ impl Import {
     pub fn read(bytes: &[u8], replication: Option<Replication>) -> Result<Self, ScenarioError> {
         let input = source::text(bytes)?;
         let mut assumptions = Vec::new();
-        let rows = members(status::rows(&input)?, &mut assumptions)?;
-        let datacenters = groups(&rows, |row| &row.datacenter);
+        let mut all = status::rows(&input)?;
+        shorten_names(&mut all, &mut assumptions)?;
+        factors::drop_token_shares(&mut all);
         let replication =
             replication.map_or_else(|| keyspace::find(&input, &mut assumptions), |given| Ok(Some(given)))?;
-        let factors = keyspace::factors(replication.as_ref(), &datacenters, &mut assumptions)?;
+        let replication = replication.or_else(|| factors::across_datacenters(&all, &mut assumptions));
+        let rows = members(&all, replication.as_ref(), &mut assumptions)?;
+        let datacenters = groups(rows.iter().copied(), |row| &row.datacenter);
+        let factors = factors::factors(replication.as_ref(), &all, &datacenters, &mut assumptions)?;
         let simple = replication.is_some_and(|replication| replication.simple);
         let tables = tables(&rows, &datacenters, &factors, simple, &mut assumptions);
         let (tables, setup) = place_tokens(&tables, &rows, &datacenters, &mut assumptions)?;
@@ -85,26 +94,79 @@ fn parsed(toml: &str) -> Read<Scenario> {
     Scenario::parse(toml).map_err(|error| ScenarioError { place: None, ..error })
 }
 
-/// The nodes that are on the ring.
-fn members(mut rows: Vec<Row>, assumptions: &mut Vec<String>) -> Read<Vec<Row>> {
-    let mut note = |what: &str, applies: fn(&Row) -> bool| {
+/// If a host name is too long for a node, cuts all of them: to their first label, or else to the parts that differ.
+fn shorten_names(rows: &mut [Row], assumptions: &mut Vec<String>) -> Read<()> {
+    let is_long = |name: &String| name.len() > MAX_NAME;
+    let Some(first_long) = rows.iter().position(|row| is_long(&row.address)) else { return Ok(()) };
+    let full: Vec<String> = rows.iter().map(|row| row.address.clone()).collect();
+    let host = |name: &String| match name.split_once('.') {
+        Some((host, _)) if host.contains(char::is_alphabetic) => host.to_owned(),
+        Some(_) | None => name.clone(),
+    };
+    let mut names: Vec<String> = full.iter().map(host).collect();
+    if (0..names.len()).any(|at| is_long(&names[at]) || names[..at].contains(&names[at])) {
+        let labels = Labels::of(&full);
+        names = (0..).zip(&full).map(|(node, _)| labels.get(NodeId(node)).to_owned()).collect();
+    }
+    assumptions.push(format!("Host names are shortened: {} is {}.", full[first_long], names[first_long]));
+    for (row, name) in rows.iter_mut().zip(names) {
+        if is_long(&name) {
+            return Err(at_line(
+                row.line,
+                format!("this host name has more than {MAX_NAME} bytes; shorten it"),
+            ));
+        }
+        row.address = name;
+    }
+    Ok(())
+}
+
+/// The nodes that can be replicas of the keyspace now.
+fn members<'r>(
+    rows: &'r [Row],
+    replication: Option<&Replication>,
+    assumptions: &mut Vec<String>,
+) -> Read<Vec<&'r Row>> {
+    let excluded = |row: &Row| replication.is_some_and(|given| given.excludes(&row.datacenter, &row.rack));
+    let mut note = |what: &str, applies: &dyn Fn(&Row) -> bool| {
         let names: Vec<&str> = rows.iter().filter(|row| applies(row)).map(|row| &*row.address).collect();
         if !names.is_empty() {
             assumptions.push(format!("{what}: {}.", listed(names.into_iter())));
         }
     };
-    note("Nodes without tokens are left out", |row| row.tokens == Some(0));
-    note("Joining, leaving and moving nodes are normal members", |row| row.code.ends_with(['J', 'L', 'M']));
-    note("Nodes of unknown status are down", |row| row.code.starts_with('?'));
-    note("Nodes under no Datacenter line are in datacenter1", |row| row.unplaced);
-    note("Nodes without a rack share one", |row| row.rack.is_empty());
-    rows.retain(|row| row.tokens != Some(0));
-    if rows.is_empty() {
+    note("Nodes without tokens are left out", &Row::is_tokenless);
+    note("Joining nodes are no replicas yet, and are left out", &Row::is_joining);
+    note("Nodes in racks that the keyspace does not list are left out", &excluded);
+    note("Leaving and moving nodes are normal members", &|row| row.code.ends_with(['L', 'M']));
+    note("Stopped nodes and those of unknown status are down", &|row| {
+        row.code.starts_with('?') || row.code == "US"
+    });
+    note("Nodes under no Datacenter line are in datacenter1", &|row| row.unplaced);
+    note("Nodes without a rack share one", &|row| row.rack.is_empty());
+    let Some(first) = rows.first() else {
+        let example = status::EXAMPLE;
+        return Err(at_line(
+            1,
+            format!("no nodes found; the output of nodetool status has rows such as {example}"),
+        ));
+    };
+    let members: Vec<&Row> = rows.iter().filter(|row| row.is_on_ring() && !excluded(row)).collect();
+    let is_empty = |(datacenter, rack): &&(String, String)| {
+        !members.iter().any(|row| row.datacenter == *datacenter && row.rack == *rack)
+    };
+    if let Some(given) = replication
+        && let Some((datacenter, rack)) = given.racks.iter().find(is_empty)
+    {
+        let (rack, datacenter) = (text::quoted(rack), text::quoted(datacenter));
         let message =
-            format!("no nodes found; the output of nodetool status has rows such as {}", status::EXAMPLE);
-        return Err(ScenarioError { place: Some((1, 1)), message });
+            format!("rack {rack} of {datacenter} has a replica but no nodes; list racks of the Rack column");
+        return Err(ScenarioError { place: given.place, message });
     }
-    Ok(rows)
+    if members.is_empty() {
+        let message = "every node is joining or has no tokens; paste the rows of the members, too";
+        return Err(at_line(first.line, message.to_owned()));
+    }
+    Ok(members)
 }
 
 /// Groups the rows by a name, in the order of the input.
@@ -119,20 +181,25 @@ fn groups<'r>(rows: impl IntoIterator<Item = &'r Row>, name: fn(&Row) -> &String
     groups
 }
 
-fn summary((datacenter, factor): (&Group<'_>, u32)) -> String {
-    let counted = |count: usize, noun: &str| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+fn summary((datacenter, factor): (&Group<'_>, Factor)) -> String {
     let Group { name, rows } = datacenter;
     let nodes = counted(rows.len(), "node");
     let racks = counted(groups(rows.iter().copied(), |row| &row.rack).len(), "rack");
     let down = rows.iter().filter(|row| !row.is_up()).count();
     let down = if down == 0 { String::new() } else { format!(" ({down} down)") };
-    format!("{name}: {nodes}{down} in {racks}, replication factor {factor}.")
+    let assumed = if factor.assumed { " (assumed)" } else { "" };
+    format!("{name}: {nodes}{down} in {racks}, replication factor {}{assumed}.", factor.copies)
 }
 
 /// The most common number of tokens: in Ringside all nodes have the same.
-fn tokens(rows: &[Row], assumptions: &mut Vec<String>) -> u32 {
+fn tokens(rows: &[&Row], assumptions: &mut Vec<String>) -> u32 {
     let nodes_with = |tokens: u32| rows.iter().filter(|row| row.tokens == Some(tokens)).count();
-    let common = rows.iter().filter_map(|row| row.tokens).max_by_key(|tokens| nodes_with(*tokens));
+    let given = rows.iter().filter_map(|row| row.tokens).filter(|tokens| *tokens > 0);
+    let common = given.max_by_key(|tokens| nodes_with(*tokens));
     let tokens = common.unwrap_or(16).min(Setup::MAX_VNODES);
     if nodes_with(tokens) < rows.len() {
         let (matching, all) = (nodes_with(tokens), rows.len());
@@ -142,37 +209,47 @@ fn tokens(rows: &[Row], assumptions: &mut Vec<String>) -> u32 {
     tokens
 }
 
-/// Completes the tables with random tokens, or with even ones if only those fit the ownership in the input.
+/// Completes the tables with random tokens, or with even ones if those fit the ownership in the input much better.
 fn place_tokens(
     tables: &str,
-    rows: &[Row],
+    rows: &[&Row],
     datacenters: &[Group<'_>],
     assumptions: &mut Vec<String>,
 ) -> Read<(String, Setup)> {
+    /// An error of this many percentage points is good enough.
+    const CLOSE: u32 = 2;
     let with = |placement: &str| {
         let tables = format!("\n[cluster]\npreset = \"cassandra\"\n{placement}{tables}");
         parsed(&format!("ringside = 1\n{tables}")).map(|scenario| (tables, scenario.setup))
     };
-    let (mut chosen, mut assumed) =
-        (with("")?, "Token positions are random, so ownership differs from the real one.");
-    if !ownership::matches(&chosen.1, rows) {
+    let (mut chosen, mut assumed) = (with("")?, "Token positions are random.");
+    let mut error = ownership::error(&chosen.1, rows);
+    if let Some(of_random) = error.filter(|error| *error > CLOSE) {
         let nodes = list(ownership::alternating(datacenters).into_iter().map(|row| quoted(&row.address)));
         let even = with(&format!("nodes = {nodes}\npartitioning = \"even\"\n"))?;
-        if ownership::matches(&even.1, rows) {
-            chosen = even;
-            assumed = "Token positions are evenly spaced, to come close to the Owns column. A join or leave then \
-                       moves more data than in Cassandra.";
+        let of_even = ownership::error(&even.1, rows);
+        if of_even <= Some(CLOSE.max(of_random / 2)) {
+            (chosen, error) = (even, of_even);
+            assumed = "Token positions are evenly spaced, so only neighbours share keys, and a join or leave moves more \
+                       data than in Cassandra.";
         }
     }
-    assumptions.insert(0, assumed.to_owned());
+    let fit = match error {
+        None => " Ownership differs from the real one.".to_owned(),
+        Some(0) => String::new(),
+        Some(points) => {
+            format!(" Ownership is within {} of the Owns column.", counted(points as usize, "point"))
+        }
+    };
+    assumptions.insert(0, format!("{assumed}{fit}"));
     Ok(chosen)
 }
 
 /// The replication and topology of `[cluster]`, and `[network]`.
 fn tables(
-    rows: &[Row],
+    rows: &[&Row],
     datacenters: &[Group<'_>],
-    factors: &[u32],
+    factors: &[Factor],
     simple: bool,
     assumptions: &mut Vec<String>,
 ) -> String {
@@ -185,17 +262,22 @@ fn tables(
     };
     let mut replicas = Fields::default();
     for (datacenter, factor) in datacenters.iter().zip(factors) {
-        replicas.add(&key(datacenter.name), factor.to_string());
+        replicas.add(&key(datacenter.name), factor.copies.to_string());
     }
     let (tokens, replicas) = (tokens(rows, assumptions), replicas.inline());
     let level = if simple { "QUORUM" } else { "LOCAL_QUORUM" };
+    let advice = if factors.iter().any(|factor| factor.assumed) {
+        "# Assumed. Correct it here, or confirm it by deleting \"The replication factor of ...\" above.\n"
+    } else {
+        ""
+    };
     let mut out = format!(
-        "num_tokens = {tokens}\nreplication_factor = {replicas}\n\
+        "num_tokens = {tokens}\n{advice}replication_factor = {replicas}\n\
          r = \"{level}\"\nw = \"{level}\"\n"
     );
     out += &table("datacenters", datacenters);
     if !simple {
-        out += &table("racks", &groups(rows, |row| &row.rack));
+        out += &table("racks", &groups(rows.iter().copied(), |row| &row.rack));
     }
     out += "\n[network]\ndelay = \"1ms\"\n";
     let mut between = "";
@@ -209,7 +291,7 @@ fn tables(
 }
 
 /// Crashes the nodes that are down, and sends a first put to the first listed replica that is up.
-fn steps(rows: &[Row], setup: &Setup, assumptions: &mut Vec<String>) -> String {
+fn steps(rows: &[&Row], setup: &Setup, assumptions: &mut Vec<String>) -> String {
     let step = |at: &str, action: String| format!("\n[[step]]\nat = \"{at}\"\n{action}\n");
     let down: Vec<&str> = rows.iter().filter(|row| !row.is_up()).map(|row| &*row.address).collect();
     let mut out: String = down.iter().map(|name| step("0ms", format!("crash = {}", quoted(name)))).collect();

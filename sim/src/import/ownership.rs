@@ -2,29 +2,37 @@
 //!
 //! Cassandra can allocate a few tokens per node so that they balance. As many random ones may be far from that.
 
-use super::status::Row;
+use super::status::{Row, WHOLE};
 use super::{Group, groups};
+use crate::availability::owned;
 use crate::setup::Setup;
+use ringside_core::Ring;
 
-/// Whether every node owns what its row says, give or take 10 percentage points.
-pub(super) fn matches(setup: &Setup, rows: &[Row]) -> bool {
-    /// 2⁶⁴ over the golden ratio: its multiples cover the ring evenly, and have no period in common with even tokens.
-    const STRIDE: u64 = 0x9e37_79b9_7f4a_7c15;
-    let (ring, mut permille) = (setup.ring(), vec![0_u32; setup.names.len()]);
-    for sample in 0..1_000 {
-        for node in ring.preference_at(STRIDE.wrapping_mul(sample), setup.config.n) {
-            permille[node.index()] += 1;
-        }
-    }
-    let mut known = rows.iter().filter_map(|row| row.owns.zip(setup.node(&row.address)));
-    known.all(|(percent, node)| percent.abs_diff(permille[node.index()] / 10) <= 10)
+/// The largest difference between what a node owns and what its row says, in percentage points, rounded up. `None` if no
+/// row says it.
+pub(super) fn error(setup: &Setup, rows: &[&Row]) -> Option<u32> {
+    rows.iter().find_map(|row| row.owns)?;
+    let owned = owned(setup, &setup.ring(), setup.config.n);
+    let error = |row: &&Row| {
+        let share = owned[setup.node(&row.address)?.index()] * u128::from(WHOLE) / Ring::WHOLE;
+        Some(u32::try_from(share).ok()?.abs_diff(row.owns?).div_ceil(100))
+    };
+    rows.iter().filter_map(error).max()
 }
 
 /// An order in which racks and datacenters alternate. Evenly spaced tokens go to the nodes in turn, so this balances them.
+///
+/// Only neighbours in it share keys, whereas with real vnodes almost any two nodes do. So the nodes that are down come
+/// first, where they take the most replicas of the same keys.
 pub(super) fn alternating<'r>(datacenters: &[Group<'r>]) -> Vec<&'r Row> {
     let by_rack = |datacenter: &Group<'r>| {
-        let rows = interleaved(&groups(datacenter.rows.iter().copied(), |row| &row.rack));
-        Group { name: datacenter.name, rows }
+        let those = |up| datacenter.rows.iter().copied().filter(move |row| row.is_up() == up);
+        // Larger racks come first, so that the nodes of smaller ones fall between theirs.
+        let mut racks: Vec<Group<'r>> = Vec::new();
+        for rack in groups(those(false).chain(those(true)), |row| &row.rack) {
+            racks.insert(racks.partition_point(|other| other.rows.len() >= rack.rows.len()), rack);
+        }
+        Group { name: datacenter.name, rows: interleaved(&racks) }
     };
     interleaved(&datacenters.iter().map(by_rack).collect::<Vec<_>>())
 }

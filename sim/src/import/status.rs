@@ -11,15 +11,25 @@ use crate::spelling::text::{quoted, same_word};
 
 pub(super) const EXAMPLE: &str = "\"UN 192.0.2.1 1.2 GiB 16 50.0% HOST-ID rack1\"";
 
+const RIAK: &str = "this lists the members of a Riak cluster, and only nodetool status can be imported; write a scenario \
+                    with preset = \"riak\" and your number of nodes in [cluster]";
+
+/// 100 % in the unit of [`Row::owns`].
+pub(super) const WHOLE: u32 = 10_000;
+/// The longest host name that DNS allows, in bytes.
+const MAX_ADDRESS: usize = 253;
+
 /// One node.
 pub(super) struct Row {
-    line: u32,
+    pub(super) line: u32,
     /// Status and state, such as `UN`.
     pub(super) code: String,
     pub(super) address: String,
     pub(super) tokens: Option<u32>,
-    /// Its ownership in whole percent.
+    /// Its ownership in hundredths of a percent.
     pub(super) owns: Option<u32>,
+    /// Whether the header calls the ownership effective; `None` without a header.
+    pub(super) effective: Option<bool>,
     pub(super) datacenter: String,
     /// Whether no heading named its datacenter.
     pub(super) unplaced: bool,
@@ -29,7 +39,22 @@ pub(super) struct Row {
 
 impl Row {
     pub(super) fn is_up(&self) -> bool {
-        self.code.starts_with('U')
+        // A stopped node still gossips, but serves nothing.
+        self.code.starts_with('U') && !self.code.ends_with('S')
+    }
+
+    pub(super) fn is_joining(&self) -> bool {
+        self.code.ends_with('J')
+    }
+
+    /// A node without tokens holds no data, unless the Owns column says that it does.
+    pub(super) fn is_tokenless(&self) -> bool {
+        self.tokens == Some(0) && self.owns.unwrap_or(0) == 0
+    }
+
+    /// Whether it can be a replica now.
+    pub(super) fn is_on_ring(&self) -> bool {
+        !self.is_joining() && !self.is_tokenless()
     }
 }
 
@@ -39,19 +64,41 @@ struct Reader {
     datacenter: String,
     /// Whether a header has announced the Rack column.
     has_racks: bool,
+    /// Whether the last header has `Owns (effective)`.
+    effective: Option<bool>,
+    /// The line at which a second output begins, and what shows it. Any row below it is an error.
+    second_output: Option<(u32, String)>,
+    /// Whether this is a log that names the command on every line.
+    command_in_prefix: bool,
+    /// The first line that looks like Riak's list of members.
+    riak: Option<u32>,
 }
 
 /// All nodes in the text, in order.
 pub(super) fn rows(text: &str) -> Read<Vec<Row>> {
     let mut reader = Reader::default();
     for (number, line) in (1..).zip(text.lines()) {
+        let line = without_colours(line).replace("center:", "center: ").replace(" %", "%").replace("\\r", "");
         // A JSON log holds the whole output in one line.
-        for part in without_colours(line).replace("center:", "center: ").replace("\\r", "").split("\\n") {
-            let read = reader.line(number, &words(part));
-            read.map_err(|message| ScenarioError { place: Some((number, 1)), message })?;
+        for part in line.split("\\n") {
+            let (words, before) = (words(part), reader.rows.len());
+            reader.line(number, &words).map_err(|message| at_line(number, message))?;
+            reader.check_source(number, &words, reader.rows.len() > before)?;
         }
     }
-    Ok(reader.rows)
+    match reader.riak {
+        Some(line) if reader.rows.is_empty() => Err(at_line(line, RIAK.to_owned())),
+        Some(_) | None => Ok(reader.rows),
+    }
+}
+
+pub(super) fn at_line(line: u32, message: String) -> ScenarioError {
+    ScenarioError { place: Some((line, 1)), message }
+}
+
+fn is_command(words: &[&str]) -> bool {
+    let mut rest = words.iter().skip_while(|word| bare(word) != "nodetool");
+    rest.any(|word| bare(word) == "status")
 }
 
 fn without_colours(line: &str) -> String {
@@ -87,6 +134,13 @@ fn is_number(word: &str) -> bool {
 
 fn is_share(word: &str) -> bool {
     word == "?" || is_number(word) && word.contains(['%', '.', ','])
+}
+
+/// `33.3%` in hundredths of a percent; `None` for `?`, or above 100 %.
+fn share(word: &str) -> Option<u32> {
+    let number = &word[..=word.rfind(|letter: char| letter.is_ascii_digit())?];
+    let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
+    format!("{whole}{fraction:0<2.2}").parse().ok().filter(|share| *share <= WHOLE)
 }
 
 fn is_ip(word: &str) -> bool {
@@ -154,11 +208,16 @@ impl Reader {
             let name = &words[at + 1..];
             let is_name = |word: &&&str| word.starts_with(char::is_alphanumeric) && !word.ends_with(':');
             self.datacenter = name[..name.iter().take_while(is_name).count()].join(" ").replace('*', "");
+            if self.rows.iter().any(|row| row.datacenter == self.datacenter) {
+                let sign = format!("the heading of datacenter {} repeats", quoted(&self.datacenter));
+                self.second_output = Some((line, sign));
+            }
         } else if has("address") && has("load") && has("owns") {
             if has("state") && has("token") {
                 return Err("this is the output of nodetool ring; use that of nodetool status".to_owned());
             }
             self.has_racks = has("rack");
+            self.effective = Some(words.iter().any(|word| same_word(bare(word), "effective")));
         } else if !self.datacenter.is_empty() || !self.rows.is_empty() {
             // A note may mention a node that is listed above it.
             let is_new = |word: &str| is_ip(word) && self.row_of(word.trim_end_matches('.')).is_none();
@@ -173,6 +232,23 @@ impl Reader {
                     quoted(words[at])
                 ));
             }
+        }
+        Ok(())
+    }
+
+    /// Notices a line that shows the text to be something other than one output of `nodetool status`.
+    fn check_source(&mut self, line: u32, words: &[&str], is_row: bool) -> Read<()> {
+        let has = |name: &str| words.iter().any(|word| same_word(word, name));
+        if is_row {
+            if let Some((line, sign)) = &self.second_output {
+                return Err(at_line(*line, format!("{sign}; keep one output of nodetool status")));
+            }
+            self.command_in_prefix = is_command(words);
+        } else if is_command(words) && !self.rows.is_empty() && !self.command_in_prefix {
+            self.second_output.get_or_insert((line, "a second output begins here".to_owned()));
+        } else if has("ring") && has("pending") || has("valid") && words.iter().any(|word| word.contains('@'))
+        {
+            self.riak.get_or_insert(line);
         }
         Ok(())
     }
@@ -200,17 +276,15 @@ impl Reader {
                 )));
             }
         };
-        if [&address, &rack, &self.datacenter].iter().any(|name| name.len() > MAX_NAME) {
-            return Err(wrong(&format!("has a name of more than {MAX_NAME} bytes; shorten it")));
+        for (name, most) in [(&address, MAX_ADDRESS), (&rack, MAX_NAME), (&self.datacenter, MAX_NAME)] {
+            if name.len() > most {
+                return Err(wrong(&format!("has a name of more than {most} bytes; shorten it")));
+            }
         }
         if self.rows.len() == Setup::MAX_NODES as usize {
             return Err(wrong("exceeds the limit of 1,024 nodes"));
         }
-        let owns = rest
-            .iter()
-            .take(2)
-            .find(|word| is_share(word))
-            .and_then(|share| share.split(['.', ',', '%']).next()?.parse().ok());
+        let owns = rest.iter().take(2).filter(|word| is_share(word)).find_map(|word| share(word));
         let unplaced = self.datacenter.is_empty();
         let datacenter = if unplaced { "datacenter1" } else { &self.datacenter }.to_owned();
         self.rows.push(Row {
@@ -219,6 +293,7 @@ impl Reader {
             address,
             tokens,
             owns,
+            effective: self.effective,
             datacenter,
             unplaced,
             rack,

@@ -1,8 +1,12 @@
 //! Pastes as people make them, and those that cannot be read.
 
+mod printed;
+mod replication;
+
 use super::Import;
+use crate::availability::Availability;
 use crate::{NodeState, OpOutcome, Recording, Setup};
-use ringside_core::{Key, NodeId, Quorum};
+use ringside_core::{Key, Level, NodeId, Quorum};
 
 const STATUS: &str = "\
 admin@db1:~$ nodetool status shop
@@ -38,6 +42,22 @@ fn factors(setup: &Setup) -> Vec<u32> {
     setup.centres.iter().map(|centre| centre.copies).collect()
 }
 
+/// One datacenter, `east`, of the nodes n0, n1 …, each from `CODE TOKENS OWNS RACK`.
+fn east(heading: &str, nodes: &[&str]) -> String {
+    let row = |(number, node): (usize, &&str)| {
+        let [code, tokens, owns, rack] = node.split(' ').collect::<Vec<_>>()[..] else { panic!("{node}") };
+        format!("{code}  n{number}  3 GiB  {tokens}  {owns}  0a0a0a0a-01  {rack}\n")
+    };
+    let rows: String = nodes.iter().enumerate().map(row).collect();
+    format!("Datacenter: east\n--  Address  Load  Tokens  {heading}  Host ID  Rack\n{rows}")
+}
+
+fn keyspace(name: &str, map: &str) -> String {
+    format!("create keyspace {name} with replication = {{{map}}};\n")
+}
+
+const EFFECTIVE: &str = "Owns (effective)";
+
 #[test]
 fn the_cluster_runs_with_its_topology_and_its_down_node() {
     let Import { scenario, summary, .. } = read(&[STATUS, KEYSPACE].concat());
@@ -71,6 +91,7 @@ fn the_way_of_pasting_makes_no_difference() {
     for pasted in [
         each_line("> ", "\r"),
         each_line(">>", ""),
+        each_line("[nodetool status] ", ""),
         each_line("    \"", "\","),
         each_line("2031-04-05 10:11:12,345 INFO [db-1] | ", ""),
         each_line("\u{1b}[32m", "\u{1b}[0m"),
@@ -113,44 +134,58 @@ fn a_cluster_without_vnodes_has_one_token_per_node() {
 }
 
 #[test]
-fn replication_comes_from_the_option_the_keyspace_or_the_default() {
-    let keyspace = |name: &str, map: &str| format!("create keyspace {name} with replication = {{{map}}};\n");
-    for (statements, option, expected) in [
-        (String::new(), None, [3, 2]),
-        (KEYSPACE.to_owned(), Some("2"), [2, 2]),
-        (KEYSPACE.to_owned(), Some("south=2"), [0, 2]),
-        (keyspace("a", "'replication_factor': 2, 'south': 1"), None, [2, 1]),
-        (keyspace("a", "'class':'SimpleStrategy','replication_factor':3"), None, [2, 1]),
-        (keyspace("a", "'north': 1") + KEYSPACE, None, [3, 1]),
-        (
-            keyspace("system_auth", "'north': 1")
-                + &keyspace("a", "'north': 2")
-                + &keyspace("b", "'north': 3"),
-            None,
-            [2, 0],
-        ),
-        (format!("{KEYSPACE}ALTER KEYSPACE shop WITH replication = {{'south': 2}}"), None, [0, 2]),
-    ] {
-        let import =
-            Import::read([STATUS, &statements].concat().as_bytes(), option.map(|text| text.parse().unwrap()));
-        assert_eq!(factors(&import.unwrap().scenario.setup), expected, "{statements} {option:?}");
-    }
+fn balanced_tokens_stay_balanced_and_do_not_hide_an_outage() {
+    let mut nodes = ["UN 16 30.0% r1"; 10];
+    (nodes[1], nodes[6]) = ("DN 16 30.4% r1", "DN 16 29.6% r1");
+    let table = Availability::at_start(&read(&east(EFFECTIVE, &nodes)).scenario);
+    assert!(table.ownership.iter().all(|(_, share)| (share.fraction() - 0.3).abs() < 0.02), "{table:?}");
+    // With real vnodes, any two nodes of a rack share some keys.
+    let quorum = table.rows.iter().find(|row| row.level == Level::Quorum).unwrap();
+    assert_eq!(quorum.now.as_ref().unwrap().available.to_string(), "80.0 %");
 }
 
 #[test]
-fn effective_ownership_gives_the_replication_factor() {
-    for (owns, factor) in [("66.7%", 2), ("33.3%", 3), ("80.0%", 3)] {
-        assert_eq!(factors(&read(&STATUS.replace("100.0%", owns)).scenario.setup), [factor, 2], "{owns}");
+fn a_joining_node_does_not_acknowledge_a_put() {
+    let import = read(&(east(EFFECTIVE, &["UN 8 100.0% r1", "UJ 8 ? r1"]) + &keyspace("a", "'east': 2")));
+    assert!(import.scenario.about.contains("no replicas yet, and are left out: n1."));
+    let mut run = Recording::new(import.scenario);
+    run.run_to_end();
+    assert_eq!(run.trace().ops[0].end.as_ref().unwrap().outcome, OpOutcome::Failed);
+}
+
+#[test]
+fn a_node_without_tokens_that_owns_keys_is_a_replica() {
+    let status = east(EFFECTIVE, &["UN 0 100.0% r1", "UN 0 100.0% r2", "UN 1 100.0% r3", "UN 0 0.0% r4"]);
+    let setup = read(&status).scenario.setup;
+    assert_eq!((setup.names.join(" "), setup.vnodes, factors(&setup)), ("n0 n1 n2".to_owned(), 1, vec![3]));
+}
+
+#[test]
+fn long_host_names_keep_what_tells_them_apart() {
+    let long = "all-pods-of-the-service.in-a-namespace.svc.cluster.example";
+    for (hosts, expected) in [
+        (["store-a-0.east", "store-a-1.east"], ["store-a-0", "store-a-1"]),
+        (["store-0.east", "store-0.west"], ["east", "west"]),
+    ] {
+        let rows = hosts.map(|host| format!("UN {host}.{long} 1 GiB 8 ? 0a0a0a0a-01 r1\n"));
+        assert_eq!(read(&rows.concat()).scenario.setup.names, expected);
     }
 }
 
 #[test]
 fn every_departure_from_the_input_is_stated() {
     for (from, to, assumed) in [
-        ("DN", "UJ", "normal members: 192.0.2.2."),
+        ("DN", "UL", "normal members: 192.0.2.2."),
+        ("DN", "US", "are down: 192.0.2.2."),
         ("DN", "?N", "are down: 192.0.2.2."),
         ("bytes  32", "bytes  256", "Every node has 32 tokens; the input says so of 4 of 5."),
-        ("bytes  32", "bytes  0", "left out: 192.0.2.3."),
+        ("12.1 GiB  32", "12.1 GiB  0", "left out: 2001:db8::2."),
+        (
+            "Datacenter: north",
+            "CREATE KEYSPACE shop WITH replication = {'north': 2}\nDatacenter: north",
+            "gives the factor 3, which is not used.",
+        ),
+        ("shop", "shop carts", "names the keyspace \"shop\", whose replication was not pasted."),
         ("Datacenter: north", "", "are in datacenter1: 192.0.2.1, 192.0.2.2, 192.0.2.3."),
     ] {
         let about = read(&STATUS.replace(from, to)).scenario.about;
@@ -179,6 +214,15 @@ fn unreadable_input_gets_its_line_and_the_cause() {
         ("NetworkTopology", "Everywhere", 16, "not modelled"),
         ("};", "", 16, "needs a map"),
         (STATUS, "", 1, "no nodes found"),
+        ("center: south", "center: north", 11, "the heading of datacenter \"north\" repeats"),
+        ("r3\n\n", "r3\ndb2$ nodetool status\n", 10, "a second output begins here"),
+        ("'3'", "['r1', 'r9']", 16, "rack \"r9\" of \"north\" has a replica but no nodes"),
+        ("'3'", "['r1', 'r1']", 16, "distinct racks"),
+        ("'3'", "[r1]", 16, "distinct racks"),
+        ("'north': '3', 'south' : 1", "north: 3", 16, "needs a map"),
+        (STATUS, "UJ db1 1 GiB 8 ? 0a0a0a0a-01 r1\n", 1, "every node is joining"),
+        (STATUS, "Status Ring Pending Node\n", 1, "preset = \"riak\""),
+        (STATUS, "\nvalid 100.0% -- 'dev1@127.0.0.1'\n", 2, "members of a Riak cluster"),
     ] {
         let error = Import::read([STATUS, KEYSPACE].concat().replace(from, to).as_bytes(), None).unwrap_err();
         assert!(error.place == Some((line, 1)) && error.message.contains(cause), "{to}: {error}");

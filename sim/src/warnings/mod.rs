@@ -1,5 +1,5 @@
-//! Warnings about a run that are easily missed: it ended for lack of memory, requests cannot succeed, changes wait for
-//! a silent node, steps were never reached.
+//! Warnings about a run that are easily missed: its replication factor was assumed, it ended for lack of memory,
+//! requests cannot succeed, changes wait for a silent node, steps were never reached.
 //!
 //! Each kind is a function in `KINDS`.
 
@@ -13,6 +13,7 @@ pub mod waits;
 pub use differences::{compared_store, differences};
 pub use unreached::not_begun;
 
+use crate::import::assumed_replication;
 use crate::recording::Recording;
 use crate::snapshot::Snapshot;
 use waits::Waits;
@@ -21,7 +22,7 @@ use waits::Waits;
 type Kind = fn(&Recording, &Snapshot) -> Vec<String>;
 
 /// Every kind, in the order in which the warnings are told.
-const KINDS: [Kind; 4] = [cut_short, members::warnings, blocked, unreached::warnings];
+const KINDS: [Kind; 5] = [assumed_factor, cut_short, members::warnings, blocked, unreached::warnings];
 
 /// All warnings at the position of the snapshot, as sentences. Those about a lack of memory and steps never reached
 /// come only at the end of the run.
@@ -30,10 +31,15 @@ pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     [obstacles(recording, snapshot), differences(recording, snapshot)].concat()
 }
 
-/// The warnings about what keeps the run from going as written: all but the [`differences`] from other stores.
+/// The warnings about what keeps the run from going as written, or puts its results in doubt: all but the [`differences`] from
+/// other stores.
 #[must_use]
 pub fn obstacles(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     KINDS.iter().flat_map(|kind| kind(recording, snapshot)).collect()
+}
+
+fn assumed_factor(recording: &Recording, _: &Snapshot) -> Vec<String> {
+    assumed_replication(recording.scenario()).into_iter().collect()
 }
 
 fn cut_short(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {

@@ -1,0 +1,196 @@
+//! The replication factor of each datacenter: stated, read from the `Owns` column, or assumed.
+//!
+//! A scenario has no field for "assumed". A sentence in its `about` says it, which files and links keep.
+
+use super::keyspace::Replication;
+use super::status::{Row, WHOLE, at_line};
+use super::{Group, groups};
+use crate::scenario::{Scenario, ScenarioError};
+use crate::spelling::read::Read;
+use crate::spelling::text::{listed, quoted};
+use ringside_core::Config;
+use ringside_core::ring::Centre;
+
+/// The text before the datacenter and before the number, in the sentence about an assumed factor. Saved files have it.
+const SENTENCE: [&str; 2] = ["The replication factor of ", " is assumed to be "];
+
+#[derive(Clone, Copy)]
+pub(super) struct Factor {
+    pub(super) copies: u32,
+    pub(super) assumed: bool,
+}
+
+/// A sentence to show with every result of an imported scenario whose replication factor the input did not give.
+///
+/// `None` once the user has changed each such factor, or removed its sentence from the scenario's `about`.
+///
+/// ```
+/// use ringside_sim::import::{Import, assumed_replication};
+/// let status = b"Datacenter: east\nUN 192.0.2.1 1 GiB 16 ? 7d1c0b52-01 rack1";
+/// assert!(assumed_replication(&Import::read(status, None)?.scenario).is_some());
+/// assert!(assumed_replication(&Import::read(status, "1".parse().ok())?.scenario).is_none());
+/// # Ok::<(), ringside_sim::ScenarioError>(())
+/// ```
+#[must_use]
+pub fn assumed_replication(Scenario { about, setup, .. }: &Scenario) -> Option<String> {
+    let noted = about.split(SENTENCE[0]).skip(1).filter_map(|sentence| {
+        let (datacenter, rest) = sentence.split_once(SENTENCE[1])?;
+        Some((datacenter, rest.split('.').next()?.parse().ok()?))
+    });
+    let noted: Vec<(&str, u32)> = noted.collect();
+    // Renaming, dividing or merging datacenters states no factor.
+    let is_gone = |datacenter: &str| setup.centres.iter().all(|centre| centre.name != datacenter);
+    let is_assumed = |name: &str, copies: u32| {
+        noted
+            .iter()
+            .any(|(datacenter, factor)| *factor == copies && (*datacenter == name || is_gone(datacenter)))
+    };
+    let centres = setup.centres.iter().filter(|centre| is_assumed(&centre.name, centre.copies));
+    let mut factors: Vec<String> =
+        centres.map(|centre| format!("{} in {}", centre.copies, centre.name)).collect();
+    if setup.centres.is_empty() && is_assumed("", setup.config.n) {
+        factors.push(setup.config.n.to_string());
+    }
+    (!factors.is_empty()).then(|| {
+        let factors = factors.join(", ");
+        format!("The replication factor was assumed ({factors}). To state it, import with CREATE KEYSPACE or --rf.")
+    })
+}
+
+/// Clears an `Owns` column that counts tokens, not replicas: it says nothing about the factor or about a node's keys.
+pub(super) fn drop_token_shares(rows: &mut [Row]) {
+    if !counts_replicas(rows) && rows.iter().any(|row| row.effective == Some(false)) {
+        rows.iter_mut().for_each(|row| row.owns = None);
+    }
+}
+
+/// Whether the `Owns` column is certainly effective ownership. Shares of tokens add up to 100 % in the whole cluster.
+fn counts_replicas(rows: &[Row]) -> bool {
+    rows.iter().any(|row| row.effective == Some(true))
+        || implied(rows, None).is_some_and(|all| all.copies > 1)
+}
+
+/// Effective ownership adds up to 100 % per replica, in a datacenter or in the whole cluster. Where rows or shares are
+/// missing, this is the lowest factor that the others allow.
+fn implied(rows: &[Row], datacenter: Option<&str>) -> Option<Factor> {
+    let rows = || rows.iter().filter(|row| datacenter.is_none_or(|name| row.datacenter == name));
+    let sum = rows().filter_map(|row| row.owns).reduce(|sum, owns| sum + owns)?;
+    let nearest = (sum + WHOLE / 2) / WHOLE;
+    // nodetool rounds each share to a tenth of a percent, and people round further.
+    let is_whole =
+        sum.abs_diff(nearest * WHOLE) <= 200 + 5 * count(rows().count()) && (nearest > 0 || sum == 0);
+    let assumed = !is_whole || rows().any(|row| row.owns.is_none() && row.is_on_ring());
+    let copies = if is_whole { nearest } else { sum.div_ceil(WHOLE) };
+    Some(Factor { copies: copies.max(assumed.into()), assumed })
+}
+
+/// `SimpleStrategy`, if only the whole cluster's ownership adds up to a number of replicas.
+pub(super) fn across_datacenters(rows: &[Row], assumptions: &mut Vec<String>) -> Option<Replication> {
+    let all = implied(rows, None).filter(|all| !all.assumed)?;
+    let datacenters = groups(rows, |row| &row.datacenter);
+    datacenters.iter().find(|group| implied(rows, Some(group.name)).is_some_and(|here| here.assumed))?;
+    assumptions.push("The Owns column adds up only across datacenters, as under SimpleStrategy.".to_owned());
+    let place = Some((rows[0].line, 1));
+    Some(Replication {
+        others: Some(all.copies),
+        simple: true,
+        assumed: true,
+        place,
+        ..Replication::default()
+    })
+}
+
+/// The factor of each datacenter. `rows` also has the nodes that are left out of them.
+pub(super) fn factors(
+    given: Option<&Replication>,
+    rows: &[Row],
+    datacenters: &[Group<'_>],
+    assumptions: &mut Vec<String>,
+) -> Read<Vec<Factor>> {
+    let certain = counts_replicas(rows);
+    let owned = datacenters.iter().map(|datacenter| {
+        implied(rows, Some(datacenter.name))
+            .map(|owned| Factor { assumed: owned.assumed || !certain, ..owned })
+    });
+    let owned: Vec<Option<Factor>> = owned.collect();
+    let stated = given.filter(|given| given.has_factors());
+    let factors = match stated {
+        Some(given) => of_replication(given, datacenters, assumptions)?,
+        None => unstated(datacenters, &owned, given.is_some(), assumptions),
+    };
+    for ((Group { name, rows }, factor), owned) in datacenters.iter().zip(&factors).zip(owned) {
+        if factor.assumed {
+            assumptions.push(format!("{}{name}{}{}.", SENTENCE[0], SENTENCE[1], factor.copies));
+        }
+        let Some(Factor { copies, assumed: false }) = owned else { continue };
+        if stated.is_none() {
+            let full = if copies == count(rows.len()) { "; a higher one would look the same" } else { "" };
+            assumptions.push(format!("In {name}, the Owns column gives the replication factor{full}."));
+        } else if copies != factor.copies.min(count(rows.len())) {
+            assumptions
+                .push(format!("In {name}, the Owns column gives the factor {copies}, which is not used."));
+        }
+    }
+    let sum: u32 = factors.iter().map(|factor| factor.copies).sum();
+    if (1..=Config::MAX_N).contains(&sum) {
+        return Ok(factors);
+    }
+    let message =
+        format!("the replication factors add up to {sum}; a key has 1 to {} replicas", Config::MAX_N);
+    Err(match stated {
+        Some(given) => ScenarioError { place: given.place, message },
+        None => at_line(rows[0].line, message + ". State others with CREATE KEYSPACE or --rf"),
+    })
+}
+
+/// What the `Owns` column gives, or else the usual factor. `per_rack` is for a keyspace that gives no number.
+fn unstated(
+    datacenters: &[Group<'_>],
+    owned: &[Option<Factor>],
+    per_rack: bool,
+    assumptions: &mut Vec<String>,
+) -> Vec<Factor> {
+    if per_rack && owned.iter().any(Option::is_none) {
+        assumptions.push("A keyspace without a factor has one replica per rack, as in ScyllaDB.".to_owned());
+    }
+    let room = (Config::MAX_N / count(datacenters.len())).max(1);
+    let usual = |Group { rows, .. }: &Group<'_>| {
+        let racks = groups(rows.iter().copied(), |row| &row.rack).len();
+        Factor { copies: count(if per_rack { racks } else { rows.len().min(3) }).min(room), assumed: true }
+    };
+    datacenters
+        .iter()
+        .zip(owned)
+        .map(|(datacenter, owned)| owned.unwrap_or_else(|| usual(datacenter)))
+        .collect()
+}
+
+fn of_replication(
+    given: &Replication,
+    datacenters: &[Group<'_>],
+    assumptions: &mut Vec<String>,
+) -> Read<Vec<Factor>> {
+    let names = || datacenters.iter().map(|datacenter| datacenter.name);
+    if let Some((name, _)) =
+        given.named.iter().find(|(name, factor)| *factor > 0 && !names().any(|known| known == name))
+    {
+        let (name, all) = (quoted(name), listed(names()));
+        let message = format!("{name} has a replication factor but no nodes; the datacenters are {all}");
+        return Err(ScenarioError { place: given.place, message });
+    }
+    let (others, factor) = (given.others.unwrap_or(0), |copies| Factor { copies, assumed: given.assumed });
+    if !given.simple {
+        return Ok(names().map(|name| factor(given.of(name).unwrap_or(others))).collect());
+    }
+    assumptions.push("SimpleStrategy ignores racks, so they are left out.".to_owned());
+    if datacenters.len() > 1 {
+        assumptions.push(
+            "Replicas are divided among the datacenters; SimpleStrategy may put all into one.".to_owned(),
+        );
+    }
+    Ok(Centre::share(others, names().map(|_| Vec::new())).iter().map(|share| factor(share.copies)).collect())
+}
+
+fn count(items: usize) -> u32 {
+    u32::try_from(items).unwrap_or(u32::MAX)
+}
