@@ -6,6 +6,7 @@ use crate::failure::Failure;
 use crate::{input, options, print};
 use ringside_core::ring::{Change, Member, PER_MILLION, Placement, Ring};
 use ringside_core::{Config, Key, NodeId, hash};
+use ringside_sim::import::assumed_replication;
 use ringside_sim::names::node_name;
 use ringside_sim::{Scenario, Setup};
 use serde::Serialize;
@@ -69,8 +70,10 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let scenario = options.file.as_deref().map(input::scenario).transpose()?;
     match (&options.key, scenario) {
         (Some(key), scenario) => {
-            let in_file = |Scenario { setup, .. }: Scenario| {
-                Walk::new(&setup.ring(), setup.config.n, key, |node| setup.name(node).to_owned())
+            let in_file = |scenario: Scenario| {
+                let setup = &scenario.setup;
+                let walk = Walk::new(&setup.ring(), setup.config.n, key, |node| setup.name(node).to_owned());
+                Walk { assumptions: assumed_replication(&scenario).into_iter().collect(), ..walk }
             };
             let walk = scenario.map_or_else(|| walk(&options, key), in_file);
             print(&if options.json { json(&walk) } else { walk.to_table() })
@@ -287,6 +290,8 @@ struct Walk {
     position: String,
     preference: Vec<String>,
     fallbacks: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    assumptions: Vec<String>,
 }
 
 /// On the ring of salt 0, as in scenarios.
@@ -304,17 +309,19 @@ impl Walk {
             position: format!("{position:016x}"),
             preference,
             fallbacks: walk.collect(),
+            assumptions: Vec::new(),
         }
     }
 
     fn to_table(&self) -> String {
         let list = |names: &[String]| if names.is_empty() { "none".to_owned() } else { names.join(" ") };
         format!(
-            "key         {}\nposition    {}\npreference  {}\nfallbacks   {}\n",
+            "key         {}\nposition    {}\npreference  {}\nfallbacks   {}\n{}",
             self.key.escape_debug(),
             self.position,
             list(&self.preference),
             list(&self.fallbacks),
+            self.assumptions.iter().map(|sentence| format!("\n{sentence}\n")).collect::<String>(),
         )
     }
 }

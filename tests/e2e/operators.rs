@@ -43,6 +43,28 @@ fn a_pasted_cluster_runs_after_two_clicks_from_the_first_screen() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_assumed_factor_and_a_down_node_show_in_the_results() {
+    let visit = Visit::to("#s=sandbox");
+    let without_keyspace = STATUS.split("CREATE").next().expect("a text has a first part");
+    give(
+        &visit,
+        "status.txt",
+        without_keyspace.replace("51.2%", "?").replace("48.8%", "?").replace("100.0%", "?").as_bytes(),
+    );
+    wait_for_the_cluster(&visit);
+    visit.to_end();
+    let assumed = "The replication factor was assumed (3 in eu-west, 3 in us-east).";
+    visit.page.status().wait_text(assumed);
+    visit.page.button("What does it survive?").click();
+    let dialog = visit.page.get("dialog", "What does it survive?");
+    dialog.wait_text(assumed);
+    dialog.wait_text("Keys available now");
+    assert_eq!(visit.page.accessibility_violations(), Vec::<String>::new());
+    visit.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_saved_status_opens_like_a_scenario() {
     let visit = Visit::to("#s=sandbox");
     give(&visit, "cut.txt", b"Datacenter: x\nUN 192.0.2.1");

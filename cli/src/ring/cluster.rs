@@ -3,6 +3,7 @@
 use ringside_scene::text::cells;
 use ringside_sim::Scenario;
 use ringside_sim::availability::{Availability, Outage, Row, Scope};
+use ringside_sim::import::assumed_replication;
 use ringside_sim::vocabulary::level_name;
 use serde_json::{Value, json};
 
@@ -23,7 +24,7 @@ pub(super) fn to_json(scenario: &Scenario) -> Value {
     json!({
         "ownership": nodes.collect::<Value>(),
         "availability": table.rows.iter().map(level).collect::<Value>(),
-        "assumptions": table.assumptions,
+        "assumptions": assumptions(scenario, &table),
     })
 }
 
@@ -54,8 +55,13 @@ pub(super) fn to_text(scenario: &Scenario) -> String {
         "{}\nKeys {when} failure of each kind:\n\n{}\n{}\n",
         aligned(&nodes),
         aligned(&levels),
-        table.assumptions.join("\n")
+        assumptions(scenario, &table).join("\n")
     )
+}
+
+fn assumptions(scenario: &Scenario, table: &Availability) -> Vec<String> {
+    let general = table.assumptions.iter().map(|sentence| (*sentence).to_owned());
+    assumed_replication(scenario).into_iter().chain(general).collect()
 }
 
 /// The names of a row's outages.

@@ -5,6 +5,7 @@ use crate::text::{BAD, GOOD, NOTICE, cut, escaped, line, section, sentences, tab
 use ringside_core::Time;
 use ringside_report::{Report, Stopped};
 use ringside_sim::check::words;
+use ringside_sim::import::assumed_replication;
 use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Scenario, Setup, Verdict};
 use std::collections::BTreeMap;
 
@@ -53,12 +54,15 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     out
 }
 
-/// One line for a run that passed; for another, also why it failed.
+/// One line for a run that passed; for another, also why it failed. An assumed replication factor is always named.
 pub(super) fn brief(checked: &Checked, prefix: &str) -> String {
     let mut out = headline(checked, prefix);
     if !checked.passed() || checked.report.violated_guarantees().next().is_some() {
         failures(&mut out, checked);
         out.push('\n');
+    }
+    if let Some(assumed) = assumed_replication(checked.recording.scenario()) {
+        sentences(&mut out, &assumed);
     }
     out
 }

@@ -19,6 +19,43 @@ fn the_printed_scenario_runs() {
 }
 
 #[test]
+fn results_name_an_assumed_factor_and_the_nodes_that_are_down() {
+    let status = ["UN a", "DN b", "DN c"].map(|node| format!("{node} 1 GiB 8 ? 0a0a0a0a-01 r1\n")).concat();
+    let stdout =
+        |args: &[&str], input: &str| String::from_utf8(piped(args, input.as_bytes()).stdout).unwrap();
+    let (assumed, stated) =
+        (stdout(&["import", "-"], &status), stdout(&["import", "-", "--rf", "3"], &status));
+    for command in [
+        "ring -",
+        "ring - --json",
+        "ring - --key k",
+        "ring - --key k --json",
+        "run -",
+        "run - --json",
+        "run - siblings",
+    ] {
+        let args: Vec<&str> = command.split(' ').collect();
+        let says =
+            |file| stdout(&args, file).contains("The replication factor was assumed (3 in datacenter1).");
+        assert_eq!([says(&assumed), says(&stated)], [true, false], "{command}");
+    }
+    let report: Value = serde_json::from_str(&stdout(&["ring", "-", "--json"], &stated)).unwrap();
+    assert_eq!([0, 1, 2].map(|node| &report["ownership"][node]["state"]), ["up", "down", "down"]);
+    let [one, quorum] = [0, 1].map(|level| &report["availability"][level]);
+    assert_eq!(
+        [&one["now"], &one["node"], &quorum["now"]].map(|outage| &outage["available"]),
+        [1.0, 0.0, 0.0]
+    );
+}
+
+#[test]
+fn the_manual_shows_the_availability_of_the_example() {
+    let text = piped(&["ring", "-"], &piped(&["import", STATUS], b"").stdout).stdout;
+    let text = String::from_utf8(text).unwrap();
+    assert!(text.contains("down") && include_str!("../../../docs/availability.md").contains(&text), "{text}");
+}
+
+#[test]
 fn bad_input_prints_nothing_but_its_cause() {
     for (args, input, cause) in [
         (

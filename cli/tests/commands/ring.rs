@@ -95,10 +95,8 @@ fn a_file_gives_ownership_and_availability() {
         );
     }
     let text = String::from_utf8(ringside(&["ring", file]).stdout).unwrap();
-    assert!(
-        text.contains("each-quorum") && include_str!("../../../docs/availability.md").contains(&text),
-        "{text}"
-    );
+    assert!(text.contains("\nlevel         node  ") && !text.contains("state"), "{text}");
+    assert!(report["availability"][0].get("now").is_none() && report["ownership"][0]["state"] == "up");
     let walk = json(&["ring", file, "--key", "cart", "--json"]);
     assert_eq!(walk["preference"].as_array().unwrap().len(), 6);
     assert!(walk["fallbacks"][0] == "192.0.2.11" || walk["fallbacks"][0] == "192.0.2.12", "{walk}");

@@ -5,6 +5,7 @@ use crate::hooks::use_page;
 use ringside_scene::View;
 use ringside_scene::text::capital;
 use ringside_sim::availability::{Availability, Outage, Scope};
+use ringside_sim::import::assumed_replication;
 use yew::prelude::*;
 
 const TITLE: &str = "What does it survive?";
@@ -14,7 +15,12 @@ const TITLE: &str = "What does it survive?";
 pub(super) fn Survival() -> Html {
     let page = use_page();
     let open = use_state_eq(|| false);
-    let content = use_memo(*open, |open| open.then(|| page.with_view(tables)));
+    let content = use_memo(*open, |open| {
+        open.then(|| {
+            let assumed = assumed_replication(page.session().recording().scenario());
+            page.with_view(|view| tables(view, assumed))
+        })
+    });
     let set_open = Callback::from(move |to| open.set(to));
     html! {
         <>
@@ -26,7 +32,7 @@ pub(super) fn Survival() -> Html {
     }
 }
 
-fn tables(view: &View<'_>) -> Html {
+fn tables(view: &View<'_>, assumed: Option<String>) -> Html {
     let setup = view.setup();
     let table = Availability::at(setup, view.snapshot);
     let degraded = table.is_degraded();
@@ -52,6 +58,7 @@ fn tables(view: &View<'_>) -> Html {
     };
     html! {
         <div class="availability-tables" role="group" aria-label="Availability and ownership" tabindex="0">
+            if let Some(assumed) = assumed { <p><b>{ assumed }</b></p> }
             <table>
                 <caption>{ caption }</caption>
                 <thead><tr>{ heading("Level") }if degraded { { heading("Now") } }{ for scopes() }</tr></thead>

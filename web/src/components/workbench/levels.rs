@@ -5,6 +5,7 @@ use crate::hooks::{Page, use_page};
 use crate::state::UiAction;
 use ringside_core::Level;
 use ringside_player::sites;
+use ringside_sim::import::assumed_replication;
 use ringside_sim::vocabulary::LEVELS;
 use ringside_sim::{ConfigChange, Setup};
 use yew::prelude::*;
@@ -56,6 +57,8 @@ pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
 pub(crate) fn Copies() -> Html {
     let page = use_page();
     let setup = page.session().recording().setup().clone();
+    let assumed = assumed_replication(page.session().recording().scenario()).is_some();
+    let hint = if assumed { "copies in each (assumed)" } else { "copies in each datacenter" };
     let copies: Vec<u32> = setup.centres.iter().map(|centre| centre.copies).collect();
     let shares = copies.iter().map(u32::to_string).collect::<Vec<_>>().join(" + ");
     let value = copies.iter().copied().max().unwrap_or_default();
@@ -71,7 +74,7 @@ pub(crate) fn Copies() -> Html {
     });
     let most = sites::most_copies(&setup).max(value) as i32;
     html! {
-        <Slider name="N" hint="copies in each datacenter" min=1 max={most} value={value as i32} {words} {commit}
+        <Slider name="N" {hint} min=1 max={most} value={value as i32} {words} {commit}
             patient=true/>
     }
 }
