@@ -5,15 +5,15 @@ use ringside_sim::{Claim, Judgement, Recording, Scenario, Verdict};
 /// Each step is a time and an action, as in `1s wipe = 'B'`.
 fn judged(cluster: &str, steps: &[&str], property: Claim) -> Judgement {
     let step = |step: &&str| {
-        let (at, act) = step.split_once(' ').unwrap();
+        let (at, act) = step.split_once(' ').expect("it begins with a time");
         format!("[[step]]\nat = '{at}'\n{act}\n")
     };
     let text =
         format!("ringside = 1\ncluster = {{ {cluster} }}\n{}", steps.iter().map(step).collect::<String>());
-    let mut run = Recording::new(Scenario::parse(&text).unwrap());
+    let mut run = Recording::new(Scenario::parse(&text).expect("it is valid"));
     run.run_to_end();
     assert_eq!(ringside_sim::explore::audit(&run), None);
-    run.judge(run.len()).into_iter().find(|judged| judged.claim == property).unwrap()
+    run.judge(run.len()).into_iter().find(|judged| judged.claim == property).expect("all are checked")
 }
 
 const STRICT: &str = "nodes = 3, quorum = 'strict'";

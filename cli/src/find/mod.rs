@@ -6,8 +6,9 @@ use crate::failure::Failure;
 use crate::options::Jobs;
 use crate::{input, options, output, print, progress};
 use ringside_report::find as report;
-use ringside_sim::Claim;
 use ringside_sim::explore::find::{Fault, Search};
+use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
+use ringside_sim::{Claim, Scenario};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -55,8 +56,9 @@ pub(crate) struct Options {
 pub(crate) fn run(asked: &Options) -> Result<ExitCode, Failure> {
     let file = &asked.file;
     let out = output::file("--out", asked.out.as_deref(), file)?;
-    let search = Search::new(&input::scenario(file)?.setup)
-        .map_err(|why| Failure::usage(format!("{}: {why}", file.display())))?;
+    let origin = input::scenario(file)?;
+    let search =
+        Search::new(&origin.setup).map_err(|why| Failure::usage(format!("{}: {why}", file.display())))?;
     let search = search
         .with_faults(&asked.faults)
         .with_writers(asked.writers)
@@ -64,11 +66,11 @@ pub(crate) fn run(asked: &Options) -> Result<ExitCode, Failure> {
         .with_seed(asked.seed)
         .with_jobs(asked.jobs.count());
     match asked.property {
-        Some(property) => one(&search, property, out, asked),
+        Some(property) => one(&search, &origin, property, out, asked),
         None if out.is_some() => {
             Err(Failure::usage("--out writes one counterexample; choose it with --break PROPERTY"))
         }
-        None => table(&search, asked.json),
+        None => table(&search, &origin, asked.json),
     }
 }
 
@@ -80,27 +82,41 @@ fn named<T: Copy>(option: &str, given: &str, all: &[T], name: fn(T) -> &'static 
     })
 }
 
-fn table(search: &Search, json: bool) -> Result<ExitCode, Failure> {
+fn table(search: &Search, origin: &Scenario, json: bool) -> Result<ExitCode, Failure> {
     let bar = progress::bar(1);
-    let rows = search.table(&mut |rows| {
+    let mut rows = search.table(&mut |rows| {
         let cells = || rows.iter().flat_map(|row| &row.cells).filter(|cell| cell.needs_search());
         bar.set_length(cells().count() as u64);
         bar.set_position(cells().filter(|cell| cell.runs.is_some()).count() as u64);
     });
+    for found in rows.iter_mut().filter_map(|row| row.counterexample.as_mut()) {
+        inherit_assumed_replication(origin, &mut found.scenario);
+    }
     let mut table = report::table(search, &rows);
+    table["warnings"] = Vec::from_iter(assumed_replication(origin)).into();
     report::add_remedies(&mut table, search, &rows, &mut |_| ());
     drop(bar);
-    print(&if json { format!("{table:#}\n") } else { text::table(&table) })
+    print(&if json { format!("{table:#}\n") } else { text::warnings(&table) + &text::table(&table) })
 }
 
-fn one(search: &Search, property: Claim, out: Option<&Path>, asked: &Options) -> Result<ExitCode, Failure> {
+fn one(
+    search: &Search,
+    origin: &Scenario,
+    property: Claim,
+    out: Option<&Path>,
+    asked: &Options,
+) -> Result<ExitCode, Failure> {
     let classes = if asked.faults.is_empty() { Fault::ALL.len() } else { asked.faults.len() };
     let bar = progress::bar(u64::from(asked.tries) * classes as u64);
-    let found = search.find(property, &mut |runs| bar.set_position(runs));
+    let mut found = search.find(property, &mut |runs| bar.set_position(runs));
+    if let Some(found) = &mut found.counterexample {
+        inherit_assumed_replication(origin, &mut found.scenario);
+    }
     let remedy = found.counterexample.as_ref().and_then(|found| search.remedy(found));
     drop(bar);
-    let result = report::one(search, property, &found, remedy.as_ref());
-    let mut text = text::one(&result);
+    let mut result = report::one(search, property, &found, remedy.as_ref());
+    result["warnings"] = Vec::from_iter(assumed_replication(origin)).into();
+    let mut text = text::warnings(&result) + &text::one(&result);
     match (found.counterexample.as_ref().map(|found| found.scenario.to_toml()), out) {
         (Some(scenario), Some(out)) => {
             fs::write(out, scenario).map_err(|error| {

@@ -4,6 +4,10 @@ use ringside_report::find::{assumptions, effect, footnotes};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
+pub(super) fn warnings(result: &Json) -> String {
+    list(&result["warnings"]).iter().map(|warning| format!("{}\n\n", word(warning))).collect()
+}
+
 pub(super) fn table(table: &Json) -> String {
     let rows = list(&table["properties"]);
     let assumed = assumptions(rows);

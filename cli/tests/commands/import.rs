@@ -33,12 +33,17 @@ fn results_name_an_assumed_factor_and_the_nodes_that_are_down() {
         "run -",
         "run - --json",
         "run - siblings",
+        "find - --tries 1 --faults timing",
+        "find - --tries 1 --faults timing --json",
+        "find - --tries 1 --faults timing --break fresh-reads",
     ] {
         let args: Vec<&str> = command.split(' ').collect();
         let says =
             |file| stdout(&args, file).contains("The replication factor was assumed (3 in datacenter1).");
         assert_eq!([says(&assumed), says(&stated)], [true, false], "{command}");
     }
+    let counterexample = stdout(&["find", "-", "--break", "monotonic-reads"], &assumed);
+    assert!(stdout(&["run", "-"], &counterexample).contains("The replication factor was assumed"));
     let report: Value = serde_json::from_str(&stdout(&["ring", "-", "--json"], &stated)).unwrap();
     assert_eq!([0, 1, 2].map(|node| &report["ownership"][node]["state"]), ["up", "down", "down"]);
     let [one, quorum] = [0, 1].map(|level| &report["availability"][level]);

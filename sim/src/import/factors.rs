@@ -33,11 +33,7 @@ pub(super) struct Factor {
 /// ```
 #[must_use]
 pub fn assumed_replication(Scenario { about, setup, .. }: &Scenario) -> Option<String> {
-    let noted = about.split(SENTENCE[0]).skip(1).filter_map(|sentence| {
-        let (datacenter, rest) = sentence.split_once(SENTENCE[1])?;
-        Some((datacenter, rest.split('.').next()?.parse().ok()?))
-    });
-    let noted: Vec<(&str, u32)> = noted.collect();
+    let noted = noted(about);
     // Renaming, dividing or merging datacenters states no factor.
     let is_gone = |datacenter: &str| setup.centres.iter().all(|centre| centre.name != datacenter);
     let is_assumed = |name: &str, copies: u32| {
@@ -55,6 +51,28 @@ pub fn assumed_replication(Scenario { about, setup, .. }: &Scenario) -> Option<S
         let factors = factors.join(", ");
         format!("The replication factor was assumed ({factors}). To state it, import with CREATE KEYSPACE or --rf.")
     })
+}
+
+/// Passes the assumed factors of a scenario on to one that was derived from it, such as a counterexample.
+pub fn inherit_assumed_replication(origin: &Scenario, derived: &mut Scenario) {
+    if assumed_replication(origin).is_some() {
+        for (datacenter, factor) in noted(&origin.about) {
+            derived.about += &format!(" {}", sentence(datacenter, factor));
+        }
+    }
+}
+
+fn sentence(datacenter: &str, factor: u32) -> String {
+    format!("{}{datacenter}{}{factor}.", SENTENCE[0], SENTENCE[1])
+}
+
+/// The datacenters and factors of each [`sentence`] in a text.
+fn noted(about: &str) -> Vec<(&str, u32)> {
+    let noted = about.split(SENTENCE[0]).skip(1).filter_map(|sentence| {
+        let (datacenter, rest) = sentence.split_once(SENTENCE[1])?;
+        Some((datacenter, rest.split('.').next()?.parse().ok()?))
+    });
+    noted.collect()
 }
 
 /// Clears an `Owns` column that counts tokens, not replicas: it says nothing about the factor or about a node's keys.
@@ -120,7 +138,7 @@ pub(super) fn factors(
     };
     for ((Group { name, rows }, factor), owned) in datacenters.iter().zip(&factors).zip(owned) {
         if factor.assumed {
-            assumptions.push(format!("{}{name}{}{}.", SENTENCE[0], SENTENCE[1], factor.copies));
+            assumptions.push(sentence(name, factor.copies));
         }
         let Some(Factor { copies, assumed: false }) = owned else { continue };
         if stated.is_none() {

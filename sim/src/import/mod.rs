@@ -15,7 +15,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use factors::assumed_replication;
+pub use factors::{assumed_replication, inherit_assumed_replication};
 pub use keyspace::Replication;
 
 use crate::labels::Labels;

@@ -6,6 +6,7 @@ use super::lab::{Lab, succeeded};
 use super::story::{Told, tell};
 use super::{Counterexample, Goal, Search, rules};
 use crate::check::Verdict;
+use crate::import::inherit_assumed_replication;
 use crate::preset::Store;
 use crate::scenario::Scenario;
 use std::cmp::Reverse;
@@ -126,6 +127,7 @@ fn described(
         format!("In {}: {}.", store.name(), steps.join("; "))
     });
     let rules::Ruling { guarantee, assumptions, .. } = rules::ruling(&lab, goal);
-    let replay = Scenario { title: format!("The same steps with {setting}"), ..replay.scenario };
+    let mut replay = Scenario { title: format!("The same steps with {setting}"), ..replay.scenario };
+    inherit_assumed_replication(&found.scenario, &mut replay);
     Remedy { setting, guaranteed: guarantee.is_ok(), assumptions, runs, cost: cost.join(" "), advice, replay }
 }

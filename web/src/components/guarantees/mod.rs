@@ -15,9 +15,10 @@ use crate::state::UiAction;
 use ringside_core::{Level, Quorum};
 use ringside_scene::text;
 use ringside_sim::explore::find::{Fault, Search};
+use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
 use ringside_sim::share::link::Link;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Claim, ConfigChange, Setup};
+use ringside_sim::{Claim, ConfigChange, Scenario, Setup};
 use serde_json::Value as Json;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -49,6 +50,8 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
     let page = use_page();
     let writers = use_state_eq(|| props.memory.borrow().question.as_ref().map_or(1, |(_, writers)| *writers));
     let setup = page.session().setup_in_force();
+    let about = page.session().recording().scenario().about.clone();
+    let assumed = assumed_replication(&Scenario { about, setup: setup.clone(), ..Scenario::default() });
     let offered = ConfigChange {
         quorum: Some(setup.config.quorum),
         read_repair: Some(setup.config.read_repair),
@@ -74,6 +77,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
                         <List name="Writers" {options} value={writers.to_string()} {choose}/></label>
                 </div>
             </div>
+            if let Some(assumed) = assumed { <p class="explanation">{ assumed }</p> }
             <Results question={(setup, *writers)} memory={Rc::clone(&props.memory)} {watch}/>
         </section>
     }
@@ -111,7 +115,10 @@ struct Watched {
 
 fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
     match Link::parse(&link) {
-        Ok(link) => page.handle.watch(link.scenario, remedy, compares),
+        Ok(Link { mut scenario, .. }) => {
+            inherit_assumed_replication(page.session().recording().scenario(), &mut scenario);
+            page.handle.watch(scenario, remedy, compares);
+        }
         Err(why) => {
             page.handle.change(|session| session.warn(&format!("This run cannot be opened: {why}.")));
             return page.dispatch(UiAction::View(None));
@@ -230,7 +237,6 @@ fn property(row: &Json) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_sim::Scenario;
 
     #[test]
     fn the_sloppy_quorum_is_blamed_only_where_it_breaks_an_overlap() {
