@@ -1,6 +1,7 @@
 //! Short labels for long node names, such as IP addresses and host names.
 
 use ringside_core::NodeId;
+use ringside_core::order::inserted;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -58,7 +59,7 @@ impl Labels {
 }
 
 fn distinct<T: Ord>(items: impl Iterator<Item = T>) -> usize {
-    items.collect::<BTreeSet<T>>().len()
+    inserted::<T, BTreeSet<T>>(items).len()
 }
 
 /// The last parts of a name. A single part of an address keeps its separator, as operators write it: `.11`.

@@ -14,6 +14,7 @@ use crate::narrate::Sentence;
 use crate::story::{Chapter, Timeline, answers, chapters};
 use crate::{Scene, Selection, Story, View};
 use extent::Extent;
+use ringside_core::order::by_number;
 use ringside_core::{Config, RequestId, Span};
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::Twin;
@@ -306,7 +307,7 @@ fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
         is_shown.then_some(([position, twin.action(position)?], None))
     };
     let mut outcomes: Vec<([u64; 2], Option<[RequestId; 2]>)> = acts().filter_map(outcome).collect();
-    outcomes.sort_by_key(|(positions, _)| positions[0]);
+    by_number(&mut outcomes, |(positions, _)| positions[0]);
     let first = acts().find_map(|(position, _)| Some([position, twin.action(position)?]));
     let first = first.unwrap_or([extent.begins.max(1), 1]);
     let before = |run: &Recording, position: u64| Spot {

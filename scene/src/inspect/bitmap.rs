@@ -5,6 +5,7 @@
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::{Size, View};
 use ringside_core::NodeId;
+use ringside_core::order::by_number;
 
 /// The most nodes that are shown as a table.
 pub const MOST_IN_TABLE: usize = 50;
@@ -76,7 +77,7 @@ impl Bitmap {
         }
         let mut most: Vec<(NodeId, u32)> =
             view.setup().nodes().zip(about).filter(|(_, wrong)| *wrong > 0).collect();
-        most.sort_by_key(|(_, wrong)| u64::MAX - u64::from(*wrong));
+        by_number(&mut most, |(_, wrong)| u64::MAX - u64::from(*wrong));
         most.truncate(TOLD);
         map.about = most;
         Some(map)

@@ -2,6 +2,7 @@
 
 use crate::View;
 use ringside_core::NodeId;
+use ringside_core::order::inserted;
 use ringside_sim::{NodeSnapshot, NodeState};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -101,7 +102,7 @@ fn beliefs(view: &View<'_>, node: &NodeSnapshot) -> BTreeMap<NodeId, Cell> {
         };
         Cell { belief, wrong: of != node.id && up != view.runs(of) }
     };
-    node.beliefs(view.now).map(|belief| (belief.member, cell(belief.member, belief.up))).collect()
+    inserted(node.beliefs(view.now).map(|belief| (belief.member, cell(belief.member, belief.up))))
 }
 
 /// The nodes to show of a large cluster: the selected one, then those that are misjudged and those that misjudge them,

@@ -3,6 +3,7 @@
 
 use crate::messages::{Stand, under_way};
 use crate::{View, text};
+use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time, Wake};
 use ringside_sim::{MessageId, NodeState, What, When};
 
@@ -40,14 +41,14 @@ impl Next {
     #[must_use]
     pub fn of(view: &View<'_>) -> Self {
         let mut messages: Vec<Carried> = under_way(view).iter().filter_map(|at| carried(view, at)).collect();
-        messages.sort_by_key(|message| message.due.map_or(0, |due| due.as_micros() + 1));
+        by_number(&mut messages, |message| message.due.map_or(0, |due| due.as_micros() + 1));
         let timers = view.snapshot.nodes.iter().filter_map(|node| {
             let (at, wake) = node.wake?;
             Some(Sure { at, told: format!("{}: {}", node.name, timer(view, wake)) })
         });
         let mut sure: Vec<Sure> = timers.collect();
         sure.extend(step(view));
-        sure.sort_by_key(|sure| sure.at.as_micros());
+        by_number(&mut sure, |sure| sure.at.as_micros());
         Self { messages, sure }
     }
 }

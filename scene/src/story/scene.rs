@@ -26,6 +26,13 @@ impl Story {
     /// Looks at a moment of the story's run. With `exact`, as after a single step, the subject is that of the last event
     /// instead of the last beat. A selected request takes precedence over both.
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        let (beat, exact, selection) = self.focus(view, exact);
+        look(&Scene { view: View { selection: &selection, ..*view }, story: self, beat, exact, phase: None })
+    }
+
+    /// The beat of a moment, whether it is that of a single event, and what it selects. This is apart from [`Story::show`],
+    /// which is compiled again for each of its callers.
+    fn focus(&self, view: &View<'_>, exact: bool) -> (Beat, bool, Selection) {
         let mut beat = self.at(view.position);
         let here = |subject| Beat { position: view.position, subject, say: None, watches: false };
         if exact
@@ -50,7 +57,7 @@ impl Story {
         let mut selection = view.selection.clone();
         selection.key = own.filter(|_| selection.key.is_none() && !taught).or_else(|| view.key()).cloned();
         selection.request = op.or_else(|| view.op()).map(|op| op.request);
-        look(&Scene { view: View { selection: &selection, ..*view }, story: self, beat, exact, phase: None })
+        (beat, exact, selection)
     }
 
     /// Looks at the place that a step has led to. `view` is that of its moment.
@@ -60,6 +67,17 @@ impl Story {
         else {
             return self.show(view, false, look);
         };
+        let (beat, selection) = self.focus_on_phase(view, op, phase);
+        look(&Scene {
+            view: View { selection: &selection, ..*view },
+            story: self,
+            beat,
+            exact: false,
+            phase: step.phase,
+        })
+    }
+
+    fn focus_on_phase(&self, view: &View<'_>, op: &Op, phase: Phase) -> (Beat, Selection) {
         let early = phase.precedes_request();
         let selection = Selection {
             request: Some(op.request),
@@ -71,14 +89,7 @@ impl Story {
         // An author's text for the step is shown once that has happened.
         let say = self.at(op.start_at).say.filter(|_| phase == Phase::FanOut);
         let subject = if early { Subject::Cluster } else { Subject::Request(op.request) };
-        let beat = Beat { position: view.position, subject, say, watches: false };
-        look(&Scene {
-            view: View { selection: &selection, ..*view },
-            story: self,
-            beat,
-            exact: false,
-            phase: step.phase,
-        })
+        (Beat { position: view.position, subject, say, watches: false }, selection)
     }
 }
 

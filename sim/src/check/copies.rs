@@ -19,6 +19,7 @@ use super::words::{list, quoted};
 use crate::act::Act;
 use crate::snapshot::NodeState;
 use crate::trace::{Event, HintFact, Op, OpOutcome, What};
+use ringside_core::order::inserted;
 use ringside_core::{Change, Key, Message, NodeId, Note, RequestId, Siblings, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -49,7 +50,7 @@ impl<'a> Copies<'a> {
         let mut copies = Self {
             evidence,
             position: 0,
-            lost: lost.iter().map(|lost| (lost.op.request, (&lost.op.key, lost.position))).collect(),
+            lost: inserted(lost.iter().map(|lost| (lost.op.request, (&lost.op.key, lost.position)))),
             stands_for: stands_for(history, lost),
             came: BTreeMap::new(),
             taken: BTreeMap::new(),
@@ -208,8 +209,8 @@ impl<'a> Copies<'a> {
             let hinted = node.hints.iter().map(|(_, _, hint)| &hint.versions);
             let held = hinted.chain(node.store.iter().map(|(_, kept)| kept)).flat_map(Siblings::versions);
             let lost = held.filter_map(|version| self.stands_for.get(&version.request)).flatten();
-            for request in lost.collect::<BTreeSet<_>>() {
-                self.taken.entry(*request).or_default().push(format!("{}, {began}", node.name));
+            for request in inserted::<_, BTreeSet<_>>(lost.copied()) {
+                self.taken.entry(request).or_default().push(format!("{}, {began}", node.name));
             }
         }
     }
@@ -262,7 +263,7 @@ impl<'a> Copies<'a> {
 
 /// Each lost write stands for itself, and so does each write that superseded it while that was not acknowledged.
 fn stands_for(history: &History<'_>, lost: &[Lost<'_>]) -> BTreeMap<RequestId, Vec<RequestId>> {
-    let mut all: BTreeMap<_, _> = lost.iter().map(|lost| (lost.op.request, vec![lost.op.request])).collect();
+    let mut all: BTreeMap<_, _> = inserted(lost.iter().map(|lost| (lost.op.request, vec![lost.op.request])));
     let by_key = grouped(lost.iter(), |lost| &lost.op.key);
     for (op, lost) in history.writes().filter_map(|op| Some((op, by_key.get(&op.key)?))) {
         let acknowledged = history.end(op).filter(|end| end.outcome == OpOutcome::Ok).map(|end| end.position);

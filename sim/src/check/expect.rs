@@ -9,6 +9,7 @@ use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::{Hinted, Op, OpOutcome};
 use crate::warnings::not_begun;
+use ringside_core::order::by_number;
 use ringside_core::{Key, NodeId};
 
 /// The result of checking an expectation.
@@ -185,7 +186,7 @@ fn hints(snapshot: &Snapshot, expected: u64) -> ExpectationResult {
 pub fn left(op: &Op, position: u64) -> Vec<Hinted> {
     let stored = op.hinted.iter().filter(|(_, since)| *since <= position);
     let mut left: Vec<Hinted> = stored.map(|(hinted, _)| *hinted).collect();
-    left.sort_by_key(|hint| u64::from(hint.holder.0) << 32 | u64::from(hint.owner.0));
+    by_number(&mut left, |hint| u64::from(hint.holder.0) << 32 | u64::from(hint.owner.0));
     left.dedup();
     left
 }

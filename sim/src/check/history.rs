@@ -9,6 +9,7 @@ use super::timestamps::Clocks;
 use crate::causality::{WriteId, Writes};
 use crate::setup::Setup;
 use crate::trace::{Op, OpEnd, OpKind, OpOutcome, Trace};
+use ringside_core::order::by_number;
 use ringside_core::{Key, Note, RequestId, Siblings, Version, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -190,8 +191,8 @@ impl<'a> History<'a> {
     /// The first get to end of those that missed a write which was due when they began. All dues and gets are of one
     /// key (and, for promises to a client, of one client).
     pub(super) fn first_missed(&self, mut dues: Vec<Due<'a>>, mut gets: Vec<Get<'a>>) -> Option<Missed<'a>> {
-        dues.sort_by_key(|due| due.since);
-        gets.sort_by_key(|get| get.op.start_at);
+        by_number(&mut dues, |due| due.since);
+        by_number(&mut gets, |get| get.op.start_at);
         let mut waiting = dues.into_iter().peekable();
         let mut due_now = Dues::default();
         let mut first: Option<Missed<'a>> = None;

@@ -9,6 +9,7 @@ use super::register::{self, Call, Conflict, Did};
 use super::words::{content, count, found, list, quoted, returned, who, written};
 use super::{Claim, Finding};
 use crate::trace::{Op, OpOutcome};
+use ringside_core::order::by_number;
 use ringside_core::{Content, NodeId, RequestId, Version};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -101,7 +102,7 @@ impl<'a> Register<'a> {
             .filter_map(|op| Some(Get { op, end: history.end(op)? }))
             .filter(|get| get.end.outcome == OpOutcome::Ok)
             .collect();
-        gets.sort_by_key(|get| get.end.position);
+        by_number(&mut gets, |get| get.end.position);
         let mut odd = None;
         for get in gets {
             let read = match seen_as_one(history, get) {

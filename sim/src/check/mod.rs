@@ -43,6 +43,7 @@ use crate::trace::{Op, Trace};
 use history::History;
 use reason::Reason;
 use ringside_core::NodeId;
+use ringside_core::order::by_number;
 
 /// A verdict with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -161,7 +162,7 @@ impl Finding {
     /// Takes `ops` in any order. The finding names each once, in the order of invocation.
     fn broken(claim: Claim, ops: &[&Op], nodes: Vec<NodeId>, why: String) -> Self {
         let mut ops: Vec<&Op> = ops.to_vec();
-        ops.sort_by_key(|op| op.request.0);
+        by_number(&mut ops, |op| op.request.0);
         ops.dedup_by_key(|op| op.request);
         let ops = ops.into_iter().map(|op| op.id.clone()).collect();
         Self { claim, verdict: Verdict::Broken, ops, nodes, why, excuse: None, shown: None }

@@ -8,6 +8,7 @@ use super::words::{content, count, dot, nodes, quoted, were, who};
 use super::{Claim, Evidence, Finding};
 use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_evicted};
 use crate::trace::{Op, OpEnd, OpOutcome};
+use ringside_core::order::by_number;
 use ringside_core::version::Rules;
 use ringside_core::{Key, RequestId, Siblings};
 use std::collections::BTreeSet;
@@ -106,7 +107,8 @@ pub(super) fn lost<'a>(history: &History<'a>, snapshot: &'a Snapshot) -> Vec<Los
     for (op, position, remains) in earlier.chain(at_the_end).filter(|(op, ..)| known.insert(op.request)) {
         all.extend(history.end(op).map(|end| Lost { op, end, position, remains }));
     }
-    all.sort_by_key(|lost| (lost.position, lost.end.position));
+    by_number(&mut all, |lost| lost.end.position);
+    by_number(&mut all, |lost| lost.position);
     all
 }
 

@@ -4,6 +4,7 @@ use super::history::{History, grouped};
 use crate::act::Act;
 use crate::clock::Clock;
 use crate::trace::{Op, Trace, What};
+use ringside_core::order::by_number;
 use ringside_core::{Dot, NodeId, Time};
 use std::collections::BTreeMap;
 
@@ -52,7 +53,7 @@ pub(super) fn in_order(history: &History<'_>, position: u64) -> Result<(), Strin
         Some((op, dot.actor.node, at))
     });
     let mut stamped: Vec<(&Op, NodeId, u64)> = stamped.collect();
-    stamped.sort_by_key(|(.., at)| *at);
+    by_number(&mut stamped, |(.., at)| *at);
     let time = |at: u64| history.trace.time_of(at);
     for &(op, node, at) in &stamped {
         if history.clocks.rank(history.trace, op).is_some_and(|(stamp, _)| stamp != time(at)) {

@@ -5,6 +5,7 @@ use crate::act::{Act, Carried};
 use crate::scenario::{Scenario, Step, When};
 use crate::trace::What;
 use ringside_core::Span;
+use ringside_core::order::inserted;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -50,7 +51,7 @@ impl Recording {
         let deeds = self.scenario.lesson.iter().flat_map(crate::lesson::Lesson::deeds);
         let name =
             |act: &Act| if let Act::Operation(operation) = act { Some(operation.id.clone()) } else { None };
-        let kept: BTreeSet<String> = deeds.filter_map(|deed| name(&deed.act)).collect();
+        let kept: BTreeSet<String> = inserted(deeds.filter_map(|deed| name(&deed.act)));
         let numbered = (1_u64..).map(|number| format!("op{number}"));
         let mut free = numbered.filter(|name| !kept.contains(name) && !self.is_taken(name));
         for at in 0..acts.len() {

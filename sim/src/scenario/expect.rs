@@ -7,6 +7,7 @@ use super::{Expectation, Expected, format};
 use crate::claim::{Claim, Verdict};
 use crate::trace::{Hinted, OpOutcome};
 use crate::vocabulary::names;
+use ringside_core::order::by_number;
 
 /// The most expectations of a scenario.
 pub(crate) const MAX_EXPECTATIONS: usize = 10_000;
@@ -118,7 +119,7 @@ fn hinted(item: &Item<'_>, known: &Scope<'_>) -> Read<Vec<Hinted>> {
         let owner = known.nodes.resolve(&table.need("owner", "\"B\"")?)?;
         hints.push(Hinted { holder, owner });
     }
-    hints.sort_by_key(|hint| u64::from(hint.holder.0) << 32 | u64::from(hint.owner.0));
+    by_number(&mut hints, |hint| u64::from(hint.holder.0) << 32 | u64::from(hint.owner.0));
     hints.dedup();
     Ok(hints)
 }

@@ -3,6 +3,7 @@
 use super::read::{Item, Read};
 use super::text::{listed, meant, quoted};
 use crate::setup::Setup;
+use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId, Ring, hash};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -17,7 +18,7 @@ pub(super) struct Nodes<'s> {
 
 impl<'s> Nodes<'s> {
     pub(super) fn new(setup: &'s Setup) -> Self {
-        let by_name = setup.nodes().map(|node| (setup.name(node), node)).collect();
+        let by_name = inserted(setup.nodes().map(|node| (setup.name(node), node)));
         Self { setup, by_name, ring: OnceCell::new() }
     }
 

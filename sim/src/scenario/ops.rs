@@ -5,6 +5,7 @@ use super::read::{Item, Read};
 use super::text::{listed, meant, quoted};
 use super::{action, load};
 use crate::workload::{self, Workload};
+use ringside_core::order::inserted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The three actions that are operations.
@@ -23,7 +24,7 @@ pub(super) struct Ops {
 impl Ops {
     /// The operations of a run that is under way, each with its kind: put, get or delete.
     pub(super) fn of_run(operations: impl Iterator<Item = (String, &'static str)>) -> Self {
-        Self { by_step: Vec::new(), kinds: operations.collect(), loads: Vec::new() }
+        Self { by_step: Vec::new(), kinds: inserted(operations), loads: Vec::new() }
     }
 
     /// Names the operations among the steps' actions, in file order. Those without an `id` become `op1`, `op2`, …;
@@ -136,10 +137,10 @@ impl Ops {
     /// number, the operation it waits for, and the item that names that operation.
     pub(super) fn check_order(&self, waits: &[(usize, String, Item<'_>)]) -> Read<()> {
         let named = (0..).zip(&self.by_step).filter_map(|(step, op)| Some((op.as_deref()?, step)));
-        let named: BTreeMap<&str, usize> = named.collect();
+        let named: BTreeMap<&str, usize> = inserted(named);
         let step_of = |op: &str| named.get(op).copied().or_else(|| self.load_of(op));
         let waits_for: BTreeMap<usize, usize> =
-            waits.iter().filter_map(|(step, op, _)| Some((*step, step_of(op)?))).collect();
+            inserted(waits.iter().filter_map(|(step, op, _)| Some((*step, step_of(op)?))));
         let mut fine: BTreeSet<usize> = BTreeSet::new();
         for (step, op, item) in waits {
             let mut path = BTreeSet::new();

@@ -8,6 +8,7 @@ use super::{ScenarioError, Step, When, cluster, format};
 use crate::act::{Act, ConfigChange};
 use crate::setup::Setup;
 use crate::vocabulary::names;
+use ringside_core::order::by_number;
 use ringside_core::{Span, Time};
 
 /// The most steps of a scenario.
@@ -134,7 +135,7 @@ fn check_changes(raws: &[Raw<'_>], steps: &[Step], setup: &Setup) -> Read<()> {
     let mut changes: Vec<_> =
         raws.iter().zip(steps.iter().map(change)).filter_map(|(raw, change)| Some((raw, change?))).collect();
     if changes.iter().all(|(_, (time, _))| time.is_some()) {
-        changes.sort_by_key(|(_, (time, _))| time.map_or(0, |time| time.as_micros()));
+        by_number(&mut changes, |(_, (time, _))| time.map_or(0, |time| time.as_micros()));
     }
     let mut config = setup.config.clone();
     for (raw, (_, change)) in changes {
@@ -155,7 +156,7 @@ fn check_gossip(raws: &[Raw<'_>], steps: &[Step], setup: &Setup) -> Read<()> {
     let mut all: Vec<(&Raw<'_>, &Step)> = raws.iter().zip(steps).collect();
     all.retain(|(raw, step)| of_members(raw) || of_gossip(step));
     if all.iter().all(|(_, step)| matches!(step.when, When::At(_))) {
-        all.sort_by_key(|(_, step)| if let When::At(at) = step.when { at.as_micros() } else { 0 });
+        by_number(&mut all, |(_, step)| if let When::At(at) = step.when { at.as_micros() } else { 0 });
     }
     let mut gossip = setup.config.gossip.is_some();
     for (raw, step) in all {

@@ -14,6 +14,7 @@ use crate::recording::Placed;
 use crate::scenario::{BUILTIN, Expectation, Scenario, Step, builtin};
 use crate::setup::Setup;
 use ringside_core::hash::Fingerprint;
+use ringside_core::order::inserted;
 use ringside_core::{Span, Time};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -326,7 +327,7 @@ impl Changed {
             scenario.until = until;
         }
         if let Some(kept) = self.steps {
-            let mut steps: BTreeMap<u32, Step> = (0..).zip(scenario.steps).collect();
+            let mut steps: BTreeMap<u32, Step> = inserted((0..).zip(scenario.steps));
             let taken = kept.iter().map(|at| steps.remove(at)).collect::<Option<Vec<Step>>>();
             scenario.steps = taken.ok_or_else(damaged)?;
         }

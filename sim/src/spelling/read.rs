@@ -3,6 +3,7 @@
 use super::ScenarioError;
 use super::aliases::{means, not_modelled, spellings};
 use super::text::{listed, meant, place, quoted, same_word};
+use ringside_core::order::by_number;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 use toml::Spanned;
@@ -259,7 +260,7 @@ impl<'t> Table<'t> {
     /// The values at the given keys, in file order. Keys that the table lacks are skipped.
     pub(crate) fn present(&self, keys: &[&'static str]) -> Vec<Item<'t>> {
         let mut items: Vec<Item<'t>> = keys.iter().filter_map(|key| self.get(key)).collect();
-        items.sort_by_key(|item| item.start() as u64);
+        by_number(&mut items, |item| item.start() as u64);
         items
     }
 
@@ -312,7 +313,7 @@ impl<'t> Table<'t> {
             .map(|key| (key.span().start, &**key.get_ref()))
             .filter(|(_, key)| !known.iter().any(|word| means(key, word)))
             .collect();
-        unknown.sort_by_key(|(start, _)| *start as u64);
+        by_number(&mut unknown, |(start, _)| *start as u64);
         unknown.into_iter()
     }
 }

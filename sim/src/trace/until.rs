@@ -1,6 +1,7 @@
 //! The beginning of a trace, up to a position. A branch of the run goes on from it.
 
 use super::{MessageRecord, Op, Trace};
+use ringside_core::order::inserted;
 
 impl Trace {
     /// The trace as it was after `position` events. `None` if that cannot be told: a write that was made again by another
@@ -24,7 +25,7 @@ impl Trace {
             ops: self.ops[..ops].iter().map(|op| op.until(position, messages)).collect(),
             again: self.again.clone(),
             hints: self.hints[..hints].to_vec(),
-            acted: acted.collect(),
+            acted: inserted(acted),
             lost: self.lost[..lost].to_vec(),
             acts: self.acts[..acts].to_vec(),
         })

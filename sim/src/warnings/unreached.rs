@@ -7,6 +7,7 @@ use crate::scenario::{Step, When};
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::What;
+use ringside_core::order::inserted;
 use std::collections::BTreeSet;
 
 /// The most steps that are named; the rest is told as a number.
@@ -18,7 +19,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     }
     let of_step = |what: &What| if let What::Act { step, .. } = what { *step } else { None };
     let done: BTreeSet<u32> =
-        recording.trace().acts().filter_map(|(_, event)| of_step(&event.what)).collect();
+        inserted(recording.trace().acts().filter_map(|(_, event)| of_step(&event.what)));
     let left = (0..).zip(&recording.scenario().steps).filter(|(number, _)| !done.contains(number));
     let left: Vec<(u32, &Step)> = left.collect();
     let (late, waiting): (Vec<_>, Vec<_>) =

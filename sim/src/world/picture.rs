@@ -4,6 +4,7 @@ use super::host::{Host, Waiting};
 use super::{Due, World};
 use crate::snapshot::{NodeSnapshot, Snapshot};
 use crate::trace::MessageId;
+use ringside_core::order::by_number;
 use std::sync::Arc;
 
 /// The last picture of each node, with the machine that it shows.
@@ -65,7 +66,7 @@ impl World {
         let inboxes = self.hosts.iter().flat_map(|host| host.inbox.iter().filter_map(waiting));
         let mut all: Vec<MessageId> =
             queued.chain(inboxes).chain(self.held.iter().map(|held| held.id)).collect();
-        all.sort_by_key(|id| u64::from(id.0));
+        by_number(&mut all, |id| u64::from(id.0));
         all
     }
 }

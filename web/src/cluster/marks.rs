@@ -2,6 +2,7 @@
 
 use super::Cluster;
 use ringside_core::Time;
+use ringside_core::order::by_number;
 use ringside_sim::What;
 use ringside_sim::check::{Breach, BreachSearch, Verdict};
 use serde_json::{Value as Json, json};
@@ -60,7 +61,7 @@ impl Cluster {
                 break found;
             }
         };
-        breaches.sort_by_key(|breach| breach.position);
+        by_number(&mut breaches, |breach| breach.position);
         let told = breaches.iter().filter_map(|breach| {
             let mut judged = self.session.recording().judge(breach.position).into_iter();
             let judged = judged.find(|judged| judged.claim == breach.claim)?;

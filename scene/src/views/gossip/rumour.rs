@@ -1,6 +1,7 @@
 //! How one piece of news spreads: a heartbeat of a member, and the nodes that have heard of it, one after the other.
 
 use crate::{View, text};
+use ringside_core::order::by_number;
 use ringside_core::{Exchange, Message, NodeId, Pulse, Time};
 use ringside_sim::MessageId;
 use ringside_sim::trace::MessageRecord;
@@ -64,7 +65,7 @@ impl Rumour {
                 None => heard.push(first),
             }
         }
-        heard.sort_by_key(|heard| heard.position);
+        by_number(&mut heard, |heard| heard.position);
         heard
     }
 

@@ -8,6 +8,7 @@ mod trails;
 use crate::views::ring::dial::Dial;
 use bundle::bundle;
 pub(crate) use form::{bars, form};
+use ringside_core::order::by_number;
 pub(super) use trails::{routes, trails};
 
 use crate::View;
@@ -161,7 +162,7 @@ pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
         (stand != Stand::Absent).then_some((*id, stand))
     };
     let mut found: Vec<_> = view.snapshot.under_way.iter().chain(recent).filter_map(stand).collect();
-    found.sort_by_key(|(id, _)| u64::from(id.0));
+    by_number(&mut found, |(id, _)| u64::from(id.0));
     found
 }
 

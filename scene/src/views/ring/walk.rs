@@ -7,6 +7,7 @@ use crate::layout::{Layout, clockwise, direction};
 use crate::mark::{Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
 use crate::ring::Layer;
 use crate::text::clipped;
+use ringside_core::order::by_number;
 use ringside_core::ring::Token;
 use ringside_core::{Key, NodeId, hash};
 use std::f64::consts::TAU;
@@ -138,7 +139,7 @@ fn onwards(layout: &Layout, start: f64, path: f64, marks: &mut Vec<Mark>) {
 fn spread(turns: &[f64], least: f64) -> Vec<f64> {
     let mut order: Vec<usize> = (0..turns.len()).collect();
     // A turn is never negative, and the bits of non-negative floats sort like the numbers.
-    order.sort_by_key(|at| turns[*at].to_bits());
+    by_number(&mut order, |at| turns[*at].to_bits());
     let mut before = 0.0_f64;
     let mut places = turns.to_vec();
     for at in order {

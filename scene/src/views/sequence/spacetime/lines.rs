@@ -7,6 +7,7 @@ use crate::ring::Layer;
 use crate::scale::Scale;
 use crate::verdict;
 use crate::{View, text};
+use ringside_core::order::by_number;
 use ringside_core::{Kind, Time};
 use ringside_sim::trace::OpEnd;
 use ringside_sim::{MessageId, MessageRecord, Op, OpOutcome, What};
@@ -150,7 +151,7 @@ fn others(view: &View<'_>, chart: &Chart) -> Within {
             near.push(id);
         }
     }
-    near.sort_by_key(|id| u64::from(id.0));
+    by_number(&mut near, |id| u64::from(id.0));
     near.dedup();
     let all = end - begin + near.len();
     let (from, to) = (here.saturating_sub(LOOKED_AT).max(begin), (here + LOOKED_AT).min(end));
@@ -163,7 +164,7 @@ fn others(view: &View<'_>, chart: &Chart) -> Within {
         };
         near.sort_by_key(rank);
         near.truncate(OTHERS);
-        near.sort_by_key(|id| u64::from(id.0));
+        by_number(&mut near, |id| u64::from(id.0));
     }
     Within { all, shown: near }
 }
