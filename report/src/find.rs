@@ -114,5 +114,5 @@ pub fn effect(remedy: &Json, faults: &str) -> String {
             format!("This is unproved: no violation was found in {} runs {faults}.", remedy["runs"])
         }
     };
-    remedy["advice"].as_str().map_or_else(|| effect.clone(), |advice| format!("{effect} {advice}"))
+    remedy["advice"].as_str().map_or_else(|| effect.clone(), |advice| format!("{advice} {effect}"))
 }

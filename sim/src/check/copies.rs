@@ -74,6 +74,7 @@ impl<'a> Copies<'a> {
         }
         // What follows is about the whole run.
         copies.position = 0;
+        copies.abandoned_earlier(lost);
         // A replacement asks so many other nodes that it finds every write which two of them had.
         if configs(evidence.setup, evidence.trace, evidence.position).iter().any(|config| config.w < 2) {
             copies.replaces();
@@ -88,7 +89,10 @@ impl<'a> Copies<'a> {
     /// The fault that excuses the loss of a write: a clause without its full stop. `None` if no fault does.
     pub(super) fn excuse(&self, op: &Op) -> Option<String> {
         let taken = self.taken.get(&op.request)?;
-        Some(format!("{} had reached {}", op.id, list(taken)))
+        // A removed node may have been noted both when the write was found missing and at the end.
+        let distinct =
+            (0..taken.len()).filter(|at| !taken[at + 1..].iter().any(|later| later.starts_with(&taken[*at])));
+        Some(format!("{} had reached {}", op.id, list(&distinct.map(|at| &taken[at]).collect::<Vec<_>>())))
     }
 
     fn act(&mut self, act: &Act, at: Time) {
@@ -215,6 +219,15 @@ impl<'a> Copies<'a> {
         }
     }
 
+    /// The same for a write that was found missing during the run, whatever became of these nodes afterwards.
+    fn abandoned_earlier(&mut self, lost: &[Lost<'_>]) {
+        for lost in lost.iter().filter_map(|lost| lost.earlier) {
+            let nodes = lost.abandoned.iter().filter_map(|node| Some((*node, self.replaced.get(node)?)));
+            let clauses = nodes.map(|(node, began)| format!("{}, {began}", self.evidence.setup.name(node)));
+            clauses.for_each(|clause| self.taken.entry(lost.request).or_default().push(clause));
+        }
+    }
+
     /// A node that forgot that it is no longer an owner may take a write and then drop the key. It relies on the owners
     /// having all that it holds, which was true only before that write.
     fn misplaces(&mut self) {
@@ -249,10 +262,12 @@ impl<'a> Copies<'a> {
     /// Removes the excuses for writes that some disk must still hold.
     fn settles(&mut self, lost: &[Lost<'_>]) {
         let mut record = Record::new(self.evidence);
-        for Lost { op, position, .. } in lost {
+        for Lost { op, position, earlier, .. } in lost {
             let Some(write) = op.write.filter(|_| self.taken.contains_key(&op.request)) else { continue };
             record.follow_until(*position);
-            let disks = record.disks.iter().filter(|(node, disk)| !disk.unsure && !self.left(**node));
+            let is_gone =
+                |node: &NodeId| self.left(*node) || earlier.is_some_and(|lost| lost.abandoned.contains(node));
+            let disks = record.disks.iter().filter(|(node, disk)| !disk.unsure && !is_gone(node));
             let mut copies = disks.filter_map(|(_, disk)| disk.keys.get(&op.key));
             if copies.any(|reached| !reached.unsure && reached.writes.contains(write)) {
                 self.taken.remove(&op.request);

@@ -8,6 +8,7 @@ use super::words::{content, count, dot, nodes, quoted, were, who};
 use super::{Claim, Evidence, Finding};
 use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_evicted};
 use crate::trace::{Op, OpEnd, OpOutcome};
+use crate::world::LostWrite;
 use ringside_core::order::by_number;
 use ringside_core::version::Rules;
 use ringside_core::{Key, RequestId, Siblings};
@@ -19,14 +20,14 @@ pub(super) struct Lost<'a> {
     pub(super) end: &'a OpEnd,
     /// A position at which no disk held it.
     pub(super) position: u64,
-    /// What the disks held of its key then, if that was before the snapshot.
-    remains: Option<&'a Siblings>,
+    /// The record of that, if it was before the snapshot.
+    pub(super) earlier: Option<&'a LostWrite>,
 }
 
 impl Lost<'_> {
     /// What all disks held of its key when it was found missing, merged.
     pub(super) fn remains(&self, snapshot: &Snapshot) -> Siblings {
-        self.remains.cloned().unwrap_or_else(|| {
+        self.earlier.map(|lost| lost.remains.clone()).unwrap_or_else(|| {
             let (key, mut merged) = (&self.op.key, Siblings::new());
             for node in snapshot.nodes.iter().filter(|node| !is_abandoned(snapshot, node)) {
                 let hints = node.hints.of_key(key).map(|(_, hint)| &hint.versions);
@@ -102,10 +103,10 @@ pub(super) fn lost<'a>(history: &History<'a>, snapshot: &'a Snapshot) -> Vec<Los
     let earlier = snapshot
         .lost_writes
         .latest()
-        .filter_map(|lost| Some((history.trace.op(lost.request)?, lost.position, Some(&lost.remains))));
+        .filter_map(|lost| Some((history.trace.op(lost.request)?, lost.position, Some(lost))));
     let (mut known, mut all) = (BTreeSet::new(), Vec::new());
-    for (op, position, remains) in earlier.chain(at_the_end).filter(|(op, ..)| known.insert(op.request)) {
-        all.extend(history.end(op).map(|end| Lost { op, end, position, remains }));
+    for (op, position, earlier) in earlier.chain(at_the_end).filter(|(op, ..)| known.insert(op.request)) {
+        all.extend(history.end(op).map(|end| Lost { op, end, position, earlier }));
     }
     by_number(&mut all, |lost| lost.end.position);
     by_number(&mut all, |lost| lost.position);
@@ -137,7 +138,7 @@ fn stored(snapshot: &Snapshot) -> BTreeSet<RequestId> {
 
 fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>) -> Finding {
     let Lost { op, end, .. } = *lost;
-    let when = if lost.remains.is_some() {
+    let when = if lost.earlier.is_some() {
         format!(
             "At {}, when the key was written again, no disk held it",
             history.trace.time_of(lost.position + 1)

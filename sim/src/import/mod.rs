@@ -203,8 +203,7 @@ fn tokens(rows: &[&Row], assumptions: &mut Vec<String>) -> u32 {
     let tokens = common.unwrap_or(16).min(Setup::MAX_VNODES);
     if nodes_with(tokens) < rows.len() {
         let (matching, all) = (nodes_with(tokens), rows.len());
-        assumptions
-            .push(format!("Every node has {tokens} tokens; the input says so of {matching} of {all}."));
+        assumptions.push(format!("Every node has {tokens} tokens; in the input, {matching} of {all} do."));
     }
     tokens
 }

@@ -178,7 +178,7 @@ fn every_departure_from_the_input_is_stated() {
         ("DN", "UL", "normal members: 192.0.2.2."),
         ("DN", "US", "are down: 192.0.2.2."),
         ("DN", "?N", "are down: 192.0.2.2."),
-        ("bytes  32", "bytes  256", "Every node has 32 tokens; the input says so of 4 of 5."),
+        ("bytes  32", "bytes  256", "Every node has 32 tokens; in the input, 4 of 5 do."),
         ("12.1 GiB  32", "12.1 GiB  0", "left out: 2001:db8::2."),
         (
             "Datacenter: north",

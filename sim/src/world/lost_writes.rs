@@ -20,6 +20,8 @@ pub(crate) struct LostWrite {
     pub(crate) position: u64,
     /// What all disks held of its key then, merged.
     pub(crate) remains: Siblings,
+    /// The removed or replaced nodes that were down then, and still had it. They may have run again since.
+    pub(crate) abandoned: Vec<NodeId>,
 }
 
 /// A write that is pending or acknowledged, and that no acknowledged write supersedes.
@@ -80,7 +82,13 @@ impl World {
             }
             let mut remains = Siblings::new();
             all().for_each(|versions| Rules::of(&self.config).merge(&mut remains, versions));
-            lost.push(LostWrite { request: earlier.request, position: self.position, remains });
+            let has_it = |id: &NodeId| {
+                let held = copies(self.hosts[id.index()].disk(), key, true);
+                held.flat_map(Siblings::versions).any(|version| keeps(version.request))
+            };
+            let abandoned =
+                self.scenario.setup.nodes().filter(has_it).filter(|id| self.is_abandoned(*id)).collect();
+            lost.push(LostWrite { request: earlier.request, position: self.position, remains, abandoned });
             false
         });
         lost.into_iter().for_each(|lost| self.lost_writes.found.push(lost));
@@ -122,12 +130,16 @@ impl World {
             || by_time && earlier.before.is_some_and(|first| first <= later)
     }
 
+    fn is_abandoned(&self, id: NodeId) -> bool {
+        self.hosts[id.index()].node.is_none() && is_evicted(self.plan(), id)
+    }
+
     /// The versions of a key on all other disks that the cluster has not given up, as `no-lost-writes` counts them.
     fn copies_elsewhere<'w>(&'w self, key: &'w Key, here: NodeId) -> impl Iterator<Item = &'w Siblings> {
         let plan = self.plan();
         let hosts = self.scenario.setup.nodes().zip(&self.hosts).filter(move |(id, host)| {
             let has_any = copies(host.disk(), key, true).next().is_some();
-            *id != here && has_any && (host.node.is_some() || !is_evicted(plan, *id))
+            *id != here && has_any && !self.is_abandoned(*id)
         });
         hosts.flat_map(move |(id, host)| {
             copies(host.disk(), key, host.state(id, plan) != NodeState::Left || host.disk().owed.has(key))

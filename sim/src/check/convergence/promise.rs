@@ -15,7 +15,7 @@ use crate::setup::{Network, Ratio};
 use crate::snapshot::Snapshot;
 use crate::trace::{Loss, What};
 use ringside_core::node::batch::LONGEST_WAIT;
-use ringside_core::{Config, Kind, NodeId, Span, Time};
+use ringside_core::{Config, Kind, NodeId, Note, Span, Time};
 use std::collections::BTreeMap;
 
 /// How long a run goes on after its last step, at most.
@@ -42,6 +42,8 @@ struct Rest {
     last: Time,
     /// The time at which an act last dropped or corrupted a message.
     dropped: Time,
+    /// The time at which the last membership change took effect on its first node. Its retries may have taken most of the hour.
+    changed: Time,
 }
 
 /// Promises convergence if exchanges go on for long enough, and enough of their messages arrive.
@@ -71,7 +73,7 @@ pub(in crate::check) fn promise(evidence: Evidence<'_>, configs: &[Config]) -> P
     if times / others < ENOUGH && times / peers(evidence).max(1) < ENOUGH {
         let lost = if lost { ", and some of its messages lost" } else { "" };
         return Err(format!(
-            "with an exchange every {interval}{lost}, two replicas may by chance not meet in the {left} after the last fault"
+            "with an exchange every {interval}{lost}, two replicas may by chance not meet in the {left} after the last fault or membership change"
         ));
     }
     Ok(format!("every {interval}, each node compares its replicas with those of a peer"))
@@ -110,7 +112,7 @@ pub(in crate::check) fn news(evidence: Evidence<'_>, configs: &[Config]) -> Prom
             Ok("gossip spreads every membership change to all reachable nodes".to_owned())
         }
         Some(Met { left, .. }) => Err(format!(
-            "gossip is so infrequent that two nodes may by chance not meet in the {left} after the last fault"
+            "gossip is so infrequent that two nodes may by chance not meet in the {left} after the last fault or membership change"
         )),
         None => Err("gossip may be so slow that none arrives within an hour".to_owned()),
     }
@@ -149,9 +151,18 @@ impl Rest {
             holds: Vec::new(),
             last: Time::ZERO,
             dropped: Time::ZERO,
+            changed: Time::ZERO,
         };
         let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
+        let mut latest = 0;
         for event in evidence.trace.events.iter().take(happened) {
+            for note in &event.notes {
+                if let Note::Switched { epoch, .. } = note
+                    && *epoch > latest
+                {
+                    (latest, rest.changed) = (*epoch, event.at);
+                }
+            }
             match &event.what {
                 What::Act { act, .. } => {
                     rest.last = event.at;
@@ -190,7 +201,7 @@ impl Rest {
     /// The expected exchanges of a node if each node draws a peer every `interval`, and an exchange takes this many
     /// messages. `None` if too many messages may come too late.
     fn meet(&self, interval: Span, messages: u64) -> Option<Met> {
-        let left = (self.last + LASTS).since(self.dropped.max(self.last));
+        let left = (self.last + LASTS).since(self.dropped.max(self.changed).max(self.last));
         // Exchanges begin in the first seven eighths of the time. The last eighth is for the last one to complete.
         let arrive = self.arrive(Span::from_micros(left.as_micros() / 8 / messages), messages)?;
         let rounds = left.as_micros() / 8 * 7 / interval.as_micros().max(1);
@@ -355,7 +366,7 @@ mod tests {
         assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
         let judged = dropped(1_000_000);
         assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false), "{}", judged.why);
-        assert!(judged.why.contains("after the last fault"), "{}", judged.why);
+        assert!(judged.why.contains("after the last fault or membership change"), "{}", judged.why);
     }
 
     #[test]

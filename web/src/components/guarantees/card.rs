@@ -63,7 +63,7 @@ fn counterexample(found: &Json, column: usize, watch: &Callback<Watched>) -> Htm
                 if !remedy.is_null() {
                     <button type="button" onclick={plays(true)}>{ format!("Compare with {}", word(&remedy["setting"]).replace('"', "").replace('_', " ")) }</button>
                 }
-                <p>{ format!("{effect} {}", word(&remedy["cost"])) }</p>
+                <p>{ effect }if let Some(cost) = remedy["cost"].as_str() { <b>{ " Cost: " }</b>{ cost } }</p>
             </div>
         </>
     }
