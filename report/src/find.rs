@@ -107,7 +107,10 @@ pub fn effect(remedy: &Json, faults: &str) -> String {
     let assumed: Vec<&str> =
         remedy["assumptions"].as_array().into_iter().flatten().filter_map(Json::as_str).collect();
     let effect = match remedy["guaranteed"].as_bool() {
-        None => return "No change of one or two settings is known to prevent this.".to_owned(),
+        None => {
+            return "No change of one or two settings is known to keep the property under these faults."
+                .to_owned();
+        }
         Some(true) if assumed.is_empty() => format!("That makes it guaranteed {faults}."),
         Some(true) => format!("That makes it guaranteed {faults}, assuming that {}.", assumed.join("; ")),
         Some(false) => {

@@ -105,6 +105,8 @@ fn a_remedy_states_its_cost_or_is_missing() {
         slower.cost
     );
     assert_eq!(remedy("quorum = 'strict'", Claim::NoLostWrites), None, "all disks can be lost");
+    let sloppy = remedy("preset = 'riak'; tombstones = 'keep'", Claim::MonotonicReads).unwrap();
+    assert!(sloppy.cost.starts_with("With 1 of the 3 replicas down, gets now fail"), "{}", sloppy.cost);
     let fragile = remedy("nodes = 2; n = 2; r = 1; w = 1", Claim::FreshReads).unwrap();
     assert!(fragile.cost.starts_with("With 1 of the 2 replicas down, puts now fail."), "{}", fragile.cost);
 }
@@ -160,6 +162,7 @@ fn a_counterexample_says_when_it_comes_from_a_difference_to_the_store() {
     assert!(difference("preset = 'cassandra'", Claim::MonotonicReads).contains("repairs before it answers"));
     assert_eq!(difference("preset = 'cassandra'; r = 'ONE'; w = 'ONE'", Claim::FreshReads), "");
     assert_eq!(difference("quorum = 'strict'", Claim::MonotonicReads), "");
+    assert_eq!(difference("preset = 'cassandra'; gc_grace_seconds = 60", Claim::NoResurrection), "");
 }
 
 #[test]

@@ -19,7 +19,7 @@ fn a_violation_that_is_not_guaranteed_against_has_its_reason() {
         ),
         ("centres/read-repair-in-one-datacenter", Claim::MonotonicReads, "g1 waited for read repair in east"),
         ("centres/read-repair-in-one-datacenter", Claim::Linearizable, "g1 waited for read repair in east"),
-        ("tombstones/a-late-write-becomes-a-hint", Claim::NoResurrection, "a message of 127 ms, older than"),
+        ("tombstones/a-late-write-becomes-a-hint", Claim::NoResurrection, "a message sent at 127 ms, before"),
     ] {
         let recording = run(file);
         let judged =

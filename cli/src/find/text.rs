@@ -37,7 +37,7 @@ pub(super) fn table(table: &Json) -> String {
     };
     let mut lines: Vec<String> = grid.iter().map(line).collect();
     lines.push(format!(
-        "\nEach column allows its fault and those to its left, with fixed members and settings.\n\
+        "\nEach column allows its fault and those to its left, with fixed members and settings. All nodes begin up.\n\
          {} runs searched; \"none found (runs)\" is not a proof.",
         table["runs"]
     ));
@@ -56,7 +56,11 @@ pub(super) fn table(table: &Json) -> String {
         }),
     );
     lines.extend(violated().next().map(|row| {
-        format!("\nTo save one as a scenario, add: --break {} --out FILE", word(&row["property"]))
+        format!(
+            "\nEach row has only its mildest counterexample. To see one of another class, add: --faults clock\n\
+             To save one as a scenario, add: --break {} --out FILE",
+            word(&row["property"])
+        )
     }));
     lines.join("\n") + "\n"
 }

@@ -131,6 +131,9 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
         Phase::Asks if node == op.via => format!("{client} asks the coordinator, {coordinator}"),
         Phase::Asks => format!("{client} asks {}, which forwards to {coordinator}", view.label(op.via)),
         Phase::Preference => format!("Preference list: {}", names(&replicas)),
+        Phase::FanOut if !op.kind.is_write() && replicas.len() > 5 => {
+            format!("{coordinator} asks the {} replicas", replicas.len())
+        }
         Phase::FanOut if !op.kind.is_write() => {
             format!("{coordinator} asks the replicas {}", names(&replicas))
         }

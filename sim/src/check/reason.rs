@@ -109,7 +109,7 @@ impl Reason {
                 time(position)
             ),
             Self::OldMessage { message } => format!(
-                "a message of {}, older than the collection, arrived after it",
+                "a message sent at {}, before the collection, arrived after it",
                 history.trace.message(*message).sent
             ),
             Self::Outsider { node, position } => {

@@ -11,9 +11,11 @@ use crate::trace::Op;
 use crate::world::Detail;
 use ringside_core::{NodeId, Span};
 
-/// Some replicas are down, and the other nodes know it.
+/// Some replicas are down.
 pub(super) struct Outage {
     down: Vec<NodeId>,
+    /// Whether the other nodes have had time to notice.
+    detected: bool,
     /// Whether a put and a get succeed under the present settings.
     survived: [bool; 2],
 }
@@ -25,14 +27,19 @@ pub(super) fn outages(lab: &Lab) -> Vec<Outage> {
     orders.dedup();
     let all =
         (1..=lab.replicas.len()).flat_map(|count| orders.iter().map(move |order| order[..count].to_vec()));
-    all.map(|down| Outage { survived: survived(lab, &down), down }).collect()
+    let outage = |down: &Vec<NodeId>, detected| Outage {
+        survived: survived(lab, down, detected),
+        down: down.clone(),
+        detected,
+    };
+    all.flat_map(|down| [outage(&down, true), outage(&down, false)]).collect()
 }
 
 /// The smallest outage that requests survived and no longer do on `lab`: its size, and a sentence.
 pub(super) fn first_new_failure(outages: &[Outage], lab: &Lab) -> Option<(usize, String)> {
     outages.iter().filter(|outage| outage.survived.contains(&true)).find_map(
-        |Outage { down, survived: before }| {
-            let after = survived(lab, down);
+        |Outage { down, detected, survived: before }| {
+            let after = survived(lab, down, *detected);
             let requests = match [0, 1].map(|kind| before[kind] && !after[kind]) {
                 [true, true] => "puts and gets",
                 [true, false] => "puts",
@@ -45,7 +52,11 @@ pub(super) fn first_new_failure(outages: &[Outage], lab: &Lab) -> Option<(usize,
                 .filter(|name| down.iter().all(|node| lab.setup.centre(*node) == Some(name)));
             let place = place.map(|name| format!(" in {name}")).unwrap_or_default();
             let (count, all) = (down.len(), lab.replicas.len());
-            Some((count, format!("With {count} of the {all} replicas down{place}, {requests} now fail.")))
+            let until = if *detected { "" } else { " until that is detected" };
+            Some((
+                count,
+                format!("With {count} of the {all} replicas down{place}, {requests} now fail{until}."),
+            ))
         },
     )
 }
@@ -54,13 +65,17 @@ fn is_near(lab: &Lab, node: NodeId) -> bool {
     lab.setup.centre(node) == lab.setup.centre(NodeId(0))
 }
 
-fn survived(lab: &Lab, down: &[NodeId]) -> [bool; 2] {
+fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
     let mut nodes = lab.replicas.iter().copied().chain(lab.setup.nodes());
     let Some(via) = nodes.find(|node| is_near(lab, *node) && !down.contains(node)) else { return [false; 2] };
     let mut plan: Vec<Move> = down.iter().map(|node| Move::new(Wait::Answer, Act::Crash(*node))).collect();
-    plan.push(Move::new(Wait::Detection, request(CLIENTS[0], via, put())));
-    plan.push(Move::new(Wait::Answer, request(CLIENTS[0], via, OperationKind::Get)));
-    let goal = Goal { property: Claim::FreshReads, faults: &[], writers: 1 };
+    // Both begin at once, since a put that times out would tell its coordinator of the outage.
+    plan.push(Move::new(
+        if detected { Wait::Detection } else { Wait::Answer },
+        request(CLIENTS[0], via, put()),
+    ));
+    plan.push(Move::new(Wait::Concurrent, request(CLIENTS[1], via, OperationKind::Get)));
+    let goal = Goal { property: Claim::FreshReads, faults: &[], writers: 1, delays_forwards: false };
     let ops = lab.run(&goal, &plan, Detail::Requests, 0).trace.ops;
     [0, 1].map(|at| ops.get(at).is_some_and(succeeded))
 }

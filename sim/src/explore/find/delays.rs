@@ -49,7 +49,7 @@ impl Draw<'_> {
     fn outlast(&mut self, mut plan: Vec<Move>, at: usize, write: &Op) -> Option<Vec<Move>> {
         let (setup, replicas) = (&self.lab.setup, &self.lab.replicas);
         let spare: Vec<NodeId> = setup.nodes().filter(|node| !replicas.contains(node)).collect();
-        let (from, to) = if !spare.is_empty() && self.one_in(2) {
+        let (from, to) = if self.goal.delays_forwards && !spare.is_empty() && self.one_in(2) {
             let via = self.pick(&spare);
             reroute(&mut plan[at], via);
             let near = replicas.iter().find(|node| setup.centre(**node) == setup.centre(via));

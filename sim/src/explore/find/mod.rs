@@ -89,6 +89,8 @@ struct Goal<'a> {
     property: Claim,
     faults: &'a [Fault],
     writers: usize,
+    /// Whether it aims at forwarded writes that arrive after their timeout.
+    delays_forwards: bool,
 }
 
 impl Goal<'_> {
@@ -202,7 +204,22 @@ impl Search {
 
     /// Searches with one class and all milder ones.
     fn column(&self, property: Claim, column: usize, progress: &mut dyn FnMut(u64)) -> Found {
-        let (runs, hits) = self.hits(self.goal(property, &self.faults[..=column]), progress);
+        let goal = self.goal(property, &self.faults[..=column]);
+        let found = self.best(goal, progress);
+        let is_late = |found: &Counterexample| found.difference.is_some() && found.fault == Fault::Partition;
+        if !found.counterexample.as_ref().is_some_and(is_late) {
+            return found;
+        }
+        // Late forwards are easy to hit, and would hide the violations that the real store has, too.
+        let again =
+            self.best(Goal { delays_forwards: false, ..goal }, &mut |runs| progress(found.runs + runs));
+        let real = again.counterexample.filter(|again| again.difference.is_none());
+        Found { runs: found.runs + again.runs, counterexample: real.or(found.counterexample) }
+    }
+
+    fn best(&self, goal: Goal<'_>, progress: &mut dyn FnMut(u64)) -> Found {
+        let (property, column) = (goal.property, goal.faults.len() - 1);
+        let (runs, hits) = self.hits(goal, progress);
         let confirmed = |plan: Vec<Move>| {
             let told = story::tell(&self.setup, &plan, Waits::of(&self.setup).steps(&plan), property);
             let story::Told { scenario, ops, judgement, story, difference } =
@@ -242,6 +259,6 @@ impl Search {
     }
 
     const fn goal<'a>(&self, property: Claim, faults: &'a [Fault]) -> Goal<'a> {
-        Goal { property, faults, writers: self.writers }
+        Goal { property, faults, writers: self.writers, delays_forwards: true }
     }
 }

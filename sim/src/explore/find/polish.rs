@@ -8,6 +8,7 @@ use crate::act::{Act, OperationKind};
 use crate::check::{self, Cause, Claim};
 use crate::delay::Delay;
 use crate::setup::Setup;
+use crate::trace::Op;
 use ringside_core::{Kind, Span};
 
 use crate::world::Detail;
@@ -190,11 +191,16 @@ fn shows(draw: &Draw<'_>, plan: &[Move], trial: &Trial) -> bool {
         Claim::Linearizable => {
             reads && values > 1 || shows(Claim::FreshReads) || shows(Claim::MonotonicReads)
         }
-        Claim::NoLostWrites => shows(Claim::FreshReads),
+        // A write that is made only after the read can cause a loss that the read does not show.
+        Claim::NoLostWrites => shows(Claim::FreshReads) && made_before_the_last(&trial.trace.ops),
         Claim::NoResurrection => shows(Claim::FreshReads) && values > 0,
         Claim::CausalSiblings => reads,
         Claim::UniqueDots | Claim::HintConservation | Claim::RingAgreement | Claim::Convergence => true,
     }
+}
+
+fn made_before_the_last(ops: &[Op]) -> bool {
+    ops.last().is_some_and(|last| ops.iter().filter_map(|op| op.dot).all(|(_, at)| at < last.start_at))
 }
 
 fn is_random(setup: &Setup) -> bool {

@@ -171,6 +171,9 @@ fn assumptions(lab: &Lab, goal: &Goal<'_>) -> Vec<String> {
     let register = property == Claim::Linearizable && !stamped;
     let repairs = matches!(property, Claim::MonotonicReads | Claim::Linearizable)
         && config.read_repair == ReadRepair::Blocking;
+    let is_cassandra = Store::of(&lab.setup) == Some(Store::Cassandra);
+    let crashes =
+        (is_about_reads(property) || is_about_losses(property)) && goal.faults.contains(&Fault::Crash);
     let all = [
         (
             register || stamped && property == Claim::NoLostWrites,
@@ -179,15 +182,18 @@ fn assumptions(lab: &Lab, goal: &Goal<'_>) -> Vec<String> {
         (register, "no request times out"),
         (stamped, "clocks are exact, and no two writes of a key share a microsecond"),
         (stamped && has_spare_nodes(lab), "no message takes longer than the timeout"),
+        (crashes && !is_cassandra, "every write is synced before it is acknowledged"),
         (
-            (is_about_reads(property) || is_about_losses(property)) && goal.faults.contains(&Fault::Crash),
-            "every write is synced before it is acknowledged",
+            crashes && is_cassandra,
+            "every write is synced before it is acknowledged, unlike with a periodic commit log",
         ),
         (
-            repairs
-                && Store::of(&lab.setup) == Some(Store::Cassandra)
-                && !super::changes::reads_a_quorum(config),
+            repairs && is_cassandra && !super::changes::reads_a_quorum(config),
             "read repair also blocks a read of less than a quorum, unlike Cassandra's",
+        ),
+        (
+            matches!(property, Claim::Convergence | Claim::RingAgreement),
+            "messages are no longer slowed down or dropped in the final hour",
         ),
     ];
     let grace = outlasting_grace(lab, property)

@@ -144,7 +144,13 @@ fn fault(setup: &Setup, act: &Act) -> String {
     let name = |node| setup.name(node);
     match *act {
         Act::Link(ref link) if let Some(delay) = link.delay => {
-            format!("messages from {} to {} slow down to {}", name(link.from), name(link.to), delay.median())
+            let beyond = if delay.median() > setup.config.timeout { ", beyond the timeout" } else { "" };
+            format!(
+                "messages from {} to {} slow down to {}{beyond}",
+                name(link.from),
+                name(link.to),
+                delay.median()
+            )
         }
         Act::Slow { node, factor: 1 } => format!("{} is fast again", name(node)),
         Act::Slow { node, factor } => {

@@ -8,11 +8,11 @@ use crate::components::widgets::controls::Slider;
 use crate::hooks::{Page, use_media, use_page};
 use crate::state::{Mode, UiAction};
 
-use ringside_core::{Config, Versions};
+use ringside_core::{Config, Level, Versions};
 use ringside_player::Quorum;
 use ringside_scene::StageView;
 use ringside_scene::survival::survive;
-use ringside_sim::ConfigChange;
+use ringside_sim::{ConfigChange, NodeState};
 use yew::prelude::*;
 
 const MEANING: &str = "meaning";
@@ -25,8 +25,10 @@ pub(crate) fn QuorumControls() -> Html {
     let (config, shown) = (&session.tuned_config(), session.shown_config());
     // The sliders are about numbers of answers, wherever they come from.
     let levels = levels::matter(&page);
-    let meaning = if levels {
-        help::explained(&survive(setup, snapshot.plan.ring(), config).join(" "))
+    let meaning = if levels && !setup.centres.is_empty() {
+        let is_degraded = snapshot.nodes.iter().any(|node| node.state == NodeState::Down);
+        let condition = if is_degraded { "If no node were down: " } else { "" };
+        help::explained(&[condition, &survive(setup, snapshot.plan.ring(), config).join(" ")].concat())
     } else if let Some(why) = session.awaited_replicas() {
         html! { <><b>{ "N is rising." }</b>{ " " }{ why }</> }
     } else {
@@ -97,6 +99,9 @@ pub(super) fn answers(page: &Page) -> bool {
 
 fn briefly(config: &Config) -> Html {
     let (rule, consequence) = match config.n {
+        _ if config.writes() == Level::Any => {
+            ("W is any.", "A hint can acknowledge a write that no read sees yet.")
+        }
         1 => ("R + W > N.", "Each key has one copy, so no node may fail."),
         n if config.r + config.w > n && config.versions != Versions::Dotted => {
             ("R + W > N.", "Quorums overlap, but these version rules can lose writes.")
