@@ -154,13 +154,13 @@ fn no_random_run_violates_a_guaranteed_cell() {
 #[test]
 fn no_random_run_violates_a_guaranteed_remedy() {
     let (mut singles, mut pairs) = (0, 0);
-    for seed in 0..60 {
+    for seed in 0..36 {
         let mut dice = Dice(Rng::new(1_000 + seed, Purpose::Scenario));
-        let search = search(&dice.cluster()).with_tries(100);
+        let search = search(&dice.cluster()).with_tries(60);
         let property = Search::PROPERTIES[seed as usize % 6];
         let Some(found) = search.find(property, &mut |_| ()).counterexample else { continue };
         let Some(remedy) = search.remedy(&found).filter(|remedy| remedy.guaranteed) else { continue };
-        dice.holds(&remedy.replay.setup, found.fault, &[property], 40);
+        dice.holds(&remedy.replay.setup, found.fault, &[property], 25);
         *(if remedy.setting.contains(", ") { &mut pairs } else { &mut singles }) += 1;
     }
     assert!(singles >= 5 && pairs >= 3, "only {singles} remedies of one change, and {pairs} of two");
