@@ -166,7 +166,7 @@ fn cell(
     html! {
         <td key={first} colspan={(last + 1 - first).to_string()}>
             <button type="button" {class} aria-label={format!("{}: {words}{faults}", property(row))} title={description} aria-pressed={pressed.to_string()} {onclick}>
-                <span aria-hidden="true">{ sign }{ " " }</span><b>{ words }</b>if !notes.is_empty() { <sup>{ notes }</sup> }<span class="faults">{ faults }</span>
+                <span aria-hidden="true">{ sign }{ " " }</span><b>{ words }</b>if !notes.is_empty() { <sup data-notes={notes}/> }<span class="faults">{ faults }</span>
             </button>
         </td>
     }
