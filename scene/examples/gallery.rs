@@ -1,7 +1,7 @@
 //! Writes pictures of hard cases, to be looked at: `cargo run -p ringside-scene --example gallery -- FOLDER`.
 
 use ringside_core::{Key, Kind, NodeId, RequestId, Span, Time, Value};
-use ringside_scene::{Hues, Palette, Selection, Size, Theme, View, overlap, spacetime, svg};
+use ringside_scene::{Hues, Palette, Selection, Size, StageView, Story, Theme, View, overlap, svg};
 use ringside_sim::names::node_name;
 use ringside_sim::{
     Act, Carried, Delay, Delays, Matcher, Network, Operation, OperationKind, Recording, Scenario, Setup,
@@ -135,7 +135,8 @@ fn draw(folder: &Path, picture: Picture) -> std::io::Result<()> {
         |kind: &str, text: &str| std::fs::write(folder.join(format!("{}{kind}.svg", picture.name)), text);
     save("-ring", &svg::ring_svg(&view, picture.size, picture.palette))?;
     let size = Size { width: picture.size.width, height: 200.0 };
-    save("-time", &svg::spacetime_svg(&view, size, spacetime::window(&view), picture.palette))?;
+    let marks = Story::of(&recording).show(&view, false, |scene| StageView::SEQUENCE.marks(scene, size));
+    save("-time", &svg::document(&marks, size, picture.palette, "sequence"))?;
     let size = Size { width: 260.0, height: 76.0 };
     save("-overlap", &svg::document(&overlap::marks(&view, size), size, picture.palette, "overlap"))
 }

@@ -19,6 +19,8 @@ pub struct Scale {
     folds: Vec<(Time, Time)>,
     /// How many pixels each of them takes.
     fold: f64,
+    /// Moments with places of their own, in order. If there are any, the scale is linear only between them.
+    places: Vec<(Time, f64)>,
 }
 
 /// A stretch of the window that is drawn to scale, or folded.
@@ -34,7 +36,13 @@ impl Scale {
     #[must_use]
     pub fn new(from: Time, to: Time, left: f64, right: f64) -> Self {
         let to = if to > from { to } else { from + Span::from_millis(1) };
-        Self { from, to, left, right, folds: Vec::new(), fold: 0.0 }
+        Self { from, to, left, right, folds: Vec::new(), fold: 0.0, places: Vec::new() }
+    }
+
+    /// The same scale with these moments at these pixels.
+    pub(crate) fn through(self, mut places: Vec<(Time, f64)>) -> Self {
+        places.retain(|(at, _)| self.meets(*at, *at));
+        Self { places, ..self }
     }
 
     /// The same scale with some stretches folded to `fold` pixels each. They must lie within the window, in order and
@@ -46,7 +54,11 @@ impl Scale {
 
     /// The stretches that are folded, and where each lies.
     pub fn folds(&self) -> impl Iterator<Item = ((Time, Time), (f64, f64))> {
-        self.pieces().skip(1).step_by(2).map(|piece| ((piece.from, piece.to), (piece.left, piece.right)))
+        self.pieces()
+            .skip(1)
+            .step_by(2)
+            .take(self.folds.len())
+            .map(|piece| ((piece.from, piece.to), (piece.left, piece.right)))
     }
 
     /// Whether this moment lies inside a folded stretch.
@@ -66,12 +78,12 @@ impl Scale {
     fn pieces(&self) -> impl Iterator<Item = Piece> {
         let micros = self.micros_a_pixel();
         let (mut from, mut left) = (self.from, self.left);
-        (0..=self.folds.len() * 2).map(move |at| {
+        (0..=self.places.len().max(self.folds.len() * 2)).map(move |at| {
             let fold = self.folds.get(at / 2);
             let (to, right) = match fold {
                 Some((_, to)) if at % 2 == 1 => (*to, left + self.fold),
                 Some((to, _)) => (*to, left + to.since(from).as_micros() as f64 / micros),
-                None => (self.to, self.right),
+                None => self.places.get(at).copied().unwrap_or((self.to, self.right)),
             };
             let piece = Piece { from, to, left, right };
             (from, left) = (to, right);
@@ -83,7 +95,7 @@ impl Scale {
     #[must_use]
     pub fn x(&self, at: Time) -> f64 {
         let micros = |time: Time| time.as_micros() as f64;
-        if at < self.from || at > self.to || self.folds.is_empty() {
+        if at < self.from || at > self.to || self.folds.is_empty() && self.places.is_empty() {
             let (edge, x) = if at > self.to { (self.to, self.right) } else { (self.from, self.left) };
             return x + (micros(at) - micros(edge)) / self.micros_a_pixel();
         }

@@ -5,7 +5,7 @@
 
 use crate::mark::{Anchor, Ink, Mark, Point, Shape, Stroke};
 use crate::palette::{Palette, Theme};
-use crate::{Size, View, ring, spacetime};
+use crate::{Size, View, ring};
 use ringside_core::Time;
 use std::f64::consts::TAU;
 
@@ -139,7 +139,10 @@ pub fn ring_svg(view: &View<'_>, size: Size, palette: Palette) -> String {
 
 /// The space-time diagram of a window of time as an SVG document.
 #[must_use]
+#[deprecated(note = "use `figure::sized` with `StageView::SEQUENCE`")]
+#[expect(deprecated, reason = "`spacetime` is deprecated with it")]
 pub fn spacetime_svg(view: &View<'_>, size: Size, window: (Time, Time), palette: Palette) -> String {
+    use crate::spacetime;
     let chart = spacetime::Chart::new(view, size, window);
     let mut marks = spacetime::still(view, &chart).marks;
     marks.extend(spacetime::moving(view, &chart).marks);

@@ -3,6 +3,7 @@
 use crate::story::violation::{self, Violation};
 use crate::story::{Subject, event};
 use crate::views::merkle::Exchange;
+use crate::views::sequence;
 use crate::{Beat, Scene, Selection, StageView, Story, View};
 use ringside_core::Note;
 use ringside_sim::check::{Claim, Verdict};
@@ -44,7 +45,7 @@ pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
     } else if view == StageView::CHARTS {
         search.last_answer()
     } else if view == StageView::SEQUENCE {
-        search.delivered(point)
+        search.last_arrow()
     } else {
         None
     };
@@ -176,16 +177,10 @@ impl<'a> Search<'a> {
         self.beats().find(|beat| self.notes(beat).any(wanted)).map(|beat| self.spot(beat.position))
     }
 
-    /// When the messages of the request at `spot` have arrived, as far as they do before the story moves on.
-    fn delivered(&self, spot: Spot) -> Option<Spot> {
-        let subject @ Subject::Request(request) = self.story.at(spot.position).subject else { return None };
-        let trace = self.recording.trace();
-        let arrivals =
-            trace.op(request)?.sent.iter().filter_map(|id| Some(trace.message(*id).fate?.position));
-        let shown = |position: &u64| {
-            (spot.position..=self.end).contains(position) && self.story.at(*position).subject == subject
-        };
-        arrivals.filter(shown).max().map(|position| self.spot(position))
+    /// When the last arrow of the sequence diagram has arrived.
+    fn last_arrow(&self) -> Option<Spot> {
+        let end = self.look(self.spot(self.end), sequence::last_arrival)?;
+        Some(self.spot(end.min(self.end)))
     }
 
     fn answers(&self) -> impl Iterator<Item = (&Op, &OpEnd)> {

@@ -15,9 +15,8 @@ mod tombstones;
 pub use lists::{nodes, requests, under_way};
 pub use members::waits;
 
-use crate::spacetime::quiet;
 use crate::{View, text};
-use ringside_core::{NodeId, Wake};
+use ringside_core::{Kind, NodeId, Note, Wake};
 use ringside_sim::{Act, Event, Op, What};
 
 /// An event in words: what just happened, briefly, and why, at more length.
@@ -87,7 +86,7 @@ pub fn lately(view: &View<'_>) -> Sentence {
     const MOST: u64 = 400;
     let first = view.position.saturating_sub(MOST).max(1);
     let told = |position: &u64| {
-        latest(&View { position: *position, ..*view }).is_some_and(|event| quiet::told(view, event))
+        latest(&View { position: *position, ..*view }).is_some_and(|event| is_eventful(view, event))
     };
     let position = (first..=view.position).rev().find(told).unwrap_or(view.position);
     sentence(&View { position, ..*view })
@@ -198,6 +197,18 @@ fn having(view: &View<'_>, nodes: &[NodeId]) -> String {
 pub fn status(view: &View<'_>) -> String {
     let events = view.recording.len().to_string();
     format!("{} · event {} of {events}", view.now, view.position)
+}
+
+/// Whether an event is more than routine gossip. Gossip counts if it does more than spread news.
+fn is_eventful(view: &View<'_>, event: &Event) -> bool {
+    let background = match &event.what {
+        What::Delivered(id) | What::Lost(id, _) => {
+            view.trace().message(*id).envelope.message.kind() == Kind::Gossip
+        }
+        What::Woke(_, wake) => *wake == Wake::Gossip,
+        What::Act { .. } | What::Asked(..) | What::Waits(_) | What::Took(..) | What::GaveUp(_) => false,
+    };
+    !background || event.notes.iter().any(|note| !matches!(note, Note::Learned { .. } | Note::Ignored { .. }))
 }
 
 #[cfg(test)]

@@ -130,6 +130,10 @@ impl Story {
         self.read = recording.len();
     }
 
+    pub(crate) fn beats(&self) -> &[Beat] {
+        &self.beats
+    }
+
     /// The beats up to a position, at least one, and those after it.
     #[must_use]
     pub fn around(&self, position: u64) -> (&[Beat], &[Beat]) {

@@ -128,7 +128,7 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd) -> Sentence {
 
 /// The replicas that a get's read repair updates, each with the position at which it does. The coordinator repairs its own
 /// copy without a message.
-pub(super) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
+pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
     /// The most events that are searched: a coordinator that crashes never finishes.
     const SEARCHED: u64 = 2_000;
     let Some((coordinator, since)) = op.coordinator.filter(|_| !op.kind.is_write()) else {

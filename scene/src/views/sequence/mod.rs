@@ -1,159 +1,92 @@
-//! The Sequence view: messages between nodes over time.
+//! The Sequence view: the story as arrows between the lanes of clients and nodes.
+//!
+//! `episodes` finds the arrows, `diagram` chooses those that fit, `lanes` and `axis` give them places, `labels` finds room
+//! for their words, and `picture` draws them. The layout includes what is still to come, so playback only fills it in.
 
+mod axis;
+mod diagram;
+mod episodes;
+mod labels;
+mod lanes;
+mod picture;
 pub mod spacetime;
 pub mod spells;
+#[cfg(test)]
+mod tests;
 
-use super::merkle::Exchange;
-use super::{Experiment, Row, layer};
-use crate::draw::parts::{headline, is_narrow};
-use crate::ring::Layer;
-use crate::story::{Subject, event};
-use crate::{Point, Scene, Size, View, clients, text};
-use ringside_core::{Span, Time};
-use ringside_sim::MessageId;
-use spacetime::{Chart, lines};
+use super::{Experiment, Row};
+use crate::story::Subject;
+use crate::{Scene, Size, View, clients, text};
+use diagram::{Diagram, Window};
+use episodes::{Arrow, Party, Role, Topic};
+use ringside_core::Time;
 
 pub(super) const ROW: Row = Row {
     name: "spacetime",
     title: "Sequence",
-    size: Size { width: 800.0, height: 260.0 },
+    size: SIZE,
     offer: |scene| scene.view.op().is_none().then_some(Experiment::Put),
-    still,
-    moving: |scene, size| {
-        let (view, own) = (&scene.view, messages(scene));
-        let chart = chart(scene, &own, size);
-        let mut marks = spacetime::moving(view, &chart).marks;
-        lines::in_flight(view, &chart, &own, &mut marks);
-        layer(marks)
-    },
+    still: |scene, size| picture::still(&scene.view, &diagram(scene, size)),
+    moving: |scene, size| picture::moving(&scene.view, &diagram(scene, size)),
     describe,
     ..Row::BLANK
 };
 
-/// The most messages that are labelled.
-const MOST: usize = 32;
-/// The least height with room for a heading and labels.
-const ROOMY: f64 = 300.0;
+const SIZE: Size = Size { width: 880.0, height: 400.0 };
 
-/// The messages of the subject, also those to come. A fault or a setting has none, so the last request stays in view.
-fn messages(scene: &Scene<'_>) -> Vec<MessageId> {
-    let (trace, subject) = (scene.view.trace(), scene.beat.subject);
-    let since = |position: u64| {
-        let first = trace.messages.partition_point(|message| message.sent_at < position) as u32;
-        (first..trace.messages.len() as u32)
-            .take(2_000)
-            .map(MessageId)
-            .filter(|id| subject.follows(trace, *id))
-    };
-    match subject {
-        Subject::Exchange(root) => Exchange::of(trace, root, u64::MAX).messages,
-        Subject::Handoff(hint) => since(trace.message(hint).sent_at).take(2).collect(),
-        Subject::Rebalance(begun) => since(begun).take(MOST).collect(),
-        Subject::Suspicion(_) => last_round(&scene.view),
-        Subject::Cluster if scene.exact && scene.action().is_none() || scene.view.op().is_none() => {
-            last_round(&scene.view)
-        }
-        Subject::Cluster | Subject::Request(_) | Subject::Workload => {
-            scene.view.op().map(|op| op.sent.clone()).unwrap_or_default()
-        }
-    }
-}
-
-/// The latest message, with those that led to it and those that answer it: a round of gossip, mostly.
-fn last_round(view: &View<'_>) -> Vec<MessageId> {
-    let trace = view.trace();
-    let cause = |position| {
-        if let ringside_sim::What::Delivered(id) = event(trace, position)?.what { Some(id) } else { None }
-    };
-    let sent = trace.messages.partition_point(|message| message.sent_at <= view.position) as u32;
-    let last = cause(view.position).or(sent.checked_sub(1).map(MessageId));
-    let first = std::iter::successors(last, |id| cause(trace.message(*id).sent_at)).take(MOST).last();
-    let answer = |id: &MessageId| {
-        event(trace, trace.message(*id).fate.filter(|fate| fate.lost.is_none())?.position)?
-            .sent
-            .first()
-            .copied()
-    };
-    std::iter::successors(first, answer).take(MOST).collect()
-}
-
-/// The diagram around these messages, however far the clock has moved since.
-fn chart(scene: &Scene<'_>, own: &[MessageId], size: Size) -> Chart {
+fn diagram<'a>(scene: &Scene<'a>, size: Size) -> Diagram<'a> {
     let view = &scene.view;
-    let ends = own
-        .iter()
-        .map(|id| view.trace().message(*id))
-        .flat_map(|message| [Some(message.sent), message.travel.map(|way| way.due)]);
-    let op = view.op().filter(|op| op.sent == own);
-    let times: Vec<Time> =
-        ends.chain([op.map(|op| op.start), op.and_then(|op| Some(op.end.as_ref()?.at))]).flatten().collect();
-    let last = view.trace().time_of(view.position);
-    let (from, to) =
-        (times.iter().copied().min().unwrap_or(last), times.iter().copied().max().unwrap_or(last));
-    let margin = Span::from_micros((to.since(from).as_micros() / 12).min(2_000) + 300);
-    let head = if size.height < ROOMY { 0.0 } else { 56.0 };
-    let mut chart = Chart::new(
-        &View { now: from, ..*view },
-        Size { height: size.height - head, ..size },
-        (from - margin, to + margin),
-    );
-    if head > 0.0 {
-        chart.top += head;
-        chart.step = ((size.height - chart.top - 26.0) / (chart.lanes.len() as f64 - 0.5)).min(80.0);
-    }
-    chart
+    // Background traffic is drawn only if it is selected, or a single step has led to it.
+    let stepped =
+        scene.exact && scene.action().is_none() && !matches!(scene.beat.subject, Subject::Request(_));
+    let message = view.selection.message.or_else(|| episodes::last_message(view).filter(|_| stepped));
+    let topic = message.map(|id| Topic::of_message(view.trace(), id)).or(Topic::of(scene.beat.subject));
+    Diagram::new(view, scene.story.beats(), size, Window::Latest(topic))
 }
 
 impl Scene<'_> {
     /// The moment at `x` in the Sequence view of this size.
     #[must_use]
     pub fn time_in_sequence(&self, size: Size, x: f64) -> Time {
-        chart(self, &messages(self), size).scale.time(x)
+        diagram(self, size).axis.time(x).unwrap_or(self.view.now)
     }
 }
 
-fn still(scene: &Scene<'_>, size: Size) -> Layer {
-    let (view, own) = (&scene.view, messages(scene));
-    let chart = chart(scene, &own, size);
-    let mut layer = spacetime::still(view, &chart);
-    lines::emphasise(view, &chart, &own[..own.len().min(MOST)], size.height >= ROOMY, &mut layer);
-    if size.height >= ROOMY {
-        let request =
-            view.op().filter(|op| op.sent == own).map(|op| format!("{}: {}", op.client, clients::asked(op)));
-        let words = match (scene.headline(), request) {
-            (Some([heading, _]), Some(request)) => [heading, format!("last request, by {request}")],
-            (Some(words), None) => words,
-            (None, request) => [request.unwrap_or_default(), "time runs to the right".to_owned()],
-        };
-        headline(
-            Point::new(size.width / 2.0, 28.0),
-            &words,
-            if is_narrow(size) { size.width - 40.0 } else { 420.0 },
-            &mut layer.marks,
-        );
-    }
-    layer
+/// The position at which the last arrow of the scene's diagram ends.
+pub(crate) fn last_arrival(scene: &Scene<'_>) -> Option<u64> {
+    diagram(scene, SIZE).arrows.iter().map(|arrow| arrow.end.position()).max()
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
-    let view = &scene.view;
-    let sent = messages(scene)
-        .into_iter()
-        .map(|id| view.trace().message(id))
-        .filter(|message| message.sent_at <= view.position);
-    let line = |message: &ringside_sim::MessageRecord| {
-        let fate = match message.fate.filter(|fate| fate.position <= view.position) {
-            None => "in flight".to_owned(),
-            Some(fate) if fate.lost.is_some() => "lost".to_owned(),
-            Some(fate) => format!("arrived after {}", text::rounded(fate.at.since(message.sent))),
-        };
-        let envelope = &message.envelope;
-        format!(
-            "{} to {}: {}, {fate}.",
-            view.name(envelope.from),
-            view.name(envelope.to),
-            text::kind(envelope.message.kind())
-        )
+    let (view, diagram) = (&scene.view, diagram(scene, SIZE));
+    let begun = diagram.arrows.iter().filter(|arrow| arrow.start.position() <= view.position);
+    let omitted = diagram.omitted.iter().map(|omitted| format!("{omitted}."));
+    omitted.chain(begun.map(|arrow| sentence(view, arrow))).collect()
+}
+
+fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
+    let name = |party| match party {
+        Party::Client(name) => name,
+        Party::Node(node) => view.name(node),
     };
-    sent.take(MOST).map(line).collect()
+    let (from, to) = (name(arrow.from), name(arrow.to));
+    let mut content: Vec<String> = arrow.values.versions.iter().map(|(value, _)| value.clone()).collect();
+    content.extend((!arrow.words.is_empty()).then(|| arrow.words.clone()));
+    let content = content.join(", ");
+    match arrow.role {
+        Role::Request => format!("{from} to {to}: {content}."),
+        Role::Answer(op) => format!("{from} to {to}: {}.", clients::told(view, op).0),
+        Role::Local => format!("At {from}: {content}."),
+        Role::Message(message) => {
+            let fate = match message.fate.filter(|fate| fate.position <= view.position) {
+                None if message.way(view.position).is_none() => "held".to_owned(),
+                None => "in flight".to_owned(),
+                Some(fate) if fate.lost.is_some() => "lost".to_owned(),
+                Some(fate) => format!("arrived after {}", text::rounded(fate.at.since(message.sent))),
+            };
+            let kind = text::kind(message.envelope.message.kind());
+            let content = if content == kind { String::new() } else { format!(" ({content})") };
+            format!("{from} to {to}: {kind}{content}, {fate}.")
+        }
+    }
 }

@@ -1,5 +1,7 @@
 //! How long faults last: from the act that begins one to the act that ends it.
 
+use crate::{View, text};
+use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time};
 use ringside_sim::{Act, Trace, What};
 
@@ -19,6 +21,48 @@ pub struct Spell {
     pub from: Moment,
     /// Until when; `None` while it lasts.
     pub to: Option<Moment>,
+}
+
+/// A fault, as a band on the lanes of some nodes.
+#[derive(Clone)]
+pub(super) struct Band {
+    pub(super) nodes: Vec<NodeId>,
+    /// The position at which it begins.
+    pub(super) from: u64,
+    pub(super) to: Option<u64>,
+    /// Its label, and shorter ones for where that does not fit.
+    pub(super) words: Vec<String>,
+    pub(super) is_partition: bool,
+}
+
+/// The crashes, pauses and partitions of a run, in the order in which they begin. Each side of a partition but the
+/// largest has a band.
+pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
+    let mut bands: Vec<Band> = Vec::new();
+    for (from, event) in view.trace().acts() {
+        let What::Act { act: act @ (Act::Partition(_) | Act::Heal), .. } = &event.what else { continue };
+        bands.iter_mut().rev().take_while(|band| band.to.is_none()).for_each(|band| band.to = Some(from));
+        let Act::Partition(groups) = act else { continue };
+        let rest = view.setup().nodes().filter(|node| !groups.iter().any(|group| group.contains(node)));
+        let mut sides = groups.clone();
+        sides.push(rest.collect());
+        by_number(&mut sides, |side| side.len() as u64);
+        let largest = sides.pop().unwrap_or_default();
+        sides.retain(|side| !side.is_empty());
+        for side in &sides {
+            let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
+            let others = text::few(view, &others.copied().collect::<Vec<_>>());
+            let words =
+                vec![format!("partitioned from {others}"), "partitioned".to_owned(), "split".to_owned()];
+            bands.push(Band { nodes: side.clone(), from, to: None, words, is_partition: true });
+        }
+    }
+    bands.extend(of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| {
+        let (to, words) = (to.map(|to| to.0), vec![what.to_owned()]);
+        Band { nodes: vec![node], from: from.0, to, words, is_partition: false }
+    }));
+    by_number(&mut bands, |band| band.from);
+    bands
 }
 
 /// The times in which nodes were down or paused, in the order in which they ended; those that still last come last.

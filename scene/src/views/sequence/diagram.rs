@@ -1,0 +1,163 @@
+//! Chooses the episodes that fit a room, and lays them out.
+
+use super::axis::Axis;
+use super::episodes::{self, Arrow, Episode, Party, Tick, Topic};
+use super::labels::Style;
+use super::lanes::Lanes;
+use super::spells::{self, Band};
+use crate::draw::parts::is_narrow;
+use crate::{Beat, Size, View, text};
+use ringside_core::Time;
+use std::ops::Range;
+
+/// The height of the line that says what is left out, in pixels.
+const HEAD: f64 = 15.0;
+/// The most bands that are drawn: the latest ones.
+const BANDS: usize = 16;
+
+/// The part of a story to show, if the whole does not fit.
+#[derive(Clone, Copy)]
+pub(super) enum Window {
+    /// The latest episodes. If this topic is not among them, the diagram begins with it.
+    Latest(Option<Topic>),
+    /// The first episodes that begin between two moments.
+    Between(Time, Time),
+}
+
+pub(super) struct Diagram<'a> {
+    pub(super) size: Size,
+    pub(super) style: Style,
+    pub(super) lanes: Lanes<'a>,
+    pub(super) axis: Axis,
+    /// In the order of their episodes.
+    pub(super) arrows: Vec<Arrow<'a>>,
+    pub(super) bands: Vec<Band>,
+    /// What is left out, in words.
+    pub(super) omitted: Option<String>,
+}
+
+/// What diagrams are made from.
+struct Source<'v, 'a> {
+    view: &'v View<'a>,
+    size: Size,
+    episodes: Vec<Episode<'a>>,
+    bands: Vec<Band>,
+    /// The positions that may be shown.
+    limits: Range<u64>,
+}
+
+impl<'a> Diagram<'a> {
+    pub(super) fn new(view: &View<'a>, beats: &[Beat], size: Size, window: Window) -> Self {
+        let trace = view.trace();
+        let source = |position, topic, limits: Range<u64>| {
+            let mut episodes = episodes::near(view, beats, position, topic);
+            episodes.retain(|episode| limits.contains(&episode.start));
+            Source { view, size, episodes, bands: spells::bands(view), limits }
+        };
+        let topic = match window {
+            Window::Latest(topic) => topic,
+            Window::Between(from, to) => {
+                let first = trace.events.partition_point(|event| event.at < from) as u64 + 1;
+                let last = trace.events.partition_point(|event| event.at <= to) as u64;
+                let source = source(first, None, first..last + 1);
+                return source.draw(source.choose(0));
+            }
+        };
+        let latest = source(view.position, topic, 0..u64::MAX);
+        let begun = latest.episodes.partition_point(|episode| episode.start <= view.position);
+        let chosen = latest.choose(begun.saturating_sub(1));
+        let first = latest.episodes.get(chosen.0.start).map_or(0, |episode| episode.start);
+        let Some(start) = topic.map(|topic| topic.start(trace)).filter(|start| *start < first) else {
+            return latest.draw(chosen);
+        };
+        let earlier = source(start, topic, start..u64::MAX);
+        earlier.draw(earlier.choose(0))
+    }
+
+    fn fits(&self) -> bool {
+        self.lanes.complete && self.axis.needed <= self.lanes.right - self.lanes.left
+    }
+}
+
+impl<'a> Source<'_, 'a> {
+    /// All episodes if they fit, in small letters if need be. Else that at `anchor`, then earlier ones, then later ones.
+    fn choose(&self, anchor: usize) -> (Range<usize>, Style) {
+        let all = 0..self.episodes.len();
+        let (large, small) = match is_narrow(self.size) {
+            _ if self.size.height < 240.0 => (Style::FLAT, Style::FLAT),
+            true => (Style::PHONE, Style::PHONE),
+            false => (Style::ROOMY, Style::TIGHT),
+        };
+        if let Some(style) = [large, small].into_iter().find(|style| self.lay_out(&all, *style).fits()) {
+            return (all, style);
+        }
+        let style = if self.size.width < 860.0 { small } else { large };
+        let mut range = anchor..(anchor + 1).min(all.end);
+        while range.start > 0 && self.lay_out(&(range.start - 1..range.end), style).fits() {
+            range.start -= 1;
+        }
+        while range.end < all.end && self.lay_out(&(range.start..range.end + 1), style).fits() {
+            range.end += 1;
+        }
+        let style = if self.lay_out(&range, style).fits() { style } else { small };
+        (range, style)
+    }
+
+    fn lay_out(&self, range: &Range<usize>, style: Style) -> Diagram<'a> {
+        let (view, size, shown) = (self.view, self.size, &self.episodes[range.clone()]);
+        let mut arrows: Vec<Arrow<'a>> = shown.iter().flat_map(|episode| episode.arrows.clone()).collect();
+        let mut lanes = Lanes::new(view, &arrows, size, 0.0, style);
+        if !self.omitted(shown, &lanes, 0).is_empty() {
+            lanes = Lanes::new(view, &arrows, size, HEAD, style);
+        }
+        let all = arrows.len();
+        arrows.retain(|arrow| lanes.y(arrow.from).and(lanes.y(arrow.to)).is_some());
+        let omitted = self.omitted(shown, &lanes, all - arrows.len());
+        // Faults count from the first episode to the last arrow; at the ends of the story also before and after those.
+        let first = shown.first().filter(|_| range.start > 0).map_or(self.limits.start, |first| first.start);
+        let last =
+            arrows.iter().map(|arrow| arrow.end.position()).max().filter(|_| range.end < self.episodes.len());
+        let within = first..last.map_or(self.limits.end, |last| last + 1);
+        let meets = |band: &&Band| band.from < within.end && band.to.is_none_or(|to| to > first);
+        let has_lane = |band: &&Band| band.nodes.iter().any(|node| lanes.y(Party::Node(*node)).is_some());
+        let mut bands: Vec<Band> =
+            self.bands.iter().rev().filter(meets).filter(has_lane).take(BANDS).cloned().collect();
+        let mut ends = Vec::new();
+        for band in &mut bands {
+            band.to = band.to.filter(|to| within.contains(to));
+            let from = Some(band.from).filter(|from| within.contains(from));
+            ends.extend(from.or(band.to).map(|from| (Tick::at(from), Tick::at(band.to.unwrap_or(from)))));
+        }
+        let axis = Axis::new(view.trace(), &arrows, &ends, &lanes, style);
+        let omitted = (!omitted.is_empty()).then(|| format!("Not shown: {}", omitted.join(", ")));
+        Diagram { size, style, lanes, axis, arrows, bands, omitted }
+    }
+
+    fn draw(&self, (range, style): (Range<usize>, Style)) -> Diagram<'a> {
+        let mut diagram = self.lay_out(&range, style);
+        diagram.axis.spread(diagram.lanes.left, diagram.lanes.right.max(diagram.lanes.left + 1.0));
+        diagram
+    }
+
+    /// What a diagram of these episodes leaves out, if `dropped` of their arrows have no lanes.
+    fn omitted(&self, shown: &[Episode<'_>], lanes: &Lanes<'_>, dropped: usize) -> Vec<String> {
+        let ops = &self.view.trace().ops;
+        let before = |position: u64| ops.partition_point(|op| op.start_at < position);
+        let earlier = before(shown.first().map_or(self.limits.start, |first| first.start));
+        let later = ops.len() - shown.last().map_or(earlier, |last| before(last.start + 1));
+        let requests = shown.iter().filter(|episode| matches!(episode.topic, Topic::Request(_))).count();
+        let counts = [
+            (earlier, "earlier request"),
+            (later, "later request"),
+            (ops.len() - earlier - later - requests, "workload request"),
+            (shown.iter().map(|episode| episode.omitted).sum::<usize>() + dropped, "message"),
+            (lanes.hidden_nodes, "node"),
+            (lanes.hidden_clients, "client"),
+        ];
+        counts
+            .iter()
+            .filter(|(count, _)| *count > 0)
+            .map(|(count, noun)| text::counted(*count, noun))
+            .collect()
+    }
+}

@@ -1,0 +1,171 @@
+//! The lanes: the nodes in the order of the cluster, between clients that take turns above and below them.
+
+use super::episodes::{Arrow, Party, Role};
+use super::labels::Style;
+use crate::draw::parts::fitted;
+use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing};
+use crate::ring::Layer;
+use crate::{Size, View, text};
+use ringside_sim::Act;
+
+/// The distances between lanes in pixels: the least, the least with room for chips between them, and the most.
+const STEPS: [f64; 3] = [16.0, 30.0, 68.0];
+/// How many steps of the scenario, and how many manual actions, are searched for clients.
+const SEARCHED: usize = 256;
+
+pub(super) struct Lanes<'a> {
+    /// From the top.
+    pub(super) parties: Vec<Party<'a>>,
+    pub(super) top: f64,
+    pub(super) step: f64,
+    /// Where the lines begin and end. Names stand to the left.
+    pub(super) left: f64,
+    pub(super) right: f64,
+    pub(super) hidden_nodes: usize,
+    pub(super) hidden_clients: usize,
+    /// Whether every arrow has its lanes.
+    pub(super) complete: bool,
+    lettering: Lettering,
+    /// Whether nodes go by their labels, since their names do not fit.
+    shortened: bool,
+}
+
+impl<'a> Lanes<'a> {
+    /// The lanes below `head` pixels. Where there is no room for all, those without arrows are left out first.
+    pub(super) fn new(view: &View<'a>, arrows: &[Arrow<'a>], size: Size, head: f64, style: Style) -> Self {
+        let mut used: Vec<Party<'a>> = Vec::new();
+        for party in arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]) {
+            if !used.contains(&party) {
+                used.push(party);
+            }
+        }
+        let clients = clients(view, &used);
+        let nodes = view.setup().nodes().map(Party::Node);
+        let above = clients.iter().step_by(2).rev().copied();
+        let mut parties: Vec<_> =
+            above.chain(nodes).chain(clients.iter().skip(1).step_by(2).copied()).collect();
+        // A row for the labels of the outer clients, and one for the times.
+        let row = style.size * 1.9;
+        let (top, foot) =
+            (head + row + 1.0, if clients.len() > 1 && style != Style::FLAT { row * 1.8 } else { row * 1.1 });
+        let room = (size.height - top - foot).max(0.0);
+        let [most, roomy, _] = STEPS.map(|step| (room / step) as usize + 1);
+        let complete = used.len() <= most;
+        used.truncate(most.max(2));
+        let mut spare = roomy.saturating_sub(used.len());
+        parties.retain(|party| {
+            let idle = !used.contains(party);
+            let kept = !idle || spare > 0;
+            spare -= usize::from(idle && kept);
+            kept
+        });
+        let gaps = parties.len().saturating_sub(1) as f64;
+        let step = (room / gaps.max(1.0)).min(STEPS[2]);
+        let shown_nodes = parties.iter().filter(|party| matches!(party, Party::Node(_))).count();
+        let mut lanes = Self {
+            top: top + (room - step * gaps) / 2.0,
+            step,
+            left: 0.0,
+            right: size.width - style.padding * 0.4 - 3.0,
+            hidden_nodes: view.setup().names.len() - shown_nodes,
+            hidden_clients: clients.len() + shown_nodes - parties.len(),
+            complete,
+            lettering: Lettering { bold: style == Style::ROOMY, ..Lettering::plain(style.size + 0.5) },
+            shortened: false,
+            parties,
+        };
+        let limit = size.width * 0.24;
+        lanes.shortened = view.setup().nodes().any(|node| lanes.width(view, Party::Node(node)) > limit);
+        let widest = lanes.parties.iter().map(|party| lanes.width(view, *party)).fold(0.0, f64::max);
+        lanes.left = widest.min(limit) + style.padding * 0.3 + 10.0;
+        lanes
+    }
+
+    pub(super) fn y(&self, party: Party<'_>) -> Option<f64> {
+        self.parties.iter().position(|lane| *lane == party).map(|index| self.top + self.step * index as f64)
+    }
+
+    pub(super) fn bottom(&self) -> f64 {
+        self.top + self.step * self.parties.len().saturating_sub(1) as f64
+    }
+
+    /// Where the client of a request or an answer is: -1 above the nodes, 1 below them.
+    pub(super) fn side(&self, arrow: &Arrow<'_>) -> Option<f64> {
+        let client = match arrow.role {
+            Role::Request => arrow.from,
+            Role::Answer(_) => arrow.to,
+            Role::Message(_) | Role::Local => return None,
+        };
+        let first = self.parties.iter().find(|party| **party == client || matches!(party, Party::Node(_)))?;
+        Some(if *first == client { -1.0 } else { 1.0 })
+    }
+
+    /// Whether the names of the nodes fit inside their discs.
+    fn has_initials(&self, view: &View<'_>) -> bool {
+        self.step >= 24.0 && view.setup().names.iter().all(|name| text::cells(name) <= 2)
+    }
+
+    fn name(&self, view: &View<'a>, party: Party<'a>) -> &'a str {
+        match party {
+            Party::Client(name) => name,
+            Party::Node(node) if self.shortened => view.label(node),
+            Party::Node(node) => view.name(node),
+        }
+    }
+
+    fn width(&self, view: &View<'a>, party: Party<'a>) -> f64 {
+        let disc = if matches!(party, Party::Node(_)) { self.lettering.size + 4.0 } else { 0.0 };
+        (self.lettering.width(self.name(view, party)) * 0.98 + disc).max(26.0)
+    }
+
+    pub(super) fn draw_names(&self, view: &View<'a>, layer: &mut Layer) {
+        let (lettering, right) = (self.lettering.anchor(Anchor::End), self.left - 7.0);
+        let initials = self.has_initials(view);
+        for (index, party) in self.parties.iter().enumerate() {
+            let (end, name) =
+                (Point::new(right, self.top + self.step * index as f64), self.name(view, *party));
+            let Party::Node(node) = *party else {
+                layer.marks.push(Mark::text(
+                    end,
+                    fitted(name, lettering, right * 0.97),
+                    lettering,
+                    Ink::Text,
+                ));
+                continue;
+            };
+            let radius =
+                if initials { (self.step * 0.42).min(lettering.size + 1.0) } else { lettering.size * 0.45 };
+            let centre = end.moved(-radius, 0.0);
+            layer.marks.push(Mark::circle(centre, radius).fill(Ink::Node(node)).line_of(Ink::Rim, 1.2));
+            layer.marks.push(if initials {
+                Mark::text(centre, name, Lettering::plain(radius.min(12.5)).bold(), Ink::OnNode(node))
+            } else {
+                let end = centre.moved(-radius - 5.0, 0.0);
+                Mark::text(end, fitted(name, lettering, end.x), lettering, Ink::Text)
+            });
+            let from = Point::new(8.0, end.y);
+            layer.areas.push(Area {
+                thing: Thing::Node(node),
+                from,
+                to: centre,
+                reach: self.step.min(28.0) / 2.0,
+            });
+        }
+    }
+}
+
+/// The clients in the order of their first request. They come from the scenario, so playback adds none.
+fn clients<'a>(view: &View<'a>, used: &[Party<'a>]) -> Vec<Party<'a>> {
+    let steps = view.recording.scenario().steps.iter().take(SEARCHED).map(|step| &step.act);
+    let manual = view.recording.acts().iter().take(SEARCHED).map(|placed| &placed.act);
+    let named = steps.chain(manual).filter_map(|act| {
+        if let Act::Operation(operation) = act { Some(Party::Client(&operation.client)) } else { None }
+    });
+    let mut clients = Vec::new();
+    for party in named.chain(used.iter().copied()) {
+        if matches!(party, Party::Client(_)) && !clients.contains(&party) {
+            clients.push(party);
+        }
+    }
+    clients
+}

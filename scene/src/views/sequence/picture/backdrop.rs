@@ -1,0 +1,132 @@
+//! What lies behind the arrows: bands for faults, cuts in the axis, and times.
+
+use super::{ARROW, Picture};
+use crate::draw::gaps::Extent;
+use crate::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::text;
+use crate::views::sequence::axis::Column;
+use crate::views::sequence::diagram::Diagram;
+use crate::views::sequence::episodes::{Party, Role, Tick};
+use crate::views::sequence::labels::{Style, interrupted};
+use crate::views::sequence::spells::Band;
+use ringside_core::{Span, Time};
+
+impl Picture<'_, '_> {
+    /// Half the height of a band on a lane.
+    pub(super) fn band_height(&self) -> f64 {
+        (self.diagram.lanes.step * 0.36).min(9.0)
+    }
+
+    /// The left and right edge of a band. During a question, its end is not known before it has come.
+    fn edges(&self, band: &Band) -> (f64, f64) {
+        let Diagram { lanes, axis, .. } = self.diagram;
+        let to = band.to.filter(|to| *to <= self.view.position || !self.view.selection.quiz);
+        (axis.x(Tick::at(band.from)).max(lanes.left), to.map_or(lanes.right, |to| axis.x(Tick::at(to))))
+    }
+
+    /// The box of each band on each of its lanes.
+    fn bands(&self) -> Vec<(&Band, Extent)> {
+        let mut boxes = Vec::new();
+        for band in &self.diagram.bands {
+            let (from, to) = self.edges(band);
+            let half = ((to - from).max(2.0) / 2.0, self.band_height());
+            let lanes = band.nodes.iter().filter_map(|node| self.diagram.lanes.y(Party::Node(*node)));
+            boxes.extend(lanes.map(|y| (band, (Point::new(from + half.0, y), half))));
+        }
+        boxes
+    }
+
+    /// A partition concerns all nodes, so it shades the whole height.
+    pub(super) fn partitions(&self) -> Vec<Mark> {
+        let lanes = &self.diagram.lanes;
+        let (top, bottom) = (lanes.top - self.band_height(), lanes.bottom() + self.band_height());
+        let shade = |band: &Band| {
+            let (from, to) = self.edges(band);
+            let corners = [(from, top), (to, top), (to, bottom), (from, bottom)];
+            Mark::polygon(&corners.map(|(x, y)| Point::new(x, y))).fill(Ink::Shade).faded(0.5)
+        };
+        let shown = |band: &&Band| band.is_partition && band.from <= self.view.position;
+        self.diagram.bands.iter().filter(shown).map(shade).collect()
+    }
+
+    pub(super) fn draw_bands(&self, texts: &[Extent], marks: &mut Vec<Mark>) {
+        for (_, (at, half)) in self.bands().into_iter().filter(|(band, _)| band.from <= self.view.position) {
+            let corners = [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)]
+                .map(|(x, y)| at.moved(x * half.0, y * half.1));
+            marks.push(Mark::polygon(&corners).fill(Ink::Shade));
+            for side in 0..4 {
+                let line = [corners[side], corners[(side + 1) % 4]];
+                marks.extend(interrupted(line, |line| line.stroke(Stroke::dashed(Ink::Muted, 1.0)), texts));
+            }
+        }
+    }
+
+    pub(super) fn label_bands(&mut self) {
+        let style = (Lettering::plain((self.band_height() * 2.0 - 5.2).clamp(9.0, 12.0)), Ink::Muted);
+        let bands: Vec<(Band, Extent)> =
+            self.bands().into_iter().map(|(band, at)| (band.clone(), at)).collect();
+        for (band, (at, half)) in bands {
+            // A shorter label is better than one that interrupts an arrow.
+            for (limit, words) in [ARROW, u32::MAX]
+                .into_iter()
+                .flat_map(|limit| band.words.iter().map(move |words| (limit, words)))
+            {
+                // From the right, since messages are mostly lost where a fault begins.
+                let free = half.0 - style.0.width(words) / 2.0 - 7.0;
+                let places = [1.0, 0.5, 0.0, -0.5, -1.0].map(|part| at.moved(free.max(0.0) * part, 0.0));
+                if free >= -5.0 && self.write(&places, words, style, limit, band.from <= self.view.position) {
+                    break;
+                }
+            }
+        }
+    }
+
+    /// The middle of each cut in the axis, with the time that it stands for and the position after it.
+    pub(super) fn cuts(&self) -> Vec<(f64, String, u64)> {
+        let cut =
+            |two: &[Column]| Some((two[0].x.midpoint(two[1].x), roughly(two[1].idle?), two[0].position()));
+        let mut cuts: Vec<_> = self.diagram.axis.columns.windows(2).filter_map(cut).collect();
+        cuts.retain(|(.., position)| *position < self.view.position || !self.view.selection.quiz);
+        cuts
+    }
+
+    pub(super) fn draw_cuts(&self, texts: &[Extent], marks: &mut Vec<Mark>) {
+        let lanes = &self.diagram.lanes;
+        let (top, bottom) = (lanes.top - 5.0, lanes.bottom() + 8.0);
+        for (x, ..) in self.cuts() {
+            let corners =
+                [(-4.0, top), (-4.0, bottom), (4.0, bottom), (4.0, top)].map(|(by, y)| Point::new(x + by, y));
+            marks.push(Mark::polygon(&corners).fill(Ink::Ground));
+            for edge in [[corners[0], corners[1]], [corners[3], corners[2]]] {
+                marks.extend(interrupted(edge, |line| line.stroke(Stroke::dashed(Ink::Hair, 1.2)), texts));
+            }
+        }
+    }
+
+    /// Below the lanes: the length of each cut, and then the time of each request that has room.
+    pub(super) fn label_times(&mut self) {
+        let Diagram { lanes, style, arrows, axis, .. } = self.diagram;
+        let below_client = matches!(lanes.parties.last(), Some(Party::Client(_))) && *style != Style::FLAT;
+        let rows = if below_client { 2.7 } else { 1.5 };
+        let (y, small) =
+            (lanes.bottom() + style.size * rows, (Lettering::plain(style.size - 1.0), Ink::Muted));
+        for (x, words, _) in self.cuts() {
+            let places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, y));
+            if !self.write(&places, &format!("{words} later"), small, u32::MAX, true) {
+                self.write(&places, &format!("+{words}"), small, u32::MAX, true);
+            }
+        }
+        for arrow in arrows.iter().filter(|arrow| matches!(arrow.role, Role::Request)) {
+            let (at, time) =
+                (Point::new(axis.x(arrow.start), y), self.view.trace().time_of(arrow.start.position()));
+            let time = Time::from_micros(time.as_micros() / 100 * 100);
+            self.write(&[at], &time.to_string(), small, 0, self.has_come(arrow.start));
+        }
+    }
+}
+
+/// A span with two significant digits.
+fn roughly(span: Span) -> String {
+    let unit = 10_u64.pow(span.as_micros().max(10).ilog10() - 1);
+    text::rounded(Span::from_micros((span.as_micros() + unit / 2) / unit * unit))
+}

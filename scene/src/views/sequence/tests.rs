@@ -1,0 +1,255 @@
+//! What the diagram shows, read from its marks.
+
+use crate::draw::gaps::Line;
+use crate::mark::{Ink, Mark, Point, Shape, Thing};
+use crate::testing::{Run, builtin, extent, ms, overlap, stale_read};
+use crate::{Scene, Selection, Size, StageView, Story};
+use ringside_sim::{Recording, Scenario, scenario};
+
+const FENCE: Size = Size { width: 700.0, height: 400.0 };
+const PHONE: Size = Size { width: 360.0, height: 370.0 };
+
+/// A replica misses a write, and a read repairs it.
+const REPAIR: &str = r#"
+step = [
+  { at = "0ms", put = { key = "avatar", value = "cat.png", client = "Writer" } },
+  { at = "10ms", crash = "Replica 3" },
+  { at = "12ms", put = { key = "avatar", value = "dog.png", client = "Writer", via = "Replica 1" } },
+  { at = "18ms", restart = "Replica 3" },
+  { at = "20ms", get = { key = "avatar", client = "Reader", via = "Replica 2" } },
+]
+[cluster]
+nodes = ["Replica 1", "Replica 2", "Replica 3"]
+quorum = "strict"
+hinted_handoff = false
+anti_entropy = "off"
+gossip = "off"
+"#;
+
+fn run(file: &str) -> Run {
+    let file = scenario::builtin(file).map_or_else(|| format!("ringside = 1\n{file}"), str::to_owned);
+    let mut recording = Recording::new(Scenario::parse(&file).unwrap());
+    recording.run_to_end();
+    Run { recording, selection: Selection::default() }
+}
+
+fn look<T>(run: &Run, position: u64, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+    run.at(position, |view| Story::of(&run.recording).show(view, false, look))
+}
+
+fn marks(run: &Run, position: u64, size: Size) -> Vec<Mark> {
+    look(run, position, |scene| StageView::SEQUENCE.marks(scene, size))
+}
+
+/// The place and the colour of each text that reads `words`. A filled chip has letters in the colour of the ground.
+fn find(marks: &[Mark], words: &str) -> Vec<(Point, Ink)> {
+    let found = |mark: &Mark| match &mark.shape {
+        Shape::Text { at, text, .. } if text == words => Some((*at, mark.fill?)),
+        Shape::Text { .. }
+        | Shape::Arc { .. }
+        | Shape::Circle { .. }
+        | Shape::Path { .. }
+        | Shape::Curve { .. } => None,
+    };
+    marks.iter().filter_map(found).collect()
+}
+
+fn inks(marks: &[Mark], words: &str) -> Vec<Ink> {
+    find(marks, words).into_iter().map(|(_, ink)| ink).collect()
+}
+
+fn texts(marks: &[Mark]) -> Vec<&str> {
+    marks.iter().filter_map(extent).map(|(text, _)| text).collect()
+}
+
+fn assert_shows(marks: &[Mark], wanted: &[&str]) {
+    let texts = texts(marks);
+    assert!(wanted.iter().all(|words| texts.contains(words)), "{wanted:?} in {texts:?}");
+}
+
+#[test]
+fn the_whole_story_has_its_values_its_stale_reply_and_its_repair() {
+    let run = run(REPAIR);
+    let marks = marks(&run, run.end(), FENCE);
+    assert_shows(
+        &marks,
+        &["put avatar = cat.png", "put avatar = dog.png", "get avatar", "down", "read repair"],
+    );
+    assert_eq!(
+        inks(&marks, "cat.png"),
+        [Ink::Ground, Ink::Ground, Ink::Muted],
+        "two writes and a stale reply"
+    );
+    assert_eq!(inks(&marks, "stale"), [Ink::Muted]);
+    let lanes =
+        ["Writer", "Replica 1", "Replica 2", "Replica 3", "Reader"].map(|name| find(&marks, name)[0].0.y);
+    assert!(lanes.is_sorted(), "{lanes:?}");
+    assert_eq!(find(&marks, "down")[0].0.y, lanes[3]);
+    assert!(find(&marks, "dog.png").iter().any(|(at, _)| at.y > lanes[4]), "the answer is at the reader");
+    assert!(!texts(&marks).iter().any(|text| text.starts_with("Not shown")));
+    let described = look(&run, run.end(), |scene| StageView::SEQUENCE.describe(scene)).join(" ");
+    for sentence in
+        ["Replica 3: write (dog.png), lost.", "reply (cat.png, stale)", "Replica 2 to Reader: dog.png."]
+    {
+        assert!(described.contains(sentence), "{sentence} in {described}");
+    }
+}
+
+#[test]
+fn a_phone_shows_the_latest_requests_with_whole_names_and_counts_the_others() {
+    let run = run(REPAIR);
+    let marks = marks(&run, run.end(), PHONE);
+    assert_shows(
+        &marks,
+        &["Not shown: 1 earlier request", "Replica 1", "put avatar = dog.png", "read repair", "stale"],
+    );
+    assert!(
+        marks
+            .iter()
+            .all(|mark| !matches!(mark.shape, Shape::Text { lettering, .. } if lettering.size < 10.0))
+    );
+}
+
+#[test]
+fn playback_only_adds_labels_and_moves_none() {
+    let run = run(REPAIR);
+    let mut before: Vec<Mark> = Vec::new();
+    for position in 0..=run.end() {
+        let mut labels = marks(&run, position, FENCE);
+        labels.retain(|mark| extent(mark).is_some());
+        assert!(before.iter().all(|label| labels.contains(label)), "at {position}");
+        assert_eq!(texts(&labels).contains(&"get avatar"), run.recording.trace().ops[2].start_at <= position);
+        before = labels;
+    }
+}
+
+#[test]
+fn a_stale_answer_is_red_except_during_a_question() {
+    let mut run = stale_read(Vec::new());
+    let judged = marks(&run, run.end(), FENCE);
+    assert_eq!(inks(&judged, "✕ stale"), [Ink::Alarm]);
+    assert_shows(&judged, &["not found", "stale copy", "500 ms later"]);
+    run.selection.quiz = true;
+    let asked = marks(&run, run.end(), FENCE);
+    assert_shows(&asked, &["not found", "milk"]);
+    assert!(!texts(&asked).iter().any(|text| text.contains("stale")), "{:?}", texts(&asked));
+    assert!(asked.iter().all(|mark| mark.stroke.is_none_or(|stroke| stroke.ink != Ink::Alarm)));
+    let areas =
+        look(&run, run.recording.position_at(ms(100)), |scene| StageView::SEQUENCE.still(scene, FENCE).areas);
+    let get = Thing::Request(run.recording.trace().ops[1].request);
+    assert!(areas.iter().all(|area| area.thing != get), "what is to come stays hidden");
+}
+
+#[test]
+fn hints_and_partitions_are_named_and_gossip_is_left_out() {
+    let run = run(r#"
+        cluster = { quorum = "sloppy", w = 3, anti_entropy = "off" }
+        step = [
+          { at = "5ms", partition = [["cart#3"]] },
+          { at = "10ms", put = { key = "cart", value = "milk", via = "cart#1" } },
+          { at = "1s", heal = true },
+          { at = "9s", get = { key = "cart" } },
+        ]"#);
+    let (setup, marks) = (run.recording.setup(), marks(&run, run.end(), FENCE));
+    let cut_off = setup.name(setup.ring().preference(&crate::testing::key(), 3)[2]);
+    assert_shows(&marks, &[&format!("hint for {cut_off}"), "hinted handoff", "get cart"]);
+    let band = texts(&marks).into_iter().find(|text| text.starts_with("partitioned")).unwrap();
+    assert_eq!(find(&marks, band)[0].0.y, find(&marks, cut_off)[0].0.y);
+    assert!(run.recording.trace().messages.len() > 100 && !texts(&marks).contains(&"gossip"));
+}
+
+#[test]
+fn a_selected_request_or_gossip_message_is_brought_into_view() {
+    let mut run = run("who-says-it-is-down");
+    let (trace, first) = (run.recording.trace(), "Not shown: ");
+    let gossip =
+        trace.messages.iter().rposition(|sent| sent.envelope.message.kind() == ringside_core::Kind::Gossip);
+    let note = |run: &Run| {
+        texts(&marks(run, run.end(), PHONE))
+            .into_iter()
+            .find(|text| text.starts_with(first))
+            .map(str::to_owned)
+    };
+    assert!(note(&run).unwrap().contains("earlier"));
+    run.selection.request = Some(trace.ops[0].request);
+    assert!(!note(&run).unwrap().contains("earlier"));
+    run.selection =
+        Selection { message: gossip.map(|at| ringside_sim::MessageId(at as u32)), ..Selection::default() };
+    assert_shows(&marks(&run, run.end(), FENCE), &["gossip"]);
+}
+
+#[test]
+fn a_large_cluster_under_load_shows_the_latest_requests_and_their_nodes() {
+    let run = run(
+        "cluster = { nodes = 40, gossip = 'off' }\n[[step]]\nat = '0ms'\nworkload = { rate = 500, for = '1s' }",
+    );
+    let marks = marks(&run, run.end(), FENCE);
+    let (texts, last) = (texts(&marks), run.recording.trace().ops.last().unwrap());
+    assert_shows(&marks, &["workload", run.recording.setup().name(last.via)]);
+    let requests = texts.iter().filter(|text| text.starts_with("get ") || text.starts_with("put ")).count();
+    let lanes = run.recording.setup().names.iter().filter(|name| texts.contains(&name.as_str())).count();
+    let earlier = run.recording.trace().ops.len() - requests;
+    assert_shows(&marks, &[&format!("Not shown: {earlier} earlier requests, {} nodes", 40 - lanes)]);
+}
+
+#[test]
+fn a_click_on_an_arrow_of_a_client_finds_its_moment() {
+    let run = run(REPAIR);
+    look(&run, run.end(), |scene| {
+        let areas = StageView::SEQUENCE.still(scene, FENCE).areas;
+        for op in &run.recording.trace().ops {
+            let asked = areas.iter().find(|area| area.thing == Thing::Request(op.request)).unwrap();
+            assert_eq!(scene.time_in_sequence(FENCE, asked.from.x), op.start);
+        }
+    });
+}
+
+/// The first text that sticks out, lies on another, or is crossed by a line. The hatching of a hint is no such line.
+fn collision(marks: &[Mark], size: Size) -> Option<String> {
+    let words: Vec<_> = marks.iter().filter_map(extent).collect();
+    let lines = marks
+        .iter()
+        .filter_map(|mark| Some((Line::of(mark)?, mark.stroke?)))
+        .filter(|(line, stroke)| stroke.ink != Ink::Hair || line.points(1.0).count() > 20);
+    let points: Vec<Point> = lines.flat_map(|(line, _)| line.points(4.0)).map(|(_, at)| at).collect();
+    words.iter().enumerate().find_map(|(index, (text, [left, right, top, bottom]))| {
+        let inside = |at: &Point| (*left..*right).contains(&at.x) && (*top..*bottom).contains(&at.y);
+        let covered = words[..index].iter().find(|(_, other)| overlap(&words[index].1, other));
+        let fault = match covered {
+            Some((other, _)) => format!("lies on {other:?}"),
+            None if *left < 0.0 || *right > size.width || *top < 0.0 || *bottom > size.height => {
+                "sticks out".to_owned()
+            }
+            None => format!("is crossed at {:?}", points.iter().find(|at| inside(at))?),
+        };
+        Some(format!("{text:?} {fault}"))
+    })
+}
+
+#[test]
+fn no_text_is_covered_or_crossed_and_every_request_has_its_label() {
+    let sizes = [FENCE, PHONE, Size { width: 1_100.0, height: 560.0 }, Size { width: 400.0, height: 160.0 }];
+    let mut faults = std::collections::BTreeMap::new();
+    for (name, run) in builtin().chain([("repair", run(REPAIR))]) {
+        let story = Story::of(&run.recording);
+        let beats = story.beats().iter().step_by(story.beats().len() / 12 + 1).map(|beat| beat.position);
+        for (position, size) in
+            beats.chain([run.end()]).flat_map(|position| sizes.map(|size| (position, size)))
+        {
+            let fault = run.at(position, |view| {
+                story.show(view, false, |scene| {
+                    let (marks, diagram) =
+                        (StageView::SEQUENCE.marks(scene, size), super::diagram(scene, size));
+                    let mut asked = diagram.arrows.iter().filter(|arrow| {
+                        matches!(arrow.role, super::Role::Request) && arrow.start.position() <= position
+                    });
+                    let unlabelled = asked.find(|arrow| !texts(&marks).contains(&arrow.words.as_str()));
+                    collision(&marks, size)
+                        .or(unlabelled.map(|arrow| format!("{:?} is missing", arrow.words)))
+                })
+            });
+            faults.extend(fault.map(|fault| ((name, size.width as u32), format!("at {position}: {fault}"))));
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
