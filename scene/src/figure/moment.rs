@@ -27,10 +27,17 @@ pub fn moment(recording: &mut Recording) -> Spot {
     Search::new(recording).point()
 }
 
-/// The moment at which a view has the most to show. It is [`moment`] if this is the best view there.
+/// The moment at which a view has the most to show. It is [`moment`] if this is the best view there, except
+/// that Versions goes on to the last write of that key.
 pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
     let search = Search::new(recording);
     let point = search.point();
+    if view == StageView::VERSIONS
+        && search.violation.is_none()
+        && let Some(spot) = search.last_write(point)
+    {
+        return spot;
+    }
     if search.best_view(point) == view {
         return point;
     }
@@ -175,6 +182,22 @@ impl<'a> Search<'a> {
     /// The first beat with such a note.
     fn noted(&self, wanted: fn(&Note) -> bool) -> Option<Spot> {
         self.beats().find(|beat| self.notes(beat).any(wanted)).map(|beat| self.spot(beat.position))
+    }
+
+    /// When the last write of the key at `spot` has reached its replicas, or the next request begins. `None` if that is
+    /// no later than `spot`.
+    fn last_write(&self, spot: Spot) -> Option<Spot> {
+        let (trace, key) = (self.recording.trace(), self.look(spot, |scene| scene.view.key().cloned())?);
+        let writes =
+            self.answers().filter(|(op, _)| op.key == key && op.dot.is_some() && !op.is_of_workload());
+        let (op, end) = writes.last()?;
+        let arrivals = op.sent.iter().filter_map(|id| Some(trace.message(*id).fate?.position));
+        let next =
+            trace.ops.iter().find(|next| next.start_at > end.position).map_or(u64::MAX, |next| next.start_at);
+        let last = arrivals
+            .filter(|position| *position < next && *position <= self.end)
+            .fold(end.position, u64::max);
+        (last > spot.position).then(|| self.spot(last))
     }
 
     /// When the last arrow of the sequence diagram has arrived.

@@ -6,10 +6,10 @@
 //! record tells what each writer had seen, so the graph is right even where the nodes' clocks err (last-write-wins, cut
 //! clocks).
 
-mod graph;
+pub(super) mod graph;
+mod vector;
 
 pub use graph::graph;
-pub(super) use graph::height;
 
 use crate::{View, text};
 use ringside_core::{Dot, Key, NodeId, Note, Siblings};
@@ -169,6 +169,10 @@ fn collected(view: &View<'_>, key: &Key) -> bool {
 }
 
 impl Version {
+    pub(super) fn is_current(&self) -> bool {
+        self.standing == Standing::Tip || self.is_back
+    }
+
     fn told(&self) -> &str {
         self.value.as_deref().unwrap_or("deleted")
     }
@@ -184,14 +188,14 @@ impl Version {
         }
     }
 
-    /// The words below its box in the graph.
-    fn below(&self, view: &View<'_>) -> Option<String> {
+    /// The words at its box in the graph.
+    fn below(&self, view: &View<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> Option<String> {
         match self.standing {
             Standing::Lost => Some("lost update".to_owned()),
             Standing::Collected => Some("collected".to_owned()),
             Standing::Overtaken if self.held_by.is_empty() && self.hinted_by.is_empty() => None,
-            Standing::Overtaken => Some(format!("still {}", self.where_it_is(view, text::labels))),
-            Standing::Tip => Some(self.where_it_is(view, text::labels)),
+            Standing::Overtaken => Some(format!("still {}", self.where_it_is(view, names))),
+            Standing::Tip => Some(self.where_it_is(view, names)),
         }
     }
 }
@@ -255,7 +259,6 @@ fn who(holders: &Holders, write: WriteId) -> Vec<NodeId> {
 
 #[cfg(test)]
 mod tests {
-    use super::graph::ROW;
     use super::*;
     use crate::mark::{Mark, Shape};
     use crate::testing::{Run, get, key, put, setup, walk};
@@ -293,9 +296,9 @@ mod tests {
             assert_eq!((versions.shown[2].generation, versions.shown[2].standing), (1, Standing::Tip));
             assert_eq!(versions.shown[2].held_by.len(), 3);
             assert_eq!(versions.shown[0].standing, Standing::Overtaken);
-            let (marks, size) = graph(view, &versions, 320.0);
-            let lines = marks.iter().filter(|mark| matches!(mark.shape, Shape::Curve { .. })).count();
-            assert_eq!((lines, size.height), (2, 6.0 + 2.0 * ROW));
+            let (marks, _) = graph(view, &versions, 320.0);
+            let lines = marks.iter().filter(|mark| matches!(mark.shape, Shape::Path { closed: false, .. }));
+            assert_eq!(lines.count(), 2);
             let sentences: Vec<_> = versions.sentences(view).collect();
             assert!(sentences[2].contains("both") && sentences[2].contains("after"), "{sentences:?}");
         });

@@ -1,14 +1,17 @@
 //! The Versions view: the writes of one key, with their version vectors.
 
 pub mod history;
+#[cfg(test)]
+mod tests;
 
 use super::{Experiment, Row, layer};
-use crate::draw::parts::{headline, is_narrow, transform};
+use crate::draw::parts::{fitted, headline, is_narrow, transform};
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::{Scene, Size, text};
-use history::{Standing, Version, Versions, graph};
+use history::graph::{Card, Graph, SPACING};
+use history::{Standing, Versions};
 
 pub(super) const ROW: Row = Row {
     name: "versions",
@@ -48,12 +51,8 @@ fn is_written(view: &crate::View<'_>) -> bool {
         .any(|op| Some(&op.key) == key && op.dot.is_some_and(|(_, since)| since <= view.position))
 }
 
-fn is_current(version: &Version) -> bool {
-    version.standing == Standing::Tip || version.is_back
-}
-
 fn current(versions: &Versions) -> usize {
-    versions.shown.iter().filter(|version| is_current(version)).count()
+    versions.shown.iter().filter(|version| version.is_current()).count()
 }
 
 fn summary(scene: &Scene<'_>, versions: &Versions) -> [String; 2] {
@@ -78,46 +77,65 @@ fn counter(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
     Some(format!("{name} is {node}’s write no. {}, counting all keys.", dot.counter))
 }
 
+/// The lines below the graph.
+fn notes(versions: &Versions, cards: &[Card], counter: Option<&String>) -> Vec<String> {
+    let dot = cards.iter().rev().find_map(|card| card.vector.dot.as_ref());
+    let notes = [
+        dot.map(|dot| format!("+ {dot}: it did not see that node’s previous write.")),
+        counter.cloned(),
+        (cards.iter().any(|card| card.vector.has_forgotten()))
+            .then(|| "Struck out: seen, but the replicas cannot tell.".to_owned()),
+        (versions.earlier > 0)
+            .then(|| format!("Not shown: {}.", text::counted(versions.earlier, "earlier version"))),
+    ];
+    notes.into_iter().flatten().collect()
+}
+
 fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
-    let words = summary(scene, &versions);
-    let counter = counter(scene, &versions);
-    let (head, foot) =
-        (if size.height < 420.0 { 54.0 } else { 76.0 }, if counter.is_some() { 53.0 } else { 36.0 });
-    let room = size.height - head - foot;
-    let largest = (size.width / 480.0).min(room / 264.0).clamp(1.0, 1.5);
-    while history::height(&versions, size.width / largest) * largest * 0.85 > room
-        && drop_oldest(&mut versions)
-    {}
-    let (mut marks, drawn) = graph(&scene.view, &versions, size.width / largest);
-    let scale = largest.min(room / drawn.height);
-    transform(
-        &mut marks,
-        scale,
-        Point::new((size.width - drawn.width * scale) / 2.0, head + (room - drawn.height * scale) / 2.0),
-    );
-    headline(Point::new(size.width / 2.0, head / 2.0), &words, size.width - 20.0, &mut marks);
-    let more = match versions.earlier {
-        _ if versions.err() => "Struck out: seen, but the replicas cannot tell.".to_owned(),
-        0 => String::new(),
-        earlier => format!("Not shown: {}.", text::counted(earlier, "earlier version")),
+    /// The height of a note.
+    const NOTE: f64 = 16.0;
+    let (words, counter) = (summary(scene, &versions), counter(scene, &versions));
+    let mut cards = Card::all(&scene.view, &versions, size.width);
+    let widest = cards.iter().map(|card| card.width(true) + 12.0).fold(330.0, f64::max);
+    let largest = (size.width / widest).max(1.0);
+    let head = if size.height < 420.0 { 54.0 } else { 76.0 };
+    let (scale, room, notes) = loop {
+        let notes = notes(&versions, &cards, counter.as_ref());
+        let room = (size.height - head - 6.0 - NOTE * notes.len() as f64).max(1.0);
+        // It is enlarged only as far as that leaves room between its rows.
+        let height = |scale: f64| {
+            let spacing = if scale > 1.0 { SPACING.1 * 0.7 } else { SPACING.0 };
+            Graph::new(&versions.shown, &cards, size.width / scale).height(spacing) * scale
+        };
+        let mut scales = [1.5, 1.35, 1.2, 1.1, 1.0, 0.9].into_iter().filter(|scale| *scale <= largest);
+        let (fitting, least) = (scales.find(|scale| height(*scale) <= room), (room / height(1.0)).min(1.0));
+        match fitting {
+            None if drop_oldest(&mut versions, &mut cards) => {}
+            _ => break (fitting.unwrap_or(least), room, notes),
+        }
     };
+    let graph = Graph::new(&versions.shown, &cards, size.width / scale);
+    let spacing = graph.spacing(room / scale);
+    let mut marks = graph.marks(spacing);
+    transform(&mut marks, scale, Point::new(0.0, head + (room - graph.height(spacing) * scale) / 2.0));
+    headline(Point::new(size.width / 2.0, head / 2.0), &words, size.width - 20.0, &mut marks);
     let lettering = Lettering::plain(if is_narrow(size) { 11.5 } else { 13.0 });
-    let key = "Version vector: the write’s node:counter, and what it saw.".to_owned();
-    for (row, line) in (0..).zip([key].into_iter().chain(counter).chain([more])) {
-        let at = Point::new(size.width / 2.0, size.height - foot + 9.0 + 17.0 * f64::from(row));
-        marks.push(Mark::text(at, line, lettering, Ink::Muted));
+    for (row, note) in (0..).zip(notes) {
+        let at = Point::new(size.width / 2.0, head + room + 10.0 + NOTE * f64::from(row));
+        marks.push(Mark::text(at, fitted(&note, lettering, size.width - 8.0), lettering, Ink::Muted));
     }
     marks
 }
 
 /// Leaves out the oldest superseded version, if there is one.
-fn drop_oldest(versions: &mut Versions) -> bool {
+fn drop_oldest(versions: &mut Versions, cards: &mut Vec<Card>) -> bool {
     let Some(oldest) =
-        versions.shown.iter().position(|version| !is_current(version) && version.standing != Standing::Lost)
+        versions.shown.iter().position(|version| !version.is_current() && version.standing != Standing::Lost)
     else {
         return false;
     };
     versions.shown.remove(oldest);
+    cards.remove(oldest);
     versions.earlier += 1;
     for version in &mut versions.shown {
         version.parents.retain(|parent| *parent != oldest);

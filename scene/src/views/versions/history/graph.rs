@@ -1,165 +1,255 @@
-//! The graph as a drawing: a row or more for each generation, a box for each version, lines down to the versions that
-//! overtook it.
+//! The graph as a drawing: a row or more for each generation, a box for each version, and arrows down to the versions
+//! that superseded it.
 
+use super::vector::Vector;
 use super::{Standing, Version, Versions};
-use crate::draw::parts::{bar, left};
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, Stroke};
+use crate::draw::parts::{fitted, left};
+use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead};
 use crate::{Size, View, text};
-use ringside_core::NodeId;
-use std::collections::BTreeMap;
+use ringside_core::order::by_number;
 
-pub(super) const ROW: f64 = 86.0;
-const BOX: f64 = 46.0;
-/// The height of the words below a box.
-const TOLD: f64 = 17.0;
-const GAP: f64 = 10.0;
+const VALUE: Lettering = left(13.0).mono().bold();
+const VECTOR: Lettering = left(12.5).mono();
+const HOLDERS: Lettering = Lettering::plain(11.5);
+/// The height of a box with one line, and of a further line in it or below it.
+const BOX: f64 = 22.0;
+const LINE: f64 = 15.0;
+/// The room between boxes, and inside a box before and after its words.
+const GAP: f64 = 12.0;
+const PADDING: (f64, f64) = (20.0, 7.0);
+/// The least and the most room between rows.
+pub(crate) const SPACING: (f64, f64) = (11.0, 28.0);
 
-/// The height of a cell.
-const TALL: f64 = 17.0;
+/// The words of a version.
+pub(crate) struct Card {
+    value: String,
+    pub(crate) vector: Vector,
+    holders: Option<String>,
+}
+
+/// The boxes in rows, for one width.
+pub(crate) struct Graph<'a> {
+    versions: &'a [Version],
+    cards: &'a [Card],
+    width: f64,
+    rows: Vec<Row>,
+}
+
+struct Row {
+    /// Each version's index, and the left edge and width of its box.
+    boxes: Vec<(usize, f64, f64)>,
+    /// Whether vectors stand below the values.
+    stacked: bool,
+    /// Whether it needs a line below the boxes for the holders of its versions.
+    captioned: bool,
+}
 
 /// The graph, `width` pixels wide and as high as it needs to be.
 #[must_use]
 pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Size) {
-    let rows = rows(versions, width);
-    let mut places = BTreeMap::new();
-    for (row, members) in rows.iter().enumerate() {
-        let each = ((width - GAP) / members.len() as f64 - GAP).clamp(24.0, 200.0);
-        let whole = (each + GAP) * members.len() as f64 - GAP;
-        for (column, at) in members.iter().enumerate() {
-            let left = (width - whole) / 2.0 + (each + GAP) * column as f64;
-            places.insert(*at, (Point::new(left, 6.0 + ROW * row as f64), each));
+    let cards = Card::all(view, versions, width);
+    let graph = Graph::new(&versions.shown, &cards, width);
+    (graph.marks(SPACING.1), Size { width, height: graph.height(SPACING.1) })
+}
+
+impl Card {
+    /// A card for each version. Nodes go by their labels if their names would not leave room for two boxes in a row.
+    pub(crate) fn all(view: &View<'_>, versions: &Versions, width: f64) -> Vec<Self> {
+        let mut vectors = Vector::all(view, &versions.shown, text::dot);
+        let shortened = vectors.iter().any(|vector| VECTOR.width(&vector.text()) > width * 0.45);
+        if shortened {
+            vectors = Vector::all(view, &versions.shown, text::dot_label);
         }
+        let names =
+            if shortened || view.recording.labels().longest_name() > 12 { text::labels } else { text::nodes };
+        let card = |(version, vector): (&Version, Vector)| Self {
+            value: text::typed(&text::clipped(version.told(), 22)),
+            vector,
+            holders: version.below(view, names),
+        };
+        versions.shown.iter().zip(vectors).map(card).collect()
     }
-    let mut marks = Vec::new();
-    for (at, version) in versions.shown.iter().enumerate() {
-        for parent in &version.parents {
-            let ((from, from_width), (to, to_width)) = (places[parent], places[&at]);
-            let told = if versions.shown[*parent].below(view).is_some() { TOLD } else { 0.0 };
-            let (from, to) = (from.moved(from_width / 2.0, BOX + told), to.moved(to_width / 2.0, 0.0));
-            let stroke = Stroke::solid(Ink::Muted, 1.4);
-            // The line passes the rows between the two through their gaps.
-            let row = |y: f64| (y / ROW) as usize;
-            let between = row(places[parent].0.y) + 1..row(to.y);
-            let mut last = from;
-            for members in &rows[between] {
-                let boxes: Vec<_> = members.iter().map(|member| places[member]).collect();
-                let Some((first, _)) = boxes.first() else { continue };
-                let x = gap(&boxes, last.x.midpoint(to.x));
-                let (into, out) = (Point::new(x, first.y - 4.0), Point::new(x, first.y + BOX + TOLD));
-                marks.push(bend(last, into).stroke(stroke));
-                marks.push(Mark::line(into, out).stroke(stroke));
-                last = out;
+
+    pub(crate) fn width(&self, stacked: bool) -> f64 {
+        let (value, vector) = (VALUE.width(&self.value), VECTOR.width(&self.vector.text()));
+        PADDING.0 + PADDING.1 + if stacked { value.max(vector) } else { value + 8.0 + vector }
+    }
+
+    fn caption_width(&self) -> f64 {
+        self.holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders))
+    }
+}
+
+impl Row {
+    fn box_height(&self) -> f64 {
+        if self.stacked { BOX + LINE } else { BOX }
+    }
+
+    fn height(&self) -> f64 {
+        self.box_height() + if self.captioned { LINE } else { 0.0 }
+    }
+}
+
+impl<'a> Graph<'a> {
+    pub(crate) fn new(versions: &'a [Version], cards: &'a [Card], width: f64) -> Self {
+        let mut graph = Self { versions, cards, width, rows: Vec::new() };
+        for generation in 0..=versions.iter().map(|version| version.generation).max().unwrap_or(0) {
+            let members: Vec<usize> =
+                (0..versions.len()).filter(|at| versions[*at].generation == generation).collect();
+            let stacked = graph.span(&members, false) > width;
+            let fits = |rows: &usize| {
+                members.chunks(members.len().div_ceil(*rows)).all(|row| graph.span(row, stacked) <= width)
+            };
+            let each = (1..=members.len()).find(fits).map_or(1, |rows| members.len().div_ceil(rows));
+            for members in members.chunks(each) {
+                graph.rows.push(graph.row(members, stacked));
             }
-            marks.push(bend(last, to).stroke(stroke));
         }
+        graph
     }
-    for (at, version) in versions.shown.iter().enumerate() {
-        let (place, width) = places[&at];
-        draw(view, version, place, width, &mut marks);
+
+    /// The width that a box takes with the words below it.
+    fn slot(&self, at: usize, stacked: bool) -> f64 {
+        self.cards[at].width(stacked).max(self.cards[at].caption_width().min(150.0))
     }
-    (marks, Size { width, height: height(versions, width) })
-}
 
-/// The height of the graph at this width.
-pub(crate) fn height(versions: &Versions, width: f64) -> f64 {
-    6.0 + ROW * rows(versions, width).len() as f64
-}
-
-/// The versions in rows: one generation after another, each in as many rows as it needs to be readable.
-fn rows(versions: &Versions, width: f64) -> Vec<Vec<usize>> {
-    /// A box with a dot and two cells.
-    const LEAST: f64 = 112.0;
-    let mut generations: Vec<Vec<usize>> = Vec::new();
-    for (at, version) in versions.shown.iter().enumerate() {
-        generations.resize_with(generations.len().max(version.generation + 1), Vec::new);
-        generations[version.generation].push(at);
+    fn span(&self, members: &[usize], stacked: bool) -> f64 {
+        members.iter().map(|at| self.slot(*at, stacked) + GAP).sum()
     }
-    let most = ((width / (LEAST + GAP)) as usize).max(1);
-    let split = |members: &Vec<usize>| {
-        let each = members.len().div_ceil(members.len().div_ceil(most).max(1)).max(1);
-        members.chunks(each).map(<[usize]>::to_vec).collect::<Vec<_>>()
-    };
-    generations.iter().flat_map(split).collect()
-}
 
-/// The place beside or between boxes that is nearest to `x`.
-fn gap(boxes: &[(Point, f64)], x: f64) -> f64 {
-    let beside = boxes.iter().flat_map(|(at, width)| [at.x - GAP / 2.0, at.x + width + GAP / 2.0]);
-    let free = boxes.iter().all(|(at, width)| x < at.x - 2.0 || x > at.x + width + 2.0);
-    let nearest = beside.min_by(|one, other| (one - x).abs().total_cmp(&(other - x).abs()));
-    if free { x } else { nearest.unwrap_or(x) }
-}
-
-/// A line that arrives from above.
-fn bend(from: Point, to: Point) -> Mark {
-    Mark::new(Shape::Curve { from, control: Point::new(to.x, f64::midpoint(from.y, to.y) - 6.0), to })
-}
-
-fn draw(view: &View<'_>, version: &Version, place: Point, width: f64, marks: &mut Vec<Mark>) {
-    let corner = |x: f64, y: f64| place.moved(x, y);
-    let frame = Mark::plaque(corner(width / 2.0, BOX / 2.0), width / 2.0, BOX / 2.0);
-    let stroke = match version.standing {
-        Standing::Tip => Stroke::solid(Ink::Text, 2.0),
-        Standing::Overtaken if version.is_back => Stroke::solid(Ink::Text, 2.0),
-        Standing::Overtaken => Stroke::solid(Ink::Hair, 1.2),
-        Standing::Lost | Standing::Collected => Stroke::dashed(Ink::Muted, 1.4),
-    };
-    marks.push(frame.fill(Ink::Ground).stroke(stroke));
-    let letters = Lettering::plain(13.0).mono().anchor(Anchor::Start);
-    let ink = if version.standing == Standing::Tip || version.is_back { Ink::Text } else { Ink::Muted };
-    let room = ((width - 12.0) / letters.width("m")).max(1.0) as usize;
-    let told = text::clipped(version.told(), room);
-    if version.standing == Standing::Lost {
-        let end = letters.width(&told).min(width - 12.0);
-        marks.push(Mark::line(corner(6.0, 13.0), corner(6.0 + end, 13.0)).line_of(Ink::Muted, 1.4));
-    }
-    marks.push(Mark::text(corner(6.0, 13.0), told, letters, ink));
-    cells(view, version, corner(6.0, 23.0), width - 12.0, marks);
-    let Some(below) = version.below(view) else { return };
-    let letters = Lettering::plain(11.0).anchor(Anchor::Middle).halo();
-    let room = (width + GAP) / letters.width("n");
-    marks.push(Mark::text(
-        corner(width / 2.0, BOX + 9.0),
-        text::clipped(&below, room.max(3.0) as usize),
-        letters,
-        Ink::Muted,
-    ));
-}
-
-/// Draws the version's dot, and then the counters that its put carried. Those that the holders of the version cannot tell are
-/// struck out.
-fn cells(view: &View<'_>, version: &Version, place: Point, width: f64, marks: &mut Vec<Mark>) {
-    let (letters, plain) = (Lettering::plain(10.5).bold(), left(10.5));
-    let wide = |words: &str| letters.width(words) * 0.9 + 7.0;
-    let cell = |at: Point, node: NodeId, words: &str| {
-        let shape = bar(at, wide(words), TALL - 1.0).fill(Ink::Node(node)).line_of(Ink::Rim, 0.8);
-        [shape, Mark::text(at.moved(wide(words) / 2.0, 0.0), words, letters, Ink::OnNode(node))]
-    };
-    let (dot, mut at) =
-        (text::clipped_before(&text::dot_label(view, version.dot), 9), place.moved(0.0, TALL / 2.0));
-    marks.extend(cell(at, version.dot.actor.node, &dot));
-    at.x += wide(&dot) + 4.0;
-    marks.push(Mark::text(
-        at,
-        if version.clock.is_empty() { "saw nothing" } else { "saw" },
-        plain,
-        Ink::Muted,
-    ));
-    at.x += 24.0;
-    for (shown, part) in version.clock.iter().enumerate() {
-        let (words, rest) = (
-            text::clipped_before(&format!("{}:{}", view.label(part.0), part.1), 9),
-            version.clock.len() - shown,
-        );
-        if at.x + wide(&words) + if rest > 1 { 12.0 } else { 0.0 } > place.x + width + 3.0 {
-            return marks.push(Mark::text(at, format!("+{rest}"), plain, Ink::Muted));
+    fn row(&self, members: &[usize], stacked: bool) -> Row {
+        let span = self.span(members, stacked).min(self.width);
+        let (mut x, mut boxes) = ((self.width - span + GAP) / 2.0, Vec::new());
+        for at in members {
+            let slot = self.slot(*at, stacked).min(self.width - GAP).max(30.0);
+            let width = if members.len() == 1 { self.cards[*at].width(stacked).min(slot) } else { slot };
+            boxes.push((*at, x + (slot - width) / 2.0, width));
+            x += slot + GAP;
         }
-        marks.extend(cell(at, part.0, &words));
-        if version.forgotten.contains(part) {
-            marks.push(
-                Mark::line(at.moved(-1.0, 0.0), at.moved(wide(&words) + 1.0, 0.0)).line_of(Ink::Text, 1.8),
+        // The holders of a single version stand beside it if they can.
+        let captioned = match boxes[..] {
+            [(at, x, _)] => self.cards[at].caption_width() > (x - GAP).max(0.0),
+            _ => members.iter().any(|at| self.cards[*at].holders.is_some()),
+        };
+        Row { boxes, stacked, captioned }
+    }
+
+    /// Its height with this much room between rows.
+    pub(crate) fn height(&self, spacing: f64) -> f64 {
+        self.top(self.rows.len(), spacing) - spacing + 2.0
+    }
+
+    /// The room between rows with which it fills a height.
+    pub(crate) fn spacing(&self, height: f64) -> f64 {
+        ((height - self.height(0.0)) / (self.rows.len().max(2) - 1) as f64).clamp(SPACING.0, SPACING.1)
+    }
+
+    fn top(&self, row: usize, spacing: f64) -> f64 {
+        2.0 + self.rows[..row].iter().map(|row| row.height() + spacing).sum::<f64>()
+    }
+
+    pub(crate) fn marks(&self, spacing: f64) -> Vec<Mark> {
+        let mut places = vec![(0, 0.0, 0.0); self.versions.len()];
+        for (index, row) in self.rows.iter().enumerate() {
+            row.boxes.iter().for_each(|(at, x, width)| places[*at] = (index, *x, *width));
+        }
+        let mut marks = Vec::new();
+        for (version, (row, x, width)) in self.versions.iter().zip(&places) {
+            let route =
+                |parent: &usize| self.route(*parent, places[*parent], (*row, x + width / 2.0), spacing);
+            let mut routes: Vec<Vec<Point>> = version.parents.iter().map(route).collect();
+            // Several arrows arrive side by side, without crossing.
+            by_number(&mut routes, |route| route[route.len() - 1].x as u64);
+            let apart = width / (routes.len() + 1) as f64;
+            for (nth, mut route) in (1..).zip(routes) {
+                let to = Point::new(x + apart * f64::from(nth), self.top(*row, spacing) - 1.0);
+                let last = route[route.len() - 1];
+                // A flat arrow turns down before its head, which would else lie on the box.
+                let flat = (to.x - last.x).abs() > (to.y - last.y) * 3.0;
+                let neck = if flat { to.moved(0.0, -6.0) } else { to.towards(last, 6.0 / last.distance(to)) };
+                route.push(neck);
+                marks.extend([
+                    Mark::path(&route).line_of(Ink::Muted, 1.3),
+                    arrowhead(neck, to, 6.5, Ink::Muted),
+                ]);
+            }
+        }
+        for (at, (row, x, width)) in places.into_iter().enumerate() {
+            self.draw(at, &self.rows[row], Point::new(x, self.top(row, spacing)), width, &mut marks);
+        }
+        marks
+    }
+
+    /// The way from a version to just above a later row, through the gaps in the rows between.
+    fn route(
+        &self,
+        at: usize,
+        (first, x, width): (usize, f64, f64),
+        (last, goal): (usize, f64),
+        spacing: f64,
+    ) -> Vec<Point> {
+        let (row, mut x) = (&self.rows[first], x + width / 2.0);
+        let start = if self.cards[at].holders.is_some() { row.height() } else { row.box_height() };
+        let mut points =
+            [start, row.height()].map(|down| Point::new(x, self.top(first, spacing) + down)).to_vec();
+        for (index, row) in self.rows.iter().enumerate().take(last).skip(first + 1) {
+            x = self.passage(row, x.midpoint(goal));
+            points.extend(
+                [-3.0, row.height() + 2.0].map(|down| Point::new(x, self.top(index, spacing) + down)),
             );
         }
-        at.x += wide(&words) + 2.0;
+        points
+    }
+
+    /// The free place in a row that is nearest to `x`. To the right of a single box stand its holders.
+    fn passage(&self, row: &Row, x: f64) -> f64 {
+        let sides = |(at, left, width): &(usize, f64, f64)| {
+            let caption = self.cards[*at].caption_width();
+            let overhang =
+                if row.captioned && row.boxes.len() == 1 { (caption - width).max(0.0) / 2.0 } else { 0.0 };
+            let beside = if row.captioned || caption == 0.0 { 0.0 } else { caption + GAP };
+            [left - overhang - GAP / 2.0, left + width + overhang + beside + GAP / 2.0]
+        };
+        let free = row.boxes.iter().map(sides).all(|[left, right]| x < left || x > right);
+        let nearest = row
+            .boxes
+            .iter()
+            .flat_map(sides)
+            .min_by(|one, other| (one - x).abs().total_cmp(&(other - x).abs()));
+        if free { x } else { nearest.unwrap_or(x) }
+    }
+
+    fn draw(&self, at: usize, row: &Row, corner: Point, width: f64, marks: &mut Vec<Mark>) {
+        let (version, card, height) = (&self.versions[at], &self.cards[at], row.box_height());
+        let (stroke, ink) = match version.standing {
+            _ if version.is_current() => (Stroke::solid(Ink::Text, 1.8), Ink::Text),
+            Standing::Tip | Standing::Overtaken => (Stroke::solid(Ink::Hair, 1.3), Ink::Muted),
+            Standing::Lost | Standing::Collected => (Stroke::dashed(Ink::Muted, 1.3), Ink::Muted),
+        };
+        let middle = corner.moved(width / 2.0, height / 2.0);
+        marks.push(Mark::plaque(middle, width / 2.0, height / 2.0).fill(Ink::Ground).stroke(stroke));
+        let (start, node) = (corner.moved(PADDING.0, BOX / 2.0), version.dot.actor.node);
+        marks.push(Mark::circle(start.moved(-9.5, 0.0), 4.5).fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
+        let room = width - PADDING.0 - PADDING.1;
+        let value = text::clipped(&card.value, (room / VALUE.width("m") + 0.5).max(2.0) as usize);
+        let end = start.moved(VALUE.width(&value), 0.0);
+        marks.push(Mark::text(start, value, VALUE, ink));
+        if version.standing == Standing::Lost {
+            marks.push(Mark::line(start, end).line_of(Ink::Muted, 1.4));
+        }
+        let place = if row.stacked { start.moved(0.0, LINE) } else { end.moved(8.0, 0.0) };
+        card.vector.draw(place, (VECTOR, ink), room, marks);
+        let Some(holders) = &card.holders else { return };
+        marks.push(if row.captioned {
+            let room = if row.boxes.len() == 1 { self.width } else { width };
+            Mark::text(
+                middle.moved(0.0, height / 2.0 + 8.5),
+                fitted(holders, HOLDERS, room),
+                HOLDERS,
+                Ink::Muted,
+            )
+        } else {
+            Mark::text(middle.moved(width / 2.0 + 8.0, 0.0), holders, left(HOLDERS.size), Ink::Muted)
+        });
     }
 }

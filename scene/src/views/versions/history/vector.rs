@@ -1,0 +1,95 @@
+//! The version vector of a version, in the notation of textbooks where that is true.
+
+use super::Version;
+use crate::View;
+use crate::mark::{Ink, Lettering, Mark, Point};
+use ringside_core::Dot;
+use ringside_sim::Op;
+
+/// `[A:2, B:1]` if the version's dot follows on its context. Such a vector says that the writer saw every earlier write
+/// of the key by these nodes, so a dot after a gap stands apart: `[B:1] + A:2`.
+pub(crate) struct Vector {
+    /// Each entry, and whether the replicas have forgotten it.
+    entries: Vec<(String, bool)>,
+    /// The dot, if it stands apart.
+    pub(crate) dot: Option<String>,
+}
+
+impl Vector {
+    pub(super) fn all(
+        view: &View<'_>,
+        versions: &[Version],
+        name: fn(&View<'_>, Dot) -> String,
+    ) -> Vec<Self> {
+        let op = |version: &Version| view.begun().iter().rev().find(|op| op.id == version.op);
+        let key = versions.last().and_then(op).map(|op| &op.key);
+        let writes: Vec<&Op> =
+            view.begun().iter().filter(|op| Some(&op.key) == key && op.dot.is_some()).collect();
+        let vector = |version: &Version| {
+            let (dot, own) = (version.dot, writes.iter().rev().find(|op| op.id == version.op));
+            let mut seen = own
+                .and_then(|op| op.carried.as_ref())
+                .map(|context| context.vector().clone())
+                .unwrap_or_default();
+            // A node counts its writes of all keys, so a gap in the numbers need not be one in this key's history.
+            let skipped =
+                |other: Dot| other.actor == dot.actor && other.counter < dot.counter && !seen.covers(other);
+            let apart =
+                seen.covers(dot) || writes.iter().filter_map(|op| op.dot).any(|(other, _)| skipped(other));
+            if !apart {
+                seen.add(dot);
+            }
+            let forgotten =
+                |entry: Dot| entry != dot && version.forgotten.contains(&(entry.actor.node, entry.counter));
+            let entries = seen.iter().map(|entry| (name(view, entry), forgotten(entry))).collect();
+            Self { entries, dot: apart.then(|| name(view, dot)) }
+        };
+        versions.iter().map(vector).collect()
+    }
+
+    pub(crate) fn text(&self) -> String {
+        self.pieces(self.entries.len()).into_iter().map(|(piece, _)| piece).collect()
+    }
+
+    pub(crate) fn has_forgotten(&self) -> bool {
+        self.entries.iter().any(|(_, forgotten)| *forgotten)
+    }
+
+    /// Its text with the first `shown` entries, split where a forgotten entry begins or ends.
+    fn pieces(&self, shown: usize) -> Vec<(String, bool)> {
+        let (mut pieces, mut plain) = (Vec::new(), "[".to_owned());
+        for (index, (entry, forgotten)) in self.entries.iter().enumerate().take(shown + 1) {
+            plain.push_str(if index > 0 { ", " } else { "" });
+            if index == shown {
+                plain.push('…');
+            } else if *forgotten {
+                pieces.extend([(std::mem::take(&mut plain), false), (entry.clone(), true)]);
+            } else {
+                plain.push_str(entry);
+            }
+        }
+        plain.push(']');
+        plain.extend(self.dot.iter().flat_map(|dot| [" + ", dot]));
+        pieces.push((plain, false));
+        pieces
+    }
+
+    /// Draws as many entries as fit a width. Forgotten ones are struck out.
+    pub(super) fn draw(
+        &self,
+        mut at: Point,
+        (lettering, ink): (Lettering, Ink),
+        width: f64,
+        marks: &mut Vec<Mark>,
+    ) {
+        let fits = |shown: &usize| {
+            self.pieces(*shown).iter().map(|(piece, _)| lettering.width(piece)).sum::<f64>() <= width + 0.5
+        };
+        for (piece, forgotten) in self.pieces((0..=self.entries.len()).rev().find(fits).unwrap_or(0)) {
+            let end = at.moved(lettering.width(&piece), 0.0);
+            marks.push(Mark::text(at, piece, lettering, ink));
+            marks.extend(forgotten.then(|| Mark::line(at, end).line_of(Ink::Text, 1.4)));
+            at = end;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+//! What the graph shows, read from its marks.
+
+use crate::figure::moment_for;
+use crate::mark::{Mark, Shape};
+use crate::testing::{Run, builtin, extent, overlap};
+use crate::{Selection, Size, StageView, Story};
+use ringside_sim::{Recording, Scenario};
+
+/// The picture of a player that is 700 and 360 pixels wide.
+const FENCES: [Size; 2] = [Size { width: 668.0, height: 380.0 }, Size { width: 328.0, height: 285.0 }];
+
+/// Puts of D1, D2 and so on, each through a node and with the context of a step. `r` is a get just before it.
+fn draw(puts: &[(&str, &str)], room: Size) -> Vec<Mark> {
+    let mut file = "ringside = 1\ncluster = { nodes = ['Sx', 'Sy', 'Sz'] }\n".to_owned();
+    for (n, (via, context)) in (1..).zip(puts) {
+        let context = if *context == "r" { format!("r{n}") } else { (*context).to_owned() };
+        if context.starts_with('r') {
+            file += &format!("[[step]]\nat = '{n}00ms'\nget = {{ id = 'r{n}', key = 'k' }}\n");
+        }
+        let put = format!("id = 'd{n}', key = 'k', value = 'D{n}', via = '{via}', context = '{context}'");
+        file += &format!("[[step]]\nat = '{n}50ms'\nput = {{ {put} }}\n");
+    }
+    let mut recording = Recording::new(Scenario::parse(&file).unwrap());
+    let position = moment_for(&mut recording, StageView::VERSIONS).position;
+    marks(&Run { recording, selection: Selection::default() }, position, room).unwrap()
+}
+
+fn marks(run: &Run, position: u64, room: Size) -> Option<Vec<Mark>> {
+    let story = Story::of(&run.recording);
+    run.at(position, |view| {
+        story.show(view, false, |scene| Some(StageView::VERSIONS.draw(scene, room).ok()?.0))
+    })
+}
+
+/// Each value with the text after it, which is its vector.
+fn vectors(marks: &[Mark]) -> Vec<String> {
+    let texts: Vec<&str> = marks.iter().filter_map(extent).map(|(text, _)| text).collect();
+    texts.windows(2).filter(|two| two[1].starts_with('[')).map(|two| two.join(" ")).collect()
+}
+
+fn collision(marks: &[Mark], room: Size) -> Option<String> {
+    let words: Vec<_> = marks.iter().filter_map(extent).collect();
+    let paths = marks.iter().filter_map(|mark| {
+        let Shape::Path { points, closed: false } = &mark.shape else { return None };
+        // A line of two points strikes a text out.
+        (points.len() > 2).then_some(points)
+    });
+    let segments = paths.flat_map(|points| points.windows(2));
+    let points: Vec<_> =
+        segments.flat_map(|two| (0..40).map(|step| two[0].towards(two[1], f64::from(step) / 40.0))).collect();
+    let collides = |(index, (_, area)): &(usize, &(&str, [f64; 4]))| {
+        area[0] < 0.0
+            || area[1] > room.width
+            || area[2] < 0.0
+            || area[3] > room.height
+            || words[..*index].iter().any(|(_, other)| overlap(area, other))
+            || points
+                .iter()
+                .any(|at| (area[0]..area[1]).contains(&at.x) && (area[2]..area[3]).contains(&at.y))
+    };
+    words.iter().enumerate().find(collides).map(|(_, (text, _))| (*text).to_owned())
+}
+
+#[test]
+fn five_versions_fork_and_merge_as_in_the_dynamo_paper() {
+    let puts = [("Sx", "none"), ("Sx", "d1"), ("Sy", "d2"), ("Sz", "d2"), ("Sx", "r")];
+    for room in FENCES {
+        let marks = draw(&puts, room);
+        let expected =
+            ["D1 [Sx:1]", "D2 [Sx:2]", "D3 [Sx:2, Sy:1]", "D4 [Sx:2, Sz:1]", "D5 [Sx:3, Sy:1, Sz:1]"];
+        assert_eq!(vectors(&marks), expected);
+        let top = |value| marks.iter().filter_map(extent).find(|(text, _)| *text == value).unwrap().1[2];
+        assert!(top("D2") < top("D3") && top("D3") == top("D4") && top("D4") < top("D5"));
+    }
+}
+
+#[test]
+fn a_dot_after_a_write_that_its_writer_did_not_see_stands_apart() {
+    let marks = draw(&[("Sx", "none"), ("Sx", "d1"), ("Sx", "d1"), ("Sx", "none")], FENCES[0]);
+    assert_eq!(vectors(&marks), ["D1 [Sx:1]", "D2 [Sx:2]", "D3 [Sx:1] + Sx:3", "D4 [] + Sx:4"]);
+}
+
+#[test]
+fn eight_versions_fit_a_fence_and_stay_readable() {
+    let via = ["Sx", "Sy", "Sz", "Sx", "Sy", "Sz", "Sx", "Sy"];
+    let forks = ["none", "d1", "d1", "r", "d4", "d4", "d4", "r"];
+    for contexts in [["r"; 8], ["none"; 8], forks] {
+        for room in FENCES {
+            let marks = draw(&via.into_iter().zip(contexts).collect::<Vec<_>>(), room);
+            let vectors = vectors(&marks);
+            assert!(vectors.len() == 8 && !vectors.concat().contains('…'), "{room:?}: {vectors:?}");
+            assert_eq!(collision(&marks, room), None, "{contexts:?}, {room:?}");
+            let small = |mark: &&Mark| matches!(mark.shape, Shape::Text { lettering, .. } if lettering.mono && lettering.size < 9.5);
+            assert_eq!(marks.iter().find(small), None, "{contexts:?}, {room:?}");
+        }
+    }
+}
+
+#[test]
+fn no_text_is_covered_or_crossed() {
+    for (name, run) in builtin() {
+        for (position, room) in (1..=6).flat_map(|part| FENCES.map(|room| (run.end() * part / 6, room))) {
+            let found = marks(&run, position, room).and_then(|marks| collision(&marks, room));
+            assert_eq!(found, None, "{name} at {position}, {room:?}");
+        }
+    }
+}
