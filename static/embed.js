@@ -1,7 +1,7 @@
 // The frame: one player, set up by the fragment of its address, and called by the page around it over `postMessage`.
-import { misspelt } from "./embed/attributes.js";
+import { ATTRIBUTES, misspelt } from "./embed/attributes.js";
 
-const KEYS = ["at", "step", "seed", "view", "versus", "controls", "theme", "palette", "caption", "autoplay", "src", "speed"];
+const KEYS = ATTRIBUTES.filter((name) => name !== "figure");
 const EVENTS = ["ready", "play", "pause", "step", "marker", "violation", "change", "error", "resize"];
 // The calls that a page may make: the methods of the element.
 const CALLS = [

@@ -18,8 +18,13 @@ pub(crate) const HELP: &str = "A scenario: a TOML file, a name from 'ringside li
 /// # Errors
 /// Where it cannot be read or is no scenario: `FILE: …` or `FILE:LINE:COLUMN: …`.
 pub(crate) fn scenario(file: &Path) -> Result<Scenario, Failure> {
+    parsed(file, &scenario_bytes(file)?)
+}
+
+/// The bytes that [`scenario`] parses.
+pub(crate) fn scenario_bytes(file: &Path) -> Result<Vec<u8>, Failure> {
     let wanted = "scenario, a TOML file";
-    let bytes = match (read(file), file.to_str().and_then(builtin)) {
+    Ok(match (read(file), file.to_str().and_then(builtin)) {
         (Ok(bytes), _) => bytes,
         (Err(_), Some(text)) if !file.is_file() => text.into(),
         (Err(error), _) if error.kind() == io::ErrorKind::NotFound && file.extension().is_none() => {
@@ -29,14 +34,18 @@ pub(crate) fn scenario(file: &Path) -> Result<Scenario, Failure> {
             )));
         }
         (Err(error), _) => return Err(unreadable(file, wanted, &error)),
-    };
-    Scenario::from_bytes(&bytes).map_err(|mut error| {
-        if Import::recognises(&bytes) {
+    })
+}
+
+/// The scenario in the bytes of a file.
+pub(crate) fn parsed(file: &Path, bytes: &[u8]) -> Result<Scenario, Failure> {
+    Scenario::from_bytes(bytes).map_err(|mut error| {
+        if Import::recognises(bytes) {
             error.message =
                 "this is a cluster's status; 'ringside import' turns the output of nodetool into a scenario"
                     .to_owned();
         }
-        invalid(file, &bytes, &error)
+        invalid(file, bytes, &error)
     })
 }
 

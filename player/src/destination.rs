@@ -36,7 +36,7 @@ impl Session {
     pub(super) fn head_for(&mut self, to: To) {
         // A program simulates in slices of its own.
         for _ in 0..if self.run.is_scripted() { 0 } else { SLICES } {
-            if self.knows(to) || !self.run_on(AT_ONCE) {
+            if self.knows(to) || !self.run_towards(Some(to), AT_ONCE) {
                 break;
             }
         }
@@ -53,6 +53,16 @@ impl Session {
         let lesson = self.recording().scenario().lesson.is_some();
         let enough = self.position() + if lesson { FARTHEST } else { AHEAD };
         (self.is_seeking() || self.recording().len() < enough) && self.run_on(events)
+    }
+
+    /// Simulates at most `events` more events of the story. Only a time or an event that was asked for leads past its end.
+    pub(super) fn run_towards(&mut self, to: Option<To>, events: u64) -> bool {
+        let passes = to.is_some_and(|to| matches!(to, To::Time(_) | To::Event(_)) && !self.knows(to));
+        if !(passes && self.is_complete()) {
+            return self.run.run_on(events);
+        }
+        self.run.simulation().run(events);
+        true
     }
 
     /// Moves the clock towards its destination, as far as the run is simulated. Returns whether it had one.
@@ -84,12 +94,10 @@ impl Session {
         recording.finished()
             || match to {
                 // More events of the last simulated moment may follow.
-                To::Time(time) => recording.ended() > time,
+                To::Time(time) => recording.ended() > time || recording.ended() == time && self.is_complete(),
                 To::Event(position) => recording.len() >= position,
-                To::Next(unit, from) => {
-                    recording.standstill().is_some() || unit.forward(recording.trace(), from).is_some()
-                }
-                To::End => recording.standstill().is_some(),
+                To::Next(unit, from) => self.is_complete() || unit.forward(recording.trace(), from).is_some(),
+                To::End => self.is_complete(),
             }
     }
 

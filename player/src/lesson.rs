@@ -80,7 +80,7 @@ impl Session {
             Some(number) => spots.get(number).is_some_and(Option::is_none),
             None => spots.iter().skip(self.lesson_step()).all(Option::is_none),
         };
-        unknown && !self.recording().finished() && self.recording().len() > AT_ONCE
+        unknown && !self.is_complete() && self.recording().len() > AT_ONCE
     }
 
     /// Simulates the run to its end, as far as a visitor may be kept waiting.

@@ -230,7 +230,7 @@ impl Session {
 
     /// Simulates at most `events` more events. Returns whether there was anything to simulate.
     pub fn run_on(&mut self, events: u64) -> bool {
-        self.run.run_on(events)
+        self.run_towards(self.playback.destination(), events)
     }
 }
 

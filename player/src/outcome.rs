@@ -87,7 +87,7 @@ impl Outcome {
             Self::CaughtUp { to, .. } | Self::Rebalanced(to) | Self::Reached(to) => Some(*to),
             Self::Due(at) => (recording.ended() >= *at).then(|| recording.position_at(*at)),
         };
-        shows.or_else(|| recording.finished().then(|| recording.len()))
+        shows.or_else(|| recording.story_is_over().then(|| recording.len()))
     }
 
     /// The moment at which it shows, if it does so at position `to`.

@@ -59,7 +59,6 @@ impl Session {
         }
         let (before, frame_ms) = (self.position(), frame_ms.clamp(0.0, clock::LONGEST_FRAME_MS));
         let (reached, now) = self.playback.advance(&self.run, frame_ms);
-        let finished = if self.run.is_scripted() { self.is_complete() } else { self.recording().finished() };
         let at_end = reached == self.recording().len() && self.playback.has_arrived();
         let stop = self.run.stop_on_the_way(now).filter(|(_, spot)| spot.position <= reached);
         // Events beyond a stop have not happened yet, even if the frame would pass them.
@@ -85,9 +84,13 @@ impl Session {
             }
             return true;
         }
-        if at_end && finished && !(self.playback.goes_beyond(&self.run) && self.run.go_beyond(BEYOND)) {
+        if at_end
+            && self.is_complete()
+            && !(self.playback.goes_beyond(&self.run) && self.run.go_beyond(BEYOND))
+        {
             self.playback.halt();
-            self.say(format!("The run is over at {}: nothing is left to happen.", self.time()));
+            let over = format!("The run is over at {}: nothing is left to happen.", self.time());
+            self.say(self.waiting().map_or(over, str::to_owned));
         }
         true
     }
@@ -150,16 +153,22 @@ impl Session {
     /// Stops at the end of the run, or where the run waits for a visitor's act.
     pub(super) fn stop_at_end(&mut self) {
         self.go_to(self.recording().len());
-        let finished = self.recording().finished();
-        let said = match self.recording().standstill().filter(|_| !finished) {
-            None if self.position() == 0 => "Nothing is planned yet: put or get something.",
-            None => "The run is over.",
-            Some(Standstill::Held) => "Only held messages are left: release them, or play on.",
-            Some(Standstill::Down) => {
+        let over = if self.position() == 0 {
+            "Nothing is planned yet: put or get something."
+        } else {
+            "The run is over."
+        };
+        self.say(self.waiting().unwrap_or(over));
+    }
+
+    /// What the run waits for at the end of its story.
+    fn waiting(&self) -> Option<&'static str> {
+        Some(match self.recording().standstill().filter(|_| !self.recording().finished())? {
+            Standstill::Held => "Only held messages are left: release them, or play on.",
+            Standstill::Down => {
                 "The membership cannot change while a node is down or cut off: bring it back, or play on."
             }
-        };
-        self.say(said);
+        })
     }
 
     /// Stops the clock where `position` events have happened.

@@ -89,7 +89,7 @@ impl Session {
 
     /// Whether all of the run is simulated. A run that waits for an action counts as complete: only gossip would follow.
     pub fn is_complete(&self) -> bool {
-        self.recording().finished() || self.recording().standstill().is_some()
+        self.recording().story_is_over()
     }
 
     /// Whether the clock is on its way to a place that is not simulated yet.

@@ -1,9 +1,11 @@
 //! A scenario's figure: a view of one moment, as an SVG that needs no script and reads in every size and in both themes.
 //! The live picture is made of the same parts, so it replaces the ring or the datacenters without a visible change.
 
+mod markers;
 mod moment;
 mod request;
 
+pub use markers::{END, marker, markers, time_named};
 pub use moment::{moment, moment_for};
 pub use request::Request;
 
@@ -36,14 +38,17 @@ const PLAYER_LABELS: f64 = 20.0;
 /// `data-position` and `data-events` its place in the run.
 #[must_use]
 pub fn document(view: &View<'_>, picture: Picture, title: &str) -> String {
-    whole(view, picture, title, Paint::Classes, &Board::ALL)
+    Story::of(view.recording)
+        .show(view, false, |scene| whole(scene, picture, title, Paint::Classes, &Board::ALL))
 }
 
 /// The same figure for use inside a page, whose style sheet chooses board and colours. No page has so little room that
 /// it needs the smallest board.
 #[must_use]
 pub fn inline(view: &View<'_>, title: &str) -> String {
-    whole(view, Picture::usual(view.setup()), title, Paint::Variables, &Board::ALL[..Board::ALL.len() - 1])
+    let (picture, boards) = (Picture::usual(view.setup()), &Board::ALL[..Board::ALL.len() - 1]);
+    Story::of(view.recording)
+        .show(view, false, |scene| whole(scene, picture, title, Paint::Variables, boards))
 }
 
 /// The figure of a run at [`moment`], in the view that shows it best, with nothing selected.
@@ -59,7 +64,7 @@ pub fn of(recording: &mut Recording) -> String {
     of_view(&view, best, title).unwrap_or_else(|_| document(&view, Picture::usual(view.setup()), title))
 }
 
-fn whole(view: &View<'_>, picture: Picture, title: &str, paint: Paint, boards: &[Board]) -> String {
+fn whole(scene: &Scene<'_>, picture: Picture, title: &str, paint: Paint, boards: &[Board]) -> String {
     let sites = picture == Picture::Cluster;
     let (shown, class, default) = if sites {
         (StageView::DATACENTERS, "figure sites", Board::for_sites(SIZE))
@@ -68,19 +73,18 @@ fn whole(view: &View<'_>, picture: Picture, title: &str, paint: Paint, boards: &
     };
     let mut content =
         if paint == Paint::Classes { svg::backdrop(paint, &Board::css("@media")) } else { String::new() };
-    Story::of(view.recording).show(view, false, |scene| {
-        for board in boards.iter().chain(sites.then_some(&Board::WIDE)) {
-            let (marks, class) = (shown.marks(scene, board.size), format!("board {}", board.name));
-            content.push_str(&svg::nested(&marks, board.size, &class, paint, board == default));
-        }
-        svg::root(SIZE, &format!(" class=\"{class}\"{}", data_attributes(scene, shown)), title, &content)
-    })
+    for board in boards.iter().chain(sites.then_some(&Board::WIDE)) {
+        let (marks, class) = (shown.marks(scene, board.size), format!("board {}", board.name));
+        content.push_str(&svg::nested(&marks, board.size, &class, paint, board == default));
+    }
+    svg::root(SIZE, &format!(" class=\"{class}\"{}", data_attributes(scene, shown)), title, &content)
 }
 
 /// What a player shows around the figure before it has loaded the run.
 fn data_attributes(scene: &Scene<'_>, shown: StageView) -> String {
     // Beside data centres stand the levels of their clients.
-    let setting = if shown == StageView::DATACENTERS { String::new() } else { setting(scene.view()) };
+    let is_left_out = shown == StageView::DATACENTERS || scene.presentation.bare;
+    let setting = if is_left_out { String::new() } else { setting(scene.view()) };
     attributes(scene.view(), shown, &shown.caption(scene), &setting)
 }
 
@@ -114,23 +118,35 @@ pub fn setting(view: &View<'_>) -> String {
 /// # Errors
 /// Why there is nothing to draw at this moment.
 pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String, String> {
+    Story::of(view.recording).show(view, false, |scene| of_scene(scene, shown, title))
+}
+
+/// The same of a scene, which may have a [`Presentation`](crate::Presentation).
+///
+/// # Errors
+/// Why there is nothing to draw at this moment.
+pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<String, String> {
     if let Some(picture) =
         [Picture::Ring, Picture::Cluster].into_iter().find(|picture| picture.view() == shown)
     {
-        return Ok(document(view, picture, title));
+        return Ok(whole(scene, picture, title, Paint::Classes, &Board::ALL));
     }
-    Story::of(view.recording).show(view, false, |scene| {
-        let (marks, size) = shown.draw(scene, shown.size())?;
-        let mut content = svg::backdrop(Paint::Classes, "");
-        content.push_str(&svg::nested(&marks, size, "layout-full", Paint::Classes, true));
-        for (class, room) in LAYOUTS {
-            let (mut marks, _) = shown.draw(scene, Size { height: room.height - PLAYER_LABELS, ..room })?;
-            transform(&mut marks, 1.0, Point::new(0.0, PLAYER_LABELS));
-            content.push_str(&svg::nested(&marks, room, class, Paint::Classes, false));
-        }
-        let attributes = format!(" class=\"figure\"{}", data_attributes(scene, shown));
-        Ok(svg::root(size, &attributes, &shown.alternative(scene), &content))
-    })
+    let (marks, size) = shown.draw(scene, shown.size())?;
+    let mut content = svg::backdrop(Paint::Classes, "");
+    content.push_str(&svg::nested(&marks, size, "layout-full", Paint::Classes, true));
+    for (class, room) in LAYOUTS {
+        let (mut marks, _) = shown.draw(scene, Size { height: room.height - PLAYER_LABELS, ..room })?;
+        transform(&mut marks, 1.0, Point::new(0.0, PLAYER_LABELS));
+        content.push_str(&svg::nested(&marks, room, class, Paint::Classes, false));
+    }
+    let attributes = format!(" class=\"figure\"{}", data_attributes(scene, shown));
+    Ok(svg::root(size, &attributes, &name(scene, shown.alternative(scene)), &content))
+}
+
+/// The `<title>` of a file. A browser shows it as a tooltip, so a bare figure has the author's title if there is one.
+fn name(scene: &Scene<'_>, alternative: String) -> String {
+    let title = &scene.view().recording.scenario().title;
+    if scene.presentation.bare && !title.is_empty() { title.clone() } else { alternative }
 }
 
 /// Both sides of a comparison as a standalone file. Without a palette it is for both themes.
@@ -138,7 +154,13 @@ pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String,
 pub fn of_pair(pair: &Pair<'_>, shown: StageView, room: Size, palette: Option<Palette>) -> String {
     let paint = palette.map_or(Paint::Classes, Paint::Fixed);
     let attributes = attributes(pair.scenes()[0].view(), shown, &pair.caption(shown), "");
-    svg::single(&pair.marks(shown, room), room, paint, &pair.alternative(shown), &attributes)
+    svg::single(
+        &pair.marks(shown, room),
+        room,
+        paint,
+        &name(&pair.scenes()[0], pair.alternative(shown)),
+        &attributes,
+    )
 }
 
 /// A standalone file with a single layout, for a room of this size. Without a palette it is for both themes.
@@ -153,7 +175,13 @@ pub fn sized(
 ) -> Result<String, String> {
     let (marks, size) = shown.draw(scene, room)?;
     let paint = palette.map_or(Paint::Classes, Paint::Fixed);
-    Ok(svg::single(&marks, size, paint, &shown.alternative(scene), &data_attributes(scene, shown)))
+    Ok(svg::single(
+        &marks,
+        size,
+        paint,
+        &name(scene, shown.alternative(scene)),
+        &data_attributes(scene, shown),
+    ))
 }
 
 #[cfg(test)]

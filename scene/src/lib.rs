@@ -22,7 +22,7 @@ pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, narrate, next, sift, survival, text, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
-pub use story::{Answer, Beat, Chapter, Path, Performed, Scene, Story, Timeline, Waypoint};
+pub use story::{Answer, Beat, Chapter, Path, Performed, Presentation, Scene, Story, Timeline, Waypoint};
 pub use views::charts::{latency as charts, quorum_table, staleness};
 pub use views::datacenters::sites;
 pub use views::gossip::rumour;

@@ -17,6 +17,7 @@ pub use twin::Twin;
 use self::room::Room;
 use crate::act::{Act, Operation};
 use crate::labels::Labels;
+use crate::lesson::Lesson;
 use crate::scenario::Scenario;
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
@@ -205,14 +206,42 @@ impl Recording {
 
     /// Runs on by at most `max_events` events. True when the run is over.
     pub fn run(&mut self, max_events: u64) -> bool {
+        self.run_while(max_events, |_| true);
+        self.finished
+    }
+
+    fn run_while(&mut self, max_events: u64, goes_on: fn(&Self) -> bool) {
         for _ in 0..max_events {
+            if !goes_on(self) {
+                break;
+            }
             if self.finished || self.over() || !self.advance() {
                 self.finished = true;
                 break;
             }
         }
         self.keep_order(self.len());
-        self.finished
+    }
+
+    /// Like [`Recording::run`], but also stops at the end of the story. Returns [`Recording::story_is_over`].
+    pub fn run_story(&mut self, max_events: u64) -> bool {
+        self.run_while(max_events, |recording| !recording.waits_for_ever());
+        self.story_is_over()
+    }
+
+    /// Whether nothing is left to show: the run is over, or it would be but for held messages or a membership change that
+    /// waits for a node that is down. Such a run goes on to its latest possible end, with routine work only.
+    #[must_use]
+    pub fn story_is_over(&self) -> bool {
+        self.finished || self.waits_for_ever()
+    }
+
+    fn waits_for_ever(&self) -> bool {
+        let stops_are_known = |lesson: &Lesson| lesson.last_moment(self).is_none_or(|at| at <= self.ended());
+        self.scenario.until.is_none()
+            && self.done == self.acts.len()
+            && self.head.waits_for_ever()
+            && self.scenario.lesson.as_ref().is_none_or(stops_are_known)
     }
 
     /// Like [`Recording::run`], but goes on although the run is quiet: nodes gossip for as long as someone watches.

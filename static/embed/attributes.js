@@ -2,7 +2,9 @@
 
 /** A change of one of these opens another run. */
 export const RUN = ["scenario", "src", "at", "step", "seed", "versus", "figure"];
-export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay"];
+export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare"];
+/** These need no value. */
+export const FLAGS = ["autoplay", "bare"];
 
 const CHOICES = new Map([
   ["controls", ["transport", "full", "sliders", "lesson", "none"]],
@@ -23,6 +25,9 @@ export function mistakeIn(name, value) {
   if (name === "view" && value.toLowerCase() === "guarantees") return `${wrong} for embeds: that view is on the page only`;
   if (name === "step" && !(Number.isInteger(Number(value)) && Number(value) > 0)) return `${wrong} a step number, such as 2`;
   if (name === "speed" && !(Number(value) >= 0.05 && Number(value) <= 100)) return `${wrong} a factor from 0.05 to 100, such as 2`;
+  const pixels = Number(/^(\d+)(px)?$/.exec(value)?.[1]);
+  if (name === "height" && !(pixels >= 100 && pixels <= 10_000)) return `${wrong} a number of pixels from 100 to 10000, such as 360`;
+  if (name === "bare" && !/^(bare|true|1|false|0)$/.test(value)) return `${wrong} true or false`;
   return undefined;
 }
 
@@ -55,4 +60,14 @@ export function mistakes(element) {
 export function option(element, name) {
   const value = element.getAttribute(name);
   return value && !mistakeIn(name, value) ? value : undefined;
+}
+
+/**
+ * Whether one of the `FLAGS` is set. Frameworks write `false` as a text into an element that is not defined yet.
+ * @param {Element} element
+ * @param {string} name
+ */
+export function flag(element, name) {
+  const value = element.getAttribute(name);
+  return value !== null && !/^(false|0)$/.test(value) && !mistakeIn(name, value);
 }

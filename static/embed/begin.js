@@ -42,7 +42,7 @@ export async function begin(cluster, attribute, view, pause) {
   if (controls === "lesson") applying("controls", () => cluster.teach());
   if (versus) applying("versus", () => cluster.compare(versus));
   if (at) {
-    applying("at", () => cluster.headFor(at));
+    applying("at", () => cluster.beginAt(at));
   } else if (step) {
     while (cluster.markers().length < Number(step) && !cluster.lookAhead()) await pause();
     applying("step", () => cluster.goToMarker(Number(step)));

@@ -1,6 +1,6 @@
 // <ringside-player>: shows a still at once, and hands over to the live run (live.js) when that is needed.
 
-import { ATTRIBUTES, RUN, mistakes, option } from "./attributes.js";
+import { ATTRIBUTES, FLAGS, RUN, flag, mistakes, option } from "./attributes.js";
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
 import { messageOf } from "./files.js";
@@ -35,11 +35,11 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       Object.defineProperty(Player.prototype, name, {
         /** @this {Player} */
         get() {
-          return this.getAttribute(name) ?? "";
+          return FLAGS.includes(name) ? flag(this, name) : (this.getAttribute(name) ?? "");
         },
         /** @this {Player} */
         set(/** @type {unknown} */ value) {
-          this.#reflect(name, value);
+          this.#reflect(name, value === true && FLAGS.includes(name) ? "" : value);
         },
       });
     }
@@ -78,16 +78,6 @@ class Player extends (globalThis.HTMLElement ?? Object) {
 
   set step(value) {
     this.#reflect("step", value);
-  }
-
-  /** @type {unknown} */
-  get autoplay() {
-    // Frameworks write `false` as a text into an element that is not defined yet.
-    return this.hasAttribute("autoplay") && !/^(false|0)$/.test(this.getAttribute("autoplay") ?? "");
-  }
-
-  set autoplay(value) {
-    this.#reflect("autoplay", value === true ? "" : value);
   }
 
   /** The inline scenario. */
@@ -138,7 +128,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    */
   attributeChangedCallback(name, before, after) {
     if (!this.#parts || before === after) return;
-    const otherStill = !this.#starting && ["view", "palette", "controls"].includes(name);
+    const otherStill = !this.#starting && ["view", "palette", "controls", "bare"].includes(name);
     const otherRun = RUN.includes(name) || (name === "controls" && [before, after].includes("lesson"));
     if (otherRun || otherStill) return this.#restart();
     this.#report("");
@@ -215,7 +205,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       this.#fitWords(words);
       const step = panels.lesson.lastElementChild;
       const cut = step ? step.scrollHeight - step.clientHeight : 0;
-      this.#tell("resize", { height: Math.round(player.clientHeight - stage.clientHeight + stageHeight(stage) + cut) });
+      const natural = Math.round(player.clientHeight - stage.clientHeight + stageHeight(stage) + cut);
+      this.#tell("resize", { height: parseInt(option(this, "height") ?? "", 10) || natural });
     };
     // An observer's callback must not change the sizes that it observes.
     const sized = new ResizeObserver(() => setTimeout(resized));
@@ -226,7 +217,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   }
 
   #autoplay() {
-    if (!this.#seen || !this.autoplay || this.#autoplayed || prefersStill()) return;
+    if (!this.#seen || !flag(this, "autoplay") || this.#autoplayed || prefersStill()) return;
     this.#autoplayed = true;
     this.#wake().then((live) => live.play()).catch((error) => this.#fail(error));
   }
@@ -242,6 +233,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     player.classList.toggle("dark", theme === "dark" || (theme !== "light" && isDark(this)));
     player.dataset.controls = option(this, "controls") ?? "transport";
     player.classList.toggle("compared", Boolean(option(this, "versus") ?? option(this, "src")?.includes("&versus=")));
+    player.classList.toggle("bare", flag(this, "bare"));
+    player.style.height = option(this, "height")?.replace(/(px)?$/, "px") ?? "";
     caption.textContent = this.getAttribute("caption");
     try {
       this.#live?.dress();
@@ -278,7 +271,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     parts.setting.textContent = "";
     parts.open.hidden = true;
     this.#report("");
-    this.#say("", "Loading …");
+    this.#say("", flag(this, "bare") ? "" : "Loading …");
     this.#autoplay();
     const url = figureUrl(this, name, shared.site);
     const file = url && (await loadFigure(url, signal).catch((error) => {
@@ -302,7 +295,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    */
   #showFigure({ drawing, setting, open }, { figure, style }, name) {
     const { lead = "", rest = figure.querySelector("title")?.textContent ?? "", position = 0, events = 1, at = 0 } = figure.dataset;
-    const fragment = name ? `#s=${name}&at=${option(this, "at") ?? `${at}ms`}` : /#.*/.exec(option(this, "src") ?? "")?.[0];
+    const fragment = name ? `#s=${name}&at=${option(this, "at")?.replace(/end/i, `${at}ms`) ?? `${at}ms`}` : /#.*/.exec(option(this, "src") ?? "")?.[0];
     if (this.shadowRoot) this.shadowRoot.adoptedStyleSheets = [shared.style, style];
     if (shared.site && fragment) Object.assign(open, { href: shared.site + fragment, hidden: false });
     setting.textContent = figure.dataset.setting ?? "";

@@ -1,6 +1,8 @@
 // Shows a player for each `ringside` code block. A block belongs to the host, whose framework may update or remove it at
 // any time. So it is hidden but never moved, and the player is a sibling that follows it.
 
+import { ATTRIBUTES, FLAGS } from "./attributes.js";
+
 /** Where tools put the language of a block: on its `code`, on its `pre`, or on a frame around these. */
 const MARKED = ".language-ringside, .highlight-ringside, pre.ringside, pre > code.ringside";
 /** Blocks that stay code. The tabs of a VitePress code group find their blocks by index, which a sibling would shift. */
@@ -8,15 +10,14 @@ const EXCLUDED = "ringside-player, .vp-code-group";
 /** The attribute of the elements that this module adds. */
 const ADDED = "data-ringside-fence";
 /** The attributes that a `#:player` line can set. */
-const OPTIONS = [
-  "scenario", "at", "step", "seed", "view", "versus", "controls", "theme", "palette", "speed", "caption", "autoplay", "figure",
-];
+const OPTIONS = ATTRIBUTES.filter((name) => name !== "src");
 
 /** @typedef {{ name: string, value: string, line: number, column: number }} Option Lines and columns count from 1. */
 
 /**
  * Reads the options in lines such as `#:player view=merkle caption="Two trees" autoplay`. They are in a TOML comment
- * because most Markdown tools drop what follows the language of a fence. Needs no DOM.
+ * because most Markdown tools drop what follows the language of a fence. Needs no DOM. `render` reads them by the same
+ * rules: see sim/src/spelling/player.rs.
  *
  * @param {string} text
  * @returns {Option[]}
@@ -34,7 +35,7 @@ export function fenceOptions(text) {
       const mistake = (/** @type {string} */ message) => new SyntaxError(`${line}:${column}: ${message}`);
       if (!OPTIONS.includes(name)) throw mistake(`unknown player option "${name}"; the options are: ${OPTIONS.join(", ")}`);
       if (/^["']/.test(bare)) throw mistake(`the value of "${name}" has no closing quote`);
-      if (!value && name !== "autoplay") throw mistake(`"${name}" needs a value; write ${name}=VALUE`);
+      if (!value && !FLAGS.includes(name)) throw mistake(`"${name}" needs a value; write ${name}=VALUE`);
       if (name === "scenario" && hasScenario) throw mistake("this block names a built-in scenario and has its own; remove one");
       return { name, value, line, column };
     });

@@ -1,6 +1,6 @@
 // Ready-made figures: SVG files that stand in for a run until the reader starts it.
 
-import { option } from "./attributes.js";
+import { flag, option } from "./attributes.js";
 import { fetched } from "./files.js";
 import { figureOf } from "./markup.js";
 
@@ -29,7 +29,7 @@ export function figureUrl(element, name, site) {
   if (own) return new URL(own, document.baseURI);
   const differs = ["at", "step", "seed", "view", "versus"].some((key) => option(element, key)) || option(element, "palette") === "tol";
   // A lesson's figure would give away its answers, and sliders have another view.
-  if (!name || !site || differs || ["lesson", "sliders"].includes(option(element, "controls") ?? "")) return undefined;
+  if (!name || !site || differs || flag(element, "bare") || ["lesson", "sliders"].includes(option(element, "controls") ?? "")) return undefined;
   return new URL(`figures/${encodeURIComponent(name)}.svg`, site);
 }
 

@@ -1,6 +1,6 @@
 // The live run of a <ringside-player>: connects the wasm's class `Cluster` to the element and to animation frames.
 
-import { option } from "./attributes.js";
+import { flag, option } from "./attributes.js";
 import { begin, viewFor } from "./begin.js";
 import { messageOf, scenarioAt } from "./files.js";
 import { Marks, breath } from "./marks.js";
@@ -103,8 +103,9 @@ class Run {
     }
   }
 
-  /** Draws again, after a change of theme, view or controls. */
+  /** Draws again, after a change of theme, view, controls or presentation. */
   dress() {
+    this.#cluster.present("bare", flag(this.#host.element, "bare"));
     this.#narrate();
     this.#panels?.show(this.#cluster.controls());
     this.#draw();

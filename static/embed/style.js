@@ -19,7 +19,7 @@ p { margin: 0; }
   color-scheme: light;
   --ground: #faf9f6; --shade: #ecebe6; --ink: #14171c; --quiet: #555a62; --hair: #d2d1cc; --edge: #7d8188; --rim: #14171c;
   --alarm: #b3261e; --control: 32px;
-  position: relative; display: flex; flex-direction: column; gap: 8px; height: 100%; padding: 16px; overflow: hidden;
+  position: relative; display: flex; flex-direction: column; gap: 8px; height: 100%; max-height: 100%; padding: 16px; overflow: hidden;
   background: var(--ground); color: var(--ink); font: 14.5px/20px system-ui, sans-serif; text-align: start;
   letter-spacing: normal; text-transform: none; text-shadow: none; white-space: normal; container-type: inline-size;
 }
@@ -104,6 +104,8 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 @media screen {
   [data-controls="full"] .setting:not(.skipping) { display: none; }
 }
+.bare :is(.setting, .hint, .rule, .open span) { display: none; }
+.player.bare .words { min-height: var(--longest, 0px); }
 .player.failed .stage { height: auto; min-height: 0; }
 .failed .drawing { flex: auto; container-type: normal; cursor: auto; }
 

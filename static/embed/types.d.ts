@@ -71,12 +71,14 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   state: () => State;
   link: () => string;
   headFor(when: unknown): void;
+  beginAt(when: string): void;
   headOn(): boolean;
   lookAhead(): boolean;
   incomplete(): string | undefined;
   checkAhead(): boolean;
   goToFigure(view?: string): void;
   goToMarker(number: number): void;
+  present(name: string, value: string | boolean): void;
   teach(): void;
   compare(versus: string): void;
   frame(ms: number): void;

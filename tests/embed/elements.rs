@@ -208,3 +208,32 @@ fn what_the_host_wrote_stands_where_there_is_no_figure() {
     );
     assert!(host.value("box(document.querySelector('#own'))")[3].as_f64() > Some(0.0), "it is to be seen");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_bare_block_has_its_height_and_the_end_of_its_story() {
+    let host = Host::open(
+        r#"<script type="module" src="RINGSIDE/ringside.js"></script>
+<pre><code class="language-ringside">#:player bare at=end height=333
+ringside = 1
+[[step]]
+at = "0ms"
+hold = { kind = "write", to = "C" }
+[[step]]
+at = "1ms"
+put = { key = "cart", value = "Tee", via = "B" }
+say = "Eine Kopie fehlt."
+</code></pre>"#,
+    );
+    host.wait_ready(1);
+    let state = host.value("players[0].state()");
+    assert!(state["position"] == state["events"] && state["events"].as_u64() < Some(50), "{state}");
+    assert_eq!(host.value("players[0].offsetHeight"), 333);
+    let shown = "[part(0, 'words').textContent.trim(), part(0, 'setting').textContent,
+        [...part(0, 'drawing').querySelectorAll('text')].some((text) => /coordinator/.test(text.textContent))]";
+    assert_eq!(host.value(shown), json!(["Eine Kopie fehlt.", "", false]));
+    host.value("void (players[0].bare = false)");
+    let full = host.value(shown);
+    assert_eq!((&full[1], &full[2]), (&json!("N 3 · R 2 · W 2"), &json!(true)));
+    host.page.assert_no_errors();
+}

@@ -66,6 +66,8 @@ test("check reports each mistake at its position in the file", () => {
     ["controls.md", withOptions("controls=all"), "2:10", "transport"],
     ["view.md", withOptions("view=map"), "2:10", "merkle"],
     ["at.md", withOptions("at=soon"), "2:10", "soon"],
+    ["height.md", withOptions("bare at=end height=tall"), "2:22", "pixels"],
+    ["bare.md", withOptions("bare=maybe"), "2:10", "true or false"],
     ["seed.md", withOptions("seed=-1"), "2:10", "seed"],
     ["step.md", withOptions("step=3"), "2:10", "no step 3"],
     ["lesson.md", withOptions("autoplay controls=lesson"), "2:19", "needs a scenario with a .lesson. table"],
@@ -100,6 +102,14 @@ test("render applies its options", () => {
   assert.match(readFileSync("put.svg", "utf8"), /^<svg [^>]*width="777"/);
 });
 
+test("render reads #:player lines, and its options win", () => {
+  const [plain, lined] = [write("plain.toml", SCENARIO), write("lined.toml", `#:player bare at=end view=spacetime height=300\n${SCENARIO}`)];
+  const svg = (...args) => run("render", ...args).stdout;
+  assert.match(svg(lined), /^<svg [^>]*data-view="spacetime"[^>]*data-lead=""/);
+  assert.equal(svg(lined), svg("--bare", plain, "--at", "1h", "--view", "spacetime"));
+  assert.equal(svg(lined, "--bare=false", "--at=2ms", "--view=ring"), svg(plain, "--at=2ms"));
+});
+
 test("copy replaces an earlier release and keeps the author's files", () => {
   assert.equal(run("copy", "static/ringside").status, 0);
   const [old, own] = ["ringside-web-0123456789abcdef.js", "own.toml"].map((name) => write(`static/ringside/${name}`, ""));
@@ -114,7 +124,8 @@ test("bad usage is one line and status 2", () => {
     [["check", "missing.md"], "missing.md: there is no such file"],
     [["copy", "."], "index.html would be overwritten"],
     [["render", file, "--veiw", "ring"], "unknown option --veiw"],
-    [["render", file, "--at", "1h"], "after the end of the run"],
+    [["render", file, "--at", "soon"], "--at: "],
+    [["render", write("line.toml", `#:player bare view=map\n${SCENARIO}`)], "line.toml:1:15: view map is not a view"],
     [["render", file, "--out", "put.png"], "must end in .svg"],
   ]) {
     const { status, stderr } = run(...args);

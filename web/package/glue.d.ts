@@ -16,6 +16,11 @@ export class ScenarioFile {
   static isLink(text: string): boolean;
   incomplete(): string | undefined;
   failedExpectation(): string | undefined;
-  render(at?: string, view?: string, dark?: boolean, width?: number, height?: number, versus?: string): string;
   free(): void;
+}
+
+export class Figure {
+  constructor(bytes: Uint8Array);
+  set(name: string, value: string): void;
+  svg(): string;
 }

@@ -1,13 +1,10 @@
 //! What the executable of the npm package (`web/package/cli/`) needs beyond the class `Cluster`.
 
-#![allow(clippy::needless_pass_by_value, reason = "JavaScript hands its values over")]
+#![allow(clippy::needless_pass_by_value, reason = "`map_err` hands its error over")]
 
 use crate::cluster::given;
-use ringside_core::Time;
 use ringside_scene::figure::Request;
-use ringside_scene::{Hues, Palette, Size, StageView, Theme};
 use ringside_sim::check::expect::expect;
-use ringside_sim::scenario::span;
 use ringside_sim::{Recording, Scenario};
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -52,29 +49,39 @@ impl ScenarioFile {
         let failed = expect(&self.0).into_iter().find(|result| !result.holds)?;
         Some(format!("{}. {}", failed.what, failed.why))
     }
+}
 
-    /// The SVG that `ringside render` writes with these options.
+/// What `render` draws: a scenario, and the options of its `#:player` lines and of the command.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct Figure(Request, Recording);
+
+#[wasm_bindgen]
+impl Figure {
+    /// Parses the bytes of a file.
     ///
     /// # Errors
-    /// An option is invalid, or the view has nothing to show at that moment.
-    pub fn render(
-        &mut self,
-        at: Option<String>,
-        view: Option<String>,
-        dark: Option<bool>,
-        width: Option<f64>,
-        height: Option<f64>,
-        versus: Option<String>,
-    ) -> Result<String, JsError> {
-        let at = at.map(|at| span(&at).map_err(|why| thrown(format!("--at: {why}")))).transpose()?;
-        let theme = dark.map(|dark| if dark { Theme::Dark } else { Theme::Light });
-        let mut request = Request::default();
-        request.at = at.map(|span| Time::ZERO + span);
-        request.view = view.as_deref().map(view_named).transpose().map_err(thrown)?;
-        request.palette = theme.map(|theme| Palette { theme, hues: Hues::default() });
-        request.size = width.zip(height).map(|(width, height)| Size { width, height });
-        request.versus = versus;
-        request.svg(&mut self.0).map_err(thrown)
+    /// The first mistake, after `LINE:COLUMN: ` if it has a position.
+    #[wasm_bindgen(constructor)]
+    pub fn new(bytes: &[u8]) -> Result<Self, JsError> {
+        let (request, scenario) = Request::of_file(bytes).map_err(|error| thrown(error.to_string()))?;
+        Ok(Self(request, ScenarioFile::new(scenario)?.0))
+    }
+
+    /// Sets an option of the command.
+    ///
+    /// # Errors
+    /// What is wrong with its value.
+    pub fn set(&mut self, name: &str, value: &str) -> Result<(), JsError> {
+        self.0.set(name, value).map_err(|why| thrown(format!("--{why}")))
+    }
+
+    /// The SVG that `ringside render` writes.
+    ///
+    /// # Errors
+    /// Why there is no such figure.
+    pub fn svg(&mut self) -> Result<String, JsError> {
+        self.0.svg(&mut self.1).map_err(thrown)
     }
 }
 
@@ -88,11 +95,6 @@ pub(crate) fn incomplete(recording: &Recording) -> Option<String> {
             recording.len()
         )
     })
-}
-
-fn view_named(name: &str) -> Result<StageView, String> {
-    StageView::named(name)
-        .ok_or_else(|| format!("--view {name} is not a view; the views are: {}", StageView::names()))
 }
 
 fn thrown(message: String) -> JsError {

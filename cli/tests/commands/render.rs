@@ -43,7 +43,7 @@ fn the_moment_and_the_theme_are_what_was_asked_for() {
 fn what_makes_no_sense_is_said_with_status_2() {
     let cases: [(&[&str], &str); 5] = [
         (&["--at", "soon"], "--at"),
-        (&["--at", "3h"], "after the end of the run"),
+        (&["--bare=maybe"], "--bare=\"maybe\" is neither true nor false"),
         (
             &["--view", "map"],
             "the views are: ring, cluster, quorum, spacetime, versions, merkle, gossip, rebalancing, members, charts",
@@ -118,4 +118,103 @@ fn versus_draws_both_sides_at_the_moment_that_they_differ() {
     let wrong = render(&["--versus", "r=4"]);
     assert_eq!(wrong.status.code(), Some(2));
     assert!(text(&wrong.stderr).contains("versus: r = 4 is more than n = 3"), "{}", text(&wrong.stderr));
+}
+
+/// The figure of a file with this text.
+fn render_text(name: &str, file: &str, arguments: &[&str]) -> Output {
+    let path = format!("{}/{name}.toml", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&path, file).expect("it can be written");
+    Command::new(env!("CARGO_BIN_EXE_ringside"))
+        .args(["render", &path])
+        .args(arguments)
+        .output()
+        .expect("it runs")
+}
+
+#[test]
+fn the_end_is_that_of_the_story_and_so_is_any_later_time() {
+    let held = "ringside = 1\n[[step]]\nat = '0ms'\nhold = { kind = 'write', to = 'C' }\n\
+                [[step]]\nat = '1ms'\nput = { key = 'cart', value = 'v', via = 'B' }\n";
+    let at = |time| text(&render_text("held", held, &["--at", time]).stdout);
+    let end = at("end");
+    assert!(end.contains(">held<") && end.contains("data-lead=\"E replayed its hint to C."), "{end:.400}");
+    assert_eq!(at("30m"), end);
+    assert_ne!(at("2ms"), end);
+}
+
+#[test]
+fn player_lines_are_the_defaults_of_the_options() {
+    let file = std::fs::read_to_string(FILE).expect("it is there");
+    let lined =
+        |line: &str, arguments: &[&str]| render_text("lined", &format!("#:player {line}\n{file}"), arguments);
+    let cases: [(&str, &[&str], &[&str]); 5] = [
+        ("at=end view=spacetime bare height=300 autoplay", &[], &["--at=end", "--view=spacetime", "--bare"]),
+        ("versus='r=2 w=2' theme=dark", &[], &["--versus=r=2 w=2", "--theme=dark"]),
+        ("at=end view=versions bare", &["--at=2ms", "--view=ring", "--bare=false"], &["--at=2ms"]),
+        ("controls=sliders theme=auto", &[], &["--view=quorum"]),
+        ("view=both", &[], &["--view=ring"]),
+    ];
+    for (line, given, same) in cases {
+        let output = lined(line, given);
+        assert!(
+            output.status.success() && output.stdout == render(same).stdout,
+            "{line}: {}",
+            text(&output.stderr)
+        );
+    }
+    for line in ["step=1", "palette=tol"] {
+        let output = lined(line, &[]);
+        assert!(output.status.success() && output.stdout != render(&[]).stdout, "{line}");
+    }
+    let seeded = |line: &str, seed| {
+        let file = format!(
+            "{line}\nringside = 1\nseed = {seed}\nnetwork.delay = 'uniform 1ms 9ms'\n[[step]]\nat = '1ms'\nget = {{ key = 'k' }}"
+        );
+        let output = render_text("seeded", &file, &[]);
+        assert!(output.status.success(), "{}", text(&output.stderr));
+        output.stdout
+    };
+    assert!(seeded("#:player seed=7", 1) == seeded("", 7) && seeded("", 7) != seeded("", 1));
+    assert_eq!(render_text("named", "#:player scenario=stale-read", &[]).stdout, render(&[]).stdout);
+    for (line, told) in [
+        ("bare at=soon", ":1:15: at: "),
+        ("veiw=ring", ":1:10: unknown player option \"veiw\""),
+        ("at", ":1:10: \"at\" needs a value"),
+        ("caption='x", ":1:10: the value of \"caption\" has no closing quote"),
+        ("scenario=siblings", ":1:10: this file names a built-in scenario and has its own"),
+        ("step=99", "there is no step 99"),
+    ] {
+        let output = lined(line, &[]);
+        assert!(
+            output.status.code() == Some(2) && text(&output.stderr).contains(told),
+            "{}",
+            text(&output.stderr)
+        );
+    }
+}
+
+#[test]
+fn a_bare_figure_has_no_generated_sentence() {
+    for (name, option, generated, kept) in [
+        ("stale-read", "--view=ring", "Stale read", "oat milk<"),
+        ("stale-read", "--view=quorum", "can be stale", "W = 1<"),
+        ("anti-entropy", "--view=spacetime", "Not shown", "alice<"),
+        ("stale-read", "--view=charts", "Dashed", "50 %<"),
+        ("stale-read", "--versus=r=2 w=2", "Fresh read", "R = 2, W = 2<"),
+        ("siblings", "--view=versions", "concurrent", "bread<"),
+        ("anti-entropy", "--view=merkle", "compared", "basket<"),
+        ("who-says-it-is-down", "--view=gossip", "heartbeat", "threshold"),
+        ("a-node-joins", "--view=rebalancing", "has joined", "F<"),
+    ] {
+        let [full, bare] = ["--bare=false", "--bare"].map(|bare| {
+            let mut command = Command::new(env!("CARGO_BIN_EXE_ringside"));
+            text(&command.args(["render", name, option, bare]).output().expect("it runs").stdout)
+        });
+        let (_, picture) = bare.split_once("</title>").expect("it has a title");
+        assert!(
+            full.contains(generated) && !picture.contains(generated) && picture.contains(kept),
+            "{option}"
+        );
+        assert!(bare.contains("data-setting=\"\" data-lead=\"\""), "{option}: {bare:.400}");
+    }
 }

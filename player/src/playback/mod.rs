@@ -167,6 +167,10 @@ impl Playback {
         self.destination.is_some()
     }
 
+    pub(crate) fn destination(&self) -> Option<To> {
+        self.destination.map(|(_, to)| to)
+    }
+
     pub(crate) fn take_destination(&mut self, run: &Run) -> Option<To> {
         self.destination.take().filter(|(of, _)| *of == run.generation()).map(|(_, to)| to)
     }

@@ -121,7 +121,7 @@ impl Playback {
             return hurry;
         }
         let recording = run.recording();
-        let end = recording.finished().then(|| recording.len());
+        let end = recording.story_is_over().then(|| recording.len());
         let Some(goal) = self.goal(run).map(|goal| goal.position).or(end) else { return 1.0 };
         let (mut from, mut pace, mut total) = (run.spot(), self.pace.clone(), 0.0);
         for _ in 0..PLANNED {

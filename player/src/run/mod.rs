@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 /// Events that are simulated at once when a run begins, so that a short run is complete when it is first drawn.
 pub(crate) const AT_ONCE: u64 = 2_000;
-/// How far ahead of the clock a run is simulated that waits for a visitor: only an hour of gossip would follow.
+/// How far ahead of the clock a run is simulated that plays on past the end of its story.
 pub(crate) const BEYOND: u64 = 64;
 /// The most events that are simulated while a visitor waits.
 pub(crate) const FARTHEST: u64 = 200_000;
@@ -129,7 +129,7 @@ impl Run {
     }
 
     pub(crate) fn at_end(&self) -> bool {
-        self.recording().finished() && self.position() == self.recording().len()
+        self.position() == self.recording().len() && self.recording().story_is_over()
     }
 
     /// The action that leads to a position.
@@ -176,28 +176,18 @@ impl Run {
         self.begin();
     }
 
-    /// Simulates at most `events` more events. Returns whether there was anything to simulate.
+    /// Simulates at most `events` more events of the story. Returns whether there was anything to simulate.
     pub(crate) fn run_on(&mut self, events: u64) -> bool {
-        let mut left = events;
-        while left > 0 && !self.recording().finished() && !self.is_held_up() {
-            let some = left.min(BEYOND);
-            self.simulation().run(some);
-            left -= some;
+        let goes_on = events > 0 && !self.recording().story_is_over();
+        if goes_on {
+            self.simulation().run_story(events);
         }
-        left < events
+        goes_on
     }
 
     /// Simulates until `known` is true, as far as a visitor may be kept waiting.
     pub(crate) fn run_until(&mut self, known: impl Fn(&Self) -> bool) {
         while !known(self) && self.recording().len() < FARTHEST && self.run_on(AT_ONCE) {}
-    }
-
-    /// Whether the run waits for a visitor, say to release a message or restart a node, and enough of the wait is
-    /// simulated. Until then nodes do only their routine work.
-    pub(crate) fn is_held_up(&self) -> bool {
-        !self.scripted
-            && self.recording().len() > self.position() + BEYOND
-            && self.recording().standstill().is_some()
     }
 
     /// Simulates past the end of the run, where nodes do only their routine work. Returns whether anything happened.

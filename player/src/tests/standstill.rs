@@ -45,3 +45,17 @@ fn a_change_of_the_members_waits_for_a_node_that_is_down() {
     let members = session.snapshot().plan.members().to_vec();
     assert!(!members.contains(&NodeId(1)) && members.len() == 4, "{members:?}");
 }
+
+#[test]
+fn playback_ends_with_the_story_and_goes_on_only_when_asked() {
+    let mut session = sandbox();
+    session.act(Act::Hold(Matcher { kind: Some(Kind::Write), ..Matcher::default() }));
+    session.ask(put("cart", "milk"));
+    session.play();
+    let frames = (0..2_000).take_while(|_| session.look_ahead(100) | session.frame(100.0)).count();
+    assert!(frames < 2_000 && session.at_end(), "{} at {}", session.status(), session.time());
+    assert!(session.status().contains("release them"), "{}", session.status());
+    let end = session.position();
+    session.play();
+    assert!((0..2_000).all(|_| session.frame(100.0)) && session.position() > end);
+}

@@ -38,15 +38,7 @@ impl Extent {
     pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
         let most = most_events(run);
         let limit = run.acts().last().map_or(0, |last| last.after) + most;
-        // A run that waits for an action is complete, unless that action is still to come.
-        let is_complete = |run: &Recording| {
-            run.finished()
-                || run.standstill().is_some() && run.acts().last().is_none_or(|last| last.after < run.len())
-        };
-        while run.len() < limit && !is_complete(run) {
-            run.run(256);
-        }
-        if !is_complete(run) {
+        if !run.run_story(limit.saturating_sub(run.len())) {
             return Err(too_long(most));
         }
         let (run, story) = (&*run, Story::of(run));

@@ -3,7 +3,7 @@
 use crate::draw::parts::{self, left, transform};
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::narrate::Sentence;
-use crate::{Scene, Size, StageView, figure, text};
+use crate::{Presentation, Scene, Size, StageView, figure, text};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;
@@ -32,9 +32,20 @@ impl<'a> Pair<'a> {
         &self.scenes
     }
 
+    /// The same moment as an author presents it.
+    #[must_use]
+    pub fn presented(&self, presentation: Presentation) -> Self {
+        let scenes = self.scenes.map(|scene| scene.presented(presentation));
+        Self { scenes, names: self.names, caption: self.caption.clone() }
+    }
+
     /// What is said of both in a view. The Quorum view shows their settings, and not their story.
     #[must_use]
     pub fn caption(&self, view: StageView) -> Sentence {
+        if self.scenes[0].presentation.bare {
+            // The text of a step may be untrue of the right side.
+            return Sentence::new("", "");
+        }
         if view == StageView::QUORUM {
             return Sentence::new(
                 "The worst case for each side’s settings, while no node fails.",
@@ -73,21 +84,19 @@ impl<'a> Pair<'a> {
             let (line, width) = (corner.moved(12.0, HEADING / 2.0 + 2.0), size.width - 24.0);
             let setting = figure::setting(&scene.view);
             if bold.width(&title) + small.width(&setting) + 12.0 < width {
-                marks.push(Mark::text(line.moved(width, 0.0), setting, small, Ink::Muted));
+                marks.push(Mark::text(line.moved(width, 0.0), setting, small, Ink::Muted).commentary());
             }
             marks.push(Mark::text(line, parts::fitted(&title, bold, width), bold, Ink::Text));
             if let Some(why) = view.empty(scene) {
                 let (middle, plain) =
                     (corner.moved(size.width / 2.0, size.height / 2.0), Lettering::plain(13.0));
-                marks.push(Mark::text(
-                    middle,
-                    parts::fitted(&text::capital(why), plain, width),
-                    plain,
-                    Ink::Muted,
-                ));
+                marks.push(
+                    Mark::text(middle, parts::fitted(&text::capital(why), plain, width), plain, Ink::Muted)
+                        .commentary(),
+                );
             }
         }
-        marks
+        self.scenes[0].presentation.shown(marks)
     }
 
     /// The top layer.
@@ -117,7 +126,8 @@ impl<'a> Pair<'a> {
     }
 
     fn title(&self, side: usize) -> String {
-        text::capital(self.names[side].trim_start_matches("a "))
+        let title = text::capital(self.names[side].trim_start_matches("a "));
+        if self.scenes[side].presentation.bare { title.replace(" and ", ", ") } else { title }
     }
 
     /// One layer of a view, in both panels.

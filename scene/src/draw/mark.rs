@@ -322,6 +322,16 @@ impl Mark {
         Self::new(Shape::Text { at, text: text.into(), lettering }).fill(ink)
     }
 
+    /// This text as a generated headline, counter, legend or explanation, which a bare picture leaves out. A text is never
+    /// stroked, so an outline without width can say this; a further field would break released programs.
+    pub(crate) fn commentary(self) -> Self {
+        self.line_of(Ink::Ground, 0.0)
+    }
+
+    pub(crate) const fn is_commentary(&self) -> bool {
+        matches!(self.shape, Shape::Text { .. }) && self.stroke.is_some()
+    }
+
     /// Whether it is a small dot or a text that reaches into a box, given by its middle, half width and half height in
     /// pixels.
     #[must_use]

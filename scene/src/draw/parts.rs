@@ -28,12 +28,10 @@ pub(crate) fn headline(at: Point, [heading, below]: &[String; 2], width: f64, ma
         [(heading, big, -up, Ink::Text), (below, small, up + 4.0, Ink::Muted)]
     {
         if !words.is_empty() {
-            marks.push(Mark::text(
-                at.moved(0.0, down),
-                fitted(words, lettering, width),
-                lettering.halo(),
-                ink,
-            ));
+            marks.push(
+                Mark::text(at.moved(0.0, down), fitted(words, lettering, width), lettering.halo(), ink)
+                    .commentary(),
+            );
         }
     }
 }

@@ -72,7 +72,7 @@ struct Search<'a> {
 impl<'a> Search<'a> {
     fn new(recording: &'a mut Recording) -> Self {
         let limit = (MAX_WORK / recording.setup().names.len().max(1) as u64).min(MAX_EVENTS);
-        recording.run(limit.saturating_sub(recording.len()));
+        recording.run_story(limit.saturating_sub(recording.len()));
         let (story, end) = (Story::of(recording), recording.len().min(limit));
         let search = Self { recording, story, end, violation: None };
         Self { violation: search.find_violation(), ..search }

@@ -1,17 +1,21 @@
 //! The options of `ringside render` and their defaults, for the native command and for that of the npm package.
 
-use super::{moment, moment_for, of_pair, of_view, sized};
+use super::{marker, moment, moment_for, of_pair, of_scene, sized, time_named};
 use crate::compare::{Comparison, Pair, Progress};
-use crate::{Palette, Selection, Size, StageView, Story, View};
+use crate::{Hues, Palette, Presentation, Selection, Size, StageView, Story, Theme, View, text};
 use ringside_core::Time;
 use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
+use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin};
+
+/// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
+const ATTRIBUTES: &str = "scenario, at, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare";
 
 /// The figure that is asked for. What is left out follows from the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Request {
-    /// The moment; by default the point of the run, of the view or of the comparison.
+    /// The moment; by default the point of the run, of the view or of the comparison. One after the end means the end.
     pub at: Option<Time>,
     /// The view; by default the one that shows that point best, and with `at` the ring or the datacenters.
     pub view: Option<StageView>,
@@ -23,42 +27,149 @@ pub struct Request {
     pub versus: Option<String>,
     /// Whether it has a single layout in any case, as a raster image needs.
     pub single: bool,
+    presentation: Presentation,
+    /// The marker that stands in for `at`, from 1.
+    step: Option<usize>,
+    seed: Option<u64>,
+    /// Whether the player has only sliders, and so the Quorum view by default.
+    sliders: bool,
 }
 
 impl Request {
-    /// The figure as an SVG file. Runs the recording as far as that takes.
+    /// What the `#:player` lines of a file ask for, and the scenario to draw: the file, or the built-in one that it names.
+    ///
+    /// # Errors
+    /// The first mistake in these lines.
+    pub fn of_file(file: &[u8]) -> Result<(Self, &[u8]), ScenarioError> {
+        let (mut request, mut scenario) = (Self::default(), file);
+        for option in PlayerOption::all_in(file)? {
+            request.set_attribute(&option.name, &option.value).map_err(|why| option.error(why))?;
+            if option.name == "scenario" {
+                let unknown = || option.error(wrong("scenario", &option.value, "is not built in"));
+                scenario = builtin(&option.value).ok_or_else(unknown)?.as_bytes();
+            }
+        }
+        Ok((request, scenario))
+    }
+
+    /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, or one of a [`Presentation`].
+    ///
+    /// # Errors
+    /// What is wrong with the value. The message begins with the name.
+    pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+        let wrong = |why: &str| wrong(name, value, why);
+        match name {
+            "at" => self.at = Some(time_named(value).map_err(|why| format!("at: {why}"))?),
+            "view" => {
+                let unknown = || wrong(&format!("is not a view; the views are: {}", StageView::names()));
+                self.view = Some(StageView::named(value).ok_or_else(unknown)?);
+            }
+            "versus" => self.versus = Some(value.to_owned()),
+            "theme" => {
+                self.palette.get_or_insert_default().theme = match value {
+                    "light" => Theme::Light,
+                    "dark" => Theme::Dark,
+                    _ => return Err(wrong("is neither light nor dark")),
+                };
+            }
+            "size" => {
+                let example = "is not a size; write it like 640x480, each side from 100 to 10000";
+                self.size = Some(size(value).ok_or_else(|| wrong(example))?);
+            }
+            _ => self.presentation.set(name, value)?,
+        }
+        Ok(())
+    }
+
+    fn set_attribute(&mut self, name: &str, value: &str) -> Result<(), String> {
+        let wrong = |why: &str| wrong(name, value, why);
+        if !ATTRIBUTES.split(", ").any(|known| known == name) {
+            let name = text::clipped(name, 40);
+            return Err(format!("unknown player option {name:?}; the options are: {ATTRIBUTES}"));
+        }
+        match (name, value) {
+            ("bare", _) => self.set(name, value)?,
+            ("autoplay", _) | ("theme", "auto") | ("palette", "wong") => {}
+            (_, "") => return Err(format!("\"{name}\" needs a value; write {name}=VALUE")),
+            ("scenario" | "figure" | "caption" | "speed" | "height", _) => {}
+            ("controls", _) => self.sliders = value == "sliders",
+            ("view", "both") => self.view = Some(StageView::RING),
+            ("palette", _) => {
+                let hues = Hues::ALL.into_iter().find(|hues| hues.name() == value);
+                self.palette.get_or_insert_default().hues =
+                    hues.ok_or_else(|| wrong("is neither wong nor tol"))?;
+            }
+            ("step", _) => {
+                self.step = Some(value.parse().map_err(|_| wrong("is not a step number, such as 2"))?)
+            }
+            ("seed", _) => {
+                self.seed = Some(value.parse().map_err(|_| wrong("is not a whole number, such as 7"))?)
+            }
+            _ => self.set(name, value)?,
+        }
+        Ok(())
+    }
+
+    /// The figure as an SVG file. Runs the recording as far as that takes; with another seed, from its beginning.
     ///
     /// # Errors
     /// Why there is no such figure.
     pub fn svg(&self, recording: &mut Recording) -> Result<String, String> {
-        let asked = self.at.map(|at| run_until(recording, at)).transpose()?;
-        let picked = self.view.or(asked.map(|_| StageView::home(recording.setup())));
+        if let Some(seed) = self.seed {
+            let mut scenario = recording.scenario().clone();
+            scenario.setup.seed = seed;
+            *recording = Recording::new(scenario);
+        }
+        let asked = match (self.at, self.step) {
+            (Some(at), _) => Some(run_until(recording, at)),
+            (None, Some(step)) => {
+                while super::markers(recording).len() < step && !recording.run_story(SOME) {}
+                Some(marker(recording, step)?)
+            }
+            (None, None) => None,
+        };
+        let view = self.view.or((self.sliders && self.versus.is_none()).then_some(StageView::QUORUM));
+        let picked = view.or(self.at.map(|_| StageView::home(recording.setup())));
         if let Some(versus) = &self.versus {
             let comparison = Comparison::new(recording, 0, Some(versus))?;
             let progress = asked.map_or(Progress::at(comparison.point()), |spot| comparison.progress(spot));
             let [spot, _] = comparison.spots(recording, progress);
             return Ok(look(recording, spot, |story, view| {
                 comparison.show(story, view, progress, |pair| {
-                    let shown = picked.unwrap_or_else(|| pair.best_view());
-                    of_pair(pair, shown, self.size.unwrap_or(Pair::SIZE), self.palette)
+                    let (pair, size) = (pair.presented(self.presentation), self.size.unwrap_or(Pair::SIZE));
+                    of_pair(&pair, picked.unwrap_or_else(|| pair.best_view()), size, self.palette)
                 })
             }));
         }
-        let spot = match (asked, self.view) {
+        let spot = match (asked, view) {
             (Some(spot), _) => spot,
             (None, Some(view)) => moment_for(recording, view),
             (None, None) => moment(recording),
         };
         look(recording, spot, |story, view| {
             story.show(view, false, |scene| {
-                let shown = picked.unwrap_or_else(|| scene.best_view());
+                let (scene, shown) =
+                    (scene.presented(self.presentation), picked.unwrap_or_else(|| scene.best_view()));
                 if self.palette.is_none() && self.size.is_none() && !self.single {
-                    return of_view(view, shown, &view.recording.scenario().title);
+                    return of_scene(&scene, shown, &view.recording.scenario().title);
                 }
-                sized(scene, shown, self.size.unwrap_or_else(|| shown.size()), self.palette)
+                sized(&scene, shown, self.size.unwrap_or_else(|| shown.size()), self.palette)
             })
         })
     }
+}
+
+/// Events between two looks at how far a run has come.
+const SOME: u64 = 1_000;
+
+fn wrong(name: &str, value: &str, why: &str) -> String {
+    format!("{name} {} {why}", text::clipped(value, 40).escape_debug())
+}
+
+fn size(given: &str) -> Option<Size> {
+    let pixels = |text: &str| text.parse::<u32>().ok().filter(|pixels| (100..=10_000).contains(pixels));
+    let (width, height) = given.split_once(['x', '×'])?;
+    Some(Size { width: pixels(width)?.into(), height: pixels(height)?.into() })
 }
 
 fn look<T>(
@@ -70,12 +181,7 @@ fn look<T>(
     look(&Story::of(recording), &View { recording, snapshot, position, now: at, selection })
 }
 
-fn run_until(recording: &mut Recording, at: Time) -> Result<Spot, String> {
-    /// Events between two looks at the time.
-    const SOME: u64 = 1_000;
-    while recording.ended() <= at && !recording.run(SOME) {}
-    if recording.finished() && recording.ended() < at {
-        return Err(format!("--at {at} is after the end of the run, which is at {}", recording.ended()));
-    }
-    Ok(Spot { position: recording.position_at(at), at })
+fn run_until(recording: &mut Recording, at: Time) -> Spot {
+    while recording.ended() <= at && !recording.run_story(SOME) {}
+    Spot { position: recording.position_at(at), at: at.min(recording.ended()) }
 }

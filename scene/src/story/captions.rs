@@ -13,6 +13,9 @@ impl Scene<'_> {
     /// What is happening, in a sentence or two.
     #[must_use]
     pub fn caption(&self) -> Sentence {
+        if let Some(caption) = self.bare_caption() {
+            return caption;
+        }
         if self.exact {
             return narrate::sentence(&self.view);
         }

@@ -9,6 +9,7 @@ pub(crate) mod chapters;
 mod experiment;
 mod path;
 mod points;
+mod presentation;
 mod reader;
 pub(crate) mod requests;
 mod scene;
@@ -19,6 +20,7 @@ pub use answers::Answer;
 pub use chapters::{Chapter, Timeline};
 pub use experiment::Performed;
 pub use path::Path;
+pub use presentation::Presentation;
 pub use scene::Scene;
 pub use waypoints::Waypoint;
 

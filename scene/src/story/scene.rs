@@ -2,7 +2,7 @@
 
 use super::path::Phase;
 use super::reader::request_of;
-use super::{Beat, Story, Subject, Waypoint, event, message_of};
+use super::{Beat, Presentation, Story, Subject, Waypoint, event, message_of};
 use crate::versions::{Standing, Versions};
 use crate::views::merkle::Exchange;
 use crate::{Selection, StageView, View};
@@ -20,6 +20,7 @@ pub struct Scene<'a> {
     pub(crate) exact: bool,
     /// The phase of a request that a step has led to.
     pub(super) phase: Option<(RequestId, Phase)>,
+    pub(crate) presentation: Presentation,
 }
 
 impl Story {
@@ -27,7 +28,8 @@ impl Story {
     /// instead of the last beat. A selected request takes precedence over both.
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (beat, exact, selection) = self.focus(view, exact);
-        look(&Scene { view: View { selection: &selection, ..*view }, story: self, beat, exact, phase: None })
+        let (view, presentation) = (View { selection: &selection, ..*view }, Presentation::default());
+        look(&Scene { view, story: self, beat, exact, phase: None, presentation })
     }
 
     /// The beat of a moment, whether it is that of a single event, and what it selects. This is apart from [`Story::show`],
@@ -74,6 +76,7 @@ impl Story {
             beat,
             exact: false,
             phase: step.phase,
+            presentation: Presentation::default(),
         })
     }
 

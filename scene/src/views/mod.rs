@@ -200,19 +200,19 @@ impl StageView {
     /// The lowest layer: changes only with the ring and the state of its nodes.
     #[must_use]
     pub fn base(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-        (self.0.base)(scene, size)
+        scene.presentation.shown((self.0.base)(scene, size))
     }
 
     /// The middle layer: changes with the position and the selection.
     #[must_use]
     pub fn still(self, scene: &Scene<'_>, size: Size) -> Layer {
-        (self.0.still)(scene, size)
+        presented(scene, (self.0.still)(scene, size))
     }
 
     /// The top layer: changes with every moment.
     #[must_use]
     pub fn moving(self, scene: &Scene<'_>, size: Size) -> Layer {
-        (self.0.moving)(scene, size)
+        presented(scene, (self.0.moving)(scene, size))
     }
 
     /// The centre and radius of each node. Empty if the view does not show the whole cluster.
@@ -250,7 +250,7 @@ impl StageView {
     /// The caption of what it shows: the story's, unless the story has moved on to something else.
     #[must_use]
     pub fn caption(self, scene: &Scene<'_>) -> Sentence {
-        if self == scene.best_view() {
+        if scene.presentation.bare || self == scene.best_view() {
             return scene.caption();
         }
         match self.empty(scene) {
@@ -312,6 +312,10 @@ impl Experiment {
             Self::Fallback => "sloppy quorum",
         }
     }
+}
+
+fn presented(scene: &Scene<'_>, layer: Layer) -> Layer {
+    Layer { marks: scene.presentation.shown(layer.marks), ..layer }
 }
 
 /// A layer in which nothing can be pointed at.

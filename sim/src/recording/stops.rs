@@ -5,6 +5,7 @@ use crate::act::{Act, Operation};
 use crate::lesson::{Deed, Lesson, Spot, Stop, is_alike, operation};
 use crate::scenario::When;
 use crate::trace::Op;
+use ringside_core::Time;
 
 impl Lesson {
     /// The place of each stop in this run. `None` if the run has not come so far, or the operation that the stop waits
@@ -12,10 +13,7 @@ impl Lesson {
     #[must_use]
     pub fn spots(&self, recording: &Recording) -> Vec<Option<Spot>> {
         let spot = |stop: &Stop| {
-            let at = match &stop.when {
-                When::At(at) => *at,
-                When::After { op, plus } => self.op(recording, op)?.end.as_ref()?.at + *plus,
-            };
+            let at = self.moment(stop, recording)?;
             if at > recording.ended() && !recording.finished() {
                 return None;
             }
@@ -26,6 +24,18 @@ impl Lesson {
             Some(Spot { position, at: at.min(recording.ended()) })
         };
         self.stops.iter().map(spot).collect()
+    }
+
+    /// The moment of the latest stop, leaving out those that wait for an operation.
+    pub(super) fn last_moment(&self, recording: &Recording) -> Option<Time> {
+        self.stops.iter().filter_map(|stop| self.moment(stop, recording)).max()
+    }
+
+    fn moment(&self, stop: &Stop, recording: &Recording) -> Option<Time> {
+        match &stop.when {
+            When::At(at) => Some(*at),
+            When::After { op, plus } => Some(self.op(recording, op)?.end.as_ref()?.at + *plus),
+        }
     }
 
     /// The operation of that name. For an operation of a task, one by hand of the same kind on the same key will do,

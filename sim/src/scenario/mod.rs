@@ -22,7 +22,7 @@ mod typing;
 mod versus;
 mod write;
 
-pub use crate::spelling::{ScenarioError, delay::delay, value::span};
+pub use crate::spelling::{ScenarioError, delay::delay, player::PlayerOption, value::span};
 pub use builtin::{BUILTIN, builtin};
 pub use versus::Versus;
 pub(crate) use {action::MAX_COUNT, expect::MAX_EXPECTATIONS, fault::MAX_FACTOR, step::MAX_STEPS};

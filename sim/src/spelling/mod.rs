@@ -3,6 +3,7 @@
 pub(crate) mod aliases;
 pub(crate) mod delay;
 mod error;
+pub(crate) mod player;
 pub(crate) mod read;
 pub(crate) mod text;
 pub(crate) mod value;

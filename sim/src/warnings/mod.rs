@@ -1,9 +1,10 @@
 //! Warnings about a run that are easily missed: its replication factor was assumed, it ended for lack of memory,
-//! requests cannot succeed, changes wait for a silent node, steps were never reached.
+//! requests cannot succeed, changes wait for a silent node, steps were never reached, messages were never released.
 //!
 //! Each kind is a function in `KINDS`.
 
 mod differences;
+mod held;
 mod levels;
 mod members;
 pub mod refusal;
@@ -22,10 +23,11 @@ use waits::Waits;
 type Kind = fn(&Recording, &Snapshot) -> Vec<String>;
 
 /// Every kind, in the order in which the warnings are told.
-const KINDS: [Kind; 5] = [assumed_factor, cut_short, members::warnings, blocked, unreached::warnings];
+const KINDS: [Kind; 6] =
+    [assumed_factor, cut_short, members::warnings, blocked, unreached::warnings, held::warnings];
 
-/// All warnings at the position of the snapshot, as sentences. Those about a lack of memory and steps never reached
-/// come only at the end of the run.
+/// All warnings at the position of the snapshot, as sentences. Those about a lack of memory, steps never reached
+/// and held messages come only at the end of the run.
 #[must_use]
 pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     [obstacles(recording, snapshot), differences(recording, snapshot)].concat()

@@ -110,3 +110,20 @@ fn nothing_is_missed_in_what_is_built_in() {
         assert_eq!(at_end(&recording), [""; 0], "{name}");
     }
 }
+
+#[test]
+fn a_story_ends_although_a_message_is_held_and_a_warning_names_it() {
+    let hold = "[[step]]\nat = \"1ms\"\nhold = { kind = \"write\", to = \"C\" }\n";
+    let put = "[[step]]\nat = \"10ms\"\nput = { key = \"k\", value = \"v\", via = \"A\" }\n";
+    let whole = run(&format!("[cluster]\nnodes = 3\nanti_entropy = \"20s\"\n{hold}{put}"));
+    let mut story = Recording::new(whole.scenario().clone());
+    assert!(story.run_story(1_000) && !story.finished());
+    assert_eq!(story.snapshot(story.len()).nodes[2].store.len(), 1, "the repair belongs to the story");
+    assert!(whole.len() > 10 * story.len(), "{} of {} events", story.len(), whole.len());
+    for recording in [&story, &whole] {
+        let named = "Held and never released: the write message from A to C (sent at 10 ms).";
+        assert_eq!(at_end(recording), [named]);
+    }
+    story.run_to_end();
+    assert_eq!(story.digest(), whole.digest());
+}

@@ -7,7 +7,7 @@ use super::links;
 use ringside_core::merkle::Tree;
 use ringside_core::node::claimant::{claimant, grantable};
 use ringside_core::node::transfer::Receiving;
-use ringside_core::{Message, Node, NodeId, Span, Tombstones};
+use ringside_core::{Kind, Message, Node, NodeId, Span, Tombstones};
 use std::collections::BTreeSet;
 
 /// A grace period up to this length ends well within the hour that a run goes on after its last step.
@@ -83,6 +83,24 @@ impl World {
             && self.replicas_agree()
             && !self.up().any(|(id, node)| self.moves(id, node)[2..].contains(&true));
         stalled.then_some(Standstill::Down)
+    }
+
+    /// Whether only routine work goes on: the run is at a standstill, and the handoffs, repairs and transfers that no held
+    /// message blocks are done. Without routine work, a run soon ends by itself.
+    pub(crate) fn waits_for_ever(&self) -> bool {
+        // This is asked after every event, so the cheap conditions come first.
+        if !self.only_held_wait() {
+            return self.nothing_waits() && self.standstill().is_some();
+        }
+        let held =
+            |kinds: &[Kind]| self.held.iter().any(|held| kinds.contains(&held.envelope.message.kind()));
+        let hints = || self.up().any(|(_, node)| node.disk().hints.owners().next().is_some());
+        (self.config().gossip.is_some() || self.config().anti_entropy.is_some() || hints())
+            && self.standstill().is_some()
+            && (!self.hints_wait() || held(&[Kind::Hint, Kind::HintAck]))
+            && (self.replicas_agree() || held(&[Kind::Merkle]))
+            && (self.views_agree() && (!self.ranges_move() || self.stalled())
+                || held(&[Kind::Gossip, Kind::Transfer, Kind::TransferAck]))
     }
 
     /// Whether a change of the members waits for nodes that are down or cut off: for the claimant, for the receivers of

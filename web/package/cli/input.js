@@ -11,18 +11,20 @@ export const messageOf = (error) => (error instanceof Error ? error.message : St
 
 /**
  * @param {string[]} args
- * @param {string[]} [names] The options of the command. Each takes a value.
+ * @param {string[]} [names] The options of the command that take a value.
+ * @param {string[]} [flags] Those that need none.
  */
-export function readArguments(args, names = []) {
+export function readArguments(args, names = [], flags = []) {
   const known = Object.fromEntries(names.map((name) => [name, /** @type {const} */ ({ type: "string" })]));
   const { tokens, positionals } = parseArgs({ args, options: known, strict: false, tokens: true });
   /** @type {Partial<Record<string, string>>} */
   const options = {};
   for (const token of tokens) {
     if (token.kind !== "option") continue;
-    if (!names.includes(token.name)) throw new Error(`unknown option ${token.rawName}; see: ringside-player --help`);
-    if (!token.value) throw new Error(`${token.rawName} needs a value; see: ringside-player --help`);
-    options[token.name] = token.value;
+    const isFlag = flags.includes(token.name);
+    if (!isFlag && !names.includes(token.name)) throw new Error(`unknown option ${token.rawName}; see: ringside-player --help`);
+    if (!isFlag && !token.value) throw new Error(`${token.rawName} needs a value; see: ringside-player --help`);
+    options[token.name] = token.value ?? "";
   }
   return { options, paths: positionals };
 }

@@ -13,10 +13,11 @@ Usage: ringside-player COMMAND
 
   copy DIR       copies the site into DIR: ringside.js, embed.html, the page and the simulator
   check FILE...  checks scenario files, and ringside blocks in Markdown and reStructuredText; searches directories
-  render FILE    draws a moment of a scenario as an SVG
-    --at TIME      the moment, such as 120ms; by default one that suits the view
+  render FILE    draws a moment of a scenario as an SVG; its #:player lines give the defaults
+    --at TIME      the moment, such as 120ms or end; by default one that suits the view
     --view VIEW    such as ring, merkle or spacetime
     --versus TEXT  beside the run, the same steps under other settings, such as "r=2 w=2"
+    --bare         no generated headlines, counters, legends or captions
     --theme NAME   light or dark; by default one file for both
     --size SIZE    in pixels, such as 640x480
     --out FILE     by default standard output

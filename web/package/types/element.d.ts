@@ -6,8 +6,8 @@ export interface RingsidePlayerAttributes {
   scenario?: string;
   /** A share link, or the URL of a scenario file. */
   src?: string;
-  /** The moment to start at. */
-  at?: Duration;
+  /** The moment to start at. One after the end of the story means its end. */
+  at?: Duration | "end";
   /** The marker to start at, from 1. */
   step?: number | string;
   seed?: number | string;
@@ -23,6 +23,10 @@ export interface RingsidePlayerAttributes {
   /** The URL of an SVG to show until the first click. */
   figure?: string;
   autoplay?: boolean;
+  /** The height in pixels, from 100 to 10000. By default it follows the width. */
+  height?: number | string;
+  /** Leaves out generated headlines, counters, legends and captions. */
+  bare?: boolean;
 }
 
 /** The `detail` of each event. */
@@ -44,7 +48,7 @@ export type RingsidePlayerEventMap = {
 
 /** Assigning null removes the attribute. */
 type Reflected = {
-  [Name in Exclude<keyof RingsidePlayerAttributes, "step" | "autoplay">]: Required<RingsidePlayerAttributes>[Name] | null;
+  [Name in Exclude<keyof RingsidePlayerAttributes, "step" | "autoplay" | "bare">]: Required<RingsidePlayerAttributes>[Name] | null;
 };
 
 type ClusterMethod =
@@ -66,6 +70,7 @@ export interface RingsidePlayer extends HTMLElement, Reflected, Methods {
   /** An inline scenario, as TOML. */
   text: string | undefined;
   autoplay: boolean;
+  bare: boolean;
   /** Calling it steps forward. Assigning to it sets the attribute `step`. */
   get step(): (n?: number, unit?: StepUnit) => Promise<void>;
   set step(marker: number | string | null);

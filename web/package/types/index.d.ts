@@ -84,8 +84,8 @@ export class Cluster {
   step(n?: number, unit?: StepUnit): void;
   /** Steps back, by default by one event. */
   back(n?: number, unit?: StepUnit): void;
-  /** Goes to a time, or to an event by its number. */
-  seek(when: Duration | number): void;
+  /** Goes to a time, to the end of the story, or to an event by its number. */
+  seek(when: Duration | "end" | number): void;
   op(id: string): Operation;
   /** The requests that have started by now. */
   ops(): Operation[];

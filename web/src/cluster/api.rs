@@ -109,7 +109,7 @@ impl Class {
         self.0.back(count(&n)?, word(&unit)?.as_deref().unwrap_or("event")).map_err(thrown)
     }
 
-    /// Goes to a moment, `"120ms"`, or to where so many events have happened, `18`.
+    /// Goes to a moment, `"120ms"` or `"end"`, or to where so many events have happened, `18`.
     ///
     /// # Errors
     /// The argument is neither.
@@ -126,6 +126,15 @@ impl Class {
     #[wasm_bindgen(js_name = headFor)]
     pub fn head_for(&mut self, when: JsValue) -> Thrown<()> {
         self.0.head_for(&text(&when)?).map_err(thrown)
+    }
+
+    /// As `headFor`, but a time after the end of the story means that end.
+    ///
+    /// # Errors
+    /// The argument is neither a moment nor a number.
+    #[wasm_bindgen(js_name = beginAt)]
+    pub fn begin_at(&mut self, when: JsValue) -> Thrown<()> {
+        self.0.begin_at(&text(&when)?).map_err(thrown)
     }
 
     /// Goes a little further towards the destination. Returns whether it is reached.
@@ -256,6 +265,14 @@ impl Class {
     /// A mistake in them, or why the story cannot be compared.
     pub fn compare(&mut self, versus: JsValue) -> Thrown<()> {
         self.0.compare(&text(&versus)?).map_err(thrown)
+    }
+
+    /// Sets an attribute that changes what is drawn of a moment: `present("bare", true)`.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    pub fn present(&mut self, name: JsValue, value: JsValue) -> Thrown<()> {
+        self.0.presentation.set(&text(&name)?, &text(&value)?).map_err(thrown)
     }
 
     /// Makes playback pause at the stops of the scenario's lesson.

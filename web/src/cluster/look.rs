@@ -8,7 +8,7 @@ use ringside_scene::mark::{Anchor, Ink, Lettering, Mark, Point};
 use ringside_scene::narrate::Sentence;
 
 use ringside_scene::svg::{self, Colours};
-use ringside_scene::{Hues, Palette, Scene, Selection, Size, StageView, View, figure, text};
+use ringside_scene::{Hues, Palette, Scene, Selection, Size, StageView, Story, View, figure, text};
 
 use serde_json::{Value as Json, json};
 
@@ -22,7 +22,11 @@ impl Cluster {
     }
 
     pub(super) fn scene<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        self.session.scene(&self.selection(), look)
+        self.session.scene(&self.selection(), |scene| look(&scene.presented(self.presentation)))
+    }
+
+    fn pair<T>(&self, look: impl FnOnce(&Pair<'_>) -> T) -> Option<T> {
+        self.session.pair(|pair| look(&pair.presented(self.presentation)))
     }
 
     /// The view on display where this one, or none, was asked for. Of `both` it is the ring.
@@ -53,7 +57,7 @@ impl Cluster {
         let shown = self.shown(view)?;
         let drawn =
             |picture, height| self.scene(|scene| element(scene, picture, Size { height, ..room }, palette));
-        let compared = self.session.pair(|pair| {
+        let compared = self.pair(|pair| {
             (
                 svg::element(&pair.marks(shown, room), room, "board comparison", colours(palette)),
                 pair.describe(shown),
@@ -86,7 +90,7 @@ impl Cluster {
     /// The words beside the picture, what just happened first: `{ lead, rest, setting, title }`.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
         if let Some(Sentence { lead, rest }) =
-            self.session.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)))
+            self.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)))
         {
             return json!({ "lead": lead, "rest": rest, "setting": "", "title": self.title() });
         }
@@ -94,21 +98,20 @@ impl Cluster {
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
         let rest = match self.said_in_still().filter(|_| shown != Some(StageView::QUORUM)) {
-            Some(said) if !format!("{lead} {rest}").contains(said) => format!("{rest} {said}"),
+            Some(said) if !format!("{lead} {rest}").contains(&said) => format!("{rest} {said}"),
             _ => rest,
         };
         let skips = self.session.skipping().map(|span| format!(" · skipping {}", text::rounded(span)));
         let setting = self.view(figure::setting) + &skips.unwrap_or_default();
+        let setting = if self.presentation.bare { "" } else { &setting };
         json!({ "lead": lead, "rest": rest, "setting": setting, "title": self.title() })
     }
 
     /// The text of the latest step, while an author's own scenario shows its still. That may be all that a reader sees.
-    fn said_in_still(&self) -> Option<&str> {
-        let (recording, position) = (self.session.recording(), self.session.position());
-        self.still.filter(|still| self.name.is_none() && *still == (self.session.generation(), position))?;
-        let (_, event) = recording.trace().acts().take_while(|(at, _)| *at <= position).last()?;
-        let ringside_sim::What::Act { step, .. } = event.what else { return None };
-        recording.scenario().steps.get(step? as usize)?.say.as_deref().map(str::trim)
+    fn said_in_still(&self) -> Option<String> {
+        let here = (self.session.generation(), self.session.position());
+        self.still.filter(|still| self.name.is_none() && *still == here)?;
+        self.scene(|scene| scene.said().map(str::to_owned))
     }
 
     /// A view of this moment as an SVG file.
@@ -117,8 +120,11 @@ impl Cluster {
     /// There is no such view, or nothing to be seen in it yet.
     pub(crate) fn svg(&self, view: &str) -> Result<String, String> {
         let (picture, title) = (named(view)?, self.title());
-        let alone = || self.session.view(&Selection::default(), |view| figure::of_view(view, picture, title));
-        self.session.pair(|pair| figure::of_pair(pair, picture, Pair::SIZE, None)).map_or_else(alone, Ok)
+        let draw = |scene: &Scene<'_>| figure::of_scene(&scene.presented(self.presentation), picture, title);
+        let alone = || {
+            self.session.view(&Selection::default(), |view| Story::of(view.recording).show(view, false, draw))
+        };
+        self.pair(|pair| figure::of_pair(pair, picture, Pair::SIZE, None)).map_or_else(alone, Ok)
     }
 
     /// The title of the scenario.

@@ -1,41 +1,22 @@
 //! The moments of a run that an embed reports: markers and violations.
 
 use super::Cluster;
-use ringside_core::Time;
 use ringside_core::order::by_number;
-use ringside_sim::What;
+use ringside_scene::figure;
 use ringside_sim::check::{Breach, BreachSearch, Verdict};
+use ringside_sim::lesson::Spot;
 use serde_json::{Value as Json, json};
 
 impl Cluster {
-    /// The moments of the run worth a look: the stops of its lesson or, without a lesson, its steps that have a text.
-    /// Each is `{ position, at_ms, text }`.
+    /// The moments of the run worth a look, each as `{ position, at_ms, text }`.
     pub(crate) fn markers(&self) -> Vec<Json> {
-        let told = |position: u64, at: Time, text: &str| json!({ "position": position, "at_ms": ringside_report::ms(at.as_micros()), "text": text });
-        let scenario = self.session.recording().scenario();
-        if let Some(lesson) = &scenario.lesson {
-            let spots = lesson.spots(self.session.recording()).into_iter().zip(&lesson.stops);
-            return spots
-                .filter_map(|(spot, stop)| Some(told(spot?.position, spot?.at, &stop.name)))
-                .collect();
-        }
-        let said = self.session.recording().trace().acts().filter_map(|(position, event)| {
-            let What::Act { step: Some(step), .. } = event.what else { return None };
-            Some(told(position, event.at, scenario.steps.get(step as usize)?.say.as_deref()?))
-        });
-        said.collect()
+        let told = |(Spot { position, at }, text)| json!({ "position": position, "at_ms": ringside_report::ms(at.as_micros()), "text": text });
+        figure::markers(self.session.recording()).into_iter().map(told).collect()
     }
 
     /// Goes to a marker, counted from 1.
     pub(crate) fn go_to_marker(&mut self, number: usize) -> Result<(), String> {
-        let markers = self.markers();
-        let position = number.checked_sub(1).and_then(|index| markers.get(index)?["position"].as_u64());
-        let position = position.ok_or_else(|| {
-            format!(
-                "there is no step {number}; this scenario has {} lesson stops or steps with \"say\"",
-                markers.len()
-            )
-        })?;
+        let Spot { position, .. } = figure::marker(self.session.recording(), number)?;
         self.destination = None;
         if self.session.lesson().is_some() {
             self.session.go_to_stop(number - 1);

@@ -15,11 +15,11 @@ mod tests;
 use crate::scenarios;
 use crate::state::{Given, share};
 use given::Opened;
-use ringside_core::{Key, NodeId, Time};
+use ringside_core::{Key, NodeId};
 use ringside_player::Session;
 use ringside_player::units::Unit;
 use ringside_report::{Claimed, Operation};
-use ringside_scene::{StageView, text};
+use ringside_scene::{Presentation, StageView, figure, text};
 use ringside_sim::check::BreachSearch;
 use ringside_sim::scenario::span;
 use ringside_sim::share::link::{Link, Place};
@@ -35,6 +35,8 @@ pub(crate) struct Cluster {
     session: Session,
     /// The place that [`Cluster::head_on`] sets out for.
     destination: Option<Place>,
+    /// Whether a destination after the end of the story means that end.
+    within_story: bool,
     /// The generation and position of its still. That shows the point of a run, so playback from there starts over.
     still: Option<(u64, u64)>,
     /// The view that the still shows. Until it has something to draw, the story's view takes its place.
@@ -43,6 +45,7 @@ pub(crate) struct Cluster {
     pinned: bool,
     /// The generation and position at which a reader has moved a slider. There the Quorum view answers.
     tuned: Option<(u64, u64)>,
+    presentation: Presentation,
     answers: Given,
     /// The search for violations, and the generation that it belongs to.
     violations: RefCell<(u64, BreachSearch)>,
@@ -69,10 +72,12 @@ impl Cluster {
             name,
             session: Session::scripted(scenario, acts),
             destination: place,
+            within_story: false,
             still: None,
             awaited: None,
             pinned: false,
             tuned: None,
+            presentation: Presentation::default(),
             answers: Given::default(),
             violations: RefCell::default(),
         };
@@ -134,18 +139,24 @@ impl Cluster {
         Ok(())
     }
 
-    /// Sets the clock's destination: a moment such as `120ms`, or a number of events.
+    /// Sets the clock's destination: a moment such as `120ms` or `end`, or a number of events.
     pub(crate) fn head_for(&mut self, when: &str) -> Result<(), String> {
         let place = match when.trim().parse() {
             Ok(event) => Place::Event(event),
             Err(_) => Place::Moment(
-                Time::ZERO
-                    + span(when).map_err(|why| format!("{why}; or the number of an event, such as 18"))?,
+                figure::time_named(when)
+                    .map_err(|why| format!("{why}; or the number of an event, such as 18"))?,
             ),
         };
         self.session.pause();
         (self.destination, self.still) = (Some(place), None);
+        self.within_story = place == Place::Moment(figure::END);
         Ok(())
+    }
+
+    /// As [`Cluster::head_for`], for the attribute `at`: a time after the end of the story means that end.
+    pub(crate) fn begin_at(&mut self, when: &str) -> Result<(), String> {
+        self.head_for(when).map(|()| self.within_story = true)
     }
 
     /// Goes to the destination once the run is simulated that far; in a shorter run, to its end. Until then it
@@ -153,7 +164,12 @@ impl Cluster {
     pub(crate) fn head_on(&mut self) -> bool {
         match self.destination.take() {
             Some(Place::Event(position)) => self.session.go_to_event(position),
-            Some(Place::Moment(at)) => self.session.go_to_time(at),
+            Some(Place::Moment(at)) if !self.within_story => self.session.go_to_time(at),
+            Some(Place::Moment(at)) if self.session.recording().ended() <= at && !self.look_ahead() => {
+                self.destination = Some(Place::Moment(at));
+                return false;
+            }
+            Some(Place::Moment(at)) => self.session.go_to_time(at.min(self.session.recording().ended())),
             None => {}
         }
         if self.session.is_seeking() {

@@ -318,3 +318,18 @@ fn seeks_and_steps_pass_a_standstill_and_end() {
         assert_eq!(cluster.state()["position"], cluster.state()["events"], "{settings}");
     }
 }
+
+#[test]
+fn a_player_ends_with_the_story() {
+    let held = "ringside = 1\n[[step]]\nat = '0ms'\nhold = { kind = 'write' }\n[[step]]\nat = '1ms'\nput = { key = 'k', value = 'v' }";
+    let lesson = format!("{held}\n[lesson]\nnumber = 1\n[[lesson.stop]]\nat = '2s'\nname = 'a'\nsay = 'b'");
+    for (file, at, ends) in [(held, "end", 250.0), (held, "300s", 250.0), (&lesson, "end", 2_000.0)] {
+        let mut cluster = open(file);
+        assert_eq!(cluster.teach().is_ok(), file == lesson);
+        cluster.begin_at(at).unwrap();
+        assert!((0..20).any(|_| cluster.head_on()) && cluster.look_ahead());
+        let state = cluster.state();
+        assert_eq!(state["position"], state["events"]);
+        assert!((ends..ends + 500.0).contains(&state["at_ms"].as_f64().unwrap()), "{at}: {state}");
+    }
+}

@@ -208,7 +208,7 @@ pub(crate) fn picture(view: &View<'_>, size: Size) -> Option<Vec<Mark>> {
     let mut marks = chart("Puts answered within", &measured.puts, &predicted.puts, ROWS.1, each);
     marks.extend(chart("Gets answered within", &measured.gets, &predicted.gets, half + ROWS.1, each));
     let at = Point::new(size.width / 2.0, size.height - ROWS.0 / 2.0);
-    marks.push(Mark::text(at, legend, Lettering::plain(12.0), Ink::Muted));
+    marks.push(Mark::text(at, legend, Lettering::plain(12.0), Ink::Muted).commentary());
     Some(marks)
 }
 

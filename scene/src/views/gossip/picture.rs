@@ -88,15 +88,13 @@ fn bars(view: &View<'_>, found: &Suspicion, panel: &Panel, narrow: bool, marks: 
     let unit = if found.observers[0].phi.is_some() { " (phi)" } else { "" };
     let some = if count < found.observers.len() { format!(", first {count}") } else { String::new() };
     let title = format!("Suspicion of {}{unit}{some}", view.name_within(found.member, 10));
-    marks.push(Mark::text(
-        top.moved(0.0, 10.0),
-        title,
-        left(if narrow { 12.5 } else { 15.0 }).bold(),
-        Ink::Text,
-    ));
+    marks.push(
+        Mark::text(top.moved(0.0, 10.0), title, left(if narrow { 12.5 } else { 15.0 }).bold(), Ink::Text)
+            .commentary(),
+    );
     if !narrow {
         let words = fitted("It rises until gossip brings a heartbeat.", left(12.0), panel.size.width + 30.0);
-        marks.push(Mark::text(top.moved(0.0, 32.0), words, left(12.0), Ink::Muted));
+        marks.push(Mark::text(top.moved(0.0, 32.0), words, left(12.0), Ink::Muted).commentary());
     }
     let (right, thick) = (top.x + panel.size.width - 42.0, (step * 0.6).min(17.0));
     let mut limit = right;
@@ -124,7 +122,7 @@ fn bars(view: &View<'_>, found: &Suspicion, panel: &Panel, narrow: bool, marks: 
             observer
                 .heard()
                 .filter(|_| step >= 42.0)
-                .map(|heard| Mark::text(from.moved(0.0, 21.0), heard, left(12.0), Ink::Muted)),
+                .map(|heard| Mark::text(from.moved(0.0, 21.0), heard, left(12.0), Ink::Muted).commentary()),
         );
     }
     let above = Point::new(limit, top.y + head - 3.0);

@@ -105,8 +105,8 @@ pub(super) fn still(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, s
             skipped => (format!("{count} {verb}"), format!("{} skipped", counted(skipped, "key"))),
         };
         let up = if second.is_empty() { 0.0 } else { grid.letters * 0.62 };
-        marks.push(Mark::text(grid.middle(depth).moved(0.0, -up), first, bold, Ink::Text));
-        marks.push(Mark::text(grid.middle(depth).moved(0.0, up), second, small, Ink::Muted));
+        marks.push(Mark::text(grid.middle(depth).moved(0.0, -up), first, bold, Ink::Text).commentary());
+        marks.push(Mark::text(grid.middle(depth).moved(0.0, up), second, small, Ink::Muted).commentary());
     }
     let foot = grid.middle(DEPTH).moved(0.0, grid.values());
     if !exchange.sent.is_empty() && exchange.in_flight.is_empty() {
@@ -128,12 +128,15 @@ pub(super) fn still(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, s
         vec![(3.9, format!("{spent} {saved}"))]
     };
     for (down, line) in lines {
-        marks.push(Mark::text(
-            foot.moved(0.0, grid.letters * down),
-            line,
-            Lettering::plain(grid.letters + 1.5).bold(),
-            Ink::Text,
-        ));
+        marks.push(
+            Mark::text(
+                foot.moved(0.0, grid.letters * down),
+                line,
+                Lettering::plain(grid.letters + 1.5).bold(),
+                Ink::Text,
+            )
+            .commentary(),
+        );
     }
     marks
 }
@@ -168,7 +171,7 @@ fn root(
         marks.push(Mark::text(at.moved(letters * 2.8, 0.0), words, lettering, Ink::Text));
     }
     let keys = counted(replicas.keys[side] + gained, if grid.tree < 280.0 { "key" } else { "shared key" });
-    marks.push(Mark::text(disc.moved(letters * 1.6, 0.0), keys, lettering, Ink::Muted));
+    marks.push(Mark::text(disc.moved(letters * 1.6, 0.0), keys, lettering, Ink::Muted).commentary());
     marks.push(Mark::plaque(at, letters * 2.4, letters).fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
     marks.push(Mark::text(
         at,
@@ -188,12 +191,15 @@ fn levels(grid: &Grid, exchange: &Exchange, side: usize, marks: &mut Vec<Mark>) 
             Mark::polygon(&[root, foot.moved(grid.tree * 0.45, 0.0), foot.moved(-grid.tree * 0.45, 0.0)])
                 .fill(Ink::Shade),
         );
-        marks.push(Mark::text(
-            foot.moved(0.0, -grid.step / 2.0),
-            "not opened",
-            Lettering::plain(grid.letters),
-            Ink::Muted,
-        ));
+        marks.push(
+            Mark::text(
+                foot.moved(0.0, -grid.step / 2.0),
+                "not opened",
+                Lettering::plain(grid.letters),
+                Ink::Muted,
+            )
+            .commentary(),
+        );
         return Vec::new();
     }
     let mut open = vec![(0, root)];

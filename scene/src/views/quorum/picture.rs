@@ -41,14 +41,18 @@ pub(super) fn draw(view: &View<'_>, case: &Case, room: Size) -> Vec<Mark> {
 fn headline(view: &View<'_>, case: &Case, width: f64, marks: &mut Vec<Mark>) {
     let (sign, ink) = if case.result == Outcome::Fresh { ("✓", Ink::Text) } else { ("✕", Ink::Alarm) };
     let (at, small) = (Point::new(width / 2.0, HEADLINE), Lettering::plain(12.0));
-    marks.push(Mark::text(at, format!("{sign} {}", case.headline()), Lettering::plain(20.0).bold(), ink));
-    marks.push(Mark::text(
-        at.moved(0.0, 24.0),
-        fitted(&case.reason(view), small, width - 8.0),
-        small,
-        Ink::Muted,
-    ));
-    marks.extend(case.caveat(view).map(|caveat| Mark::text(at.moved(0.0, 41.0), caveat, small, Ink::Text)));
+    marks.push(
+        Mark::text(at, format!("{sign} {}", case.headline()), Lettering::plain(20.0).bold(), ink)
+            .commentary(),
+    );
+    marks.push(
+        Mark::text(at.moved(0.0, 24.0), fitted(&case.reason(view), small, width - 8.0), small, Ink::Muted)
+            .commentary(),
+    );
+    marks.extend(
+        case.caveat(view)
+            .map(|caveat| Mark::text(at.moved(0.0, 41.0), caveat, small, Ink::Text).commentary()),
+    );
 }
 
 struct Replicas<'a> {

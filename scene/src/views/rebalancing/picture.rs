@@ -106,12 +106,10 @@ fn per_node(view: &View<'_>, movement: Option<&Movement>, panel: &Panel, marks: 
     let top = panel.corner.moved(0.0, (panel.size.height - head - step * loads.len() as f64) / 2.0);
     let some =
         if all > room { format!(", {room} of {all}") } else { spread(view, &loads).unwrap_or_default() };
-    marks.push(Mark::text(
-        top.moved(0.0, 9.0),
-        format!("Keys per node{some}"),
-        left(letters).bold(),
-        Ink::Text,
-    ));
+    marks.push(
+        Mark::text(top.moved(0.0, 9.0), format!("Keys per node{some}"), left(letters).bold(), Ink::Text)
+            .commentary(),
+    );
     let most = loads.iter().map(|(_, before, now)| *before.max(now)).max().unwrap_or(0).max(1);
     let numbers = left(letters - 1.5);
     let right = top.x + panel.size.width - numbers.width(&format!("{0} → {0}", grouped(most))) - 8.0;
@@ -129,7 +127,9 @@ fn per_node(view: &View<'_>, movement: Option<&Movement>, panel: &Panel, marks: 
 }
 
 fn shares(movement: &Movement, corner: Point, (width, letters): (f64, f64), marks: &mut Vec<Mark>) {
-    marks.push(Mark::text(corner.moved(0.0, 9.0), "Data that moves", left(letters).bold(), Ink::Text));
+    marks.push(
+        Mark::text(corner.moved(0.0, 9.0), "Data that moves", left(letters).bold(), Ink::Text).commentary(),
+    );
     let rows = [(33.0, "consistent hashing", 1.0), (78.0, "hash mod nodes", 0.35)];
     for ((down, name, opacity), share) in rows.into_iter().zip(movement.shares()) {
         let (from, length) = (corner.moved(0.0, down + 18.0), (width - 48.0) * share as f64 / 100.0);

@@ -23,6 +23,8 @@ pub(crate) struct Dial {
     pub(crate) headline: Option<[String; 2]>,
     /// The message that the scene is about, if it is a handoff or an exchange.
     pub(crate) message: Option<MessageId>,
+    /// Whether the middle and the roles of nodes are left out. Labels and lines then take their room.
+    pub(super) bare: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -36,7 +38,7 @@ struct Seat {
 impl Dial {
     /// Nodes spaced evenly, whatever their tokens.
     pub(crate) const fn even(layout: Layout) -> Self {
-        Self { layout, seats: Vec::new(), headline: None, message: None }
+        Self { layout, seats: Vec::new(), headline: None, message: None, bare: false }
     }
 
     /// The dial of the Ring view.
@@ -49,7 +51,7 @@ impl Dial {
         } else {
             None
         };
-        Self { headline: scene.headline(), message, ..dial }
+        Self { headline: scene.headline(), message, bare: scene.presentation.bare, ..dial }
     }
 
     /// Nodes on a circle: at their tokens if each has one, else spaced evenly.
@@ -74,6 +76,7 @@ impl Dial {
             seats: seats(view, (layout.edge() * 2.0 + 3.0) / radius),
             headline: None,
             message: None,
+            bare: false,
         }
     }
 

@@ -94,10 +94,14 @@ pub(super) fn still_on(view: &View<'_>, dial: &Dial) -> Layer {
     placer.take_marks(&badges);
     layer.marks.extend(badges);
     walk::draw(view, dial, &mut placer, &mut layer);
-    middle::draw(view, dial, &mut placer, &mut layer.marks);
+    if !dial.bare {
+        middle::draw(view, dial, &mut placer, &mut layer.marks);
+    }
 
-    let (values, roles) =
-        (Values::of_key(view), if dial.headline.is_none() { part::roles(view) } else { Vec::new() });
+    let (values, roles) = (
+        Values::of_key(view),
+        if dial.headline.is_none() && !dial.bare { part::roles(view) } else { Vec::new() },
+    );
     let role = |node| roles.iter().find(|(of, _)| *of == node).map(|(_, role)| role);
     let mut all: Vec<_> = named
         .into_iter()

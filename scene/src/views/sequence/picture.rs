@@ -106,7 +106,10 @@ impl<'d, 'a> Picture<'d, 'a> {
         lanes.draw_names(view, &mut picture.labels);
         if let Some(omitted) = &diagram.omitted {
             let omitted = fitted(omitted, left(11.0), size.width - 16.0);
-            picture.labels.marks.push(Mark::text(Point::new(8.0, 9.0), omitted, left(11.0), Ink::Muted));
+            picture
+                .labels
+                .marks
+                .push(Mark::text(Point::new(8.0, 9.0), omitted, left(11.0), Ink::Muted).commentary());
         }
         picture.sheet.boxes = picture.texts();
         for y in lanes.parties.iter().filter_map(|party| lanes.y(*party)) {

@@ -122,7 +122,9 @@ fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
     let lettering = Lettering::plain(if is_narrow(size) { 11.5 } else { 13.0 });
     for (row, note) in (0..).zip(notes) {
         let at = Point::new(size.width / 2.0, head + room + 10.0 + NOTE * f64::from(row));
-        marks.push(Mark::text(at, fitted(&note, lettering, size.width - 8.0), lettering, Ink::Muted));
+        marks.push(
+            Mark::text(at, fitted(&note, lettering, size.width - 8.0), lettering, Ink::Muted).commentary(),
+        );
     }
     marks
 }

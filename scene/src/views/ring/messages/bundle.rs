@@ -24,8 +24,10 @@ pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand
     let told = format!("{} messages in flight,", moving.len());
     let at = layout.centre.moved(0.0, layout.orbit * 0.5);
     let lettering = Lettering::plain(layout.small).halo();
-    marks.push(Mark::text(at, told, lettering, Ink::Text));
-    marks.push(Mark::text(at.moved(0.0, layout.small + 3.0), "bundled by link", lettering, Ink::Text));
+    marks.push(Mark::text(at, told, lettering, Ink::Text).commentary());
+    marks.push(
+        Mark::text(at.moved(0.0, layout.small + 3.0), "bundled by link", lettering, Ink::Text).commentary(),
+    );
     // The number of messages on each link, the largest first, where there is room.
     let mut taken =
         vec![(layout.centre, 80.0, 34.0), (at.moved(0.0, layout.small / 2.0), 80.0, layout.small + 3.0)];

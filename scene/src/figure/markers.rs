@@ -1,0 +1,48 @@
+//! The moments that an author can name: a time, the end, or a marker.
+
+use ringside_core::Time;
+use ringside_sim::lesson::Spot;
+use ringside_sim::scenario::span;
+use ringside_sim::{Recording, What};
+
+/// The moment `end`. It is after the end of every story, and such a moment means the end.
+pub const END: Time = Time::from_micros(u64::MAX);
+
+/// The moment of a text such as `120ms` or `end`.
+///
+/// # Errors
+/// What is wrong with it.
+pub fn time_named(text: &str) -> Result<Time, String> {
+    if text.trim().eq_ignore_ascii_case("end") {
+        return Ok(END);
+    }
+    span(text).map(|span| Time::ZERO + span).map_err(|why| format!("{why}; or \"end\""))
+}
+
+/// The moments worth a look, with their texts, as far as the run is simulated: the stops of its lesson or, without a
+/// lesson, its steps that have a text.
+#[must_use]
+pub fn markers(recording: &Recording) -> Vec<(Spot, &str)> {
+    let scenario = recording.scenario();
+    if let Some(lesson) = &scenario.lesson {
+        let spots = lesson.spots(recording).into_iter().zip(&lesson.stops);
+        return spots.filter_map(|(spot, stop)| Some((spot?, stop.name.as_str()))).collect();
+    }
+    let said = recording.trace().acts().filter_map(|(position, event)| {
+        let What::Act { step: Some(step), .. } = event.what else { return None };
+        Some((Spot { position, at: event.at }, scenario.steps.get(step as usize)?.say.as_deref()?))
+    });
+    said.collect()
+}
+
+/// The place of one of the [`markers`], counted from 1.
+///
+/// # Errors
+/// There is no such marker.
+pub fn marker(recording: &Recording, number: usize) -> Result<Spot, String> {
+    let markers = markers(recording);
+    number.checked_sub(1).and_then(|index| Some(markers.get(index)?.0)).ok_or_else(|| {
+        let count = markers.len();
+        format!("there is no step {number}; this scenario has {count} lesson stops or steps with \"say\"")
+    })
+}

@@ -1,0 +1,60 @@
+//! An author's choices of how a figure or an embed presents a run.
+
+use super::Scene;
+use crate::narrate::Sentence;
+use crate::{Mark, text};
+use ringside_sim::What;
+
+/// The options that change what a view draws of a moment. The page has none of them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Presentation {
+    /// No generated headline, counter, legend or caption: only the picture and the author's own text.
+    pub bare: bool,
+}
+
+impl Presentation {
+    /// Sets the option with the name of this attribute.
+    ///
+    /// # Errors
+    /// What is wrong with the name or the value. The message begins with the name.
+    pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+        match (name, value) {
+            ("bare", "" | "bare" | "true" | "1") => self.bare = true,
+            ("bare", "false" | "0") => self.bare = false,
+            ("bare", _) => {
+                return Err(format!("bare={:?} is neither true nor false", text::clipped(value, 40)));
+            }
+            _ => return Err(format!("{name} is not an option of a figure")),
+        }
+        Ok(())
+    }
+
+    /// The marks that are shown. A bare picture has no [commentary](Mark::commentary).
+    pub(crate) fn shown(self, mut marks: Vec<Mark>) -> Vec<Mark> {
+        marks.retain(|mark| !(self.bare && mark.is_commentary()));
+        marks
+    }
+}
+
+impl<'a> Scene<'a> {
+    /// The same moment as an author presents it.
+    #[must_use]
+    pub const fn presented(&self, presentation: Presentation) -> Self {
+        Self { presentation, ..*self }
+    }
+
+    /// The `say` text of the latest step, if that has one.
+    #[must_use]
+    pub fn said(&self) -> Option<&'a str> {
+        let acts = &self.view.trace().acts;
+        let latest = acts[..acts.partition_point(|position| *position <= self.view.position)].last()?;
+        let What::Act { step, .. } = super::event(self.view.trace(), *latest)?.what else { return None };
+        self.view.recording.scenario().steps.get(step? as usize)?.say.as_deref().map(str::trim)
+    }
+
+    /// The caption of a bare picture.
+    pub(crate) fn bare_caption(&self) -> Option<Sentence> {
+        self.presentation.bare.then(|| Sentence::new("", self.said().unwrap_or_default()))
+    }
+}
