@@ -3,6 +3,7 @@
 use super::Session;
 use super::run::AT_ONCE;
 use ringside_core::Key;
+use ringside_scene::markdown;
 use ringside_sim::lesson::{Lesson, Spot, Stop, Way};
 use ringside_sim::{Act, When};
 
@@ -106,8 +107,9 @@ impl Session {
             (None, Some(_)) => " There is a task.",
             (None, None) => "",
         };
-        let stands = if stop.name.ends_with(['?', '!', '.']) { "" } else { "." };
-        self.say(format!("Step {} of {}: {}{stands}{what}", number + 1, lesson.stops.len(), stop.name));
+        let name = markdown::plain(&stop.name);
+        let stands = if name.ends_with(['?', '!', '.']) { "" } else { "." };
+        self.say(format!("Step {} of {}: {name}{stands}{what}", number + 1, lesson.stops.len()));
         // The clock was on its way to the outcome of an act, whose status is still to be said.
         if let Some(aim) = self.playback.take_aim() {
             self.say(format!("{} {}", self.status(), aim.said).trim_end().to_owned());

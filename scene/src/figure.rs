@@ -15,7 +15,7 @@ use crate::draw::parts::transform;
 use crate::mark::{Mark, Point};
 use crate::pictures::Picture;
 use crate::svg::{self, Paint};
-use crate::{Palette, Scene, Selection, Size, StageView, Story, View, narrate};
+use crate::{Palette, Scene, Selection, Size, StageView, Story, View, markdown, narrate};
 use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::level_name;
@@ -31,7 +31,7 @@ const LAYOUTS: [(&str, Size); 2] = [
 const PLAYER_LABELS: f64 = 20.0;
 
 /// The figure of a run at a moment, as a standalone file: 640 × 400 pixels unless it is shown in another size. It shows the
-/// data centres if `picture` is [`Picture::Cluster`], else the ring. `title` is its name for screen readers.
+/// data centres if `picture` is [`Picture::Cluster`], else the ring. `title`, without its Markdown, is its name for screen readers.
 ///
 /// The root element also holds the text below the figure in a document: `data-lead` and `data-rest` are the narration,
 /// `data-setting` is N, R and W where the picture does not tell them itself, `data-at` the moment in ms, `data-view` the view, and
@@ -77,7 +77,12 @@ fn whole(scene: &Scene<'_>, picture: Picture, title: &str, paint: Paint, boards:
         let (marks, class) = (shown.marks(scene, board.size), format!("board {}", board.name));
         content.push_str(&svg::nested(&marks, board.size, &class, paint, board == default));
     }
-    svg::root(SIZE, &format!(" class=\"{class}\"{}", data_attributes(scene, shown)), title, &content)
+    svg::root(
+        SIZE,
+        &format!(" class=\"{class}\"{}", data_attributes(scene, shown)),
+        &markdown::plain(title),
+        &content,
+    )
 }
 
 /// What a player shows around the figure before it has loaded the run.
@@ -146,7 +151,7 @@ pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<Stri
 /// The `<title>` of a file. A browser shows it as a tooltip, so a bare figure has the author's title if there is one.
 fn name(scene: &Scene<'_>, alternative: String) -> String {
     let title = &scene.view().recording.scenario().title;
-    if scene.presentation.bare && !title.is_empty() { title.clone() } else { alternative }
+    if scene.presentation.bare && !title.is_empty() { markdown::plain(title) } else { alternative }
 }
 
 /// Both sides of a comparison as a standalone file. Without a palette it is for both themes.

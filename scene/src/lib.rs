@@ -20,7 +20,7 @@ pub use board::{Board, Fit};
 pub use draw::{board, hit, mark, palette, scale, svg};
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
-pub use narration::{absence, explain, narrate, next, sift, survival, text, why};
+pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{Answer, Beat, Chapter, Path, Performed, Presentation, Scene, Story, Timeline, Waypoint};
 pub use views::charts::{latency as charts, quorum_table, staleness};

@@ -24,7 +24,7 @@ pub struct Stop {
     pub when: When,
     /// A few words, for its marker.
     pub name: String,
-    /// What is told there.
+    /// What is told there; may be empty.
     pub say: String,
     /// What is asked.
     pub question: Option<Question>,

@@ -4,12 +4,12 @@ import { ATTRIBUTES, FLAGS, RUN, flag, mistakes, option } from "./attributes.js"
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
 import { messageOf } from "./files.js";
-import { make } from "./markup.js";
+import { make, styled } from "./markup.js";
 import { build } from "./shell.js";
 import { STYLE, stageHeight } from "./style.js";
 import { fitSlide, isDark, keepInput, prefersStill, watchTheme } from "./surroundings.js";
 
-/** @import { Gesture, Given, Live, Method, Options, Parts } from "./types.js" */
+/** @import { Gesture, Given, Live, Method, Options, Parts, Span } from "./types.js" */
 
 /**
  * All methods but `step`, which is an attribute too.
@@ -128,7 +128,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    */
   attributeChangedCallback(name, before, after) {
     if (!this.#parts || before === after) return;
-    const otherStill = !this.#starting && ["view", "palette", "controls", "bare"].includes(name);
+    const otherStill = !this.#starting && ["view", "palette", "controls", "bare", "caption"].includes(name);
     const otherRun = RUN.includes(name) || (name === "controls" && [before, after].includes("lesson"));
     if (otherRun || otherStill) return this.#restart();
     this.#report("");
@@ -280,7 +280,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     }));
     signal.throwIfAborted();
     if (file && !this.#live) this.#showFigure(parts, file, name);
-    if (!file || this.#isInteractive()) {
+    // Only the simulator reads Markdown.
+    if (!file || this.#isInteractive() || /[*_`]/.test(option(this, "caption") ?? "")) {
       await this.#nearViewport(signal);
       signal.throwIfAborted();
       await this.#wake();
@@ -327,10 +328,11 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   /**
    * @param {string} lead
    * @param {string} rest
+   * @param {[Span[], Span[]]} spans
    */
-  #say(lead, rest) {
+  #say(lead, rest, [first, second] = [[[lead, []]], [[rest, []]]]) {
     if (!this.#parts) return;
-    this.#parts.words.replaceChildren(make("b", {}, lead), ` ${rest}`);
+    this.#parts.words.replaceChildren(make("b", {}, styled(first)), " ", styled(second));
     this.#fitWords(this.#parts.words);
   }
 
@@ -404,7 +406,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
         given: this.#given(),
         site: shared.site,
         signal,
-        say: (lead, rest) => this.#say(lead, rest),
+        say: (...words) => this.#say(...words),
         place: (position, events, at) => this.#place(position, events, at),
         tell: (name, detail) => this.#tell(name, detail),
         fail: (error) => this.#fail(error),

@@ -4,7 +4,7 @@ import { flag, option } from "./attributes.js";
 import { begin, viewFor } from "./begin.js";
 import { messageOf, scenarioAt } from "./files.js";
 import { Marks, breath } from "./marks.js";
-import { draw, make } from "./markup.js";
+import { draw, make, styled } from "./markup.js";
 import { Panels } from "./panels.js";
 import { prefersStill } from "./surroundings.js";
 
@@ -41,7 +41,7 @@ class Run {
     this.#host = host;
     this.#touched = Boolean(option(element, "seed") ?? option(element, "versus")) || !host.given.name;
     this.#shown.position = cluster.state().position;
-    this.#panels = parts.panels && new Panels(parts.panels, (gesture) => this.perform(gesture));
+    this.#panels = parts.panels && new Panels(parts.panels, (gesture) => this.perform(gesture), (text) => styled(cluster.styled(text)));
     this.#marks = new Marks(cluster, host);
     parts.key.defaultValue = cluster.controls().key;
     this.#mount(parts.drawing);
@@ -177,11 +177,14 @@ class Run {
   }
 
   #narrate() {
-    const { lead, rest, setting } = this.#cluster.words(viewOf(this.#host));
+    const { lead, rest, spans, setting } = this.#cluster.words(viewOf(this.#host));
     if (this.#host.parts.setting.textContent !== setting) this.#host.parts.setting.textContent = setting;
     this.#host.parts.setting.classList.toggle("skipping", setting.includes("skipping"));
-    if (`${lead} ${rest}` !== this.#shown.caption) this.#host.say(lead, rest);
+    if (`${lead} ${rest}` !== this.#shown.caption) this.#host.say(lead, rest, spans);
     this.#shown.caption = `${lead} ${rest}`;
+    // The element writes the author's caption as it is.
+    const { caption } = this.#host.parts;
+    if (caption.firstChild instanceof Text) caption.replaceChildren(styled(this.#cluster.styled(caption.firstChild.data)));
   }
 
   #draw() {

@@ -17,6 +17,15 @@ export function make(tag, attributes = {}, ...children) {
 }
 
 /**
+ * A text with its styles.
+ * @param {import("./types.js").Span[]} spans
+ */
+export function styled(spans) {
+  const wrap = (/** @type {Node | string} */ inner, /** @type {keyof HTMLElementTagNameMap} */ tag) => make(tag, {}, inner);
+  return make("span", {}, ...spans.map(([text, tags]) => tags.reduce(wrap, text)));
+}
+
+/**
  * @param {string} outline A path in a square of 16 units.
  * @param {string} name Its class.
  */

@@ -4,11 +4,6 @@ import { make } from "./markup.js";
 
 /** @import { Controls, Gesture, Lesson, NodeButton, Paragraph, Parts, Slider } from "./types.js" */
 
-/** @param {Paragraph} paragraph */
-const explained = ([lead, rest]) => make("p", {}, make("b", {}, lead), ` ${rest}`);
-/** @param {string} text A paragraph in which `**` marks bold. */
-const prose = (text) => make("p", {}, ...text.split("**").map((part, at) => (at % 2 ? make("b", {}, part) : part)));
-
 /**
  * @param {Element | undefined} element A slider with its name and value.
  * @param {Slider} slider
@@ -22,6 +17,7 @@ function adjust(element, { value, max, text }) {
 export class Panels {
   #parts;
   #perform;
+  #markdown;
   /** @type {Map<Element, string>} What each part shows. */
   #shown = new Map();
   #heading = make("p", { class: "heading" });
@@ -31,10 +27,12 @@ export class Panels {
   /**
    * @param {Parts["panels"]} parts
    * @param {(gesture: Gesture) => void} perform
+   * @param {(text: string) => HTMLElement} markdown
    */
-  constructor(parts, perform) {
+  constructor(parts, perform, markdown) {
     this.#parts = parts;
     this.#perform = perform;
+    this.#markdown = markdown;
     parts.lesson.replaceChildren(make("div", { class: "row" }, this.#heading, this.#button("Back", ["back"]), this.#next), this.#step);
     parts.nodes.onkeydown = (event) => {
       if (!event.key.startsWith("Arrow")) return;
@@ -53,11 +51,12 @@ export class Panels {
     for (const [at, slider] of sliders.entries()) adjust(quorum.children[at], slider);
     quorum.lastElementChild?.replaceChildren(rule);
     if (!lesson) return;
-    const { place, title, text, question, task, next } = lesson;
+    const { place, title, text, told, question, task, next } = lesson;
     if (this.#next.textContent !== next) this.#next.textContent = next;
-    this.#step.classList.toggle("told", text.length > 0 && next !== "Skip");
-    const begins = this.#fill(this.#heading, place, () => [make("span", { class: "place" }, place), make("b", {}, title)]);
-    const changes = this.#fill(this.#step, [text, question, task], () => [...text.map(prose), ...this.#question(question), ...this.#task(task)]);
+    this.#step.classList.toggle("told", told && next !== "Skip");
+    const begins = this.#fill(this.#heading, place, () => [make("span", { class: "place" }, place), make("b", {}, this.#markdown(title))]);
+    const prose = () => text.map((paragraph) => make("p", {}, this.#markdown(paragraph)));
+    const changes = this.#fill(this.#step, [text, question, task], () => [...prose(), ...this.#question(question), ...this.#task(task)]);
     // In a low frame, the explanation of an answer would appear out of sight.
     if (changes) this.#step.scrollTop = begins ? 0 : this.#step.scrollHeight;
   }
@@ -101,7 +100,7 @@ export class Panels {
   }
 
   /**
-   * @param {string} label
+   * @param {string | Node} label
    * @param {Gesture} gesture
    */
   #button(label, gesture, look = "") {
@@ -125,17 +124,22 @@ export class Panels {
     return element;
   }
 
+  /** @param {Paragraph} paragraph */
+  #explained([lead, rest]) {
+    return make("p", {}, make("b", {}, this.#markdown(lead)), " ", this.#markdown(rest));
+  }
+
   /** @param {Lesson["question"]} question */
   #question(question) {
     if (!question) return [];
     const { ask, choices, chosen, right, because } = question;
     const buttons = choices.map((choice, at) => {
-      const button = this.#button(choice, ["answer", String(at + 1)], at + 1 === right ? "right" : "");
+      const button = this.#button(this.#markdown(choice), ["answer", String(at + 1)], at + 1 === right ? "right" : "");
       button.setAttribute("aria-pressed", String(at + 1 === chosen));
       return button;
     });
-    const row = make("div", { class: "row", role: "group", "aria-label": ask }, ...buttons);
-    return [explained([ask, ""]), row, ...(because ? [explained(because)] : [])];
+    const row = make("div", { class: "row", role: "group", "aria-label": this.#markdown(ask).textContent }, ...buttons);
+    return [this.#explained([ask, ""]), row, ...(because ? [this.#explained(because)] : [])];
   }
 
   /** @param {Lesson["task"]} task */
@@ -146,6 +150,6 @@ export class Panels {
       ...task.actions.map((label) => this.#button(label, ["action", label], "primary")),
       ...(task.done ? [] : [this.#button("Do it for me", ["solve"])]),
     ];
-    return [explained(task.text), make("div", { class: "row actions" }, ...controls, task.note)];
+    return [this.#explained(task.text), make("div", { class: "row actions" }, ...controls, task.note)];
   }
 }

@@ -15,6 +15,7 @@ export const STYLE = `
 :host([hidden]), [hidden], .problem:empty, .caption:empty, .nodes:empty { display: none !important; }
 * { box-sizing: border-box; }
 p { margin: 0; }
+code { font: 0.93em/1 ui-monospace, monospace; font-weight: inherit; }
 .player {
   color-scheme: light;
   --ground: #faf9f6; --shade: #ecebe6; --ink: #14171c; --quiet: #555a62; --hair: #d2d1cc; --edge: #7d8188; --rim: #14171c;

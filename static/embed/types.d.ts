@@ -32,13 +32,19 @@ export interface NodeButton {
   disc: [number, number, number] | null;
 }
 
+/** A stretch of text, and the elements around it from the inside out. */
+export type Span = [text: string, tags: ("code" | "em" | "strong")[]];
+
 /** A sentence in bold, and what follows it. */
 export type Paragraph = [string, string];
 
+/** Its texts are inline Markdown. */
 export interface Lesson {
   place: string;
   title: string;
   text: string[];
+  /** Whether it replaces the narration. */
+  told: boolean;
   question: { ask: string; choices: string[]; chosen: number | null; right: number | null; because: Paragraph | null } | null;
   task: { text: Paragraph; actions: string[]; sliders: Slider[]; done: boolean; note: string } | null;
   /** The label of the button that leads on. */
@@ -85,7 +91,8 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;
   buttons(width: number, height: number, view: string | undefined, withoutNodes: boolean): string;
   nodes(width: number, height: number, view?: string): NodeButton[];
-  words(view?: string): { lead: string; rest: string; setting: string };
+  words(view?: string): { lead: string; rest: string; spans: [Span[], Span[]]; setting: string };
+  styled(markdown: string): Span[];
   controls(): Controls;
   perform(gesture: Gesture, still: boolean): boolean;
   markers(): Mark[];
@@ -116,7 +123,8 @@ export interface Host {
   site?: string;
   /** Aborts when the run is to end. */
   signal: AbortSignal;
-  say(lead: string, rest: string): void;
+  /** An element of an earlier release ignores `spans`, which are the same words with their styles. */
+  say(lead: string, rest: string, spans?: [Span[], Span[]]): void;
   place(position: number, events: number, at: number): void;
   tell(name: string, detail: object): void;
   fail(error: unknown): void;

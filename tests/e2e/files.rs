@@ -118,3 +118,20 @@ fn a_page_whose_judges_cannot_be_fetched_runs_and_says_why_it_opens_no_file() {
     visit.page.status().wait_text("mine.toml was not opened: the checker could not be fetched");
     assert!(visit.moment().event > 0, "the run is as it was");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_authors_texts_take_markdown_and_no_markup() {
+    let visit = Visit::to("#s=sandbox");
+    let page = &visit.page;
+    give(&visit, "quiz.toml", super::QUIZ.as_bytes());
+    page.button("2").click();
+    page.wait_until("it explains", "document.querySelector('.lesson-because')");
+    let styled = "return [...document.querySelectorAll('.lesson :is(code, strong, em), img[src=x]')]
+        .map((part) => `${part.localName} ${part.textContent}`)";
+    let expected = ["strong quiz", "code put", "code 1", "strong 2", "code 1", "strong 两个"];
+    assert_eq!(page.execute(styled, &[]), json!(expected));
+    page.get("heading", "Acks of put <img src=x>?").wait();
+    assert_eq!(page.execute("return /\\*\\*|`/.test(document.title + document.body.innerText)", &[]), false);
+    page.assert_no_errors();
+}

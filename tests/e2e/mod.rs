@@ -61,3 +61,15 @@ fn the_page_loads_without_an_error_and_is_accessible() {
     assert_eq!(missing, Vec::<String>::new());
     page.assert_no_errors();
 }
+
+/// A lesson with Markdown and HTML in its texts, and without the optional keys.
+pub(crate) const QUIZ: &str = r#"ringside = 1
+title = "A **quiz**"
+step = [{ at = "1ms", put = { key = "cart", value = "Käse" }, say = "`Käse` <img src=x> in **cart**." }]
+[[lesson.stop]]
+at = "0ms"
+question = "Acks of `put` <img src=x>?"
+choices = ["`1`", "**2**"]
+answer = 1
+because = "还有**两个**副本。"
+"#;

@@ -1,7 +1,9 @@
 //! What a reader can do in an embed, and what its host hears of it.
 
 use super::Host;
+use crate::e2e::QUIZ;
 use ringside_tests::browser::keys;
+use serde_json::json;
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
@@ -52,6 +54,26 @@ fn an_authors_lesson_stops_asks_and_explains() {
     assert!(state["at_ms"] == 2 && state["playing"] == false, "{state}");
     host.page.button("Two").click();
     host.wait_text(0, "lesson", "Not quite. The answer is “Three”. N is 3.");
+    assert_eq!(host.page.accessibility_violations(), Vec::<String>::new());
+    host.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_authors_texts_take_markdown_and_no_markup() {
+    let host = Host::with_script(&format!(
+        r#"<main><h1>Quiz</h1><ringside-player controls="lesson" step="1" caption="*Figure* <img src=x>">
+           <script type="application/toml">{QUIZ}</script></ringside-player>
+           <ringside-player at="1ms"><script type="application/toml">{QUIZ}</script></ringside-player></main>"#
+    ));
+    host.page.button("2").click();
+    host.wait_text(0, "lesson", "The answer is “1”. 还有两个副本。");
+    host.wait_text(1, "words", "Käse <img src=x> in cart.");
+    let styled = "[...players].map(({ shadowRoot }) =>
+        [...shadowRoot.querySelectorAll('code, strong, em, img')].map((part) => `${part.localName} ${part.textContent}`))";
+    let lesson = ["code put", "code 1", "strong 2", "code 1", "strong 两个", "em Figure"];
+    assert_eq!(host.value(styled), json!([lesson, ["code Käse", "strong cart"]]));
+    assert_eq!(host.value("part(0, 'step').querySelector('.row').ariaLabel"), "Acks of put <img src=x>?");
     assert_eq!(host.page.accessibility_violations(), Vec::<String>::new());
     host.page.assert_no_errors();
 }

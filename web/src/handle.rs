@@ -6,6 +6,7 @@ mod comparing;
 use ringside_core::Key;
 use ringside_player::Session;
 use ringside_scene::Experiment;
+use ringside_scene::markdown::plain;
 use ringside_sim::{Deed, MessageId, Placed, Scenario, Setup};
 use std::cell::{Cell, Ref, RefCell};
 use std::collections::VecDeque;
@@ -273,7 +274,7 @@ impl Handle {
             handle.replace(session, name, next);
             if session.status().is_empty() {
                 // Most scenarios begin with the same sentence; the title tells them apart.
-                let title = session.recording().scenario().title.clone();
+                let title = plain(&session.recording().scenario().title);
                 session.say(title);
             }
             then(session);

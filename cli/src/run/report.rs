@@ -4,6 +4,7 @@ use super::Checked;
 use crate::text::{BAD, GOOD, NOTICE, cut, escaped, line, section, sentences, table};
 use ringside_core::Time;
 use ringside_report::{Report, Stopped};
+use ringside_scene::markdown;
 use ringside_sim::check::words;
 use ringside_sim::import::assumed_replication;
 use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Scenario, Setup, Verdict};
@@ -68,7 +69,7 @@ pub(super) fn brief(checked: &Checked, prefix: &str) -> String {
 }
 
 fn headline(checked: &Checked, prefix: &str) -> String {
-    let title = &checked.recording.scenario().title;
+    let title = &markdown::plain(&checked.recording.scenario().title);
     let title = if title.is_empty() { "Untitled scenario" } else { title };
     let (style, word) = if checked.passed() { (GOOD, "PASSED") } else { (BAD, "FAILED") };
     format!("{style}{word}{style:#}  {prefix}{}\n", escaped(&title.replace(char::is_control, " ")))
@@ -101,7 +102,7 @@ fn failures(out: &mut String, Checked { recording, report, failure, .. }: &Check
         alarm("Failed expectation", &expected.what, &expected.why);
     }
     for stop in failed_stops() {
-        alarm("Failed stop", &stop.name, &stop.why);
+        alarm("Failed stop", &markdown::plain(&stop.name), &stop.why);
     }
 }
 
@@ -218,7 +219,7 @@ fn stop_row(stop: &Stopped) -> String {
         (true, None) => "      ",
         (true, Some(_)) => "done  ",
     };
-    format!("  {mark}  {:<9} {}", stop.at(), escaped(&stop.name))
+    format!("  {mark}  {:<9} {}", stop.at(), escaped(&markdown::plain(&stop.name)))
 }
 
 fn nodes(out: &mut String, report: &Report, limit: usize) {

@@ -218,3 +218,16 @@ fn a_bare_figure_has_no_generated_sentence() {
         assert!(bare.contains("data-setting=\"\" data-lead=\"\""), "{option}: {bare:.400}");
     }
 }
+
+#[test]
+fn a_figure_has_the_words_of_the_author_without_markers_or_markup() {
+    let file =
+        "ringside = 1\ntitle = '**T** <b>'\n[[step]]\nat = '1ms'\ncrash = 'A'\nsay = '`A` is *down*. <i>'";
+    for (arguments, title) in
+        [(&["--at=1ms"][..], "T &lt;b&gt;<"), (&["--at=1ms", "--theme=dark"], "A is down. &lt;i&gt;")]
+    {
+        let svg = text(&render_text("markdown", file, arguments).stdout);
+        assert!(svg.contains("data-lead=\"A is down.\" data-rest=\"&lt;i&gt;\""), "{svg:.400}");
+        assert!(svg.contains(&format!("<title>{title}")), "{svg:.500}");
+    }
+}

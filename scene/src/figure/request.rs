@@ -100,10 +100,10 @@ impl Request {
                     hues.ok_or_else(|| wrong("is neither wong nor tol"))?;
             }
             ("step", _) => {
-                self.step = Some(value.parse().map_err(|_| wrong("is not a step number, such as 2"))?)
+                self.step = Some(value.parse().map_err(|_| wrong("is not a step number, such as 2"))?);
             }
             ("seed", _) => {
-                self.seed = Some(value.parse().map_err(|_| wrong("is not a whole number, such as 7"))?)
+                self.seed = Some(value.parse().map_err(|_| wrong("is not a whole number, such as 7"))?);
             }
             _ => self.set(name, value)?,
         }

@@ -36,7 +36,8 @@ impl Sentence {
     /// Both parts as one text.
     #[must_use]
     pub fn whole(&self) -> String {
-        if self.rest.is_empty() { self.lead.clone() } else { format!("{} {}", self.lead.as_str(), self.rest) }
+        let space = if self.lead.is_empty() || self.rest.is_empty() { "" } else { " " };
+        format!("{}{space}{}", self.lead, self.rest)
     }
 
     /// Adds a further sentence; an empty one adds nothing.

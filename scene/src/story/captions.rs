@@ -3,18 +3,19 @@
 use super::path::{self, Phase};
 use super::violation::Violation;
 use super::{Scene, Subject, event, points, requests};
+use crate::markdown::Styled;
 use crate::narrate::{self, Sentence};
 use crate::views::{gossip, merkle, rebalancing};
 use crate::{View, figure, text};
 use ringside_core::{Change, Message, Note};
-use ringside_sim::{Act, MessageId, Op};
+use ringside_sim::{Act, MessageId, Op, What};
 
 impl Scene<'_> {
     /// What is happening, in a sentence or two.
     #[must_use]
     pub fn caption(&self) -> Sentence {
-        if let Some(caption) = self.bare_caption() {
-            return caption;
+        if self.presentation.bare {
+            return Sentence::new("", self.said().unwrap_or_default());
         }
         if self.exact {
             return narrate::sentence(&self.view);
@@ -31,6 +32,34 @@ impl Scene<'_> {
             ),
             None => points::caption(self, &told).unwrap_or(told),
         }
+    }
+
+    /// The lead and the rest of a caption of this moment, with the styles of the author's text in it.
+    #[must_use]
+    pub fn styled(&self, caption: &Sentence) -> [Styled; 2] {
+        let said = self.beat_says().or_else(|| self.latest_says()).unwrap_or_default();
+        Styled::caption(&caption.lead, &caption.rest, &said)
+    }
+
+    /// The `say` text of the latest step, if that has one, without its Markdown.
+    #[must_use]
+    pub fn said(&self) -> Option<String> {
+        self.latest_says().as_ref().map(Styled::text)
+    }
+
+    fn latest_says(&self) -> Option<Styled> {
+        let acts = &self.view.trace().acts;
+        let latest = acts[..acts.partition_point(|position| *position <= self.view.position)].last()?;
+        let What::Act { step, .. } = event(self.view.trace(), *latest)?.what else { return None };
+        self.step_says(step?)
+    }
+
+    fn beat_says(&self) -> Option<Styled> {
+        self.step_says(self.beat.say?)
+    }
+
+    fn step_says(&self, step: u32) -> Option<Styled> {
+        Some(Styled::parse(self.view.recording.scenario().steps.get(step as usize)?.say.as_deref()?.trim()))
     }
 
     fn stepped(&self) -> Option<(&Op, Phase)> {
@@ -51,10 +80,12 @@ impl Scene<'_> {
 
     /// The caption of the beat.
     fn told(&self) -> Sentence {
-        let steps = &self.view.recording.scenario().steps;
-        if let Some(said) = self.beat.say.and_then(|step| steps.get(step as usize)?.say.as_deref()) {
-            let (lead, rest) = said.split_at(said.find(". ").map_or(said.len(), |at| at + 1));
-            return Sentence::new(lead, rest.trim());
+        if let Some(said) = self.beat_says() {
+            let (said, has_strong) = (said.text(), said.has_strong());
+            // A bold first sentence would hide what the author has made bold.
+            let (lead, rest) =
+                said.split_at(if has_strong { 0 } else { said.find(". ").map_or(said.len(), |at| at + 1) });
+            return Sentence::new(lead, rest.strip_prefix(' ').unwrap_or(rest));
         }
         let then = View { position: self.beat.position, ..self.view };
         let caption = match self.beat.subject {

@@ -1,9 +1,7 @@
 //! An author's choices of how a figure or an embed presents a run.
 
 use super::Scene;
-use crate::narrate::Sentence;
 use crate::{Mark, text};
-use ringside_sim::What;
 
 /// The options that change what a view draws of a moment. The page has none of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -37,24 +35,10 @@ impl Presentation {
     }
 }
 
-impl<'a> Scene<'a> {
+impl Scene<'_> {
     /// The same moment as an author presents it.
     #[must_use]
     pub const fn presented(&self, presentation: Presentation) -> Self {
         Self { presentation, ..*self }
-    }
-
-    /// The `say` text of the latest step, if that has one.
-    #[must_use]
-    pub fn said(&self) -> Option<&'a str> {
-        let acts = &self.view.trace().acts;
-        let latest = acts[..acts.partition_point(|position| *position <= self.view.position)].last()?;
-        let What::Act { step, .. } = super::event(self.view.trace(), *latest)?.what else { return None };
-        self.view.recording.scenario().steps.get(step? as usize)?.say.as_deref().map(str::trim)
-    }
-
-    /// The caption of a bare picture.
-    pub(crate) fn bare_caption(&self) -> Option<Sentence> {
-        self.presentation.bare.then(|| Sentence::new("", self.said().unwrap_or_default()))
     }
 }

@@ -77,17 +77,21 @@ fn act(item: &Item<'_>, known: &Scope<'_>, id: Option<&str>) -> Read<Act> {
 
 fn operation(item: &Item<'_>, known: &Scope<'_>, id: &str) -> Read<Operation> {
     let table = table(item)?;
-    let key = key(&table.need("key", "\"cart\"")?)?;
+    let (key_example, value_example) = (("key", "\"cart\""), ("value", "\"milk\""));
+    let (key_item, value) = if item.name() == "put" {
+        table.need_all([key_example, value_example]).map(|[key, value]| (key, Some(value)))?
+    } else {
+        table.need_all([key_example]).map(|[key]| (key, None))?
+    };
+    let key = key(&key_item)?;
     let context = || table.get("context").map_or(Ok(Carried::Session), |item| carried(&item, known.ops));
-    let kind = match item.name() {
-        "put" => {
-            let value = table
-                .need("value", "\"milk\"")?
-                .short_string("a text, such as \"milk\"", Value::MAX_BYTES)?;
+    let kind = match value {
+        Some(value) => {
+            let value = value.short_string("a text, such as \"milk\"", Value::MAX_BYTES)?;
             OperationKind::Put { value: Value::new(value), context: context()? }
         }
-        "delete" => OperationKind::Delete { context: context()? },
-        _ => OperationKind::Get,
+        None if item.name() == "delete" => OperationKind::Delete { context: context()? },
+        None => OperationKind::Get,
     };
     let client = table.get("client").map_or(Ok("client"), |item| item.label())?;
     let via = match table.get("via") {
@@ -127,11 +131,14 @@ fn restart(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Act> {
     Ok(on(node))
 }
 
+/// The keys `dead` and `new` of a `replace`.
+pub(super) fn replaced<'t>(item: &Item<'t>) -> Read<[Item<'t>; 2]> {
+    table(item)?.need_all([("dead", "\"B\""), ("new", "\"F\"")])
+}
+
 fn replace(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Act> {
-    let table = table(item)?;
-    let dead = nodes.resolve(&table.need("dead", "\"B\"")?)?;
-    let new_item = table.need("new", "\"F\"")?;
-    let new = nodes.resolve(&new_item)?;
+    let [dead, new_item] = replaced(item)?;
+    let (dead, new) = (nodes.resolve(&dead)?, nodes.resolve(&new_item)?);
     if dead == new {
         return Err(
             new_item.error("a node cannot take its own place; to start it on an empty disk, write wipe")
@@ -171,8 +178,8 @@ fn partition(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Vec<Vec<NodeId>>> {
 /// The changes of all links from one node or group to another one.
 fn links(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Vec<LinkChange>> {
     let table = table(item)?;
-    let from = nodes.resolve_group(&table.need("from", "\"A\"")?)?;
-    let to_item = table.need("to", "\"B\"")?;
+    let [from, to_item] = table.need_all([("from", "\"A\""), ("to", "\"B\"")])?;
+    let from = nodes.resolve_group(&from)?;
     let to = nodes.resolve_group(&to_item)?;
     let pairs = from.iter().flat_map(|from| to.iter().map(|to| (*from, *to)));
     let pairs: Vec<(NodeId, NodeId)> = pairs.filter(|(from, to)| from != to).collect();

@@ -115,9 +115,8 @@ fn hinted(item: &Item<'_>, known: &Scope<'_>) -> Read<Vec<Hinted>> {
     for element in item.list(WANTED)? {
         let table =
             element.table(&names(&format::hinted()), "a table such as { holder = \"D\", owner = \"B\" }")?;
-        let holder = known.nodes.resolve(&table.need("holder", "\"D\"")?)?;
-        let owner = known.nodes.resolve(&table.need("owner", "\"B\"")?)?;
-        hints.push(Hinted { holder, owner });
+        let [holder, owner] = table.need_all([("holder", "\"D\""), ("owner", "\"B\"")])?;
+        hints.push(Hinted { holder: known.nodes.resolve(&holder)?, owner: known.nodes.resolve(&owner)? });
     }
     by_number(&mut hints, |hint| u64::from(hint.holder.0) << 32 | u64::from(hint.owner.0));
     hints.dedup();
@@ -140,9 +139,8 @@ fn claim(table: &Table<'_>, subject: &Item<'_>) -> Read<Expected> {
 
 fn stored(table: &Table<'_>, subject: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     let key = action::key(subject)?;
-    let node = known.nodes.resolve(&table.need("node", "\"A\"")?)?;
-    let values = values(&table.need("values", "[\"milk\"]")?)?;
-    Ok(Expected::Stored { key, node, values })
+    let [node, held] = table.need_all([("node", "\"A\""), ("values", "[\"milk\"]")])?;
+    Ok(Expected::Stored { key, node: known.nodes.resolve(&node)?, values: values(&held)? })
 }
 
 /// The values, sorted. Equal ones stay, since two clients may write the same.

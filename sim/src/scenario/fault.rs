@@ -13,16 +13,15 @@ pub(crate) const MAX_FACTOR: u32 = 1_000_000;
 
 /// `slow = { node, factor }`
 pub(super) fn slow(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Act> {
-    let table = action::table(item)?;
-    let node = nodes.resolve(&table.need("node", "\"A\"")?)?;
-    Ok(Act::Slow { node, factor: table.need("factor", "10")?.count(MAX_FACTOR)? })
+    let [node, factor] = action::table(item)?.need_all([("node", "\"A\""), ("factor", "10")])?;
+    let node = nodes.resolve(&node)?;
+    Ok(Act::Slow { node, factor: factor.count(MAX_FACTOR)? })
 }
 
 /// `skew = { node, by }`
 pub(super) fn skew(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Act> {
-    let table = action::table(item)?;
-    let node = nodes.resolve(&table.need("node", "\"A\"")?)?;
-    let by = table.need("by", "\"-50ms\"")?;
+    let [node, by] = action::table(item)?.need_all([("node", "\"A\""), ("by", "\"-50ms\"")])?;
+    let node = nodes.resolve(&node)?;
     let (negative, size) = signed(by.string("a duration, such as \"200ms\" or \"-50ms\"")?);
     let size = span(size).map_err(|why| by.error(format_args!("\"by\": {why}")))?;
     let micros = size.as_micros().cast_signed();
@@ -31,9 +30,8 @@ pub(super) fn skew(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Act> {
 
 /// `drift = { node, rate }`
 pub(super) fn drift(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Act> {
-    let table = action::table(item)?;
-    let node = nodes.resolve(&table.need("node", "\"A\"")?)?;
-    let rate = table.need("rate", "\"100ppm\"")?;
+    let [node, rate] = action::table(item)?.need_all([("node", "\"A\""), ("rate", "\"100ppm\"")])?;
+    let node = nodes.resolve(&node)?;
     let text = rate.string("a rate, such as \"100ppm\" or \"-1%\"")?;
     let millionths = millionths(text).ok_or_else(|| {
         let text = quoted(text);

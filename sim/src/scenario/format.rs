@@ -244,7 +244,12 @@ pub fn hinted() -> Vec<Key> {
 #[must_use]
 pub fn lesson() -> Vec<Key> {
     vec![
-        Key::new("number", Shape::Number(1, Lesson::MAX_NUMBER as u64), "4", "Its place in the list."),
+        Key::new(
+            "number",
+            Shape::Number(1, Lesson::MAX_NUMBER as u64),
+            "4",
+            "Its place in the list; by default 1.",
+        ),
         Key::new("stop", Shape::List(&Shape::Table(stop)), "[]", "Where playing pauses."),
     ]
 }
@@ -254,8 +259,8 @@ pub fn lesson() -> Vec<Key> {
 pub fn stop() -> Vec<Key> {
     let text = |name, example, about| Key::new(name, Shape::Text, example, about);
     let stop = vec![
-        text("name", "\"Bob asks\"", "The marker on the timeline."),
-        text("say", "\"Bob asks too soon.\"", "One or two sentences."),
+        text("name", "\"Bob asks\"", "The marker on the timeline; by default such as \"Question 1\"."),
+        text("say", "\"Bob asks too soon.\"", "One or two sentences; optional."),
         text("question", "\"What will Bob get?\"", "Something to predict."),
         Key::new("choices", VALUES, "[\"milk\", \"oat milk\"]", "The possible answers, 2 to 5."),
         Key::new(

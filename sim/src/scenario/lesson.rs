@@ -13,6 +13,10 @@ use ringside_core::{Span, Time};
 /// The ways to do a task. A stop with `act` has exactly one of them.
 const WAYS: [&str; 3] = ["do", "select", "vnodes"];
 
+/// The keys that a question needs, with examples.
+const QUESTION: [(&str, &str); 3] =
+    [("choices", "[\"milk\", \"oat milk\"]"), ("answer", "1"), ("because", "\"Why that one is right.\"")];
+
 const DEEDS: &str = "a task has 1 to 32 actions";
 
 /// A lesson whose stops and acts are found but not yet read.
@@ -34,10 +38,10 @@ struct RawDeed<'t> {
 /// Finds the stops of a lesson and the acts of their tasks.
 pub(super) fn raw<'t>(item: &Item<'t>) -> Read<Raw<'t>> {
     let table = item.table(&names(&format::lesson()), "a table: write [lesson] above it")?;
-    let number = table.need("number", "1")?.count(Lesson::MAX_NUMBER)?;
-    let list = table.get("stop").ok_or_else(|| {
-        table.error("a lesson needs a stop: write [[lesson.stop]] with at = \"10ms\", name and say")
-    })?;
+    let number = table.get("number").map_or(Ok(1), |item| item.count(Lesson::MAX_NUMBER))?;
+    let list = table
+        .get("stop")
+        .ok_or_else(|| table.error("a lesson needs a stop: write [[lesson.stop]] with at = \"10ms\""))?;
     let items = list.list("a list of tables: write [[lesson.stop]], in two brackets, above each")?;
     within(&list, &items, 1..=Lesson::MAX_STOPS, "a lesson has 1 to 64 stops")?;
     let stops = items.iter().map(raw_stop).collect::<Read<_>>()?;
@@ -95,7 +99,7 @@ impl<'t> Raw<'t> {
                 let count = deeds.len();
                 return Err(list.error(format_args!("{DEEDS}, one for each node; these are {count}")));
             }
-            stops.push(stop(raw, deeds, &known, last_time(&stops))?);
+            stops.push(stop(raw, deeds, &known, &stops)?);
         }
         Ok(Lesson { number: self.number, stops })
     }
@@ -110,32 +114,56 @@ fn last_time(stops: &[Stop]) -> Option<Time> {
     stops.iter().rev().find_map(|stop| if let When::At(at) = stop.when { Some(at) } else { None })
 }
 
-fn stop(raw: &RawStop<'_>, deeds: Vec<Deed>, known: &Scope<'_>, before: Option<Time>) -> Read<Stop> {
+fn stop(raw: &RawStop<'_>, deeds: Vec<Deed>, known: &Scope<'_>, earlier: &[Stop]) -> Read<Stop> {
     let table = &raw.table;
+    check_complete(table)?;
     let when = step::when(table, known.ops)?;
-    if let (When::At(at), Some(item), Some(before)) = (&when, table.get("at"), before)
+    if let (When::At(at), Some(item), Some(before)) = (&when, table.get("at"), last_time(earlier))
         && *at <= before
     {
         return Err(item.error(format_args!("stops must be in order of time; one above this is at {before}")));
     }
-    let name = text(&table.need("name", "\"Bob asks\"")?, Lesson::MAX_NAME)?;
-    let say = text(&table.need("say", "\"What is to be seen.\"")?, Lesson::MAX_TEXT)?;
-    Ok(Stop { when, name, say, question: question(table)?, task: task(table, deeds, known)? })
+    let say = table.get("say").map_or(Ok(String::new()), |item| text(&item, Lesson::MAX_TEXT))?;
+    let (question, task) = (question(table)?, task(table, deeds, known)?);
+    let mut stop = Stop { when, name: String::new(), say, question, task };
+    let number = 1 + earlier.iter().filter(|other| kind(other) == kind(&stop)).count();
+    let numbered = || Ok(format!("{} {number}", kind(&stop)));
+    stop.name = table.get("name").map_or_else(numbered, |item| text(&item, Lesson::MAX_NAME))?;
+    Ok(stop)
+}
+
+/// What a stop without a name is called, before its number.
+const fn kind(stop: &Stop) -> &'static str {
+    match (&stop.question, &stop.task) {
+        (Some(_), _) => "Question",
+        (None, Some(_)) => "Task",
+        (None, None) => "Stop",
+    }
+}
+
+/// Reports the missing keys of a stop together. A single one gets a fuller message where it is read.
+fn check_complete(table: &Table<'_>) -> Read<()> {
+    let has = |keys: &[&'static str]| !table.present(keys).is_empty();
+    let mut missing = Vec::new();
+    missing.extend((!has(&["at", "after"])).then_some(("at", "\"10ms\"")));
+    missing.extend(QUESTION.into_iter().filter(|(key, _)| has(&["question"]) && !has(&[key])));
+    missing.extend((has(&["act"]) && !has(&WAYS)).then_some(("do", "[{ get = { key = \"cart\" } }]")));
+    if missing.len() > 1 { Err(table.lacks(&missing)) } else { Ok(()) }
 }
 
 fn question(table: &Table<'_>) -> Read<Option<Question>> {
     let Some(ask) = table.get("question") else {
         return stray(table, &["choices", "answer", "because"], "question").map(|()| None);
     };
-    let list = table.need("choices", "[\"milk\", \"oat milk\"]")?;
+    let [list, answer, because] = table.need_all(QUESTION)?;
     let items = list.list("a list of texts, such as [\"milk\", \"oat milk\"]")?;
     within(&list, &items, 2..=Lesson::MAX_CHOICES, "a question has 2 to 5 choices")?;
     let choices = items.iter().map(|item| text(item, Lesson::MAX_CHOICE)).collect::<Read<Vec<String>>>()?;
     let most = u32::try_from(choices.len()).expect("at most 5");
     Ok(Some(Question {
         ask: text(&ask, Lesson::MAX_TEXT)?,
-        answer: table.need("answer", "1")?.count(most)?,
-        because: text(&table.need("because", "\"Why that one is right.\"")?, Lesson::MAX_TEXT)?,
+        answer: answer.count(most)?,
+        because: text(&because, Lesson::MAX_TEXT)?,
         choices,
     }))
 }

@@ -17,15 +17,16 @@ pub(super) fn stops(item: &Item<'_>) -> Read<bool> {
 /// `workload = { clients, rate, keys, zipf, reads, for }`
 pub(super) fn workload(item: &Item<'_>) -> Read<Workload> {
     let table = action::table(item)?;
+    let [rate, lasts] = table.need_all([("rate", "100"), ("for", "\"2s\"")])?;
     let count = |name: &'static str, most| table.get(name).map_or(Ok(1), |item| item.count(most));
     let half = Ratio { numerator: 1, denominator: 2 };
     let workload = Workload {
         clients: count("clients", Workload::MAX_CLIENTS)?,
-        rate: table.need("rate", "100")?.count(Workload::MAX_RATE)?,
+        rate: rate.count(Workload::MAX_RATE)?,
         keys: count("keys", Workload::MAX_KEYS)?,
         zipf: table.get("zipf").map(|item| zipf(&item)).transpose()?,
         reads: table.get("reads").map_or(Ok(half), |item| item.ratio())?,
-        lasts: table.need("for", "\"2s\"")?.span()?,
+        lasts: lasts.span()?,
     };
     let at = |name: &'static str| table.get(name);
     workload.check().map_err(|(name, why)| {

@@ -72,7 +72,7 @@ pub(super) fn joiners<'t>(items: &[Item<'t>]) -> Read<Vec<Item<'t>>> {
 pub(super) fn joiner<'t>(action: &Item<'t>) -> Read<Option<Item<'t>>> {
     Ok(match action.name() {
         "join" => Some(*action),
-        "replace" => Some(action::table(action)?.need("new", "\"F\"")?),
+        "replace" => Some(action::replaced(action)?[1]),
         _ => None,
     })
 }

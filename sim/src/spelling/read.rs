@@ -3,6 +3,7 @@
 use super::ScenarioError;
 use super::aliases::{means, not_modelled, spellings};
 use super::text::{listed, meant, place, quoted, same_word};
+use crate::check::words::list;
 use ringside_core::order::by_number;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
@@ -252,9 +253,21 @@ impl<'t> Table<'t> {
 
     /// The value at a key that must be there; `example` shows what to write.
     pub(crate) fn need(&self, key: &'static str, example: &str) -> Read<Item<'t>> {
-        let name = self.name;
-        self.get(key)
-            .ok_or_else(|| self.error(format_args!("\"{name}\" needs \"{key}\": write {key} = {example}")))
+        self.get(key).ok_or_else(|| self.lacks(&[(key, example)]))
+    }
+
+    /// The values at several keys that must be there, each with an example. One error names all that are missing.
+    pub(crate) fn need_all<const N: usize>(&self, keys: [(&'static str, &str); N]) -> Read<[Item<'t>; N]> {
+        let found: Vec<Item<'t>> = keys.iter().filter_map(|(key, _)| self.get(key)).collect();
+        found.try_into().map_err(|_| self.lacks(&keys))
+    }
+
+    /// The mistake that some of these keys are missing.
+    pub(crate) fn lacks(&self, keys: &[(&'static str, &str)]) -> ScenarioError {
+        let missing = keys.iter().filter(|(key, _)| self.get(key).is_none());
+        let names: Vec<String> = missing.clone().map(|(key, _)| quoted(key)).collect();
+        let examples: Vec<String> = missing.map(|(key, example)| format!("{key} = {example}")).collect();
+        self.error(format_args!("\"{}\" needs {}: write {}", self.name, list(&names), examples.join(", ")))
     }
 
     /// The values at the given keys, in file order. Keys that the table lacks are skipped.

@@ -7,6 +7,7 @@
 
 use super::Cluster;
 use js_sys::{Error, JSON};
+use ringside_scene::markdown::Styled;
 use ringside_scene::{Hues, Palette, Size, Theme};
 use serde::Serialize;
 use serde_json::{Map, Value as Json, json};
@@ -344,10 +345,17 @@ impl Class {
         self.0.press(&text(&label)?).map_err(thrown)
     }
 
-    /// The words beside the picture: `{ lead, rest, setting, title }`. They are about what `view` shows.
+    /// The words beside the picture: `{ lead, rest, spans, setting, title }`. They are about what `view` shows.
     #[must_use]
     pub fn words(&self, view: JsValue) -> JsValue {
         given(&self.0.words(view.as_string().as_deref()))
+    }
+
+    /// The styles of an author's text: `[[text, elements]]`.
+    #[must_use]
+    #[expect(clippy::unused_self, reason = "a player's parts have the cluster, and not the module")]
+    pub fn styled(&self, markdown: JsValue) -> JsValue {
+        given(&super::look::spans(&Styled::parse(&markdown.as_string().unwrap_or_default())))
     }
 
     /// Moments worth a look: `[{ position, at_ms, text }]`.

@@ -44,7 +44,9 @@ impl Cluster {
             self.answers.take(Giving::Anew);
             let about: Vec<&str> = self.session.opened().about.split("\n\n").collect();
             let place = if count == 1 { "1 step".to_owned() } else { format!("{count} steps") };
-            return Some(json!({ "place": place, "title": self.title(), "text": about, "next": next }));
+            return Some(
+                json!({ "place": place, "title": self.title(), "text": about, "told": true, "next": next }),
+            );
         };
         // The result of the previous task may not have been shown yet.
         let result = number.checked_sub(1).and_then(|before| {
@@ -55,8 +57,10 @@ impl Cluster {
         let here = self.session.stop_here().is_some();
         let text: Vec<_> =
             result.into_iter().chain([&stop.say]).filter(|text| here && !text.is_empty()).collect();
+        // The narration would repeat the text, or answer the question.
+        let told = !text.is_empty() || here && stop.question.is_some();
         Some(json!({
-            "place": format!("Step {} of {count}", number + 1), "title": stop.name, "text": text, "next": next,
+            "place": format!("Step {} of {count}", number + 1), "title": stop.name, "text": text, "told": told, "next": next,
             "question": stop.question.as_ref().map(|question| self.question(number, question)),
             "task": stop.task.as_ref().map(|task| self.task(number, stop, task)),
         }))

@@ -5,6 +5,7 @@ use super::Cluster;
 use ringside_scene::board::Board;
 use ringside_scene::compare::Pair;
 use ringside_scene::mark::{Anchor, Ink, Lettering, Mark, Point};
+use ringside_scene::markdown::{Styled, plain};
 use ringside_scene::narrate::Sentence;
 
 use ringside_scene::svg::{self, Colours};
@@ -78,7 +79,7 @@ impl Cluster {
         };
         let title = if self.title().is_empty() { shown.title() } else { self.title() };
         let (title, class) =
-            (svg::escape(title), if shown == StageView::DATACENTERS { " sites" } else { "" });
+            (svg::escape(&plain(title)), if shown == StageView::DATACENTERS { " sites" } else { "" });
 
         let described =
             svg::escape(&lines.unwrap_or_else(|| self.scene(|scene| shown.describe(scene))).join(" "));
@@ -87,13 +88,19 @@ impl Cluster {
         ))
     }
 
-    /// The words beside the picture, what just happened first: `{ lead, rest, setting, title }`.
+    /// The words beside the picture, what just happened first: `{ lead, rest, spans, setting, title }`.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
-        if let Some(Sentence { lead, rest }) =
-            self.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)))
-        {
-            return json!({ "lead": lead, "rest": rest, "setting": "", "title": self.title() });
-        }
+        let compared = self.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)));
+        let skips = self.session.skipping().map(|span| format!(" · skipping {}", text::rounded(span)));
+        let setting = self.view(figure::setting) + &skips.unwrap_or_default();
+        let setting = if self.presentation.bare || compared.is_some() { "" } else { &setting };
+        let caption = compared.unwrap_or_else(|| self.caption(view));
+        let spans = self.scene(|scene| scene.styled(&caption)).map(|part| spans(&part));
+        let (Sentence { lead, rest }, title) = (caption, plain(self.title()));
+        json!({ "lead": lead, "rest": rest, "spans": Json::Array(spans.into()), "setting": setting, "title": title })
+    }
+
+    fn caption(&self, view: Option<&str>) -> Sentence {
         let shown = self.shown(view).ok().filter(|_| view.is_some() || self.is_tuned());
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
@@ -101,17 +108,14 @@ impl Cluster {
             Some(said) if !format!("{lead} {rest}").contains(&said) => format!("{rest} {said}"),
             _ => rest,
         };
-        let skips = self.session.skipping().map(|span| format!(" · skipping {}", text::rounded(span)));
-        let setting = self.view(figure::setting) + &skips.unwrap_or_default();
-        let setting = if self.presentation.bare { "" } else { &setting };
-        json!({ "lead": lead, "rest": rest, "setting": setting, "title": self.title() })
+        Sentence { lead, rest }
     }
 
     /// The text of the latest step, while an author's own scenario shows its still. That may be all that a reader sees.
     fn said_in_still(&self) -> Option<String> {
         let here = (self.session.generation(), self.session.position());
         self.still.filter(|still| self.name.is_none() && *still == here)?;
-        self.scene(|scene| scene.said().map(str::to_owned))
+        self.scene(|scene| scene.said())
     }
 
     /// A view of this moment as an SVG file.
@@ -131,6 +135,11 @@ impl Cluster {
     pub(crate) fn title(&self) -> &str {
         &self.session.recording().scenario().title
     }
+}
+
+/// `Span[]` of `static/embed/types.d.ts`.
+pub(super) fn spans(text: &Styled) -> Json {
+    text.spans().into_iter().map(|(text, tags)| json!([text, Json::from(tags)])).collect()
 }
 
 /// Whether the view is drawn on boards, as in a figure, and fills its whole room.

@@ -2,7 +2,7 @@
 
 use super::Cluster;
 use ringside_core::order::by_number;
-use ringside_scene::figure;
+use ringside_scene::{figure, markdown};
 use ringside_sim::check::{Breach, BreachSearch, Verdict};
 use ringside_sim::lesson::Spot;
 use serde_json::{Value as Json, json};
@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 impl Cluster {
     /// The moments of the run worth a look, each as `{ position, at_ms, text }`.
     pub(crate) fn markers(&self) -> Vec<Json> {
-        let told = |(Spot { position, at }, text)| json!({ "position": position, "at_ms": ringside_report::ms(at.as_micros()), "text": text });
+        let told = |(Spot { position, at }, text)| json!({ "position": position, "at_ms": ringside_report::ms(at.as_micros()), "text": markdown::plain(text) });
         figure::markers(self.session.recording()).into_iter().map(told).collect()
     }
 

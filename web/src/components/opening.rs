@@ -9,6 +9,7 @@ use crate::state::{Depth, Ui, UiAction};
 use ringside_player::Session;
 use ringside_player::clock::Speed;
 use ringside_scene::StageView;
+use ringside_scene::markdown::plain;
 use ringside_sim::share::link::{Link, Place};
 use ringside_sim::{Placed, Scenario};
 use std::rc::Rc;
@@ -147,7 +148,7 @@ impl Opening {
 
     /// Once its scenario is open, goes to the moment that the link asks for and shows the notice.
     fn finish(&self, session: &mut Session) {
-        entitle(&session.recording().scenario().title);
+        entitle(&plain(&session.recording().scenario().title));
         let go = |session: &mut Session| match self.place {
             Some(Place::Moment(at)) => session.go_to_time(at),
             Some(Place::Event(position)) => session.go_to_event(position),

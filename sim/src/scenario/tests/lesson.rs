@@ -4,6 +4,7 @@ use super::mistakes::wrong;
 use crate::lesson::{Lesson, Question, Stop, Task, Way};
 use crate::recording::Recording;
 use crate::scenario::{BUILTIN, Expected, Scenario, When};
+use crate::share::link::Link;
 use ringside_core::{NodeId, Span, Time};
 
 const STORY: &str = r#"ringside = 1
@@ -101,13 +102,15 @@ fn mistakes_of_a_lesson_have_a_place_and_a_hint() {
     let stop = "[lesson]\nnumber = 1\n[[lesson.stop]]\nat = \"1ms\"\nname = \"n\"\nsay = \"s\"\n";
     for (marked, part) in [
         ("[lesson]\n‸numbre = 1", "did you mean \"number\"?"),
-        ("‸[lesson]", "\"lesson\" needs \"number\": write number = 1"),
         ("[lesson]\nnumber = ‸65", "a whole number from 1 to 64"),
         ("‸[lesson]\nnumber = 1", "a lesson needs a stop: write [[lesson.stop]]"),
         ("[lesson]\nnumber = 1\nstop = ‸[]", "a lesson has 1 to 64 stops, not 0"),
         ("[lesson]\nnumber = 1\n‸[[lesson.stop]]\nname = \"n\"\nsay = \"s\"", "no time is given"),
         ("[lesson]\nnumber = 1\n[[lesson.stop]]\nat = \"1ms\"\nname = ‸\" \"\nsay = \"s\"", "not empty"),
-        ("[lesson]\nnumber = 1\n‸[[lesson.stop]]\nat = \"1ms\"\nname = \"n\"", "needs \"say\""),
+        (
+            "‸[[lesson.stop]]\nquestion = \"q\"\nanswer = 1\nact = \"a\"",
+            "\"stop\" needs \"at\", \"choices\", \"because\" and \"do\": write at = \"10ms\", choices = [",
+        ),
     ] {
         wrong(&format!("{STORY}{marked}"), part);
     }
@@ -115,7 +118,10 @@ fn mistakes_of_a_lesson_have_a_place_and_a_hint() {
         ("[[lesson.stop]]\nat = ‸\"1ms\"\nname = \"n\"\nsay = \"s\"", "one above this is at 1 ms"),
         ("answer = ‸1", "\"answer\" needs \"question\""),
         ("then = ‸\"x\"", "\"then\" needs \"act\""),
-        ("question = \"q\"\nchoices = ‸[\"a\"]", "a question has 2 to 5 choices, not 1"),
+        (
+            "question = \"q\"\nanswer = 1\nbecause = \"b\"\nchoices = ‸[\"a\"]",
+            "a question has 2 to 5 choices, not 1",
+        ),
         (
             "question = \"q\"\nchoices = [\"a\", \"b\"]\nbecause = \"b\"\nanswer = ‸3",
             "a whole number from 1 to 2",
@@ -140,4 +146,19 @@ fn mistakes_of_a_lesson_have_a_place_and_a_hint() {
         &format!("{STORY}{named}{stop}act = \"a\"\ndo = [{{ get = {{ id = \"r\", key = \"k\" }} }}]"),
         "\"r\"",
     );
+}
+
+#[test]
+fn number_name_and_say_are_optional_and_survive_files_and_links() {
+    let question = "question = 'q'\nchoices = ['a', 'b']\nanswer = 1\nbecause = 'c'";
+    let stops = ["", question, "act = 'a'\nvnodes = 4", question];
+    let stops = (1..).zip(stops).map(|(at, keys)| format!("[[lesson.stop]]\nat = '{at}ms'\n{keys}\n"));
+    let scenario = Scenario::parse(&format!("ringside = 1\n{}", stops.collect::<String>())).unwrap();
+    let lesson = scenario.lesson.as_ref().unwrap();
+    let names: Vec<&str> = lesson.stops.iter().map(|stop| stop.name.as_str()).collect();
+    assert_eq!((lesson.number, names), (1, vec!["Stop 1", "Question 1", "Task 1", "Question 2"]));
+    assert!(lesson.stops.iter().all(|stop| stop.say.is_empty()));
+    assert_eq!(Scenario::parse(&scenario.to_toml()).as_ref(), Ok(&scenario));
+    let link = Link { name: None, scenario, acts: Vec::new(), place: None, view: None };
+    assert_eq!(Link::parse(&link.to_text()), Ok(link));
 }

@@ -197,7 +197,10 @@ fn mistakes_in_steps_have_a_place_and_a_hint() {
         ("[[step]]\nat = \"1ms\"\nsay = ‸5\nnote = true", "\"say\" must be a text"),
         ("[[step]]\nat = \"1ms\"\nnote = ‸false", "\"note\" must be true, not false"),
         ("[[step]]\nat = \"1ms\"\nheal = ‸1", "\"heal\" must be true, not 1"),
-        ("[[step]]\nat = \"1ms\"\nworkload = ‸{}", "\"workload\" needs \"rate\": write rate = 100"),
+        (
+            "[[step]]\nat = \"1ms\"\nworkload = ‸{}",
+            "\"workload\" needs \"rate\" and \"for\": write rate = 100, for = \"2s\"",
+        ),
         (
             "[[step]]\nafter = ‸\"load1-4\"\nworkload = { rate = 5, for = \"1s\" }",
             "\"load1-4\" would wait for itself to end",
@@ -231,6 +234,10 @@ fn mistakes_in_actions_have_a_place_and_a_hint() {
     for (marked, part) in [
         ("get = ‸\"k\"", "\"get\" must be a table such as { key = \"cart\" }"),
         ("get = ‸{}", "\"get\" needs \"key\": write key = \"cart\""),
+        ("put = ‸{}", "\"put\" needs \"key\" and \"value\": write key = \"cart\", value = \"milk\""),
+        ("replace = ‸{}", "needs \"dead\" and \"new\""),
+        ("link = ‸{ cut = true }", "needs \"from\" and \"to\""),
+        ("skew = ‸{}", "needs \"node\" and \"by\""),
         ("put = ‸{ key = \"k\" }", "\"put\" needs \"value\": write value = \"milk\""),
         ("put = { key = \"k\", value = ‸1 }", "\"value\" must be a text, such as \"milk\", not 1"),
         ("put = { ‸kye = \"k\", value = \"v\" }", "did you mean \"key\"?"),

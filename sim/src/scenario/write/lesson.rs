@@ -21,7 +21,7 @@ pub(super) fn write(out: &mut String, writer: &mut Writer<'_>, Lesson { number, 
 fn stop(writer: &mut Writer<'_>, Stop { when, name, say, question, task }: &Stop) -> Fields {
     let mut fields = moment(when);
     fields.add("name", quoted(name));
-    fields.add("say", text(say));
+    fields.add_unless(say.is_empty(), "say", || text(say));
     if let Some(Question { ask, choices, answer, because }) = question {
         fields.add("question", text(ask));
         fields.add("choices", texts(choices));

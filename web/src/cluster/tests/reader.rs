@@ -115,6 +115,7 @@ fn the_still_has_the_authors_text_once() {
             "ringside = 1\ncluster.w = {w}\nstep = [{{ at = '1ms', put = {{ key = 'k', value = 'v' }}, say = 'Mine.' }}]"
         ));
         cluster.go_to_figure(None);
-        assert_eq!(cluster.words(None).to_string().matches("Mine.").count(), 1, "W = {w}");
+        let words = cluster.words(None);
+        assert_eq!(format!("{} {}", words["lead"], words["rest"]).matches("Mine.").count(), 1, "W = {w}");
     }
 }

@@ -12,6 +12,7 @@ use crate::state::route::Look;
 use crate::state::{UiAction, file_name, share};
 use ringside_player::Session;
 use ringside_scene::compare::Pair;
+use ringside_scene::markdown::plain;
 use ringside_scene::{Selection, StageView, figure};
 use ringside_sim::share::acts_to_bytes;
 use web_sys::HtmlTextAreaElement;
@@ -41,7 +42,7 @@ pub(crate) fn Embed() -> Html {
     let run = use_memo((), |()| {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         let session = page.session();
-        let title = session.recording().scenario().title.clone();
+        let title = plain(&session.recording().scenario().title);
         Embedded {
             base: Embedded::base(&here),
             fragment: share::fragment(

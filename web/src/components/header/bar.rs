@@ -10,6 +10,7 @@ use crate::components::widgets::controls::List;
 use crate::hooks::{Page, use_page};
 use crate::scenarios;
 use crate::state::{Depth, Mode, UiAction};
+use ringside_scene::markdown::plain;
 use yew::prelude::*;
 
 /// The value of the list's entry for a file of the visitor's own.
@@ -82,7 +83,7 @@ fn Scenarios() -> Html {
     let groups = (*use_memo((), |()| scenarios::groups())).clone();
     let mut options = Vec::new();
     if page.ui.scenario.is_none() {
-        let title = page.session().recording().scenario().title.clone();
+        let title = plain(&page.session().recording().scenario().title);
         options.push((OWN.to_owned(), if title.is_empty() { "Your file".to_owned() } else { title }));
     }
     let choose = Callback::from(|name: String| {

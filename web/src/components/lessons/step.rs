@@ -2,6 +2,7 @@
 
 use super::controls::ByHand;
 use crate::components::widgets::about::About;
+use crate::components::widgets::markdown::markdown;
 use crate::components::widgets::tabs::bring;
 use crate::hooks::{Page, STILL, use_media, use_page, use_window_keys};
 use crate::paint::after_layout;
@@ -11,6 +12,7 @@ use crate::state::{Depth, Giving, UiAction};
 
 use ringside_player::Session;
 use ringside_scene::Thing;
+use ringside_scene::markdown::plain;
 use ringside_sim::lesson::{Lesson as Told, Question, Stop, Task, Way};
 
 use yew::prelude::*;
@@ -112,7 +114,7 @@ pub(crate) fn Lesson() -> Html {
     html! {
         <section class="lesson" aria-label="Lesson" data-judged={judged.to_string()}>
             <div class="lesson-head">
-                if step > 0 { <b class="lesson-title">{ &session.recording().scenario().title }</b> }
+                if step > 0 { <b class="lesson-title">{ markdown(&session.recording().scenario().title) }</b> }
                 <span class="lesson-place">{ place }</span>
                 { steps(&page, lesson, step) }
             </div>
@@ -130,7 +132,7 @@ fn beginning(page: &Page) -> Html {
     let title = page.session().recording().scenario().title.clone();
     html! {
         <div class="lesson-told">
-            <h2>{ title }</h2>
+            <h2>{ markdown(&title) }</h2>
             if page.ui.depth == Depth::Story {
                 <About/>
             } else {
@@ -152,10 +154,10 @@ fn at_stop(page: &Page, lesson: &Told, number: usize, stop: &Stop) -> Html {
     html! {
         <>
             <div class="lesson-told">
-                <h2>{ &stop.name }</h2>
+                <h2>{ markdown(&stop.name) }</h2>
                 if here {
-                    if let Some(task) = seen { <p class="lesson-seen">{ &task.then }</p> }
-                    <p>{ &stop.say }</p>
+                    if let Some(task) = seen { <p class="lesson-seen">{ markdown(&task.then) }</p> }
+                    if !stop.say.is_empty() { <p>{ markdown(&stop.say) }</p> }
                 }
             </div>
             if let Some(question) = &stop.question { { asked(page, number, question) } }
@@ -171,18 +173,18 @@ fn asked(page: &Page, number: usize, question: &Question) -> Html {
     let chosen = page.ui.given.answer(number);
     let choices = (1..).zip(&question.choices).map(|(choice, text): (u32, &String)| {
         let (page, is_right) = (page.clone(), choice == question.answer);
-        let said = verdict(question, choice);
+        let said = plain(&verdict(question, choice));
         let onclick = Callback::from(move |_: MouseEvent| {
             page.dispatch(UiAction::Give(Giving::Answer(number, choice)));
             page.handle.change(|session| session.say(said.clone()));
         });
         let class = classes!("choice", (chosen.is_some() && is_right).then_some("right"));
         let pressed = (chosen == Some(choice)).to_string();
-        html! { <button key={choice} type="button" {class} aria-pressed={pressed} {onclick}>{ text }</button> }
+        html! { <button key={choice} type="button" {class} aria-pressed={pressed} {onclick}>{ markdown(text) }</button> }
     });
     html! {
         <div class="lesson-question">
-            <h3 id="lesson-question">{ &question.ask }</h3>
+            <h3 id="lesson-question">{ markdown(&question.ask) }</h3>
             <div class="choices" role="group" aria-labelledby="lesson-question">{ for choices }</div>
             if let Some(chosen) = chosen {
                 <Because verdict={verdict(question, chosen)} because={question.because.clone()}/>
@@ -207,7 +209,7 @@ fn Because(props: &BecauseProps) -> Html {
             after_layout(move || bring(&told));
         });
     }
-    html! { <p ref={told} class="lesson-because"><b>{ &props.verdict }{ " " }</b>{ &props.because }</p> }
+    html! { <p ref={told} class="lesson-because"><b>{ markdown(&props.verdict) }{ " " }</b>{ markdown(&props.because) }</p> }
 }
 
 fn wanted(page: &Page, number: usize, stop: &Stop, task: &Task) -> Html {
@@ -238,7 +240,7 @@ fn wanted(page: &Page, number: usize, stop: &Stop, task: &Task) -> Html {
         let told = if task.then.is_empty() { &task.ask } else { &task.then };
         return html! {
             <div class="lesson-task">
-                <p class="lesson-seen"><b>{ "Done. " }</b>{ told }</p>
+                <p class="lesson-seen"><b>{ "Done. " }</b>{ markdown(told) }</p>
                 // Other numbers are worth trying too.
                 if matches!(task.way, Way::Vnodes(_)) && page.ui.depth == Depth::Story {
                     <ByHand {number} way={task.way.clone()}/>
@@ -248,7 +250,7 @@ fn wanted(page: &Page, number: usize, stop: &Stop, task: &Task) -> Html {
     }
     html! {
         <div class="lesson-task">
-            <p><b>{ "Your turn: " }</b>{ &task.ask }</p>
+            <p><b>{ "Your turn: " }</b>{ markdown(&task.ask) }</p>
             if page.ui.depth == Depth::Story { <ByHand {number} way={task.way.clone()}/> }
             <button type="button" {onclick}>{ "Do it for me" }</button>
             if !page.session().playing() && page.session().has_tried(number) {
@@ -271,7 +273,7 @@ fn steps(page: &Page, lesson: &Told, step: usize) -> Html {
     let steps = lesson.stops.iter().enumerate().map(|(number, stop)| {
         let done = done(page, number, stop);
         let state = if done == Some(true) { ", done" } else { "" };
-        let name = format!("Step {} of {count}: {}{state}", number + 1, stop.name);
+        let name = format!("Step {} of {count}: {}{state}", number + 1, plain(&stop.name));
         let current = (number + 1 == step).then_some("step");
         let handle = page.handle.clone();
         let onclick = Callback::from(move |_: MouseEvent| handle.go_to_stop(number));
@@ -326,7 +328,7 @@ pub(crate) fn StopMarks() -> Html {
         let onclick = Callback::from(move |_: MouseEvent| handle.go_to_stop(number));
         let is_here = number + 1 == step;
         let class = is_here.then_some("here");
-        let mark = html! { <circle key={number} {class} cx={at} cy="4" r="3.5" {onclick}><title>{ &stop.name }</title></circle> };
+        let mark = html! { <circle key={number} {class} cx={at} cy="4" r="3.5" {onclick}><title>{ plain(&stop.name) }</title></circle> };
         Some((is_here, mark))
     });
     // The current stop is drawn last, above its neighbours.

@@ -8,6 +8,7 @@ use super::stage::trail::Trail;
 use super::widgets::about::About;
 use super::workbench::quorum::QuorumControls;
 use super::workbench::request::RequestForm;
+use crate::components::widgets::markdown::markdown;
 use crate::hooks::{use_media, use_page};
 use crate::scenarios;
 use crate::state::{Depth, UiAction};
@@ -33,7 +34,7 @@ pub(super) fn Playground() -> Html {
         <div class="side playground">
             if !page.is_preloaded() {
                 <details class="about panel">
-                    <summary>{ summary }</summary>
+                    <summary>{ markdown(summary) }</summary>
                     <About/>
                 </details>
             }

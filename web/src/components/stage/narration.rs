@@ -4,6 +4,7 @@
 use super::why::{Of, Why};
 use crate::components::dialogs::help;
 use crate::components::header::lecture;
+use crate::components::widgets::markdown::styled;
 use crate::hooks::use_page;
 use crate::state::Mode;
 use ringside_scene::absence;
@@ -38,7 +39,8 @@ pub(crate) fn Narration() -> Html {
     let long = (sentence.lead.len() + sentence.rest.len() > LONG).then_some("long");
     let alarm = |text: &str| text.starts_with('✕').then_some("alarm");
     let class = alarm(&sentence.lead);
-    let sentence = html! { <><b {class}>{ sentence.lead }</b>{ " " }{ help::explained(&sentence.rest) }</> };
+    let [lead, rest] = page.with_scene(|scene| scene.styled(&sentence));
+    let sentence = html! { <><b {class}>{ styled(&lead, |text| text.into()) }</b>{ " " }{ styled(&rest, help::explained) }</> };
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
@@ -53,7 +55,8 @@ pub(crate) fn Narration() -> Html {
         (false, false) => "said",
     };
     // One narrator at a time: at a stop, and before the first, that is the lesson.
-    let yields = mode == Mode::Lesson && !playing && (at_stop || session.position() == 0);
+    let is_told = session.stop_here().is_some_and(|stop| !stop.say.is_empty() || stop.question.is_some());
+    let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
     let class = if yields { "narration yields" } else { "narration" };
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {

@@ -1,5 +1,6 @@
-//! The description of a scenario: paragraphs with **bold** text. Other Markdown is shown as it is written.
+//! The description of a scenario: paragraphs with inline Markdown.
 
+use super::markdown::markdown;
 use crate::hooks::use_page;
 use yew::prelude::*;
 
@@ -31,10 +32,5 @@ fn paragraph(text: &str) -> Html {
     if text.trim().is_empty() {
         return Html::default();
     }
-    html! {
-        <p>{ for text.trim().split("**").enumerate().map(|(at, part)| match at % 2 {
-            0 => html! { { part } },
-            _ => html! { <b>{ part }</b> },
-        }) }</p>
-    }
+    html! { <p>{ markdown(text.trim()) }</p> }
 }

@@ -7,6 +7,7 @@ pub(super) mod dialog;
 pub(super) mod disclosure;
 pub(super) mod drawing;
 pub(super) mod icons;
+pub(super) mod markdown;
 pub(super) mod popover;
 pub(super) mod roving;
 pub(super) mod saving;

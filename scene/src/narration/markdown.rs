@@ -1,0 +1,208 @@
+//! Inline Markdown in an author's texts: code, strong and emphasis. The result is text with styles, never markup, so HTML and
+//! links stay as they are written.
+//!
+//! The rules are those of CommonMark, but only ASCII counts as punctuation. Otherwise `**` would not work beside the
+//! punctuation of Chinese and Japanese, which have no spaces.
+
+use std::ops::Range;
+
+/// The HTML element of each bit of a style, from the inside out.
+const TAGS: [&str; 3] = ["code", "em", "strong"];
+const CODE: u8 = 1;
+const EMPHASIS: u8 = 2;
+const STRONG: u8 = 4;
+/// The style of a letter that has turned out to be a marker.
+const MARKER: u8 = 8;
+/// Longer runs of a marker are text. With [`MOST_OPEN`], this keeps the work linear.
+const LONGEST_RUN: usize = 3;
+/// The most markers that wait for their end.
+const MOST_OPEN: usize = 16;
+
+/// A text without its markers, and the style of each letter.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Styled(Vec<(char, u8)>);
+
+/// The text without its markers, for accessible names, titles and terminals.
+#[must_use]
+pub fn plain(markdown: &str) -> String {
+    Styled::parse(markdown).text()
+}
+
+impl Styled {
+    /// Reads a text. A marker without a partner is text, and so is one after a backslash.
+    #[must_use]
+    pub fn parse(markdown: &str) -> Self {
+        let mut letters = Self::literal(markdown).0;
+        let (mut at, mut open) = (0, Vec::new());
+        while let Some((letter, _)) = letters.get(at).copied() {
+            let run = if matches!(letter, '`' | '*' | '_') { run_at(&letters, at) } else { at..at + 1 };
+            at = match letter {
+                '\\' if letters.get(run.end).is_some_and(|(next, _)| next.is_ascii_punctuation()) => {
+                    style(&mut letters[run], MARKER);
+                    at + 2
+                }
+                '`' if run.len() <= LONGEST_RUN => code(&mut letters, run),
+                '*' | '_' if run.len() <= LONGEST_RUN => emphasis(&mut letters, run, &mut open),
+                _ => run.end,
+            };
+        }
+        letters.retain(|(_, style)| style & MARKER == 0);
+        Self(letters)
+    }
+
+    fn literal(text: &str) -> Self {
+        Self(text.chars().map(|letter| (letter, 0)).collect())
+    }
+
+    /// The two parts of a caption, which is plain text. Where it quotes the author's text `said`, it gets that text's styles.
+    pub(crate) fn caption(lead: &str, rest: &str, said: &Self) -> [Self; 2] {
+        let whole = format!("{lead} {rest}");
+        let mut letters = Self::literal(&whole).0;
+        if let Some(start) = whole.find(&said.text()) {
+            letters[whole[..start].chars().count()..][..said.0.len()].copy_from_slice(&said.0);
+        }
+        let length = lead.chars().count();
+        [Self(letters[..length].to_vec()), Self(letters[length + 1..].to_vec())]
+    }
+
+    pub(crate) fn text(&self) -> String {
+        self.0.iter().map(|(letter, _)| letter).collect()
+    }
+
+    pub(crate) fn has_strong(&self) -> bool {
+        self.0.iter().any(|(_, style)| style & STRONG != 0)
+    }
+
+    /// Each stretch of one style, with the names of the HTML elements around it, from the inside out.
+    #[must_use]
+    pub fn spans(&self) -> Vec<(String, Vec<&'static str>)> {
+        let span = |letters: &[(char, u8)]| {
+            let tags = (0..).zip(TAGS).filter(|(bit, _)| letters[0].1 >> bit & 1 == 1).map(|(_, tag)| tag);
+            (letters.iter().map(|(letter, _)| letter).collect(), tags.collect())
+        };
+        self.0.chunk_by(|one, other| one.1 == other.1).map(span).collect()
+    }
+}
+
+fn run_at(letters: &[(char, u8)], at: usize) -> Range<usize> {
+    at..at + letters[at..].iter().take_while(|(letter, _)| *letter == letters[at].0).count()
+}
+
+fn style(letters: &mut [(char, u8)], added: u8) {
+    for (_, style) in letters {
+        *style |= added;
+    }
+}
+
+/// Styles the letters between two markers of this width, which `span` includes.
+fn enclose(letters: &mut [(char, u8)], span: Range<usize>, width: usize, added: u8) {
+    style(&mut letters[span.start..span.start + width], MARKER);
+    style(&mut letters[span.end - width..span.end], MARKER);
+    style(&mut letters[span], added);
+}
+
+/// Reads the code that these backticks begin, if as many end it. Returns where the text goes on.
+fn code(letters: &mut [(char, u8)], opens: Range<usize>) -> usize {
+    let mut at = opens.end;
+    while at < letters.len() {
+        let run = run_at(letters, at);
+        if letters[at].0 == '`' && run.len() == opens.len() {
+            let is_padded = matches!(letters[opens.end..at], [(' ', _), _, .., (' ', _)]);
+            enclose(letters, opens.start..run.end, opens.len() + usize::from(is_padded), CODE);
+            return run.end;
+        }
+        at = run.end;
+    }
+    opens.end
+}
+
+/// A run of `*` or `_` that waits for its end.
+struct Open {
+    unused: Range<usize>,
+    could_close: bool,
+}
+
+/// Lets a run of `*` or `_` end the open ones, and open a style with what is left. Returns where the text goes on.
+fn emphasis(letters: &mut [(char, u8)], mut run: Range<usize>, open: &mut Vec<Open>) -> usize {
+    let letter = |at: usize| letters.get(at).map_or(' ', |(letter, _)| *letter);
+    let (marker, before, after) = (letter(run.start), letter(run.start.wrapping_sub(1)), letter(run.end));
+    let flanks = |inside: char, outside: char| {
+        let in_word = outside.is_ascii_alphanumeric() && inside.is_ascii_punctuation()
+            || outside.is_alphanumeric() && marker == '_';
+        !inside.is_whitespace() && !in_word
+    };
+    let (opens, closes) = (flanks(after, before), flanks(before, after));
+    // In `*a**b**c*`, the second run does not end the first.
+    let fits = |one: &Open, length: usize| !(opens || one.could_close) || one.unused.len() + length != 3;
+    while closes
+        && !run.is_empty()
+        && let Some(at) =
+            open.iter().rposition(|one| letters[one.unused.start].0 == marker && fits(one, run.len()))
+    {
+        let unused = &mut open[at].unused;
+        let width = unused.len().min(run.len()).min(2);
+        (unused.end, run.start) = (unused.end - width, run.start + width);
+        enclose(letters, unused.end..run.start, width, if width == 2 { STRONG } else { EMPHASIS });
+        let left = usize::from(unused.start < unused.end);
+        open.truncate(at + left);
+    }
+    if opens && !run.is_empty() && open.len() < MOST_OPEN {
+        open.push(Open { unused: run.clone(), could_close: closes });
+    }
+    run.end
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(styled: &Styled) -> String {
+        let span = |(text, tags): (String, Vec<&str>)| {
+            tags.iter().fold(text, |inner, tag| format!("{tag}({inner})"))
+        };
+        styled.spans().into_iter().map(span).collect()
+    }
+
+    #[test]
+    fn markers_become_styles() {
+        for (markdown, expected) in [
+            (
+                "`R + W > N`, **both** and *one* or _two_",
+                "code(R + W > N), strong(both) and em(one) or em(two)",
+            ),
+            ("***all*** **a *b* `c`**", "strong(em(all)) strong(a )strong(em(b))strong( )strong(code(c))"),
+            ("*a**b**c* **(*d*)**", "em(a)strong(em(b))em(c) strong(()strong(em(d))strong())"),
+            ("`a*b*` `` ` `` \\*c\\* `\\`", "code(a*b*) code(`) *c* code(\\)"),
+            (
+                "会**成功**吗？**「两个」**副本，是**`W`**。",
+                "会strong(成功)吗？strong(「两个」)副本，是strong(code(W))。",
+            ),
+        ] {
+            assert_eq!(shown(&Styled::parse(markdown)), expected);
+        }
+    }
+
+    #[test]
+    fn all_else_stays_as_it_is_written() {
+        for text in
+            ["2 * 3 * 4", "read_repair and anti_entropy", "**open `", "****", "C:\\dir\\", "<b>&amp; [a](b)"]
+        {
+            assert_eq!(Styled::parse(text), Styled::literal(text));
+        }
+    }
+
+    #[test]
+    fn no_text_loses_a_letter_other_than_a_marker() {
+        let letters = ['*', '_', '`', '\\', ' ', 'é'];
+        for number in 0..6_usize.pow(7) {
+            let text: String = (0..7).map(|place| letters[number / 6_usize.pow(place) % 6]).collect();
+            assert_eq!(plain(&text).matches('é').count(), text.matches('é').count(), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_caption_gets_styles_only_where_it_quotes_the_author() {
+        let parts = Styled::caption("Put *é*. Run x.", "y now. `k`", &Styled::parse("Run `x. y` now."));
+        assert_eq!(parts.each_ref().map(shown), ["Put *é*. Run code(x.)", "code(y) now. `k`"]);
+    }
+}
