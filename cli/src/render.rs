@@ -26,6 +26,9 @@ pub(crate) struct Options {
     /// The moment, such as 120ms, 1.5s or end
     #[arg(long, value_name = "TIME")]
     at: Option<String>,
+    /// Where a sequence diagram begins, such as 120ms
+    #[arg(long, value_name = "TIME")]
+    from: Option<String>,
     #[arg(long, help = format!("One of {}", StageView::names()))]
     view: Option<String>,
     /// Also draw the same steps under other settings, such as "r=2 w=2"
@@ -46,14 +49,21 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
-    let Options { file, at, view, versus, bare, theme, size, out } = options;
+    let Options { file, at, from, view, versus, bare, theme, size, out } = options;
     let out = output::file("--out", out.as_deref(), &file)?;
     let as_png = out.map_or(Ok(false), is_png)?;
     let bytes = input::scenario_bytes(&file)?;
     let (mut request, scenario) =
         Request::of_file(&bytes).map_err(|error| input::invalid(&file, &bytes, &error))?;
-    let given =
-        [("at", at), ("view", view), ("versus", versus), ("bare", bare), ("theme", theme), ("size", size)];
+    let given = [
+        ("at", at),
+        ("from", from),
+        ("view", view),
+        ("versus", versus),
+        ("bare", bare),
+        ("theme", theme),
+        ("size", size),
+    ];
     for (name, value) in given {
         value
             .map_or(Ok(()), |value| request.set(name, &value))

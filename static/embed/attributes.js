@@ -1,7 +1,7 @@
 // The attributes of <ringside-player>, and the mistakes in them that can be found without the simulator.
 
 /** A change of one of these opens another run. */
-export const RUN = ["scenario", "src", "at", "step", "seed", "versus", "figure"];
+export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure"];
 export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare"];
 /** These need no value. */
 export const FLAGS = ["autoplay", "bare"];

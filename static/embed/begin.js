@@ -38,7 +38,8 @@ export function viewFor(attribute, link = "") {
  * @throws {AttributeError}
  */
 export async function begin(cluster, attribute, view, pause) {
-  const [at, step, controls, versus] = ["at", "step", "controls", "versus"].map(attribute);
+  const [at, from, step, controls, versus] = ["at", "from", "step", "controls", "versus"].map(attribute);
+  if (from) applying("from", () => cluster.present("from", from));
   if (controls === "lesson") applying("controls", () => cluster.teach());
   if (versus) applying("versus", () => cluster.compare(versus));
   if (at) {

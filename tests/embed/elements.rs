@@ -211,6 +211,26 @@ fn what_the_host_wrote_stands_where_there_is_no_figure() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_sequence_diagram_begins_where_its_player_says() {
+    let host = Host::open(
+        r#"<script type="module" src="RINGSIDE/ringside.js"></script>
+<ringside-player scenario="stale-read" view="spacetime" from="20ms"></ringside-player>"#,
+    );
+    let puts = "[...part(0, 'drawing').querySelectorAll('text')].filter((text) => /^put /.test(text.textContent)).length";
+    host.wait_ready(1);
+    host.value("players[0].state()");
+    assert!(
+        host.value("part(0, 'drawing').textContent").as_str().is_some_and(|text| text.contains("get cart"))
+    );
+    assert_eq!(host.value(puts), 0);
+    host.value("void (players[0].from = '0ms')");
+    host.value("players[0].state()");
+    assert_eq!(host.value(puts), 2);
+    host.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_bare_block_has_its_height_and_the_end_of_its_story() {
     let host = Host::open(
         r#"<script type="module" src="RINGSIDE/ringside.js"></script>

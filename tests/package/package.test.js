@@ -67,6 +67,7 @@ test("check reports each mistake at its position in the file", () => {
     ["view.md", withOptions("view=map"), "2:10", "merkle"],
     ["at.md", withOptions("at=soon"), "2:10", "soon"],
     ["height.md", withOptions("bare at=end height=tall"), "2:22", "pixels"],
+    ["from.md", withOptions("from=soon"), "2:10", "from: "],
     ["bare.md", withOptions("bare=maybe"), "2:10", "true or false"],
     ["seed.md", withOptions("seed=-1"), "2:10", "seed"],
     ["step.md", withOptions("step=3"), "2:10", "no step 3"],
@@ -107,6 +108,7 @@ test("render reads #:player lines, and its options win", () => {
   const svg = (...args) => run("render", ...args).stdout;
   assert.match(svg(lined), /^<svg [^>]*data-view="spacetime"[^>]*data-lead=""/);
   assert.equal(svg(lined), svg("--bare", plain, "--at", "1h", "--view", "spacetime"));
+  assert.notEqual(svg(lined, "--from=1h"), svg(lined));
   assert.equal(svg(lined, "--bare=false", "--at=2ms", "--view=ring"), svg(plain, "--at=2ms"));
 });
 

@@ -143,15 +143,27 @@ fn the_end_is_that_of_the_story_and_so_is_any_later_time() {
 }
 
 #[test]
+fn from_leaves_earlier_requests_out_of_a_sequence_diagram() {
+    let [whole, part] =
+        ["--from=0ms", "--from=10ms"].map(|from| text(&render(&["--view=spacetime", from]).stdout));
+    assert!(whole.contains(">put cart = milk<") && !part.contains(">put cart = milk<"), "{part}");
+    assert!(
+        part.contains(">put cart = oat milk<") && part.contains("Not shown: 1 earlier request"),
+        "{part}"
+    );
+}
+
+#[test]
 fn player_lines_are_the_defaults_of_the_options() {
     let file = std::fs::read_to_string(FILE).expect("it is there");
     let lined =
         |line: &str, arguments: &[&str]| render_text("lined", &format!("#:player {line}\n{file}"), arguments);
-    let cases: [(&str, &[&str], &[&str]); 5] = [
+    let cases: [(&str, &[&str], &[&str]); 6] = [
         ("at=end view=spacetime bare height=300 autoplay", &[], &["--at=end", "--view=spacetime", "--bare"]),
         ("versus='r=2 w=2' theme=dark", &[], &["--versus=r=2 w=2", "--theme=dark"]),
         ("at=end view=versions bare", &["--at=2ms", "--view=ring", "--bare=false"], &["--at=2ms"]),
         ("controls=sliders theme=auto", &[], &["--view=quorum"]),
+        ("view=spacetime from=1ms", &["--from=20ms"], &["--view=spacetime", "--from=20ms"]),
         ("view=both", &[], &["--view=ring"]),
     ];
     for (line, given, same) in cases {
@@ -177,6 +189,7 @@ fn player_lines_are_the_defaults_of_the_options() {
     assert!(seeded("#:player seed=7", 1) == seeded("", 7) && seeded("", 7) != seeded("", 1));
     assert_eq!(render_text("named", "#:player scenario=stale-read", &[]).stdout, render(&[]).stdout);
     for (line, told) in [
+        ("from=soon", ":1:10: from: "),
         ("bare at=soon", ":1:15: at: "),
         ("veiw=ring", ":1:10: unknown player option \"veiw\""),
         ("at", ":1:10: \"at\" needs a value"),

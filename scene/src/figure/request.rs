@@ -9,7 +9,7 @@ use ringside_sim::lesson::Spot;
 use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin};
 
 /// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
-const ATTRIBUTES: &str = "scenario, at, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare";
+const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare";
 
 /// The figure that is asked for. What is left out follows from the run.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,6 +2,8 @@
 
 use super::Scene;
 use crate::{Mark, text};
+use ringside_core::Time;
+use ringside_sim::scenario::span;
 
 /// The options that change what a view draws of a moment. The page has none of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -9,6 +11,8 @@ use crate::{Mark, text};
 pub struct Presentation {
     /// No generated headline, counter, legend or caption: only the picture and the author's own text.
     pub bare: bool,
+    /// Where a sequence diagram begins. By default it shows the whole story, or the latest requests that fit.
+    pub from: Option<Time>,
 }
 
 impl Presentation {
@@ -23,6 +27,7 @@ impl Presentation {
             ("bare", _) => {
                 return Err(format!("bare={:?} is neither true nor false", text::clipped(value, 40)));
             }
+            ("from", _) => self.from = Some(Time::ZERO + span(value).map_err(|why| format!("from: {why}"))?),
             _ => return Err(format!("{name} is not an option of a figure")),
         }
         Ok(())

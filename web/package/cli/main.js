@@ -15,6 +15,7 @@ Usage: ringside-player COMMAND
   check FILE...  checks scenario files, and ringside blocks in Markdown and reStructuredText; searches directories
   render FILE    draws a moment of a scenario as an SVG; its #:player lines give the defaults
     --at TIME      the moment, such as 120ms or end; by default one that suits the view
+    --from TIME    where a sequence diagram begins
     --view VIEW    such as ring, merkle or spacetime
     --versus TEXT  beside the run, the same steps under other settings, such as "r=2 w=2"
     --bare         no generated headlines, counters, legends or captions

@@ -8,7 +8,7 @@ import { locate, messageOf, readArguments, readBytes } from "./input.js";
 
 /** @param {string[]} args */
 export async function render(args) {
-  const { options, paths } = readArguments(args, ["at", "view", "versus", "theme", "size", "out"], ["bare"]);
+  const { options, paths } = readArguments(args, ["at", "from", "view", "versus", "theme", "size", "out"], ["bare"]);
   const { out = "-", ...drawing } = options;
   if (paths.length !== 1) throw new Error("render needs one FILE: a scenario, or - for standard input");
   if (!["", ".svg"].includes(extname(out).toLowerCase())) {

@@ -12,6 +12,8 @@ export interface RingsidePlayerAttributes {
   step?: number | string;
   seed?: number | string;
   view?: View | "both";
+  /** Where a sequence diagram begins, such as `20ms`. By default it shows the whole story, or the latest requests that fit. */
+  from?: string;
   /** Beside the run, the same steps with these keys of `[cluster]` changed, such as `r=2 w=2`. */
   versus?: string;
   controls?: "transport" | "full" | "sliders" | "lesson" | "none";

@@ -9,7 +9,7 @@ use crate::{Size, View, text};
 use ringside_sim::Act;
 
 /// The distances between lanes in pixels: the least, the least with room for chips between them, and the most.
-const STEPS: [f64; 3] = [16.0, 30.0, 68.0];
+const STEPS: [f64; 3] = [16.0, 30.0, 76.0];
 /// How many steps of the scenario, and how many manual actions, are searched for clients.
 const SEARCHED: usize = 256;
 

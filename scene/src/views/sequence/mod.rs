@@ -41,7 +41,11 @@ fn diagram<'a>(scene: &Scene<'a>, size: Size) -> Diagram<'a> {
         scene.exact && scene.action().is_none() && !matches!(scene.beat.subject, Subject::Request(_));
     let message = view.selection.message.or_else(|| episodes::last_message(view).filter(|_| stepped));
     let topic = message.map(|id| Topic::of_message(view.trace(), id)).or(Topic::of(scene.beat.subject));
-    Diagram::new(view, scene.story.beats(), size, Window::Latest(topic))
+    let window = match scene.presentation.from {
+        Some(from) => Window::Between(from, view.recording.ended()),
+        None => Window::Latest(topic),
+    };
+    Diagram::new(view, scene.story.beats(), size, window)
 }
 
 impl Scene<'_> {

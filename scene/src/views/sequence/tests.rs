@@ -3,7 +3,7 @@
 use crate::draw::gaps::Line;
 use crate::mark::{Ink, Mark, Point, Shape, Thing};
 use crate::testing::{Run, builtin, extent, ms, overlap, stale_read};
-use crate::{Scene, Selection, Size, StageView, Story};
+use crate::{Presentation, Scene, Selection, Size, StageView, Story};
 use ringside_sim::{Recording, Scenario, scenario};
 
 const FENCE: Size = Size { width: 700.0, height: 400.0 };
@@ -108,6 +108,21 @@ fn a_phone_shows_the_latest_requests_with_whole_names_and_counts_the_others() {
             .iter()
             .all(|mark| !matches!(mark.shape, Shape::Text { lettering, .. } if lettering.size < 10.0))
     );
+}
+
+#[test]
+fn from_fixes_the_beginning_and_keeps_a_fault_that_began_before() {
+    let run = run(REPAIR);
+    let from = |millis, size| {
+        let presentation = Presentation { from: Some(ms(millis)), ..Presentation::default() };
+        look(&run, run.end(), |scene| StageView::SEQUENCE.marks(&scene.presented(presentation), size))
+    };
+    assert_shows(
+        &from(12, FENCE),
+        &["Not shown: 1 earlier request", "put avatar = dog.png", "down", "get avatar"],
+    );
+    assert_shows(&from(0, PHONE), &["Not shown: 2 later requests", "put avatar = cat.png"]);
+    assert_shows(&from(1_000, FENCE), &["Not shown: 3 earlier requests", "Replica 1"]);
 }
 
 #[test]

@@ -98,9 +98,16 @@ fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
     let mut cards = Card::all(&scene.view, &versions, size.width);
     let widest = cards.iter().map(|card| card.width(true) + 12.0).fold(330.0, f64::max);
     let largest = (size.width / widest).max(1.0);
-    let head = if size.height < 420.0 { 54.0 } else { 76.0 };
+    let bare = scene.presentation.bare;
+    let head = if bare {
+        6.0
+    } else if size.height < 420.0 {
+        54.0
+    } else {
+        76.0
+    };
     let (scale, room, notes) = loop {
-        let notes = notes(&versions, &cards, counter.as_ref());
+        let notes = if bare { Vec::new() } else { notes(&versions, &cards, counter.as_ref()) };
         let room = (size.height - head - 6.0 - NOTE * notes.len() as f64).max(1.0);
         // It is enlarged only as far as that leaves room between its rows.
         let height = |scale: f64| {
@@ -122,9 +129,7 @@ fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
     let lettering = Lettering::plain(if is_narrow(size) { 11.5 } else { 13.0 });
     for (row, note) in (0..).zip(notes) {
         let at = Point::new(size.width / 2.0, head + room + 10.0 + NOTE * f64::from(row));
-        marks.push(
-            Mark::text(at, fitted(&note, lettering, size.width - 8.0), lettering, Ink::Muted).commentary(),
-        );
+        marks.push(Mark::text(at, fitted(&note, lettering, size.width - 8.0), lettering, Ink::Muted));
     }
     marks
 }
