@@ -212,7 +212,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         // Between two lanes, near the replica: the arrows of a request are furthest apart there.
         let gaps = ((to.y - from.y).abs() / lanes.step.max(1.0)).round().max(1.0);
         let mut places = Vec::new();
-        for offset in [0.5, 0.35, 0.65] {
+        for offset in [0.5, 0.35, 0.65, 0.22] {
             for gap in 0..gaps as u32 {
                 let part = (f64::from(gap) + offset) / gaps;
                 let at =
