@@ -88,24 +88,28 @@ impl<'a> Source<'_, 'a> {
             true => (Style::PHONE, Style::PHONE),
             false => (Style::ROOMY, Style::TIGHT),
         };
-        if let Some(style) = [large, small].into_iter().find(|style| self.lay_out(&all, *style).fits()) {
-            return (all, style);
-        }
         let style = if self.size.width < 860.0 { small } else { large };
+        let fits = |range: &Range<usize>, style| self.lay_out(range, style).fits();
         let mut range = anchor..(anchor + 1).min(all.end);
-        while range.start > 0 && self.lay_out(&(range.start - 1..range.end), style).fits() {
+        while range.start > 0 && fits(&(range.start - 1..range.end), style) {
             range.start -= 1;
         }
-        while range.end < all.end && self.lay_out(&(range.start..range.end + 1), style).fits() {
+        while range.end < all.end && fits(&(range.start..range.end + 1), style) {
             range.end += 1;
         }
-        let style = if self.lay_out(&range, style).fits() { style } else { small };
-        (range, style)
+        // Small letters do not make room for twice as much.
+        if style != small && range != all && all.end <= range.len() * 2 && fits(&all, small) {
+            return (all, small);
+        }
+        let style = if range == all { large } else { style };
+        let fitting = style == small || fits(&range, style);
+        (range, if fitting { style } else { small })
     }
 
     fn lay_out(&self, range: &Range<usize>, style: Style) -> Diagram<'a> {
         let (view, size, shown) = (self.view, self.size, &self.episodes[range.clone()]);
-        let mut arrows: Vec<Arrow<'a>> = shown.iter().flat_map(|episode| episode.arrows.clone()).collect();
+        let mut arrows: Vec<Arrow<'a>> =
+            shown.iter().flat_map(|episode| episode.arrows(view)).cloned().collect();
         let mut lanes = Lanes::new(view, &arrows, size, 0.0, style);
         if !self.omitted(shown, &lanes, 0).is_empty() {
             lanes = Lanes::new(view, &arrows, size, HEAD, style);
@@ -150,7 +154,7 @@ impl<'a> Source<'_, 'a> {
             (earlier, "earlier request"),
             (later, "later request"),
             (ops.len() - earlier - later - requests, "workload request"),
-            (shown.iter().map(|episode| episode.omitted).sum::<usize>() + dropped, "message"),
+            (shown.iter().map(Episode::omitted).sum::<usize>() + dropped, "message"),
             (lanes.hidden_nodes, "node"),
             (lanes.hidden_clients, "client"),
         ];

@@ -12,6 +12,7 @@ use ringside_core::version::Rules;
 use ringside_core::{Kind, Message, NodeId, RequestId, Siblings};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{MessageId, MessageRecord, Op, OpOutcome, Trace, What};
+use std::cell::OnceCell;
 
 /// The most episodes on each side of a position. No diagram has room for more.
 const NEAR: usize = 12;
@@ -47,9 +48,8 @@ pub(super) struct Episode<'a> {
     pub(super) topic: Topic,
     /// The position at which it begins.
     pub(super) start: u64,
-    pub(super) arrows: Vec<Arrow<'a>>,
-    /// How many of its messages have no arrow.
-    pub(super) omitted: usize,
+    messages: Vec<MessageId>,
+    arrows: OnceCell<Vec<Arrow<'a>>>,
 }
 
 #[derive(Clone)]
@@ -189,27 +189,33 @@ pub(super) fn near<'a>(
     let mut episodes: Vec<Episode<'a>> = Vec::new();
     for topic in around(&topics, topics.partition_point(|topic| topic.start(trace) <= position), NEAR) {
         if episodes.iter().all(|episode| episode.topic != *topic) {
-            episodes.push(Episode::of(view, *topic));
+            let (start, messages) = (topic.start(trace), topic.messages(trace));
+            episodes.push(Episode { topic: *topic, start, messages, arrows: OnceCell::new() });
         }
     }
-    episodes.retain(|episode| !episode.arrows.is_empty());
+    episodes.retain(|episode| matches!(episode.topic, Topic::Request(_)) || !episode.messages.is_empty());
     episodes
 }
 
 impl<'a> Episode<'a> {
-    fn of(view: &View<'a>, topic: Topic) -> Self {
-        let trace = view.trace();
-        let op = if let Topic::Request(request) = topic { trace.op(request) } else { None };
-        let newest = op.filter(|op| !op.kind.is_write()).map(|get| newest(view, get));
-        let messages = topic.messages(trace);
-        let arrow = |id: &MessageId| message(view, *id, newest.as_ref());
-        let mut arrows: Vec<Arrow<'a>> = messages.iter().take(MESSAGES).map(arrow).collect();
-        if let Some(op) = op {
-            arrows.insert(0, request(op));
-            arrows.extend(local(view, op, newest.as_ref()));
-            arrows.extend(answer(view, op));
-        }
-        Self { topic, start: topic.start(trace), arrows, omitted: messages.len().saturating_sub(MESSAGES) }
+    /// Its arrows. They are made on demand, since most episodes near a position do not fit.
+    pub(super) fn arrows(&self, view: &View<'a>) -> &[Arrow<'a>] {
+        self.arrows.get_or_init(|| {
+            let op = if let Topic::Request(request) = self.topic { view.trace().op(request) } else { None };
+            let newest = op.filter(|op| !op.kind.is_write()).map(|get| newest(view, get));
+            let mut arrows: Vec<Arrow<'a>> = op.map(request).into_iter().collect();
+            arrows.extend(self.messages.iter().take(MESSAGES).map(|id| message(view, *id, newest.as_ref())));
+            if let Some(op) = op {
+                arrows.extend(local(view, op, newest.as_ref()));
+                arrows.extend(answer(view, op));
+            }
+            arrows
+        })
+    }
+
+    /// How many of its messages have no arrow.
+    pub(super) const fn omitted(&self) -> usize {
+        self.messages.len().saturating_sub(MESSAGES)
     }
 }
 

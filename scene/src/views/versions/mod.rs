@@ -94,6 +94,8 @@ fn notes(versions: &Versions, cards: &[Card], counter: Option<&String>) -> Vec<S
 fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
     /// The height of a note.
     const NOTE: f64 = 16.0;
+    /// The smallest scale before versions are left out.
+    const LEAST: f64 = 0.9;
     let (words, counter) = (summary(scene, &versions), counter(scene, &versions));
     let mut cards = Card::all(&scene.view, &versions, size.width);
     let widest = cards.iter().map(|card| card.width(true) + 12.0).fold(330.0, f64::max);
@@ -110,15 +112,18 @@ fn draw(scene: &Scene<'_>, mut versions: Versions, size: Size) -> Vec<Mark> {
         let notes = if bare { Vec::new() } else { notes(&versions, &cards, counter.as_ref()) };
         let room = (size.height - head - 6.0 - NOTE * notes.len() as f64).max(1.0);
         // It is enlarged only as far as that leaves room between its rows.
-        let height = |scale: f64| {
+        let height = |versions: &Versions, cards: &[Card], scale: f64| {
             let spacing = if scale > 1.0 { SPACING.1 * 0.7 } else { SPACING.0 };
-            Graph::new(&versions.shown, &cards, size.width / scale).height(spacing) * scale
+            Graph::new(&versions.shown, cards, size.width / scale).height(spacing) * scale
         };
-        let mut scales = [1.5, 1.35, 1.2, 1.1, 1.0, 0.9].into_iter().filter(|scale| *scale <= largest);
-        let (fitting, least) = (scales.find(|scale| height(*scale) <= room), (room / height(1.0)).min(1.0));
-        match fitting {
-            None if drop_oldest(&mut versions, &mut cards) => {}
-            _ => break (fitting.unwrap_or(least), room, notes),
+        if height(&versions, &cards, LEAST) <= room || !drop_oldest(&mut versions, &mut cards) {
+            let mut scales = [1.5, 1.35, 1.2, 1.1, 1.0, LEAST].into_iter().filter(|scale| *scale <= largest);
+            let height = |scale| height(&versions, &cards, scale);
+            break (
+                scales.find(|scale| height(*scale) <= room).unwrap_or_else(|| room / height(1.0)),
+                room,
+                notes,
+            );
         }
     };
     let graph = Graph::new(&versions.shown, &cards, size.width / scale);

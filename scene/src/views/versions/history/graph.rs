@@ -25,6 +25,8 @@ pub(crate) struct Card {
     value: String,
     pub(crate) vector: Vector,
     holders: Option<String>,
+    /// The widths of the value, the vector and the holders. A graph is laid out many times to find what fits.
+    widths: [f64; 3],
 }
 
 /// The boxes in rows, for one width.
@@ -62,21 +64,27 @@ impl Card {
         }
         let names =
             if shortened || view.recording.labels().longest_name() > 12 { text::labels } else { text::nodes };
-        let card = |(version, vector): (&Version, Vector)| Self {
-            value: text::typed(&text::clipped(version.told(), 22)),
-            vector,
-            holders: version.below(view, names),
+        let card = |(version, vector): (&Version, Vector)| {
+            let (value, holders) =
+                (text::typed(&text::clipped(version.told(), 22)), version.below(view, names));
+            let caption = holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders));
+            Self {
+                widths: [VALUE.width(&value), VECTOR.width(&vector.text()), caption],
+                value,
+                vector,
+                holders,
+            }
         };
         versions.shown.iter().zip(vectors).map(card).collect()
     }
 
     pub(crate) fn width(&self, stacked: bool) -> f64 {
-        let (value, vector) = (VALUE.width(&self.value), VECTOR.width(&self.vector.text()));
+        let [value, vector, _] = self.widths;
         PADDING.0 + PADDING.1 + if stacked { value.max(vector) } else { value + 8.0 + vector }
     }
 
-    fn caption_width(&self) -> f64 {
-        self.holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders))
+    const fn caption_width(&self) -> f64 {
+        self.widths[2]
     }
 }
 
