@@ -22,7 +22,8 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Result<ExitCode, Failure> {
-    let mut recording = Recording::new(input::scenario(&options.file)?).with_room(options.memory.bytes());
+    let mut recording =
+        Recording::open(input::scenario(&options.file)?, Vec::new()).with_room(options.memory.bytes());
     recording.run_to_end();
     output::allow_closed_pipe(print(&format!("{:016x}\n", recording.digest())))?;
     warn_if_incomplete(&recording, "");

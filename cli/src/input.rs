@@ -5,7 +5,7 @@ use crate::failure::Failure;
 use crate::text::path_name;
 use ringside_sim::import::Import;
 use ringside_sim::scenario::builtin;
-use ringside_sim::{Scenario, ScenarioError};
+use ringside_sim::{Scenario, ScenarioError, ScenarioFile};
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
@@ -17,7 +17,7 @@ pub(crate) const HELP: &str = "A scenario: a TOML file, a name from 'ringside li
 ///
 /// # Errors
 /// Where it cannot be read or is no scenario: `FILE: …` or `FILE:LINE:COLUMN: …`.
-pub(crate) fn scenario(file: &Path) -> Result<Scenario, Failure> {
+pub(crate) fn scenario(file: &Path) -> Result<ScenarioFile, Failure> {
     parsed(file, &scenario_bytes(file)?)
 }
 
@@ -38,8 +38,8 @@ pub(crate) fn scenario_bytes(file: &Path) -> Result<Vec<u8>, Failure> {
 }
 
 /// The scenario in the bytes of a file.
-pub(crate) fn parsed(file: &Path, bytes: &[u8]) -> Result<Scenario, Failure> {
-    Scenario::from_bytes(bytes).map_err(|mut error| {
+pub(crate) fn parsed(file: &Path, bytes: &[u8]) -> Result<ScenarioFile, Failure> {
+    ScenarioFile::from_bytes(bytes).map_err(|mut error| {
         if Import::recognises(bytes) {
             error.message =
                 "this is a cluster's status; 'ringside import' turns the output of nodetool into a scenario"

@@ -2,10 +2,10 @@
 
 use crate::failure::Failure;
 use crate::{input, options, print};
-use ringside_sim::Scenario;
+use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::builtin;
 use ringside_sim::share::copied;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::{FileLink, Link};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -38,7 +38,7 @@ pub(crate) fn link(LinkOptions { file, base }: LinkOptions) -> Result<ExitCode, 
             "--base {base} is not a URL for a link: leave out spaces, and everything from # on"
         )));
     }
-    let link = base + &Link::to(input::scenario(&file)?).to_text();
+    let link = base + &FileLink::to(input::scenario(&file)?).to_text();
     let printed = print(&format!("{link}\n"))?;
     if link.len() > Link::LONG {
         eprintln!(
@@ -60,7 +60,7 @@ pub(crate) fn unlink(UnlinkOptions { link }: &UnlinkOptions) -> Result<ExitCode,
 }
 
 /// The scenario of a link. Acts by hand become steps.
-fn scenario(text: &str) -> Result<Scenario, Failure> {
+fn scenario(text: &str) -> Result<ScenarioFile, Failure> {
     let fragment = copied::fragment(text);
     let named = fragment.split('&').find_map(|part| part.strip_prefix("s="));
     if let Some(name) = named {
@@ -68,8 +68,8 @@ fn scenario(text: &str) -> Result<Scenario, Failure> {
             let name: String = name.chars().take(40).flat_map(char::escape_debug).collect();
             Failure::usage(format!("link: there is no built-in scenario \"{name}\"; the page lists them"))
         })?;
-        return Scenario::parse(file).map_err(|error| Failure::usage(format!("link: {error}")));
+        return ScenarioFile::parse(file).map_err(|error| Failure::usage(format!("link: {error}")));
     }
-    let link = Link::parse(text).map_err(|error| Failure::usage(format!("link: {error}")))?;
-    Ok(link.scenario.with_acts(&link.acts))
+    let link = FileLink::parse(text).map_err(|error| Failure::usage(format!("link: {error}")))?;
+    Ok(link.file.with_acts(&link.acts))
 }

@@ -70,7 +70,7 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
             .map_err(|why| Failure::usage(format!("--{why}")))?;
     }
     request.single = as_png;
-    let mut recording = Recording::new(input::parsed(&file, scenario)?);
+    let mut recording = Recording::open(input::parsed(&file, scenario)?, Vec::new());
     let svg = request.svg(&mut recording).map_err(Failure::usage)?;
     let Some(out) = out else { return print(&svg) };
     let bytes = if as_png {

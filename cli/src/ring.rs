@@ -5,10 +5,10 @@ mod cluster;
 use crate::failure::Failure;
 use crate::{input, options, print};
 use ringside_core::ring::{Change, Member, PER_MILLION, Placement, Ring};
-use ringside_core::{Config, Key, NodeId, hash};
+use ringside_core::{Config, Key, NodeId};
 use ringside_sim::import::assumed_replication;
 use ringside_sim::names::node_name;
-use ringside_sim::{Scenario, Setup};
+use ringside_sim::{ScenarioFile, Setup};
 use serde::Serialize;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -70,10 +70,11 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let scenario = options.file.as_deref().map(input::scenario).transpose()?;
     match (&options.key, scenario) {
         (Some(key), scenario) => {
-            let in_file = |scenario: Scenario| {
-                let setup = &scenario.setup;
-                let walk = Walk::new(&setup.ring(), setup.config.n, key, |node| setup.name(node).to_owned());
-                Walk { assumptions: assumed_replication(&scenario).into_iter().collect(), ..walk }
+            let in_file = |scenario: ScenarioFile| {
+                let setup = scenario.setup();
+                let walk =
+                    Walk::new(&scenario.ring(), setup.config.n, key, |node| setup.name(node).to_owned());
+                Walk { assumptions: assumed_replication(scenario.scenario()).into_iter().collect(), ..walk }
             };
             let walk = scenario.map_or_else(|| walk(&options, key), in_file);
             print(&if options.json { json(&walk) } else { walk.to_table() })
@@ -301,7 +302,7 @@ fn walk(options: &Options, key: &Key) -> Walk {
 
 impl Walk {
     fn new(ring: &Ring, n: u32, key: &Key, name: impl Fn(NodeId) -> String) -> Self {
-        let position = hash::position(key);
+        let position = ring.position(key);
         let mut walk = ring.walk(position).map(|token| name(token.node));
         let preference = walk.by_ref().take(ring.replicas(n) as usize).collect();
         Self {

@@ -89,7 +89,7 @@ fn words(words: &[&str]) -> Json {
 mod tests {
     use super::*;
     use jsonschema::Validator;
-    use ringside_sim::Scenario;
+    use ringside_sim::ScenarioFile;
     use ringside_sim::import::Import;
     use ringside_sim::scenario::BUILTIN;
     use std::fs;
@@ -130,6 +130,13 @@ mod tests {
             ("step = [{ at = '1s', workload = { rate = 9, keys = 9, for = '1s', zipf = 0.99 } }]", true),
             ("cluster = { rf = '3', r = 'LocalQuorum', w = 'TWO', gc_grace_seconds = 864000 }", true),
             ("cluster = { versions = 'lww', read_repair = 'NONE', racks = { x = ['A'], B = 'y' } }", true),
+            ("data.k = 'a'\nring = { size = 8, tokens = { A = 1, B = [2, 3] }, keys.k = 7 }", true),
+            (
+                "cluster = { vnodes.A = 32, merkle = { width = 2, depth = 2 } }\nstep = [{ heal = true }]",
+                true,
+            ),
+            ("cluster.merkle.depth = 5", false),
+            ("ring.tokens.A = -1", false),
             ("cluster.nodse = 5", false),
             ("cluster.rf = 17", false),
             ("cluster.r = 'SERIAL'", false),
@@ -137,7 +144,7 @@ mod tests {
         ] {
             let file = format!("ringside = 1\n{keys}");
             assert_eq!(
-                (errors(&validator, &file).is_empty(), Scenario::parse(&file).is_ok()),
+                (errors(&validator, &file).is_empty(), ScenarioFile::parse(&file).is_ok()),
                 (valid, valid),
                 "{keys}"
             );

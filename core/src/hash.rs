@@ -7,7 +7,8 @@ use crate::id::Key;
 use core::hash::Hasher;
 use xxhash_rust::xxh3::{Xxh3, xxh3_64, xxh3_64_with_seed};
 
-/// Where a key lies on the 64-bit ring: XXH3-64 of its bytes, seed 0.
+/// Where a key is hashed to on the 64-bit ring: XXH3-64 of its bytes, seed 0. A ring may place it elsewhere, so ask
+/// [`Ring::position`](crate::Ring::position).
 ///
 /// ```
 /// use ringside_core::{hash, Key};

@@ -4,6 +4,7 @@
 //! hash of its own, since the ranges that two nodes share would lie in clusters by ring position. A bucket's hash is
 //! the sum, modulo 2^128, of its [`entry`] hashes: one addition updates it, and the order of changes does not matter.
 //! An inner node's hash is a hash of its children's. Empty buckets and nodes have the hash 0 and take no room.
+//! A smaller [`Shape`] uses a corner of this tree.
 //! Invariant: a tree always equals one built from scratch from the same entries.
 //!
 //! Two different sets of versions have equal hashes with a chance of about 2^-128 per comparison, unless somebody
@@ -41,7 +42,66 @@ struct Inner {
     parts: [Option<Arc<Self>>; Tree::WIDTH as usize],
 }
 
-/// The bucket of a key: 16 bits of XXH3-64 of its bytes, with a seed of its own.
+/// How wide and how deep the trees are that nodes compare. The default is the whole [`Tree`].
+///
+/// A smaller tree is stored in the first children of a [`Tree`]'s lowest levels. In messages, the unused children have the hash 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Shape {
+    width: u32,
+    depth: u32,
+}
+
+impl Shape {
+    /// `None` unless `width` is 2 to [`Tree::WIDTH`] and `depth` is 1 to [`Tree::DEPTH`].
+    #[must_use]
+    pub fn new(width: u32, depth: u32) -> Option<Self> {
+        ((2..=Tree::WIDTH).contains(&width) && (1..=Tree::DEPTH).contains(&depth))
+            .then_some(Self { width, depth })
+    }
+
+    /// The children of an inner node.
+    #[must_use]
+    pub const fn width(self) -> u32 {
+        self.width
+    }
+
+    /// The levels below the root. The lowest one has the leaves.
+    #[must_use]
+    pub const fn depth(self) -> u32 {
+        self.depth
+    }
+
+    /// The number of leaves.
+    #[must_use]
+    pub const fn leaves(self) -> u32 {
+        self.width.pow(self.depth)
+    }
+
+    /// The bucket of a [`Tree`] that stores this [leaf](crate::Ring::leaf).
+    #[must_use]
+    pub fn bucket(self, leaf: u16) -> u16 {
+        u16::try_from(self.spread(leaf.into())).expect("four digits of four bits")
+    }
+
+    /// As [`Tree::children`], with `level` and `index` counted in this shape.
+    #[must_use]
+    pub fn children(self, tree: &Tree, level: u32, index: u32) -> Children {
+        tree.children(level.saturating_add(Tree::DEPTH - self.depth), self.spread(index))
+    }
+
+    /// Reads the digits of `index` to the base of the width as hexadecimal ones.
+    fn spread(self, index: u32) -> u32 {
+        (0..self.depth).map(|digit| (index / self.width.pow(digit) % self.width) << (4 * digit)).sum()
+    }
+}
+
+impl Default for Shape {
+    fn default() -> Self {
+        Self { width: Tree::WIDTH, depth: Tree::DEPTH }
+    }
+}
+
+/// The bucket of a key in the default tree: 16 bits of XXH3-64 of its bytes, with a seed of its own.
 #[must_use]
 pub fn bucket(key: &Key) -> u16 {
     let hash = xxh3_64_with_seed(key.as_str().as_bytes(), BUCKET_SEED);

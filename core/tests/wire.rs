@@ -257,3 +257,21 @@ fn a_node_copes_with_a_last_number_of_its_own() {
     let message = Message::Gossip(Exchange::Update { facts: vec![fact], plan: None });
     take(node, Time::ZERO, Envelope { from: NodeId(1), to: NodeId(0), epoch: 0, message });
 }
+
+#[test]
+fn a_ring_keeps_its_options_and_has_its_released_form_without_them() {
+    let cluster = || Cluster::new(Config::default(), &["A", "B"]).unwrap();
+    let options = ring::RingOptions::default().with_merkle(merkle::Shape::new(2, 2).unwrap());
+    let options =
+        options.with_token("A", 10).unwrap().with_vnodes("B", 2).unwrap().with_key(key(0), 5).unwrap();
+    let placed = cluster().with_ring(&options).unwrap();
+    assert_eq!(crossed(placed.ring()).options(), &options);
+    let outside = serde_json::to_string(placed.ring()).unwrap().replace(r#"{"Size":100}"#, r#"{"Size":7}"#);
+    assert!(serde_json::from_str::<Ring>(&outside).unwrap_err().to_string().contains("options"));
+
+    let empty = Ring::new(ring::Placement::Partitions(4), 8, 0, &[]);
+    let released =
+        r#"{"placement":{"Partitions":4},"vnodes":8,"salt":0,"members":[],"tokens":[],"centres":[]}"#;
+    assert_eq!(serde_json::to_string(&empty).unwrap(), released);
+    assert_eq!(postcard::to_allocvec(&empty).unwrap(), [2, 4, 8, 0, 0, 0, 0]);
+}

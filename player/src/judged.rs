@@ -78,7 +78,7 @@ impl Session {
         let recording = self.recording();
         (!self.is_judged()).then(|| Question {
             moment: self.moment(),
-            scenario: recording.scenario().to_bytes(),
+            scenario: recording.file().to_bytes(),
             acts: share::acts_to_bytes(recording.acts()),
             length: recording.len(),
             position: self.position(),

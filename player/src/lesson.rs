@@ -4,8 +4,8 @@ use super::Session;
 use super::run::AT_ONCE;
 use ringside_core::Key;
 use ringside_scene::markdown;
+use ringside_sim::Act;
 use ringside_sim::lesson::{Lesson, Spot, Stop, Way};
-use ringside_sim::{Act, When};
 
 impl Session {
     /// The lesson that the run on the page belongs to.
@@ -120,10 +120,10 @@ impl Session {
     pub fn key_ahead(&self) -> Option<Key> {
         let (_, stop) = self.stop()?;
         stop.task.as_ref().filter(|task| matches!(task.way, Way::Select(_)))?;
-        let now = self.time();
+        let trace = self.recording().trace();
         self.opened().steps.iter().find_map(|step| {
-            if let (When::At(at), Act::Operation(operation)) = (&step.when, &step.act)
-                && *at > now
+            if let Act::Operation(operation) = &step.act
+                && trace.op_named(&operation.id).is_none_or(|op| op.start_at > self.position())
             {
                 Some(operation.key.clone())
             } else {
@@ -137,6 +137,7 @@ impl Session {
 mod tests {
     use super::*;
     use ringside_core::Span;
+    use ringside_sim::When;
     use ringside_sim::check::lesson::walk;
     use ringside_sim::scenario::BUILTIN;
     use ringside_sim::{Recording, Scenario};

@@ -40,7 +40,9 @@ use playback::Playback;
 use ringside_core::{Key, NodeId, RequestId, Time};
 use ringside_scene::{Selection, Thing};
 use ringside_sim::share::link::Place;
-use ringside_sim::{Act, Carried, MessageId, OperationKind, Placed, Recording, Scenario, Snapshot};
+use ringside_sim::{
+    Act, Carried, MessageId, OperationKind, Placed, Recording, Scenario, ScenarioFile, Snapshot,
+};
 use run::Run;
 use status::Status;
 use std::rc::Rc;
@@ -90,7 +92,12 @@ impl Session {
 
     /// Opens a scenario at its beginning, with these acts by hand.
     pub fn with_acts(scenario: Scenario, acts: Vec<Placed>) -> Self {
-        Self::of(Run::new(scenario, acts, false))
+        Self::open(scenario.into(), acts)
+    }
+
+    /// Opens a whole file at its beginning, with these manual actions.
+    pub fn open(file: ScenarioFile, acts: Vec<Placed>) -> Self {
+        Self::of(Run::new(file, acts, false))
     }
 
     fn of(run: Run) -> Self {
@@ -170,12 +177,15 @@ impl Session {
         self.status.say(status);
     }
 
-    /// The key that the scenario's first request is about.
+    /// The key that the scenario's first request is about; without one, the first key that it places or preloads.
     pub fn first_key(&self) -> &str {
-        let mut keys = self.opened().steps.iter().filter_map(|step| {
+        let keys = self.opened().steps.iter().filter_map(|step| {
             if let Act::Operation(operation) = &step.act { Some(operation.key.as_str()) } else { None }
         });
-        keys.next().unwrap_or("cart")
+        let file = self.opened_file();
+        let given =
+            file.ring_options().keys().map(|(key, _)| key).chain(file.data().iter().map(|(key, _)| key));
+        keys.chain(given.map(|key| key.as_str())).next().unwrap_or("cart")
     }
 
     /// A number that changes whenever the run on the page is another one.
@@ -186,6 +196,11 @@ impl Session {
     /// The scenario as it was opened.
     pub const fn opened(&self) -> &Scenario {
         self.run.opened()
+    }
+
+    /// The whole file as it was opened.
+    pub const fn opened_file(&self) -> &ScenarioFile {
+        self.run.file()
     }
 
     /// Takes the place of another session, so that nothing cached for that one is taken for this one's.

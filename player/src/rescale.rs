@@ -41,7 +41,7 @@ pub(super) fn nodes(scenario: &Scenario, nodes: u32) -> (Scenario, usize) {
         let steps = scenario.steps.len();
         scenario.steps.retain(|step| match &step.when {
             When::At(_) => true,
-            When::After { op, .. } => ids.contains(op),
+            When::After { op, .. } => op.is_empty() || ids.contains(op),
         });
         if scenario.steps.len() == steps {
             break;

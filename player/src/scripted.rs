@@ -6,12 +6,17 @@ use super::run::Run;
 use super::units::Unit;
 use ringside_core::Span;
 use ringside_scene::{StageView, figure};
-use ringside_sim::{Act, Placed, Scenario, Setup};
+use ringside_sim::{Act, Placed, Scenario, ScenarioFile, Setup};
 
 impl Session {
     /// Opens a scenario at its beginning, for a program to drive.
     pub fn scripted(scenario: Scenario, acts: Vec<Placed>) -> Self {
-        Self::of(Run::new(scenario, acts, true))
+        Self::open_scripted(scenario.into(), acts)
+    }
+
+    /// Opens a whole file at its beginning, for a program to drive.
+    pub fn open_scripted(file: ScenarioFile, acts: Vec<Placed>) -> Self {
+        Self::of(Run::new(file, acts, true))
     }
 
     /// Performs actions where the clock stands, and discards the future that they replace. `setup` is the run's own, or has

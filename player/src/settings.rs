@@ -2,7 +2,6 @@
 
 use super::Session;
 use super::{rescale, sites};
-use ringside_core::ring::Placement;
 use ringside_core::{Config, NodeId};
 use ringside_scene::compare::Comparison;
 use ringside_scene::text;
@@ -162,7 +161,7 @@ impl Session {
         let lowered = scenario.setup.config.n < before.setup.config.n;
         let n = scenario.setup.config.n;
         let nodes = if nodes == 1 { "1 node".to_owned() } else { format!("{nodes} nodes") };
-        let kept = self.restart(nodes.clone(), Recording::new(scenario));
+        let kept = self.restart(nodes.clone(), self.rerun(scenario));
         let mut said = format!("A new run on a ring of {nodes}{kept}.");
         if lowered {
             said.push_str(&format!(" N was lowered to {n}, since there are no more nodes."));
@@ -177,21 +176,16 @@ impl Session {
         self.say(said);
     }
 
-    /// Starts the run again with so many tokens per node, and keeps the old run. A ring of fixed partitions becomes one of
+    /// Starts the run again with so many tokens per node, and keeps the old run. They replace fixed partitions and placed
     /// tokens.
     pub fn set_vnodes(&mut self, vnodes: u32) {
         let vnodes = vnodes.clamp(1, Setup::MAX_VNODES);
-        let setup = self.recording().setup();
-        let fixed = matches!(setup.placement, Placement::Partitions(_));
-        if setup.vnodes == vnodes && !fixed {
+        let file = self.recording().file();
+        if file.with_vnodes(vnodes) == *file {
             return;
         }
-        let mut scenario = self.as_set();
-        if fixed {
-            scenario.setup.placement = Placement::Random;
-        }
-        scenario.setup.vnodes = vnodes;
-        let kept = self.restart(format!("{vnodes} virtual nodes"), Recording::new(scenario));
+        let file = file.with_scenario(self.as_set()).with_vnodes(vnodes);
+        let kept = self.restart(format!("{vnodes} virtual nodes"), Recording::open(file, Vec::new()));
         let of = if vnodes == 1 { "token" } else { "tokens" };
         self.say(format!("A new run with {vnodes} {of} per node{kept}."));
     }
@@ -200,7 +194,7 @@ impl Session {
     pub fn set_seed(&mut self, seed: u64) {
         let mut scenario = self.as_set();
         scenario.setup.seed = seed;
-        let kept = self.restart(format!("seed {seed}"), Recording::new(scenario));
+        let kept = self.restart(format!("seed {seed}"), self.rerun(scenario));
         self.say(format!("A new run with seed {seed}{kept}."));
     }
 
@@ -215,8 +209,13 @@ impl Session {
         if scenario.setup == self.as_set().setup {
             return;
         }
-        let kept = self.restart(word.to_owned(), Recording::new(scenario));
+        let kept = self.restart(word.to_owned(), self.rerun(scenario));
         self.say(format!("A new run with {name}: {word}{kept}."));
+    }
+
+    /// A new run of a changed scenario, with the same ring options and data.
+    fn rerun(&self, scenario: Scenario) -> Recording {
+        Recording::open(self.recording().file().with_scenario(scenario), Vec::new())
     }
 
     /// The scenario for a new run. It keeps the settings and the network that are in force, unless it has steps: these

@@ -62,7 +62,8 @@ impl Session {
     pub fn play_steps(&mut self, still: bool) {
         self.run_to_end();
         let (last, recording) = (self.last_step(), self.recording());
-        let read = recording.trace().ops.last().filter(|op| Some(op.start_at) == last && !op.kind.is_write());
+        let read =
+            recording.trace().requests().last().filter(|op| Some(op.start_at) == last && !op.kind.is_write());
         let end = read.and_then(|op| op.end.as_ref()).map_or(recording.len(), |end| end.position);
         let end = self.run.story().violation().unwrap_or(end);
         self.go_to(recording.trace().acts.first().copied().unwrap_or(0));

@@ -2,7 +2,7 @@
 
 use ringside_sim::Claim;
 use ringside_sim::explore::find::{Cell, Counterexample, Found, Remedy, Row, Search};
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use serde_json::{Value as Json, json};
 
 /// The table. Its counterexamples have no `remedy` yet: see [`add_remedies`].
@@ -63,7 +63,7 @@ fn cell(row: &Row, cell: &Cell) -> Json {
 fn counterexample(found: &Counterexample) -> Json {
     json!({
         "fault": found.fault.name(), "title": found.scenario.title, "steps": found.scenario.steps.len(), "story": found.story,
-        "why": found.why, "difference": found.difference, "link": Link::to(found.scenario.clone()).to_text(), "scenario": found.scenario.to_toml(),
+        "why": found.why, "difference": found.difference, "link": FileLink::to(found.file()).to_text(), "scenario": found.file().to_toml(),
     })
 }
 
@@ -71,7 +71,7 @@ fn remedy(remedy: Option<&Remedy>) -> Json {
     remedy.map_or(Json::Null, |remedy| {
         json!({
             "setting": remedy.setting, "guaranteed": remedy.guaranteed, "runs": remedy.runs, "cost": remedy.cost,
-            "assumptions": remedy.assumptions, "advice": remedy.advice, "link": Link::to(remedy.replay.clone()).to_text(),
+            "assumptions": remedy.assumptions, "advice": remedy.advice, "link": FileLink::to(remedy.file()).to_text(),
         })
     })
 }

@@ -12,4 +12,4 @@ mod settings;
 pub use events::{lines as trace, write_trace};
 pub use metrics::ms;
 pub use run::{Claimed, Expected, Node, Operation, Refused, Report, Stopped, claims, ops};
-pub use settings::settings;
+pub use settings::{file_settings, settings};

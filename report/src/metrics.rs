@@ -209,7 +209,7 @@ impl Merkle {
 
 impl Latency {
     fn of(trace: &Trace, writes: bool) -> Self {
-        let ended = trace.ops.iter().filter(|op| op.kind.is_write() == writes);
+        let ended = trace.requests().iter().filter(|op| op.kind.is_write() == writes);
         let took = ended.filter_map(|op| {
             let end = op.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok)?;
             Some(end.at.since(op.start).as_micros())

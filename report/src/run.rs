@@ -6,7 +6,7 @@ use crate::events::unwilling;
 use crate::metrics::{Metrics, ms};
 use ringside_core::{Content, Key, NodeId, Siblings, Time};
 use ringside_sim::check::expect::{expect, left};
-use ringside_sim::check::lesson::{Walked, walk};
+use ringside_sim::check::lesson::{Walked, walk_file};
 use ringside_sim::check::words;
 use ringside_sim::refusal::{Refusal, refusals};
 use ringside_sim::trace::OpKind;
@@ -181,7 +181,7 @@ impl Refused {
 /// The operations begun within the first `position` events, in order of invocation, each as it was at that position.
 #[must_use]
 pub fn ops(recording: &Recording, position: u64) -> Vec<Operation> {
-    let begun = recording.trace().ops.iter().take_while(|op| op.start_at <= position);
+    let begun = recording.trace().requests().iter().take_while(|op| op.start_at <= position);
     begun.map(|op| Operation::of(recording.setup(), op, position)).collect()
 }
 
@@ -219,7 +219,7 @@ impl Report {
             expect: expected
                 .map(|result| Expected { what: result.what, holds: result.holds, why: result.why })
                 .collect(),
-            lesson: walk(recording.scenario()).0.into_iter().enumerate().map(Stopped::of).collect(),
+            lesson: walk_file(recording.file()).0.into_iter().enumerate().map(Stopped::of).collect(),
             nodes: nodes(&end),
             keys: BTreeMap::new(),
             refused: refusals(setup, recording.trace()).into_iter().map(Refused::of).collect(),

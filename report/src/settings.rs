@@ -2,13 +2,20 @@
 
 use ringside_core::Config;
 use ringside_core::ring::Placement;
-use ringside_sim::{Centre, Setup};
+use ringside_sim::{Centre, ScenarioFile, Setup};
 use serde_json::{Map, Value as Json, json};
 
-/// Every key of `[cluster]`, where `config` has come into force since the run began.
+/// As [`file_settings`], on a ring without options.
 #[must_use]
 pub fn settings(setup: &Setup, config: &Config) -> Map<String, Json> {
-    let setup = Setup { config: config.clone(), ..setup.clone() };
+    file_settings(&ScenarioFile::default().cluster(setup.clone()), config)
+}
+
+/// Every key of a file's `[cluster]`, where `config` has come into force since the run began.
+#[must_use]
+pub fn file_settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> {
+    let file = file.cluster(Setup { config: config.clone(), ..file.setup().clone() });
+    let (setup, options) = (file.setup(), file.ring_options());
     let zones = || setup.zones.iter().map(|(node, zone)| (setup.name(*node).to_owned(), json!(zone)));
     let nodes =
         |centre: &Centre| centre.nodes.iter().map(|node| setup.name(*node).to_owned()).collect::<Vec<_>>();
@@ -21,12 +28,18 @@ pub fn settings(setup: &Setup, config: &Config) -> Map<String, Json> {
             ("zones", _) => Json::Object(zones().collect()),
             ("centres", _) => Json::Object(centres(&|centre| json!(nodes(centre)))),
             ("n", _) if !setup.centres.is_empty() => Json::Object(centres(&|centre| json!(centre.copies))),
+            ("vnodes", _) if options.vnodes().next().is_some() => {
+                options.vnodes().map(|(node, count)| (node.to_owned(), json!(count))).collect()
+            }
+            ("merkle", _) => {
+                json!(options.merkle().map(|shape| json!({ "width": shape.width(), "depth": shape.depth() })))
+            }
             ("partitioning", Placement::Partitions(partitions)) => json!({ "partitions": partitions }),
             _ => serde_json::from_str(&value).unwrap_or(Json::String(value)),
         };
         (key, value)
     };
-    setup.settings().into_iter().map(told).collect()
+    file.settings().into_iter().map(told).collect()
 }
 
 #[cfg(test)]

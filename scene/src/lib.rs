@@ -190,7 +190,7 @@ impl<'a> View<'a> {
     /// The operations that have begun, in the order of invocation.
     #[must_use]
     pub fn begun(&self) -> &'a [Op] {
-        let ops = &self.trace().ops;
+        let ops = self.trace().requests();
         &ops[..ops.partition_point(|op| op.start_at <= self.position)]
     }
 

@@ -4,7 +4,7 @@
 mod model;
 
 use crate::act::Act;
-use crate::scenario::{Scenario, When};
+use crate::scenario::{Scenario, ScenarioFile, When};
 use crate::setup::Setup;
 use crate::snapshot::{NodeState, Snapshot};
 use crate::vocabulary::level_name;
@@ -75,9 +75,16 @@ impl Availability {
         Self::of_ring(setup, &setup.ring(), &setup.config, vec![NodeState::Up; setup.names.len()])
     }
 
+    /// As [`Availability::of_file`].
+    #[must_use]
+    pub fn at_start(scenario: &Scenario) -> Self {
+        Self::of_file(&scenario.clone().into())
+    }
+
     /// Of the cluster as it starts, without the nodes that the steps at time 0 leave crashed or paused.
     #[must_use]
-    pub fn at_start(Scenario { setup, steps, .. }: &Scenario) -> Self {
+    pub fn of_file(file: &ScenarioFile) -> Self {
+        let Scenario { setup, steps, .. } = file.scenario();
         let mut states = vec![NodeState::Up; setup.names.len()];
         for step in steps.iter().filter(|step| step.when == When::At(Time::ZERO)) {
             let is = |node: NodeId, state| states[node.index()] == state;
@@ -92,7 +99,7 @@ impl Availability {
             };
             states[node.index()] = state;
         }
-        Self::of_ring(setup, &setup.ring(), &setup.config, states)
+        Self::of_ring(setup, &file.ring(), &setup.config, states)
     }
 
     /// Of the ring, the settings and the states of the nodes at a moment.

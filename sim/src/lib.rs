@@ -32,7 +32,8 @@
 //! # Ok::<(), ringside_sim::ScenarioError>(())
 //! ```
 //!
-//! A [`Scenario`] is what a file says. A [`Recording`] is a scenario plus the acts done by hand, and determines a run
+//! A [`ScenarioFile`] is what a file says; a [`Scenario`] has the most of it in public fields.
+//! A [`Recording`] is a scenario plus the acts done by hand, and determines a run
 //! completely: same recording, same trace, natively and in wasm. A [`Trace`] is what happened; claims are judged from
 //! it and from a [`Snapshot`] alone.
 #![deny(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_possible_wrap)]
@@ -72,7 +73,7 @@ pub use check::{Breach, Judged, Judgement};
 pub use claim::{Claim, Verdict};
 pub use delay::{Delay, Delays, Preset};
 pub use recording::{Cursor, Placed, Recording};
-pub use scenario::{Expectation, Expected, Scenario, ScenarioError, Step, Versus, When};
+pub use scenario::{Expectation, Expected, Scenario, ScenarioError, ScenarioFile, Step, Versus, When};
 pub use setup::{Centre, Network, Ratio, Setup};
 pub use snapshot::{NodeSnapshot, NodeState, Nodes, Snapshot};
 pub use trace::{Event, Fate, Hinted, Loss, MessageId, MessageRecord, Op, OpEnd, OpOutcome, Trace, What};

@@ -18,7 +18,7 @@ use self::room::Room;
 use crate::act::{Act, Operation};
 use crate::labels::Labels;
 use crate::lesson::Lesson;
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, ScenarioFile};
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::Trace;
@@ -71,7 +71,7 @@ struct Checkpoint {
 /// A run that can be played in both directions.
 #[derive(Clone, Debug)]
 pub struct Recording {
-    scenario: Arc<Scenario>,
+    file: ScenarioFile,
     /// Computed when first drawn, and shared with branches.
     labels: Arc<OnceLock<Labels>>,
     acts: Vec<Placed>,
@@ -92,7 +92,13 @@ impl Recording {
     /// A run in which nothing has happened yet.
     #[must_use]
     pub fn new(scenario: Scenario) -> Self {
-        Self::with_acts(Arc::new(scenario), Vec::new())
+        Self::open(scenario.into(), Vec::new())
+    }
+
+    /// As [`Recording::open`].
+    #[must_use]
+    pub fn with_acts(scenario: Arc<Scenario>, acts: Vec<Placed>) -> Self {
+        Self::open(scenario.into(), acts)
     }
 
     /// A run in which nothing has happened yet, with these acts by hand to come: those of another recording of the
@@ -101,17 +107,17 @@ impl Recording {
     /// Links outlive the versions of the core that made them. If a run now has more or fewer events before an act than
     /// it had then, the act keeps its time, and its position is corrected.
     #[must_use]
-    pub fn with_acts(scenario: Arc<Scenario>, acts: Vec<Placed>) -> Self {
-        let mut head = World::new(Arc::clone(&scenario));
+    pub fn open(file: ScenarioFile, acts: Vec<Placed>) -> Self {
+        let (mut head, trace) = World::open(&file);
         if acts.iter().any(|placed| matches!(placed.act, Act::Replay { .. })) {
             head.remember_messages();
         }
         Self {
-            scenario,
+            file,
             labels: Arc::default(),
             acts,
             done: 0,
-            trace: Trace::default(),
+            trace,
             checkpoints: vec![Checkpoint { world: Arc::new(head.clone()), size: 0, room: Room::default() }],
             every: CHECKPOINT_EVERY,
             room: Room::default(),
@@ -120,16 +126,22 @@ impl Recording {
         }
     }
 
-    /// The scenario of the run.
+    /// All that the run's file says.
+    #[must_use]
+    pub const fn file(&self) -> &ScenarioFile {
+        &self.file
+    }
+
+    /// The scenario of the run. To run, save or share it again, take the whole [`Recording::file`].
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
-        &self.scenario
+        self.file.scenario()
     }
 
     /// The setup that the run started from.
     #[must_use]
     pub fn setup(&self) -> &Setup {
-        &self.scenario.setup
+        self.file.setup()
     }
 
     /// Short forms of the nodes' names, for pictures.
@@ -139,7 +151,7 @@ impl Recording {
     }
 
     /// The acts done by hand, in order. The positions of those that the run has not come to yet may still change, see
-    /// [`Recording::with_acts`].
+    /// [`Recording::open`].
     #[must_use]
     pub fn acts(&self) -> &[Placed] {
         &self.acts
@@ -196,7 +208,7 @@ impl Recording {
     /// When the run ended; while it is not over, when its last event happened.
     #[must_use]
     pub fn ended(&self) -> Time {
-        match self.scenario.until {
+        match self.scenario().until {
             Some(until) if self.finished && self.acts.is_empty() && !self.is_cut_short() => {
                 Time::ZERO + until
             }
@@ -259,7 +271,7 @@ impl Recording {
 
     /// Whether it is quiet, with no act by hand to come. A scenario with "until" ends at that time only.
     fn over(&self) -> bool {
-        self.scenario.until.is_none() && self.done == self.acts.len() && self.head.quiet()
+        self.scenario().until.is_none() && self.done == self.acts.len() && self.head.quiet()
     }
 
     /// Runs on until it is over. A scenario ends by itself, at the latest an hour after its last step.
@@ -307,7 +319,7 @@ impl Recording {
     /// end.
     pub(crate) fn end_at(&self) -> Time {
         let last_act = self.acts.last().map_or(Time::ZERO, |placed| placed.at);
-        match self.scenario.until {
+        match self.scenario().until {
             Some(until) if self.acts.is_empty() => Time::ZERO + until,
             Some(_) | None => self.head.last_step().max(last_act) + LONGEST_WAIT,
         }
@@ -359,7 +371,7 @@ impl Recording {
         // A run without an "until" is over at its last event, even if it never became quiet. Otherwise no judge would
         // look at its state.
         let ended = self.finished && !self.is_cut_short();
-        let last = ended && self.scenario.until.is_none() && snapshot.position == self.len();
+        let last = ended && self.scenario().until.is_none() && snapshot.position == self.len();
         snapshot.over |= last;
         snapshot
     }
@@ -395,7 +407,8 @@ impl Recording {
     /// The operations of the scenario, and those done by hand before `position`.
     pub(crate) fn operations(&self, position: u64) -> impl Iterator<Item = &Operation> {
         let by_hand = self.acts.iter().filter(move |placed| placed.after < position);
-        let acts = self.scenario.steps.iter().map(|step| &step.act).chain(by_hand.map(|placed| &placed.act));
+        let acts =
+            self.scenario().steps.iter().map(|step| &step.act).chain(by_hand.map(|placed| &placed.act));
         acts.filter_map(|act| if let Act::Operation(operation) = act { Some(operation) } else { None })
     }
 }

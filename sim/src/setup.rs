@@ -3,8 +3,8 @@
 use crate::act::NetworkChange;
 use crate::delay::{Delay, Delays};
 use crate::names::MAX_NAME;
-use ringside_core::ring::{self, Member, Placement};
-use ringside_core::{Config, Founders, NodeId, Ring, Span};
+use ringside_core::ring::{self, Member, Placement, RingOptions};
+use ringside_core::{Config, Founders, Layout, NodeId, Ring, Span};
 use std::sync::Arc;
 
 pub use crate::ratio::Ratio;
@@ -216,16 +216,24 @@ impl Setup {
         (0..u32::try_from(self.names.len()).expect("at most 1,024 nodes")).map(NodeId)
     }
 
-    /// The founders of the cluster, and those that may join them.
+    /// The founders of the cluster on [`Setup::ring`], and those that may join them.
     #[must_use]
     pub fn founders(&self) -> Founders {
-        let members: Vec<Member<'_>> = self.nodes().map(|node| self.member(node)).collect();
-        Founders::new(Arc::new(self.ring()), &members, self.config.n)
+        self.founders_on(self.ring())
     }
 
-    /// The ring that the founders form.
+    pub(crate) fn founders_on(&self, ring: Ring) -> Founders {
+        let members: Vec<Member<'_>> = self.nodes().map(|node| self.member(node)).collect();
+        Founders::new(Arc::new(ring), &members, self.config.n)
+    }
+
+    /// The ring that the founders form if nothing is placed. [`ScenarioFile::ring`](crate::ScenarioFile::ring) is that of a file.
     #[must_use]
     pub fn ring(&self) -> Ring {
+        self.ring_with(&RingOptions::default())
+    }
+
+    pub(crate) fn ring_with(&self, options: &RingOptions) -> Ring {
         let members: Vec<Member<'_>> = self.founding().map(|node| self.member(node)).collect();
         let centre = |centre: &Centre| {
             let mut zones: Vec<u32> = centre.nodes.iter().map(|node| self.member(*node).zone).collect();
@@ -234,7 +242,7 @@ impl Setup {
             ring::Centre { copies: centre.copies, zones }
         };
         let centres: Vec<ring::Centre> = self.centres.iter().map(centre).collect();
-        Ring::in_centres(self.placement, self.vnodes, 0, &members, &centres)
+        options.ring(Layout { placement: self.placement, vnodes: self.vnodes, salt: 0 }, &members, &centres)
     }
 }
 

@@ -70,7 +70,7 @@ pub struct Trace {
     pub events: Vec<Event>,
     /// Every message, in the order of sending.
     pub messages: Vec<MessageRecord>,
-    /// Every operation, in the order of invocation.
+    /// Every operation, in the order of invocation. Those that [preload data](Op::is_preloaded) come first.
     pub ops: Vec<Op>,
     /// The true names of writes that were made a second time for one request, since its way to the coordinator was
     /// duplicated.
@@ -102,10 +102,22 @@ impl Trace {
         usize::try_from(request.0).ok().and_then(|at| self.ops.get(at))
     }
 
+    /// The operations that clients made: all but those that preload data.
+    #[must_use]
+    pub fn requests(&self) -> &[Op] {
+        &self.ops[self.ops.partition_point(Op::is_preloaded)..]
+    }
+
+    /// The preloaded writes, each once for every replica that has it.
+    pub(crate) fn preloaded_copies(&self) -> impl Iterator<Item = (&Op, NodeId)> {
+        let ops = self.ops.iter().take_while(|op| op.is_preloaded());
+        ops.flat_map(|op| op.end.iter().flat_map(|end| &end.replies).map(move |node| (op, *node)))
+    }
+
     /// The operation of that name.
     #[must_use]
     pub fn op_named(&self, id: &str) -> Option<&Op> {
-        self.ops.iter().find(|op| op.id == id)
+        self.requests().iter().find(|op| op.id == id)
     }
 
     /// The level of an operation: its own, or that of the settings when it was sent.

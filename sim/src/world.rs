@@ -10,6 +10,7 @@ mod asking;
 mod carrying;
 mod client;
 pub mod clock;
+mod data;
 pub mod delay;
 mod detail;
 mod draft;
@@ -22,6 +23,7 @@ mod queue;
 mod quiet;
 pub mod rng;
 mod single;
+mod untimed;
 pub mod workload;
 mod zipf;
 
@@ -33,7 +35,7 @@ pub use quiet::Standstill;
 
 use crate::act::Act;
 use crate::causality::Causality;
-use crate::scenario::{Scenario, When};
+use crate::scenario::{Scenario, ScenarioFile, When};
 use crate::setup::Network;
 use crate::trace::{Loss, MessageId, Trace, What};
 use client::Clients;
@@ -52,6 +54,7 @@ use rpds::RedBlackTreeMapSync;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
 use std::sync::Arc;
+use untimed::Rest;
 use workload::Load;
 
 /// A cluster and everything around it, at one moment.
@@ -60,6 +63,10 @@ pub struct World {
     scenario: Arc<Scenario>,
     /// The steps that wait for the end of an operation, by its name, and how long after it they come.
     followers: Arc<BTreeMap<String, Vec<(u32, Span)>>>,
+    /// The steps without a time that wait, each for the rest of the step before it.
+    untimed: Vec<(u32, Rest)>,
+    /// While data is preloaded: the messages to hand over, past the network.
+    direct: Option<Vec<Envelope>>,
     founders: Founders,
     now: Time,
     position: u64,
@@ -113,8 +120,13 @@ impl World {
     /// The world as a scenario sets it up, before anything has happened.
     #[must_use]
     pub fn new(scenario: Arc<Scenario>) -> Self {
-        let setup = &scenario.setup;
-        let founders = setup.founders();
+        Self::open(&scenario.into()).0
+    }
+
+    /// The world of a whole file, and the trace that its run begins with.
+    pub(crate) fn open(file: &ScenarioFile) -> (Self, Trace) {
+        let (scenario, setup) = (Arc::clone(&file.scenario), file.setup());
+        let founders = setup.founders_on(file.ring());
         let config = setup.config.clone();
         let start = |id| Start { id, boot: 0, seed: Rng::of_node(setup.seed, id, 0), at: Time::ZERO };
         let founder = |id| Host::start(start(id), &config, &founders, Disk::default());
@@ -126,8 +138,10 @@ impl World {
         }
         let (delays, losses) = (Rng::new(setup.seed, Purpose::Delay), Rng::new(setup.seed, Purpose::Loss));
         let replays = scenario.steps.iter().any(|step| matches!(step.act, Act::Replay { .. }));
-        Self {
+        let mut world = Self {
             followers: Arc::default(),
+            untimed: Vec::new(),
+            direct: None,
             founders,
             now: Time::ZERO,
             position: 0,
@@ -157,8 +171,9 @@ impl World {
             detail: Detail::Full,
             longest_delay: Span::ZERO,
             scenario,
-        }
-        .with_steps()
+        };
+        let trace = world.preload(file.data());
+        (world.with_steps(), trace)
     }
 
     /// Schedules the steps of the scenario.
@@ -170,10 +185,13 @@ impl World {
                     self.queue.insert(*at, Rank::Step, u64::from(index), Due::Step(index));
                     self.last_step = self.last_step.max(*at);
                 }
+                When::After { op, .. } if op.is_empty() => {}
                 When::After { op, plus } => followers.entry(op.clone()).or_default().push((index, *plus)),
             }
         }
         self.followers = Arc::new(followers);
+        self.follow(0, Rest::Nothing);
+        self.schedule_untimed();
         self
     }
 
@@ -232,7 +250,7 @@ impl World {
     }
 
     fn anybody_waits(&self) -> bool {
-        self.clients.waiting() > 0 || self.queue.has_others()
+        self.clients.waiting() > 0 || self.queue.has_others() || !self.untimed.is_empty()
     }
 
     /// The messages that are on their way.

@@ -1,7 +1,7 @@
 //! Properties that hold for every run: a configuration keeps what it owes, and a run can be played in both directions.
 
 use ringside_core::{Key, Kind, NodeId, Note, Quorum, Versions};
-use ringside_sim::explore::{draw, examine};
+use ringside_sim::explore::{draw, examine_file};
 use ringside_sim::rng::{Purpose, Rng};
 use ringside_sim::trace::Loss;
 use ringside_sim::{Act, Recording, Step, Verdict};
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 const SEEDS: u64 = 5_000;
 
 fn run(seed: u64) -> Recording {
-    let mut recording = Recording::new(draw::scenario(seed));
+    let mut recording = Recording::open(draw::file(seed), Vec::new());
     recording.run_to_end();
     recording
 }
@@ -22,7 +22,7 @@ type Counts = BTreeMap<&'static str, [u32; 3]>;
 fn judged(seeds: impl Iterator<Item = u64>) -> Counts {
     let mut judged = Counts::new();
     for seed in seeds {
-        let examined = examine(&draw::scenario(seed), false);
+        let (examined, _) = examine_file(&draw::file(seed), false);
         assert!(examined.broken.is_none(), "seed {seed}: {:?}", examined.broken);
         for judgement in examined.judgements {
             let counts = judged.entry(judgement.claim.name()).or_default();
@@ -65,7 +65,7 @@ fn every_configuration_keeps_what_it_owes() {
 #[test]
 fn a_run_is_the_same_twice_and_at_every_point_of_a_seek() {
     for seed in 0..300 {
-        let (once, mut again) = (run(seed), Recording::new(draw::scenario(seed)));
+        let (once, mut again) = (run(seed), Recording::open(draw::file(seed), Vec::new()));
         let position = Rng::new(seed, Purpose::Delay).below(once.len() + 1);
         again.run(position);
         assert_eq!(once.digest_at(position), again.digest(), "seed {seed} at {position}");

@@ -12,7 +12,7 @@ use ringside_sim::check::lesson::{done, walk};
 use ringside_sim::explore::audit;
 use ringside_sim::lesson::{Stop, Way};
 use ringside_sim::scenario::BUILTIN;
-use ringside_sim::{Recording, Scenario, What, When};
+use ringside_sim::{Recording, Scenario, ScenarioFile, What, When};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -122,7 +122,7 @@ const MOST_EVENTS: u64 = 1_000_000;
 fn mistakes(file: &Path) -> Vec<String> {
     let name = file.strip_prefix(root()).expect("it is inside").display().to_string();
     let bytes = fs::read(file).unwrap_or_else(|error| panic!("{name}: {error}"));
-    let scenario = match Scenario::from_bytes(&bytes) {
+    let scenario = match ScenarioFile::from_bytes(&bytes) {
         Ok(scenario) => scenario,
         Err(error) => return vec![format!("{name}:{error}")],
     };
@@ -154,8 +154,8 @@ fn mistakes(file: &Path) -> Vec<String> {
     wrong
 }
 
-fn run(scenario: Scenario) -> Recording {
-    let mut recording = Recording::new(scenario);
+fn run(file: impl Into<ScenarioFile>) -> Recording {
+    let mut recording = Recording::open(file.into(), Vec::new());
     recording.run(MOST_EVENTS + 1);
     recording
 }

@@ -7,7 +7,7 @@ use ringside_core::Key;
 use ringside_player::Session;
 use ringside_scene::Experiment;
 use ringside_scene::markdown::plain;
-use ringside_sim::{Deed, MessageId, Placed, Scenario, Setup};
+use ringside_sim::{Deed, MessageId, Placed, ScenarioFile, Setup};
 use std::cell::{Cell, Ref, RefCell};
 use std::collections::VecDeque;
 use std::fmt;
@@ -85,12 +85,12 @@ fn is_big(setup: &Setup) -> bool {
 
 impl Handle {
     /// Opens a scenario with these acts by hand.
-    pub(crate) fn with_acts(name: Option<String>, scenario: Scenario, acts: Vec<Placed>) -> Self {
+    pub(crate) fn with_acts(name: Option<String>, scenario: ScenarioFile, acts: Vec<Placed>) -> Self {
         Self(Rc::new(Shared {
             name: RefCell::new(name),
             left: RefCell::default(),
             aside: RefCell::default(),
-            session: RefCell::new(Session::with_acts(scenario, acts)),
+            session: RefCell::new(Session::open(scenario, acts)),
             revisions: Cell::default(),
             turn: Cell::new(TURNS),
             published: Cell::new(0.0),
@@ -253,7 +253,7 @@ impl Handle {
     }
 
     /// Opens a scenario that is not built in.
-    pub(crate) fn open(&self, scenario: Scenario) {
+    pub(crate) fn open(&self, scenario: ScenarioFile) {
         self.open_with(None, scenario, Vec::new(), Box::new(|_| {}));
     }
 
@@ -262,11 +262,11 @@ impl Handle {
     pub(crate) fn open_with(
         &self,
         name: Option<String>,
-        scenario: Scenario,
+        scenario: ScenarioFile,
         acts: Vec<Placed>,
         then: Change,
     ) {
-        let big = is_big(&scenario.setup);
+        let big = is_big(scenario.setup());
         let handle = self.clone();
         let open = move |session: &mut Session| {
             handle.restore(session);
@@ -284,12 +284,12 @@ impl Handle {
 
     /// A session at the beginning of a scenario. If one of the same scenario was kept, it is continued, with its
     /// branches.
-    fn begun(&self, name: Option<&str>, scenario: Scenario, acts: Vec<Placed>) -> Session {
+    fn begun(&self, name: Option<&str>, scenario: ScenarioFile, acts: Vec<Placed>) -> Session {
         let mut left = self.0.left.borrow_mut();
         let same = |(known, session): &(String, Session)| {
-            acts.is_empty() && name == Some(known) && *session.opened() == scenario
+            acts.is_empty() && name == Some(known) && *session.opened_file() == scenario
         };
-        let Some(at) = left.iter().position(same) else { return Session::with_acts(scenario, acts) };
+        let Some(at) = left.iter().position(same) else { return Session::open(scenario, acts) };
         let (_, mut session) = left.remove(at);
         session.start_over();
         session.say(format!("A new run. What you did here before is kept: see “{}”.", session.runs_kept()));
@@ -400,7 +400,7 @@ mod tests {
 
     #[test]
     fn a_slow_change_waits_until_a_frame_has_shown_that_the_page_is_busy() {
-        let handle = Handle::with_acts(None, Scenario::default(), Vec::new());
+        let handle = Handle::with_acts(None, ScenarioFile::default(), Vec::new());
         let frame = || {
             handle.frame(0.0, 16.0, || true);
             (handle.busy(), handle.read().status().to_owned())

@@ -5,7 +5,7 @@
 use crate::cluster::given;
 use ringside_scene::figure::Request;
 use ringside_sim::check::expect::expect;
-use ringside_sim::{Recording, Scenario};
+use ringside_sim::Recording;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -22,8 +22,9 @@ impl ScenarioFile {
     /// The first mistake, after `LINE:COLUMN: ` if it has a position.
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8]) -> Result<Self, JsError> {
-        let scenario = Scenario::from_bytes(bytes).map_err(|error| thrown(error.to_string()))?;
-        Ok(Self(Recording::new(scenario)))
+        let scenario =
+            ringside_sim::ScenarioFile::from_bytes(bytes).map_err(|error| thrown(error.to_string()))?;
+        Ok(Self(Recording::open(scenario, Vec::new())))
     }
 
     /// Whether `Cluster` opens this text as a link.

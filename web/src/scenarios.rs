@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use ringside_sim::{Scenario, scenario};
+use ringside_sim::{ScenarioFile, scenario};
 
 /// What a first visit opens.
 pub(crate) const FIRST: &str = "playground";
@@ -118,13 +118,13 @@ pub(crate) fn groups() -> Vec<Group> {
 }
 
 /// The built-in scenario of that name; `None` if there is no such one.
-pub(crate) fn open(name: &str) -> Option<Scenario> {
-    Scenario::parse(scenario::builtin(name)?).ok()
+pub(crate) fn open(name: &str) -> Option<ScenarioFile> {
+    ScenarioFile::parse(scenario::builtin(name)?).ok()
 }
 
 /// The scenario that the page falls back to: five nodes, nothing done.
-pub(crate) fn empty() -> Scenario {
-    Scenario { title: "Sandbox".to_owned(), ..Scenario::default() }
+pub(crate) fn empty() -> ScenarioFile {
+    ScenarioFile::default().edited(|scenario| "Sandbox".clone_into(&mut scenario.title))
 }
 
 /// The position at which the story of a run begins. The playground's earlier steps only preload the store.
@@ -139,7 +139,7 @@ mod tests {
     #[test]
     fn every_entry_opens_and_has_the_title_and_number_of_its_file() {
         for entry in ENTRIES.iter() {
-            let scenario = open(entry.name).expect(entry.name);
+            let scenario = open(entry.name).expect(entry.name).scenario().clone();
             let number =
                 scenario.lesson.map(|lesson| lesson.number).filter(|number| *number <= LAST_OF_THE_COURSE);
             assert_eq!((entry.title, entry.number), (scenario.title.as_str(), number.unwrap_or(0)));
@@ -172,7 +172,10 @@ mod tests {
                 .find(|(known, _)| known == name)
                 .map(|(_, label)| label.clone())
         };
-        assert_eq!(label("stale-read"), open("stale-read").map(|lesson| format!("4. {}", lesson.title)));
+        assert_eq!(
+            label("stale-read"),
+            open("stale-read").map(|lesson| format!("4. {}", lesson.scenario().title))
+        );
         assert_eq!(label("sandbox").as_deref(), Some("Sandbox"));
         let numbers: Vec<u32> =
             ENTRIES.iter().map(|entry| entry.number).filter(|number| *number > 0).collect();

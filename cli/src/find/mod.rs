@@ -57,8 +57,7 @@ pub(crate) fn run(asked: &Options) -> Result<ExitCode, Failure> {
     let file = &asked.file;
     let out = output::file("--out", asked.out.as_deref(), file)?;
     let origin = input::scenario(file)?;
-    let search =
-        Search::new(&origin.setup).map_err(|why| Failure::usage(format!("{}: {why}", file.display())))?;
+    let search = Search::of(&origin).map_err(|why| Failure::usage(format!("{}: {why}", file.display())))?;
     let search = search
         .with_faults(&asked.faults)
         .with_writers(asked.writers)
@@ -66,11 +65,11 @@ pub(crate) fn run(asked: &Options) -> Result<ExitCode, Failure> {
         .with_seed(asked.seed)
         .with_jobs(asked.jobs.count());
     match asked.property {
-        Some(property) => one(&search, &origin, property, out, asked),
+        Some(property) => one(&search, origin.scenario(), property, out, asked),
         None if out.is_some() => {
             Err(Failure::usage("--out writes one counterexample; choose it with --break PROPERTY"))
         }
-        None => table(&search, &origin, asked.json),
+        None => table(&search, origin.scenario(), asked.json),
     }
 }
 
@@ -117,7 +116,7 @@ fn one(
     let mut result = report::one(search, property, &found, remedy.as_ref());
     result["warnings"] = Vec::from_iter(assumed_replication(origin)).into();
     let mut text = text::warnings(&result) + &text::one(&result);
-    match (found.counterexample.as_ref().map(|found| found.scenario.to_toml()), out) {
+    match (found.counterexample.as_ref().map(|found| found.file().to_toml()), out) {
         (Some(scenario), Some(out)) => {
             fs::write(out, scenario).map_err(|error| {
                 Failure::usage(format!("--out {} cannot be written: {error}", out.display()))

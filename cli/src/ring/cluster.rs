@@ -1,14 +1,14 @@
 //! `ringside ring FILE`: ownership and availability of a scenario's cluster.
 
 use ringside_scene::text::cells;
-use ringside_sim::Scenario;
+use ringside_sim::ScenarioFile;
 use ringside_sim::availability::{Availability, Outage, Row, Scope};
 use ringside_sim::import::assumed_replication;
 use ringside_sim::vocabulary::level_name;
 use serde_json::{Value, json};
 
-pub(super) fn to_json(scenario: &Scenario) -> Value {
-    let (setup, table) = (&scenario.setup, Availability::at_start(scenario));
+pub(super) fn to_json(scenario: &ScenarioFile) -> Value {
+    let (setup, table) = (scenario.setup(), Availability::of_file(scenario));
     let nodes = table.ownership.iter().map(|(node, share)| {
         let (name, datacenter, rack) = (setup.name(*node), setup.centre(*node), setup.zone(*node));
         let state = table.state(*node).name();
@@ -28,8 +28,8 @@ pub(super) fn to_json(scenario: &Scenario) -> Value {
     })
 }
 
-pub(super) fn to_text(scenario: &Scenario) -> String {
-    let (setup, table) = (&scenario.setup, Availability::at_start(scenario));
+pub(super) fn to_text(scenario: &ScenarioFile) -> String {
+    let (setup, table) = (scenario.setup(), Availability::of_file(scenario));
     let (scopes, degraded) = (table.scopes.iter().map(|scope| scope.name()), table.is_degraded());
     let mut nodes =
         vec![scopes.chain(["owns"]).chain(degraded.then_some("state")).map(str::to_owned).collect()];
@@ -59,9 +59,9 @@ pub(super) fn to_text(scenario: &Scenario) -> String {
     )
 }
 
-fn assumptions(scenario: &Scenario, table: &Availability) -> Vec<String> {
+fn assumptions(scenario: &ScenarioFile, table: &Availability) -> Vec<String> {
     let general = table.assumptions.iter().map(|sentence| (*sentence).to_owned());
-    assumed_replication(scenario).into_iter().chain(general).collect()
+    assumed_replication(scenario.scenario()).into_iter().chain(general).collect()
 }
 
 /// The names of a row's outages.

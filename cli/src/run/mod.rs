@@ -11,7 +11,7 @@ use ringside_core::Span;
 use ringside_report::{Report, write_trace};
 use ringside_sim::explore::{Break, audit};
 use ringside_sim::scenario::span;
-use ringside_sim::{Recording, Scenario};
+use ringside_sim::{Recording, ScenarioFile};
 use serde_json::json;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -65,10 +65,12 @@ struct Checked {
 }
 
 impl Checked {
-    fn run(mut scenario: Scenario, options: &Options) -> Self {
-        scenario.setup.seed = options.seed.unwrap_or(scenario.setup.seed);
-        scenario.until = options.until.or(scenario.until);
-        let mut recording = Recording::new(scenario).with_room(options.memory.bytes());
+    fn run(file: &ScenarioFile, options: &Options) -> Self {
+        let file = file.edited(|scenario| {
+            scenario.setup.seed = options.seed.unwrap_or(scenario.setup.seed);
+            scenario.until = options.until.or(scenario.until);
+        });
+        let mut recording = Recording::open(file, Vec::new()).with_room(options.memory.bytes());
         recording.run_to_end();
         let report = Report::summary(&recording);
         let failure = if options.strict { audit(&recording) } else { None };
@@ -121,7 +123,7 @@ fn one(file: &Path, options: &Options) -> Result<bool, Failure> {
             "--trace - and --json both write to standard output; give --trace a file",
         ));
     }
-    let checked = Checked::run(input::scenario(file)?, options);
+    let checked = Checked::run(&input::scenario(file)?, options);
     if let Some(out) = trace_file {
         File::create(out).and_then(|file| write_trace(&checked.recording, BufWriter::new(file))).map_err(
             |error| Failure::usage(format!("--trace {} cannot be written: {error}", path_name(out))),
@@ -151,7 +153,7 @@ fn several(options: &Options) -> Result<bool, Failure> {
     let scenarios = files.iter().map(|file| input::scenario(file)).collect::<Result<Vec<_>, _>>()?;
     let mut failed = 0;
     for (index, (file, scenario)) in files.iter().zip(scenarios).enumerate() {
-        let checked = Checked::run(scenario, options);
+        let checked = Checked::run(&scenario, options);
         let (passed, prefix) = (checked.passed(), escaped(&format!("{}: ", file.display())));
         if options.json {
             // The array is written in parts, so that only one run is in memory at a time.

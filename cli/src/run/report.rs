@@ -161,7 +161,7 @@ fn totals<'a>(out: &mut String, kinds: impl Iterator<Item = &'a str>) {
 }
 
 fn operations(out: &mut String, Checked { recording, report, .. }: &Checked, limit: usize) {
-    let (setup, ops) = (recording.setup(), &recording.trace().ops);
+    let (setup, ops) = (recording.setup(), recording.trace().requests());
     if ops.is_empty() {
         return;
     }
@@ -244,7 +244,7 @@ mod tests {
 
     fn passing() -> Checked {
         let scenario = Scenario::parse("ringside = 1\n[[expect]]\nhints = 0\n").unwrap();
-        Checked::run(scenario, &crate::usage::parse(&["-"]).unwrap())
+        Checked::run(&scenario.into(), &crate::usage::parse(&["-"]).unwrap())
     }
 
     fn reports(checked: &Checked) -> [String; 2] {

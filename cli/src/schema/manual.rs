@@ -14,6 +14,7 @@ fn table(name: &str) -> String {
         "settings" => settings(&format::set()),
         "fixed settings" => settings(&format::fixed()),
         "aliases" => other_spellings(&format::cluster()),
+        "ring" => keys(&format::ring()),
         "network" => keys(&format::network()),
         "requests" => actions(&format::requests()),
         "keys of requests" => keys(&format::of_requests()),

@@ -6,9 +6,9 @@ use crate::failure::Failure;
 use crate::{output, print, progress};
 use cpu_time::ThreadTime;
 pub(crate) use options::Options;
-use ringside_sim::Scenario;
-use ringside_sim::explore::{Break, Examined, Extent, draw, examine_with_extent, shrink};
-use ringside_sim::share::link::Link;
+use ringside_sim::ScenarioFile;
+use ringside_sim::explore::{Break, Examined, Extent, draw, examine_file, shrink_file};
+use ringside_sim::share::link::FileLink;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fs;
@@ -71,7 +71,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, Failure> {
     }
     report.incomplete.sort_by_key(|incomplete| incomplete.seed);
     for Incomplete { seed, file } in &mut report.incomplete {
-        *file = save(options, *seed, &draw::scenario(*seed))?;
+        *file = save(options, *seed, &draw::file(*seed))?;
     }
     let code = if report.broken.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(1) };
     let printed = if options.json {
@@ -98,8 +98,7 @@ fn search(options: &Options) -> (Report, BTreeMap<u64, Break>) {
     let work = || {
         while let Some(seed) = next(&seeds) {
             let started = ThreadTime::now();
-            let (examined, extent) =
-                examine_with_extent(&draw::scenario(seed), seed.is_multiple_of(THOROUGH_EVERY));
+            let (examined, extent) = examine_file(&draw::file(seed), seed.is_multiple_of(THOROUGH_EVERY));
             let cpu = started.elapsed();
             let mut found = found.lock().expect("no thread stops while it holds this");
             found.report.count(seed, &examined, extent, cpu);
@@ -139,20 +138,21 @@ impl Report {
 /// Makes the scenario of a failing seed small, and writes it into the folder.
 fn write_down(options: &Options, seed: u64, broken: &Break) -> Result<Broken, Failure> {
     let tries = if matches!(broken, Break::Unrest(_)) { LONG_SHRINK_TRIES } else { SHRINK_TRIES };
-    let mut small = shrink(&draw::scenario(seed), broken, tries);
-    small.title = format!("Seed {seed}: {}", broken.name());
-    small.about = broken.to_string();
+    let small = shrink_file(&draw::file(seed), broken, tries).edited(|scenario| {
+        scenario.title = format!("Seed {seed}: {}", broken.name());
+        scenario.about = broken.to_string();
+    });
     Ok(Broken {
         seed,
         claim: broken.name(),
         file: save(options, seed, &small)?,
         what: broken.to_string(),
-        link: Link::to(small).to_text(),
+        link: FileLink::to(small).to_text(),
     })
 }
 
 /// Writes the scenario of a seed into the folder, and returns its path.
-fn save(options: &Options, seed: u64, scenario: &Scenario) -> Result<String, Failure> {
+fn save(options: &Options, seed: u64, scenario: &ScenarioFile) -> Result<String, Failure> {
     let path = options.out.join(format!("seed-{seed}.toml"));
     fs::create_dir_all(&options.out).and_then(|()| fs::write(&path, scenario.to_toml())).map_err(
         |error| {
@@ -200,7 +200,7 @@ mod tests {
 
     #[test]
     fn an_incomplete_run_is_neither_clean_nor_failed() {
-        let (examined, extent) = examine_with_extent(&draw::scenario(0), false);
+        let (examined, extent) = examine_file(&draw::file(0), false);
         let mut report = Report::default();
         report.count(0, &examined, extent, Duration::ZERO);
         report.count(1, &examined, Extent::Incomplete, Duration::ZERO);
@@ -222,11 +222,11 @@ mod tests {
         let broken = Break::Claim(Claim::FreshReads, "a get was stale".to_owned());
         let written = write_down(&options, 7, &broken).unwrap();
         assert_eq!((written.seed, written.claim), (7, "fresh-reads"));
-        let scenario = Scenario::parse(&fs::read_to_string(&written.file).unwrap()).unwrap();
-        assert_eq!(scenario.about, "fresh-reads is violated: a get was stale");
+        let scenario = ScenarioFile::parse(&fs::read_to_string(&written.file).unwrap()).unwrap();
+        assert_eq!(scenario.scenario().about, "fresh-reads is violated: a get was stale");
         // Nothing breaks in it, so nothing could be left out.
-        assert_eq!(scenario.steps, draw::scenario(7).steps);
-        assert_eq!(Link::parse(&written.link).map(|link| link.to_text()), Ok(written.link.clone()));
+        assert_eq!(scenario.scenario().steps, draw::file(7).scenario().steps);
+        assert_eq!(FileLink::parse(&written.link).map(|link| link.to_text()), Ok(written.link.clone()));
         let report = Report { seeds: 1, broken: vec![written], ..Report::default() };
         assert!(
             text(&report)

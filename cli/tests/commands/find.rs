@@ -85,3 +85,24 @@ fn wrong_options_say_what_would_be_right() {
         assert!(status == Some(2) && printed.contains(said), "{printed}");
     }
 }
+
+#[test]
+fn a_counterexample_is_found_and_replayed_on_the_placed_ring() {
+    let folder = folder("placed");
+    let text = "ringside = 1\ncluster = { n = 2, r = 1, w = 1, quorum = 'strict' }\n\
+                ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { cart = 60 } }";
+    fs::write(folder.join("own.toml"), text).expect("a file can be written");
+    let (_, printed) = ringside(&folder, "find own.toml --break fresh-reads --json --out found.toml");
+    let found = fs::read_to_string(folder.join("found.toml")).expect("it is written");
+    assert!(found.contains("keys = { cart = 60 }"), "{found}");
+    assert_eq!(ringside(&folder, "run found.toml").0, Some(0), "it expects the violation");
+
+    let result: Value = serde_json::from_str(&printed).expect("it is JSON");
+    let (_, remedied) = ringside(
+        &folder,
+        &format!("unlink {}", result["counterexample"]["remedy"]["link"].as_str().expect("a link")),
+    );
+    assert!(remedied.contains("keys = { cart = 60 }"), "{remedied}");
+    let (_, walk) = ringside(&folder, "ring own.toml --key cart");
+    assert!(walk.contains("preference  D E"), "{walk}");
+}

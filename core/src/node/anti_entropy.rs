@@ -225,7 +225,8 @@ impl AntiEntropy {
                 let tree = trees.by_peer.get(&peer);
                 let same = tree.map_or(0, Tree::root) == theirs;
                 if with.compared(turn, 0, u32::from(same), u32::from(!same)) {
-                    let children = tree.map_or([0; 16], |tree| tree.children(0, 0));
+                    let children =
+                        tree.map_or([0; 16], |tree| sides.place.ring.merkle().children(tree, 0, 0));
                     with.say(turn, Comparison::Children { level: 0, nodes: vec![(0, children)] });
                 }
             }

@@ -8,7 +8,7 @@ use super::membership::Founders;
 use super::{Node, Start};
 use crate::config::{Config, ConfigError};
 use crate::id::{Actor, NodeId};
-use crate::ring::{Member, Placement, Ring};
+use crate::ring::{Member, OptionError, Placement, Ring, RingOptions};
 use crate::time::Span;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -33,7 +33,8 @@ use core::fmt;
 pub struct Cluster {
     config: Config,
     founders: Founders,
-    names: BTreeMap<NodeId, Arc<str>>,
+    /// Each with its zone.
+    names: BTreeMap<NodeId, (Arc<str>, u32)>,
 }
 
 /// How the ring is laid out.
@@ -141,17 +142,37 @@ impl Cluster {
         }
         layout.validate(nodes.len())?;
         let (mut names, mut taken) = (BTreeMap::new(), BTreeSet::new());
-        for Member { node, name, .. } in &nodes {
+        for Member { node, name, zone } in &nodes {
             if !taken.insert(*name) {
                 return Err(ClusterError::NameTwice(Arc::from(*name)));
             }
-            if names.insert(*node, Arc::from(*name)).is_some() {
+            if names.insert(*node, (Arc::from(*name), *zone)).is_some() {
                 return Err(ClusterError::NodeTwice(*node));
             }
         }
         let ring = Arc::new(Ring::founded(layout.placement, layout.vnodes, layout.salt, founders));
         let founders = Founders::new(ring, &nodes, config.n);
         Ok(Self { config, founders, names })
+    }
+
+    /// The same cluster on a ring with these options. All of its nodes must use the same ones.
+    ///
+    /// # Errors
+    /// They choose tokens for a node that the cluster does not know, or under another placement than [`Placement::Random`].
+    pub fn with_ring(self, options: &RingOptions) -> Result<Self, OptionError> {
+        let layout = self.ring().layout();
+        if let Some(unknown) = options.nodes().find(|name| self.id(name).is_none()) {
+            return Err(OptionError::UnknownNode(unknown.into()));
+        }
+        if layout.placement != Placement::Random && options.nodes().next().is_some() {
+            return Err(OptionError::Placement);
+        }
+        let nodes: Vec<Member<'_>> =
+            self.names.iter().map(|(&node, (name, zone))| Member { node, name, zone: *zone }).collect();
+        let mut founders = nodes.clone();
+        founders.retain(|member| self.ring().members().contains(&member.node));
+        let founders = Founders::new(Arc::new(options.ring(layout, &founders, &[])), &nodes, self.config.n);
+        Ok(Self { founders, ..self })
     }
 
     /// Starts a node with the contents of its disk: an empty one at its first start, later what [`Node::disk`] gave.
@@ -183,7 +204,7 @@ impl Cluster {
 
     /// All nodes with their names, in the order of their ids, those that may join included.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &str)> {
-        self.names.iter().map(|(node, name)| (*node, name.as_ref()))
+        self.names.iter().map(|(node, (name, _))| (*node, name.as_ref()))
     }
 
     /// The settings that nodes start with.

@@ -174,8 +174,8 @@ impl Founders {
     /// replicas.
     #[must_use]
     pub fn new(ring: Arc<Ring>, nodes: &[ring::Member<'_>], replicas: u32) -> Self {
-        let tokens = ring.vnodes();
         let entry = |node: &ring::Member<'_>| {
+            let tokens = ring.options().count_of(node.name, ring.vnodes());
             let (zone, name) = (node.zone, Arc::from(node.name));
             let (stamp, epoch, complete, wish) = (Stamp::default(), 0, None, None);
             (node.node, Arc::new(Member { stamp, epoch, complete, wish, tokens, zone, name }))

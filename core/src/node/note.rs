@@ -237,7 +237,7 @@ pub enum Note {
         exchange: ExchangeId,
         /// The peer.
         with: NodeId,
-        /// Their level: 0 for the root, [`crate::merkle::Tree::DEPTH`] for buckets.
+        /// Their level: 0 for the root, the [depth](crate::merkle::Shape::depth) of the tree for its leaves.
         level: u32,
         /// How many were equal.
         equal: u32,

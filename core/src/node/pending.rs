@@ -69,6 +69,12 @@ impl Pending {
         self.deadline
     }
 
+    /// Whether it is a write for whose silent replicas hints will be kept.
+    #[must_use]
+    pub const fn keeps_hints(&self) -> bool {
+        self.half_time.is_some()
+    }
+
     /// Whether the client has been told.
     #[must_use]
     pub const fn answered(&self) -> bool {

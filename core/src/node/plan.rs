@@ -11,7 +11,6 @@ mod moves;
 #[cfg(feature = "serde")]
 mod wire;
 
-use crate::hash;
 use crate::id::{Actor, Key, NodeId};
 use crate::ring::{self, Range, Ring};
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -216,7 +215,7 @@ impl Plan {
         if moves.is_empty() {
             return &[];
         }
-        let position = hash::position(key);
+        let position = self.ring().position(key);
         // Moves are sorted by their ends: the one that contains the position is the first that does not end before it.
         let at = moves.partition_point(|moved| moved.end < position);
         let at = if at == moves.len() { 0 } else { at };

@@ -15,7 +15,6 @@ use super::Turn;
 use super::note::Note;
 use super::outbox::Ask;
 use crate::config::{Level, PendingAcks, Quorum};
-use crate::hash;
 use crate::id::{Key, NodeId, RequestId};
 use crate::mutant::Mutant;
 use alloc::vec::Vec;
@@ -75,7 +74,7 @@ impl Slots {
             let asked = if turn.answers(owner) { Vec::from([owner]) } else { Vec::new() };
             Slot { owner, asked, heard: Vec::new(), counted: None }
         };
-        let walk = turn.ring.walk(hash::position(key)).map(|token| token.node);
+        let walk = turn.ring.walk(turn.ring.position(key)).map(|token| token.node);
         let slots: Vec<Slot> = walk.take(turn.ring.replicas(turn.config.n) as usize).map(slot).collect();
         let broken = turn.config.health.is(Mutant::CountsPendingOwners);
         let extra_counts = broken || turn.config.pending_acks == PendingAcks::Count;
@@ -123,7 +122,7 @@ impl Slots {
         let busy = |node: NodeId| {
             self.asked().any(|(asked, _)| asked == node) || self.extra().any(|extra| extra == node)
         };
-        let beyond = turn.ring.walk(hash::position(key)).map(|token| token.node).skip(self.slots.len());
+        let beyond = turn.ring.walk(turn.ring.position(key)).map(|token| token.node).skip(self.slots.len());
         beyond.filter(near).find(|node| turn.answers(*node) && !busy(*node))
     }
 

@@ -1,8 +1,8 @@
 //! The ring: which nodes hold a key (Dynamo §4.2, §6.2).
 //!
 //! Positions are the 64-bit numbers, in a circle. Every member owns some of them as its *tokens* (virtual nodes); a key
-//! belongs to the nodes of the tokens that follow its [position](crate::hash::position) clockwise. The walk is in
-//! `preference`, the layout of tokens in `placement`, the evenness of shares in `balance`.
+//! belongs to the nodes of the tokens that follow its [position](Ring::position) clockwise. The walk is in
+//! `preference`, the layout of tokens in `placement`, the evenness of shares in `balance`. [`RingOptions`] place tokens and keys.
 //!
 //! ```
 //! use ringside_core::ring::{Placement, Ring};
@@ -24,6 +24,7 @@
 mod balance;
 mod centres;
 mod index;
+mod options;
 mod partitions;
 mod peers;
 mod placement;
@@ -34,15 +35,18 @@ mod wire;
 
 pub use balance::{Balance, PER_MILLION};
 pub use centres::Centre;
+pub use options::{OptionError, RingOptions};
 pub use placement::Placement;
 pub use preference::Walk;
 pub use token::{Range, Token};
 
+use crate::Layout;
 use crate::id::NodeId;
 use alloc::vec;
 use alloc::vec::Vec;
 use centres::Centres;
 use index::Index;
+use options::Optional;
 
 /// Which node owns which part of the ring. It never changes: a change of members makes a new ring.
 ///
@@ -71,6 +75,7 @@ pub struct Ring {
     ranks: Vec<u32>,
     index: Index,
     centres: Centres,
+    options: Optional,
 }
 
 /// A node that is or becomes a member.
@@ -143,7 +148,11 @@ impl Ring {
         members: &[Member<'_>],
         centres: &[Centre],
     ) -> Self {
-        let vnodes = vnodes.max(1);
+        Self::laid_out(Layout { placement, vnodes, salt }, Optional::default(), members, centres)
+    }
+
+    fn laid_out(layout: Layout, options: Optional, members: &[Member<'_>], centres: &[Centre]) -> Self {
+        let layout = Layout { vnodes: layout.vnodes.max(1), ..layout };
         let mut members = members.to_vec();
         members.sort_by_key(|member| member.node);
         // Of several entries for one node, the one that sorts first stays, whatever their order.
@@ -154,10 +163,9 @@ impl Ring {
             }
             same
         });
-        let tokens = placement.tokens(vnodes, salt, &members);
-        let layout = (placement, vnodes, salt);
+        let tokens = layout.tokens(options.get(), &members);
         let zones = members.iter().map(|member| (member.node, member.zone)).unzip();
-        Self::of(layout, zones, tokens, centres.to_vec())
+        Self::of(layout, options, zones, tokens, centres.to_vec())
     }
 
     /// The ring after these changes, in their order. Applying a whole log at once or piece by piece gives equal rings.
@@ -174,7 +182,7 @@ impl Ring {
     #[must_use]
     pub fn after(&self, log: &[Change<'_>]) -> Self {
         let (mut members, mut zones) = (self.members.clone(), self.zones.clone());
-        let mut tokens = self.tokens.clone();
+        let (layout, mut tokens) = (self.layout(), self.tokens.clone());
         for change in log {
             let found = |node| members.binary_search(&node);
             let (gone, new) = match *change {
@@ -195,14 +203,18 @@ impl Ring {
                 zones.remove(at);
             }
             let moved = placement::Moved { gone: gone.map(|at| before[at]), new: new.map(|(_, new)| new) };
-            self.placement.change(self.vnodes, self.salt, (&before, &members), &moved, &mut tokens);
+            layout.change(self.options(), (&before, &members), &moved, &mut tokens);
         }
-        let layout = (self.placement, self.vnodes, self.salt);
-        Self::of(layout, (members, zones), tokens, self.centres.list.clone())
+        Self::of(layout, self.options.clone(), (members, zones), tokens, self.centres.list.clone())
+    }
+
+    pub(crate) const fn layout(&self) -> Layout {
+        Layout { placement: self.placement, vnodes: self.vnodes, salt: self.salt }
     }
 
     fn of(
-        (placement, vnodes, salt): (Placement, u32, u64),
+        Layout { placement, vnodes, salt }: Layout,
+        options: Optional,
         (members, zones): (Vec<NodeId>, Vec<u32>),
         tokens: Vec<Token>,
         centres: Vec<Centre>,
@@ -243,6 +255,7 @@ impl Ring {
             ranks,
             index,
             centres: Centres::default(),
+            options,
         };
         ring.set_centres(centres);
         ring.make_lists();
@@ -262,7 +275,7 @@ impl Ring {
         self.placement
     }
 
-    /// Tokens per member, at least 1; unused with fixed partitions.
+    /// Tokens per member, at least 1, unless its [options](Ring::options) say otherwise; unused with fixed partitions.
     #[must_use]
     pub const fn vnodes(&self) -> u32 {
         self.vnodes

@@ -1,6 +1,7 @@
 //! Where tokens lie.
 
-use super::{Member, Token, partitions};
+use super::{Member, RingOptions, Token, partitions};
+use crate::Layout;
 use crate::hash;
 use crate::id::NodeId;
 use alloc::vec::Vec;
@@ -48,27 +49,28 @@ impl Placement {
             Self::Partitions(partitions) => partitions,
         }
     }
+}
 
+impl Layout {
     /// The tokens of `members`, which are sorted and distinct, in the order of the ring.
-    pub(super) fn tokens(self, vnodes: u32, salt: u64, members: &[Member<'_>]) -> Vec<Token> {
+    pub(super) fn tokens(self, options: &RingOptions, members: &[Member<'_>]) -> Vec<Token> {
         let nodes: Vec<NodeId> = members.iter().map(|member| member.node).collect();
-        match self {
-            Self::Random => {
-                let mut tokens = Vec::with_capacity(members.len().saturating_mul(vnodes as usize));
-                members.iter().for_each(|member| tokens.extend(random(vnodes, salt, member)));
+        match self.placement {
+            Placement::Random => {
+                let mut tokens = Vec::with_capacity(members.len().saturating_mul(self.vnodes as usize));
+                members.iter().for_each(|member| tokens.extend(self.free_tokens(options, member, &[])));
                 tokens.sort_unstable();
                 tokens
             }
-            Self::Even => even(vnodes, &nodes),
-            Self::Partitions(partitions) => fixed(&partitions::deal(partitions, &nodes)),
+            Placement::Even => even(self.vnodes, &nodes),
+            Placement::Partitions(partitions) => fixed(&partitions::deal(partitions, &nodes)),
         }
     }
 
     /// Turns the tokens of the members `before` into those of the members `after`.
     pub(super) fn change(
         self,
-        vnodes: u32,
-        salt: u64,
+        options: &RingOptions,
         (before, after): (&[NodeId], &[NodeId]),
         moved: &Moved<'_>,
         tokens: &mut Vec<Token>,
@@ -82,16 +84,16 @@ impl Placement {
             }
             (Some(_), None) | (None, Some(_)) => {}
         }
-        match self {
-            Self::Random => {
+        match self.placement {
+            Placement::Random => {
                 tokens.retain(|token| Some(token.node) != moved.gone);
                 if let Some(new) = &moved.new {
-                    tokens.extend(unused(vnodes, salt, new, tokens));
+                    tokens.extend(self.free_tokens(options, new, tokens));
                     tokens.sort_unstable();
                 }
             }
-            Self::Even => *tokens = even(vnodes, after),
-            Self::Partitions(partitions) => {
+            Placement::Even => *tokens = even(self.vnodes, after),
+            Placement::Partitions(partitions) => {
                 let mut owners: Vec<NodeId> = tokens.iter().map(|token| token.node).collect();
                 if before.is_empty() {
                     owners = partitions::deal(partitions, after);
@@ -104,19 +106,18 @@ impl Placement {
             }
         }
     }
-}
 
-fn random<'a>(vnodes: u32, salt: u64, member: &'a Member<'_>) -> impl Iterator<Item = Token> + 'a {
-    let Member { node, name, .. } = *member;
-    (0..vnodes).map(move |index| Token { position: hash::token(name, index, salt), node, index })
-}
-
-/// Random tokens at free positions. A node that was replaced and joins again finds its first ones with its replacement.
-fn unused(vnodes: u32, salt: u64, member: &Member<'_>, taken: &[Token]) -> Vec<Token> {
-    let is_free =
-        |token: &Token| taken.binary_search_by_key(&token.position, |other| other.position).is_err();
-    let free = random(u32::MAX, salt, member).filter(is_free);
-    (0..vnodes).zip(free).map(|(index, token)| Token { index, ..token }).collect()
+    /// A node's placed or hashed tokens. A node that was replaced and joins again finds its first ones with its replacement,
+    /// and gets further hashed ones.
+    fn free_tokens(self, options: &RingOptions, member: &Member<'_>, taken: &[Token]) -> Vec<Token> {
+        let Member { node, name, .. } = *member;
+        let placed = options.tokens().filter(|(of, _)| *of == name).map(|(_, at)| options.to_ring(at));
+        let hashed = (0..u32::MAX).map(|index| hash::token(name, index, self.salt));
+        let is_free = |at: &u64| taken.binary_search_by_key(at, |other| other.position).is_err();
+        let free = placed.chain(hashed).filter(is_free);
+        let indices = 0..options.count_of(name, self.vnodes);
+        indices.zip(free).map(|(index, position)| Token { position, node, index }).collect()
+    }
 }
 
 fn even(vnodes: u32, members: &[NodeId]) -> Vec<Token> {
@@ -134,7 +135,7 @@ fn fixed(owners: &[NodeId]) -> Vec<Token> {
 }
 
 /// The position of slot `slot`, of `slots` equal ones.
-fn slot_at(slot: u128, slots: u128) -> u64 {
+pub(super) fn slot_at(slot: u128, slots: u128) -> u64 {
     u64::try_from((slot << 64) / slots).expect("a slot is below the number of slots")
 }
 
@@ -150,7 +151,8 @@ mod tests {
 
     #[test]
     fn random_tokens_are_the_hashes_in_order() {
-        let tokens = Placement::Random.tokens(5, 9, &MEMBERS);
+        let tokens = Layout { placement: Placement::Random, vnodes: 5, salt: 9 }
+            .tokens(&RingOptions::default(), &MEMBERS);
         assert_eq!(tokens.len(), 15);
         assert!(tokens.is_sorted());
         for token in tokens {
@@ -161,7 +163,8 @@ mod tests {
 
     #[test]
     fn even_tokens_take_turns_at_equal_distances() {
-        let tokens = Placement::Even.tokens(2, 0, &MEMBERS);
+        let tokens = Layout { placement: Placement::Even, vnodes: 2, salt: 0 }
+            .tokens(&RingOptions::default(), &MEMBERS);
         let turns: Vec<_> = tokens.iter().map(|token| (token.node.0, token.index)).collect();
         assert_eq!(turns, [(0, 0), (1, 0), (7, 0), (0, 1), (1, 1), (7, 1)]);
         let sixth = u64::MAX / 6;

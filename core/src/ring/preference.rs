@@ -1,7 +1,6 @@
 //! The walk round the ring, and the preference list it begins with (Dynamo §4.3, §4.6 "across multiple data centers").
 
 use super::{Ring, Token};
-use crate::hash;
 use crate::id::{Key, NodeId};
 use alloc::vec::Vec;
 use smallvec::{SmallVec, smallvec};
@@ -58,7 +57,7 @@ impl Ring {
     /// ```
     #[must_use]
     pub fn preference(&self, key: &Key, n: u32) -> Vec<NodeId> {
-        self.preference_at(hash::position(key), n)
+        self.preference_at(self.position(key), n)
     }
 
     /// As [`Ring::preference`], of all keys at `position`.
@@ -75,7 +74,7 @@ impl Ring {
     /// Whether `node` is on the preference list of `key`.
     #[must_use]
     pub fn owns(&self, node: NodeId, key: &Key, n: u32) -> bool {
-        self.owns_at(node, hash::position(key), n)
+        self.owns_at(node, self.position(key), n)
     }
 
     pub(super) fn owns_at(&self, node: NodeId, position: u64, n: u32) -> bool {

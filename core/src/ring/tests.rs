@@ -9,6 +9,7 @@ use alloc::string::String;
 
 mod centres;
 mod changes;
+mod options;
 mod zones;
 
 fn names(count: u32) -> Vec<(NodeId, String)> {

@@ -1,13 +1,16 @@
 //! A ring as it is serialised: how it is laid out, its members and its tokens. All tables are made anew.
 
-use super::{Centre, Placement, Ring, Token};
-use crate::id::NodeId;
+use super::{Centre, Optional, Placement, Ring, RingOptions, Token};
+use crate::Layout;
+use crate::id::{Key, NodeId};
+use crate::merkle::Shape;
+use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Fields {
-    placement: Placement,
+    placement: Placed,
     vnodes: u32,
     salt: u64,
     /// Each with its zone.
@@ -17,9 +20,57 @@ pub(super) struct Fields {
     centres: Vec<Centre>,
 }
 
+/// A [`Placement`], with a further variant for options. So a ring without options has the same form in every format,
+/// whether it names its fields or not.
+#[derive(Serialize, Deserialize)]
+#[serde(rename = "Placement")]
+enum Placed {
+    Random,
+    Even,
+    Partitions(u32),
+    With(Placement, Vec<Choice>),
+}
+
+/// One call of the builder of [`RingOptions`], which checks it.
+#[derive(Serialize, Deserialize)]
+enum Choice {
+    Size(u64),
+    Token(String, u64),
+    Vnodes(String, u32),
+    Key(Key, u64),
+    Merkle { width: u32, depth: u32 },
+}
+
+fn choices(options: &RingOptions) -> Vec<Choice> {
+    let mut all = Vec::from_iter(options.size().map(Choice::Size));
+    all.extend(options.tokens().map(|(node, position)| Choice::Token(node.into(), position)));
+    all.extend(options.vnodes().map(|(node, count)| Choice::Vnodes(node.into(), count)));
+    all.extend(options.keys().map(|(key, position)| Choice::Key(key.clone(), position)));
+    all.extend(options.merkle().map(|shape| Choice::Merkle { width: shape.width(), depth: shape.depth() }));
+    all
+}
+
+fn chosen(options: RingOptions, choice: Choice) -> Result<RingOptions, &'static str> {
+    let options = match choice {
+        Choice::Size(size) => options.with_size(size),
+        Choice::Token(node, position) => options.with_token(&node, position),
+        Choice::Vnodes(node, count) => options.with_vnodes(&node, count),
+        Choice::Key(key, position) => options.with_key(key, position),
+        Choice::Merkle { width, depth } => Ok(options
+            .with_merkle(Shape::new(width, depth).ok_or("a Merkle tree is 2 to 16 wide and 1 to 4 deep")?)),
+    };
+    options.map_err(|_| "the options of a ring keep their bounds, and give each token a position of its own")
+}
+
 impl From<Ring> for Fields {
     fn from(ring: Ring) -> Self {
-        let Ring { placement, vnodes, salt, members, zones, tokens, centres, .. } = ring;
+        let Ring { placement, vnodes, salt, members, zones, tokens, centres, options, .. } = ring;
+        let placement = match (placement, options.0) {
+            (_, Some(options)) => Placed::With(placement, choices(&options)),
+            (Placement::Random, None) => Placed::Random,
+            (Placement::Even, None) => Placed::Even,
+            (Placement::Partitions(count), None) => Placed::Partitions(count),
+        };
         let members = members.into_iter().zip(zones).collect();
         Self { placement, vnodes, salt, members, tokens, centres: centres.list }
     }
@@ -30,6 +81,13 @@ impl TryFrom<Fields> for Ring {
 
     fn try_from(fields: Fields) -> Result<Self, Self::Error> {
         let Fields { placement, vnodes, salt, members, tokens, centres } = fields;
+        let (placement, choices) = match placement {
+            Placed::Random => (Placement::Random, Vec::new()),
+            Placed::Even => (Placement::Even, Vec::new()),
+            Placed::Partitions(count) => (Placement::Partitions(count), Vec::new()),
+            Placed::With(placement, choices) => (placement, choices),
+        };
+        let options = Optional::of(choices.into_iter().try_fold(RingOptions::default(), chosen)?);
         // A node that joins gets as many tokens as this says.
         let too_many = matches!(placement, Placement::Partitions(count) if count > Placement::MAX_PARTITIONS);
         if too_many || vnodes > Placement::MAX_VNODES {
@@ -42,6 +100,12 @@ impl TryFrom<Fields> for Ring {
         if !tokens.is_sorted() || !tokens.iter().all(|token| is_member(token.node)) {
             return Err("the tokens of a ring stand in order, and each belongs to a member");
         }
-        Ok(Self::of((placement, vnodes, salt), members.into_iter().unzip(), tokens, centres))
+        Ok(Self::of(
+            Layout { placement, vnodes, salt },
+            options,
+            members.into_iter().unzip(),
+            tokens,
+            centres,
+        ))
     }
 }

@@ -10,10 +10,8 @@ mod trial;
 use super::Session;
 use super::outcome::Outcome;
 use ringside_core::Key;
-use ringside_core::ring::Placement;
 use ringside_scene::{Experiment, Performed};
 use ringside_sim::{Act, Recording, Setup};
-use std::sync::Arc;
 use trial::Trial;
 
 impl Session {
@@ -84,16 +82,12 @@ impl Session {
     /// Repeats the run with another number of tokens per node, manual actions included, and keeps the old run.
     pub fn repeat_with_vnodes(&mut self, vnodes: u32) {
         self.finish();
-        let mut scenario = self.recording().scenario().clone();
-        scenario.setup.vnodes = vnodes.clamp(1, Setup::MAX_VNODES);
-        if matches!(scenario.setup.placement, Placement::Partitions(_)) {
-            scenario.setup.placement = Placement::Random;
-        }
-        let name = format!("{} virtual nodes", scenario.setup.vnodes);
+        let file = self.recording().file().with_vnodes(vnodes.clamp(1, Setup::MAX_VNODES));
+        let name = format!("{} virtual nodes", file.setup().vnodes);
         let mut acts = self.recording().acts().to_vec();
         // Another ring sends other messages, so a message's number would mean another one.
         acts.retain(|placed| placed.after < self.position() && !matches!(placed.act, Act::ToMessage { .. }));
-        self.restart(name, Recording::with_acts(Arc::new(scenario), acts));
+        self.restart(name, Recording::open(file, acts));
         self.go_to_end();
     }
 }

@@ -4,7 +4,6 @@ use super::branch::{Branch, Parent, label};
 use super::{AT_ONCE, Run};
 use ringside_scene::Performed;
 use ringside_sim::{Recording, Scenario, Setup};
-use std::sync::Arc;
 
 /// The name of a new run of the scenario as it was opened.
 const OVER: &str = "started over";
@@ -27,10 +26,10 @@ impl Run {
 
     /// The same run up to here, with another machine that has done nothing yet.
     pub(crate) fn with_setup(&self, setup: Setup) -> Recording {
-        let (position, scenario) =
-            (self.position(), Scenario { setup, ..self.recording().scenario().clone() });
+        let (position, file) =
+            (self.position(), self.recording().file().edited(|scenario| scenario.setup = setup));
         let acts = self.recording().acts().iter().filter(|placed| placed.after < position).cloned().collect();
-        let mut recording = Recording::with_acts(Arc::new(scenario), acts);
+        let mut recording = Recording::open(file, acts);
         recording.run_on(position);
         debug_assert_eq!(recording.digest_at(position), self.recording().digest_at(position));
         recording
@@ -101,15 +100,14 @@ impl Run {
 
     /// Goes to the beginning of the scenario as it was opened. Branches with manual actions are kept.
     pub(crate) fn start_over(&mut self) {
-        let untouched = |branch: &Branch| {
-            branch.recording.acts().is_empty() && *branch.recording.scenario() == self.opened
-        };
+        let untouched =
+            |branch: &Branch| branch.recording.acts().is_empty() && *branch.recording.file() == self.file;
         if let Some(at) = self.branches.iter().position(untouched) {
             self.current = at;
         } else {
             let before = self.branches.iter().filter(|branch| branch.name.starts_with(OVER)).count();
             let name = if before == 0 { OVER.to_owned() } else { format!("{OVER}, {}", before + 1) };
-            self.add(name, Recording::new(self.opened.clone()));
+            self.add(name, Recording::open(self.file.clone(), Vec::new()));
         }
         self.renew();
         self.move_to(0, 0.0);
@@ -197,6 +195,7 @@ impl Run {
                 spare
                     && new.acts().starts_with(old.acts())
                     && !old.acts().is_empty()
+                    && old.file().ring_options() == new.file().ring_options()
                     && grows_into(old.scenario(), new.scenario())
             };
             let Some(at) = self.branches.iter().position(continued) else { return };

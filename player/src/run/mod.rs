@@ -9,9 +9,8 @@ pub use branch::{Branch, Fork, label};
 
 use ringside_core::Time;
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Act, Placed, Recording, Scenario, What};
+use ringside_sim::{Act, Placed, Recording, Scenario, ScenarioFile, What};
 use scenes::Cache;
-use std::sync::Arc;
 
 /// Events that are simulated at once when a run begins, so that a short run is complete when it is first drawn.
 pub(crate) const AT_ONCE: u64 = 2_000;
@@ -22,7 +21,9 @@ pub(crate) const FARTHEST: u64 = 200_000;
 
 #[derive(Debug)]
 pub(crate) struct Run {
-    /// The scenario as it was opened; `Start over` goes back to it.
+    /// The file as it was opened; `Start over` goes back to it.
+    file: ScenarioFile,
+    /// Its scenario. [`Session::opened`](crate::Session::opened) is a `const fn`, which cannot reach into the file.
     opened: Scenario,
     /// Never empty.
     branches: Vec<Branch>,
@@ -40,10 +41,11 @@ pub(crate) struct Run {
 }
 
 impl Run {
-    pub(crate) fn new(scenario: Scenario, acts: Vec<Placed>, scripted: bool) -> Self {
-        let recording = Recording::with_acts(Arc::new(scenario.clone()), acts);
+    pub(crate) fn new(file: ScenarioFile, acts: Vec<Placed>, scripted: bool) -> Self {
+        let recording = Recording::open(file.clone(), acts);
         let mut run = Self {
-            opened: scenario,
+            opened: file.scenario().clone(),
+            file,
             branches: vec![Branch::new(0, "first run".to_owned(), recording)],
             current: 0,
             next_id: 1,
@@ -58,6 +60,10 @@ impl Run {
 
     pub(crate) const fn opened(&self) -> &Scenario {
         &self.opened
+    }
+
+    pub(crate) const fn file(&self) -> &ScenarioFile {
+        &self.file
     }
 
     pub(crate) const fn generation(&self) -> u64 {

@@ -199,14 +199,14 @@ fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[String; 2]) -> (Se
         );
     }
     let [ok_before, ok_after] =
-        [0, 1].map(|side| runs[side].trace().ops.len() - failures(runs[side], 0, u64::MAX));
+        [0, 1].map(|side| runs[side].trace().requests().len() - failures(runs[side], 0, u64::MAX));
     let cost = if ok_after < ok_before { "Instead, a request fails or times out." } else { "" };
     let rest = format!("These steps violate {} with {left}, but not with {right}.", listed(&expected));
     (Sentence::new("The violation is gone.", rest).and(cost), true)
 }
 
 fn failures(run: &Recording, from: u64, to: u64) -> usize {
-    let ends = run.trace().ops.iter().filter(|op| op.start_at >= from).filter_map(|op| op.end_by(to));
+    let ends = run.trace().requests().iter().filter(|op| op.start_at >= from).filter_map(|op| op.end_by(to));
     ends.filter(|end| end.outcome != OpOutcome::Ok).count()
 }
 

@@ -72,8 +72,8 @@ impl Comparison {
     pub fn new(left: &mut Recording, origin: u64, versus: Option<&str>) -> Result<Self, String> {
         let extent = Extent::latest(left, origin)?;
         if let Some(text) = versus {
-            let versus =
-                Versus::parse(text, left.setup(), &extent.config).map_err(|why| format!("versus: {why}"))?;
+            let versus = Versus::parse_for(text, left.file(), &extent.config)
+                .map_err(|why| format!("versus: {why}"))?;
             return Self::of(left, extent, &versus);
         }
         let mut first = None;

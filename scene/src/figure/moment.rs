@@ -207,7 +207,7 @@ impl<'a> Search<'a> {
     }
 
     fn answers(&self) -> impl Iterator<Item = (&Op, &OpEnd)> {
-        let begun = self.recording.trace().ops.iter().take_while(|op| op.start_at <= self.end);
+        let begun = self.recording.trace().requests().iter().take_while(|op| op.start_at <= self.end);
         begun.filter_map(|op| Some((op, op.end_by(self.end)?)))
     }
 

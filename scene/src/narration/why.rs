@@ -16,7 +16,7 @@ pub const MOST: usize = 8;
 #[must_use]
 pub fn event(view: &View<'_>) -> Vec<String> {
     let ended = |op: &&Op| op.end.as_ref().is_some_and(|end| end.position == view.position);
-    let answered = view.trace().ops.iter().find(ended);
+    let answered = view.trace().requests().iter().find(ended);
     let mut causes = chain::causes(view, view.position);
     let Some(op) = answered else {
         if causes.is_empty() {

@@ -46,7 +46,7 @@ impl Violation {
             }
         }
         let answers =
-            || recording.trace().ops.iter().filter_map(|op: &Op| Some((op, op.end_by(end)?.position)));
+            || recording.trace().requests().iter().filter_map(|op: &Op| Some((op, op.end_by(end)?.position)));
         let key = answers().find(|(op, _)| judgement.ops.contains(&op.id)).map(|(op, _)| &op.key);
         let mut reads = answers().filter(|(op, _)| !op.kind.is_write());
         let is_read = reads.clone().any(|(_, position)| position == after);

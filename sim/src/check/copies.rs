@@ -32,8 +32,9 @@ pub(super) struct Copies<'a> {
     lost: BTreeMap<RequestId, (&'a Key, u64)>,
     /// For a write, the lost writes that it counts as a copy of.
     stands_for: BTreeMap<RequestId, Vec<RequestId>>,
-    /// When each lost write last came to each node. It counts as present there until a wipe.
-    came: BTreeMap<NodeId, BTreeMap<RequestId, Time>>,
+    /// When each lost write last came to each node. It counts as present there until a wipe. A preloaded one has no time: it is
+    /// synced, and on the disk that the node started on.
+    came: BTreeMap<NodeId, BTreeMap<RequestId, Option<Time>>>,
     /// For each lost write, clauses that say where it had been and what happened there.
     taken: BTreeMap<RequestId, Vec<String>>,
     /// Nodes that lost data and so may follow an outdated membership plan, each with a clause that says how.
@@ -58,6 +59,11 @@ impl<'a> Copies<'a> {
             dropped: BTreeSet::new(),
             replaced: BTreeMap::new(),
         };
+        for (op, node) in
+            evidence.trace.preloaded_copies().filter(|(op, _)| copies.lost.contains_key(&op.request))
+        {
+            copies.came.entry(node).or_default().insert(op.request, None);
+        }
         let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
         let mut hints = evidence.trace.hints.iter().peekable();
         for (position, event) in (1..).zip(evidence.trace.events.iter().take(happened)) {
@@ -108,8 +114,9 @@ impl<'a> Copies<'a> {
         let what = format!("{}, which {what} {at}", self.evidence.setup.name(node));
         let every = self.evidence.setup.sync.unwrap_or(Span::ZERO);
         let crashed = matches!(act, Act::Crash(_));
-        self.takes(node, |_, came| !(crashed && synced(every, came, at)), &what);
-        if matches!(act, Act::Wipe(_)) {
+        let wiped = matches!(act, Act::Wipe(_));
+        self.takes(node, |_, came| came.map_or(wiped, |came| !(crashed && synced(every, came, at))), &what);
+        if wiped {
             self.came.remove(&node);
         }
         self.forgetful.insert(node, what);
@@ -171,7 +178,7 @@ impl<'a> Copies<'a> {
     fn comes(&mut self, node: NodeId, request: RequestId, at: Time) {
         for lost in self.stands_for.get(&request).into_iter().flatten() {
             if self.lost[lost].1 >= self.position {
-                self.came.entry(node).or_default().insert(*lost, at);
+                self.came.entry(node).or_default().insert(*lost, Some(at));
             }
         }
     }
@@ -180,7 +187,7 @@ impl<'a> Copies<'a> {
     fn is_written_again(&mut self, node: NodeId, key: &Key, at: Time) {
         for (request, came) in self.came.get_mut(&node).into_iter().flatten() {
             if self.lost[request].0 == key {
-                *came = at;
+                *came = Some(at);
             }
         }
     }
@@ -247,7 +254,7 @@ impl<'a> Copies<'a> {
     }
 
     /// Notes what happened at a node for each lost write that had come there and matches `which`.
-    fn takes(&mut self, node: NodeId, which: impl Fn(&Key, Time) -> bool, what: &str) {
+    fn takes(&mut self, node: NodeId, which: impl Fn(&Key, Option<Time>) -> bool, what: &str) {
         for (request, came) in self.came.get(&node).into_iter().flatten() {
             let (key, found_missing) = self.lost[request];
             if self.position <= found_missing && which(key, *came) {

@@ -4,7 +4,7 @@ use super::expect::{self, ExpectationResult};
 use crate::act::Act;
 use crate::lesson::{Deed, Lesson, Spot, Stop, Way};
 use crate::recording::{Placed, Recording};
-use crate::scenario::{Expected, Scenario, When};
+use crate::scenario::{Expected, Scenario, ScenarioFile, When};
 use ringside_core::Time;
 use std::cmp::Ordering;
 
@@ -131,12 +131,18 @@ fn readings(lesson: &Lesson, what: &Expected, by_hand: &[&Placed]) -> Vec<Expect
     readings
 }
 
+/// As [`walk_file`].
+#[must_use]
+pub fn walk(scenario: &Scenario) -> (Vec<Walked>, Recording) {
+    walk_file(&scenario.clone().into())
+}
+
 /// Walks through the lesson of a scenario: plays to each stop, performs its task and goes on. Returns the stops in
 /// order and the resulting run. A scenario without a lesson has no stops.
 #[must_use]
-pub fn walk(scenario: &Scenario) -> (Vec<Walked>, Recording) {
-    let mut recording = Recording::new(scenario.clone());
-    let Some(lesson) = &scenario.lesson else { return (Vec::new(), recording) };
+pub fn walk_file(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
+    let mut recording = Recording::open(file.clone(), Vec::new());
+    let Some(lesson) = &file.scenario().lesson else { return (Vec::new(), recording) };
     recording.run_to_end();
     let mut times: Vec<Option<Time>> = Vec::new();
     let mut here = Spot { position: 0, at: Time::ZERO };
@@ -164,7 +170,7 @@ pub fn walk(scenario: &Scenario) -> (Vec<Walked>, Recording) {
                 }
             }
             Some(Way::Vnodes(vnodes)) => {
-                recording = Recording::new(with_vnodes(recording.scenario(), *vnodes));
+                recording = Recording::open(recording.file().with_vnodes(*vnodes), Vec::new());
                 recording.run_to_end();
                 here = lesson.spots(&recording)[number].unwrap_or(here);
             }
@@ -206,13 +212,6 @@ fn perform(recording: &Recording, here: Spot, deed: &Deed) -> (Recording, Spot) 
         }
         Err(_) => (recording.clone(), here),
     }
-}
-
-/// The scenario with this many tokens per node.
-fn with_vnodes(scenario: &Scenario, vnodes: u32) -> Scenario {
-    let mut scenario = scenario.clone();
-    scenario.setup.vnodes = vnodes;
-    scenario
 }
 
 #[cfg(test)]

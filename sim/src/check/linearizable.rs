@@ -57,8 +57,8 @@ pub(super) fn judge(history: &History<'_>) -> Finding {
         let earlier = |shows_at| first.as_ref().is_none_or(|first| shows_at < first.shows_at);
         let found = match Register::of(history, ops) {
             Ok(register) => register::conflict(&register.calls)
-                .filter(|(at, _)| earlier(at / 2))
-                .map(|(at, conflict)| register.breach(at / 2, conflict)),
+                .filter(|(at, _)| earlier(at / 2 - 1))
+                .map(|(at, conflict)| register.breach(at / 2 - 1, conflict)),
             Err(Odd { get, explain }) => {
                 Some(explain(history, get)).filter(|breach| earlier(breach.shows_at))
             }
@@ -129,7 +129,8 @@ impl<'a> Register<'a> {
     fn push(&mut self, op: &'a Op, ended: Option<u64>, did: Did) {
         self.ops.push(op);
         // Starts are even and ends odd, so that a call overlaps another that ends in the event in which it starts.
-        self.calls.push(Call { start: op.start_at * 2, end: ended.map(|end| end * 2 + 1), did });
+        // Moment 0 is that of the initial value, which comes before preloaded data.
+        self.calls.push(Call { start: (op.start_at + 1) * 2, end: ended.map(|end| (end + 1) * 2 + 1), did });
     }
 
     fn breach(&self, shows_at: u64, conflict: Conflict) -> Breach<'a> {

@@ -71,8 +71,8 @@ impl<'a> Record<'a> {
     }
 
     /// Before the first event.
-    pub(super) const fn new(evidence: Evidence<'a>) -> Self {
-        Self {
+    pub(super) fn new(evidence: Evidence<'a>) -> Self {
+        let mut record = Self {
             evidence,
             position: 0,
             gains: Vec::new(),
@@ -83,7 +83,12 @@ impl<'a> Record<'a> {
             replies: BTreeMap::new(),
             hinted: BTreeSet::new(),
             mirrored: BTreeSet::new(),
+        };
+        for (op, node) in evidence.trace.preloaded_copies() {
+            op.write.into_iter().for_each(|write| record.reached(node, &op.key).take(write, op));
         }
+        record.started_on = record.disks.clone();
+        record
     }
 
     /// Goes on to a later position.

@@ -63,7 +63,7 @@ pub(super) fn in_order(history: &History<'_>, position: u64) -> Result<(), Strin
                 op.id
             ));
         }
-        if op.end_by(at - 1).is_some() {
+        if !op.is_preloaded() && op.end_by(at - 1).is_some() {
             return Err(format!(
                 "the last write wins, and {} got its timestamp at {}, after it had timed out",
                 op.id,

@@ -11,6 +11,9 @@ pub(super) fn judge(history: &History<'_>, trace: &Trace) -> Finding {
     // A counter of one key names the writes of that key only.
     let per_key = history.setup.config.counters == Counters::PerKey;
     let mut minted: BTreeMap<(Option<&Key>, Dot), RequestId> = BTreeMap::new();
+    for op in trace.ops.iter().take_while(|op| op.is_preloaded()) {
+        minted.extend(op.dot.map(|(dot, _)| ((per_key.then_some(&op.key), dot), op.request)));
+    }
     let happened = usize::try_from(history.position).unwrap_or(usize::MAX);
     for event in trace.events.iter().take(happened) {
         for note in &event.notes {

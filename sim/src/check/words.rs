@@ -97,6 +97,9 @@ pub(super) const fn were(number: usize) -> &'static str {
 
 /// `w1 (alice, through B)`.
 pub(super) fn who(setup: &Setup, op: &Op) -> String {
+    if op.is_preloaded() {
+        return format!("{} (preloaded)", op.id);
+    }
     format!("{} ({}, through {})", op.id, op.client, setup.name(op.via))
 }
 

@@ -5,7 +5,7 @@ use super::rest::unrest;
 use crate::check::Claim;
 use crate::recording::Recording;
 use crate::rng::{Purpose, Rng};
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, ScenarioFile};
 use crate::trace::{Loss, What};
 use crate::world::World;
 use crate::{Judgement, Verdict};
@@ -14,7 +14,6 @@ use std::any::Any;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
 
 /// What was found wrong with a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,12 +100,18 @@ pub fn examine(scenario: &Scenario, thorough: bool) -> Examined {
     examine_with_extent(scenario, thorough).0
 }
 
-/// As [`examine`], and says whether the run reached its end. It has the memory limit of any other run, so that
-/// [`audit`] finds the same in a run of the same file.
+/// As [`examine_file`].
 #[must_use]
 pub fn examine_with_extent(scenario: &Scenario, thorough: bool) -> (Examined, Extent) {
+    examine_file(&scenario.clone().into(), thorough)
+}
+
+/// As [`examine`], of a whole file, and says whether the run reached its end. It has the memory limit of any other run, so that
+/// [`audit`] finds the same in a run of the same file.
+#[must_use]
+pub fn examine_file(file: &ScenarioFile, thorough: bool) -> (Examined, Extent) {
     let run = || {
-        let mut recording = Recording::new(scenario.clone());
+        let mut recording = Recording::open(file.clone(), Vec::new());
         recording.run_to_end();
         let judgements = recording.judge(recording.len());
         let examined = Examined {
@@ -153,7 +158,7 @@ fn owed_and_broken(judgements: &[Judgement]) -> Option<Break> {
 
 fn repeats_and_seeks(recording: &Recording) -> Option<Break> {
     // A second trace would double the memory.
-    let mut again = World::new(Arc::new(recording.scenario().clone()));
+    let mut again = World::open(recording.file()).0;
     let mut digest_at = |position| {
         while again.position() < position && again.step(None) {}
         again.digest()

@@ -7,5 +7,5 @@ mod read_back;
 pub mod rest;
 pub mod shrink;
 
-pub use examine::{Break, Examined, Extent, audit, examine, examine_with_extent};
-pub use shrink::{shrink, shrink_while};
+pub use examine::{Break, Examined, Extent, audit, examine, examine_file, examine_with_extent};
+pub use shrink::{shrink, shrink_file, shrink_while};

@@ -57,8 +57,11 @@ fn lost_to_a_fault(recording: &Recording) -> Option<(&Op, u64)> {
             required(recording, fault).into_iter().filter(|op| !is_stored(recording, &after, op, false));
         missing.find_map(|op| {
             let writes = trace.ops.iter().filter(|later| later.key == op.key).filter_map(|later| later.dot);
-            let next =
-                writes.map(|(_, at)| at - 1).filter(|at| *at >= fault).min().unwrap_or(recording.len());
+            let next = writes
+                .filter_map(|(_, at)| at.checked_sub(1))
+                .filter(|at| *at >= fault)
+                .min()
+                .unwrap_or(recording.len());
             let is_required = required(recording, next).iter().any(|still| still.request == op.request);
             (is_required && !is_stored(recording, &recording.snapshot(next), op, false)).then_some((op, next))
         })

@@ -1,23 +1,30 @@
 //! Shrinks a failing scenario: leaves out what it does not need to fail in the same way.
 
-use super::examine::{Break, examine};
+use super::examine::{Break, examine_file};
 use crate::act::{Act, Carried};
 use crate::delay::{Delay, Delays};
-use crate::scenario::{Scenario, Step, When};
+use crate::scenario::{Extras, Scenario, ScenarioFile, Step, When};
 use crate::setup::{Network, Ratio};
 use crate::vocabulary::{ConfigChange, SETTINGS};
 use crate::workload::{self, Workload};
-use ringside_core::ring::Placement;
+use ringside_core::ring::{Placement, RingOptions};
 use ringside_core::{Config, NodeId, Span, Time};
 use std::collections::BTreeSet;
 
-/// The smallest scenario found that breaks in the same way as `scenario`, after at most `tries` runs.
+/// As [`shrink_file`].
 #[must_use]
 pub fn shrink(scenario: &Scenario, broken: &Break, tries: u32) -> Scenario {
+    shrink_file(&scenario.clone().into(), broken, tries).scenario().clone()
+}
+
+/// The smallest file found that fails in the same way as `file`, after at most `tries` runs.
+#[must_use]
+pub fn shrink_file(file: &ScenarioFile, broken: &Break, tries: u32) -> ScenarioFile {
     let thorough = matches!(broken, Break::Repeat | Break::Seek(_));
-    let same =
-        |candidate: &Scenario| examine(candidate, thorough).broken.is_some_and(|found| found.is_like(broken));
-    shrink_while(scenario, tries, same)
+    let same = |candidate: &ScenarioFile| {
+        examine_file(candidate, thorough).0.broken.is_some_and(|found| found.is_like(broken))
+    };
+    smallest(file, tries, &same)
 }
 
 /// The smallest scenario found for which `fails` is true, as it is for `scenario`. `fails` is called at most `tries`
@@ -27,36 +34,64 @@ pub fn shrink(scenario: &Scenario, broken: &Break, tries: u32) -> Scenario {
 /// settings are put back to their defaults, the network is made simple and moments are made round.
 #[must_use]
 pub fn shrink_while(scenario: &Scenario, tries: u32, fails: impl Fn(&Scenario) -> bool) -> Scenario {
-    let mut search = Search { best: scenario.clone(), fails: &fails, left: tries };
+    smallest(&scenario.clone().into(), tries, &|file| fails(file.scenario())).scenario().clone()
+}
+
+fn smallest(file: &ScenarioFile, tries: u32, fails: &dyn Fn(&ScenarioFile) -> bool) -> ScenarioFile {
+    let mut search =
+        Search { best: file.scenario().clone(), extras: Extras::clone(&file.extras), fails, left: tries };
     loop {
-        let before = search.best.clone();
+        let before = search.file();
+        search.drop_extras();
         search.drop_steps();
         search.simplify();
         search.round_moments();
-        if search.best == before || search.left == 0 {
-            return search.best;
+        if search.file() == before || search.left == 0 {
+            return search.file();
         }
     }
 }
 
 struct Search<'a> {
     best: Scenario,
-    fails: &'a dyn Fn(&Scenario) -> bool,
+    extras: Extras,
+    fails: &'a dyn Fn(&ScenarioFile) -> bool,
     left: u32,
 }
 
 impl Search<'_> {
+    fn file(&self) -> ScenarioFile {
+        ScenarioFile::new(self.best.clone(), self.extras.clone())
+    }
+
+    fn drop_extras(&mut self) {
+        let simpler: [fn(&mut Extras); 3] = [
+            |extras| extras.data.clear(),
+            |extras| extras.ring = RingOptions::default(),
+            |extras| extras.ring = extras.ring.clone().for_nodes(&|_| false),
+        ];
+        for simpler in simpler {
+            let mut extras = self.extras.clone();
+            simpler(&mut extras);
+            self.offer_file(&ScenarioFile::new(self.best.clone(), extras));
+        }
+    }
+
+    fn offer(&mut self, candidate: &Scenario) -> bool {
+        self.offer_file(&ScenarioFile::new(candidate.clone(), self.extras.clone()))
+    }
+
     /// Takes the candidate if it fails, too. It is tested as read back from its file, since without a step that names a
     /// node, other joiners may get other numbers.
-    fn offer(&mut self, candidate: &Scenario) -> bool {
-        let Ok(candidate) = Scenario::parse(&candidate.to_toml()) else { return false };
-        if self.left == 0 || candidate == self.best {
+    fn offer_file(&mut self, candidate: &ScenarioFile) -> bool {
+        let Ok(candidate) = ScenarioFile::parse(&candidate.to_toml()) else { return false };
+        if self.left == 0 || candidate == self.file() {
             return false;
         }
         self.left -= 1;
         let fails = (self.fails)(&candidate);
         if fails {
-            self.best = candidate;
+            (self.best, self.extras) = (candidate.scenario().clone(), Extras::clone(&candidate.extras));
         }
         fails
     }
@@ -179,7 +214,7 @@ fn mend(steps: &mut Vec<Step>) {
         let known = |op: &str| ops.contains(op) || workload::names_one_of(loads.iter(), op);
         let before = steps.len();
         steps.retain(|step| match &step.when {
-            When::After { op, .. } => known(op),
+            When::After { op, .. } => op.is_empty() || known(op),
             When::At(_) => true,
         });
         for step in &mut *steps {
@@ -205,6 +240,7 @@ mod tests {
     use super::*;
     use crate::check::{Claim, Verdict};
     use crate::explore::draw;
+    use crate::explore::examine;
 
     /// Whether a get is stale in this run.
     fn stale(scenario: &Scenario) -> bool {

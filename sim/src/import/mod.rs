@@ -20,7 +20,7 @@ pub use keyspace::Replication;
 
 use crate::labels::Labels;
 use crate::names::MAX_NAME;
-use crate::scenario::{Scenario, ScenarioError, source};
+use crate::scenario::{Scenario, ScenarioError, ScenarioFile, source};
 use crate::setup::Setup;
 use crate::spelling::read::Read;
 use crate::spelling::text::{self, listed};
@@ -35,7 +35,9 @@ use status::{Row, at_line};
 pub struct Import {
     /// The scenario file.
     pub toml: String,
-    /// The scenario in that file. Its last step is a put, unless all replicas of the key are down.
+    /// That file, parsed. Its last step is a put, unless all replicas of the key are down.
+    pub file: ScenarioFile,
+    /// The scenario of `file`. It lacks the token counts of single nodes.
     pub scenario: Scenario,
     /// A sentence per datacenter about what was read.
     pub summary: Vec<String>,
@@ -80,18 +82,19 @@ impl Import {
         let factors = factors::factors(replication.as_ref(), &all, &datacenters, &mut assumptions)?;
         let simple = replication.is_some_and(|replication| replication.simple);
         let tables = tables(&rows, &datacenters, &factors, simple, &mut assumptions);
-        let (tables, setup) = place_tokens(&tables, &rows, &datacenters, &mut assumptions)?;
-        let steps = steps(&rows, &setup, &mut assumptions);
+        let (tables, cluster) = place_tokens(&tables, &rows, &datacenters, &mut assumptions)?;
+        let steps = steps(&rows, &cluster, &mut assumptions);
         let summary: Vec<String> = datacenters.iter().zip(factors).map(summary).collect();
         let about = text(&format!("{}\n\n**Assumed:**\n{}\n", summary.join("\n"), assumptions.join("\n")));
         let toml = format!("ringside = 1\ntitle = \"{}\"\nabout = {about}\n{tables}{steps}", Self::TITLE);
-        Ok(Self { scenario: parsed(&toml)?, toml, summary, assumptions })
+        let file = parsed(&toml)?;
+        Ok(Self { scenario: file.scenario().clone(), file, toml, summary, assumptions })
     }
 }
 
 /// A place in the generated file would mean nothing to the user.
-fn parsed(toml: &str) -> Read<Scenario> {
-    Scenario::parse(toml).map_err(|error| ScenarioError { place: None, ..error })
+fn parsed(toml: &str) -> Read<ScenarioFile> {
+    ScenarioFile::parse(toml).map_err(|error| ScenarioError { place: None, ..error })
 }
 
 /// If a host name is too long for a node, cuts all of them: to their first label, or else to the parts that differ.
@@ -195,17 +198,29 @@ fn summary((datacenter, factor): (&Group<'_>, Factor)) -> String {
     format!("{name}: {nodes}{down} in {racks}, replication factor {}{assumed}.", factor.copies)
 }
 
-/// The most common number of tokens: in Ringside all nodes have the same.
-fn tokens(rows: &[&Row], assumptions: &mut Vec<String>) -> u32 {
-    let nodes_with = |tokens: u32| rows.iter().filter(|row| row.tokens == Some(tokens)).count();
-    let given = rows.iter().filter_map(|row| row.tokens).filter(|tokens| *tokens > 0);
-    let common = given.max_by_key(|tokens| nodes_with(*tokens));
-    let tokens = common.unwrap_or(16).min(Setup::MAX_VNODES);
-    if nodes_with(tokens) < rows.len() {
-        let (matching, all) = (nodes_with(tokens), rows.len());
-        assumptions.push(format!("Every node has {tokens} tokens; in the input, {matching} of {all} do."));
+/// The value of `num_tokens`: one number, or a table if the nodes differ. A row without a usable number gets the most common one.
+fn tokens(rows: &[&Row], assumptions: &mut Vec<String>) -> String {
+    let given =
+        |row: &Row| row.tokens.filter(|tokens| *tokens > 0).map(|tokens| tokens.min(Setup::MAX_VNODES));
+    let nodes_with = |tokens: &u32| rows.iter().filter(|row| given(row) == Some(*tokens)).count();
+    let common = rows.iter().filter_map(|row| given(row)).max_by_key(nodes_with).unwrap_or(16);
+    let of = |row: &Row| given(row).unwrap_or(common);
+    let altered = rows.iter().filter(|row| row.tokens != Some(of(row))).count();
+    if rows.iter().all(|row| of(row) == common) {
+        if altered > 0 {
+            let (matching, all) = (rows.len() - altered, rows.len());
+            assumptions
+                .push(format!("Every node has {common} tokens; in the input, {matching} of {all} do."));
+        }
+        return common.to_string();
     }
-    tokens
+    if altered > 0 {
+        assumptions
+            .push(format!("A node without a token count has {common} tokens, and none has more than 1,024."));
+    }
+    let mut counts = Fields::default();
+    rows.iter().for_each(|row| counts.add(&key(&row.address), of(row).to_string()));
+    counts.inline()
 }
 
 /// Completes the tables with random tokens, or with even ones if those fit the ownership in the input much better.
@@ -214,16 +229,18 @@ fn place_tokens(
     rows: &[&Row],
     datacenters: &[Group<'_>],
     assumptions: &mut Vec<String>,
-) -> Read<(String, Setup)> {
+) -> Read<(String, ScenarioFile)> {
     /// An error of this many percentage points is good enough.
     const CLOSE: u32 = 2;
     let with = |placement: &str| {
         let tables = format!("\n[cluster]\npreset = \"cassandra\"\n{placement}{tables}");
-        parsed(&format!("ringside = 1\n{tables}")).map(|scenario| (tables, scenario.setup))
+        parsed(&format!("ringside = 1\n{tables}")).map(|file| (tables, file))
     };
     let (mut chosen, mut assumed) = (with("")?, "Token positions are random.");
+    // Even spacing gives every node the same number of tokens.
+    let is_uniform = chosen.1.ring_options().vnodes().next().is_none();
     let mut error = ownership::error(&chosen.1, rows);
-    if let Some(of_random) = error.filter(|error| *error > CLOSE) {
+    if let Some(of_random) = error.filter(|error| *error > CLOSE && is_uniform) {
         let nodes = list(ownership::alternating(datacenters).into_iter().map(|row| quoted(&row.address)));
         let even = with(&format!("nodes = {nodes}\npartitioning = \"even\"\n"))?;
         let of_even = ownership::error(&even.1, rows);
@@ -290,13 +307,14 @@ fn tables(
 }
 
 /// Crashes the nodes that are down, and sends a first put to the first listed replica that is up.
-fn steps(rows: &[&Row], setup: &Setup, assumptions: &mut Vec<String>) -> String {
+fn steps(rows: &[&Row], cluster: &ScenarioFile, assumptions: &mut Vec<String>) -> String {
+    let setup = cluster.setup();
     let step = |at: &str, action: String| format!("\n[[step]]\nat = \"{at}\"\n{action}\n");
     let down: Vec<&str> = rows.iter().filter(|row| !row.is_up()).map(|row| &*row.address).collect();
     let mut out: String = down.iter().map(|name| step("0ms", format!("crash = {}", quoted(name)))).collect();
     let crashes = if down.is_empty() { "" } else { ", and down nodes crash at the start" };
     assumptions.push(format!("The cluster holds no data{crashes}."));
-    let replicas = setup.ring().preference(&Key::new("cart"), setup.config.n);
+    let replicas = cluster.ring().preference(&Key::new("cart"), setup.config.n);
     let is_replica = |row: &Row| replicas.iter().any(|node| setup.name(*node) == row.address);
     if let Some(via) = rows.iter().find(|row| row.is_up() && is_replica(row)) {
         // The failure detectors need about 20 s to mark a node down.

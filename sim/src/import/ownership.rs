@@ -5,14 +5,15 @@
 use super::status::{Row, WHOLE};
 use super::{Group, groups};
 use crate::availability::owned;
-use crate::setup::Setup;
+use crate::scenario::ScenarioFile;
 use ringside_core::Ring;
 
 /// The largest difference between what a node owns and what its row says, in percentage points, rounded up. `None` if no
 /// row says it.
-pub(super) fn error(setup: &Setup, rows: &[&Row]) -> Option<u32> {
+pub(super) fn error(file: &ScenarioFile, rows: &[&Row]) -> Option<u32> {
     rows.iter().find_map(|row| row.owns)?;
-    let owned = owned(setup, &setup.ring(), setup.config.n);
+    let setup = file.setup();
+    let owned = owned(setup, &file.ring(), setup.config.n);
     let error = |row: &&Row| {
         let share = owned[setup.node(&row.address)?.index()] * u128::from(WHOLE) / Ring::WHOLE;
         Some(u32::try_from(share).ok()?.abs_diff(row.owns?).div_ceil(100))

@@ -178,7 +178,7 @@ fn every_departure_from_the_input_is_stated() {
         ("DN", "UL", "normal members: 192.0.2.2."),
         ("DN", "US", "are down: 192.0.2.2."),
         ("DN", "?N", "are down: 192.0.2.2."),
-        ("bytes  32", "bytes  256", "Every node has 32 tokens; in the input, 4 of 5 do."),
+        ("bytes  32", "bytes  2048", "none has more than 1,024."),
         ("12.1 GiB  32", "12.1 GiB  0", "left out: 2001:db8::2."),
         (
             "Datacenter: north",
@@ -242,4 +242,12 @@ fn a_truncated_paste_is_read_or_refused_at_a_line() {
 fn a_scenario_that_quotes_a_status_is_a_scenario() {
     assert!(!Import::recognises(format!("ringside = 1\nabout = '''{STATUS}'''").as_bytes()));
     assert!(!Import::recognises(b"[cluster]\nnodes = 3"));
+}
+
+#[test]
+fn nodes_own_as_much_as_their_token_counts_suggest() {
+    let status = east(EFFECTIVE, &["UN 1 ? r1", "UN 32 ? r1"]);
+    let file = Import::read(status.as_bytes(), "1".parse().ok()).unwrap().file;
+    assert_eq!([0, 1].map(|node| file.ring().tokens_of(NodeId(node)).count()), [1, 32]);
+    assert!(Availability::of_file(&file).ownership[0].1.fraction() < 0.1);
 }

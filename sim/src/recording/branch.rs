@@ -51,8 +51,7 @@ impl Recording {
     /// The run with other acts by hand, run on to `position`. The acts before `same` are unchanged, so the new run
     /// continues from the last checkpoint up to there.
     pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64, position: u64) -> Self {
-        let mut recording =
-            self.begun(&acts, same).unwrap_or_else(|| Self::with_acts(Arc::clone(&self.scenario), acts));
+        let mut recording = self.begun(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
         recording.run_on(position.saturating_sub(recording.len()));
         recording
     }
@@ -68,7 +67,7 @@ impl Recording {
         }
         let recording = Self {
             labels: Arc::clone(&self.labels),
-            scenario: Arc::clone(&self.scenario),
+            file: self.file.clone(),
             acts: acts.to_vec(),
             done: acts.partition_point(|placed| placed.after < head.position()),
             trace: self.trace.until(head.position())?,

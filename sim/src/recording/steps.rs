@@ -2,7 +2,7 @@
 
 use super::{Placed, Recording};
 use crate::act::{Act, Carried};
-use crate::scenario::{Scenario, Step, When};
+use crate::scenario::{Scenario, ScenarioFile, Step, When};
 use crate::trace::What;
 use ringside_core::Span;
 use ringside_core::order::inserted;
@@ -10,22 +10,30 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl Scenario {
+    /// As [`ScenarioFile::with_acts`].
+    #[must_use]
+    pub fn with_acts(&self, acts: &[Placed]) -> Self {
+        Arc::unwrap_or_clone(ScenarioFile::from(self.clone()).with_acts(acts).scenario)
+    }
+}
+
+impl ScenarioFile {
     /// The scenario with the acts by hand as further steps. A step comes before the messages of its moment, so an act
     /// that came after one of these becomes a step a microsecond later. What follows from it is later, too, so later
     /// acts move along. The expectations are left out, since they are about the run without these acts.
     #[must_use]
     pub fn with_acts(&self, acts: &[Placed]) -> Self {
-        let mut scenario = self.clone();
         if acts.is_empty() {
-            return scenario;
+            return self.clone();
         }
-        let mut recording = Recording::with_acts(Arc::new(scenario.clone()), acts.to_vec());
+        let mut recording = Recording::open(self.clone(), acts.to_vec());
         recording.run_through_acts();
-        scenario.steps.extend(recording.acts_as_steps());
-        scenario.expectations.clear();
-        // Acts by hand keep a run going beyond its own end.
-        scenario.until = None;
-        scenario
+        self.edited(|scenario| {
+            scenario.steps.extend(recording.acts_as_steps());
+            scenario.expectations.clear();
+            // Acts by hand keep a run going beyond its own end.
+            scenario.until = None;
+        })
     }
 }
 
@@ -48,7 +56,7 @@ impl Recording {
 
     /// Renames operations by hand whose names the tasks of the lesson use, since a file uses a name once.
     fn rename_operations(&self, acts: &mut [Placed]) {
-        let deeds = self.scenario.lesson.iter().flat_map(crate::lesson::Lesson::deeds);
+        let deeds = self.scenario().lesson.iter().flat_map(crate::lesson::Lesson::deeds);
         let name =
             |act: &Act| if let Act::Operation(operation) = act { Some(operation.id.clone()) } else { None };
         let kept: BTreeSet<String> = inserted(deeds.filter_map(|deed| name(&deed.act)));

@@ -156,7 +156,7 @@ fn seeking_equals_replaying_at_random_points_also_after_branching() {
         assert_eq!(branch.digest_at(position), whole.digest_at(position), "the same up to the branch");
         branch.run_to_end();
         let later = position + rng.below(branch.len() - position + 1);
-        let mut again = Recording::with_acts(Arc::clone(&branch.scenario), branch.acts.clone());
+        let mut again = Recording::open(branch.file.clone(), branch.acts.clone());
         again.run(later);
         assert_eq!(branch.digest_at(later), again.digest());
         assert_eq!(branch.undo().unwrap().digest(), whole.digest_at(position));

@@ -124,8 +124,13 @@ impl Twin {
     fn restarted(original: &Recording, versus: &Versus, max_events: u64) -> Self {
         let setup = versus.restarts_from().unwrap_or(original.setup());
         let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
-        let expectations = original.scenario.expectations.clone();
-        let mut run = Recording::new(Scenario { setup, expectations, ..Scenario::default() });
+        let expectations = original.scenario().expectations.clone();
+        let file = &original.file;
+        let file = versus.ring().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring.clone()));
+        let mut run = Recording::open(
+            file.with_scenario(Scenario { setup, expectations, ..Scenario::default() }),
+            Vec::new(),
+        );
         if original.head.remembers_messages() {
             run.head.remember_messages();
             run.checkpoints[0].world = run.head.clone().into();

@@ -49,7 +49,7 @@ impl Scenario {
             Some(_) if action::table(&action)?.get("id").is_none() => Some(run.next_op_id()),
             given => given,
         };
-        let nodes = Nodes::new(&setup);
+        let nodes = Nodes::new(&setup, run.file().ring_options());
         let acts = action::acts(&action, &Scope { nodes: &nodes, ops: &ops }, id.as_deref())?;
         drop(nodes);
         if let [Act::Set(change)] = &acts[..] {

@@ -10,24 +10,40 @@ use crate::spelling::write::key;
 use crate::vocabulary::{self, names, read_word};
 use ringside_core::Span;
 use ringside_core::config::{Config, ConfigError};
-use ringside_core::ring::{self, Placement};
+use ringside_core::ring::{self, Placement, RingOptions};
 
-/// Reads `[cluster]` into a setup.
-pub(super) fn cluster(item: &Item<'_>, setup: &mut Setup, joiners: &[Item<'_>]) -> Read<()> {
-    let table = item.table(&names(&format::cluster()), "a table: write [cluster]")?;
-    topology::read(&table, setup, joiners)?;
+/// Reads `[cluster]` and `[ring]` of a document into a setup, and returns the options of its ring.
+pub(super) fn cluster(document: &Table<'_>, setup: &mut Setup, joiners: &[Item<'_>]) -> Read<RingOptions> {
+    let keys = names(&format::cluster());
+    let table =
+        document.get("cluster").map(|item| item.table(&keys, "a table: write [cluster]")).transpose()?;
+    let placed = document.get("ring").map(|item| super::ring::table(&item)).transpose()?;
+    topology::read(table.as_ref(), &super::ring::placed(placed.as_ref())?, setup, joiners)?;
+    let mut options = RingOptions::default();
+    if let Some(placed) = &placed {
+        options = super::ring::read(placed, setup, options)?;
+    }
+    if let Some(table) = &table {
+        settings(table, setup)?;
+        options = super::ring::of_cluster(table, setup, options)?;
+        super::ring::check_placement(table, setup, &options)?;
+    }
+    Ok(options)
+}
+
+fn settings(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     let preset = table.get("preset").map(|item| item.choice(&Store::WORDS)).transpose()?;
     if let Some(store) = preset {
         store.apply(setup);
     }
-    storage(&table, setup)?;
-    let mut change = ConfigChange::read(&table)?;
+    storage(table, setup)?;
+    let mut change = ConfigChange::read(table)?;
     if preset == Some(Store::Cassandra) && !table.get("n").is_some_and(|item| item.is_table()) {
-        change.n = Some(in_each_datacenter(&table, change.n.unwrap_or(setup.config.n), setup)?);
+        change.n = Some(in_each_datacenter(table, change.n.unwrap_or(setup.config.n), setup)?);
     }
-    check(&table, &change, &setup.config)?;
-    setup.config = fixed(&table, change.apply(&setup.config))?;
-    copies(&table, setup)
+    check(table, &change, &setup.config)?;
+    setup.config = fixed(table, change.apply(&setup.config))?;
+    copies(table, setup)
 }
 
 /// Reads how keys are placed, and when they are synced.
@@ -35,7 +51,9 @@ pub(super) fn storage(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     if let Some(item) = table.get("vnodes") {
         // A preset's fixed partitions would ignore this explicit key.
         setup.placement = Placement::Random;
-        setup.vnodes = item.count(Setup::MAX_VNODES)?;
+        if !item.is_table() {
+            setup.vnodes = item.count(Setup::MAX_VNODES)?;
+        }
     }
     if let Some(item) = table.get("partitioning") {
         setup.placement = placement(&item, setup)?;
@@ -135,14 +153,13 @@ pub(super) fn change(item: &Item<'_>) -> Read<ConfigChange> {
 }
 
 /// Refuses settings that contradict each other; the error points to the one in this table. `others` holds the settings
-/// that the table leaves out. For `[cluster]` these are the preset or the defaults, so a smaller N needs a smaller R and W beside it.
-/// For a `set` they are the settings after the change, in which a lower N has lowered R and W.
+/// that the table leaves out. An R or W that it leaves out is at most N.
 pub(super) fn check(table: &Table<'_>, change: &ConfigChange, others: &Config) -> Read<()> {
     let applied = change.apply(others);
     let config = Config {
         n: change.n.unwrap_or(others.n),
-        r: if applied.read_level.is_some() { applied.r } else { change.r.unwrap_or(others.r) },
-        w: if applied.write_level.is_some() { applied.w } else { change.w.unwrap_or(others.w) },
+        r: if applied.read_level.is_some() { applied.r } else { change.r.unwrap_or(applied.r) },
+        w: if applied.write_level.is_some() { applied.w } else { change.w.unwrap_or(applied.w) },
         hinted_handoff: change.hinted_handoff.unwrap_or(applied.hinted_handoff),
         ..applied
     };

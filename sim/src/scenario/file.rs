@@ -1,4 +1,4 @@
-//! A whole scenario file, from bytes to a [`Scenario`].
+//! A whole scenario file, from bytes to a [`ScenarioFile`].
 
 use super::action::Scope;
 use super::nodes::Nodes;
@@ -6,10 +6,13 @@ use super::read::{Item, Read, Table, grouped, mistake};
 use super::step::{self, MAX_STEPS};
 use super::text::quoted;
 use super::{
-    Expectation, Scenario, ScenarioError, cluster, expect, format, lesson, network, source, topology, typing,
+    Expectation, Extras, Scenario, ScenarioError, ScenarioFile, cluster, expect, format, lesson, network,
+    ring, source, typing,
 };
+use crate::recording::check_value;
 use crate::setup::Setup;
 use crate::vocabulary::names;
+use ringside_core::{Key, Value};
 use toml::de::DeTable;
 
 /// The version of the format that this reads.
@@ -28,8 +31,7 @@ impl Scenario {
         Self::parse(&source::decoded(bytes)?)
     }
 
-    /// Reads a scenario file, resolves every name and checks every limit. Any line ending will do, and a Markdown code
-    /// fence around the file is ignored.
+    /// Reads a scenario file as [`ScenarioFile::parse`] does.
     ///
     /// ```
     /// use ringside_sim::Scenario;
@@ -39,6 +41,32 @@ impl Scenario {
     /// let error = Scenario::parse("ringside = 1\n[cluster]\nnodse = 5").unwrap_err();
     /// assert_eq!(error.to_string(), "3:1: unknown key \"nodse\" in \"cluster\", did you mean \"nodes\"?");
     /// ```
+    ///
+    /// # Errors
+    /// The first mistake found: where it is, what is wrong, and what would be right. Also if the file has settings that
+    /// only a [`ScenarioFile`] holds: they are never dropped.
+    pub fn parse(text: &str) -> Result<Self, ScenarioError> {
+        ScenarioFile::parse(text)?.into_scenario().map_err(|what| {
+            let message = format!(
+                "this file has {what}, which a Scenario cannot hold; read it with ScenarioFile::parse"
+            );
+            ScenarioError { place: None, message }
+        })
+    }
+}
+
+impl ScenarioFile {
+    /// Reads a file from its bytes: UTF-8 or UTF-16, with or without a byte order mark.
+    ///
+    /// # Errors
+    /// As [`ScenarioFile::parse`]; also where the bytes are neither UTF-8 nor UTF-16.
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, ScenarioError> {
+        check_size(bytes)?;
+        Self::parse(&source::decoded(bytes)?)
+    }
+
+    /// Reads a file, resolves every name and checks every limit. Any line ending will do, and a Markdown code fence around
+    /// the file is ignored.
     ///
     /// # Errors
     /// The first mistake found: where it is, what is wrong, and what would be right.
@@ -53,7 +81,7 @@ impl Scenario {
     }
 }
 
-fn scenario(document: &Table<'_>) -> Read<Scenario> {
+fn scenario(document: &Table<'_>) -> Read<ScenarioFile> {
     let string = |name: &'static str| {
         document.get(name).map_or(Ok(String::new()), |item| item.string("a text").map(str::to_owned))
     };
@@ -66,18 +94,14 @@ fn scenario(document: &Table<'_>) -> Read<Scenario> {
     if let Some(item) = document.get("seed") {
         setup.seed = item.number(0..=i64::MAX.unsigned_abs())?;
     }
-    if let Some(item) = document.get("cluster") {
-        cluster::cluster(&item, &mut setup, &joiners)?;
-    } else {
-        topology::joiners(&joiners, &mut setup)?;
-    }
+    let extras = Extras { ring: cluster::cluster(document, &mut setup, &joiners)?, data: data(document)? };
     if let Some(item) = document.get("network") {
         (setup.network, setup.between) = network::network(&item, &setup)?;
     }
     let until = document.get("until").map(|item| item.span()).transpose()?;
     let (title, about) = (string("title")?, string("about")?);
     let (steps, expectations, lesson) = {
-        let nodes = Nodes::new(&setup);
+        let nodes = Nodes::new(&setup, &extras.ring);
         let (steps, mut ops) = step::steps(&tables(document, "step", MAX_STEPS)?, &setup, &nodes)?;
         let known = Scope { nodes: &nodes, ops: &ops };
         let items = tables(document, "expect", expect::MAX_EXPECTATIONS)?;
@@ -86,7 +110,21 @@ fn scenario(document: &Table<'_>) -> Read<Scenario> {
         let lesson = raw_lesson.map(|raw| raw.read(&nodes, &mut ops)).transpose()?;
         (steps, expectations, lesson)
     };
-    Ok(Scenario { title, about, setup, until, steps, expectations, lesson })
+    Ok(ScenarioFile::new(Scenario { title, about, setup, until, steps, expectations, lesson }, extras))
+}
+
+fn data(document: &Table<'_>) -> Read<Vec<(Key, Value)>> {
+    let Some(item) = document.get("data") else { return Ok(Vec::new()) };
+    let entries = item.entries("a table such as { cart = \"milk\" }")?;
+    if let Some((start, past)) = entries.get(ScenarioFile::MAX_DATA) {
+        return Err(past.key_error(*start, "\"data\" has at most 1,024 keys; a workload can write more"));
+    }
+    let read = |(start, entry): (usize, Item<'_>)| {
+        let value = entry.string("a value in quotes, such as \"milk\"")?;
+        check_value(value).map_err(|why| entry.error(why))?;
+        Ok((ring::key(&entry, start)?, Value::new(value)))
+    };
+    entries.into_iter().map(read).collect()
 }
 
 /// The elements of an array of tables.

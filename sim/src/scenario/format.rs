@@ -10,6 +10,8 @@ use crate::preset::Store;
 use crate::setup::Setup;
 use crate::trace::OpOutcome;
 use crate::vocabulary::{Key, SETTINGS, Shape, word_shape};
+use ringside_core::merkle::Tree;
+use ringside_core::ring::RingOptions;
 use ringside_core::{Counters, Versions};
 
 const TIME: Shape = Shape::Form("a duration, such as \"250ms\"");
@@ -38,13 +40,22 @@ pub fn file() -> Vec<Key> {
         )
         .or("0"),
         Key::new("until", TIME, "\"2s\"", "When the run ends.").or("once it is quiet"),
+        Key::new(
+            "data",
+            Shape::Map(&Shape::Text),
+            "{ cart = \"milk\" }",
+            "Keys that are on all their replicas before the first step.",
+        )
+        .see("preloaded-data"),
         Key::new("cluster", Shape::Table(cluster), "{ nodes = 5 }", "Size, quorums and mechanisms."),
+        Key::new("ring", Shape::Table(ring), "{ size = 100 }", "Chosen positions of tokens and keys.")
+            .see("placing-tokens-and-keys"),
         Key::new("network", Shape::Table(network), "{ loss = \"1%\" }", "Delays, loss and duplicates."),
         Key::new(
             "step",
             Shape::List(&Shape::Table(step)),
             "[]",
-            "Requests, faults and changes, each at a time.",
+            "Requests, faults and changes, in order or each at its time.",
         ),
         Key::new("expect", Shape::List(&Shape::Table(expectation)), "[]", "What must be true of the run."),
         Key::new(
@@ -69,13 +80,21 @@ pub fn cluster() -> Vec<Key> {
 pub fn fixed() -> Vec<Key> {
     const NODES: Shape = Shape::Any(&[Shape::Number(1, Setup::MAX_NODES as u64), Shape::List(&Shape::Text)]);
     const PRESET: Shape = Shape::Words(|| Store::WORDS.map(|(name, _)| name).to_vec());
+    const TOKENS: Shape = Shape::Number(1, Setup::MAX_VNODES as u64);
     const RACKS: Shape = Shape::Map(&Shape::Any(&[Shape::Text, Shape::List(&Shape::Text)]));
     const RING: Shape = Shape::Any(&[Shape::Words(|| vec!["tokens", "even"]), Shape::Table(partitions)]);
     vec![
         Key::new("nodes", NODES, "5", "How many nodes, or their names."),
         Key::new("preset", PRESET, "\"cassandra\"", "The store whose settings replace the defaults.")
             .see("presets"),
-        Key::new("vnodes", Shape::Number(1, Setup::MAX_VNODES as u64), "8", "Tokens per node."),
+        Key::new(
+            "vnodes",
+            Shape::Any(&[TOKENS, Shape::Map(&TOKENS)]),
+            "8",
+            "Tokens per node: one number, or one for each listed node.",
+        ),
+        Key::new("merkle", Shape::Table(merkle), "{ width = 2, depth = 2 }", "The shape of Merkle trees.")
+            .see("the-shape-of-merkle-trees"),
         Key::new("partitioning", RING, "\"even\"", "How the ring is divided.").see("ring"),
         Key::new("zones", RACKS, "{ A = \"r1\" }", "The rack of each node, or the nodes of each rack.")
             .see("racks"),
@@ -107,6 +126,33 @@ pub fn fixed() -> Vec<Key> {
             "When writes are durable.",
         )
         .see("durability"),
+    ]
+}
+
+/// The keys of `merkle`.
+#[must_use]
+pub fn merkle() -> Vec<Key> {
+    vec![
+        Key::new("width", Shape::Number(2, Tree::WIDTH as u64), "2", "The children of a node.").or("16"),
+        Key::new("depth", Shape::Number(1, Tree::DEPTH as u64), "2", "The levels below the root.").or("4"),
+    ]
+}
+
+/// The keys of `[ring]`.
+#[must_use]
+pub fn ring() -> Vec<Key> {
+    const POSITION: Shape = Shape::Number(0, RingOptions::MAX_SIZE - 1);
+    const TOKENS: Shape = Shape::Map(&Shape::Any(&[POSITION, Shape::List(&POSITION)]));
+    vec![
+        Key::new(
+            "size",
+            Shape::Number(2, RingOptions::MAX_SIZE),
+            "360",
+            "The number of positions, which count from 0.",
+        )
+        .or("100"),
+        Key::new("tokens", TOKENS, "{ A = 10, B = [30, 70] }", "The positions of nodes.").or("hashed"),
+        Key::new("keys", Shape::Map(&POSITION), "{ cart = 38 }", "The positions of keys.").or("hashed"),
     ]
 }
 
@@ -185,7 +231,8 @@ pub fn time() -> Vec<Key> {
     vec![
         Key::new("at", TIME, "\"10ms\"", "The time, from the beginning of the run."),
         Key::new("after", OP, "\"w1\"", "The operation that must have ended, whatever its outcome."),
-        Key::new("plus", TIME, "\"5ms\"", "How long after that.").or("at once"),
+        Key::new("plus", TIME, "\"5ms\"", "How long after that, or after the step before it has played out.")
+            .or("at once; 1 ms for a step without a time"),
     ]
 }
 

@@ -13,6 +13,7 @@ mod load;
 mod network;
 mod nodes;
 mod ops;
+mod ring;
 pub(crate) mod source;
 mod step;
 #[cfg(test)]
@@ -20,11 +21,14 @@ mod tests;
 mod topology;
 mod typing;
 mod versus;
+mod whole;
 mod write;
 
 pub use crate::spelling::{ScenarioError, delay::delay, player::PlayerOption, value::span};
 pub use builtin::{BUILTIN, builtin};
 pub use versus::Versus;
+pub(crate) use whole::Extras;
+pub use whole::ScenarioFile;
 pub(crate) use {action::MAX_COUNT, expect::MAX_EXPECTATIONS, fault::MAX_FACTOR, step::MAX_STEPS};
 
 use crate::act::Act;
@@ -35,7 +39,9 @@ use crate::spelling::{read, text, value};
 use crate::trace::{Hinted, OpOutcome};
 use ringside_core::{Key, NodeId, Span, Time};
 
-/// A parsed scenario file. Every node name is resolved and every limit is checked.
+/// A parsed scenario. Every node name is resolved and every limit is checked.
+///
+/// A [`ScenarioFile`] holds one, and the settings for which it has no field, such as `[ring]` and `data`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scenario {
     /// Its title; empty where the file gives none.
@@ -72,7 +78,7 @@ pub enum When {
     At(Time),
     /// After this operation has ended, whatever its outcome, and a further delay.
     After {
-        /// The operation's name.
+        /// The operation's name; empty for [the step before](When::after_previous).
         op: String,
         /// The delay.
         plus: Span,

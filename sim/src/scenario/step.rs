@@ -32,9 +32,13 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     let mut before = Vec::with_capacity(raws.len());
     let mut count = raws.len();
     for (number, raw) in raws.iter().enumerate() {
-        let when = when(&raw.table, &ops)?;
-        if let (When::After { op, .. }, Some(item)) = (&when, raw.table.get("after")) {
-            waits.push((number, op.clone(), item));
+        let when = if raw.table.present(&["at", "after"]).is_empty() {
+            When::after_previous(raw.table.get("plus").map_or(Ok(When::PAUSE), |item| item.span())?)
+        } else {
+            when(&raw.table, &ops)?
+        };
+        if let When::After { op, .. } = &when {
+            waits.push((number, op.clone(), raw.table.get("after").unwrap_or(raw.action)));
         }
         let mut acts = action::acts(&raw.action, &known, ops.of_step(number))?;
         let act = acts.pop().ok_or_else(|| raw.action.error("this names no node"))?;
@@ -51,12 +55,18 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     }
     ops.check_order(&waits)?;
     check_changes(&raws, &steps, setup)?;
-    let steps = before.into_iter().zip(steps).flat_map(|(acts, step)| {
-        let when = step.when.clone();
-        let others = acts.into_iter().map(move |act| Step { when: when.clone(), act, say: None });
-        others.chain([step])
-    });
-    Ok((steps.collect(), ops))
+    let mut all = Vec::with_capacity(count);
+    for (acts, mut step) in before.into_iter().zip(steps) {
+        for act in acts {
+            all.push(Step { when: step.when.clone(), act, say: None });
+            // The nodes of a group are affected at one moment.
+            if step.when.pause().is_some() {
+                step.when = When::after_previous(Span::ZERO);
+            }
+        }
+        all.push(step);
+    }
+    Ok((all, ops))
 }
 
 /// The names of the nodes that join, or take another one's place, in file order.
@@ -100,7 +110,7 @@ pub(super) fn only<'t>(table: &Table<'t>, actions: &[&'static str]) -> Read<Item
     }
 }
 
-/// The time of a step or a stop.
+/// The time of a stop, or of a step that has one.
 pub(super) fn when(table: &Table<'_>, ops: &Ops) -> Read<When> {
     let plus = table.get("plus");
     match (table.get("at"), table.get("after")) {

@@ -10,19 +10,51 @@ use std::collections::BTreeSet;
 const DATACENTERS: &str = "a table such as { east = [\"A\", \"B\"], west = [\"C\"] }";
 const NODES: &str = "a list of nodes, such as [\"A\", \"B\"]";
 
-/// Reads the nodes, including those that steps add later, with their racks and datacenters.
-pub(super) fn read(table: &Table<'_>, setup: &mut Setup, later: &[Item<'_>]) -> Read<()> {
-    if let Some(item) = table.get("nodes") {
+/// Reads the nodes, including those that steps add later, with their racks and datacenters. `placed` has the entries of `tokens`.
+pub(super) fn read(
+    table: Option<&Table<'_>>,
+    placed: &[(usize, Item<'_>)],
+    setup: &mut Setup,
+    later: &[Item<'_>],
+) -> Read<()> {
+    let get = |key| table?.get(key);
+    if let Some(item) = get("nodes") {
         setup.names = node_names(&item)?;
-    } else if let Some(item) = table.get("centres") {
+    } else if let Some(item) = get("centres") {
         name_by_datacenters(&item, setup, later)?;
+    } else {
+        name_by_tokens(placed, setup, later)?;
     }
     joiners(later, setup)?;
-    if let Some(item) = table.get("zones") {
+    if let Some(item) = get("zones") {
         setup.zones = racks(&item, setup)?;
     }
-    if let Some(item) = table.get("centres") {
+    if let Some(item) = get("centres") {
         setup.centres = centres(&item, setup)?;
+    }
+    Ok(())
+}
+
+/// Without `nodes` and datacenters, the initial members are the nodes with tokens that no step adds later.
+fn name_by_tokens(placed: &[(usize, Item<'_>)], setup: &mut Setup, later: &[Item<'_>]) -> Read<()> {
+    let Some((start, first)) = placed.first() else { return Ok(()) };
+    setup.names.clear();
+    for (start, entry) in placed {
+        let name = entry.name();
+        if !is_name(name) || name.contains('#') {
+            let message = format_args!(
+                "{} cannot name a node: a name has 1 to {MAX_NAME} bytes and no \"#\"",
+                quoted(name)
+            );
+            return Err(entry.key_error(*start, message));
+        }
+        if later.iter().all(|item| item.string("").ok() != Some(name)) {
+            setup.names.push(name.to_owned());
+        }
+    }
+    if setup.names.is_empty() {
+        let message = "every node in \"tokens\" joins later; add one that does not, or list the members as \"nodes\" in [cluster]";
+        return Err(first.key_error(*start, message));
     }
     Ok(())
 }
@@ -158,6 +190,14 @@ fn listed_node(item: &Item<'_>, setup: &Setup) -> Read<NodeId> {
     })
 }
 
+/// The node that names an entry of the table at `key`. Its name begins at `start`.
+pub(super) fn check_known(entry: &Item<'_>, start: usize, key: &str, setup: &Setup) -> Read<NodeId> {
+    setup.node(entry.name()).ok_or_else(|| {
+        let (name, known) = (quoted(entry.name()), known_nodes(entry.name(), setup));
+        entry.key_error(start, format_args!("\"{key}\" names {name}, which is not a node; {known}"))
+    })
+}
+
 /// Lists the nodes, and suggests the one closest to an unknown name.
 fn known_nodes(unknown: &str, setup: &Setup) -> String {
     let names = || setup.names.iter().map(String::as_str);
@@ -186,13 +226,8 @@ fn racks(item: &Item<'_>, setup: &Setup) -> Read<Vec<(NodeId, String)>> {
             for element in entry.list(NODES)? {
                 place(listed_node(&element, setup)?, &element)?;
             }
-        } else if let Some(node) = setup.node(entry.name()) {
-            place(node, &entry)?;
         } else {
-            let (key, name, known) = (item.spelt(), quoted(entry.name()), known_nodes(entry.name(), setup));
-            return Err(
-                entry.key_error(start, format_args!("\"{key}\" names {name}, which is not a node; {known}"))
-            );
+            place(check_known(&entry, start, item.spelt(), setup)?, &entry)?;
         }
     }
     Ok(setup.nodes().zip(racks).filter_map(|(node, rack)| Some((node, rack?.to_owned()))).collect())

@@ -2,16 +2,17 @@
 
 use super::read::{Read, Table, mistake};
 use super::text::{listed, quoted};
-use super::{cluster, format};
+use super::{ScenarioFile, cluster, format, ring};
 use crate::act::ConfigChange;
 use crate::setup::Setup;
 use crate::vocabulary::{SETTINGS, Setting, names};
 use ringside_core::Config;
+use ringside_core::ring::RingOptions;
 use std::fmt;
 use toml::de::DeTable;
 
 /// The keys that only `[cluster]` can set and that may differ. The others decide which nodes the steps refer to.
-const FIXED: [&str; 5] = ["vnodes", "partitioning", "versions", "counters", "sync"];
+const FIXED: [&str; 6] = ["vnodes", "partitioning", "merkle", "versions", "counters", "sync"];
 
 /// Other settings for a run. [`Recording::twin`](crate::Recording::twin) repeats the run's steps under them.
 ///
@@ -33,6 +34,8 @@ pub struct Versus {
     fixed: Vec<(&'static str, String)>,
     /// With the keys of `fixed` applied.
     setup: Setup,
+    /// The options of its ring, if `fixed` changes them.
+    ring: Option<RingOptions>,
 }
 
 impl Versus {
@@ -41,7 +44,15 @@ impl Versus {
     /// # Errors
     /// What is wrong, and what would be right.
     pub fn parse(text: &str, setup: &Setup, config: &Config) -> Result<Self, String> {
-        Self::read(&pairs(&text.replace('+', " "))?, setup, config).map_err(|error| error.message)
+        Self::parse_for(text, &ScenarioFile::default().cluster(setup.clone()), config)
+    }
+
+    /// As [`Versus::parse`], against a whole file. One number of `vnodes`, or a `partitioning`, replaces its placed tokens.
+    ///
+    /// # Errors
+    /// What is wrong, and what would be right.
+    pub fn parse_for(text: &str, file: &ScenarioFile, config: &Config) -> Result<Self, String> {
+        Self::read(&pairs(&text.replace('+', " "))?, file, config).map_err(|error| error.message)
     }
 
     /// A change of settings that may change while a cluster runs.
@@ -54,6 +65,7 @@ impl Versus {
             given: ConfigChange::default(),
             fixed: Vec::new(),
             setup,
+            ring: None,
         }
         .with(change)
     }
@@ -118,7 +130,13 @@ impl Versus {
         Some(&self.setup).filter(|_| !self.fixed.is_empty())
     }
 
-    fn read(pairs: &[(&str, String)], base: &Setup, config: &Config) -> Read<Self> {
+    /// The options of the other side's ring, if they differ.
+    pub(crate) const fn ring(&self) -> Option<&RingOptions> {
+        self.ring.as_ref()
+    }
+
+    fn read(pairs: &[(&str, String)], file: &ScenarioFile, config: &Config) -> Read<Self> {
+        let base = file.setup();
         let text: String = pairs.iter().map(|(key, value)| format!("{key} = {value}\n")).collect();
         let document = DeTable::parse(&text).map_err(|error| mistake(&text, 0, error.message()))?;
         let table = Table::document(&text, document.get_ref());
@@ -137,6 +155,12 @@ impl Versus {
         let mut setup = base.clone();
         cluster::storage(&table, &mut setup)?;
         setup.config = cluster::fixed(&table, setup.config)?;
+        let is_hashed =
+            table.get("vnodes").is_some_and(|item| !item.is_table()) || table.get("partitioning").is_some();
+        let options =
+            ring::of_cluster(&table, &setup, file.ring_options().clone().for_nodes(&|_| !is_hashed))?;
+        ring::check_placement(&table, &mut setup, &options)?;
+        let ring = Some(options).filter(|options| options != file.ring_options());
         // Datacenters keep their replicas while a cluster runs.
         let copies = table.get("n").filter(|item| item.is_table() || !setup.centres.is_empty()).map(|_| "n");
         if copies.is_some() {
@@ -144,11 +168,11 @@ impl Versus {
             cluster::copies(&table, &mut setup)?;
         }
         let written = |key: &'static str| {
-            let item = table.get(key).filter(|_| setup != *base)?;
+            let item = table.get(key).filter(|_| setup != *base || ring.is_some())?;
             pairs.iter().find(|(spelt, _)| *spelt == item.spelt()).map(|(_, value)| (key, value.clone()))
         };
         let fixed = copies.into_iter().chain(FIXED).filter_map(written).collect();
-        Ok(Self { fixed, ..Self::of(&change, &setup, config) })
+        Ok(Self { fixed, ring, ..Self::of(&change, &setup, config) })
     }
 }
 

@@ -49,7 +49,7 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
             When::At(at) => within(*at <= Time::ZERO + MAX_SPAN, "a step is later than 24h")?,
             When::After { op, plus } => {
                 within(*plus <= MAX_SPAN, "a step waits for longer than 24h")?;
-                within(known(op), "a step waits for an operation that does not exist")?;
+                within(op.is_empty() || known(op), "a step waits for an operation that does not exist")?;
             }
         }
         if let Some(op) = carried(&step.act) {
@@ -128,7 +128,8 @@ pub(super) fn check_acts(acts: &[Placed], scenario: &Scenario) -> Result<(), Dam
 /// no event before its first step.
 fn can_follow(first: &Placed, scenario: &Scenario) -> bool {
     let config = &scenario.setup.config;
-    let begun = |step: &Step| matches!(step.when, When::At(at) if at <= first.at);
+    let begun =
+        |step: &Step| matches!(step.when, When::At(at) if at <= first.at) || step.when.pause().is_some();
     first.after == 0
         || config.gossip.is_some()
         || config.anti_entropy.is_some()

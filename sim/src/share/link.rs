@@ -6,21 +6,37 @@
 //! The bytes are `LinkBytes` and a checksum of four bytes, which reveals damage. Codec `p` holds them as they are, `d`
 //! holds them deflated (RFC 1951); a writer takes the shorter one.
 
+mod changed;
+
 use super::base64;
 use super::code::{Code, Reader, fields, variants};
 use super::{Damaged, MAX_BYTES, copied, limits, read};
 use crate::lesson::Lesson;
-use crate::recording::Placed;
-use crate::scenario::{BUILTIN, Expectation, Scenario, Step, builtin};
-use crate::setup::Setup;
+use crate::recording::{Placed, Recording};
+use crate::scenario::{BUILTIN, Extras, Scenario, ScenarioFile, builtin};
+use changed::Changed;
+use ringside_core::Time;
 use ringside_core::hash::Fingerprint;
-use ringside_core::order::inserted;
-use ringside_core::{Span, Time};
-use std::collections::BTreeMap;
 use std::fmt;
 use std::hash::Hasher;
 
-/// The content of a link.
+/// The content of a link, with all that a scenario file can say.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FileLink {
+    /// The name of the built-in scenario that this one began as, if any.
+    pub name: Option<String>,
+    /// The file.
+    pub file: ScenarioFile,
+    /// The manual actions, in order.
+    pub acts: Vec<Placed>,
+    /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
+    pub place: Option<Place>,
+    /// Kept for [`Link`].
+    view: Option<View>,
+}
+
+/// The content of a link whose file is all in a [`Scenario`]. [`FileLink`] reads and writes every link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
     /// The name of the built-in scenario that this one began as, if any.
@@ -88,6 +104,7 @@ struct LinkBytes {
     acts: Vec<Placed>,
     place: Option<Place>,
     view: Option<View>,
+    extras: Extras,
 }
 
 /// A scenario by name, or as a whole.
@@ -98,22 +115,8 @@ enum What {
     Changed(Changed),
 }
 
-/// A built-in scenario and what was changed in it.
-struct Changed {
-    name: String,
-    /// The fingerprint of everything that its run depends on. It shows whether the built-in scenario has changed since.
-    version: u32,
-    setup: Option<Setup>,
-    until: Option<Option<Span>>,
-    /// The indices of the steps that are kept; `None` if all are.
-    steps: Option<Vec<u32>>,
-    /// Whether its expectations are kept.
-    expectations: bool,
-}
-
 fields! {
-    LinkBytes { what, acts, place, view }
-    Changed { name, version, setup, until, steps, expectations }
+    LinkBytes { what, acts, place, view, extras }
 }
 
 variants! {
@@ -141,41 +144,54 @@ impl View {
     }
 }
 
-impl Link {
-    /// Some chats and mail programs cut addresses of more characters than this.
-    pub const LONG: usize = 2_000;
-
-    /// A link to a scenario alone, without acts, place or view. A built-in scenario is linked by its name.
+impl FileLink {
+    /// A link to a file alone, without actions or a place. A built-in scenario is linked by its name.
     #[must_use]
-    pub fn to(scenario: Scenario) -> Self {
+    pub fn to(file: ScenarioFile) -> Self {
         // Parsing every file takes 30 ms in a browser. No built-in title has escapes, so its file contains it.
-        let same = |file: &str| {
-            file.contains(&scenario.title) && Scenario::parse(file).is_ok_and(|known| known == scenario)
+        let same = |text: &str| {
+            text.contains(&file.scenario.title) && ScenarioFile::parse(text).is_ok_and(|known| known == file)
         };
-        let name = BUILTIN.iter().find(|(_, file)| same(file)).map(|(name, _)| (*name).to_owned());
-        Self { name, scenario, ..Self::default() }
+        let name = BUILTIN.iter().find(|(_, text)| same(text)).map(|(name, _)| (*name).to_owned());
+        Self { name, file, ..Self::default() }
     }
 
-    /// The link, `#v1.…`: characters that an address may have behind its `#`.
+    /// A link to a run with its manual actions. `name` is that of the built-in scenario that it began as, if any.
+    #[must_use]
+    pub fn to_run(name: Option<String>, run: &Recording, place: Option<Place>) -> Self {
+        Self { name, file: run.file().clone(), acts: run.acts().to_vec(), place, view: None }
+    }
+
+    /// The link, `#v1.…`: characters that a URL may have after its `#`.
     #[must_use]
     pub fn to_text(&self) -> String {
-        self.to_text_with(|name| Scenario::parse(builtin(name)?).ok())
+        self.write(self.name.as_deref().and_then(built_in))
     }
 
-    /// As [`Link::to_text`], for callers that have already parsed the built-in scenarios: `known` returns them by name.
-    #[must_use]
-    pub fn to_text_with(&self, known: impl FnOnce(&str) -> Option<Scenario>) -> String {
-        let changed =
-            self.name.as_deref().and_then(|name| Changed::between(name, &known(name)?, &self.scenario));
-        let what = match changed {
-            Some(changed) => What::Changed(changed),
-            None => match &self.scenario.lesson {
-                Some(lesson) => What::Taught(self.name.clone(), self.scenario.clone(), lesson.clone()),
-                None => What::Whole(self.name.clone(), self.scenario.clone()),
-            },
+    /// Reads a link, `#v1.…`. The `#` may be missing, a URL may stand before it, and characters that chats and mails add
+    /// are ignored.
+    ///
+    /// # Errors
+    /// The link is damaged, of another version, too long, or past a limit of scenario files; or its built-in scenario
+    /// does not exist or has changed.
+    pub fn parse(text: &str) -> Result<Self, LinkError> {
+        Self::read(text, &mut built_in)
+    }
+
+    fn write(&self, base: Option<ScenarioFile>) -> String {
+        let (name, scenario) = (self.name.clone(), self.file.scenario());
+        let changed = name
+            .as_deref()
+            .zip(base)
+            .and_then(|(name, base)| Changed::between(name, base.scenario(), scenario));
+        let what = match (changed, &scenario.lesson) {
+            (Some(changed), _) => What::Changed(changed),
+            (None, Some(lesson)) => What::Taught(name, scenario.clone(), lesson.clone()),
+            (None, None) => What::Whole(name, scenario.clone()),
         };
-        let mut bytes = Vec::new();
-        LinkBytes { what, acts: self.acts.clone(), place: self.place, view: self.view }.write(&mut bytes);
+        let (mut bytes, extras) = (Vec::new(), Extras::clone(&self.file.extras));
+        LinkBytes { what, acts: self.acts.clone(), place: self.place, view: self.view, extras }
+            .write(&mut bytes);
         let sum = check_sum(&bytes);
         bytes.extend(sum);
         let packed = miniz_oxide::deflate::compress_to_vec(&bytes, LEVEL);
@@ -183,12 +199,66 @@ impl Link {
         format!("#{VERSION}.{codec}.{}", base64::encode(&bytes))
     }
 
-    /// Reads a link, `#v1.…`. The `#` may be missing, an address may stand before it, and characters that chats and
-    /// mails add are ignored.
+    fn read(text: &str, known: &mut dyn FnMut(&str) -> Option<ScenarioFile>) -> Result<Self, LinkError> {
+        let bytes = unpack(text)?;
+        let sum = bytes.len().checked_sub(SUM).ok_or_else(damaged)?;
+        let (bytes, sum) = bytes.split_at(sum);
+        if sum != check_sum(bytes) {
+            return Err(damaged());
+        }
+        let spoilt = |error: Damaged| LinkError(format!("it holds no scenario that can be run: {error}"));
+        let LinkBytes { what, acts, place, view, extras } = read(bytes).map_err(spoilt)?;
+        let (name, scenario) = match what {
+            What::Whole(name, scenario) => (name, scenario),
+            What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
+            What::Changed(changed) => {
+                let base = known(&changed.name).map(|file| file.scenario().clone());
+                (Some(changed.name.clone()), changed.apply(base)?)
+            }
+        };
+        limits::check(&scenario).map_err(spoilt)?;
+        limits::check_acts(&acts, &scenario)
+            .map_err(|error| LinkError(format!("it is damaged, or not made by Ringside ({error})")))?;
+        Ok(Self { name, file: ScenarioFile::new(scenario, extras), acts, place, view })
+    }
+}
+
+fn built_in(name: &str) -> Option<ScenarioFile> {
+    ScenarioFile::parse(builtin(name)?).ok()
+}
+
+impl From<Link> for FileLink {
+    fn from(Link { name, scenario, acts, place, view }: Link) -> Self {
+        Self { name, file: scenario.into(), acts, place, view }
+    }
+}
+
+impl Link {
+    /// Some chats and mail programs cut addresses of more characters than this.
+    pub const LONG: usize = 2_000;
+
+    /// As [`FileLink::to`].
+    #[must_use]
+    pub fn to(scenario: Scenario) -> Self {
+        Self { name: FileLink::to(scenario.clone().into()).name, scenario, ..Self::default() }
+    }
+
+    /// As [`FileLink::to_text`].
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        FileLink::from(self.clone()).to_text()
+    }
+
+    /// As [`Link::to_text`], for callers that have already parsed the built-in scenarios: `known` returns them by name.
+    #[must_use]
+    pub fn to_text_with(&self, known: impl FnOnce(&str) -> Option<Scenario>) -> String {
+        FileLink::from(self.clone()).write(self.name.as_deref().and_then(known).map(Into::into))
+    }
+
+    /// Reads a link as [`FileLink::parse`] does.
     ///
     /// # Errors
-    /// The link is damaged, of another version, too long, or past a limit of scenario files; or its built-in scenario
-    /// does not exist or has changed.
+    /// As [`FileLink::parse`]; also if its file has settings that a [`Scenario`] cannot hold.
     pub fn parse(text: &str) -> Result<Self, LinkError> {
         Self::parse_with(text, |name| Scenario::parse(builtin(name)?).ok())
     }
@@ -198,25 +268,12 @@ impl Link {
     /// # Errors
     /// As [`Link::parse`].
     pub fn parse_with(text: &str, known: impl FnOnce(&str) -> Option<Scenario>) -> Result<Self, LinkError> {
-        let bytes = unpack(text)?;
-        let sum = bytes.len().checked_sub(SUM).ok_or_else(damaged)?;
-        let (bytes, sum) = bytes.split_at(sum);
-        if sum != check_sum(bytes) {
-            return Err(damaged());
-        }
-        let spoilt = |error: Damaged| LinkError(format!("it holds no scenario that can be run: {error}"));
-        let LinkBytes { what, acts, place, view } = read(bytes).map_err(spoilt)?;
-        let (name, scenario) = match what {
-            What::Whole(name, scenario) => (name, scenario),
-            What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
-            What::Changed(changed) => {
-                let base = known(&changed.name);
-                (Some(changed.name.clone()), changed.apply(base)?)
-            }
-        };
-        limits::check(&scenario).map_err(spoilt)?;
-        limits::check_acts(&acts, &scenario)
-            .map_err(|error| LinkError(format!("it is damaged, or not made by Ringside ({error})")))?;
+        let mut known = Some(known);
+        let FileLink { name, file, acts, place, view } =
+            FileLink::read(text, &mut |name| known.take()?(name).map(Into::into))?;
+        let scenario = file.into_scenario().map_err(|what| {
+            LinkError(format!("it has {what}, which a Link cannot hold; read it with FileLink::parse"))
+        })?;
         Ok(Self { name, scenario, acts, place, view })
     }
 }
@@ -282,80 +339,6 @@ fn fingerprint(bytes: &[u8]) -> u32 {
     hasher.write(bytes);
     let [a, b, c, d, ..] = hasher.finish().to_le_bytes();
     u32::from_le_bytes([a, b, c, d])
-}
-
-impl Changed {
-    /// The changes that turn the built-in scenario `base` into `scenario`. `None` where more differs than settings and
-    /// removed steps or expectations.
-    fn between(name: &str, base: &Scenario, scenario: &Scenario) -> Option<Self> {
-        let Scenario { title, about, setup, until, steps, expectations, lesson } = scenario;
-        if (title, about, lesson) != (&base.title, &base.about, &base.lesson) {
-            return None;
-        }
-        let kept_expectations = *expectations == base.expectations;
-        if !kept_expectations && !expectations.is_empty() {
-            return None;
-        }
-        Some(Self {
-            name: name.to_owned(),
-            version: version_of(base),
-            setup: (*setup != base.setup).then(|| setup.clone()),
-            until: (*until != base.until).then_some(*until),
-            steps: if *steps == base.steps { None } else { Some(kept(&base.steps, steps)?) },
-            expectations: kept_expectations,
-        })
-    }
-
-    /// Applies the changes to the built-in scenario. Fails where it does not exist or has changed.
-    fn apply(self, base: Option<Scenario>) -> Result<Scenario, LinkError> {
-        let name: String = self.name.chars().take(40).flat_map(char::escape_debug).collect();
-        let Some(mut scenario) = base else {
-            return Err(LinkError(format!(
-                "it begins with the built-in scenario “{name}”, which this Ringside does not have; open it with the one \
-                 that made it"
-            )));
-        };
-        if version_of(&scenario) != self.version {
-            return Err(LinkError(format!(
-                "the built-in scenario “{name}” has changed since it was made; open #s={name} for the present one"
-            )));
-        }
-        if let Some(setup) = self.setup {
-            scenario.setup = setup;
-        }
-        if let Some(until) = self.until {
-            scenario.until = until;
-        }
-        if let Some(kept) = self.steps {
-            let mut steps: BTreeMap<u32, Step> = inserted((0..).zip(scenario.steps));
-            let taken = kept.iter().map(|at| steps.remove(at)).collect::<Option<Vec<Step>>>();
-            scenario.steps = taken.ok_or_else(damaged)?;
-        }
-        if !self.expectations {
-            scenario.expectations = Vec::<Expectation>::new();
-        }
-        Ok(scenario)
-    }
-}
-
-/// The indices of `steps` in `base`; `None` unless they are a subsequence of it.
-fn kept(base: &[Step], steps: &[Step]) -> Option<Vec<u32>> {
-    let mut numbered = (0_u32..).zip(base);
-    steps.iter().map(|step| numbered.find(|(_, known)| *known == step).map(|(at, _)| at)).collect()
-}
-
-/// The fingerprint of everything that a run depends on. Texts, expectations and the lesson are left out.
-fn version_of(scenario: &Scenario) -> u32 {
-    let silent = |step: &Step| Step { say: None, ..step.clone() };
-    let bare = Scenario {
-        setup: scenario.setup.clone(),
-        until: scenario.until,
-        steps: scenario.steps.iter().map(silent).collect(),
-        ..Scenario::default()
-    };
-    let mut bytes = Vec::new();
-    bare.write(&mut bytes);
-    fingerprint(&bytes)
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@
 mod base64;
 mod code;
 pub mod copied;
+mod extras;
 mod limits;
 pub mod link;
 mod settings;
@@ -15,7 +16,7 @@ mod types;
 use crate::check::Judged;
 use crate::lesson::Lesson;
 use crate::recording::Placed;
-use crate::scenario::Scenario;
+use crate::scenario::{Extras, Scenario, ScenarioFile};
 use code::{Code, Reader};
 use std::fmt;
 
@@ -47,12 +48,35 @@ impl Scenario {
     /// Reads a scenario from the bytes of [`Scenario::to_bytes`].
     ///
     /// # Errors
+    /// The bytes are cut short, longer than [`MAX_BYTES`], not in this format, or past a limit of scenario files; or they
+    /// have settings that only a [`ScenarioFile`] holds.
+    pub fn from_encoded(bytes: &[u8]) -> Result<Self, Damaged> {
+        ScenarioFile::from_encoded(bytes)?.into_scenario().map_err(|what| {
+            Damaged(format!(
+                "it has {what}, which a Scenario cannot hold; read it with ScenarioFile::from_encoded"
+            ))
+        })
+    }
+}
+
+impl ScenarioFile {
+    /// The file as bytes. If its scenario says all, they are those of [`Scenario::to_bytes`].
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let mut out = self.scenario.to_bytes();
+        self.extras.write(&mut out);
+        out
+    }
+
+    /// Reads a file from the bytes of [`ScenarioFile::to_bytes`].
+    ///
+    /// # Errors
     /// The bytes are cut short, longer than [`MAX_BYTES`], not in this format, or past a limit of scenario files.
     pub fn from_encoded(bytes: &[u8]) -> Result<Self, Damaged> {
-        let (mut scenario, lesson) = read::<(Self, Option<Lesson>)>(bytes)?;
-        scenario.lesson = lesson;
+        let ((scenario, lesson), extras) = read::<((Scenario, Option<Lesson>), Extras)>(bytes)?;
+        let scenario = Scenario { lesson, ..scenario };
         limits::check(&scenario)?;
-        Ok(scenario)
+        Ok(Self::new(scenario, extras))
     }
 }
 

@@ -35,9 +35,9 @@ fn bytes_that_are_cut_or_longer_are_refused() {
     for end in 0..bytes.len() {
         assert!(Scenario::from_encoded(&bytes[..end]).is_err(), "cut at {end}");
     }
-    let longer = [&bytes[..], &[0]].concat();
+    let longer = [&bytes[..], &[99]].concat();
     let error = Scenario::from_encoded(&longer).unwrap_err().to_string();
-    assert_eq!(error, format!("byte {}: something follows the end", bytes.len()));
+    assert_eq!(error, format!("byte {}: no such Setting", longer.len()));
     assert!(Scenario::from_encoded(&vec![0; MAX_BYTES + 1]).unwrap_err().to_string().contains("too many"));
 }
 

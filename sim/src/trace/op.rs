@@ -94,6 +94,12 @@ impl OpEnd {
 }
 
 impl Op {
+    /// Whether it is the write of a key of `data`. It has ended at position 0, without events, messages or a client.
+    #[must_use]
+    pub const fn is_preloaded(&self) -> bool {
+        self.start_at == 0 && self.client.is_empty()
+    }
+
     /// Whether it is one of the many requests of a workload.
     #[must_use]
     pub fn is_of_workload(&self) -> bool {

@@ -92,6 +92,16 @@ impl Trace {
         });
     }
 
+    /// Turns the last operation into one that all its replicas had acknowledged before the first event.
+    pub(crate) fn preloaded(&mut self, replicas: Vec<NodeId>) {
+        self.acted.clear();
+        let op = self.ops.last_mut().expect("it has been invoked");
+        let end = op.end.as_mut().expect("its coordinator's own copy is enough");
+        (end.position, end.replies, op.start_at, op.level) = (0, replicas, 0, None);
+        op.coordinator = op.coordinator.map(|(node, _)| (node, 0));
+        op.dot = op.dot.map(|(dot, _)| (dot, 0));
+    }
+
     /// Records what the coordinator of a get holds itself when it takes charge.
     pub(crate) fn holds(&mut self, request: RequestId, own: impl FnOnce() -> Siblings) {
         let op = usize::try_from(request.0).ok().and_then(|at| self.ops.get_mut(at));

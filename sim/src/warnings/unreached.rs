@@ -12,6 +12,8 @@ use std::collections::BTreeSet;
 
 /// The most steps that are named; the rest is told as a number.
 const NAMED: usize = 5;
+/// Why a step without a time never came.
+const UNFINISHED: &str = "the step before it had not played out in time";
 
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     if !is_over(recording, snapshot.position) {
@@ -34,6 +36,10 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     for (number, step) in waiting {
         if let When::After { op, .. } = &step.when {
             let step = named(setup, &[(*number, *step)]);
+            if op.is_empty() {
+                told.push(format!("The run never reached {step}: {UNFINISHED}."));
+                continue;
+            }
             told.push(format!(
                 "The run never reached {step}, which waits for {op}: {op} {}.",
                 fate(recording, op)
@@ -42,8 +48,8 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     }
     match more.len() {
         0 => {}
-        1 => told.push("The run never reached 1 more step that waits for an operation.".to_owned()),
-        more => told.push(format!("The run never reached {more} more steps that wait for operations.")),
+        1 => told.push("The run never reached 1 more step that waits.".to_owned()),
+        more => told.push(format!("The run never reached {more} more steps that wait.")),
     }
     told
 }
@@ -59,6 +65,7 @@ pub fn not_begun(recording: &Recording, position: u64, id: &str) -> Option<Strin
         When::At(at) => {
             Some(format!("the run ended first, at {}, and its step is at {at}", recording.ended()))
         }
+        When::After { op, .. } if op.is_empty() => Some(UNFINISHED.to_owned()),
         When::After { op, .. } => Some(format!("it waits for {op}, which {}", fate(recording, op))),
     }
 }

@@ -2,6 +2,7 @@
 
 use super::host::{Host, Waiting};
 use super::links::Trick;
+use super::untimed::Rest;
 use super::{Draft, World};
 use crate::act::{Act, ConfigChange};
 use crate::hints;
@@ -16,6 +17,9 @@ impl World {
         let request = matches!(act, Act::Operation(_)).then_some(RequestId(self.requests));
         let mut draft = Draft::new(self.now, What::Act { step, act: act.clone(), request }, log);
         let machine = machine_of(&act).map(|node| (node, self.hosts[node.index()].disk().hints.clone()));
+        if let Some(step) = step {
+            self.follow(step + 1, Rest::of(&act, request));
+        }
         if request.is_none() {
             self.choice = None;
         }

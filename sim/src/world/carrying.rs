@@ -51,6 +51,9 @@ impl World {
 
     /// A node sends a message; the network may duplicate it.
     pub(super) fn send(&mut self, envelope: Envelope, draft: &mut Draft<'_>) {
+        if let Some(direct) = &mut self.direct {
+            return direct.push(envelope);
+        }
         let (kind, from, to) = (envelope.message.kind(), envelope.from, envelope.to);
         let by_chance = self.copies.chance(self.network.duplicate);
         let twice = self.links.takes(Trick::Duplicate, kind, from, to) || by_chance;

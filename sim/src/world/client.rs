@@ -1,5 +1,6 @@
 //! Clients: what each has been told, and which requests they still wait for.
 
+use super::data::LOADER;
 use crate::act::{Carried, Operation};
 use crate::causality::{Causality, Writes};
 use crate::growing::{Growing, Table};
@@ -19,6 +20,8 @@ pub(crate) struct Clients {
     returned: Growing<(Box<str>, Key, Siblings)>,
     /// The writes that requests without a context have seen. All share one empty set.
     nothing: Arc<Writes>,
+    /// Whether keys were preloaded. If not, no session is looked up twice.
+    has_data: bool,
     waiting: BTreeMap<RequestId, Waiting>,
     deadlines: BTreeSet<(Time, RequestId)>,
 }
@@ -80,7 +83,7 @@ impl Clients {
             Carried::Nothing => None,
             Carried::Session => {
                 let name = (operation.client.clone(), operation.key.clone());
-                let session = self.sessions.get(&name)?;
+                let session = self.sessions.get(&name).or_else(|| self.preloaded(&operation.key))?;
                 Some((session.context.clone(), Arc::clone(&session.seen)))
             }
             Carried::Of(id) => {
@@ -93,6 +96,11 @@ impl Clients {
                 Some((Context::new(key.clone(), returned.clock().clone()), Arc::new(saw)))
             }
         }
+    }
+
+    /// The session with which every client begins for a preloaded key.
+    fn preloaded(&self, key: &Key) -> Option<&Session> {
+        self.has_data.then(|| self.sessions.get(&(LOADER.to_owned(), key.clone())))?
     }
 
     /// The client begins to wait, for at most `patience`.
@@ -121,8 +129,11 @@ impl Clients {
     /// The client remembers what it was told.
     pub(crate) fn learn(&mut self, waiting: &Waiting, returned: &Siblings, causality: &Causality) {
         let operation = &waiting.operation;
+        self.has_data |= operation.client == LOADER;
         let name = (operation.client.clone(), operation.key.clone());
-        let session = self.sessions.entry_with(name, || Session::new(operation.key.clone()));
+        let first = self.preloaded(&operation.key).cloned();
+        let session =
+            self.sessions.entry_with(name, || first.unwrap_or_else(|| Session::new(operation.key.clone())));
         session.learn(returned, causality);
         let id = operation.id.as_str().into();
         self.returned.push((id, operation.key.clone(), returned.clone()));

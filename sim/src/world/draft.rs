@@ -106,6 +106,7 @@ impl World {
                 self.last_step = self.last_step.max(at);
             }
         }
+        self.schedule_untimed();
         if let Some(log) = draft.log {
             if matches!(draft.event.what, What::Act { .. }) {
                 log.acts.push(self.position);

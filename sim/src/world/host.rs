@@ -103,6 +103,12 @@ impl Host {
         }
     }
 
+    /// Makes all that the node has written durable, and a part of the disk that it started on.
+    pub(crate) fn flush(&mut self) {
+        self.disk = self.disk().clone();
+        self.started_on = self.disk.clone();
+    }
+
     /// Stops the node. Durable state stays on the disk; requests and timers are gone. Returns what had waited for the
     /// node while it was paused.
     pub(crate) fn crash(

@@ -26,7 +26,7 @@ pub enum Standstill {
 
 /// Whether nodes exchange such messages for ever. A comparison that an operator asked for is not among them: a run
 /// waits for its end.
-const fn background(message: &Message) -> bool {
+pub(super) const fn background(message: &Message) -> bool {
     match message {
         Message::Write { .. }
         | Message::WriteAck { .. }
@@ -105,7 +105,7 @@ impl World {
 
     /// Whether a change of the members waits for nodes that are down or cut off: for the claimant, for the receivers of
     /// ranges, or for the sources of these ranges. [`Waits`](crate::waits::Waits) says for which, by the same rules.
-    fn stalled(&self) -> bool {
+    pub(super) fn stalled(&self) -> bool {
         let rank = |(_, node): &(NodeId, &Node)| node.disk().members.plan().map(|plan| plan.rank());
         let Some((newest, node)) = self.up().filter(|_| self.config().gossip.is_some()).max_by_key(rank)
         else {
@@ -197,14 +197,14 @@ impl World {
         [changes, wished, owes, strange]
     }
 
-    fn ranges_move(&self) -> bool {
+    pub(super) fn ranges_move(&self) -> bool {
         let moves = |(id, node): (NodeId, &Node)| self.moves(id, node).contains(&true);
         self.config().gossip.is_some() && self.up().any(moves)
     }
 
     /// Whether nodes that can reach each other know the same members; always true without gossip. Heartbeats do not
     /// count: they always differ.
-    fn views_agree(&self) -> bool {
+    pub(super) fn views_agree(&self) -> bool {
         let members = |node: NodeId| self.node(node).map(|node| &node.disk().members);
         let Some(first) = self.up().find_map(|(id, _)| members(id)) else { return true };
         let alike = || self.up().all(|(_, node)| node.disk().members == *first);

@@ -50,7 +50,10 @@ export interface LiveSettings {
 export interface Settings extends LiveSettings {
   /** A count, or names. */
   nodes: number | string[];
-  vnodes: number;
+  /** Tokens per node: one number, or one for each listed node. */
+  vnodes: number | Record<string, number>;
+  /** The shape of Merkle trees: 2 to 16 children per node, and 1 to 4 levels below the root. */
+  merkle?: { width?: number; depth?: number };
   partitioning: "tokens" | "even" | { partitions: number };
   /** The rack of each node. */
   zones?: Record<string, string>;
@@ -72,6 +75,14 @@ export interface ClusterSetup extends Partial<Settings> {
   racks?: Record<string, string> | Record<string, string[]>;
   /** An alias of `n`. */
   replication_factor?: Settings["n"];
+}
+
+/** Chosen positions, from 0 to `size` − 1. Nodes and keys that are not listed are hashed. */
+export interface Ring {
+  /** The default is 100. */
+  size?: number;
+  tokens?: Record<string, number | number[]>;
+  keys?: Record<string, number>;
 }
 
 export interface Network {
@@ -141,7 +152,7 @@ export interface Action {
   set?: Partial<LiveSettings>;
 }
 
-/** An action `at` a time, or `after` the operation with that id. */
+/** An action `at` a time, or `after` the operation with that id. Without either, it follows the step before it. */
 export interface Step extends Action {
   at?: Duration;
   after?: string;
@@ -169,7 +180,10 @@ export interface Scenario extends ClusterSetup {
   about?: string;
   seed?: number;
   until?: Duration;
+  /** Keys that are on all their replicas before the first step. */
+  data?: Record<string, string>;
   cluster?: ClusterSetup;
+  ring?: Ring;
   network?: Network;
   step?: Step[];
   expect?: Expectation[];

@@ -4,14 +4,14 @@ use crate::scenarios;
 use crate::state::route::Route;
 use ringside_scene::text;
 use ringside_sim::share::link::Place;
-use ringside_sim::{Placed, Scenario};
+use ringside_sim::{Placed, ScenarioFile};
 use serde_json::{Map, Value as Json};
 
 /// A scenario that has been opened.
 pub(super) struct Opened {
     /// Its name, where it is a built-in one.
     pub(super) name: Option<String>,
-    pub(super) scenario: Scenario,
+    pub(super) scenario: ScenarioFile,
     /// The acts by hand in it.
     pub(super) acts: Vec<Placed>,
     /// The place in the run to begin at.
@@ -21,8 +21,10 @@ pub(super) struct Opened {
 }
 
 /// The top-level keys of a scenario file. Every other setting belongs to `[cluster]`.
-const OUTSIDE: [&str; 9] =
-    ["ringside", "title", "about", "seed", "until", "cluster", "network", "step", "expect"];
+const OUTSIDE: [&str; 12] = [
+    "ringside", "title", "about", "seed", "until", "data", "cluster", "ring", "network", "step", "expect",
+    "lesson",
+];
 
 /// Opens a scenario's text, a link, or settings as JSON.
 ///
@@ -33,12 +35,12 @@ pub(super) fn open(given: &str) -> Result<Opened, String> {
     if given.starts_with('{') {
         let settings = serde_json::from_str(given).map_err(|error| format!("this is not JSON: {error}"))?;
         // The text is generated, so its line and column numbers would mean nothing to the caller.
-        let scenario = Scenario::parse(&document(settings)).map_err(|error| error.message)?;
+        let scenario = ScenarioFile::parse(&document(settings)).map_err(|error| error.message)?;
         return Ok(by_itself(scenario));
     }
     match fragment(given) {
         Some(fragment) => linked(fragment),
-        None => Scenario::from_bytes(text.as_bytes()).map(by_itself).map_err(|error| error.to_string()),
+        None => ScenarioFile::from_bytes(text.as_bytes()).map(by_itself).map_err(|error| error.to_string()),
     }
 }
 
@@ -51,7 +53,7 @@ pub(crate) fn fragment(text: &str) -> Option<&str> {
     (!is_setting && !is_player_line && !text.trim().contains(['\n', '\r', '"'])).then_some(fragment)
 }
 
-fn by_itself(scenario: Scenario) -> Opened {
+fn by_itself(scenario: ScenarioFile) -> Opened {
     Opened { name: None, scenario, acts: Vec::new(), place: None, versus: None }
 }
 
@@ -63,7 +65,7 @@ fn linked(fragment: &str) -> Result<Opened, String> {
     let place = at.map(Place::Moment);
     if let Some(link) = link {
         let place = place.or(link.place);
-        return Ok(Opened { name: link.name, scenario: link.scenario, acts: link.acts, place, versus });
+        return Ok(Opened { name: link.name, scenario: link.file, acts: link.acts, place, versus });
     }
     let name = name.ok_or("a link begins with #v1. or with #s= and the name of a scenario")?;
     let scenario = scenarios::open(&name).ok_or_else(|| {

@@ -22,7 +22,7 @@ use ringside_report::{Claimed, Operation};
 use ringside_scene::{Presentation, StageView, figure, text};
 use ringside_sim::check::BreachSearch;
 use ringside_sim::scenario::span;
-use ringside_sim::share::link::{Link, Place};
+use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Act, Scenario, Setup};
 use serde_json::{Map, Value as Json, json};
 use std::cell::RefCell;
@@ -64,13 +64,14 @@ impl Cluster {
         let Opened { name, mut scenario, acts, place, versus } = given::open(given)?;
         if let Some(seed) = seed {
             let number = seed.parse().ok().filter(|seed| *seed <= i64::MAX.unsigned_abs());
-            scenario.setup.seed = number.ok_or_else(|| {
+            let seed = number.ok_or_else(|| {
                 format!("seed {} is not a whole number from 0 to {}", text::clipped(seed, 40), i64::MAX)
             })?;
+            scenario = scenario.edited(|scenario| scenario.setup.seed = seed);
         }
         let mut cluster = Self {
             name,
-            session: Session::scripted(scenario, acts),
+            session: Session::open_scripted(scenario, acts),
             destination: place,
             within_story: false,
             still: None,
@@ -259,7 +260,7 @@ impl Cluster {
 
     /// The settings in force, by the keys of `[cluster]`.
     pub(crate) fn config(&self) -> Map<String, Json> {
-        ringside_report::settings(self.session.recording().setup(), &self.session.snapshot().config)
+        ringside_report::file_settings(self.session.recording().file(), &self.session.snapshot().config)
     }
 
     /// Changes settings from here on. Settings that are in force already are ignored.
@@ -294,14 +295,8 @@ impl Cluster {
 
     /// The link that opens this run here: `#v1.…`.
     pub(crate) fn link(&self) -> String {
-        let link = Link {
-            name: self.name.clone(),
-            scenario: self.session.recording().scenario().clone(),
-            acts: self.session.recording().acts().to_vec(),
-            place: Some(self.session.place()),
-            view: None,
-        };
-        link.to_text_with(scenarios::open) + &share::versus(&self.session)
+        let link = FileLink::to_run(self.name.clone(), self.session.recording(), Some(self.session.place()));
+        link.to_text() + &share::versus(&self.session)
     }
 
     /// The fingerprint of what has happened: 16 hex digits, at the end of a run those of `ringside digest`.

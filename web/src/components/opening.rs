@@ -10,8 +10,8 @@ use ringside_player::Session;
 use ringside_player::clock::Speed;
 use ringside_scene::StageView;
 use ringside_scene::markdown::plain;
-use ringside_sim::share::link::{Link, Place};
-use ringside_sim::{Placed, Scenario};
+use ringside_sim::share::link::{FileLink, Place};
+use ringside_sim::{Placed, ScenarioFile};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -76,7 +76,7 @@ fn fragment() -> String {
 struct Opening {
     /// The built-in scenario's name; `None` where the link carries a scenario of its own.
     name: Option<String>,
-    scenario: Scenario,
+    scenario: ScenarioFile,
     acts: Vec<Placed>,
     place: Option<Place>,
     look: Look,
@@ -104,7 +104,7 @@ impl Opening {
         }
         let place = at.map(Place::Moment);
         if let Some(link) = link {
-            let Link { name, scenario, acts, place: carried, view: _ } = *link;
+            let FileLink { name, file: scenario, acts, place: carried, .. } = *link;
             return Self { name, scenario, acts, place: place.or(carried), look, versus, notice, speed };
         }
         let named = scenario.as_deref().unwrap_or(scenarios::FIRST);

@@ -2,16 +2,16 @@
 
 use super::Handle;
 use ringside_player::Session;
-use ringside_sim::Scenario;
+use ringside_sim::ScenarioFile;
 use std::cell::Ref;
 
 impl Handle {
     /// Plays a scenario in place of the visitor's run, or `compares` it at once. A comparison opens with the `remedy`.
-    pub(crate) fn watch(&self, scenario: Scenario, remedy: Option<String>, compares: bool) {
+    pub(crate) fn watch(&self, scenario: ScenarioFile, remedy: Option<String>, compares: bool) {
         self.change(|session| {
             self.restore(session);
             session.pause();
-            let own = std::mem::replace(session, Session::new(scenario));
+            let own = std::mem::replace(session, Session::open(scenario, Vec::new()));
             session.succeed(&own);
             session.suggest(remedy);
             self.0.aside.replace(Some((self.0.name.take(), own)));

@@ -8,7 +8,7 @@ use js_sys::Error;
 use ringside_scene::charts::{self, Predicted, TRIALS, micros};
 use ringside_sim::predict::{Grid, Model};
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Op, Recording, Scenario};
+use ringside_sim::{Op, Recording, ScenarioFile};
 use serde::Serialize;
 use std::cell::RefCell;
 use std::fmt::Display;
@@ -39,13 +39,13 @@ struct RanOp<'a> {
     error: Option<&'a str>,
 }
 
-/// Reads a scenario file, and gives it back in the form of `Scenario::from_encoded`.
+/// Reads a scenario file, and gives it back in the form of `ScenarioFile::from_encoded`.
 ///
 /// # Errors
 /// A JavaScript `Error` with `line:column: message` where the scenario is not right.
 #[wasm_bindgen]
 pub fn read(bytes: &[u8]) -> Result<Vec<u8>, JsValue> {
-    let read = Scenario::from_bytes(bytes).map(|scenario| scenario.to_bytes());
+    let read = ScenarioFile::from_bytes(bytes).map(|scenario| scenario.to_bytes());
     read.map_err(thrown)
 }
 
@@ -64,7 +64,7 @@ thread_local! {
 }
 
 /// Judges a run: every claim after `position` events, and everything that breaks within `length` events. The run is
-/// given as bytes of `Scenario::to_bytes` and `share::acts_to_bytes`. Returns bytes for `Judged::from_bytes`.
+/// given as bytes of `ScenarioFile::to_bytes` and `share::acts_to_bytes`. Returns bytes for `Judged::from_bytes`.
 ///
 /// # Errors
 /// A JavaScript `Error` where the bytes are no scenario or no acts on it.
@@ -104,7 +104,7 @@ pub fn predict_grid(scenario: &[u8], n: u32) -> Result<Vec<f64>, JsValue> {
 
 /// The model of a scenario's links.
 fn model(scenario: &[u8], n: u32, r: u32, w: u32) -> Result<Model, JsValue> {
-    let delays = Scenario::from_encoded(scenario).map_err(thrown)?.setup.network.delay;
+    let delays = ScenarioFile::from_encoded(scenario).map_err(thrown)?.setup().network.delay;
     charts::model(delays, n, r, w).map_err(thrown)
 }
 
@@ -127,7 +127,7 @@ pub fn run(toml: &str) -> Result<JsValue, JsValue> {
     let ran = Ran {
         digest: format!("{:016x}", recording.digest()),
         events: recording.len() as f64,
-        ops: recording.trace().ops.iter().map(|op| told(&recording, op)).collect(),
+        ops: recording.trace().requests().iter().map(|op| told(&recording, op)).collect(),
     };
     serde_wasm_bindgen::to_value(&ran).map_err(JsValue::from)
 }
@@ -137,8 +137,8 @@ fn thrown(error: impl Display) -> JsValue {
 }
 
 fn ran(toml: &str) -> Result<Recording, JsValue> {
-    let scenario = Scenario::from_bytes(toml.as_bytes()).map_err(thrown)?;
-    let mut recording = Recording::new(scenario);
+    let scenario = ScenarioFile::from_bytes(toml.as_bytes()).map_err(thrown)?;
+    let mut recording = Recording::open(scenario, Vec::new());
     recording.run_to_end();
     Ok(recording)
 }

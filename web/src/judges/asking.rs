@@ -3,7 +3,7 @@
 use js_sys::{Error, Float64Array, Promise, Uint8Array};
 use ringside_player::Question;
 use ringside_scene::quorum_table::Figures;
-use ringside_sim::{Judged, Scenario};
+use ringside_sim::{Judged, ScenarioFile};
 use std::fmt::Display;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -55,9 +55,9 @@ pub(crate) async fn predict_grid(scenario: &[u8], n: u32) -> Result<Option<Figur
 ///
 /// # Errors
 /// The error in the file and its place; or that the judges cannot be reached.
-pub(crate) async fn read(file: &Uint8Array) -> Result<Scenario, String> {
+pub(crate) async fn read(file: &Uint8Array) -> Result<ScenarioFile, String> {
     let read = bytes(call_read("read", file)).await?;
-    Scenario::from_encoded(&read).map_err(told)
+    ScenarioFile::from_encoded(&read).map_err(told)
 }
 
 /// The judges' verdicts on a run.

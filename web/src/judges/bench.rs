@@ -4,8 +4,7 @@
 //! anew when the scenario or the acts by hand have changed.
 
 use ringside_sim::check::{self, Breach, Judged};
-use ringside_sim::{Recording, Scenario, share};
-use std::sync::Arc;
+use ringside_sim::{Recording, ScenarioFile, share};
 
 /// Keeps one run.
 #[derive(Debug, Default)]
@@ -23,7 +22,7 @@ struct Case {
 
 impl Bench {
     /// Judges a run: every claim at `position`, and everything that breaks within the first `length` events. The run is
-    /// given as bytes of `Scenario::to_bytes` and `share::acts_to_bytes`.
+    /// given as bytes of `ScenarioFile::to_bytes` and `share::acts_to_bytes`.
     ///
     /// # Errors
     /// The bytes are no scenario or no acts on it.
@@ -51,9 +50,9 @@ impl Bench {
 
 impl Case {
     fn new(scenario: &[u8], acts: &[u8]) -> Result<Self, share::Damaged> {
-        let read = Scenario::from_encoded(scenario)?;
-        let by_hand = share::acts_from_bytes(acts, &read)?;
-        let recording = Recording::with_acts(Arc::new(read), by_hand);
+        let read = ScenarioFile::from_encoded(scenario)?;
+        let by_hand = share::acts_from_bytes(acts, read.scenario())?;
+        let recording = Recording::open(read, by_hand);
         Ok(Self { scenario: scenario.to_vec(), acts: acts.to_vec(), recording, breaches: None })
     }
 }
@@ -66,6 +65,7 @@ mod tests {
     use ringside_core::NodeId;
     use ringside_player::Session;
     use ringside_sim::Act;
+    use ringside_sim::Scenario;
     use ringside_sim::scenario::{BUILTIN, builtin};
 
     fn run(text: &str) -> Recording {

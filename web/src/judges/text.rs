@@ -1,15 +1,15 @@
 //! Scenarios as the text of files, for the editor of the page.
 
-use ringside_sim::{Scenario, share};
+use ringside_sim::{ScenarioFile, share};
 
 /// The text of a scenario file, as `ringside unlink` prints it: the scenario, with the acts by hand as steps. Both are
-/// given as bytes of `Scenario::to_bytes` and `share::acts_to_bytes`.
+/// given as bytes of `ScenarioFile::to_bytes` and `share::acts_to_bytes`.
 ///
 /// # Errors
 /// The bytes are no scenario or no acts on it.
 pub(crate) fn write(scenario: &[u8], acts: &[u8]) -> Result<String, share::Damaged> {
-    let scenario = Scenario::from_encoded(scenario)?;
-    let acts = share::acts_from_bytes(acts, &scenario)?;
+    let scenario = ScenarioFile::from_encoded(scenario)?;
+    let acts = share::acts_from_bytes(acts, scenario.scenario())?;
     Ok(scenario.with_acts(&acts).to_toml())
 }
 
@@ -17,6 +17,7 @@ pub(crate) fn write(scenario: &[u8], acts: &[u8]) -> Result<String, share::Damag
 mod tests {
     use super::*;
     use ringside_core::{NodeId, Span};
+    use ringside_sim::Scenario;
     use ringside_sim::scenario::builtin;
     use ringside_sim::{Act, Recording};
 

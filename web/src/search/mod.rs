@@ -5,8 +5,8 @@ mod schedule;
 pub(crate) use schedule::OBSERVABLE;
 
 use js_sys::{Function, Uint8Array};
+use ringside_sim::ScenarioFile;
 use ringside_sim::explore::find::Search;
-use ringside_sim::{Scenario, Setup};
 use schedule::Schedule;
 use serde_json::{Value as Json, json};
 use wasm_bindgen::prelude::{Closure, JsError, JsValue, wasm_bindgen};
@@ -30,8 +30,8 @@ pub fn search(
     interim: &Function,
     task: Option<usize>,
 ) -> Result<String, JsError> {
-    let scenario = Scenario::from_encoded(scenario).map_err(|error| JsError::new(&error.to_string()))?;
-    let search = Search::new(&scenario.setup).map_err(|why| JsError::new(&why))?.with_writers(writers);
+    let scenario = ScenarioFile::from_encoded(scenario).map_err(|error| JsError::new(&error.to_string()))?;
+    let search = Search::of(&scenario).map_err(|why| JsError::new(&why))?.with_writers(writers);
     let mut post = |reply: &Json| {
         drop(interim.call1(&JsValue::NULL, &reply.to_string().into()).expect("a text can be posted"));
     };
@@ -46,7 +46,7 @@ pub(crate) struct Running {
 
 impl Running {
     /// `report` gets the table of `ringside find --json` whenever it grows, the last time with `done`; or `{ error }`.
-    pub(crate) fn start(setup: &Setup, writers: u32, report: &Callback<Json>) -> Option<Self> {
+    pub(crate) fn start(cluster: &ScenarioFile, writers: u32, report: &Callback<Json>) -> Option<Self> {
         let (mut schedule, listening) = (Schedule::default(), report.clone());
         let listener = Closure::new(move |text: String, free| {
             schedule.enter(
@@ -55,7 +55,7 @@ impl Running {
             listening.emit(schedule.table());
             std::iter::from_fn(|| schedule.next_task()).take(free).collect()
         });
-        let scenario = Scenario { setup: setup.clone(), ..Scenario::default() }.to_bytes();
+        let scenario = cluster.to_bytes();
         let cancel = start(&Uint8Array::from(&*scenario), writers, &listener);
         let cancel = cancel
             .inspect_err(|_| report.emit(json!({ "error": "the search could not start; reload the page" })))

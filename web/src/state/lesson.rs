@@ -60,7 +60,8 @@ pub(crate) fn selection(
     mut selection: Selection,
     typed: &str,
 ) -> Selection {
-    let begun = session.recording().trace().ops.first().is_some_and(|op| op.start_at <= session.position());
+    let begun =
+        session.recording().trace().requests().first().is_some_and(|op| op.start_at <= session.position());
     if selection.key.is_none() && begun {
         selection.key = session.key_ahead();
     } else if selection.key.is_none() {
@@ -90,6 +91,7 @@ fn puzzle(session: &Session, given: &Given, selection: &mut Selection) {
     selection.picked = to_select.map(|_| given.picked(number).to_vec()).unwrap_or_default();
     let open = stop.question.is_some() && given.answer(number).is_none()
         || to_select.is_some_and(|nodes| !given.has_picked(number, nodes));
-    let mut begun = session.recording().trace().ops.iter().take_while(|op| op.start_at <= session.position());
+    let mut begun =
+        session.recording().trace().requests().iter().take_while(|op| op.start_at <= session.position());
     selection.asked = open && selection.key.as_ref().is_some_and(|key| begun.all(|op| op.key != *key));
 }

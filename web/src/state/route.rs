@@ -6,7 +6,7 @@ use crate::scenarios;
 use ringside_core::Time;
 use ringside_scene::StageView;
 use ringside_sim::share::copied;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 
 /// The scenario, moment and stage to open.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub(crate) struct Route {
     /// The built-in scenario; `None` for the first one.
     pub(crate) scenario: Option<String>,
     /// The contents of a share link, in place of a name.
-    pub(crate) link: Option<Box<Link>>,
+    pub(crate) link: Option<Box<FileLink>>,
     /// The moment to open it at.
     pub(crate) at: Option<Time>,
     /// How much of the page to show.
@@ -48,7 +48,7 @@ impl Route {
                 Some(("step", _) | ("view", "both")) => {}
                 Some(("versus", _)) => route.versus = copied::value(fragment, "versus"),
                 Some(("view", name)) => route.view = Some(name.to_owned()),
-                None if part.starts_with('v') => match Link::parse_with(part, scenarios::open) {
+                None if part.starts_with('v') => match FileLink::parse(part) {
                     Ok(link) => route.link = Some(Box::new(link)),
                     Err(why) => {
                         let notice = format!("This link cannot be opened: {why}.");
@@ -203,7 +203,7 @@ mod tests {
     #[test]
     fn a_share_link_is_read_with_and_without_a_stage() {
         let scenario = scenarios::open("stale-read").expect("it is built in");
-        let link = Link { name: Some("stale-read".to_owned()), scenario, ..Link::default() };
+        let link = FileLink::to(scenario);
         let fragment = link.to_text();
         assert_eq!(Route::parse(&fragment).link.as_deref(), Some(&link));
         let told = Route::parse(&with_depth(&fragment, Depth::Story));
@@ -216,7 +216,7 @@ mod tests {
     #[test]
     fn a_link_survives_chats_and_mails() {
         let scenario = scenarios::open("stale-read").expect("it is built in");
-        let link = Link { name: Some("stale-read".to_owned()), scenario, ..Link::default() };
+        let link = FileLink::to(scenario);
         let text = link.to_text();
         let (first, rest) = text.split_at(12);
         for copied in [
@@ -247,7 +247,7 @@ mod tests {
 
     #[test]
     fn a_link_remembers_the_view() {
-        let shared = Link::default().to_text();
+        let shared = FileLink::default().to_text();
         for (fragment, name) in
             [("", Some(scenarios::FIRST)), ("#s=x&view=ring&at=5ms", Some("x")), (&shared, None)]
         {

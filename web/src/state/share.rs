@@ -4,7 +4,7 @@ use super::route::Look;
 use crate::scenarios;
 use ringside_core::Time;
 use ringside_player::Session;
-use ringside_sim::share::link::{Link, Place};
+use ringside_sim::share::link::{FileLink, Place};
 use std::cell::RefCell;
 
 thread_local! {
@@ -14,7 +14,7 @@ thread_local! {
 
 struct Shown {
     generation: u64,
-    link: Link,
+    link: FileLink,
     look: Look,
     /// The part of the fragment that opens its comparison.
     versus: String,
@@ -56,25 +56,18 @@ pub(crate) fn versus(session: &Session) -> String {
     escapes.iter().fold(format!("&versus={}", comparison.versus()), |text, (from, to)| text.replace(from, to))
 }
 
-fn link(session: &Session, name: Option<&str>) -> Link {
-    let recording = session.recording();
-    Link {
-        name: name.map(str::to_owned),
-        scenario: recording.scenario().clone(),
-        acts: recording.acts().to_vec(),
-        place: Some(session.place()),
-        view: None,
-    }
+fn link(session: &Session, name: Option<&str>) -> FileLink {
+    FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()))
 }
 
-fn text(link: &Link, look: Look) -> String {
-    let known = |name: &str| scenarios::open(name).is_some_and(|known| known == link.scenario);
+fn text(link: &FileLink, look: Look) -> String {
+    let known = |name: &str| scenarios::open(name).is_some_and(|known| known == link.file);
     let text =
         match (&link.name, link.place) {
             (Some(name), Some(Place::Moment(at))) if link.acts.is_empty() && known(name) => {
                 if at == Time::ZERO { format!("#s={name}") } else { format!("#s={name}&at={}", moment(at)) }
             }
-            _ => link.to_text_with(scenarios::open),
+            _ => link.to_text(),
         };
     look.written(&text, link.name.as_deref())
 }
@@ -93,11 +86,11 @@ mod tests {
     use crate::state::Depth;
     use crate::state::route::Route;
     use ringside_core::NodeId;
-    use ringside_sim::{Act, Scenario};
+    use ringside_sim::Act;
 
     #[test]
     fn a_built_in_scenario_goes_by_its_name_until_something_is_done_to_it() {
-        let opened = || Session::new(scenarios::open("stale-read").expect("it is built in"));
+        let opened = || Session::open(scenarios::open("stale-read").expect("it is built in"), Vec::new());
         let mut session = opened();
         let shared =
             |session: &Session| fragment(session, Some("stale-read"), Look::named(Depth::Explore, None));
@@ -113,16 +106,13 @@ mod tests {
         let text = shared(&session);
         assert!(text.starts_with("#v1.") && text.len() < 600, "{text}");
         let link = Route::parse(&text).link.expect("it can be read");
-        assert_eq!(
-            (&link.acts[..], &link.scenario),
-            (session.recording().acts(), opened().recording().scenario())
-        );
+        assert_eq!((&link.acts[..], &link.file), (session.recording().acts(), opened().recording().file()));
         assert_eq!(link.place, Some(session.place()));
     }
 
     #[test]
     fn what_was_last_shown_can_be_opened_without_the_session() {
-        let mut session = Session::new(scenarios::open("stale-read").expect("it is built in"));
+        let mut session = Session::open(scenarios::open("stale-read").expect("it is built in"), Vec::new());
         remember(&session, Some("stale-read"), Look::named(Depth::Story, None));
         session.go_to_time(Time::from_micros(23_000));
         remember(&session, Some("stale-read"), Look::named(Depth::Explore, None));
@@ -137,8 +127,9 @@ mod tests {
 
     #[test]
     fn a_scenario_of_ones_own_is_in_the_link() {
-        let scenario = Scenario { title: "Mine".to_owned(), ..scenarios::empty() };
-        let text = fragment(&Session::new(scenario.clone()), None, Look::named(Depth::Explore, None));
-        assert_eq!(Route::parse(&text).link.map(|link| link.scenario), Some(scenario));
+        let scenario = scenarios::empty().edited(|scenario| scenario.title = "Mine".to_owned());
+        let text =
+            fragment(&Session::open(scenario.clone(), Vec::new()), None, Look::named(Depth::Explore, None));
+        assert_eq!(Route::parse(&text).link.map(|link| link.file), Some(scenario));
     }
 }

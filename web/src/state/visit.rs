@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn a_visit_comes_back_as_it_was() {
-        let mut session = Session::new(scenarios::open("stale-read").expect("it is built in"));
+        let mut session = Session::open(scenarios::open("stale-read").expect("it is built in"), Vec::new());
         session.go_to_time(Time::from_micros(23_000));
         session.set_speed(Some(Speed::new(12)));
         let seen = ui([
@@ -214,7 +214,7 @@ mod tests {
 
     #[test]
     fn an_address_that_asks_for_something_gets_it_unless_the_page_is_only_loaded_again() {
-        let session = Session::new(scenarios::empty());
+        let session = Session::open(scenarios::empty(), Vec::new());
         let visit = Visit::read(&write(&session, &Ui::default(), "#s=sandbox"));
         assert!(visit.goes_on("", false) && visit.goes_on("#", false) && visit.goes_on("#s=sandbox", true));
         assert!(!visit.goes_on("#s=sandbox", false) && !visit.goes_on("#s=overlap", true));

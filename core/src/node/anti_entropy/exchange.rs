@@ -49,19 +49,20 @@ impl With {
         level: u32,
         nodes: &[(u32, Children)],
     ) {
-        if level >= Tree::DEPTH {
+        let shape = sides.place.ring.merkle();
+        if level >= shape.depth() {
             return;
         }
         let empty = Tree::new();
         let tree = trees.by_peer.get(&self.peer).unwrap_or(&empty);
         let (mut equal, mut differing) = (0, Vec::new());
         for (index, theirs) in nodes {
-            let mine = tree.children(level, *index);
-            for (child, pair) in (0..).zip(mine.iter().zip(theirs)) {
+            let mine = shape.children(tree, level, *index);
+            for (child, pair) in (0..shape.width()).zip(mine.iter().zip(theirs)) {
                 if pair.0 == pair.1 {
                     equal += 1;
                 } else {
-                    differing.push(index.wrapping_mul(Tree::WIDTH).wrapping_add(child));
+                    differing.push(index.wrapping_mul(shape.width()).wrapping_add(child));
                 }
             }
         }
@@ -69,11 +70,11 @@ impl With {
         if !self.compared(turn, level, equal, u32::try_from(differing.len()).unwrap_or(u32::MAX)) {
             return;
         }
-        if level == Tree::DEPTH {
+        if level == shape.depth() {
             return self.say_keys(turn, trees, sides, &differing);
         }
         for part in differing.chunks(MAX_NODES) {
-            let nodes = part.iter().map(|index| (*index, tree.children(level, *index))).collect();
+            let nodes = part.iter().map(|index| (*index, shape.children(tree, level, *index))).collect();
             self.say(turn, Comparison::Children { level, nodes });
         }
     }

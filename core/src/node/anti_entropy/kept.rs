@@ -48,7 +48,7 @@ pub(super) struct Kept {
 /// The trees as derived from the store at one moment.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Trees {
-    /// What each key that this node owns adds to the trees, by bucket.
+    /// What each key that this node owns adds to the trees, by leaf.
     entries: RedBlackTreeMapSync<(u16, Key), u128>,
     /// The trees by peer; none for a peer that shares no stored key.
     pub(super) by_peer: BTreeMap<NodeId, Tree>,
@@ -90,8 +90,9 @@ impl Kept {
         let mut parts: BTreeMap<NodeId, Vec<(u16, u128)>> = BTreeMap::new();
         for (key, versions) in store.iter() {
             let Some(owners) = place.owners(key) else { continue };
-            let (bucket, entry) = (merkle::bucket(key), merkle::entry(key, versions));
-            trees.entries.insert_mut((bucket, key.clone()), entry);
+            let (leaf, entry) = (place.ring.leaf(key), merkle::entry(key, versions));
+            trees.entries.insert_mut((leaf, key.clone()), entry);
+            let bucket = place.ring.merkle().bucket(leaf);
             for peer in owners.into_iter().filter(|peer| *peer != place.me) {
                 parts.entry(peer).or_default().push((bucket, entry));
             }
@@ -169,7 +170,7 @@ impl Trees {
 
     fn update(&mut self, place: Ownership<'_>, key: &Key, versions: Option<&Siblings>, health: Health) {
         let Some(owners) = place.owners(key) else { return };
-        let at = (merkle::bucket(key), key.clone());
+        let at = (place.ring.leaf(key), key.clone());
         let before = self.entries.get(&at).copied();
         // The order of arrival must not matter. A mutant adds the number of keys that came before.
         let order = if health.is(Mutant::HashesInOrderOfArrival) { self.entries.size() as u128 } else { 0 };
@@ -177,7 +178,7 @@ impl Trees {
         if before == after {
             return;
         }
-        let bucket = at.0;
+        let bucket = place.ring.merkle().bucket(at.0);
         match after {
             Some(entry) => self.entries.insert_mut(at, entry),
             None => {

@@ -7,12 +7,11 @@
 use super::Draw;
 use crate::act::{Act, ConfigChange, Deed, NetworkChange};
 use crate::rng::{Purpose, Rng};
-use crate::scenario::{Scenario, Step, When};
+use crate::scenario::{ScenarioFile, Step, When};
 use crate::setup::Setup;
 use crate::world::World;
 use ringside_core::{Config, Detector, PendingAcks, ReadRepair, Span, StreamFrom, Time};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
 
 /// The number of the first request that is drawn here.
 const FIRST: u64 = 100;
@@ -121,7 +120,7 @@ impl Draw {
 
     /// Acts on single messages, in one run of six. Only the run itself shows which messages are under way, so it is run
     /// up to each moment. A panic on the way is ignored here, since it recurs when the scenario is examined.
-    pub(super) fn messages(&mut self, scenario: &Scenario, within: Span) -> Vec<Step> {
+    pub(super) fn messages(&mut self, scenario: &ScenarioFile, within: Span) -> Vec<Step> {
         if self.rng.below(6) > 0 {
             return Vec::new();
         }
@@ -134,8 +133,8 @@ impl Draw {
     }
 }
 
-fn in_hand(scenario: &Scenario, moments: &[u64], mut rng: Rng) -> Vec<Step> {
-    let mut world = World::new(Arc::new(scenario.clone()));
+fn in_hand(scenario: &ScenarioFile, moments: &[u64], mut rng: Rng) -> Vec<Step> {
+    let mut world = World::open(scenario).0;
     let mut steps = Vec::new();
     for at in moments.iter().map(|at| Time::from_micros(*at)) {
         while world.next_at().is_some_and(|next| next < at) && world.step(None) {}

@@ -6,12 +6,13 @@ mod deletes;
 mod faults;
 mod incidents;
 mod live;
+mod ring;
 mod setup;
 
 use crate::act::{Act, Carried, Matcher, Operation, OperationKind};
 use crate::delay::{Delay, Preset};
 use crate::rng::{Purpose, Rng};
-use crate::scenario::{Scenario, Step, When};
+use crate::scenario::{Extras, Scenario, ScenarioFile, Step, When};
 use crate::setup::Ratio;
 use crate::workload::Workload;
 use ringside_core::{Config, Key, NodeId, Span, Time, Value};
@@ -22,6 +23,17 @@ use ringside_core::{Config, Key, NodeId, Span, Time, Value};
 /// them to hours.
 #[must_use]
 pub fn scenario(seed: u64) -> Scenario {
+    drawn(seed, |_, _| Extras::default()).scenario().clone()
+}
+
+/// As [`scenario`], in half of all runs with placed tokens and keys, token counts per node, a shape of Merkle trees or
+/// preloaded data. This is what the swarm runs.
+#[must_use]
+pub fn file(seed: u64) -> ScenarioFile {
+    drawn(seed, ring::extras)
+}
+
+fn drawn(seed: u64, extras: fn(u64, &Scenario) -> Extras) -> ScenarioFile {
     let mut draw = Draw {
         rng: Rng::new(seed, Purpose::Scenario),
         nodes: 1,
@@ -58,9 +70,10 @@ pub fn scenario(seed: u64) -> Scenario {
     steps.extend(heal(draw.nodes, undo, Time::ZERO + times(HEALED, slower)));
     let mut scenario = Scenario { title: format!("seed {seed}"), setup, steps, ..Scenario::default() };
     draw.incident(&mut scenario, times(Span::from_secs(1), slower));
-    let messages = draw.messages(&scenario, times(Span::from_secs(1), slower));
-    scenario.steps.extend(messages);
-    scenario
+    let extras = extras(seed, &scenario);
+    let file = ScenarioFile::new(scenario, extras);
+    let messages = draw.messages(&file, times(Span::from_secs(1), slower));
+    file.edited(|scenario| scenario.steps.extend(messages))
 }
 
 /// Stretches a run by a factor, and the intervals of background work by at most 20. Requests and messages take as long

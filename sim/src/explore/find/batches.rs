@@ -58,7 +58,7 @@ impl Search {
         let open = || ledger.lock().expect("no thread has panicked");
         let work = |progress: &mut dyn FnMut(u64)| {
             // Threads that shared a cluster would contend for its reference counts.
-            let lab = Lab::new(Waits::of(&self.setup).abridge(&self.setup));
+            let lab = self.lab(Waits::of(&self.setup).abridge(&self.setup));
             loop {
                 let mut shared = open();
                 let (number, runs) = (shared.next, shared.runs);

@@ -4,12 +4,11 @@ use super::plan::{KEY, Move, Waits};
 use super::{Fault, Goal};
 use crate::act::Act;
 use crate::check::{self, Claim, Evidence};
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, ScenarioFile};
 use crate::setup::Setup;
 use crate::trace::{Op, OpKind, OpOutcome, Trace};
 use crate::world::{Detail, World};
 use ringside_core::{Key, NodeId, Siblings};
-use std::sync::Arc;
 
 /// A run is given up after this many events.
 const MOST_EVENTS: u64 = 20_000;
@@ -17,6 +16,8 @@ const MOST_EVENTS: u64 = 20_000;
 /// A cluster at its start, from which any number of runs begin.
 pub(super) struct Lab {
     pub(super) setup: Setup,
+    /// The setup with the options of its ring.
+    pub(super) cluster: ScenarioFile,
     /// The lengths of the waits on this cluster.
     pub(super) waits: Waits,
     pub(super) replicas: Vec<NodeId>,
@@ -55,10 +56,10 @@ pub(super) fn succeeded(op: &Op) -> bool {
 }
 
 impl Lab {
-    pub(super) fn new(setup: Setup) -> Self {
-        let start = World::new(Arc::new(Scenario { setup: setup.clone(), ..Scenario::default() }));
+    pub(super) fn new(cluster: ScenarioFile) -> Self {
+        let (start, setup) = (World::open(&cluster).0, cluster.setup().clone());
         let replicas = start.snapshot().owners(&Key::new(KEY));
-        Self { waits: Waits::of(&setup), setup, replicas, start }
+        Self { waits: Waits::of(&setup), setup, cluster, replicas, start }
     }
 
     pub(super) fn scenario(&self, plan: &[Move]) -> Scenario {

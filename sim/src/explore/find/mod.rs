@@ -32,7 +32,7 @@ pub use remedy::Remedy;
 pub use table::{Cell, Row};
 
 use crate::check::{self, Claim, Verdict};
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, ScenarioFile};
 use crate::setup::Setup;
 use crate::trace::Op;
 use crate::world::Detail;
@@ -46,6 +46,8 @@ const MOST_STEPS: usize = 8;
 #[derive(Clone, Debug)]
 pub struct Search {
     setup: Setup,
+    /// The file whose ring options apply.
+    origin: ScenarioFile,
     /// Sorted, and never empty.
     faults: Vec<Fault>,
     writers: usize,
@@ -71,7 +73,7 @@ pub struct Counterexample {
     pub property: Claim,
     /// The most severe fault class that it needs.
     pub fault: Fault,
-    /// The run, narrated, on the configuration that was searched.
+    /// The run, narrated, on the configuration that was searched. To replay it, take the whole [`Counterexample::file`].
     pub scenario: Scenario,
     /// A sentence for each step, with its outcome.
     pub story: Vec<String>,
@@ -81,6 +83,15 @@ pub struct Counterexample {
     pub difference: Option<String>,
     plan: Vec<Move>,
     ops: Vec<Op>,
+    cluster: ScenarioFile,
+}
+
+impl Counterexample {
+    /// Its scenario, on the ring that was searched.
+    #[must_use]
+    pub fn file(&self) -> ScenarioFile {
+        self.cluster.with_scenario(self.scenario.clone())
+    }
 }
 
 /// What one cell of the table searches for.
@@ -110,11 +121,21 @@ impl Search {
     pub const MAX_WRITERS: u32 = 3;
     const MAX_NODES: usize = 32;
 
-    /// A search of the founding members of this cluster with all fault classes, one writer, seed 0 and one thread.
+    /// As [`Search::of`], on a ring where nothing is placed.
     ///
     /// # Errors
     /// The cluster is too large or too busy to search.
     pub fn new(setup: &Setup) -> Result<Self, String> {
+        Self::of(&ScenarioFile::default().cluster(setup.clone()))
+    }
+
+    /// A search of the founding members of this file's cluster with all fault classes, one writer, seed 0 and one thread.
+    /// Its steps and its data play no part.
+    ///
+    /// # Errors
+    /// The cluster is too large or too busy to search.
+    pub fn of(file: &ScenarioFile) -> Result<Self, String> {
+        let setup = file.setup();
         let (nodes, most) = (setup.founding().count(), Self::MAX_NODES);
         if nodes > most {
             return Err(format!(
@@ -130,7 +151,15 @@ impl Search {
             return Err("too much happens during one request to search this cluster; shorten the timeout and the delays, or \
                         lengthen the intervals of gossip and anti-entropy".to_owned());
         }
-        Ok(Self { setup, faults: Fault::ALL.to_vec(), writers: 1, tries: Self::TRIES, seed: 0, jobs: 1 })
+        Ok(Self {
+            setup,
+            origin: file.clone(),
+            faults: Fault::ALL.to_vec(),
+            writers: 1,
+            tries: Self::TRIES,
+            seed: 0,
+            jobs: 1,
+        })
     }
 
     /// Allows only these classes; all if there are none.
@@ -175,7 +204,7 @@ impl Search {
     /// # Errors
     /// Why it is not.
     pub fn guarantee(&self, property: Claim) -> Result<String, String> {
-        rules::ruling(&Lab::new(self.setup.clone()), &self.goal(property, &self.faults)).guarantee
+        rules::ruling(&self.lab(self.setup.clone()), &self.goal(property, &self.faults)).guarantee
     }
 
     /// What the search leaves out that matters to this property, as a sentence.
@@ -184,7 +213,7 @@ impl Search {
         if property == Claim::RingAgreement {
             return Some(rules::NO_CHANGES.to_owned());
         }
-        let lab = Lab::new(self.setup.clone());
+        let lab = self.lab(self.setup.clone());
         rules::blind_spot(&lab, &self.goal(property, &self.faults))
     }
 
@@ -220,8 +249,9 @@ impl Search {
     fn best(&self, goal: Goal<'_>, progress: &mut dyn FnMut(u64)) -> Found {
         let (property, column) = (goal.property, goal.faults.len() - 1);
         let (runs, hits) = self.hits(goal, progress);
+        let cluster = self.origin.cluster(self.setup.clone());
         let confirmed = |plan: Vec<Move>| {
-            let told = story::tell(&self.setup, &plan, Waits::of(&self.setup).steps(&plan), property);
+            let told = story::tell(&cluster, &plan, Waits::of(&self.setup).steps(&plan), property);
             let story::Told { scenario, ops, judgement, story, difference } =
                 told.filter(|told| told.judgement.verdict == Verdict::Broken)?;
             let fault = self.faults[self.mildest(property, &plan, column)];
@@ -234,6 +264,7 @@ impl Search {
                 difference,
                 plan,
                 ops,
+                cluster: cluster.clone(),
             })
         };
         // With the real periods, the last read may miss the damage that it showed with the short ones.
@@ -253,9 +284,13 @@ impl Search {
         let allows = |column: &usize| {
             let goal = self.goal(property, &self.faults[..=*column]);
             worst <= Some(self.faults[*column])
-                && Lab::new(self.setup.clone()).run(&goal, plan, Detail::Requests, 0).counts
+                && self.lab(self.setup.clone()).run(&goal, plan, Detail::Requests, 0).counts
         };
         (0..column).find(allows).unwrap_or(column)
+    }
+
+    fn lab(&self, setup: Setup) -> Lab {
+        Lab::new(self.origin.cluster(setup))
     }
 
     const fn goal<'a>(&self, property: Claim, faults: &'a [Fault]) -> Goal<'a> {

@@ -8,7 +8,7 @@ use super::{Counterexample, Goal, Search, rules};
 use crate::check::Verdict;
 use crate::import::inherit_assumed_replication;
 use crate::preset::Store;
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, ScenarioFile};
 use std::cmp::Reverse;
 use std::mem::discriminant;
 
@@ -28,8 +28,17 @@ pub struct Remedy {
     pub cost: String,
     /// If the settings resemble a preset: what an operator of its store does, as a sentence.
     pub advice: Option<String>,
-    /// The counterexample's steps with the new settings.
+    /// The counterexample's steps with the new settings. To run them, take the whole [`Remedy::file`].
     pub replay: Scenario,
+    cluster: ScenarioFile,
+}
+
+impl Remedy {
+    /// Its replay, on the ring that was searched.
+    #[must_use]
+    pub fn file(&self) -> ScenarioFile {
+        self.cluster.with_scenario(self.replay.clone())
+    }
 }
 
 /// Changes under which the counterexample's steps violate nothing.
@@ -57,7 +66,7 @@ impl Search {
     pub fn remedy(&self, found: &Counterexample) -> Option<Remedy> {
         let faults: Vec<_> = self.faults.iter().copied().filter(|fault| *fault <= found.fault).collect();
         let goal = self.goal(found.property, &faults);
-        let (store, outages) = (Store::of(&self.setup), cost::outages(&Lab::new(self.setup.clone())));
+        let (store, outages) = (Store::of(&self.setup), cost::outages(&self.lab(self.setup.clone())));
         let all = Change::all(&self.setup, store);
         let singles: Vec<Vec<Change>> = all.iter().map(|change| vec![*change]).collect();
         let pairs =
@@ -92,13 +101,13 @@ impl Search {
         let is_cassandra = Store::of(&self.setup) == Some(Store::Cassandra);
         let mut candidates: Vec<Candidate> = Vec::new();
         for changes in all {
-            let lab = Lab::new(applied(&self.setup, changes));
+            let lab = self.lab(applied(&self.setup, changes));
             let is_void =
                 is_cassandra && changes.contains(&Change::Blocking) && !reads_a_quorum(&lab.setup.config);
             if is_void || rules::ruling(&lab, goal).guarantee.is_ok() != guaranteed {
                 continue;
             }
-            let replay = tell(&lab.setup, &found.plan, found.scenario.steps.clone(), found.property);
+            let replay = tell(&lab.cluster, &found.plan, found.scenario.steps.clone(), found.property);
             if let Some(replay) = replay.filter(|replay| replay.judgement.verdict != Verdict::Broken) {
                 let failure = cost::first_new_failure(outages, &lab);
                 let candidate = Candidate { changes: changes.clone(), lab, replay, failure };
@@ -129,5 +138,14 @@ fn described(
     let rules::Ruling { guarantee, assumptions, .. } = rules::ruling(&lab, goal);
     let mut replay = Scenario { title: format!("The same steps with {setting}"), ..replay.scenario };
     inherit_assumed_replication(&found.scenario, &mut replay);
-    Remedy { setting, guaranteed: guarantee.is_ok(), assumptions, runs, cost: cost.join(" "), advice, replay }
+    Remedy {
+        setting,
+        guaranteed: guarantee.is_ok(),
+        assumptions,
+        runs,
+        cost: cost.join(" "),
+        advice,
+        replay,
+        cluster: lab.cluster,
+    }
 }

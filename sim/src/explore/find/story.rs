@@ -4,7 +4,7 @@ use super::plan::{KEY, Move, Wait, Waits};
 use crate::act::{Act, Matcher};
 use crate::check::{Claim, Judgement, words};
 use crate::recording::Recording;
-use crate::scenario::{Expectation, Expected, Scenario, Step};
+use crate::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step};
 use crate::setup::Setup;
 use crate::trace::{Op, OpKind, OpOutcome, What};
 use ringside_core::Kind;
@@ -23,9 +23,10 @@ pub(super) struct Told {
 }
 
 /// `steps` are those of `plan`. `None` if the run is too long.
-pub(super) fn tell(setup: &Setup, plan: &[Move], steps: Vec<Step>, property: Claim) -> Option<Told> {
+pub(super) fn tell(cluster: &ScenarioFile, plan: &[Move], steps: Vec<Step>, property: Claim) -> Option<Told> {
+    let setup = cluster.setup();
     let mut scenario = Scenario { setup: setup.clone(), steps, ..Scenario::default() };
-    let mut recording = Recording::new(scenario.clone());
+    let mut recording = Recording::open(cluster.with_scenario(scenario.clone()), Vec::new());
     if !recording.run(MOST_EVENTS) || recording.is_cut_short() {
         return None;
     }

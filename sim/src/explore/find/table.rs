@@ -1,6 +1,5 @@
 //! The table of all properties by fault class.
 
-use super::lab::Lab;
 use super::rules::{self, Ruling};
 use super::{Counterexample, Fault, Search};
 use crate::check::Claim;
@@ -77,7 +76,7 @@ impl Search {
     /// A row with what the rules say about each cell, before any search.
     #[must_use]
     pub fn row(&self, property: Claim) -> Row {
-        let lab = Lab::new(self.setup.clone());
+        let lab = self.lab(self.setup.clone());
         let cell = |(column, fault): (usize, &Fault)| {
             let Ruling { guarantee, assumptions, unsearchable } =
                 rules::ruling(&lab, &self.goal(property, &self.faults[..=column]));

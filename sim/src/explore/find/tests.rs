@@ -15,7 +15,7 @@ fn both_paths_give_the_same_verdicts_on_random_clusters_and_plans() {
             Claim::ALL[usize::try_from(seed).unwrap() % Claim::ALL.len()],
             &Fault::ALL[..=usize::try_from(seed % 6).unwrap()],
         );
-        let lab = Lab::new(Waits::of(&search.setup).abridge(&search.setup));
+        let lab = search.lab(Waits::of(&search.setup).abridge(&search.setup));
         let mut draw = Draw { lab: &lab, goal, rng: Rng::named(seed, "test") };
         let mut plan = draw.requests();
         for _ in 0..4 {

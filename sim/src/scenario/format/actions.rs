@@ -357,7 +357,7 @@ mod tests {
             let centres = "[cluster]\ncentres = { east = [\"A\", \"B\", \"C\", \"D\"], west = [\"E\"] }\n";
             let others = if key.name == "between" { centres } else { "" };
             let file = format!("ringside = 1\n{others}[{part}]\n{} = {}\n", key.name, key.example);
-            assert!(Scenario::parse(&file).is_ok(), "{file}");
+            assert!(crate::ScenarioFile::parse(&file).is_ok(), "{file}");
         }
     }
 

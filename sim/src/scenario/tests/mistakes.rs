@@ -91,7 +91,7 @@ fn mistakes_in_the_cluster_have_a_place_and_a_hint() {
         ("r = ‸4", "r = 4 is more than n = 3: a get cannot wait for more replicas than a key has"),
         ("w = 2\nw = ‸x", "this is not TOML"),
         ("w = ‸4", "w = 4 is more than n = 3: a put cannot"),
-        ("n = ‸1", "r = 2 is more than n = 1"),
+        ("n = 1\nr = ‸2", "r = 2 is more than n = 1"),
         ("vnodes = ‸1025", "from 1 to 1,024, not 1025"),
         ("vnodes = ‸-8", "not -8"),
         ("partitioning = ‸\"evne\"", "must be \"tokens\" or \"even\", not \"evne\"; did you mean \"even\"?"),
@@ -171,7 +171,7 @@ fn mistakes_in_the_network_have_a_place_and_a_hint() {
 #[test]
 fn mistakes_in_steps_have_a_place_and_a_hint() {
     for (marked, part) in [
-        ("‸[[step]]\nget = { key = \"k\" }", "no time is given: write at"),
+        ("[[step]]\nat = \"1ms\"\nplus = ‸\"1ms\"\nheal = true", "\"plus\" goes with \"after\""),
         ("‸[[step]]\nat = \"1ms\"", "this step does nothing"),
         ("[[step]]\nat = \"1ms\"\n‸gte = { key = \"k\" }", "did you mean \"get\"?"),
         (

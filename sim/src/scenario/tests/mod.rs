@@ -7,3 +7,5 @@ mod mistakes;
 mod operators;
 mod spoilt;
 mod typed;
+mod untimed;
+mod whole;

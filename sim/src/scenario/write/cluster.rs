@@ -1,6 +1,8 @@
 //! `[cluster]`, and the `set` of a step.
 
+use super::extras;
 use crate::names::node_name;
+use crate::scenario::ScenarioFile;
 use crate::setup::Setup;
 use crate::spelling::write::{Fields, key, list, quoted, span};
 use crate::vocabulary::{ConfigChange, SETTINGS, Words};
@@ -11,16 +13,25 @@ impl Setup {
     /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included.
     #[must_use]
     pub fn settings(&self) -> Vec<(String, String)> {
+        ScenarioFile::default().cluster(self.clone()).settings()
+    }
+}
+
+impl ScenarioFile {
+    /// As [`Setup::settings`], with `merkle` and the `vnodes` of single nodes if the file has them.
+    #[must_use]
+    pub fn settings(&self) -> Vec<(String, String)> {
         write(self, Fields::whole()).into_list()
     }
 }
 
 /// The settings that differ from the defaults.
-pub(super) fn fields(setup: &Setup) -> Fields {
-    write(setup, Fields::default())
+pub(super) fn fields(file: &ScenarioFile) -> Fields {
+    write(file, Fields::default())
 }
 
-fn write(setup: &Setup, mut fields: Fields) -> Fields {
+fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
+    let (setup, options) = (file.setup(), file.ring_options());
     let Setup {
         seed: _,
         names,
@@ -37,8 +48,13 @@ fn write(setup: &Setup, mut fields: Fields) -> Fields {
     let usual = Setup::default();
     // Nodes that join later are named in the steps in which they join.
     let names = &names[..names.len().saturating_sub(*joiners as usize)];
-    fields.add_unless(*names == usual.names, "nodes", || nodes(names));
-    fields.add_unless(*vnodes == usual.vnodes, "vnodes", || vnodes.to_string());
+    // Without `nodes`, placed tokens would name the members.
+    fields.add_unless(*names == usual.names && options.tokens().next().is_none(), "nodes", || nodes(names));
+    match extras::vnodes(file) {
+        Some(counts) => fields.add("vnodes", counts),
+        None => fields.add_unless(*vnodes == usual.vnodes, "vnodes", || vnodes.to_string()),
+    }
+    fields.add_some("merkle", extras::merkle(options), |shape| shape);
     fields.add_unless(*placement == usual.placement, "partitioning", || match placement {
         Placement::Random => quoted("tokens"),
         Placement::Even => quoted("even"),

@@ -1,13 +1,14 @@
-//! Writes scenarios as files, which [`Scenario::parse`] reads back as the same scenarios. Default values are left out.
+//! Writes scenarios as files, which [`ScenarioFile::parse`] reads back as the same scenarios. Default values are left out.
 //!
 //! Every type is destructured field by field and variant by variant, so the compiler points here when the format grows.
 
 mod act;
 mod cluster;
+mod extras;
 mod lesson;
 
 use super::nodes::Nodes;
-use super::{Expectation, Expected, Scenario, Step, When};
+use super::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
 use crate::act::Act;
 use crate::setup::{Network, Setup};
 use crate::spelling::write::{self, Fields, list, quoted, ratio, span, text, time};
@@ -25,17 +26,27 @@ impl Scenario {
     /// ```
     #[must_use]
     pub fn to_toml(&self) -> String {
-        let Self { title, about, setup, until, steps, expectations, lesson } = self;
+        ScenarioFile::from(self.clone()).to_toml()
+    }
+}
+
+impl ScenarioFile {
+    /// The text that [`ScenarioFile::parse`] reads back as the same file.
+    #[must_use]
+    pub fn to_toml(&self) -> String {
+        let Scenario { title, about, setup, until, steps, expectations, lesson } = self.scenario();
         let mut out = String::from("ringside = 1\n");
         let mut head = Fields::default();
         head.add_unless(title.is_empty(), "title", || quoted(title));
         head.add_unless(about.is_empty(), "about", || text(about));
         head.add_unless(setup.seed == 0, "seed", || setup.seed.to_string());
         head.add_some("until", *until, span);
+        head.add_some("data", extras::data(self), |data| data);
         out.push_str(&head.lines());
-        section(&mut out, "[cluster]", &cluster::fields(setup));
+        section(&mut out, "[cluster]", &cluster::fields(self));
+        section(&mut out, "[ring]", &extras::ring(self));
         section(&mut out, "[network]", &network(setup));
-        let mut writer = Writer { setup, nodes: Nodes::new(setup), next_op: Some(1) };
+        let mut writer = Writer { setup, nodes: Nodes::new(setup, self.ring_options()), next_op: Some(1) };
         for step in steps {
             section(&mut out, "[[step]]", &writer.step(step));
         }
@@ -124,6 +135,9 @@ fn moment(when: &When) -> Fields {
     let mut fields = Fields::default();
     match when {
         When::At(at) => fields.add("at", time(*at)),
+        When::After { op, plus } if op.is_empty() => {
+            fields.add_unless(*plus == When::PAUSE, "plus", || span(*plus))
+        }
         When::After { op, plus } => {
             fields.add("after", quoted(op));
             fields.add_unless(*plus == Span::ZERO, "plus", || span(*plus));

@@ -1,9 +1,12 @@
+use super::changed::version_of;
 use super::*;
 use crate::act::{Act, Carried, Operation, OperationKind};
 use crate::explore::draw;
 use crate::recording::Recording;
 use crate::rng::{Purpose, Rng};
+use crate::{Setup, Step};
 use proptest::prelude::*;
+use ringside_core::Span;
 use ringside_core::{Key, NodeId, Value};
 use std::sync::Arc;
 
@@ -167,7 +170,13 @@ fn lessons_that_are_gone_or_have_changed_are_named() {
     let bytes = |name: &str, version: u32, steps: Option<Vec<u32>>| {
         let name = name.to_owned();
         let changed = Changed { name, version, setup: None, until: None, steps, expectations: true };
-        raw(&LinkBytes { what: What::Changed(changed), acts: Vec::new(), place: None, view: None })
+        raw(&LinkBytes {
+            what: What::Changed(changed),
+            acts: Vec::new(),
+            place: None,
+            view: None,
+            extras: Extras::default(),
+        })
     };
     let version = version_of(&scenario);
     assert_eq!(Link::parse(&bytes("siblings", version, None)), Ok(lesson("siblings")));

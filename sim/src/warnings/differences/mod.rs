@@ -37,7 +37,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let rules = if is_riak { RIAK_RULES } else { CASSANDRA_RULES };
     let mut found = vec![None; rules.len()];
     let (mut config, mut acts, mut examined) = (setup.config.clone(), trace.acts().peekable(), false);
-    for op in trace.ops.iter().take_while(|op| op.start_at <= snapshot.position) {
+    for op in trace.requests().iter().take_while(|op| op.start_at <= snapshot.position) {
         while let Some((_, event)) = acts.next_if(|(position, _)| *position <= op.start_at) {
             if let What::Act { act: Act::Set(change), .. } = &event.what {
                 config = change.apply(&config);

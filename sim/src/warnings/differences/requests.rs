@@ -5,7 +5,7 @@ use crate::trace::{Event, MessageRecord, Op, OpEnd, OpOutcome};
 use crate::vocabulary::level_name;
 use ringside_core::node::outbox::{Answer, Outcome, Refusal};
 use ringside_core::version::Rules;
-use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time, hash};
+use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time};
 
 /// A request that has ended by `position`, with the settings that it met.
 pub(super) struct Request<'r> {
@@ -184,7 +184,7 @@ fn balanced_racks(request: &Request<'_>) -> Option<String> {
         // With one rack, or one repeat, both rules pick the same nodes.
         racks > 1
             && repeats > 1
-            && first_repeats(ring, *number, hash::position(key))
+            && first_repeats(ring, *number, ring.position(key))
                 .take(repeats)
                 .any(|node| !ring.owns(node, key, setup.config.n))
     })?;

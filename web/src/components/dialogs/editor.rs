@@ -299,7 +299,7 @@ fn fetch(page: &Page, draft: &UseReducerHandle<Draft>) {
     let (scenario, acts) = {
         let session = page.session();
         let recording = session.recording();
-        (recording.scenario().to_bytes(), share::acts_to_bytes(recording.acts()))
+        (recording.file().to_bytes(), share::acts_to_bytes(recording.acts()))
     };
     let draft = draft.dispatcher();
     spawn_local(async move {

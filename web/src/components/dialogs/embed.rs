@@ -64,7 +64,7 @@ pub(crate) fn Embed() -> Html {
             let (scenario, acts) = {
                 let session = page.session();
                 let recording = session.recording();
-                (recording.scenario().to_bytes(), acts_to_bytes(recording.acts()))
+                (recording.file().to_bytes(), acts_to_bytes(recording.acts()))
             };
             spawn_local(async move {
                 toml.set(match judges::write(&scenario, &acts).await {

@@ -5,7 +5,7 @@ use crate::hooks::{Page, STILL, media, use_page};
 use crate::state::UiAction;
 use ringside_scene::StageView;
 use ringside_sim::import::Import;
-use ringside_sim::{Scenario, ScenarioError};
+use ringside_sim::{ScenarioError, ScenarioFile};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ pub(crate) fn Paste() -> Html {
             // An error is shown below the field.
             let Ok(import) = Import::read(text.as_bytes(), None) else { return focus(&area) };
             closed.emit(());
-            open(&page, import.scenario);
+            open(&page, import.file);
         })
     };
     html! {
@@ -86,10 +86,10 @@ fn outcome(read: &Result<Import, ScenarioError>) -> Html {
 }
 
 /// Opens an imported cluster in the Datacenters view, and plays its put.
-pub(crate) fn open(page: &Page, scenario: Scenario) {
+pub(crate) fn open(page: &Page, scenario: ScenarioFile) {
     page.dispatch(UiAction::Opened(None));
     page.dispatch(UiAction::View(Some(StageView::DATACENTERS)));
-    let (small, still) = (scenario.setup.names.len() <= SIMULATED_AHEAD, media(STILL));
+    let (small, still) = (scenario.setup().names.len() <= SIMULATED_AHEAD, media(STILL));
     let start = move |session: &mut ringside_player::Session| {
         if small {
             session.run_to_end();

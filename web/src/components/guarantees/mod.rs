@@ -16,9 +16,9 @@ use ringside_core::{Level, Quorum};
 use ringside_scene::text;
 use ringside_sim::explore::find::{Fault, Search};
 use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Claim, ConfigChange, Scenario, Setup};
+use ringside_sim::{Claim, ConfigChange, Scenario, ScenarioFile, Setup};
 use serde_json::Value as Json;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -30,7 +30,7 @@ pub(super) const TITLE: &str = "Guarantees";
 #[derive(Default, PartialEq)]
 pub(super) struct Memory {
     /// The cluster and the number of writers that were searched.
-    question: Option<(Setup, u32)>,
+    question: Option<(ScenarioFile, u32)>,
     /// The latest report of the search.
     table: Json,
     /// The row and column that the visitor chose.
@@ -78,7 +78,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
                 </div>
             </div>
             if let Some(assumed) = assumed { <p class="explanation">{ assumed }</p> }
-            <Results question={(setup, *writers)} memory={Rc::clone(&props.memory)} {watch}/>
+            <Results question={(page.session().recording().file().cluster(setup), *writers)} memory={Rc::clone(&props.memory)} {watch}/>
         </section>
     }
 }
@@ -114,10 +114,12 @@ struct Watched {
 }
 
 fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
-    match Link::parse(&link) {
-        Ok(Link { mut scenario, .. }) => {
-            inherit_assumed_replication(page.session().recording().scenario(), &mut scenario);
-            page.handle.watch(scenario, remedy, compares);
+    match FileLink::parse(&link) {
+        Ok(FileLink { file, .. }) => {
+            let file = file.edited(|derived| {
+                inherit_assumed_replication(page.session().recording().scenario(), derived)
+            });
+            page.handle.watch(file, remedy, compares);
         }
         Err(why) => {
             page.handle.change(|session| session.warn(&format!("This run cannot be opened: {why}.")));
@@ -138,7 +140,7 @@ pub(super) fn open(page: &Page) {
 
 #[derive(Properties, PartialEq)]
 struct ResultsProps {
-    question: (Setup, u32),
+    question: (ScenarioFile, u32),
     memory: Rc<RefCell<Memory>>,
     watch: Callback<Watched>,
 }
@@ -172,8 +174,8 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
     let fold = updating(memory, &render, |memory, _: MouseEvent| memory.unfolded = !memory.unfolded);
     let Memory { table, chosen, unfolded, cancelled, .. } = &*memory.borrow();
     let done = table["done"] == true;
-    use_effect_with((question.clone(), done || *cancelled), move |((setup, writers), rests)| {
-        let running = (!rests).then(|| Running::start(setup, *writers, &report));
+    use_effect_with((question.clone(), done || *cancelled), move |((cluster, writers), rests)| {
+        let running = (!rests).then(|| Running::start(cluster, *writers, &report));
         move || drop(running)
     });
     if let Some(why) = table["error"].as_str() {
@@ -197,7 +199,7 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
                 }
                 <span>{ format!("{} runs searched{}. Finding no violation is not a proof.", count(&table["runs"]), if done { "" } else { " so far" }) }</span>
             </p>
-            if fallbacks_break_overlap(&question.0, rows) {
+            if fallbacks_break_overlap(question.0.setup(), rows) {
                 <p class="explanation"><b>{ "Fresh reads fail although R + W > N:" }</b>{ " a sloppy quorum lets fallbacks answer for slow or \
                     unreachable replicas, so a put and a get can both succeed without a replica in common." }</p>
             }

@@ -25,7 +25,7 @@ pub(crate) fn Client() -> Html {
     let page = use_page();
     let session = page.session();
     let mut names: Vec<&str> = CLIENTS.to_vec();
-    for op in session.recording().trace().ops.iter().take(MOST) {
+    for op in session.recording().trace().requests().iter().take(MOST) {
         if op.client != Session::CLIENT && !names.contains(&&*op.client) {
             names.push(&op.client);
         }

@@ -18,7 +18,7 @@ pub(crate) fn Sifting() -> Html {
     let (setup, filter) = (session.recording().setup(), in_force(&page));
     let nodes = setup.names.iter().map(|name| (name.clone(), name.clone()));
     let node = filter.node.map(|node| setup.name(node).to_owned()).unwrap_or_default();
-    let requests = session.recording().trace().ops.iter().rev().take(MOST);
+    let requests = session.recording().trace().requests().iter().rev().take(MOST);
     let mut keys: BTreeSet<&str> = requests.map(|op| op.key.as_str()).collect();
     // A key that is typed as that of the next request can be chosen, too.
     let selected = page.selection().key;

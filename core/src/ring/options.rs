@@ -1,0 +1,323 @@
+//! Optional settings of a ring: chosen positions for tokens and keys, token counts per node, and the shape of Merkle trees.
+
+use super::{Centre, Member, Placement, Ring};
+use crate::hash;
+use crate::id::Key;
+use crate::merkle::{self, Shape};
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use core::fmt;
+use core::hash::{Hash, Hasher};
+
+/// Settings of a ring beyond its [`Layout`](crate::Layout). All are optional, and the default changes nothing.
+///
+/// Chosen positions are whole numbers from 0 to `size − 1`, spread evenly over the 64-bit ring. Keys that are not placed are
+/// hashed to one of them. Tokens that are not placed are hashed as usual, so they fall between them and collide with none.
+///
+/// Nodes are given by name. Their tokens apply to [`Placement::Random`] only.
+///
+/// ```
+/// use ringside_core::ring::RingOptions;
+/// use ringside_core::{Cluster, Config, Key};
+///
+/// let options = RingOptions::default()
+///     .with_token("A", 10)?
+///     .with_token("B", 30)?
+///     .with_token("C", 55)?
+///     .with_key(Key::new("cart"), 38)?;
+/// let cluster = Cluster::new(Config::default(), &["A", "B", "C"])?.with_ring(&options)?;
+/// assert_eq!(cluster.ring().preference(&Key::new("cart"), 1).first().copied(), cluster.id("C"));
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RingOptions {
+    size: Option<u64>,
+    /// Sorted by position.
+    tokens: Vec<(String, u64)>,
+    /// Sorted by name.
+    vnodes: Vec<(String, u32)>,
+    /// Sorted by key.
+    keys: Vec<(Key, u64)>,
+    merkle: Option<Shape>,
+}
+
+/// Why an option is refused.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OptionError {
+    /// The size is below 2, or above [`RingOptions::MAX_SIZE`].
+    Size(u64),
+    /// A position is not below the size.
+    Outside {
+        /// The refused position.
+        position: u64,
+        /// The size of the ring.
+        size: u64,
+    },
+    /// This position is a token of the named node already.
+    Taken(u64, String),
+    /// More than [`RingOptions::MAX_PLACED`] tokens, keys or token counts.
+    TooMany,
+    /// A token count is zero, or above [`Placement::MAX_VNODES`].
+    Vnodes(u32),
+    /// This node would have both placed tokens and a token count.
+    PlacedAndCounted(String),
+    /// The cluster has no node of this name.
+    UnknownNode(String),
+    /// Even spacing and fixed partitions leave no choice of tokens.
+    Placement,
+}
+
+impl RingOptions {
+    /// The size of a ring on which something is placed, unless another one is given.
+    pub const DEFAULT_SIZE: u64 = 100;
+    /// The largest size: 2³².
+    pub const MAX_SIZE: u64 = 1 << 32;
+    /// The most placed tokens, placed keys and token counts, each.
+    pub const MAX_PLACED: usize = 1_024;
+
+    /// With positions from 0 to `size − 1`.
+    ///
+    /// # Errors
+    /// The size is out of bounds, or too small for what is placed already.
+    pub fn with_size(self, size: u64) -> Result<Self, OptionError> {
+        if !(2..=Self::MAX_SIZE).contains(&size) {
+            return Err(OptionError::Size(size));
+        }
+        let last = self.tokens().map(|(_, at)| at).chain(self.keys().map(|(_, at)| at)).max();
+        Self { size: Some(size), ..self }.with_room_for(last.unwrap_or(0))
+    }
+
+    /// With one more token of a node. A node with placed tokens has no others.
+    ///
+    /// # Errors
+    /// The position is outside the ring or taken, the node has a token count, or there are too many tokens.
+    pub fn with_token(mut self, node: &str, position: u64) -> Result<Self, OptionError> {
+        if self.vnodes().any(|(name, _)| name == node) {
+            return Err(OptionError::PlacedAndCounted(node.into()));
+        }
+        let at = self.tokens.partition_point(|(_, other)| *other < position);
+        if let Some((owner, _)) = self.tokens.get(at).filter(|(_, other)| *other == position) {
+            return Err(OptionError::Taken(position, owner.clone()));
+        }
+        self.tokens.insert(at, (node.into(), position));
+        self.with_room_for(position)
+    }
+
+    /// With this many hashed tokens for a node, in place of the layout's number.
+    ///
+    /// # Errors
+    /// The count is out of bounds, the node has placed tokens, or there are too many counts.
+    pub fn with_vnodes(mut self, node: &str, count: u32) -> Result<Self, OptionError> {
+        if !(1..=Placement::MAX_VNODES).contains(&count) {
+            return Err(OptionError::Vnodes(count));
+        }
+        if self.tokens().any(|(name, _)| name == node) {
+            return Err(OptionError::PlacedAndCounted(node.into()));
+        }
+        self.vnodes.retain(|(name, _)| name != node);
+        self.vnodes.insert(self.vnodes.partition_point(|(name, _)| **name < *node), (node.into(), count));
+        self.within_limits()
+    }
+
+    /// With a key at this position. Several keys may share one.
+    ///
+    /// # Errors
+    /// The position is outside the ring, or there are too many keys.
+    pub fn with_key(mut self, key: Key, position: u64) -> Result<Self, OptionError> {
+        self.keys.retain(|(other, _)| *other != key);
+        self.keys.insert(self.keys.partition_point(|(other, _)| *other < key), (key, position));
+        self.with_room_for(position)
+    }
+
+    /// With Merkle trees of this shape, whose leaves are equal ranges of the ring.
+    #[must_use]
+    pub fn with_merkle(self, shape: Shape) -> Self {
+        Self { merkle: Some(shape), ..self }
+    }
+
+    /// Keeps the placed tokens and the token counts of these nodes only.
+    #[must_use]
+    pub fn for_nodes(mut self, keeps: &dyn Fn(&str) -> bool) -> Self {
+        self.tokens.retain(|(name, _)| keeps(name));
+        self.vnodes.retain(|(name, _)| keeps(name));
+        self
+    }
+
+    fn with_room_for(mut self, position: u64) -> Result<Self, OptionError> {
+        let size = *self.size.get_or_insert(Self::DEFAULT_SIZE);
+        if position >= size {
+            return Err(OptionError::Outside { position, size });
+        }
+        self.within_limits()
+    }
+
+    fn within_limits(self) -> Result<Self, OptionError> {
+        let longest = self.tokens.len().max(self.keys.len()).max(self.vnodes.len());
+        if longest > Self::MAX_PLACED { Err(OptionError::TooMany) } else { Ok(self) }
+    }
+
+    /// The number of whole positions; `None` unless it was given, or something is placed.
+    #[must_use]
+    pub const fn size(&self) -> Option<u64> {
+        self.size
+    }
+
+    /// The placed tokens, each with its node, in the order of their positions.
+    pub fn tokens(&self) -> impl Iterator<Item = (&str, u64)> {
+        self.tokens.iter().map(|(name, position)| (name.as_str(), *position))
+    }
+
+    /// The token counts, in the order of the nodes' names.
+    pub fn vnodes(&self) -> impl Iterator<Item = (&str, u32)> {
+        self.vnodes.iter().map(|(name, count)| (name.as_str(), *count))
+    }
+
+    /// The placed keys with their positions, in the order of the keys.
+    pub fn keys(&self) -> impl Iterator<Item = (&Key, u64)> {
+        self.keys.iter().map(|(key, position)| (key, *position))
+    }
+
+    /// The shape of Merkle trees, if one was chosen.
+    #[must_use]
+    pub const fn merkle(&self) -> Option<Shape> {
+        self.merkle
+    }
+
+    /// The names of the nodes that have placed tokens or a token count. A name may come several times.
+    pub fn nodes(&self) -> impl Iterator<Item = &str> {
+        self.tokens().map(|(name, _)| name).chain(self.vnodes().map(|(name, _)| name))
+    }
+
+    /// Where a whole position lies on the 64-bit ring. Without a size, that is the number itself.
+    #[must_use]
+    pub fn to_ring(&self, position: u64) -> u64 {
+        self.size.map_or(position, |size| super::placement::slot_at((position % size).into(), size.into()))
+    }
+
+    /// The last whole position at or before one of the 64-bit ring: the inverse of [`RingOptions::to_ring`].
+    #[must_use]
+    pub fn to_whole(&self, position: u64) -> u64 {
+        self.size.map_or(position, |size| slot_of(position, size))
+    }
+
+    /// As [`Ring::in_centres`], with these options. The ring keeps them through all changes of its members.
+    #[must_use]
+    pub fn ring(&self, layout: crate::Layout, members: &[Member<'_>], centres: &[Centre]) -> Ring {
+        Ring::laid_out(layout, Optional::of(self.clone()), members, centres)
+    }
+
+    /// How many tokens a node gets, where the layout says `usual`.
+    pub(crate) fn count_of(&self, node: &str, usual: u32) -> u32 {
+        match super::number(self.tokens().filter(|(name, _)| *name == node).count()) {
+            0 => self.vnodes().find(|(name, _)| *name == node).map_or(usual, |(_, count)| count),
+            placed => placed,
+        }
+    }
+
+    fn position(&self, key: &Key) -> u64 {
+        let placed = self.keys.binary_search_by(|(other, _)| other.cmp(key));
+        self.to_ring(placed.map_or_else(|_| self.to_whole(hash::position(key)), |at| self.keys[at].1))
+    }
+}
+
+impl Hash for RingOptions {
+    /// Rings are a part of trace digests. So a further option is hashed only where it is set.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self { size, tokens, vnodes, keys, merkle } = self;
+        (size, tokens, vnodes, keys, merkle).hash(state);
+    }
+}
+
+/// Which of `slots` equal ranges of the ring holds a position.
+fn slot_of(position: u64, slots: u64) -> u64 {
+    let slot = ((u128::from(position) + 1) * u128::from(slots) - 1) >> 64;
+    u64::try_from(slot).expect("it is below the number of slots")
+}
+
+/// The options of a ring; `None` if they are the default.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Optional(pub(super) Option<Arc<RingOptions>>);
+
+impl Optional {
+    pub(super) fn of(options: RingOptions) -> Self {
+        Self((options != RingOptions::default()).then(|| Arc::new(options)))
+    }
+
+    pub(super) fn get(&self) -> &RingOptions {
+        static NONE: RingOptions = RingOptions {
+            size: None,
+            tokens: Vec::new(),
+            vnodes: Vec::new(),
+            keys: Vec::new(),
+            merkle: None,
+        };
+        self.0.as_deref().unwrap_or(&NONE)
+    }
+}
+
+impl Hash for Optional {
+    /// Absent options add nothing to a digest.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if let Some(options) = &self.0 {
+            options.hash(state);
+        }
+    }
+}
+
+impl Ring {
+    /// The options that it was made with.
+    #[must_use]
+    pub fn options(&self) -> &RingOptions {
+        self.options.get()
+    }
+
+    /// Where a key lies: where it was placed, or else where it is hashed to.
+    #[must_use]
+    #[inline]
+    pub fn position(&self, key: &Key) -> u64 {
+        self.options.0.as_ref().map_or_else(|| hash::position(key), |options| options.position(key))
+    }
+
+    /// The shape of the nodes' Merkle trees.
+    #[must_use]
+    pub fn merkle(&self) -> Shape {
+        self.options().merkle.unwrap_or_default()
+    }
+
+    /// The leaf of the Merkle tree that a key is in, counted from the left. With a chosen shape, that is the range of the
+    /// ring in which it lies; otherwise its [`merkle::bucket`].
+    #[must_use]
+    pub fn leaf(&self, key: &Key) -> u16 {
+        let Some(shape) = self.options().merkle else { return merkle::bucket(key) };
+        u16::try_from(slot_of(self.position(key), shape.leaves().into())).expect("at most 65,536 leaves")
+    }
+}
+
+impl fmt::Display for OptionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Size(size) => write!(f, "size = {size} is not from 2 to {}", RingOptions::MAX_SIZE),
+            Self::Outside { position, size } => write!(
+                f,
+                "position {position} is outside the ring, which goes from 0 to {}; lower it, or raise the size",
+                size - 1
+            ),
+            Self::Taken(position, node) => {
+                write!(f, "position {position} is a token of {node} already; each token needs its own")
+            }
+            Self::TooMany => f.write_str("at most 1,024 tokens, 1,024 keys and 1,024 token counts can be given"),
+            Self::Vnodes(count) => write!(f, "a node has 1 to 1,024 tokens, not {count}"),
+            Self::PlacedAndCounted(node) => {
+                write!(f, "{node} has both placed tokens and a number of vnodes; remove one of the two")
+            }
+            Self::UnknownNode(node) => write!(f, "the cluster has no node {node:?}; name it among its nodes"),
+            Self::Placement => f.write_str(
+                "even spacing and fixed partitions decide all tokens themselves; to choose tokens, leave the partitioning out",
+            ),
+        }
+    }
+}
+
+impl core::error::Error for OptionError {}

@@ -1,0 +1,91 @@
+//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node and `merkle`.
+
+use super::read::{Item, Read, Table};
+use super::{format, topology};
+use crate::recording::check_key;
+use crate::setup::Setup;
+use crate::vocabulary::names;
+use ringside_core::Key;
+use ringside_core::merkle::{Shape, Tree};
+use ringside_core::ring::{OptionError, Placement, RingOptions};
+
+const TOKENS: &str = "a table such as { A = 10, B = [30, 70] }";
+
+/// `[ring]`, with its keys checked.
+pub(super) fn table<'t>(item: &Item<'t>) -> Read<Table<'t>> {
+    item.table(&names(&format::ring()), "a table: write [ring]")
+}
+
+/// The nodes in `tokens`, in file order, each with the byte at which its name begins.
+pub(super) fn placed<'t>(ring: Option<&Table<'t>>) -> Read<Vec<(usize, Item<'t>)>> {
+    ring.and_then(|ring| ring.get("tokens")).map_or(Ok(Vec::new()), |item| item.entries(TOKENS))
+}
+
+/// Reads `[ring]`, once the nodes are known.
+pub(super) fn read(ring: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
+    let size = ring
+        .get("size")
+        .map_or(Ok(RingOptions::DEFAULT_SIZE), |item| item.number(2..=RingOptions::MAX_SIZE))?;
+    options = options.with_size(size).map_err(|error| ring.error(error))?;
+    for (start, entry) in placed(Some(ring))? {
+        topology::check_known(&entry, start, "tokens", setup)?;
+        let positions = if entry.is_list() { entry.list(TOKENS)? } else { vec![entry] };
+        if positions.is_empty() {
+            return Err(entry.error("a node needs a token: give it a position, such as 10"));
+        }
+        for item in positions {
+            let position = position(&item, size)?;
+            options = options.with_token(entry.name(), position).map_err(|error| item.error(error))?;
+        }
+    }
+    let keys = ring.get("keys").map(|item| item.entries("a table such as { cart = 38 }")).transpose()?;
+    for (start, item) in keys.unwrap_or_default() {
+        let position = position(&item, size)?;
+        options = options.with_key(key(&item, start)?, position).map_err(|error| item.error(error))?;
+    }
+    Ok(options)
+}
+
+/// A number that is too large is left to the options, whose error says more.
+fn position(item: &Item<'_>, size: u64) -> Read<u64> {
+    item.number(0..=u64::MAX).or_else(|_| item.number(0..=size - 1))
+}
+
+/// The key of the store that names an entry of a table.
+pub(super) fn key(entry: &Item<'_>, start: usize) -> Read<Key> {
+    check_key(entry.name()).map_err(|why| entry.key_error(start, why))?;
+    Ok(Key::new(entry.name()))
+}
+
+/// Reads `merkle`, and `vnodes` if it is a table.
+pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
+    if let Some(item) = cluster.get("merkle") {
+        let table = item.table(&names(&format::merkle()), "a table such as { width = 2, depth = 2 }")?;
+        let number = |name, least: u32, most: u32| {
+            let read =
+                table.get(name).map_or(Ok(most.into()), |item| item.number(least.into()..=most.into()));
+            read.map(|number| u32::try_from(number).expect("at most `most`"))
+        };
+        let shape = Shape::new(number("width", 2, Tree::WIDTH)?, number("depth", 1, Tree::DEPTH)?);
+        options = options.with_merkle(shape.expect("both are within their bounds"));
+    }
+    if let Some(item) = cluster.get("vnodes").filter(Item::is_table) {
+        for (start, entry) in item.entries("")? {
+            topology::check_known(&entry, start, item.spelt(), setup)?;
+            let count = entry.count(Setup::MAX_VNODES)?;
+            options = options.with_vnodes(entry.name(), count).map_err(|error| entry.error(error))?;
+        }
+    }
+    Ok(options)
+}
+
+/// Chosen tokens replace a preset's fixed partitions, and contradict an explicit `partitioning`.
+pub(super) fn check_placement(cluster: &Table<'_>, setup: &mut Setup, options: &RingOptions) -> Read<()> {
+    if options.nodes().next().is_some() && setup.placement != Placement::Random {
+        if let Some(item) = cluster.get("partitioning") {
+            return Err(item.error(OptionError::Placement));
+        }
+        setup.placement = Placement::Random;
+    }
+    Ok(())
+}

@@ -1,0 +1,188 @@
+//! A whole scenario file: the released [`Scenario`], whose fields are fixed, and all settings that it has no field for.
+
+use super::{Scenario, When};
+use crate::setup::Setup;
+use ringside_core::ring::{Placement, RingOptions};
+use ringside_core::{Key, Ring, Span, Value};
+use std::sync::Arc;
+
+/// Everything that a scenario file says. Copies are cheap.
+///
+/// Recordings, links and searches take it. A [`Scenario`] converts into one.
+///
+/// ```
+/// use ringside_sim::{Recording, ScenarioFile};
+/// let file = ScenarioFile::parse(
+///     r#"
+///     ringside = 1
+///     data = { cart = "milk" }
+///     ring = { tokens = { A = 10, B = 40, C = 70 }, keys = { cart = 25 } }
+///     step = [{ get = { key = "cart" } }]
+///     "#,
+/// )?;
+/// let mut run = Recording::open(file, Vec::new());
+/// run.run_to_end();
+/// assert_eq!(run.setup().name(run.trace().requests()[0].via), "B");
+/// # Ok::<(), ringside_sim::ScenarioError>(())
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ScenarioFile {
+    pub(crate) scenario: Arc<Scenario>,
+    pub(crate) extras: Arc<Extras>,
+}
+
+/// The settings that [`Scenario`] has no field for. The default of each adds nothing to a run, a file or a link.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Extras {
+    /// `[ring]`, `merkle`, and `vnodes` per node.
+    pub(crate) ring: RingOptions,
+    /// In file order, each key once.
+    pub(crate) data: Vec<(Key, Value)>,
+}
+
+impl ScenarioFile {
+    /// The most keys of `data`.
+    pub const MAX_DATA: usize = 1_024;
+
+    pub(crate) fn new(mut scenario: Scenario, mut extras: Extras) -> Self {
+        extras.ring = fitted(extras.ring, &mut scenario.setup);
+        Self { scenario: Arc::new(scenario), extras: Arc::new(extras) }
+    }
+
+    /// The title, setup, steps, expectations and lesson. On its own, it may describe another run than the file does.
+    #[must_use]
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// The setup of its scenario.
+    #[must_use]
+    pub fn setup(&self) -> &Setup {
+        &self.scenario.setup
+    }
+
+    /// The placed tokens and keys, the token counts of single nodes, and the shape of Merkle trees.
+    #[must_use]
+    pub fn ring_options(&self) -> &RingOptions {
+        &self.extras.ring
+    }
+
+    /// The keys that are on all their replicas before the first step, with their values, in file order.
+    #[must_use]
+    pub fn data(&self) -> &[(Key, Value)] {
+        &self.extras.data
+    }
+
+    /// The ring that the founders form.
+    #[must_use]
+    pub fn ring(&self) -> Ring {
+        self.setup().ring_with(self.ring_options())
+    }
+
+    /// A copy with a changed scenario. Tokens that were chosen for a node are dropped if the node is gone, or if the
+    /// partitioning now decides them.
+    #[must_use]
+    pub fn edited(&self, edit: impl FnOnce(&mut Scenario)) -> Self {
+        let mut scenario = self.scenario().clone();
+        edit(&mut scenario);
+        self.with_scenario(scenario)
+    }
+
+    /// A copy with another scenario, as in [`ScenarioFile::edited`].
+    #[must_use]
+    pub fn with_scenario(&self, scenario: Scenario) -> Self {
+        Self::new(scenario, Extras::clone(&self.extras))
+    }
+
+    /// A copy with other ring options, of which the same are dropped as in [`ScenarioFile::edited`].
+    #[must_use]
+    pub fn with_ring_options(&self, ring: RingOptions) -> Self {
+        Self::new(self.scenario().clone(), Extras { ring, ..Extras::clone(&self.extras) })
+    }
+
+    /// A copy in which every node has this many hashed tokens. Placed keys stay where they are.
+    #[must_use]
+    pub fn with_vnodes(&self, vnodes: u32) -> Self {
+        self.with_ring_options(self.ring_options().clone().for_nodes(&|_| false)).edited(|scenario| {
+            scenario.setup.vnodes = vnodes;
+            if matches!(scenario.setup.placement, Placement::Partitions(_)) {
+                scenario.setup.placement = Placement::Random;
+            }
+        })
+    }
+
+    /// A file with only this setup, on the same kind of ring: no texts, steps or data.
+    #[must_use]
+    pub fn cluster(&self, setup: Setup) -> Self {
+        let extras = Extras { ring: self.ring_options().clone(), ..Extras::default() };
+        Self::new(Scenario { setup, ..Scenario::default() }, extras)
+    }
+
+    /// The scenario, if it says all that the file does; otherwise the first thing that it lacks.
+    pub(crate) fn into_scenario(self) -> Result<Scenario, &'static str> {
+        let Extras { ring, data } = &*self.extras;
+        let newer = [
+            (ring.size().is_some(), "[ring]"),
+            (ring.vnodes().next().is_some(), "\"vnodes\" per node"),
+            (ring.merkle().is_some(), "\"merkle\""),
+            (!data.is_empty(), "\"data\""),
+            (self.scenario.steps.iter().any(|step| step.when.pause().is_some()), "a step without a time"),
+        ];
+        match newer.into_iter().find(|(has, _)| *has) {
+            Some((_, what)) => Err(what),
+            None => Ok(Arc::unwrap_or_clone(self.scenario)),
+        }
+    }
+}
+
+/// Keeps the options that apply to a setup, in the form that a file can state.
+fn fitted(mut ring: RingOptions, setup: &mut Setup) -> RingOptions {
+    if ring.nodes().next().is_some() {
+        ring = ring.for_nodes(&|name| setup.placement == Placement::Random && setup.node(name).is_some());
+    }
+    // `vnodes` is either one number or a table, whose other nodes have the default.
+    let usual = Setup::default().vnodes;
+    if ring.vnodes().next().is_some() && setup.vnodes != usual {
+        for name in &setup.names {
+            if ring.nodes().all(|other| other != name) {
+                ring = ring.with_vnodes(name, setup.vnodes).expect("a setup keeps the same bounds");
+            }
+        }
+        setup.vnodes = usual;
+    }
+    ring
+}
+
+impl From<Scenario> for ScenarioFile {
+    fn from(scenario: Scenario) -> Self {
+        Arc::new(scenario).into()
+    }
+}
+
+impl From<Arc<Scenario>> for ScenarioFile {
+    fn from(scenario: Arc<Scenario>) -> Self {
+        Self { scenario, extras: Arc::default() }
+    }
+}
+
+impl When {
+    /// The pause before a step without a time. It keeps the timestamps of consecutive writes apart.
+    pub const PAUSE: Span = Span::from_millis(1);
+
+    /// Once the step before it has played out, and after a further pause.
+    ///
+    /// This is [`When::After`] with an empty name, which no operation has. Only a [`ScenarioFile`] is read with such steps.
+    #[must_use]
+    pub const fn after_previous(pause: Span) -> Self {
+        Self::After { op: String::new(), plus: pause }
+    }
+
+    /// The pause of [`When::after_previous`]; `None` for any other time.
+    #[must_use]
+    pub fn pause(&self) -> Option<Span> {
+        match self {
+            Self::After { op, plus } if op.is_empty() => Some(*plus),
+            Self::After { .. } | Self::At(_) => None,
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! Steps without a time: each follows once the step before it has played out.
+
+use super::quiet::background;
+use super::{Due, Rank, World};
+use crate::act::Act;
+use ringside_core::{Kind, Message, Node, NodeId, RequestId};
+
+/// What is left of a step.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Rest {
+    Nothing,
+    Request(RequestId),
+    /// The exchanges that an operator asked for.
+    Repair,
+    /// A change of the members, or of N.
+    Change,
+    /// Messages that were let go, or a workload: all that is not background traffic.
+    Traffic,
+}
+
+impl Rest {
+    pub(super) const fn of(act: &Act, request: Option<RequestId>) -> Self {
+        match (act, request) {
+            (_, Some(request)) => Self::Request(request),
+            (Act::Repair(_), _) => Self::Repair,
+            (Act::Join(_) | Act::Leave(_) | Act::Replace { .. } | Act::Remove(_) | Act::Abort(_), _) => {
+                Self::Change
+            }
+            (Act::Set(change), _) if change.n.is_some() => Self::Change,
+            (
+                Act::Workload(_)
+                | Act::Release(_)
+                | Act::Replay { .. }
+                | Act::Resume(_)
+                | Act::ToMessage { .. },
+                _,
+            ) => Self::Traffic,
+            _ => Self::Nothing,
+        }
+    }
+}
+
+impl World {
+    /// Has a step wait for the rest of the one before it, if there is such a step and it has no time.
+    pub(super) fn follow(&mut self, step: u32, rest: Rest) {
+        if self.scenario.steps.get(step as usize).is_some_and(|step| step.when.pause().is_some()) {
+            self.untimed.push((step, rest));
+        }
+    }
+
+    /// Schedules the steps whose wait is over.
+    pub(super) fn schedule_untimed(&mut self) {
+        while let Some(at) = self.untimed.iter().position(|(_, rest)| self.has_played_out(*rest)) {
+            let (step, _) = self.untimed.remove(at);
+            let at = self.now + self.scenario.steps[step as usize].when.pause().unwrap_or_default();
+            self.queue.insert(at, Rank::Step, u64::from(step), Due::Step(step));
+            self.last_step = self.last_step.max(at);
+        }
+    }
+
+    fn has_played_out(&self, rest: Rest) -> bool {
+        let mut held = self.held.iter().map(|held| &held.envelope.message);
+        // A resumed node takes its messages and requests one event at a time.
+        let is_resuming = || self.queue.iter().any(|due| matches!(due, Due::Waited(..)));
+        match rest {
+            Rest::Nothing => true,
+            Rest::Request(request) => {
+                let is_its = |message: &Message| message.request() == Some(request);
+                // Its writes to fallbacks and its hints are a part of a put, although they come after the answer.
+                let will_hint = |(_, node): (NodeId, &Node)| {
+                    node.coordinator().pending().any(|(id, pending)| id == request && pending.keeps_hints())
+                };
+                !self.under_way().any(is_its)
+                    && (held.any(is_its) || !self.clients.waits_for(request) && !self.up().any(will_hint))
+            }
+            Rest::Repair => {
+                self.under_way().all(|message| message.kind() != Kind::Merkle || background(message))
+            }
+            Rest::Change => {
+                let is_needed = |message: &Message| {
+                    matches!(message, Message::Transfer(_) | Message::TransferAck { .. } | Message::Gossip(_))
+                };
+                held.any(is_needed) || !self.ranges_move() && self.views_agree() || self.stalled()
+            }
+            Rest::Traffic => {
+                !self.queue.iter().any(|due| matches!(due, Due::Load(_)))
+                    && !is_resuming()
+                    && self.under_way().all(background)
+                    && (self.clients.waiting() == 0 || held.next().is_some())
+            }
+        }
+    }
+}
