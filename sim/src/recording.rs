@@ -250,10 +250,10 @@ impl Recording {
 
     fn waits_for_ever(&self) -> bool {
         let stops_are_known = |lesson: &Lesson| lesson.last_moment(self).is_none_or(|at| at <= self.ended());
-        self.scenario.until.is_none()
+        self.scenario().until.is_none()
             && self.done == self.acts.len()
             && self.head.waits_for_ever()
-            && self.scenario.lesson.as_ref().is_none_or(stops_are_known)
+            && self.scenario().lesson.as_ref().is_none_or(stops_are_known)
     }
 
     /// Like [`Recording::run`], but goes on although the run is quiet: nodes gossip for as long as someone watches.

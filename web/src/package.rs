@@ -4,8 +4,8 @@
 
 use crate::cluster::given;
 use ringside_scene::figure::Request;
-use ringside_sim::check::expect::expect;
 use ringside_sim::Recording;
+use ringside_sim::check::expect::expect;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -6,6 +6,7 @@ use super::super::{
     settings::loses_disk,
 };
 use super::*;
+use crate::ScenarioFile;
 use crate::act::{ConfigChange, Operation, OperationKind};
 use crate::explore::draw;
 use crate::recording::Recording;
@@ -17,8 +18,8 @@ use std::path::Path;
 /// The number of random runs that are judged.
 const SEEDS: u64 = 800;
 
-fn run(scenario: Scenario) -> Recording {
-    let mut recording = Recording::new(scenario);
+fn run(file: impl Into<ScenarioFile>) -> Recording {
+    let mut recording = Recording::open(file.into(), Vec::new());
     recording.run_to_end();
     recording
 }
@@ -202,7 +203,7 @@ fn the_reasons_of_every_story_are_facts() {
             if path.is_dir() {
                 folders.push(path);
             } else if path.extension().is_some_and(|extension| extension == "toml") {
-                let scenario = Scenario::parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
+                let scenario = ScenarioFile::parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
                 reasons += holds_reasons_to_facts(&path.to_string_lossy(), &run(scenario));
             }
         }
