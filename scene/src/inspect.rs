@@ -304,7 +304,7 @@ pub fn key(view: &View<'_>, key: &Key) -> KeyCard {
             ..row(holder.id, None)
         }));
     }
-    KeyCard { key: key.clone(), position: hex(ringside_core::hash::position(key)), rows }
+    KeyCard { key: key.clone(), position: view.position_name(key), rows }
 }
 
 fn cells(view: &View<'_>, siblings: &Siblings) -> Vec<VersionCells> {

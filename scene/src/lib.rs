@@ -194,7 +194,8 @@ impl<'a> View<'a> {
         &ops[..ops.partition_point(|op| op.start_at <= self.position)]
     }
 
-    /// The selected key. If none is selected, it is the one that a lesson speaks of, else that of the selected request.
+    /// The selected key. If none is selected, it is the one that a lesson speaks of, else that of the selected request,
+    /// else the only placed key.
     #[must_use]
     pub fn key(&self) -> Option<&'a Key>
     where
@@ -202,8 +203,27 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
-            None => self.taught().or_else(|| self.op().map(|op| &op.key)),
+            None => self.taught().or_else(|| self.op().map(|op| &op.key)).or_else(|| self.only_placed()),
         }
+    }
+
+    /// The key that the file places, if it places exactly one.
+    fn only_placed(&self) -> Option<&'a Key> {
+        let mut placed = views::ring::places::placed(self);
+        placed.next().filter(|_| placed.next().is_none())
+    }
+
+    /// Where a key lies on the ring.
+    pub(crate) fn position_of(&self, key: &Key) -> u64 {
+        self.snapshot.plan.ring().position(key)
+    }
+
+    /// That position for a reader: its number on a ring with a size, otherwise 16 hexadecimal digits.
+    #[must_use]
+    pub fn position_name(&self, key: &Key) -> String {
+        let position = self.position_of(key);
+        views::ring::places::number(self.snapshot.plan.ring(), position)
+            .unwrap_or_else(|| format!("{position:016x}"))
     }
 
     /// The key that the lesson's present step names, if the request shown is about another one, as those of a workload

@@ -148,7 +148,7 @@ impl Trial {
                 && op.end_by(self.here.position).is_some_and(|end| end.outcome == OpOutcome::Ok)
                 && !self.is_stale(op.request)
         };
-        let last = self.trace().ops.iter().rev().find(answered);
+        let last = self.trace().requests().iter().rev().find(answered);
         last.filter(|op| !op.is_of_workload()).map_or(Carried::Session, |op| Carried::Of(op.id.clone()))
     }
 
@@ -186,7 +186,7 @@ impl Trial {
 
     /// Waits for the latest request of a key, so that the next one is not concurrent with it.
     pub(super) fn settle_latest(&mut self, key: &Key) -> Result<(), String> {
-        let mut begun = self.trace().ops.iter().rev().filter(|op| op.start_at <= self.here.position);
+        let mut begun = self.trace().requests().iter().rev().filter(|op| op.start_at <= self.here.position);
         let latest = begun.find(|op| op.key == *key && !op.is_of_workload());
         latest.map(|op| op.request).map_or(Ok(()), |request| self.settle(request))
     }

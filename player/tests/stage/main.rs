@@ -2,6 +2,7 @@
 
 mod common;
 mod comparison;
+mod examples;
 mod experiments;
 mod lessons;
 mod manual;

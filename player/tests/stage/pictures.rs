@@ -6,21 +6,22 @@ use ringside_player::Session;
 use ringside_scene::Experiment::{AddNode, Crash, Heal, Put, Repair, Restart, Split};
 use ringside_scene::{Mark, Point, Scene, Shape, Size, StageView, Story};
 use ringside_sim::scenario::BUILTIN;
-use ringside_sim::{Recording, Scenario, What, explore};
+use ringside_sim::{Recording, ScenarioFile, What, explore};
 use std::collections::BTreeSet;
 
 const PHONE: Size = Size { width: 390.0, height: 340.0 };
 
-fn scenarios() -> impl Iterator<Item = (String, Scenario)> {
-    let built =
-        BUILTIN.iter().map(|(name, text)| ((*name).to_owned(), Scenario::parse(text).expect("it is valid")));
-    built.chain((0..24).map(|seed| (format!("seed {seed}"), explore::draw::scenario(seed))))
+fn scenarios() -> impl Iterator<Item = (String, ScenarioFile)> {
+    let built = BUILTIN
+        .iter()
+        .map(|(name, text)| ((*name).to_owned(), ScenarioFile::parse(text).expect("it is valid")));
+    built.chain((0..24).map(|seed| (format!("seed {seed}"), explore::draw::file(seed))))
 }
 
 #[test]
 fn a_story_read_in_small_steps_equals_one_read_at_once() {
     for (name, scenario) in scenarios() {
-        let mut recording = Recording::new(scenario);
+        let mut recording = Recording::open(scenario, Vec::new());
         let mut story = Story::of(&recording);
         while !recording.finished() && recording.len() < 3_000 {
             recording.run(1 + recording.len() / 200);
@@ -152,7 +153,7 @@ fn every_view_draws_at_any_moment_and_size() {
     let rooms = [DESKTOP, PHONE, Size { width: 0.0, height: 0.0 }, Size { width: 100.0, height: 100.0 }];
     let mut faults = std::collections::BTreeMap::new();
     for (number, (name, scenario)) in scenarios().enumerate() {
-        let mut session = Session::new(scenario);
+        let mut session = Session::open(scenario, Vec::new());
         session.run_on(4_000);
         for sample in 0..8 {
             let (position, turn) = (session.recording().len() * sample / 7, number + sample as usize);
@@ -182,7 +183,7 @@ fn every_view_draws_at_any_moment_and_size() {
 }
 
 /// The texts that overlap or leave the drawing. Messages in flight pass over other things, and are left out.
-fn collisions(scene: &Scene<'_>, view: StageView, room: Size) -> Vec<String> {
+pub(crate) fn collisions(scene: &Scene<'_>, view: StageView, room: Size) -> Vec<String> {
     let size = view.fit(room).0;
     let marks = if view == StageView::GOSSIP {
         view.marks(scene, size)

@@ -52,7 +52,7 @@ impl Extent {
         let last =
             acts.filter(|position| (begins..=until).contains(position) && !is_manual(*position)).last();
         let last = last.ok_or("nothing has happened yet; put and get something, or run an experiment")?;
-        let ops = run.trace().ops.iter().filter(|op| (begins..=last).contains(&op.start_at));
+        let ops = run.trace().requests().iter().filter(|op| (begins..=last).contains(&op.start_at));
         let answered = ops.filter_map(|op| Some(op.end.as_ref()?.position)).fold(last, u64::max);
         let violation = story.violation().filter(|_| steps.is_empty());
         let told =

@@ -14,8 +14,12 @@ pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
         return vec![live(ConfigChange::default())];
     }
     let story = extent.begins..=extent.ends;
-    let ops: Vec<&Op> =
-        run.trace().ops.iter().filter(|op| story.contains(&op.start_at) && !op.is_of_workload()).collect();
+    let ops: Vec<&Op> = run
+        .trace()
+        .requests()
+        .iter()
+        .filter(|op| story.contains(&op.start_at) && !op.is_of_workload())
+        .collect();
     let is_stale = ops.iter().any(|op| run.missed_write(op).is_some());
     let ends = || ops.iter().filter_map(|op| op.end.as_ref());
     let fails = ends().any(|end| end.outcome != OpOutcome::Ok);

@@ -33,6 +33,8 @@ pub struct Request {
     seed: Option<u64>,
     /// Whether the player has only sliders, and so the Quorum view by default.
     sliders: bool,
+    /// Whether the player is a lesson, and so begins at its first stop. A later moment would give away its answers.
+    lesson: bool,
 }
 
 impl Request {
@@ -92,7 +94,7 @@ impl Request {
             ("autoplay", _) | ("theme", "auto") | ("palette", "wong") => {}
             (_, "") => return Err(format!("\"{name}\" needs a value; write {name}=VALUE")),
             ("scenario" | "figure" | "caption" | "speed" | "height", _) => {}
-            ("controls", _) => self.sliders = value == "sliders",
+            ("controls", _) => (self.sliders, self.lesson) = (value == "sliders", value == "lesson"),
             ("view", "both") => self.view = Some(StageView::RING),
             ("palette", _) => {
                 let hues = Hues::ALL.into_iter().find(|hues| hues.name() == value);
@@ -116,11 +118,10 @@ impl Request {
     /// Why there is no such figure.
     pub fn svg(&self, recording: &mut Recording) -> Result<String, String> {
         if let Some(seed) = self.seed {
-            let mut scenario = recording.scenario().clone();
-            scenario.setup.seed = seed;
-            *recording = Recording::new(scenario);
+            *recording =
+                Recording::open(recording.file().edited(|scenario| scenario.setup.seed = seed), Vec::new());
         }
-        let asked = match (self.at, self.step) {
+        let asked = match (self.at, self.step.or(self.lesson.then_some(1))) {
             (Some(at), _) => Some(run_until(recording, at)),
             (None, Some(step)) => {
                 while super::markers(recording).len() < step && !recording.run_story(SOME) {}

@@ -2,7 +2,6 @@
 
 use super::{Sentence, count};
 use crate::{View, text};
-use ringside_core::merkle::Tree;
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::{NodeId, Note};
 use ringside_sim::Event;
@@ -32,7 +31,9 @@ pub(super) fn delivered(
 ) -> Sentence {
     let (from, to) = (view.name(from), view.name(to));
     let sentence = match comparison {
-        Comparison::Root(_) | Comparison::Children { .. } => hashes(event, from, to),
+        Comparison::Root(_) | Comparison::Children { .. } => {
+            hashes(event, from, to, view.snapshot.plan.ring().merkle().depth())
+        }
         Comparison::Keys { .. } => keys(event, from, to),
         Comparison::Versions { wanted, .. } => versions(event, from, to, wanted.len()),
     };
@@ -42,7 +43,7 @@ pub(super) fn delivered(
     sentence
 }
 
-fn hashes(event: &Event, from: &str, to: &str) -> Sentence {
+fn hashes(event: &Event, from: &str, to: &str, depth: u32) -> Sentence {
     let found = event.notes.iter().find_map(|note| {
         let Note::HashesCompared { level, equal, different, .. } = note else { return None };
         Some((*level, *equal, *different))
@@ -64,8 +65,8 @@ fn hashes(event: &Event, from: &str, to: &str) -> Sentence {
             "The differences have been repaired in the meantime.",
         ),
         (level, _) => {
-            let what = if level == Tree::DEPTH { "bucket" } else { "branch" };
-            let next = if level == Tree::DEPTH {
+            let what = if level == depth { "bucket" } else { "branch" };
+            let next = if level == depth {
                 "It answers with their keys and version hashes."
             } else {
                 "It answers with the hashes below."

@@ -197,7 +197,7 @@ fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, to
     let (config, need) = (&began.config, progress.need);
     let acks = progress_of(view, write, end).map_or(config.w, |write| write.need);
     let replicas = progress.slots.len() as u32;
-    if need + acks <= replicas && held {
+    if need + acks <= replicas && held && !write.is_preloaded() {
         let sum = format!("{need} + {acks}");
         told.push(format!(
             "R + W = {sum} is not more than N = {replicas}: a get may miss every node that has it."
@@ -209,7 +209,9 @@ fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, to
 fn lacked(view: &View<'_>, write: &Op, dot: Dot, node: NodeId, began: u64) -> Option<String> {
     let name = view.name(node);
     let (coordinator, _) = write.coordinator?;
-    let came = if node == coordinator {
+    let came = if node == coordinator
+        || write.is_preloaded() && write.end.iter().any(|end| end.replies.contains(&node))
+    {
         write.dot.map(|(_, minted)| minted)?
     } else {
         let record = sent(view, write, Kind::Write, (coordinator, node)).last()?;

@@ -2,9 +2,8 @@
 
 use super::{Exchange, Replicas};
 use crate::{Mark, Size, View};
-use ringside_core::merkle;
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
-use ringside_core::{Key, Message, NodeId, Note};
+use ringside_core::{Key, Message, NodeId, Note, Ring};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Differing buckets beyond these are counted, not drawn.
@@ -74,7 +73,7 @@ impl Compared {
             if let Message::Merkle { exchange: of, comparison } = &message.envelope.message
                 && *of == exchange
             {
-                compared.message(comparison);
+                compared.message(view.snapshot.plan.ring(), comparison);
             }
         }
         Some(compared)
@@ -101,7 +100,7 @@ impl Compared {
         }
     }
 
-    fn message(&mut self, comparison: &Comparison) {
+    fn message(&mut self, ring: &Ring, comparison: &Comparison) {
         if let Comparison::Children { level, nodes } = comparison {
             if *level > self.differing.0 {
                 self.differing = (*level, BTreeSet::new());
@@ -114,16 +113,16 @@ impl Compared {
             for bucket in buckets {
                 self.buckets.entry(u32::from(*bucket)).or_default();
             }
-            self.name(keys.iter().map(|(key, ..)| key));
+            self.name(ring, keys.iter().map(|(key, ..)| key));
         }
         if let Comparison::Versions { versions, wanted, .. } = comparison {
-            self.name(versions.iter().map(|(key, _)| key).chain(wanted));
+            self.name(ring, versions.iter().map(|(key, _)| key).chain(wanted));
         }
     }
 
-    fn name<'a>(&mut self, keys: impl Iterator<Item = &'a Key>) {
+    fn name<'a>(&mut self, ring: &Ring, keys: impl Iterator<Item = &'a Key>) {
         for key in keys {
-            self.buckets.entry(u32::from(merkle::bucket(key))).or_default().insert(key.clone());
+            self.buckets.entry(u32::from(ring.leaf(key))).or_default().insert(key.clone());
         }
     }
 

@@ -2,9 +2,10 @@
 
 use crate::View;
 use crate::story::event;
-use ringside_core::merkle::{self, Tree};
+use ringside_core::merkle::{self, Shape, Tree};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::node::store::Store;
+use ringside_core::order::by_number;
 use ringside_core::{Envelope, Key, Message, NodeId, Note, Siblings};
 use ringside_sim::{Event, MessageId, Recording, Trace};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,12 +43,13 @@ pub(crate) struct Level {
 /// The two replicas when their roots were compared.
 #[derive(Debug)]
 pub(crate) struct Replicas {
+    pub(super) shape: Shape,
     pub(super) roots: [u128; 2],
     pub(super) trees: [Tree; 2],
     pub(super) stores: [Store; 2],
     /// How many of the shared keys each holds.
     pub(super) keys: [usize; 2],
-    /// The keys that both own and at least one holds, each with its bucket.
+    /// The keys that both own and at least one holds, each with its leaf, in the order of the ring.
     pub(super) shared: Vec<(u32, Key)>,
 }
 
@@ -148,6 +150,11 @@ impl Exchange {
         self.sent.values().next().map(|(side, _)| *side).filter(|_| !self.both_send)
     }
 
+    /// Whether the hash at this place of a level has been found to differ.
+    pub(super) fn differs(&self, depth: u32, index: u32) -> bool {
+        self.levels.get(depth as usize).is_some_and(|level| level.places.contains(&index))
+    }
+
     fn level(&mut self, depth: u32) -> &mut Level {
         self.levels.resize(self.levels.len().max(depth as usize + 1), Level::default());
         &mut self.levels[depth as usize]
@@ -161,7 +168,9 @@ impl Exchange {
                 self.level(*level).places.extend(nodes.iter().map(|(place, _)| *place));
             }
             Comparison::Keys { buckets, .. } => {
-                self.level(Tree::DEPTH).places.extend(buckets.iter().copied().map(u32::from));
+                // Keys are sent once the leaves have been compared, which is the lowest level.
+                let leaves = self.levels.len().saturating_sub(1) as u32;
+                self.level(leaves).places.extend(buckets.iter().copied().map(u32::from));
             }
             Comparison::Versions { versions, .. } => {
                 for (key, versions) in versions {
@@ -199,7 +208,9 @@ impl Replicas {
             exchange.between.iter().all(|node| snapshot.plan.ring().owns(*node, key, snapshot.replicas()))
         };
         let keys = stores[0].iter().chain(only_second).map(|(key, _)| key).filter(owned);
-        let shared: Vec<(u32, Key)> = keys.map(|key| (merkle::bucket(key).into(), key.clone())).collect();
+        let (ring, shape) = (snapshot.plan.ring(), snapshot.plan.ring().merkle());
+        let mut shared: Vec<(u32, Key)> = keys.map(|key| (ring.leaf(key).into(), key.clone())).collect();
+        by_number(&mut shared, |(_, key)| ring.position(key));
         let held = |side: usize| {
             let store = &stores[side];
             shared.iter().filter_map(move |(_, key)| Some((key, store.get(key)?)))
@@ -208,7 +219,8 @@ impl Replicas {
             Some(trees) => trees.get(&exchange.between[1 - side]).cloned().unwrap_or_default(),
             // Without periodic anti-entropy, a node builds this very tree when the first root arrives.
             None => Tree::build(
-                held(side).map(|(key, versions)| (merkle::bucket(key), merkle::entry(key, versions))),
+                held(side)
+                    .map(|(key, versions)| (shape.bucket(ring.leaf(key)), merkle::entry(key, versions))),
             ),
         });
         let mut roots = trees.each_ref().map(Tree::root);
@@ -218,13 +230,27 @@ impl Replicas {
             roots[0] = sent;
         }
         let keys = [0, 1].map(|side| held(side).count());
-        Self { roots, trees, stores, keys, shared }
+        Self { shape, roots, trees, stores, keys, shared }
+    }
+
+    /// A hash below the root, by its level and its place in that level.
+    pub(super) fn hash(&self, side: usize, depth: u32, index: u32) -> u128 {
+        let width = self.shape.width();
+        self.shape.children(&self.trees[side], depth - 1, index / width)[(index % width) as usize]
+    }
+
+    pub(super) fn keys_of(&self, leaf: u32) -> impl Iterator<Item = &Key> {
+        self.shared.iter().filter(move |(of, _)| *of == leaf).map(|(_, key)| key)
+    }
+
+    pub(super) fn differs(&self, key: &Key) -> bool {
+        self.stores[0].get(key) != self.stores[1].get(key)
     }
 
     /// How many keys lie below the hashes of a level that were found equal. The root is level 0.
     pub(super) fn skipped(&self, exchange: &Exchange, depth: usize) -> usize {
-        let differs = |bucket: u32, depth: usize| {
-            exchange.levels[depth].places.contains(&(bucket / Tree::WIDTH.pow(Tree::DEPTH - depth as u32)))
+        let differs = |leaf: u32, depth: usize| {
+            exchange.differs(depth as u32, leaf / self.shape.width().pow(self.shape.depth() - depth as u32))
         };
         self.shared
             .iter()

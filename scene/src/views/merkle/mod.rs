@@ -3,6 +3,7 @@
 pub mod exchange;
 mod facts;
 mod trees;
+mod whole;
 
 pub(crate) use facts::{Exchange, Replicas, exchange_of};
 
@@ -11,7 +12,6 @@ use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::text::counted;
 use crate::{Scene, text};
-use ringside_core::merkle::Tree;
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -81,7 +81,7 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         _ if exchange.levels.len() == 1 => (format!("The roots of {one} and {other} differ."), ""),
         (Some(level), _) => {
             let depth = exchange.levels.len() - 1;
-            let rest = if depth == Tree::DEPTH as usize {
+            let rest = if depth == view.snapshot.plan.ring().merkle().depth() as usize {
                 "Their keys are compared."
             } else {
                 "Only those are opened."
@@ -113,6 +113,11 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
             level.compared,
             level.verb()
         ));
+    }
+    for leaf in (0..replicas.shape.leaves()).take_while(|_| replicas.shape.leaves() <= whole::MOST_LEAVES) {
+        let keys: Vec<String> = replicas.keys_of(leaf).map(|key| text::brief(key.as_str())).collect();
+        let keys = if (1..=8).contains(&keys.len()) { text::list(keys) } else { counted(keys.len(), "key") };
+        lines.push(format!("Leaf {} has {keys}.", leaf + 1));
     }
     for (key, (side, _)) in exchange.sent.iter().take(8) {
         lines.push(format!("{} sent {}.", view.name(exchange.between[*side]), text::brief(key.as_str())));

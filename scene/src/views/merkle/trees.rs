@@ -1,53 +1,66 @@
-//! Two Merkle trees side by side. Each opens one level further whenever hashes arrive, and only below those that differ.
+//! Two large Merkle trees side by side, and the parts that small ones share with them. Each opens one level further whenever hashes arrive, and only below those that differ.
 
 use super::facts::{Exchange, Replicas};
+use super::whole::{self, MOST_LEAVES};
 use crate::draw::parts::{arrow, bar, chip, chip_size, fitted, is_narrow, left};
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::messages::Stand;
 use crate::text::counted;
 use crate::{Size, View, node, text};
-use ringside_core::merkle::Tree;
+use ringside_core::merkle::Shape;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Key, Message, Rules, Siblings};
 
-const DEPTH: usize = Tree::DEPTH as usize;
-
 /// The rows and columns of the drawing, in pixels.
-struct Grid {
-    size: Size,
+pub(super) struct Grid {
+    pub(super) size: Size,
+    /// The levels below the root.
+    depth: usize,
     /// The width of one tree, and of the column between the two.
-    tree: f64,
-    between: f64,
+    pub(super) tree: f64,
+    pub(super) between: f64,
     /// The height of the roots, and the distance between levels.
     top: f64,
     step: f64,
-    letters: f64,
+    pub(super) letters: f64,
+    /// How far below the lowest level the values stand.
+    pub(super) values: f64,
 }
 
 impl Grid {
-    fn new(size: Size) -> Self {
+    pub(super) fn new(size: Size, shape: Shape) -> Self {
+        let depth = shape.depth() as usize;
         let between = if is_narrow(size) { 62.0 } else { 150.0 };
         let letters = if is_narrow(size) || size.height < 420.0 { 11.5 } else { 13.5 };
         let (above, below) = (letters * 4.8, letters * 10.6);
-        let step = ((size.height - above - below) / DEPTH as f64).min(84.0);
-        let top = above + (size.height - above - below - step * DEPTH as f64) / 2.0;
-        Self { size, tree: ((size.width - between) / 2.0 - 6.0).min(400.0), between, top, step, letters }
+        let step = ((size.height - above - below) / depth as f64).min(84.0);
+        let top = above + (size.height - above - below - step * depth as f64) / 2.0;
+        Self {
+            size,
+            depth,
+            tree: ((size.width - between) / 2.0 - 6.0).min(400.0),
+            between,
+            top,
+            step,
+            letters,
+            values: letters * 5.2,
+        }
     }
 
     /// The middle of the column between the trees, at a level.
-    fn middle(&self, depth: usize) -> Point {
+    pub(super) fn middle(&self, depth: usize) -> Point {
         Point::new(self.size.width / 2.0, self.top + self.step * depth as f64)
     }
 
     /// The middle of one of `count` equal columns of a tree, at a level.
-    fn column(&self, side: usize, depth: usize, (column, count): (usize, usize)) -> Point {
+    pub(super) fn column(&self, side: usize, depth: usize, (column, count): (usize, usize)) -> Point {
         let left = if side == 0 { -self.between / 2.0 - self.tree } else { self.between / 2.0 };
         self.middle(depth).moved(left + self.tree * (column as f64 + 0.5) / count as f64, 0.0)
     }
 
-    /// How far below the lowest level the values stand.
-    fn values(&self) -> f64 {
-        self.letters * 5.2
+    /// The height of the line that gives the cost.
+    pub(super) fn total(&self) -> f64 {
+        self.middle(self.depth).y + self.values + self.letters * if is_narrow(self.size) { 3.4 } else { 3.9 }
     }
 
     /// The most paths that are opened side by side.
@@ -61,46 +74,62 @@ pub(super) fn short(hash: u128) -> String {
     format!("{:04x}", (hash >> 112) as u16)
 }
 
-/// What the exchange has cost and, once it is over, what it would have cost without trees.
+/// What the exchange has cost and, once it is over, how that compares with a list of all keys.
 pub(super) fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
-    let hashes = counted(exchange.levels.iter().map(|level| level.compared).sum(), "hash");
+    let compared: usize = exchange.levels.iter().map(|level| level.compared).sum();
+    let (hashes, sent, shared) = (counted(compared, "hash"), exchange.sent.len(), replicas.shared.len());
     if !exchange.in_flight.is_empty() || exchange.lost {
         return [format!("{hashes} compared so far"), String::new()];
     }
-    let spent = format!("{hashes} compared and {} sent", counted(exchange.sent.len(), "key"));
-    if replicas.shared.len() <= exchange.sent.len() {
-        return [spent, String::new()];
+    let (spent, all) =
+        (format!("{hashes} compared and {} sent", counted(sent, "key")), counted(shared, "key"));
+    if compared > shared.max(1) {
+        [format!("{spent}:"), format!("no saving with only {all}")]
+    } else if compared + sent < shared {
+        [format!("{spent},"), format!("instead of {all}")]
+    } else {
+        [spent, String::new()]
     }
-    [format!("{spent},"), format!("instead of {}", counted(replicas.shared.len(), "key"))]
 }
 
 pub(super) fn still(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, size: Size) -> Vec<Mark> {
-    let (grid, mut marks) = (Grid::new(size), Vec::new());
+    let facts = (exchange, replicas);
+    if replicas.shape.leaves() <= MOST_LEAVES {
+        return whole::still(view, facts, size);
+    }
+    let (grid, mut marks) = (Grid::new(size, replicas.shape), Vec::new());
     for side in [0, 1] {
-        let buckets = levels(&grid, exchange, side, &mut marks);
-        root(view, &grid, (exchange, replicas), side, &mut marks);
+        let buckets = levels(&grid, exchange, (side, replicas.shape.width()), &mut marks);
+        let at = grid.column(side, 0, (0, 1));
+        root(view, &grid, facts, (side, at, at.moved(0.0, -grid.letters * 2.8)), &mut marks);
         for (column, (bucket, cell)) in buckets.iter().enumerate() {
-            let at = grid.column(side, DEPTH, (column, buckets.len()));
+            let at = grid.column(side, grid.depth, (column, buckets.len()));
             marks.push(Mark::line(*cell, at.moved(0.0, grid.letters * 1.7)).line_of(Ink::Text, 1.5));
-            leaf(
-                view,
-                &grid,
-                (exchange, replicas),
-                (side, *bucket),
-                (at, grid.tree / buckets.len() as f64),
-                &mut marks,
-            );
+            leaf(view, &grid, facts, (side, *bucket), (at, grid.tree / buckets.len() as f64), &mut marks);
         }
     }
+    counts(&grid, facts, usize::MAX, &mut marks);
+    sent(&grid, exchange, &mut marks);
+    total(&grid, facts, grid.total(), &mut marks);
+    marks
+}
+
+/// Between the trees: how many hashes differ, on the first `levels` of the levels compared so far.
+pub(super) fn counts(
+    grid: &Grid,
+    (exchange, replicas): (&Exchange, &Replicas),
+    levels: usize,
+    marks: &mut Vec<Mark>,
+) {
     let (bold, small) = (Lettering::plain(grid.letters).bold(), Lettering::plain(grid.letters - 1.0));
-    for (depth, level) in exchange.levels.iter().enumerate() {
+    for (depth, level) in exchange.levels.iter().enumerate().take(levels) {
         let (count, verb) = match depth {
             0 if !exchange.repaired.is_empty() => ("Roots".to_owned(), "differed"),
             0 => ("Roots".to_owned(), if level.different == 0 { "match" } else { "differ" }),
             _ => (format!("{} of {}", level.different, level.compared), level.verb()),
         };
         let (first, second) = match replicas.skipped(exchange, depth) {
-            _ if is_narrow(size) => (count, verb.to_owned()),
+            _ if is_narrow(grid.size) => (count, verb.to_owned()),
             0 => (format!("{count} {verb}"), String::new()),
             skipped => (format!("{count} {verb}"), format!("{} skipped", counted(skipped, "key"))),
         };
@@ -108,49 +137,46 @@ pub(super) fn still(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, s
         marks.push(Mark::text(grid.middle(depth).moved(0.0, -up), first, bold, Ink::Text).commentary());
         marks.push(Mark::text(grid.middle(depth).moved(0.0, up), second, small, Ink::Muted).commentary());
     }
-    let foot = grid.middle(DEPTH).moved(0.0, grid.values());
+}
+
+/// Between the trees: the keys that were sent, and which way.
+pub(super) fn sent(grid: &Grid, exchange: &Exchange, marks: &mut Vec<Mark>) {
+    let (foot, bold) =
+        (grid.middle(grid.depth).moved(0.0, grid.values), Lettering::plain(grid.letters).bold());
     if !exchange.sent.is_empty() && exchange.in_flight.is_empty() {
         for side in [0, 1].into_iter().filter(|side| exchange.sender() != Some(1 - side)) {
             let reach = (grid.between / 2.0 - 4.0) * if side == 0 { 1.0 } else { -1.0 };
             marks.extend(arrow(foot.moved(-reach, 0.0), foot.moved(reach, 0.0), Ink::Text));
         }
-        marks.push(Mark::text(
-            foot.moved(0.0, -grid.letters),
-            counted(exchange.sent.len(), "key"),
-            bold,
-            Ink::Text,
-        ));
+        let keys = counted(exchange.sent.len(), "key");
+        marks.push(Mark::text(foot.moved(0.0, -grid.letters), keys, bold, Ink::Text).commentary());
     }
-    let [spent, saved] = cost(exchange, replicas);
-    let lines = if is_narrow(size) {
-        vec![(3.2, spent), (4.5, saved)]
-    } else {
-        vec![(3.9, format!("{spent} {saved}"))]
-    };
-    for (down, line) in lines {
-        marks.push(
-            Mark::text(
-                foot.moved(0.0, grid.letters * down),
-                line,
-                Lettering::plain(grid.letters + 1.5).bold(),
-                Ink::Text,
-            )
-            .commentary(),
-        );
-    }
-    marks
 }
 
-/// The node, and the root of its tree.
-fn root(
+/// The cost, from the height `y` down.
+pub(super) fn total(
+    grid: &Grid,
+    (exchange, replicas): (&Exchange, &Replicas),
+    y: f64,
+    marks: &mut Vec<Mark>,
+) {
+    let ([spent, saved], lettering) = (cost(exchange, replicas), Lettering::plain(grid.letters + 1.5).bold());
+    let lines = if is_narrow(grid.size) { vec![spent, saved] } else { vec![format!("{spent} {saved}")] };
+    for (line, words) in lines.into_iter().enumerate() {
+        let at = Point::new(grid.size.width / 2.0, y + grid.letters * 1.3 * line as f64);
+        marks.push(Mark::text(at, words, lettering, Ink::Text).commentary());
+    }
+}
+
+/// The root of a tree at `at`, and its node at `disc`.
+pub(super) fn root(
     view: &View<'_>,
     grid: &Grid,
     (exchange, replicas): (&Exchange, &Replicas),
-    side: usize,
+    (side, at, disc): (usize, Point, Point),
     marks: &mut Vec<Mark>,
 ) {
-    let (node, at, letters) = (exchange.between[side], grid.column(side, 0, (0, 1)), grid.letters);
-    let disc = at.moved(0.0, -letters * 2.8);
+    let (node, letters) = (exchange.between[side], grid.letters);
     let lettering = left(letters - 0.5);
     if !node::disc(view, node, (disc, letters * 1.3), marks) {
         let name =
@@ -171,7 +197,9 @@ fn root(
         marks.push(Mark::text(at.moved(letters * 2.8, 0.0), words, lettering, Ink::Text));
     }
     let keys = counted(replicas.keys[side] + gained, if grid.tree < 280.0 { "key" } else { "shared key" });
-    marks.push(Mark::text(disc.moved(letters * 1.6, 0.0), keys, lettering, Ink::Muted).commentary());
+    if disc.y < at.y {
+        marks.push(Mark::text(disc.moved(letters * 1.6, 0.0), keys, lettering, Ink::Muted).commentary());
+    }
     marks.push(Mark::plaque(at, letters * 2.4, letters).fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
     marks.push(Mark::text(
         at,
@@ -182,11 +210,16 @@ fn root(
 }
 
 /// Draws the opened levels of one tree. Returns the differing buckets that have room below, each with the foot of its cell.
-fn levels(grid: &Grid, exchange: &Exchange, side: usize, marks: &mut Vec<Mark>) -> Vec<(u32, Point)> {
+fn levels(
+    grid: &Grid,
+    exchange: &Exchange,
+    (side, children): (usize, u32),
+    marks: &mut Vec<Mark>,
+) -> Vec<(u32, Point)> {
     let half = grid.letters * 0.72;
     let root = grid.column(side, 0, (0, 1)).moved(0.0, grid.letters);
     if exchange.levels.first().is_none_or(|root| root.different == 0) {
-        let foot = grid.column(side, DEPTH, (0, 1));
+        let foot = grid.column(side, grid.depth, (0, 1));
         marks.push(
             Mark::polygon(&[root, foot.moved(grid.tree * 0.45, 0.0), foot.moved(-grid.tree * 0.45, 0.0)])
                 .fill(Ink::Shade),
@@ -203,19 +236,19 @@ fn levels(grid: &Grid, exchange: &Exchange, side: usize, marks: &mut Vec<Mark>) 
         return Vec::new();
     }
     let mut open = vec![(0, root)];
-    for depth in 1..=DEPTH {
+    for depth in 1..=grid.depth {
         let width = (grid.tree / open.len().max(1) as f64 * 0.92).min(320.0);
-        let (cell, mut next) = (width / f64::from(Tree::WIDTH), Vec::new());
+        let (cell, mut next) = (width / f64::from(children), Vec::new());
         for (column, (parent, above)) in open.iter().enumerate() {
             let from = grid.column(side, depth, (column, open.len())).moved(-width / 2.0, 0.0);
             marks.push(
                 Mark::polygon(&[*above, from.moved(width, -half), from.moved(0.0, -half)]).fill(Ink::Shade),
             );
-            for child in 0..Tree::WIDTH {
+            for child in 0..children {
                 let (place, at) =
-                    (parent * Tree::WIDTH + child, from.moved(cell * (f64::from(child) + 0.5), 0.0));
+                    (parent * children + child, from.moved(cell * (f64::from(child) + 0.5), 0.0));
                 let shape = bar(at.moved(-cell * 0.43, 0.0), cell * 0.86, half * 2.0);
-                if !exchange.levels.get(depth).is_some_and(|level| level.places.contains(&place)) {
+                if !exchange.differs(depth as u32, place) {
                     marks.push(shape.fill(Ink::Ground).line_of(Ink::Muted, 0.8).faded(0.55));
                     continue;
                 }
@@ -242,21 +275,26 @@ fn leaf(
     marks: &mut Vec<Mark>,
 ) {
     let (mono, small) = (Lettering::plain(grid.letters - 0.5).mono(), Lettering::plain(grid.letters - 1.0));
-    let hash =
-        replicas.trees[side].children(Tree::DEPTH - 1, bucket / Tree::WIDTH)[(bucket % Tree::WIDTH) as usize];
+    let hash = replicas.hash(side, replicas.shape.depth(), bucket);
     marks.push(Mark::text(at.moved(0.0, grid.letters * 2.3), short(hash), small.mono(), Ink::Muted));
+    let Some(key) = replicas.keys_of(bucket).find(|key| replicas.differs(key)) else { return };
+    let name = fitted(key.as_str(), mono, width - 6.0);
+    marks.push(Mark::text(at.moved(0.0, grid.letters * 3.6), name, mono.bold(), Ink::Text));
+    held(view, grid, (exchange, replicas), (side, bucket), (at.moved(0.0, grid.values), width), marks);
+}
+
+/// The value that one side has of the first differing key of a leaf, and what it had before its repair.
+pub(super) fn held(
+    view: &View<'_>,
+    grid: &Grid,
+    (exchange, replicas): (&Exchange, &Replicas),
+    (side, leaf): (usize, u32),
+    (at, width): (Point, f64),
+    marks: &mut Vec<Mark>,
+) {
+    let Some(key) = replicas.keys_of(leaf).find(|key| replicas.differs(key)) else { return };
+    let (mono, small) = (Lettering::plain(grid.letters - 0.5).mono(), Lettering::plain(grid.letters - 1.0));
     let held = |side: usize, key: &Key| replicas.stores[side].get(key).cloned().unwrap_or_default();
-    let Some((_, key)) =
-        replicas.shared.iter().find(|(of, key)| *of == bucket && held(0, key) != held(1, key))
-    else {
-        return;
-    };
-    marks.push(Mark::text(
-        at.moved(0.0, grid.letters * 3.6),
-        fitted(key.as_str(), mono, width - 6.0),
-        mono.bold(),
-        Ink::Text,
-    ));
     let (before, mut merged) = (held(side, key), held(side, key));
     let theirs = exchange
         .sent
@@ -266,11 +304,10 @@ fn leaf(
     Rules::of(&view.snapshot.config).merge(&mut merged, &theirs);
     let repaired = exchange.repaired.iter().any(|(on, of)| *on == side && of == key);
     let shown = value(if repaired { &merged } else { &before });
-    let at = at.moved(0.0, grid.values());
     chip(at, &fitted(&shown, mono, width - 14.0), mono.size, repaired || merged == before, marks);
     if repaired {
         let was = fitted(&format!("was {}", value(&before)), small, width);
-        marks.push(Mark::text(at.moved(0.0, grid.letters * 1.55), was, small, Ink::Muted));
+        marks.push(Mark::text(at.moved(0.0, grid.letters * 1.55), was, small, Ink::Muted).commentary());
     }
 }
 
@@ -284,20 +321,29 @@ fn value(versions: &Siblings) -> String {
 
 /// The oldest message in flight, on the row of what it carries.
 pub(super) fn moving(view: &View<'_>, exchange: &Exchange, size: Size) -> Vec<Mark> {
-    let (grid, mut marks) = (Grid::new(size), Vec::new());
+    let shape = view.snapshot.plan.ring().merkle();
+    let (grid, mut marks) = (Grid::new(size, shape), Vec::new());
     let Some(message) = exchange.in_flight.first().map(|id| view.trace().message(*id)) else { return marks };
     let Message::Merkle { comparison, .. } = &message.envelope.message else { return marks };
-    let foot = grid.middle(DEPTH).moved(0.0, grid.values());
+    let foot = grid.middle(grid.depth).moved(0.0, grid.values);
     let (at, words) = match comparison {
         Comparison::Root(hash) => (grid.middle(0), short(*hash)),
         Comparison::Children { level, nodes } => {
-            (grid.middle(*level as usize + 1), counted(nodes.len() * Tree::WIDTH as usize, "hash"))
+            (grid.middle(*level as usize + 1), counted(nodes.len() * shape.width() as usize, "hash"))
         }
         Comparison::Keys { .. } => (foot, "key list".to_owned()),
         Comparison::Versions { versions, .. } if versions.is_empty() => (foot, "request".to_owned()),
         Comparison::Versions { versions, .. } => (foot, counted(versions.len(), "key")),
     };
-    let way = if message.envelope.from == exchange.between[0] { 1.0 } else { -1.0 };
+    let from = usize::from(message.envelope.from != exchange.between[0]);
+    if let Some(at) =
+        (shape.leaves() <= MOST_LEAVES).then(|| whole::Places::new(size, shape).message(from)).flatten()
+    {
+        let to = text::clipped(view.label(exchange.between[1 - from]), 3);
+        chip(at.moved(-14.0, 0.0), &format!("{words} → {to}"), grid.letters - 1.0, true, &mut marks);
+        return marks;
+    }
+    let way = if from == 0 { 1.0 } else { -1.0 };
     let reach = grid.between / 2.0;
     marks.extend(arrow(at.moved(-reach * way, 0.0), at.moved(reach * way, 0.0), Ink::Text));
     let part = if let Stand::Moving(part) = Stand::of(view, message) { part } else { 0.0 };

@@ -5,12 +5,13 @@ mod picture;
 
 pub(crate) use movement::Movement;
 
+use super::ring::places;
 use super::{Experiment, Row, layer};
 use crate::narrate::Sentence;
 use crate::story::Subject;
-use crate::text::{counted, few, grouped, labels};
+use crate::text::{self, counted, few, grouped, labels};
 use crate::{Scene, View};
-use movement::Phase;
+use movement::{NAMED, Phase};
 use ringside_core::{Change, Message, NodeId, Transfer};
 use std::rc::Rc;
 
@@ -19,9 +20,7 @@ pub(super) const ROW: Row = Row {
     title: "Rebalancing",
     offer: |scene| movement(scene).is_none().then_some(Experiment::AddNode),
     base: |scene, size| picture::dial(&scene.view, size).band(&scene.view),
-    still: |scene, size| {
-        layer(picture::still(&scene.view, movement(scene).as_deref(), &headline(scene), size))
-    },
+    still: |scene, size| picture::still(scene, movement(scene).as_deref(), &headline(scene), size),
     moving: |scene, size| layer(picture::moving(&scene.view, size)),
     discs: |scene, size| picture::dial(&scene.view, size).discs(),
     caption,
@@ -76,6 +75,10 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
     let all = counted(movement.copies.len(), "key");
     match phase {
         Phase::Aborted => ["Change aborted".to_owned(), String::new()],
+        Phase::Done if (1..=NAMED).contains(&movement.keys) => {
+            let moved = format!("{} of {} moved", movement.moved().len(), counted(movement.keys, "key"));
+            [format!("{} {after}", names(view, &nodes)), moved]
+        }
         Phase::Done => [format!("{} {after}", names(view, &nodes)), format!("{all} moved")],
         Phase::Pending => [
             format!("{} {during}", names(view, &nodes)),
@@ -94,13 +97,31 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         } else {
             format!("The nodes hold between {} and {}.", grouped(least), counted(most, "key"))
         };
-        return Some(Sentence::new(lead, "Each dot is a key, in the colour of its first replica."));
+        return Some(Sentence::new(
+            lead,
+            if most <= NAMED { "" } else { "Each dot is a key, in the colour of its first replica." },
+        ));
     };
     let [heading, _] = summary(scene, few);
     let (receivers, keys) = (few(view, &movement.receivers), counted(movement.copies.len(), "key"));
     let [ring, modulo] = movement.shares();
+    let (named, respaced) =
+        (moved_keys(view, &movement), "Even spacing moved every token; consistent hashing would not.");
     Some(match movement.phase(view) {
         Phase::Aborted => Sentence::new("The change was aborted.", "The ring stays as it was."),
+        Phase::Done if movement.respaces => {
+            let moved = named
+                .map_or_else(|| format!("{ring} % of the data moved"), |(keys, _)| format!("{keys} moved"));
+            Sentence::new(format!("{heading}, and {moved}."), respaced)
+        }
+        Phase::Done if let Some((keys, way)) = &named => {
+            let rest = if movement.moved().len() < movement.keys {
+                "All other keys stay where they are."
+            } else {
+                ""
+            };
+            Sentence::new(format!("{heading}, and {keys} moved{way}."), rest)
+        }
         Phase::Done if movement.total == 0 => {
             Sentence::new(format!("{heading}."), "There were no keys to move.")
         }
@@ -108,10 +129,17 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             format!("{heading}, and {ring} % of the data moved."),
             format!("With hash mod nodes, {modulo} % would have."),
         ),
-        Phase::Pending if scene.beat.position == movement.begun || movement.copies.is_empty() => {
+        Phase::Pending
+            if scene.beat.position == movement.begun || movement.copies.is_empty() || !movement.has_data =>
+        {
+            let with = named.map(|(keys, _)| format!(", with {keys},")).unwrap_or_default();
             Sentence::new(
-                format!("{} will move to {receivers}.", counted(movement.ranges.len(), "range")),
-                "All other keys stay where they are.",
+                format!("{}{with} will move to {receivers}.", counted(movement.ranges.len(), "range")),
+                if movement.respaces {
+                    "Even spacing moves every token."
+                } else {
+                    "All other keys stay where they are."
+                },
             )
         }
         Phase::Pending if movement.arrived(view) < movement.copies.len() => {
@@ -121,6 +149,20 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     })
 }
 
+/// The keys that move, if they are few, and `, from C to E` if they all go one way.
+fn moved_keys(view: &View<'_>, movement: &Movement) -> Option<(String, String)> {
+    let keys =
+        Some(movement.moved()).filter(|keys| movement.keys <= NAMED && (1..=5).contains(&keys.len()))?;
+    let mut moves = movement.named.iter().filter(|(key, _)| keys.contains(&key)).flat_map(|(_, moves)| moves);
+    let first = moves.next()?;
+    let way = match first.from.filter(|_| moves.all(|other| (other.from, other.to) == (first.from, first.to)))
+    {
+        Some(from) => format!(", from {} to {}", view.name(from), view.name(first.to)),
+        None => String::new(),
+    };
+    Some((text::list(keys.iter().map(|key| text::brief(key.as_str())).collect()), way))
+}
+
 fn describe(scene: &Scene<'_>) -> Vec<String> {
     let (view, movement) = (&scene.view, movement(scene));
     let mut lines = vec![format!("{}.", summary(scene, few).join(": ").trim_end_matches(": "))];
@@ -128,9 +170,15 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
         let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
         lines.push(format!("{} holds {}{earlier}.", view.name(node), counted(now, "key")));
     }
-    lines.extend(movement.map(|movement| {
-        let [ring, modulo] = movement.shares();
-        format!("Consistent hashing moves {ring} % of the copies; hash mod nodes would move {modulo} %.")
-    }));
+    if let Some(movement) = movement {
+        let ([ring, modulo], method) =
+            (movement.shares(), if movement.respaces { "Even spacing" } else { "Consistent hashing" });
+        lines.push(format!("{method} moves {ring} % of the copies; hash mod nodes would move {modulo} %."));
+        for (key, moves) in movement.named.iter().filter(|(_, moves)| !moves.is_empty()).take(places::MOST) {
+            let to: Vec<NodeId> = moves.iter().map(|moved| moved.to).collect();
+            lines.push(format!("{} moves to {}.", text::brief(key.as_str()), few(view, &to)));
+        }
+    }
+    lines.extend(places::describe(view));
     lines
 }

@@ -2,12 +2,15 @@
 
 use crate::View;
 use crate::story::event;
-use ringside_core::{Change, Key, Move, NodeId, Note, Ring, hash};
+use ringside_core::ring::Placement;
+use ringside_core::{Change, Key, Move, NodeId, Note, Ring};
 use ringside_sim::Recording;
 use std::collections::BTreeSet;
 
 /// The most keys that are drawn as dots. Beyond that the dots are a sample.
 pub(super) const DOTS: usize = 340;
+/// The most keys that are named one by one.
+pub(super) const NAMED: usize = 12;
 
 #[derive(Debug, Default)]
 pub(crate) struct Movement {
@@ -25,6 +28,14 @@ pub(crate) struct Movement {
     pub(super) total: usize,
     /// The copies that would move if a key lived on node `hash mod nodes` and the nodes after it.
     modulo: usize,
+    /// The number of keys. Where nothing is stored, the placed keys count.
+    pub(super) keys: usize,
+    /// Whether any key is stored.
+    pub(super) has_data: bool,
+    /// The moves of the placed keys, and of all others if they are few.
+    pub(super) named: Vec<(Key, Vec<Move>)>,
+    /// Whether the tokens are evenly spaced, and so all laid out again for the new number of members.
+    pub(super) respaces: bool,
     /// A sample of the keys: each with its first or previous owner and, if it moves, its new one.
     pub(super) dots: Vec<(Key, NodeId, Option<NodeId>)>,
 }
@@ -53,10 +64,18 @@ impl Movement {
         let (plan, n) = (&snapshot.plan, snapshot.plan.replicas());
         movement.receivers = plan.receivers();
         let (old, new) = (plan.ring(), plan.next_ring().unwrap_or(plan.ring()));
-        let keys: BTreeSet<&Key> =
+        movement.respaces = old.placement() == Placement::Even && old.members().len() != new.members().len();
+        let mut keys: BTreeSet<&Key> =
             snapshot.nodes.iter().flat_map(|node| node.store.iter().map(|(key, _)| key)).collect();
+        let placed = || old.options().keys().map(|(key, _)| key);
+        movement.has_data = !keys.is_empty();
+        keys.extend(placed().filter(|_| !movement.has_data));
+        movement.keys = keys.len();
+        let few =
+            keys.iter().copied().filter(|key| keys.len() <= NAMED && placed().all(|placed| placed != *key));
+        movement.named = placed().chain(few).map(|key| (key.clone(), plan.moving(key).to_vec())).collect();
         for (number, key) in keys.iter().copied().enumerate() {
-            let (position, moves) = (hash::position(key), plan.moving(key));
+            let (position, moves) = (old.position(key), plan.moving(key));
             movement.copies.extend(moves.iter().map(|moved| (key.clone(), moved.to)));
             movement.total += new.preference_at(position, n).len();
             movement.modulo += by_modulo(new, position, n)
@@ -86,6 +105,18 @@ impl Movement {
         self.copies.iter().filter(|(key, to)| holds(view, *to, key)).count()
     }
 
+    /// The keys of which a copy moves.
+    pub(super) fn moved(&self) -> Vec<&Key> {
+        let mut keys: Vec<&Key> = self.copies.iter().map(|(key, _)| key).collect();
+        keys.dedup();
+        keys
+    }
+
+    /// How the tokens are chosen, in a reader's words.
+    pub(super) const fn method(&self) -> &'static str {
+        if self.respaces { "even spacing" } else { "consistent hashing" }
+    }
+
     /// The percentage of all copies that moves: on the ring, and with `hash mod nodes`.
     pub(super) fn shares(&self) -> [usize; 2] {
         [self.copies.len(), self.modulo].map(|moved| (moved * 100 + self.total / 2) / self.total.max(1))
@@ -96,8 +127,8 @@ pub(super) fn holds(view: &View<'_>, node: NodeId, key: &Key) -> bool {
     view.snapshot.nodes.get(node.index()).is_some_and(|node| node.store.get(key).is_some())
 }
 
-fn by_modulo(ring: &Ring, hash: u64, n: u32) -> impl Iterator<Item = NodeId> {
+fn by_modulo(ring: &Ring, position: u64, n: u32) -> impl Iterator<Item = NodeId> {
     let members = ring.members();
-    let first = (hash % members.len().max(1) as u64) as usize;
+    let first = (ring.options().to_whole(position) % members.len().max(1) as u64) as usize;
     (0..members.len().min(n as usize)).map(move |next| members[(first + next) % members.len()])
 }

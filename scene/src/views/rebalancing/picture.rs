@@ -1,22 +1,34 @@
 //! Keys as dots around the ring, beside the keys per node and the share that moves.
 
-use super::movement::{DOTS, Movement, Phase, holds};
+use super::movement::{DOTS, Movement, NAMED, Phase, holds};
 use super::{keys_in, loads};
 use crate::draw::parts::{bar, chip, headline, is_narrow, left};
-use crate::mark::{Ink, Mark, Point, Stroke, arrowhead};
+use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead};
 use crate::messages::{Course, Stand};
+use crate::ring::Layer;
 use crate::text::{counted, grouped};
 use crate::views::ring::dial::Dial;
+use crate::views::ring::labels::Row;
+use crate::views::ring::places::{self, Named};
 use crate::views::split::{Panel, bar_label, split};
-use crate::{Size, View, node};
-use ringside_core::{Key, hash};
+use crate::{Scene, Size, View, node, text};
+use ringside_core::{Key, Move, hash};
+use ringside_sim::Act;
 
 /// The height of the comparison with `hash mod nodes`.
 const SHARES: f64 = 112.0;
 
-fn layout(view: &View<'_>, size: Size) -> (Dial, Panel) {
+/// A ring with placed keys and no workload has its keys labelled, and needs no bars to count them.
+fn layout(view: &View<'_>, size: Size) -> (Dial, Option<Panel>) {
+    let steps = view.recording.scenario().steps.iter().map(|step| &step.act);
+    let mut actions = steps.chain(view.recording.acts().iter().map(|placed| &placed.act));
+    if places::placed(view).next().is_some() && !actions.any(|act| matches!(act, Act::Workload(_))) {
+        let (centre, radius) =
+            (Point::new(size.width / 2.0, size.height / 2.0), (size.height * 0.36).min(size.width * 0.32));
+        return (Dial::around(view, size, centre, radius).inset(), None);
+    }
     let (dial, panel) = split(view, size, 72.0, 118.0);
-    (dial.inset(), panel)
+    (dial.inset(), Some(panel))
 }
 
 pub(super) fn dial(view: &View<'_>, size: Size) -> Dial {
@@ -24,32 +36,96 @@ pub(super) fn dial(view: &View<'_>, size: Size) -> Dial {
 }
 
 pub(super) fn still(
-    view: &View<'_>,
+    scene: &Scene<'_>,
     movement: Option<&Movement>,
     words: &[String; 2],
     size: Size,
-) -> Vec<Mark> {
-    let ((dial, panel), mut marks) = (layout(view, size), Vec::new());
+) -> Layer {
+    let (view, mut layer) = (&scene.view, Layer::default());
+    let (mut dial, panel) = layout(view, size);
+    dial.bare = scene.presentation.bare;
     let movement = movement.filter(|movement| movement.phase(view) != Phase::Aborted);
-    dots(view, &dial, movement, &mut marks);
-    for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(200) as usize) {
-        node::labelled_disc(view, node, (at, radius), &mut marks);
+    let (named, are_all) = named(view, &dial, movement);
+    if are_all {
+        tint(
+            &dial,
+            movement,
+            (dial.band_inner - dial.disc * 0.5, dial.band_outer + dial.disc * 0.5),
+            &mut layer.marks,
+        );
+    } else {
+        dots(view, &dial, movement, &mut layer.marks);
     }
-    headline(dial.centre, words, (dial.orbit - dial.disc) * 1.9, &mut marks);
-    let Size { width, height } = panel.size;
+    let drawn = layer.marks.len();
+    for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(200) as usize) {
+        node::labelled_disc(view, node, (at, radius), &mut layer.marks);
+    }
+    // The numbers of tokens stand inside the ring.
+    let has_numbers = dial.is_seated() && view.snapshot.plan.ring().options().size().is_some();
+    let numbers = if has_numbers { dial.small * 2.2 } else { 0.0 };
+    headline(dial.centre, words, (dial.orbit - dial.disc - numbers) * 1.9, &mut layer.marks);
+    let mut placer = dial.placer();
+    placer.take_marks(&layer.marks[drawn..]);
+    places::tokens(view, &dial, &mut placer, &mut layer.marks);
+    places::keys(view, &dial, &named, &mut placer, &mut layer);
+    layer.marks.extend(panel.map(|panel| bars(view, movement, &panel, size)).unwrap_or_default());
+    layer
+}
+
+/// The keys that get labels, and whether those are all that there are.
+fn named<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> (Vec<Named<'a>>, bool) {
+    let stays =
+        |key: &'a Key| Named { key, notes: places::holders(view, dial, key), matters: movement.is_none() };
+    let Some(movement) = movement else {
+        let mut keys: Vec<&Key> = places::placed(view).collect();
+        let placed = keys.len();
+        for (key, _) in view.snapshot.nodes.iter().flat_map(|node| node.store.iter().take(placed + NAMED + 1))
+        {
+            if keys.len() <= placed + NAMED && !keys.contains(&key) {
+                keys.push(key);
+            }
+        }
+        let are_all = keys.len() == placed || keys.len() <= NAMED;
+        keys.truncate(if are_all { keys.len() } else { placed });
+        return (keys.into_iter().map(stays).collect(), are_all);
+    };
+    let moves = |(key, moves): &'a (Key, Vec<Move>)| {
+        let way = |moved: &Move| {
+            format!(
+                "{}→ {}",
+                moved.from.map_or_else(String::new, |from| format!("{} ", view.label(from))),
+                view.label(moved.to)
+            )
+        };
+        let ways = text::clipped(&moves.iter().map(way).collect::<Vec<_>>().join(", "), 24);
+        let note = Row::text(ways, Lettering::plain(dial.small).bold(), Ink::Text);
+        if moves.is_empty() { stays(key) } else { Named { key, notes: vec![note], matters: true } }
+    };
+    (movement.named.iter().map(moves).collect(), movement.named.len() >= movement.keys)
+}
+
+/// The ranges that move, in the colour of their new owners, between two radii.
+fn tint(dial: &Dial, movement: Option<&Movement>, (inner, outer): (f64, f64), marks: &mut Vec<Mark>) {
+    for range in movement.into_iter().flat_map(|movement| &movement.ranges).take(400) {
+        marks.push(dial.range((range.start, range.end), inner, outer).fill(Ink::Node(range.to)).faded(0.2));
+    }
+}
+
+fn bars(view: &View<'_>, movement: Option<&Movement>, panel: &Panel, size: Size) -> Vec<Mark> {
+    let (Size { width, height }, mut marks) = (panel.size, Vec::new());
     match movement.filter(|movement| movement.total > 0) {
-        None => drop(per_node(view, movement, &panel, &mut marks)),
+        None => drop(per_node(view, movement, panel, &mut marks)),
         Some(moved) if is_narrow(size) => {
             per_node(
                 view,
                 movement,
-                &Panel { size: Size { width: width * 0.6, height }, ..panel },
+                &Panel { size: Size { width: width * 0.6, height }, ..*panel },
                 &mut marks,
             );
             shares(moved, panel.corner.moved(width * 0.65, 0.0), (width * 0.35, 12.5), &mut marks);
         }
         Some(moved) => {
-            let above = Panel { size: Size { width, height: height - SHARES - 20.0 }, ..panel };
+            let above = Panel { size: Size { width, height: height - SHARES - 20.0 }, ..*panel };
             let end = per_node(view, movement, &above, &mut marks);
             shares(moved, end.moved(0.0, 20.0), (width, 15.0), &mut marks);
         }
@@ -63,8 +139,10 @@ fn dots(view: &View<'_>, dial: &Dial, movement: Option<&Movement>, marks: &mut V
     let radius = (dial.band_outer * 0.012).max(1.3);
     let place = |key: &Key| {
         // The low bits of the hash spread the dots over the width of their band.
-        let position = hash::position(key);
-        dial.centre.polar(inner + depth * (position % 64) as f64 / 64.0, dial.angle(position))
+        dial.centre.polar(
+            inner + depth * (hash::position(key) % 64) as f64 / 64.0,
+            dial.angle(view.position_of(key)),
+        )
     };
     let Some(movement) = movement else {
         let copies: usize = view.snapshot.nodes.iter().map(|node| node.store.len()).sum();
@@ -72,18 +150,12 @@ fn dots(view: &View<'_>, dial: &Dial, movement: Option<&Movement>, marks: &mut V
         for node in &view.snapshot.nodes {
             let sample = node.store.iter().take(node.store.len().div_ceil(every)).map(|(key, _)| key);
             let first =
-                sample.filter(|key| view.snapshot.plan.ring().owner(hash::position(key)) == Some(node.id));
+                sample.filter(|key| view.snapshot.plan.ring().owner(view.position_of(key)) == Some(node.id));
             marks.extend(first.map(|key| Mark::circle(place(key), radius).fill(Ink::Node(node.id))));
         }
         return;
     };
-    for range in movement.ranges.iter().take(400) {
-        marks.push(
-            dial.range((range.start, range.end), dial.band_outer + 2.0, inner + depth + radius * 2.5)
-                .fill(Ink::Node(range.to))
-                .faded(0.2),
-        );
-    }
+    tint(dial, Some(movement), (dial.band_outer + 2.0, inner + depth + radius * 2.5), marks);
     let done = movement.phase(view) == Phase::Done;
     for (key, owner, to) in &movement.dots {
         marks.push(match to {
@@ -130,7 +202,7 @@ fn shares(movement: &Movement, corner: Point, (width, letters): (f64, f64), mark
     marks.push(
         Mark::text(corner.moved(0.0, 9.0), "Data that moves", left(letters).bold(), Ink::Text).commentary(),
     );
-    let rows = [(33.0, "consistent hashing", 1.0), (78.0, "hash mod nodes", 0.35)];
+    let rows = [(33.0, movement.method(), 1.0), (78.0, "hash mod nodes", 0.35)];
     for ((down, name, opacity), share) in rows.into_iter().zip(movement.shares()) {
         let (from, length) = (corner.moved(0.0, down + 18.0), (width - 48.0) * share as f64 / 100.0);
         marks.push(Mark::text(corner.moved(0.0, down), name, left(12.0), Ink::Muted));

@@ -128,5 +128,9 @@ pub(crate) fn shown<'a>(view: &View<'a>) -> Vec<&'a Op> {
             earlier.find(|op| op.kind.is_write() && op.key == get.key && op.start_at < get.start_at)?;
         last.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok).then_some(last)
     });
-    part.get.into_iter().chain(failed.or(part.put)).filter(|op| !op.is_of_workload()).collect()
+    part.get
+        .into_iter()
+        .chain(failed.or(part.put))
+        .filter(|op| !op.is_of_workload() && !op.is_preloaded())
+        .collect()
 }

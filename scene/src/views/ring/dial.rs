@@ -1,11 +1,12 @@
 //! A ring as one scene lays it out: its geometry, where its nodes sit, and the headline in its middle.
 
+use super::places;
 use crate::draw::placer::Placer;
 use crate::layout::{Layout, clockwise, direction};
 use crate::mark::{Ink, Mark, Point, Shape};
 use crate::story::Subject;
 use crate::{Scene, Size, View, band, ring};
-use ringside_core::{NodeId, hash};
+use ringside_core::{Key, NodeId, hash};
 use ringside_sim::MessageId;
 use std::f64::consts::TAU;
 use std::ops::Deref;
@@ -24,7 +25,7 @@ pub(crate) struct Dial {
     /// The message that the scene is about, if it is a handoff or an exchange.
     pub(crate) message: Option<MessageId>,
     /// Whether the middle and the roles of nodes are left out. Labels and lines then take their room.
-    pub(super) bare: bool,
+    pub(crate) bare: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +44,9 @@ impl Dial {
 
     /// The dial of the Ring view.
     pub(crate) fn of(scene: &Scene<'_>, size: Size) -> Self {
-        let radius = (size.height * 0.385).min(size.width * 0.335);
+        // The labels of placed keys stand outside.
+        let tall = if places::placed(&scene.view).next().is_some() { 0.36 } else { 0.385 };
+        let radius = (size.height * tall).min(size.width * 0.335);
         let seated = Self::around(&scene.view, size, Point::new(size.width / 2.0, size.height / 2.0), radius);
         let dial = if seated.is_seated() { seated } else { Self::even(ring::layout(&scene.view, size)) };
         let message = if let Subject::Handoff(id) | Subject::Exchange(id) = scene.beat.subject {
@@ -54,11 +57,21 @@ impl Dial {
         Self { headline: scene.headline(), message, bare: scene.presentation.bare, ..dial }
     }
 
-    /// Nodes on a circle: at their tokens if each has one, else spaced evenly.
+    /// Nodes on a circle: at their tokens if each has one or a few placed ones, else spaced evenly.
     pub(crate) fn around(view: &View<'_>, size: Size, centre: Point, radius: f64) -> Self {
         let nodes = view.setup().names.len() as u32;
         let half = (radius * 0.026).max(3.0);
-        let disc = (radius * 0.125).clamp(11.0, 32.0).min(radius * 2.0 / f64::from(nodes)).max(1.0);
+        let seats = seats(view);
+        let mut disc = (radius * 0.125).clamp(11.0, 32.0).min(radius * 2.0 / f64::from(nodes)).max(1.0);
+        if view.snapshot.plan.ring().options().size().is_some() {
+            // Chosen positions are drawn to scale, so discs shrink before they move apart.
+            let gaps = seats
+                .iter()
+                .zip(seats.iter().cycle().skip(1))
+                .map(|(one, next)| clockwise(one.angle, next.angle));
+            let least = gaps.filter(|gap| *gap > 0.0).fold(TAU, f64::min);
+            disc = disc.min(((least * radius - 8.0) * 0.38).max(11.0));
+        }
         let small = (radius * 0.02 + 9.8).clamp(11.0, 15.0);
         let layout = Layout {
             size,
@@ -73,7 +86,7 @@ impl Dial {
         };
         Self {
             layout,
-            seats: seats(view, (layout.edge() * 2.0 + 3.0) / radius),
+            seats: spaced(seats, (layout.edge() * 2.0 + 3.0) / radius),
             headline: None,
             message: None,
             bare: false,
@@ -102,6 +115,36 @@ impl Dial {
 
     pub(crate) fn node(&self, node: NodeId) -> Point {
         self.centre.polar(self.orbit, self.direction(node))
+    }
+
+    /// The seated nodes, each with the token that it sits at.
+    pub(crate) fn seats(&self) -> impl Iterator<Item = (NodeId, u64)> {
+        self.seats.iter().map(|seat| (seat.node, seat.token))
+    }
+
+    /// A position, in the middle of the band.
+    pub(crate) fn on_band(&self, position: u64) -> Point {
+        self.centre.polar(f64::midpoint(self.band_inner, self.band_outer), self.angle(position))
+    }
+
+    /// Where the dot of a key goes. On the disc of a token, it would hide the node's name.
+    pub(crate) fn key_dot(&self, view: &View<'_>, key: &Key) -> Point {
+        let (position, ring) = (view.position_of(key), view.snapshot.plan.ring());
+        let at = self.on_band(position);
+        let seats = self.seats().map(|(_, token)| (token, self.disc));
+        let further = ring
+            .tokens()
+            .iter()
+            .take_while(|_| self.is_seated())
+            .map(|token| (token.position, self.further_disc()));
+        let covering =
+            seats.chain(further).find(|(token, radius)| self.on_band(*token).distance(at) < *radius);
+        covering.map_or(at, |(_, radius)| self.centre.polar(self.orbit + radius, self.angle(position)))
+    }
+
+    /// The radius of the disc at a token that is not its node's seat.
+    pub(crate) fn further_disc(&self) -> f64 {
+        (self.disc * 0.62).max(9.0)
     }
 
     /// The nodes, clockwise.
@@ -173,10 +216,12 @@ impl Deref for Dial {
     }
 }
 
-/// The seats of all nodes, at least `apart` radians from each other; none unless each member has one token.
-fn seats(view: &View<'_>, apart: f64) -> Vec<Seat> {
-    let (plan, count) = (&view.snapshot.plan, view.setup().names.len());
-    if count > MOST_SEATED || plan.ring().tokens().len() != plan.ring().members().len() {
+/// The seats of all nodes, in ring order; none unless each member has one token, or the ring has few and is placed.
+fn seats(view: &View<'_>) -> Vec<Seat> {
+    let (plan, options) = (&view.snapshot.plan, view.recording.file().ring_options());
+    let tokens = plan.ring().tokens().len();
+    let is_placed = options.tokens().next().is_some() && tokens <= places::MOST;
+    if view.setup().names.len() > MOST_SEATED || tokens != plan.ring().members().len() && !is_placed {
         return Vec::new();
     }
     let seat = |node: NodeId| {
@@ -184,14 +229,24 @@ fn seats(view: &View<'_>, apart: f64) -> Vec<Seat> {
             .into_iter()
             .flatten()
             .find_map(|ring| ring.tokens_of(node).next());
-        // A node that is no member waits where a random token would put it.
-        let token = own.map_or_else(|| hash::token(view.name(node), 0, 0), |token| token.position);
+        // A node that is no member waits where it would join.
+        let waiting = || {
+            let placed = options.tokens().find(|(name, _)| *name == view.name(node));
+            placed.map_or_else(|| hash::token(view.name(node), 0, 0), |(_, at)| options.to_ring(at))
+        };
+        let token = own.map_or_else(waiting, |token| token.position);
         Seat { node, token, angle: direction(token) }
     };
     let mut seats: Vec<Seat> = Vec::new();
     for seat in view.setup().nodes().map(seat) {
         seats.insert(seats.partition_point(|other| other.token < seat.token), seat);
     }
+    seats
+}
+
+/// Moves seats until they are at least `apart` radians from each other.
+fn spaced(mut seats: Vec<Seat>, apart: f64) -> Vec<Seat> {
+    let count = seats.len();
     let apart = apart.min(TAU / count as f64);
     for at in (0..count).cycle().take(count * count * 2) {
         let next = (at + 1) % count;

@@ -10,7 +10,7 @@ use ringside_core::{NodeId, RequestId};
 
 /// One row of a label, drawn around the origin.
 #[derive(Clone, PartialEq)]
-pub(super) struct Row {
+pub(crate) struct Row {
     pub(super) marks: Vec<Mark>,
     pub(super) width: f64,
     pub(super) height: f64,
@@ -51,7 +51,7 @@ pub(super) enum Topic {
 type Placed<'a> = Vec<Option<(Point, &'a Form)>>;
 
 impl Row {
-    pub(super) fn text(words: impl Into<String>, lettering: Lettering, ink: Ink) -> Self {
+    pub(crate) fn text(words: impl Into<String>, lettering: Lettering, ink: Ink) -> Self {
         let words = words.into();
         // The estimate is rather too large.
         let (width, height) = (lettering.width(&words) * 0.95, lettering.size + 2.5);

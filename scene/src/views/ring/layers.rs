@@ -2,7 +2,7 @@
 //! (condition of the nodes), [`still`] (position, selection) and [`moving`] (every frame).
 
 use super::dial::Dial;
-use super::{labels, middle};
+use super::{labels, middle, places};
 use crate::draw::gaps;
 use crate::mark::{Area, Ink, Mark, Thing};
 use crate::values::Values;
@@ -94,6 +94,8 @@ pub(super) fn still_on(view: &View<'_>, dial: &Dial) -> Layer {
     placer.take_marks(&badges);
     layer.marks.extend(badges);
     walk::draw(view, dial, &mut placer, &mut layer);
+    places::tokens(view, dial, &mut placer, &mut layer.marks);
+    places::keys(view, dial, &named_keys(view, dial), &mut placer, &mut layer);
     if !dial.bare {
         middle::draw(view, dial, &mut placer, &mut layer.marks);
     }
@@ -115,6 +117,15 @@ pub(super) fn still_on(view: &View<'_>, dial: &Dial) -> Layer {
     let texts: Vec<_> = layer.marks.iter().chain(&lines).filter_map(gaps::extent).collect();
     layer.marks.splice(..0, gaps::around(&texts, lines));
     layer
+}
+
+/// On a ring with a size: the placed keys, and the one in question. The nodes themselves show who holds that one.
+fn named_keys<'a>(view: &View<'a>, dial: &Dial) -> Vec<places::Named<'a>> {
+    let shown = view.key().filter(|_| view.snapshot.plan.ring().options().size().is_some());
+    let notes = |key| if shown.is_none() { places::holders(view, dial, key) } else { Vec::new() };
+    let keys = shown.into_iter().chain(places::placed(view).filter(|key| Some(*key) != shown));
+    keys.map(|key| places::Named { key, notes: notes(key), matters: shown.is_none_or(|shown| shown == key) })
+        .collect()
 }
 
 /// Draws the discs. Returns the nodes that are drawn by themselves, with their radii.

@@ -3,7 +3,7 @@
 pub mod band;
 pub(crate) mod clients;
 pub(crate) mod dial;
-mod labels;
+pub(crate) mod labels;
 pub mod layers;
 pub mod layout;
 pub mod legend;
@@ -12,6 +12,7 @@ mod middle;
 pub(crate) mod node;
 pub mod overlap;
 pub mod part;
+pub(crate) mod places;
 pub mod quorum;
 pub mod reach;
 pub mod stretch;
@@ -75,5 +76,6 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
             |node| Some(format!("{} {}.", view.name(node), values.as_ref()?.at(view, node)?.words(view)));
         lines.extend(view.setup().nodes().filter_map(holds));
     }
+    lines.extend(places::describe(view));
     lines
 }

@@ -46,8 +46,15 @@ impl<'a> Overlap<'a> {
         // Acks that came too late to count are included: those nodes had the write when the get began.
         let then = View { position: get.start_at, ..*view };
         let came = |slot: &Slot| matches!(slot.answer, Answered::Counted(..) | Answered::Late(_));
-        let acks = Progress::outline(&then, put)?.slots;
-        let acks: Vec<NodeId> = acks.iter().filter(|slot| came(slot)).map(Slot::answerer).collect();
+        let acks: Vec<NodeId> = match &put.end {
+            Some(end) if put.is_preloaded() => end.replies.clone(),
+            _ => Progress::outline(&then, put)?
+                .slots
+                .iter()
+                .filter(|slot| came(slot))
+                .map(Slot::answerer)
+                .collect(),
+        };
         let answers = progress.counted();
         let mut nodes: Vec<NodeId> = progress.slots.iter().map(|slot| slot.node).collect();
         // Where N has changed between the two, the put may have had other replicas.

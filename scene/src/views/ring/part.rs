@@ -101,7 +101,9 @@ pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
         (part.get, "answered", &part.answered, &part.late.1),
     ];
     for (op, verb, counted, late) in requests {
-        let Some((op, progress)) = op.and_then(|op| Some((op, Progress::outline(view, op)?))) else {
+        let Some((op, progress)) =
+            op.filter(|op| !op.is_preloaded()).and_then(|op| Some((op, Progress::outline(view, op)?)))
+        else {
             continue;
         };
         let is_current = part.get.is_none_or(|get| get.request == op.request);

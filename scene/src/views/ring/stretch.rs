@@ -3,8 +3,8 @@
 
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::{Size, View, walk};
+use ringside_core::Key;
 use ringside_core::ring::Token;
-use ringside_core::{Key, hash};
 
 /// The most tokens that are drawn. A walk that passes more skips nearly all of them.
 const MOST: usize = 80;
@@ -29,7 +29,7 @@ impl Stretch {
     #[must_use]
     pub fn of(view: &View<'_>, key: &Key, width: f64) -> Option<Self> {
         let ring = view.snapshot.plan.ring();
-        let start = hash::position(key);
+        let start = ring.position(key);
         let deciding = walk::deciding(view, key);
         let far = |token: &Token| token.position.wrapping_sub(start);
         let reach = deciding.iter().map(far).max()?;

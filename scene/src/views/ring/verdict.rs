@@ -127,7 +127,7 @@ pub(crate) fn cause(view: &View<'_>) -> String {
             }
             Some(Flaw::Stale) => why_stale(view, &part),
             Some(Flaw::Older) => Some("it missed a put that the last get saw".to_owned()),
-            None => why_fresh(view, part.put?, (part.get?, end)),
+            None => why_fresh(view, part.put.filter(|put| !put.is_preloaded())?, (part.get?, end)),
         }
     };
     told().unwrap_or_default()

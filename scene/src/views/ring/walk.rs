@@ -9,7 +9,7 @@ use crate::ring::Layer;
 use crate::text::clipped;
 use ringside_core::order::by_number;
 use ringside_core::ring::Token;
-use ringside_core::{Key, NodeId, hash};
+use ringside_core::{Key, NodeId};
 use std::f64::consts::TAU;
 
 /// Radius of a badge, in pixels.
@@ -19,13 +19,13 @@ const BADGE: f64 = 8.5;
 #[must_use]
 pub fn deciding(view: &View<'_>, key: &Key) -> Vec<Token> {
     let n = view.snapshot.replicas() as usize;
-    view.snapshot.plan.ring().walk(hash::position(key)).take(n).collect()
+    view.snapshot.plan.ring().walk(view.position_of(key)).take(n).collect()
 }
 
 /// Draws the walk of the view's key, outside the band.
 pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, layer: &mut Layer) {
     let Some(key) = view.key() else { return };
-    let (drawn, start) = (layer.marks.len(), dial.angle(hash::position(key)));
+    let (drawn, start) = (layer.marks.len(), dial.angle(view.position_of(key)));
     let mut names = [12, 8, 5].map(|letters| clipped(key.as_str(), letters));
     let (hub, wanted) = if dial.is_seated() {
         names = [format!("hash({})", names[0]), names[0].clone(), names[2].clone()];
@@ -39,6 +39,10 @@ pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, layer: &mu
     if !dial.is_seated() && !view.snapshot.plan.moves().is_empty() {
         // The ranges that move are hatched there.
         placer.take_arc(dial.centre, (dial.band_outer + 5.0, 3.0), 0.0, TAU);
+    }
+    if view.snapshot.plan.ring().options().size().is_some() {
+        // It is labelled with the placed keys.
+        return;
     }
     let (lettering, tall) = (Lettering::plain(dial.small).bold().mono().halo(), dial.small * 0.6);
     // Inside the ring, the name would seem to belong to a node.
@@ -65,29 +69,24 @@ pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, layer: &mu
 
 /// The key's position, and the arrow from there to its first replica. Returns that position.
 fn to_first_replica(view: &View<'_>, dial: &Dial, key: &Key, marks: &mut Vec<Mark>) -> Point {
-    let start = dial.angle(hash::position(key));
-    let (dot, path) = (dial.centre.polar(dial.orbit, start), dial.band_outer + 10.0);
-    let first = view.snapshot.owners(key).first().copied().filter(|_| !view.selection.asked);
-    let sweep =
-        first.map_or(40.0 / path, |node| clockwise(start, dial.direction(node)) - (dial.edge() + 5.0) / path);
+    let start = dial.angle(view.position_of(key));
+    let (dot, path) = (dial.key_dot(view, key), dial.band_outer + 10.0);
+    let first = deciding(view, key).first().copied().filter(|_| !view.selection.asked);
+    let sweep = first.map_or(40.0 / path, |token| {
+        clockwise(start, dial.angle(token.position)) - (dial.edge() + 5.0) / path
+    });
     if sweep * path > 14.0 {
         let on = |back: f64| dial.centre.polar(path, start + sweep - back / path);
         marks.push(Mark::arc(dial.centre, path, start, sweep - 5.0 / path).line_of(Ink::Muted, 1.3));
         marks.push(arrowhead(on(8.0), on(0.0), 8.0, Ink::Muted));
     }
-    // On a disc, the dot would hide the node's name.
-    let dot = if dial.discs().iter().any(|(_, at, radius)| at.distance(dot) < *radius) {
-        dial.centre.polar(dial.orbit + dial.disc, start)
-    } else {
-        dot
-    };
     marks.push(Mark::circle(dot, dial.small * 0.45).fill(Ink::Text).line_of(Ink::Ground, 1.5));
     dot
 }
 
 /// The key's position, and a badge at each token that decides.
 fn along_tokens(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut Vec<Mark>) {
-    let start = direction(hash::position(key));
+    let start = direction(view.position_of(key));
     let path = layout.band_outer + 11.0;
     let tick = |radius: f64| layout.centre.polar(radius, start);
     marks.push(Mark::line(tick(layout.band_inner - 3.0), tick(path)).line_of(Ink::Text, 2.0));

@@ -145,7 +145,7 @@ impl<'a> Source<'_, 'a> {
 
     /// What a diagram of these episodes leaves out, if `dropped` of their arrows have no lanes.
     fn omitted(&self, shown: &[Episode<'_>], lanes: &Lanes<'_>, dropped: usize) -> Vec<String> {
-        let ops = &self.view.trace().ops;
+        let ops = self.view.trace().requests();
         let before = |position: u64| ops.partition_point(|op| op.start_at < position);
         let earlier = before(shown.first().map_or(self.limits.start, |first| first.start));
         let later = ops.len() - shown.last().map_or(earlier, |last| before(last.start + 1));

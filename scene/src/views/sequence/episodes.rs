@@ -175,13 +175,14 @@ pub(super) fn near<'a>(
         }
     }
     if view.op().is_some_and(Op::is_of_workload) {
-        let ops = around(&trace.ops, trace.ops.partition_point(|op| op.start_at <= position), NEAR);
+        let ops =
+            around(trace.requests(), trace.requests().partition_point(|op| op.start_at <= position), NEAR);
         topics.extend(ops.iter().map(|op| Topic::Request(op.request)));
     }
     let beats = around(beats, beats.partition_point(|beat| beat.position <= position), SEARCHED);
     let background = beats.iter().filter(|beat| !matches!(beat.subject, Subject::Request(_)));
     topics.extend(background.filter_map(|beat| Topic::of(beat.subject)));
-    if topics.iter().all(|topic| topic.start(trace) > position) && trace.ops.is_empty() {
+    if topics.iter().all(|topic| topic.start(trace) > position) && trace.requests().is_empty() {
         topics.extend(last_message(view).map(|id| Topic::of_message(trace, id)));
     }
     by_number(&mut topics, |topic| topic.start(trace));

@@ -77,7 +77,8 @@ impl Versions {
     #[must_use]
     pub fn of(view: &View<'_>, key: &Key) -> Self {
         let written = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, since)| since <= view.position);
-        let ops: Vec<&Op> = view.begun().iter().filter(written).collect();
+        let ops: Vec<&Op> =
+            view.trace().ops.iter().take_while(|op| op.start_at <= view.position).filter(written).collect();
         let earlier = ops.len().saturating_sub(MOST_VERSIONS);
         let ops = &ops[earlier..];
         let (held, hinted) = holders(view, key);

@@ -4,7 +4,7 @@ use super::request::values;
 use crate::components::widgets::drawing::Drawing;
 use crate::hooks::use_page;
 use ringside_core::node::hints::Hint;
-use ringside_core::{Key, NodeId, hash};
+use ringside_core::{Key, NodeId};
 use ringside_scene::View;
 use ringside_scene::stretch::Stretch;
 use yew::prelude::*;
@@ -36,7 +36,11 @@ pub(super) fn KeyTab() -> Html {
             return html! { <p class="quiet">{ "No key selected. Type one, or select a request." }</p> };
         };
         let list = view.snapshot.owners(key);
-        let zones = if view.setup().zones.is_empty() { "" } else { ", taking one from every zone before a second from any" };
+        let zones = if view.setup().zones.is_empty() {
+            ""
+        } else {
+            ", taking one from every zone before a second from any"
+        };
         let holders = match list.len() {
             1 => "node clockwise from there holds it".to_owned(),
             more => format!("{more} distinct nodes clockwise from there hold it"),
@@ -58,21 +62,25 @@ pub(super) fn KeyTab() -> Html {
                 </tr>
             }
         };
-        let hints = view.snapshot.nodes.iter().flat_map(|node| {
-            node.hints.of_key(key).map(move |(owner, hint)| (node, owner, hint))
-        });
-        let hint = |(node, owner, hint): (&ringside_sim::NodeSnapshot, NodeId, &Hint)| html! {
-            <tr key={format!("{}-{}", node.id.0, owner.0)}>
-                <td class="quiet">{ "–" }</td>
-                <th scope="row">{ &node.name }</th>
-                <td>{ view.condition(node.id) }</td>
-                <td>{ values(view, &hint.versions) }{ format!(", a hint for {}", view.name(owner)) }</td>
-            </tr>
+        let hints = view
+            .snapshot
+            .nodes
+            .iter()
+            .flat_map(|node| node.hints.of_key(key).map(move |(owner, hint)| (node, owner, hint)));
+        let hint = |(node, owner, hint): (&ringside_sim::NodeSnapshot, NodeId, &Hint)| {
+            html! {
+                <tr key={format!("{}-{}", node.id.0, owner.0)}>
+                    <td class="quiet">{ "–" }</td>
+                    <th scope="row">{ &node.name }</th>
+                    <td>{ view.condition(node.id) }</td>
+                    <td>{ values(view, &hint.versions) }{ format!(", a hint for {}", view.name(owner)) }</td>
+                </tr>
+            }
         };
         html! {
             <>
                 <h3><code>{ key.as_str() }</code></h3>
-                <p>{ format!("Its position is {:016x}; the first {holders}{zones}.", hash::position(key)) }</p>
+                <p>{ format!("Its position is {}; the first {holders}{zones}.", view.position_name(key)) }</p>
                 if !view.selection.asked { { walked(view, key) } }
                 <table>
                     <thead><tr>

@@ -1,0 +1,192 @@
+//! The figures of `docs/examples.md`, drawn from that page's own fences, and other placed rings and small trees.
+//!
+//! `RINGSIDE_WRITE=1 cargo test -p ringside-player examples` writes the pictures of that page.
+
+use crate::common::{described, look, texts};
+use crate::pictures::collisions;
+use ringside_player::Session;
+use ringside_scene::figure::Request;
+use ringside_scene::{Size, StageView};
+use ringside_sim::{Recording, ScenarioFile};
+use std::fs;
+
+const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
+const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
+
+/// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
+const FIGURES: [(&str, &[&str], &[&str]); 8] = [
+    (
+        "join",
+        &["k1 = 5", "k2 = 38", "k3 = 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
+        &[],
+    ),
+    ("successors", &["cart = 4", "A", "G", "0", "60", "1", "2", "3", "tea"], &["4"]),
+    ("versions", &["D1", "D2", "D3", "D4", "D5", "[Sx:3, Sy:1, Sz:1]"], &[]),
+    ("stale", &["milk", "eggs", "Bob", "✕ Stale read", "Fresh read"], &["put milk"]),
+    ("hint", &["cart = 2", "tea", "hint"], &[]),
+    ("merkle", &["k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "b", "was a"], &[]),
+    (
+        "read-repair",
+        &["Alice", "Bob", "down", "eggs", "milk", "read repair"],
+        &["Not shown: 1 earlier request"],
+    ),
+    ("quiz", &["cart = 5", "tea"], &["Fresh read", "Bob"]),
+];
+
+/// Each fence, with the name of the picture that follows it.
+fn fences() -> Vec<(String, String)> {
+    let page = fs::read_to_string(format!("{DOCS}/examples.md")).unwrap().replace('\r', "");
+    let named = |part: &str| {
+        let (fence, rest) = part.split_once("```\n").unwrap();
+        let name = rest.split_once("figures/example-").unwrap().1.split_once(".svg").unwrap().0;
+        (name.to_owned(), fence.to_owned())
+    };
+    page.split("```ringside\n").skip(1).map(named).collect()
+}
+
+fn rendered(fence: &str, room: Size) -> String {
+    let (mut request, file) = Request::of_file(fence.as_bytes()).unwrap();
+    request.set("theme", "light").unwrap();
+    request.size = Some(room);
+    request.svg(&mut Recording::open(ScenarioFile::from_bytes(file).unwrap(), Vec::new())).unwrap()
+}
+
+fn svg_texts(svg: &str) -> Vec<&str> {
+    svg.split("</text>").filter_map(|part| Some(part.rsplit_once('>')?.1)).collect()
+}
+
+fn at_end(keys: &str) -> Session {
+    let mut session = Session::open(ScenarioFile::parse(keys).unwrap(), Vec::new());
+    session.run_to_end();
+    session.go_to_end();
+    session
+}
+
+#[test]
+fn each_example_shows_what_it_is_about_on_a_desk_and_on_a_phone() {
+    let fences = fences();
+    assert_eq!(fences.iter().map(|(name, _)| name).collect::<Vec<_>>(), FIGURES.map(|(name, ..)| name));
+    for ((name, fence), (_, wanted, unwanted)) in fences.iter().zip(FIGURES) {
+        assert!(fence.lines().count() <= 25, "{name}");
+        // A comparison stacks its sides on a phone.
+        let tall = |room: Size| {
+            if name == "stale" && room.width < 480.0 { Size { height: 640.0, ..room } } else { room }
+        };
+        for svg in ROOMS.map(|room| rendered(fence, tall(room))) {
+            let texts = svg_texts(&svg);
+            assert!(wanted.iter().all(|text| texts.contains(text)), "{name}: {wanted:?} in {texts:?}");
+            assert!(!unwanted.iter().any(|text| texts.contains(text)), "{name}: {texts:?}");
+        }
+    }
+}
+
+#[test]
+fn the_pictures_of_the_page_are_those_of_its_fences() {
+    for (name, fence) in fences() {
+        let (path, svg) = (format!("{DOCS}/figures/example-{name}.svg"), rendered(&fence, ROOMS[0]));
+        if std::env::var_os("RINGSIDE_WRITE").is_some() {
+            fs::write(&path, &svg).unwrap();
+        }
+        assert!(
+            fs::read_to_string(&path).unwrap().replace('\r', "") == svg,
+            "{path} is outdated; set RINGSIDE_WRITE=1"
+        );
+    }
+}
+
+#[test]
+fn no_texts_overlap_in_any_view_of_an_example() {
+    for (name, fence) in fences() {
+        let session = at_end(&fence);
+        for view in [StageView::RING, StageView::REBALANCING, StageView::MERKLE, StageView::VERSIONS] {
+            for room in ROOMS {
+                assert_eq!(
+                    look(&session, |scene| collisions(scene, view, room)),
+                    [""; 0],
+                    "{name}, {view:?}, {room:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn nodes_sit_at_their_positions_and_every_token_and_key_has_its_number() {
+    let keys: Vec<String> = (0..10).map(|at| format!("k{at} = {}", at * 36 + 3)).collect();
+    let session = at_end(&format!(
+        "ringside = 1\n[ring]\nsize = 360\ntokens = {{ A = 90, B = [180, 300], C = 200 }}\nkeys = {{ {} }}",
+        keys.join(", ")
+    ));
+    let drawn = texts(&session, StageView::RING);
+    let mut wanted = keys.iter().map(String::as_str).chain(["0", "90", "180", "200", "300"]);
+    assert!(wanted.all(|text| drawn.iter().any(|drawn| drawn == text)), "{drawn:?}");
+    assert!(described(&session, StageView::RING).contains("k5 is at 183, on C, B and A."));
+
+    let size = Size { width: 640.0, height: 480.0 };
+    let discs = look(&session, |scene| StageView::RING.discs(scene, size));
+    let degrees = discs
+        .iter()
+        .map(|(_, at, _)| (at.x - 320.0).atan2(240.0 - at.y).to_degrees().rem_euclid(360.0).round());
+    assert_eq!(degrees.collect::<Vec<_>>(), [90.0, 180.0, 200.0]);
+}
+
+#[test]
+fn rebalancing_names_the_keys_that_move_and_says_when_even_spacing_moved_the_tokens() {
+    let caption = |keys: &str| {
+        let session = at_end(&format!("ringside = 1\nstep = [{{ join = 'E' }}]\ncluster.n = 1\n{keys}"));
+        (
+            look(&session, |scene| StageView::REBALANCING.caption(scene).whole()),
+            texts(&session, StageView::REBALANCING),
+        )
+    };
+    let ring = "ring = { tokens = { A = 10, C = 55, E = 45 }, keys = { k1 = 5, k2 = 38 } }";
+    for data in ["data = { k1 = 'a', k2 = 'b' }", ""] {
+        let (said, _) = caption(&format!("{data}\n{ring}"));
+        assert!(said.starts_with("E has joined, and k2 moved, from C to E."), "{said}");
+    }
+    let (said, drawn) =
+        caption("cluster.nodes = 4\ncluster.vnodes = 1\ncluster.partitioning = 'even'\ndata.k = 'a'");
+    assert!(said.contains("Even spacing moved every token"), "{said}");
+    assert!(
+        drawn.iter().any(|text| text == "even spacing")
+            && drawn.iter().all(|text| text != "consistent hashing")
+    );
+}
+
+#[test]
+fn small_trees_are_drawn_whole_and_more_hashes_than_keys_are_no_saving() {
+    let data: Vec<String> = (1..=12).map(|number| format!("k{number} = 'a'")).collect();
+    let repaired = |merkle: &str| {
+        at_end(&format!(
+            "ringside = 1\ndata = {{ {} }}\n\
+             step = [{{ drop.kind = 'write' }}, {{ put = {{ key = 'k7', value = 'b', via = 'A' }} }}, {{ repair = 'A' }}]\n\
+             cluster = {{ nodes = 2, n = 2, w = 1, quorum = 'strict', hinted_handoff = false{merkle} }}",
+            data.join(", ")
+        ))
+    };
+    let said = |session: &Session| described(session, StageView::MERKLE);
+    assert!(said(&repaired("")).ends_with("65 hashes compared and 1 key sent: no saving with only 12 keys."));
+    for (width, depth, below_the_root) in [(2, 2, 6), (3, 2, 12), (2, 4, 30), (16, 1, 16), (4, 3, 1)] {
+        let session = repaired(&format!(", merkle = {{ width = {width}, depth = {depth} }}"));
+        assert!(said(&session).contains(&format!(" {} hashes compared and 1 key sent", 1 + width * depth)));
+        let is_hash = |text: &&String| {
+            *text == "–" || text.len() > 1 && text.bytes().all(|byte| byte.is_ascii_hexdigit())
+        };
+        let hashes = texts(&session, StageView::MERKLE).iter().filter(is_hash).count();
+        assert_eq!(hashes, 2 * (1 + below_the_root), "{width} × {depth}");
+        for room in ROOMS {
+            assert_eq!(
+                look(&session, |scene| collisions(scene, StageView::MERKLE, room)),
+                [""; 0],
+                "{width} × {depth}"
+            );
+        }
+    }
+}
+
+#[test]
+fn preloaded_data_is_a_version_but_no_request() {
+    let session = at_end("ringside = 1\ndata.k = 'old'\nstep = [{ put = { key = 'k', value = 'new' } }]");
+    assert!(texts(&session, StageView::VERSIONS).contains(&"old".to_owned()));
+    assert!(!texts(&session, StageView::SEQUENCE).iter().any(|text| text.contains("old")));
+}

@@ -1,0 +1,172 @@
+//! The positions on a ring that an author has placed: numbers at the tokens, and a label for each key.
+
+use super::dial::Dial;
+use super::labels::{Form, Row};
+use crate::draw::placer::Placer;
+use crate::mark::{Area, Ink, Lettering, Mark, Point, Thing};
+use crate::ring::Layer;
+use crate::{View, node, text};
+use ringside_core::{Key, Ring};
+use std::f64::consts::PI;
+
+/// The most tokens or keys that get labels. No picture has room for more.
+pub(crate) const MOST: usize = 32;
+
+/// A key to label, with the lines that may stand below its name. The fullest comes first.
+pub(crate) struct Named<'a> {
+    pub(crate) key: &'a Key,
+    pub(crate) notes: Vec<Row>,
+    /// Whether the picture is about it. Such keys get their places first.
+    pub(crate) matters: bool,
+}
+
+/// A position as its author counts it; `None` on a ring without a size. A hashed token lies between two whole positions.
+pub(crate) fn number(ring: &Ring, position: u64) -> Option<String> {
+    let options = ring.options();
+    let (size, whole) = (options.size()?, options.to_whole(position));
+    Some(match position - options.to_ring(whole) {
+        0 => whole.to_string(),
+        rest => format!("{whole}.{}", ((u128::from(rest) * u128::from(size) * 10) >> 64).clamp(1, 9)),
+    })
+}
+
+/// The keys that the file places.
+pub(crate) fn placed<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Key> + use<'a> {
+    view.recording.file().ring_options().keys().map(|(key, _)| key)
+}
+
+/// The nodes that hold a key, as a line below its name.
+pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
+    if view.selection.asked || dial.bare {
+        return Vec::new();
+    }
+    let names: Vec<&str> = view.snapshot.owners(key).into_iter().map(|node| view.label(node)).collect();
+    let words = text::clipped(&format!("on {}", names.join(", ")), 22);
+    vec![Row::text(words, Lettering::plain(dial.small - 1.0), Ink::Muted)]
+}
+
+/// The positions in sentences, for a text alternative.
+pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
+    let ring = view.snapshot.plan.ring();
+    let Some(size) = ring.options().size() else { return Vec::new() };
+    let at = |position| number(ring, position).unwrap_or_default();
+    let tokens =
+        ring.tokens().iter().map(|token| format!("{} at {}", view.name(token.node), at(token.position)));
+    let tokens = if ring.tokens().len() <= MOST {
+        text::list(tokens.collect())
+    } else {
+        text::counted(tokens.len(), "token")
+    };
+    let key = |key: &Key| {
+        let owners = text::nodes(view, &view.snapshot.owners(key));
+        let owners = if view.selection.asked { String::new() } else { format!(", on {owners}") };
+        format!("{} is at {}{owners}.", text::brief(key.as_str()), at(ring.position(key)))
+    };
+    [format!("The ring has {size} positions, with {tokens}.")]
+        .into_iter()
+        .chain(placed(view).take(MOST).map(key))
+        .collect()
+}
+
+/// Draws the further tokens of seated nodes, the number of each token, and position 0.
+pub(crate) fn tokens(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mut Vec<Mark>) {
+    let ring = view.snapshot.plan.ring();
+    let options = ring.options();
+    if options.size().is_none() {
+        return;
+    }
+    let mut numbered: Vec<(u64, f64)> = dial.seats().map(|(_, token)| (token, dial.disc)).collect();
+    for token in view.snapshot.plan.next_ring().into_iter().chain([ring]).flat_map(|ring| ring.tokens()) {
+        let is_placed = || options.tokens().any(|(_, at)| options.to_ring(at) == token.position);
+        if numbered.len() >= MOST || numbered.iter().any(|(known, _)| *known == token.position) {
+            continue;
+        }
+        if dial.is_seated() {
+            let (at, radius) = (dial.on_band(token.position), dial.further_disc());
+            node::labelled_disc(view, token.node, (at, radius), marks);
+            placer.take_disc(at, radius);
+            numbered.push((token.position, radius));
+        } else if is_placed() {
+            numbered.push((token.position, dial.band_outer - dial.band_inner));
+        }
+    }
+    let zero = dial.on_band(0);
+    if numbered.iter().all(|(token, radius)| dial.on_band(*token).distance(zero) > radius + 8.0) {
+        let tick = [dial.band_inner - 4.0, dial.band_outer + 4.0]
+            .map(|radius| dial.centre.polar(radius, dial.angle(0)));
+        marks.push(Mark::path(&tick).line_of(Ink::Muted, 1.3));
+        numbered.push((0, dial.band_outer - dial.band_inner));
+    }
+    let lettering = Lettering::plain(dial.small - 0.5).mono().bold();
+    for (token, radius) in numbered {
+        let words = number(ring, token).unwrap_or_default();
+        let half = (lettering.width(&words) / 2.0, lettering.size / 2.0);
+        // Outside are the keys and what the nodes hold.
+        let at = placer.place((dial.on_band(token), radius + 3.0), dial.angle(token) + PI, half);
+        marks.push(Mark::text(at, words, lettering, Ink::Muted));
+    }
+}
+
+/// Draws a dot on the band for each key, and as many labels as there is room for.
+pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], placer: &mut Placer, layer: &mut Layer) {
+    let (ring, radius) = (view.snapshot.plan.ring(), dial.small * 0.4);
+    for named in keys {
+        let dot = dial.key_dot(view, named.key);
+        layer.marks.push(Mark::circle(dot, radius).fill(Ink::Text).line_of(Ink::Ground, 1.5));
+        placer.take_disc(dot, radius);
+    }
+    let (first, others): (Vec<_>, Vec<_>) = keys.iter().partition(|named| named.matters);
+    // Notes are left out for all other keys, before any of them goes without its name.
+    let has_room = keys.len() as f64 * 75.0 < dial.band_outer * 2.0 * PI;
+    for named in first.into_iter().chain(others).take(MOST) {
+        let position = ring.position(named.key);
+        let (dot, name) = (dial.key_dot(view, named.key), text::clipped(named.key.as_str(), 12));
+        let lettering = Lettering::plain(dial.small - if has_room { 0.0 } else { 1.5 }).mono();
+        let row = |words: &str| {
+            Row::text(words, if named.matters { lettering.bold() } else { lettering }, Ink::Text)
+        };
+        let full = row(&number(ring, position).map_or_else(|| name.clone(), |at| format!("{name} = {at}")));
+        let notes = named.notes.iter().filter(|_| has_room || named.matters);
+        let forms =
+            notes.map(|note| vec![full.clone(), note.clone()]).chain([vec![full.clone()], vec![row(&name)]]);
+        let forms: Vec<Form> = forms.map(Form::of).collect();
+        let Some((at, form)) = place(dial, placer, (dot, dial.angle(position)), &forms) else { continue };
+        let edge = nearest(dot, at, form.half);
+        if dot.distance(edge) > 17.0 {
+            let leader = Mark::line(dot.towards(edge, (radius + 2.0) / dot.distance(edge)), edge)
+                .line_of(Ink::Muted, 0.9);
+            placer.take_marks(std::slice::from_ref(&leader));
+            layer.marks.push(leader);
+        }
+        placer.take(at, form.half);
+        let (from, to) = (at.moved(-form.half.0, 0.0), at.moved(form.half.0, 0.0));
+        layer.areas.push(Area { thing: Thing::Key(named.key.clone()), from, to, reach: 14.0 });
+        form.clone().draw(at, (0.0, 1.0), &mut layer.marks);
+    }
+}
+
+/// The fullest form that has a free place near its dot, outside the ring if possible.
+fn place<'f>(
+    dial: &Dial,
+    placer: &Placer,
+    (dot, outwards): (Point, f64),
+    forms: &'f [Form],
+) -> Option<(Point, &'f Form)> {
+    let find = |form: &'f Form, least: f64| {
+        let mut places = [11.0, 20.0, 32.0, 48.0]
+            .into_iter()
+            .flat_map(|gap| placer.around((dot, gap), outwards, form.half));
+        let fits = |at: &Point| {
+            let edge = nearest(dot, *at, form.half);
+            let start = dot.towards(edge, (10.0 / dot.distance(edge)).min(1.0));
+            at.distance(dial.centre) > least && placer.is_free(*at, form.half) && placer.is_open(start, edge)
+        };
+        Some((places.find(fits)?, form))
+    };
+    forms.iter().find_map(|form| find(form, dial.band_outer).or_else(|| find(form, 0.0)))
+}
+
+/// The point of a box that is nearest to `from`.
+fn nearest(from: Point, at: Point, half: (f64, f64)) -> Point {
+    Point::new(from.x.clamp(at.x - half.0, at.x + half.0), from.y.clamp(at.y - half.1, at.y + half.1))
+}
