@@ -35,20 +35,30 @@ const FIGURES: [(&str, &[&str], &[&str]); 8] = [
 
 /// Each fence, with the name of the picture that follows it.
 fn fences() -> Vec<(String, String)> {
-    let page = fs::read_to_string(format!("{DOCS}/examples.md")).unwrap().replace('\r', "");
+    let page = fs::read_to_string(format!("{DOCS}/examples.md"))
+        .expect("the manual has this page")
+        .replace('\r', "");
     let named = |part: &str| {
-        let (fence, rest) = part.split_once("```\n").unwrap();
-        let name = rest.split_once("figures/example-").unwrap().1.split_once(".svg").unwrap().0;
+        let (fence, rest) = part.split_once("```\n").expect("the fence ends");
+        let name = rest
+            .split_once("figures/example-")
+            .expect("a picture follows")
+            .1
+            .split_once(".svg")
+            .expect("it is an SVG file")
+            .0;
         (name.to_owned(), fence.to_owned())
     };
     page.split("```ringside\n").skip(1).map(named).collect()
 }
 
 fn rendered(fence: &str, room: Size) -> String {
-    let (mut request, file) = Request::of_file(fence.as_bytes()).unwrap();
-    request.set("theme", "light").unwrap();
+    let (mut request, file) = Request::of_file(fence.as_bytes()).expect("its options are valid");
+    request.set("theme", "light").expect("it is a theme");
     request.size = Some(room);
-    request.svg(&mut Recording::open(ScenarioFile::from_bytes(file).unwrap(), Vec::new())).unwrap()
+    request
+        .svg(&mut Recording::open(ScenarioFile::from_bytes(file).expect("it is valid"), Vec::new()))
+        .expect("it has a figure")
 }
 
 fn svg_texts(svg: &str) -> Vec<&str> {
@@ -56,7 +66,7 @@ fn svg_texts(svg: &str) -> Vec<&str> {
 }
 
 fn at_end(keys: &str) -> Session {
-    let mut session = Session::open(ScenarioFile::parse(keys).unwrap(), Vec::new());
+    let mut session = Session::open(ScenarioFile::parse(keys).expect("it is valid"), Vec::new());
     session.run_to_end();
     session.go_to_end();
     session

@@ -125,6 +125,7 @@ fn nodes_exchange_a_tree_of_the_chosen_shape() {
          cluster = { nodes = 2, n = 2, w = 1, quorum = 'strict', hinted_handoff = false, merkle = { width = 2, depth = 2 } }\n\
          step = [{ drop.kind = 'write' }, { put = { key = 'c', value = '2' } }, { repair = 'A' }]",
     );
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no other note compares anything")]
     let compared = |note: &Note| match note {
         Note::HashesCompared { equal, different, .. } | Note::KeysCompared { equal, different, .. } => {
             Some((*equal, *different))

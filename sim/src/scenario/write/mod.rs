@@ -136,7 +136,7 @@ fn moment(when: &When) -> Fields {
     match when {
         When::At(at) => fields.add("at", time(*at)),
         When::After { op, plus } if op.is_empty() => {
-            fields.add_unless(*plus == When::PAUSE, "plus", || span(*plus))
+            fields.add_unless(*plus == When::PAUSE, "plus", || span(*plus));
         }
         When::After { op, plus } => {
             fields.add("after", quoted(op));

@@ -117,7 +117,7 @@ fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
     match FileLink::parse(&link) {
         Ok(FileLink { file, .. }) => {
             let file = file.edited(|derived| {
-                inherit_assumed_replication(page.session().recording().scenario(), derived)
+                inherit_assumed_replication(page.session().recording().scenario(), derived);
             });
             page.handle.watch(file, remedy, compares);
         }
