@@ -127,6 +127,15 @@ pub(crate) fn builtin() -> impl Iterator<Item = (&'static str, Run)> {
     })
 }
 
+/// The beginning of some random scenarios, with their faults, workloads and membership changes.
+pub(crate) fn random() -> impl Iterator<Item = (&'static str, Run)> {
+    (0..16).map(|seed| {
+        let mut recording = Recording::new(ringside_sim::explore::draw::scenario(seed));
+        recording.run(1_500);
+        ("a random scenario", Run { recording, selection: Selection::default() })
+    })
+}
+
 /// Whether two texts overlap by more than a pixel.
 pub(crate) fn overlap(one: &[f64; 4], two: &[f64; 4]) -> bool {
     one[1] > two[0] + 1.0 && two[1] > one[0] + 1.0 && one[3] > two[2] + 1.0 && two[3] > one[2] + 1.0

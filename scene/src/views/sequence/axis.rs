@@ -55,15 +55,21 @@ impl Axis {
             if let Some(side) = lanes.side(arrow) {
                 let (before, after) = style.reach(arrow);
                 margins.push((arrow.start, before, after));
-                if !style.is_aside(arrow) {
-                    beside[usize::from(side > 0.0)].push((arrow.start, before, after));
-                }
+                beside[usize::from(side > 0.0)].push((
+                    arrow.start,
+                    before.max(0.0),
+                    after,
+                    style.is_aside(arrow),
+                ));
             }
         }
-        // The labels of the clients on one side of the nodes follow each other.
+        // The labels of the clients on one side of the nodes follow each other. One that is aside may lie below the last.
         for labels in &mut beside {
             by_number(labels, |label| label.0.0);
-            distances.extend(labels.windows(2).map(|two| (two[0].0, two[1].0, two[0].2 + two[1].1 + 9.0)));
+            for (index, (from, _, after, aside)) in labels.iter().enumerate() {
+                let next = labels[index + 1..].iter().find(|next| *aside || !next.3);
+                distances.extend(next.map(|(to, before, ..)| (*from, *to, after + before + 9.0)));
+            }
         }
         let columns = columns(trace, arrows, &distances, style);
         by_number(&mut distances, |distance| distance.1.0);

@@ -18,6 +18,8 @@ use ringside_sim::MessageRecord;
 /// The cost of a label on a lane, and on another arrow.
 const LANE: u32 = 2;
 const ARROW: u32 = 3;
+/// How far from its sender a held message has its two bars, in pixels.
+const BARS: f64 = 12.0;
 
 /// A diagram with its labels in place. Labels that are still to come keep their places, so that none moves.
 struct Picture<'d, 'a> {
@@ -83,6 +85,17 @@ pub(super) fn moving(view: &View<'_>, diagram: &Diagram<'_>) -> Layer {
     crate::views::layer(marks)
 }
 
+/// The point some pixels along a line.
+fn along([from, to]: [Point; 2], pixels: f64) -> Point {
+    from.towards(to, pixels / from.distance(to).max(pixels))
+}
+
+/// Whether it is a message that is held back at first.
+fn is_held(arrow: &Arrow<'_>) -> bool {
+    let Role::Message(message) = arrow.role else { return false };
+    message.way(message.sent_at).is_none()
+}
+
 /// Answers are dashed.
 fn stroke(arrow: &Arrow<'_>, ink: Ink, width: f64) -> Stroke {
     let dashed = match arrow.role {
@@ -116,9 +129,20 @@ impl<'d, 'a> Picture<'d, 'a> {
             picture.sheet.boxes.push((Point::new(lanes.left / 2.0, y), (lanes.left / 2.0 - 6.0, 5.0)));
             picture.sheet.lines.push(([Point::new(lanes.left, y), Point::new(lanes.right, y)], LANE));
         }
-        for [from, to] in picture.lines.iter().copied().filter(|[from, to]| from != to) {
+        for (arrow, [from, to]) in
+            arrows.iter().zip(picture.lines.clone()).filter(|(_, [from, to])| from != to)
+        {
             picture.sheet.lines.push(([from, to], ARROW));
-            picture.sheet.boxes.push((to.towards(from, 3.0 / from.distance(to).max(3.0)), (2.0, 2.0)));
+            let lost = matches!(arrow.role, Role::Message(message) if picture.is_lost(message));
+            picture.sheet.boxes.push(if lost {
+                (to, (2.0, 4.0))
+            } else {
+                (along([to, from], 3.0), (2.0, 2.0))
+            });
+            picture
+                .sheet
+                .boxes
+                .extend(is_held(arrow).then(|| (along([from, to], BARS).moved(2.5, 0.0), (2.0, 5.0))));
         }
         for (x, ..) in picture.cuts() {
             picture.sheet.lines.push(([Point::new(x, lanes.top), Point::new(x, lanes.bottom())], 1));
@@ -133,13 +157,14 @@ impl<'d, 'a> Picture<'d, 'a> {
     fn label_arrows(&mut self) {
         let arrows = &self.diagram.arrows;
         let rank = |arrow: &Arrow<'_>| match arrow.role {
-            Role::Request | Role::Answer(_) => 0,
-            Role::Message(message) if self.is_lost(message) => 3,
-            Role::Message(_) if arrow.values.versions.is_empty() => 2,
-            Role::Message(_) | Role::Local => 1,
+            Role::Request => 0,
+            Role::Answer(_) => 1,
+            Role::Message(message) if self.is_lost(message) => 4,
+            Role::Message(_) if arrow.values.versions.is_empty() => 3,
+            Role::Message(_) | Role::Local => 2,
         };
         let ranks: Vec<u8> = arrows.iter().map(rank).collect();
-        for rank in 0..4 {
+        for rank in 0..5 {
             let indices = (0..arrows.len()).filter(|index| ranks[*index] == rank);
             let labels: Vec<_> = indices.map(|index| (index, self.label(index))).collect();
             labels.into_iter().for_each(|(index, label)| self.annotate(index, label));
@@ -201,9 +226,9 @@ impl<'d, 'a> Picture<'d, 'a> {
             let side = if style.is_aside(arrow) { -side } else { side };
             let at = client.moved((after - before) / 2.0, side * (half.1 + 4.0 + style.padding * 0.05));
             let inner = at.moved(0.0, 2.0 * (client.y - at.y));
-            return [at, inner]
+            return [at, inner, at.moved(0.0, side * (half.1 * 2.0 + 2.0))]
                 .iter()
-                .flat_map(|at| [0.0, -0.5, 0.5, -1.0].map(|by| at.moved(by * half.0, 0.0)))
+                .flat_map(|at| [0.0, -0.5, 0.5, -1.0, 1.0].map(|by| at.moved(by * (half.0 + 9.0), 0.0)))
                 .collect();
         }
         if from == to {
@@ -261,12 +286,11 @@ impl<'d, 'a> Picture<'d, 'a> {
     /// Writes what an arrow says beside its main label: a verdict, or the name of a mechanism.
     fn annotate(&mut self, index: usize, label: Option<Extent>) {
         let (style, arrow, [from, to]) = (self.diagram.style, &self.diagram.arrows[index], self.lines[index]);
-        let held = matches!(arrow.role, Role::Message(message) if message.travel.is_none_or(|way| way.from_at > message.sent_at));
         let (words, lettering, ink) = match self.flaws[index] {
             Some(flaw @ (Flaw::Stale | Flaw::Older)) => {
                 (flaw.marked(), Lettering::plain(style.size).bold(), Ink::Alarm)
             }
-            _ if held && (arrow.values.versions.is_empty() || arrow.words.is_empty()) => {
+            _ if is_held(arrow) && (arrow.values.versions.is_empty() || arrow.words.is_empty()) => {
                 ("held", Lettering::plain(style.size), Ink::Muted)
             }
             _ if arrow.values.versions.is_empty() || arrow.words.is_empty() => return,
@@ -309,10 +333,10 @@ impl<'d, 'a> Picture<'d, 'a> {
         let marked = [selection.hover.clone(), selection.message.map(crate::Thing::Message)]
             .contains(&Some(arrow.thing.clone()));
         let stroke = stroke(arrow, ink, if marked { 2.6 } else { 1.5 });
-        let shaft = [from, to.towards(from, if lost { 0.0 } else { 4.0 / from.distance(to).max(4.0) })];
+        let shaft = [from, if lost { to } else { along([to, from], 4.0) }];
         layer.marks.extend(interrupted(shaft, |line| line.stroke(stroke).faded(opacity), texts));
         if begun && !over && message.is_some_and(|message| message.way(self.view.position).is_none()) {
-            layer.marks.extend(crate::messages::bars(from.towards(to, 12.0 / from.distance(to).max(12.0))));
+            layer.marks.extend(crate::messages::bars(along([from, to], BARS)));
         }
         if lost && over {
             layer.marks.extend(cross(to, 4.0, Ink::Text, 1.0));

@@ -1,8 +1,10 @@
 //! What the diagram shows, read from its marks.
 
+use super::episodes::{Arrow, Role};
 use crate::draw::gaps::Line;
 use crate::mark::{Ink, Mark, Point, Shape, Thing};
-use crate::testing::{Run, builtin, extent, ms, overlap, stale_read};
+use crate::testing::{Run, builtin, extent, ms, overlap, random, stale_read};
+use crate::verdict::flaw;
 use crate::{Presentation, Scene, Selection, Size, StageView, Story};
 use ringside_sim::{Recording, Scenario, scenario};
 
@@ -241,11 +243,27 @@ fn collision(marks: &[Mark], size: Size) -> Option<String> {
     })
 }
 
+/// The first request, outcome or verdict that is not written.
+fn missing(scene: &Scene<'_>, arrows: &[Arrow<'_>], marks: &[Mark]) -> Option<String> {
+    let texts = texts(marks);
+    let mut wanted =
+        arrows.iter().filter(|arrow| arrow.start.position() <= scene.view.position).filter_map(|arrow| {
+            match arrow.role {
+                Role::Request => Some(&*arrow.words),
+                Role::Answer(op) => Some(flaw(&scene.view, op).map_or(&*arrow.words, |flaw| flaw.marked())),
+                Role::Message(_) | Role::Local => None,
+            }
+        });
+    wanted
+        .find(|words| !words.is_empty() && !texts.contains(words))
+        .map(|words| format!("{words:?} is missing"))
+}
+
 #[test]
-fn no_text_is_covered_or_crossed_and_every_request_has_its_label() {
+fn no_text_is_covered_or_crossed_and_every_request_has_its_labels() {
     let sizes = [FENCE, PHONE, Size { width: 1_100.0, height: 560.0 }, Size { width: 400.0, height: 160.0 }];
     let mut faults = std::collections::BTreeMap::new();
-    for (name, run) in builtin().chain([("repair", run(REPAIR))]) {
+    for (name, run) in builtin().chain(random()).chain([("repair", run(REPAIR))]) {
         let story = Story::of(&run.recording);
         let beats = story.beats().iter().step_by(story.beats().len() / 12 + 1).map(|beat| beat.position);
         for (position, size) in
@@ -255,15 +273,13 @@ fn no_text_is_covered_or_crossed_and_every_request_has_its_label() {
                 story.show(view, false, |scene| {
                     let (marks, diagram) =
                         (StageView::SEQUENCE.marks(scene, size), super::diagram(scene, size));
-                    let mut asked = diagram.arrows.iter().filter(|arrow| {
-                        matches!(arrow.role, super::Role::Request) && arrow.start.position() <= position
-                    });
-                    let unlabelled = asked.find(|arrow| !texts(&marks).contains(&arrow.words.as_str()));
-                    collision(&marks, size)
-                        .or(unlabelled.map(|arrow| format!("{:?} is missing", arrow.words)))
+                    collision(&marks, size).or_else(|| missing(scene, &diagram.arrows, &marks))
                 })
             });
-            faults.extend(fault.map(|fault| ((name, size.width as u32), format!("at {position}: {fault}"))));
+            let seed = run.recording.setup().seed;
+            faults.extend(
+                fault.map(|fault| ((name, seed, size.width as u32), format!("at {position}: {fault}"))),
+            );
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");

@@ -2,7 +2,7 @@
 
 use crate::figure::moment_for;
 use crate::mark::{Mark, Shape};
-use crate::testing::{Run, builtin, extent, overlap};
+use crate::testing::{Run, builtin, extent, overlap, random};
 use crate::{Selection, Size, StageView, Story};
 use ringside_sim::{Recording, Scenario};
 
@@ -98,10 +98,10 @@ fn eight_versions_fit_a_fence_and_stay_readable() {
 
 #[test]
 fn no_text_is_covered_or_crossed() {
-    for (name, run) in builtin() {
+    for (name, run) in builtin().chain(random()) {
         for (position, room) in (1..=6).flat_map(|part| FENCES.map(|room| (run.end() * part / 6, room))) {
             let found = marks(&run, position, room).and_then(|marks| collision(&marks, room));
-            assert_eq!(found, None, "{name} at {position}, {room:?}");
+            assert_eq!(found, None, "{name}, seed {} at {position}, {room:?}", run.recording.setup().seed);
         }
     }
 }
