@@ -76,9 +76,7 @@ impl Versions {
     /// The versions of `key`.
     #[must_use]
     pub fn of(view: &View<'_>, key: &Key) -> Self {
-        let written = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, since)| since <= view.position);
-        let ops: Vec<&Op> =
-            view.trace().ops.iter().take_while(|op| op.start_at <= view.position).filter(written).collect();
+        let ops: Vec<&Op> = writes(view).filter(|op| op.key == *key).collect();
         let earlier = ops.len().saturating_sub(MOST_VERSIONS);
         let ops = &ops[earlier..];
         let (held, hinted) = holders(view, key);
@@ -160,6 +158,13 @@ impl Versions {
             said
         })
     }
+}
+
+/// The operations that have made a version so far, those of preloaded data first.
+pub(super) fn writes<'a>(view: &View<'a>) -> impl DoubleEndedIterator<Item = &'a Op> {
+    let (ops, position) = (&view.trace().ops, view.position);
+    let begun = &ops[..ops.partition_point(|op| op.start_at <= position)];
+    begun.iter().filter(move |op| op.dot.is_some_and(|(_, since)| since <= position))
 }
 
 /// Whether a tombstone of the key has been thrown away on schedule.

@@ -45,10 +45,7 @@ fn versions(scene: &Scene<'_>) -> Option<Versions> {
 
 fn is_written(view: &crate::View<'_>) -> bool {
     let key = view.key();
-    view.begun()
-        .iter()
-        .rev()
-        .any(|op| Some(&op.key) == key && op.dot.is_some_and(|(_, since)| since <= view.position))
+    history::writes(view).rev().any(|op| Some(&op.key) == key)
 }
 
 fn current(versions: &Versions) -> usize {

@@ -4,7 +4,7 @@ use crate::figure::moment_for;
 use crate::mark::{Mark, Shape};
 use crate::testing::{Run, builtin, extent, overlap, random};
 use crate::{Selection, Size, StageView, Story};
-use ringside_sim::{Recording, Scenario};
+use ringside_sim::{Recording, Scenario, ScenarioFile};
 
 /// The picture of a player that is 700 and 360 pixels wide.
 const FENCES: [Size; 2] = [Size { width: 668.0, height: 380.0 }, Size { width: 328.0, height: 285.0 }];
@@ -78,6 +78,20 @@ fn five_versions_fork_and_merge_as_in_the_dynamo_paper() {
 fn a_dot_after_a_write_that_its_writer_did_not_see_stands_apart() {
     let marks = draw(&[("Sx", "none"), ("Sx", "d1"), ("Sx", "d1"), ("Sx", "none")], FENCES[0]);
     assert_eq!(vectors(&marks), ["D1 [Sx:1]", "D2 [Sx:2]", "D3 [Sx:1] + Sx:3", "D4 [] + Sx:4"]);
+}
+
+#[test]
+fn preloaded_data_is_a_first_version_but_no_request() {
+    let file = "ringside = 1\ndata = { k = 'old' }\ncluster = { nodes = 1, n = 1 }\n\
+                step = [{ get = { key = 'k' } }, { put = { key = 'k', value = 'new' } }]";
+    let mut recording = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
+    recording.run_to_end();
+    let run = Run { recording, selection: Selection::default() };
+    assert_eq!(vectors(&marks(&run, run.end(), FENCES[0]).unwrap()), ["old [A:1]", "new [A:2]"]);
+    let story = Story::of(&run.recording);
+    let arrows =
+        run.at(run.end(), |view| story.show(view, false, |scene| StageView::SEQUENCE.describe(scene)));
+    assert_eq!((arrows[0].as_str(), arrows.len()), ("client to A: get k.", 4));
 }
 
 #[test]

@@ -81,7 +81,7 @@ impl Picture<'_, '_> {
         }
     }
 
-    /// The middle of each cut in the axis, with the time that it stands for and the position after it.
+    /// The middle of each cut in the axis, with the time that it stands for and the position before it.
     pub(super) fn cuts(&self) -> Vec<(f64, String, u64)> {
         let cut =
             |two: &[Column]| Some((two[0].x.midpoint(two[1].x), roughly(two[1].idle?), two[0].position()));
@@ -110,10 +110,11 @@ impl Picture<'_, '_> {
         let rows = if below_client { 2.7 } else { 1.5 };
         let (y, small) =
             (lanes.bottom() + style.size * rows, (Lettering::plain(style.size - 1.0), Ink::Muted));
-        for (x, words, _) in self.cuts() {
+        for (x, words, position) in self.cuts() {
+            let shown = position <= self.view.position;
             let places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, y));
-            if !self.write(&places, &format!("{words} later"), small, u32::MAX, true) {
-                self.write(&places, &format!("+{words}"), small, u32::MAX, true);
+            if !self.write(&places, &format!("{words} later"), small, u32::MAX, shown) {
+                self.write(&places, &format!("+{words}"), small, u32::MAX, shown);
             }
         }
         for arrow in arrows.iter().filter(|arrow| matches!(arrow.role, Role::Request)) {

@@ -1,6 +1,6 @@
 //! The version vector of a version, in the notation of textbooks where that is true.
 
-use super::Version;
+use super::{Version, writes};
 use crate::View;
 use crate::mark::{Ink, Lettering, Mark, Point};
 use ringside_core::Dot;
@@ -21,12 +21,13 @@ impl Vector {
         versions: &[Version],
         name: fn(&View<'_>, Dot) -> String,
     ) -> Vec<Self> {
-        let op = |version: &Version| view.begun().iter().rev().find(|op| op.id == version.op);
-        let key = versions.last().and_then(op).map(|op| &op.key);
-        let writes: Vec<&Op> =
-            view.begun().iter().filter(|op| Some(&op.key) == key && op.dot.is_some()).collect();
+        let made = |op: &Op, version: &Version| {
+            op.dot.is_some_and(|(dot, _)| dot == version.dot) && op.id == version.op
+        };
+        let key = versions.last().and_then(|last| writes(view).rfind(|op| made(op, last))).map(|op| &op.key);
+        let writes: Vec<&Op> = writes(view).filter(|op| Some(&op.key) == key).collect();
         let vector = |version: &Version| {
-            let (dot, own) = (version.dot, writes.iter().rev().find(|op| op.id == version.op));
+            let (dot, own) = (version.dot, writes.iter().rev().find(|op| made(op, version)));
             let mut seen = own
                 .and_then(|op| op.carried.as_ref())
                 .map(|context| context.vector().clone())
