@@ -180,7 +180,7 @@ fn player_lines_are_the_defaults_of_the_options() {
     }
     let seeded = |line: &str, seed| {
         let file = format!(
-            "{line}\nringside = 1\nseed = {seed}\nnetwork.delay = 'uniform 1ms 9ms'\n[[step]]\nat = '1ms'\nget = {{ key = 'k' }}"
+            "{line}\nringside = 1\nseed = {seed}\nring.keys.k = 5\nnetwork.delay = 'uniform 1ms 9ms'\n[[step]]\nat = '1ms'\nget = {{ key = 'k' }}"
         );
         let output = render_text("seeded", &file, &[]);
         assert!(output.status.success(), "{}", text(&output.stderr));
