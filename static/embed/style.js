@@ -106,6 +106,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   [data-controls="full"] .setting:not(.skipping) { display: none; }
 }
 .bare :is(.setting, .hint, .rule, .open span) { display: none; }
+.bare .open { min-width: 24px; font-size: 16px; text-align: center; }
 .player.bare .words { min-height: var(--longest, 0px); }
 .player.failed .stage { height: auto; min-height: 0; }
 .failed .drawing { flex: auto; container-type: normal; cursor: auto; }

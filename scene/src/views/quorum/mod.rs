@@ -15,7 +15,7 @@ pub(super) const ROW: Row = Row {
     name: "quorum",
     title: "Quorum",
     size: Size { width: 720.0, height: 440.0 },
-    still: |scene, size| layer(picture::draw(&scene.view, &Case::of(scene), size)),
+    still: |scene, size| layer(picture::draw(&scene.view, &Case::of(scene), size, scene.presentation.bare)),
     offer: |scene| Case::of(scene).shows_fallback(&scene.view).then_some(Experiment::Fallback),
     caption: |scene| Some(Case::of(scene).caption(&scene.view)),
     describe: |scene| Case::of(scene).describe(&scene.view),

@@ -20,8 +20,10 @@ const READ: [f64; 2] = [148.0, 288.0];
 /// The least distance between replicas at which they have words.
 const WORDY: f64 = 46.0;
 
-pub(super) fn draw(view: &View<'_>, case: &Case, room: Size) -> Vec<Mark> {
-    let scale = (room.height / HEIGHT).min(room.width / 360.0).min(1.35);
+pub(super) fn draw(view: &View<'_>, case: &Case, room: Size, bare: bool) -> Vec<Mark> {
+    // A bare picture takes the room of the headline.
+    let top = if bare { PUT - HEADLINE } else { 0.0 };
+    let scale = (room.height / (HEIGHT - top)).min(room.width / 360.0).min(1.35);
     let width = room.width / scale;
     let count = case.replicas.len() as f64;
     let pitch = ((width - 24.0) / count).min(132.0);
@@ -34,7 +36,7 @@ pub(super) fn draw(view: &View<'_>, case: &Case, room: Size) -> Vec<Mark> {
     for (at, node) in case.replicas.iter().enumerate() {
         row.replica(view, *node, row.left + pitch * (at as f64 + 0.5), &mut marks);
     }
-    transform(&mut marks, scale, Point::new(0.0, (room.height - HEIGHT * scale) / 2.0));
+    transform(&mut marks, scale, Point::new(0.0, (room.height - (HEIGHT + top) * scale) / 2.0));
     marks
 }
 
