@@ -1,6 +1,7 @@
 //! The places that have a client each: the data centres or, without them, the sides of a partition.
 
 use ringside_core::NodeId;
+use ringside_core::order::by_number;
 use ringside_sim::{NodeSnapshot, Setup, Snapshot};
 
 pub(super) struct Places {
@@ -36,9 +37,9 @@ impl Places {
         }
         if split {
             // The larger side comes first: there a request has the best chance.
-            running.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+            by_number(&mut running, |(_, count)| u64::MAX - *count as u64);
         } else {
-            running.sort_unstable();
+            by_number(&mut running, |(place, _)| u64::from(*place));
         }
         let up: Vec<u32> = running.into_iter().map(|(place, _)| place).collect();
         let home = up.first().copied();

@@ -1,6 +1,7 @@
 //! The settings of a cluster as JSON, in the words of a scenario's `[cluster]`.
 
 use ringside_core::Config;
+use ringside_core::order::inserted;
 use ringside_core::ring::Placement;
 use ringside_sim::{Centre, ScenarioFile, Setup};
 use serde_json::{Map, Value as Json, json};
@@ -20,16 +21,16 @@ pub fn file_settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> 
     let nodes =
         |centre: &Centre| centre.nodes.iter().map(|node| setup.name(*node).to_owned()).collect::<Vec<_>>();
     let centres = |told: &dyn Fn(&Centre) -> Json| {
-        setup.centres.iter().map(|centre| (centre.name.clone(), told(centre))).collect()
+        inserted(setup.centres.iter().map(|centre| (centre.name.clone(), told(centre))))
     };
     let told = |(key, value): (String, String)| {
         // Tables are the only values that JSON writes otherwise.
         let value = match (key.as_str(), setup.placement) {
-            ("zones", _) => Json::Object(zones().collect()),
+            ("zones", _) => Json::Object(inserted(zones())),
             ("centres", _) => Json::Object(centres(&|centre| json!(nodes(centre)))),
             ("n", _) if !setup.centres.is_empty() => Json::Object(centres(&|centre| json!(centre.copies))),
             ("vnodes", _) if options.vnodes().next().is_some() => {
-                options.vnodes().map(|(node, count)| (node.to_owned(), json!(count))).collect()
+                Json::Object(inserted(options.vnodes().map(|(node, count)| (node.to_owned(), json!(count)))))
             }
             ("merkle", _) => {
                 json!(options.merkle().map(|shape| json!({ "width": shape.width(), "depth": shape.depth() })))
@@ -39,7 +40,7 @@ pub fn file_settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> 
         };
         (key, value)
     };
-    file.settings().into_iter().map(told).collect()
+    inserted(file.settings().into_iter().map(told))
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! The buttons on the picture of data centres: nodes, racks and data centres go down and come back, and clients ask.
 
 use super::Cluster;
+use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId};
 use ringside_scene::board::Board;
 
@@ -56,7 +57,8 @@ impl Cluster {
         let near = |node: NodeId| nodes.contains(&node);
         let via = self.session.snapshot().first_up(&key, near).or_else(|| nodes.first().copied());
         let via = via.map(|node| self.session.recording().setup().name(node).to_owned());
-        let mut options = Map::from_iter([("client".to_owned(), json!(of)), ("via".to_owned(), json!(via))]);
+        let mut options: Map<_, _> =
+            inserted([("client".to_owned(), json!(of)), ("via".to_owned(), json!(via))]);
         options.extend(value.map(|value| ("value".to_owned(), json!(value))));
         self.ask(kind, key.as_str(), options).map(Some)
     }

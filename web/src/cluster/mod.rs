@@ -15,6 +15,7 @@ mod tests;
 use crate::scenarios;
 use crate::state::{Given, share};
 use given::Opened;
+use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId};
 use ringside_player::Session;
 use ringside_player::units::Unit;
@@ -312,7 +313,7 @@ impl Cluster {
 
 /// `{ name: table }`
 fn alone(name: &str, table: Map<String, Json>) -> Map<String, Json> {
-    Map::from_iter([(name.to_owned(), Json::Object(table))])
+    inserted([(name.to_owned(), Json::Object(table))])
 }
 
 fn unit_of(name: &str) -> Result<Unit, String> {

@@ -3,6 +3,7 @@
 use super::Cluster;
 use super::look::{board, has_boards};
 use crate::state::lesson::MOST_VNODES;
+use ringside_core::order::inserted;
 use ringside_core::{Config, Level, NodeId};
 use ringside_player::Quorum;
 use ringside_scene::{Size, ring, text};
@@ -127,7 +128,7 @@ impl Cluster {
     fn act(&mut self, gesture: &[&str]) -> Result<(), String> {
         match *gesture {
             ["put", key, value] => {
-                self.ask("put", key, Map::from_iter([("value".to_owned(), json!(value))])).map(drop)
+                self.ask("put", key, inserted([("value".to_owned(), json!(value))])).map(drop)
             }
             [kind @ ("get" | "delete"), key] => self.ask(kind, key, Map::new()).map(drop),
             ["button", label] => self.press(label).map(drop),

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use cargo_metadata::MetadataCommand;
 
-use super::Profile;
+use super::{Profile, order};
 use crate::failure::Failure;
 use crate::folders;
 use crate::release::hashed;
@@ -96,6 +96,11 @@ fn bind(tools: &Toolbox, profile: Profile, program: &Path, compiled: &Compiled) 
     run(bindgen.args(["--target=web", "--no-typescript", "--out-dir"]).arg(folder).arg(program))?;
     let [glue, wasm] = [".js", "_bg.wasm"].map(|end| folder.join(format!("{PACKAGE}{end}")));
     if profile == Profile::Release {
+        let module = fs::read(&wasm).map_err(|error| Failure::at(&wasm, &error))?;
+        match order::ranked(&module) {
+            Some(ranked) => fs::write(&wasm, ranked).map_err(|error| Failure::at(&wasm, &error))?,
+            None => println!("the names of the wasm's functions cannot be read: the page will be larger"),
+        }
         run(tools.wasm_opt().arg(&wasm).args(WASM_OPT).arg("--output").arg(&wasm))?;
     }
     for (file, name) in [(glue, &compiled.glue), (wasm, &compiled.wasm)] {

@@ -1,6 +1,7 @@
 //! How far a request has come: which replicas it asked, and whose answers have arrived.
 
 use crate::View;
+use ringside_core::order::by_number;
 use ringside_core::{Message, NodeId, Note, Siblings, Time};
 use ringside_sim::{Event, Op, What};
 
@@ -101,7 +102,7 @@ impl Progress {
             Answered::Waiting | Answered::Late(_) | Answered::Silent => None,
         };
         let mut counted: Vec<(u32, NodeId)> = self.slots.iter().filter_map(order).collect();
-        counted.sort_unstable();
+        by_number(&mut counted, |(place, node)| u64::from(*place) << 32 | u64::from(node.0));
         counted.into_iter().map(|(_, node)| node).collect()
     }
 

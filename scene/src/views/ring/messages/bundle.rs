@@ -5,8 +5,8 @@ use crate::View;
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::views::ring::dial::Dial;
 use ringside_core::NodeId;
+use ringside_core::order::by_number;
 use ringside_sim::MessageId;
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// Draws a line for each link, wider the busier it is, and the number of messages.
@@ -32,7 +32,7 @@ pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand
     let mut taken =
         vec![(layout.centre, 80.0, 34.0), (at.moved(0.0, layout.small / 2.0), 80.0, layout.small + 3.0)];
     let mut links: Vec<_> = links.into_iter().collect();
-    links.sort_by_key(|(_, count)| Reverse(*count));
+    by_number(&mut links, |(_, count)| u64::from(u32::MAX - count));
     for ((from, to), count) in links {
         let at = Course::on(layout, from, to, None).at(0.5);
         let lettering = Lettering::plain(13.0).bold().halo();
