@@ -1,6 +1,6 @@
 //! The version vector of a version, in the notation of textbooks where that is true.
 
-use super::{Version, writes};
+use super::{MOST_VERSIONS, Version, writes};
 use crate::View;
 use crate::mark::{Ink, Lettering, Mark, Point};
 use ringside_core::Dot;
@@ -33,10 +33,10 @@ impl Vector {
                 .map(|context| context.vector().clone())
                 .unwrap_or_default();
             // A node counts its writes of all keys, so a gap in the numbers need not be one in this key's history.
-            let skipped =
-                |other: Dot| other.actor == dot.actor && other.counter < dot.counter && !seen.covers(other);
-            let apart =
-                seen.covers(dot) || writes.iter().filter_map(|op| op.dot).any(|(other, _)| skipped(other));
+            // A context covers a prefix of each node's writes, so the latest ones decide.
+            let dots = writes.iter().rev().filter_map(|op| op.dot).map(|(other, _)| other);
+            let earlier = dots.filter(|other| other.actor == dot.actor && other.counter < dot.counter);
+            let apart = seen.covers(dot) || earlier.take(MOST_VERSIONS).any(|other| !seen.covers(other));
             if !apart {
                 seen.add(dot);
             }
