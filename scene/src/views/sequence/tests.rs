@@ -158,6 +158,12 @@ fn a_stale_answer_is_red_except_during_a_question() {
 }
 
 #[test]
+fn a_coordinator_that_repairs_its_own_copy_says_so() {
+    let run = run("stale-read");
+    assert_shows(&marks(&run, run.end(), FENCE), &["stale copy", "read repair", "held"]);
+}
+
+#[test]
 fn hints_and_partitions_are_named_and_gossip_is_left_out() {
     let run = run(r#"
         cluster = { quorum = "sloppy", w = 3, anti_entropy = "off" }
