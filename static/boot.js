@@ -52,6 +52,19 @@ globalThis.ringsideSearch = (scenario, writers, report) => {
   return () => running.abort();
 };
 
+// Shows the Editor of web/src/editor.rs in `host`, and returns the function that closes it.
+globalThis.ringsideEditor = (host, currentRun, hasRun) => {
+  const shown = new AbortController();
+  Promise.all([loaded, import(`./editor/index.js${version}`)])
+    .then(([page, { mount }]) => mount(host, { page, currentRun, hasRun, signal: shown.signal }))
+    .catch(({ message }) => {
+      const note = Object.assign(document.createElement("p"), { role: "alert" });
+      note.append(`The editor could not be loaded: ${message}. Reloading may help.`);
+      host.replaceChildren(note);
+    });
+  return () => shown.abort();
+};
+
 // Tells above the page what has failed, and how to go on.
 const tell = (what, run) => {
   state.state = "failed";

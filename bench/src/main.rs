@@ -62,6 +62,9 @@ fn main() -> ExitCode {
         page::seeks(&mut table);
         page::sliders(&mut table);
     }
+    if wanted("editor") {
+        page::keystrokes(&mut table);
+    }
     if wanted("wasm") {
         wasm::against_native(&mut table);
     }

@@ -9,7 +9,7 @@ use crate::runs;
 use crate::table::{Table, quantile};
 use ringside_scene::StageView;
 use ringside_sim::Scenario;
-use ringside_tests::browser::{Browser, Site, dist};
+use ringside_tests::browser::{Browser, Site, dist, keys};
 use serde_json::{Value, json};
 
 /// Frames that are measured.
@@ -156,6 +156,35 @@ pub(crate) fn seeks(table: &mut Table) {
     let took = drag(&page, "Timeline", (1..=60).map(|seek| seek * 61_803 % 100_000));
     table.add("seek in 100,000 events, page, median", quantile(&took, 0.5), None);
     table.add("seek in 100,000 events, page, p95", quantile(&took, 0.95), Some(50.0));
+    page.assert_no_errors();
+}
+
+/// Types into a scenario of 30 lines in the Editor, and waits after each key for the frame with the new picture.
+pub(crate) fn keystrokes(table: &mut Table) {
+    let site = Site::start(&dist(), &[]);
+    let page = Browser::in_real_time();
+    let steps = "[[step]]\nput = { key = \"k\", value = \"v\" }\n[[step]]\nget = { key = \"k\" }\n".repeat(6);
+    let text = format!("title = \"\"\nringside = 1\n[cluster]\nnodes = 5\nr = 1\nw = 1\n{steps}");
+    let keep = format!("sessionStorage.setItem('ringside-scenario-text', {})", json!(text));
+    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": keep }));
+    page.open(&site.url("#editor"));
+    page.button("Play").wait();
+    page.wait_until("CodeMirror is there", "document.querySelector('.source').shadowRoot");
+    page.textbox("Scenario").press(&format!("{}{}", keys::END, keys::LEFT));
+    let measure = "window.took = [];
+      let typed;
+      addEventListener('keydown', ({ timeStamp }) => { typed = timeStamp; }, true);
+      const room = document.querySelector('.room');
+      const drawn = () => requestAnimationFrame(() => setTimeout(() => took.push(performance.now() - typed)));
+      new MutationObserver(() => room.ariaBusy || drawn()).observe(room, { attributes: true });";
+    page.execute(measure, &[]);
+    for count in 1..=60 {
+        page.press("x");
+        page.wait_until("the picture has followed", &format!("took.length >= {count}"));
+    }
+    let took = numbers(&page.execute("return took", &[]));
+    table.add("keystroke to the picture, median", quantile(&took, 0.5), None);
+    table.add("keystroke to the picture, p95", quantile(&took, 0.95), Some(200.0));
     page.assert_no_errors();
 }
 

@@ -7,9 +7,11 @@ mod events;
 pub mod find;
 mod metrics;
 mod run;
+mod schema;
 mod settings;
 
 pub use events::{lines as trace, write_trace};
 pub use metrics::ms;
 pub use run::{Claimed, Expected, Node, Operation, Refused, Report, Stopped, claims, ops};
+pub use schema::schema;
 pub use settings::{file_settings, settings};

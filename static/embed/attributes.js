@@ -6,7 +6,7 @@ export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "capt
 /** These need no value. */
 export const FLAGS = ["autoplay", "bare"];
 
-const CHOICES = new Map([
+export const CHOICES = new Map([
   ["controls", ["transport", "full", "sliders", "lesson", "none"]],
   ["theme", ["auto", "light", "dark"]],
   ["palette", ["wong", "tol"]],

@@ -444,5 +444,5 @@ export function define(options) {
   shared = { ...options, style: new CSSStyleSheet() };
   shared.style.replaceSync(STYLE);
   customElements.define("ringside-player", Player);
-  watchFences();
+  if (options.fences !== false) watchFences();
 }

@@ -10,7 +10,11 @@ const EXCLUDED = "ringside-player, .vp-code-group";
 /** The attribute of the elements that this module adds. */
 const ADDED = "data-ringside-fence";
 /** The attributes that a `#:player` line can set. */
-const OPTIONS = ATTRIBUTES.filter((name) => name !== "src");
+export const OPTIONS = ATTRIBUTES.filter((name) => name !== "src");
+/** The beginning of such a line. */
+export const PLAYER_LINE = /^\s*#\s*:\s*player\b:?/i;
+/** A name in it, with its value in double quotes, in single quotes or bare. */
+export const OPTION = /([^\s=,]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?/g;
 
 /** @typedef {{ name: string, value: string, line: number, column: number }} Option Lines and columns count from 1. */
 
@@ -26,9 +30,9 @@ const OPTIONS = ATTRIBUTES.filter((name) => name !== "src");
 export function fenceOptions(text) {
   const hasScenario = /^[ \t]*[^#\s]/m.test(text);
   return text.split(/\r\n?|\n/).flatMap((content, index) => {
-    const prefix = /^\s*#\s*:\s*player\b:?/i.exec(content)?.[0];
+    const prefix = PLAYER_LINE.exec(content)?.[0];
     if (!prefix) return [];
-    const pairs = content.slice(prefix.length).matchAll(/([^\s=,]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?/g);
+    const pairs = content.slice(prefix.length).matchAll(OPTION);
     return [...pairs].map((pair) => {
       const [, name, doubleQuoted, singleQuoted, bare = ""] = pair;
       const [value, line, column] = [doubleQuoted ?? singleQuoted ?? bare, index + 1, prefix.length + pair.index + 1];
@@ -72,6 +76,19 @@ function findBlocks() {
 }
 
 /**
+ * The player for the text of a block.
+ *
+ * @param {string} text
+ * @returns {HTMLElement}
+ * @throws {SyntaxError} As `fenceOptions`.
+ */
+export function playerFor(text) {
+  const player = document.createElement("ringside-player");
+  for (const { name, value } of fenceOptions(text)) player.setAttribute(name, value);
+  return player.hasAttribute("scenario") ? player : Object.assign(player, { text });
+}
+
+/**
  * The player for a block, or a notice if its options cannot be read. The player reports all other mistakes itself.
  *
  * @param {string} text
@@ -79,9 +96,7 @@ function findBlocks() {
  */
 function elementFor(text) {
   try {
-    const player = document.createElement("ringside-player");
-    for (const { name, value } of fenceOptions(text)) player.setAttribute(name, value);
-    return player.hasAttribute("scenario") ? player : Object.assign(player, { text });
+    return playerFor(text);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     const notice = document.createElement("p");

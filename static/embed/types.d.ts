@@ -140,5 +140,7 @@ export interface Live extends Record<Method, Call> {
 export interface Options {
   /** The URL of a hosted page, which has the ready-made figures. */
   site?: string;
+  /** `false` leaves the document's code blocks alone. */
+  fences?: boolean;
   start(host: Host): Promise<Live>;
 }

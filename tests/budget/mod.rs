@@ -8,6 +8,8 @@ use ringside_tests::browser::{Browser, Site, dist, gzip};
 
 /// Bytes of all that a visit ever fetches, as gzip.
 const VISIT: usize = 1_300_000;
+/// Bytes of the Editor and its exports, which load on demand.
+const ON_DEMAND: usize = 200_000;
 /// Bytes that a first visit waits for until it sees the figure.
 const FIGURE: usize = 60_000;
 
@@ -34,6 +36,30 @@ fn a_visit_is_within_the_budget() {
         .filter(|name| ["index.html", "first.js"].contains(name) || name.ends_with(".css"));
     let figure = budget(&folder, "the figure", figure, FIGURE);
     assert!(budget(&folder, "a whole visit", all, VISIT) && figure, "see above");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_editor_and_its_exports_are_within_their_budget() {
+    let folder = dist();
+    let site = Site::start(&folder, &[]);
+    let page = Browser::start();
+    page.open(&site.url(""));
+    let before = site.asked();
+    page.button("Editor").click();
+    page.wait_until("CodeMirror is there", "document.querySelector('.source')?.shadowRoot");
+    for format in ["GIF", "HTML file"] {
+        page.button("Examples").click();
+        page.button("A node joins a placed ring").click();
+        page.button("Export").click();
+        page.button(format).click();
+        page.status().wait_text("Saved");
+    }
+    let asked = site.asked();
+    let more: BTreeSet<&str> =
+        asked.iter().filter(|name| !before.contains(name)).map(String::as_str).collect();
+    assert!(more.contains("editor/codemirror.js"), "the browser asked for {asked:?}");
+    assert!(budget(&folder, "on demand", more, ON_DEMAND), "see above");
 }
 
 /// Whether files are together within a budget; prints by how much.

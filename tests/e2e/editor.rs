@@ -1,40 +1,121 @@
-//! The scenario as text: what runs and what was done by hand, changed, refused with the place, run, kept and saved.
+//! The Editor: a scenario's text beside its picture.
 
 use super::visit::{Visit, text};
 use ringside_sim::{Recording, Scenario};
-use ringside_tests::browser::{Locator, keys};
+use ringside_tests::browser::{Browser, Site, dist, keys};
+use serde_json::json;
 
-/// Opens the editor and waits for its text.
+const OWN: &str = "ringside = 1\n# mine\n[cluster]\nnodes = 4\n\n[[step]]\nput = { key = \"cart\", value = \"tea\" }\n\n\
+                   [[step]]\ncrash = \"B\"\nsay = \"B goes down.\"\n";
+/// The shadow root of the player on display.
+const PLAYER: &str = "document.querySelector('ringside-player:not(.pending)')?.shadowRoot";
+/// CodeMirror's own handle on the text, of which the DOM has only the visible lines.
+const VIEW: &str =
+    "document.querySelector('.source').shadowRoot.querySelector('.cm-content').cmTile.root.view";
+
+/// Waits until CodeMirror is there and the picture has caught up, and returns the text.
 #[track_caller]
-fn edit<'a>(visit: &'a Visit, part: &str) -> Locator<'a> {
-    visit.page.button("More").click();
-    visit.page.button("Edit scenario").click();
-    let area = visit.page.get("textbox", "Scenario text");
-    visit.page.poll(|| match area.value() {
-        value if value.contains(part) => Ok(()),
-        value => Err(format!("no {part:?} in {value:?}")),
-    });
-    area
+fn settled(page: &Browser) -> String {
+    page.wait_until("CodeMirror is there", "document.querySelector('.source')?.shadowRoot");
+    page.wait_until("the picture stands", "document.querySelector('.room:not([aria-busy], :empty)')");
+    text(&page.execute(&format!("return {VIEW}.state.doc.toString()"), &[]))
 }
 
-/// Sets the text as typing does; a file is too long to type.
-fn write(area: &Locator<'_>, text: &str) {
-    area.eval_with(
-        "Object.getOwnPropertyDescriptor(HTMLTextAreaElement.prototype, 'value').set.call(this, arguments[0]);
-         this.dispatchEvent(new InputEvent('input', {bubbles: true}));",
-        &[text.into()],
+/// Pastes over the whole text.
+#[track_caller]
+fn paste(page: &Browser, text: &str) {
+    settled(page);
+    page.textbox("Scenario").focus();
+    page.execute(
+        &format!("{VIEW}.dispatch({{ selection: {{ anchor: 0, head: {VIEW}.state.doc.length }} }})"),
+        &[],
+    );
+    page.cdp("Input.insertText", &json!({ "text": text }));
+    page.wait_until("it is there", &format!("{VIEW}.state.doc.toString() === {}", json!(text)));
+}
+
+#[track_caller]
+fn wait_caption(page: &Browser, part: &str) {
+    page.wait_until(
+        part,
+        &format!("{PLAYER}?.querySelector('.words').textContent.includes({})", json!(part)),
     );
 }
 
-fn run(toml: &str) -> Recording {
-    let mut recording = Recording::new(Scenario::parse(toml).expect("it is a scenario"));
-    recording.run_to_end();
-    recording
+/// The drawing, the caption and the moment of the player, once it has this width.
+#[track_caller]
+fn picture(page: &Browser) -> String {
+    page.wait_until("it is drawn", &format!("{PLAYER}?.querySelector('svg.live')"));
+    page.execute("document.querySelector('ringside-player').style.width = '640px'", &[]);
+    (0..3).for_each(|_| page.next_frame());
+    let parts = format!(
+        "[{PLAYER}.querySelector('svg.live').outerHTML, {PLAYER}.querySelector('.words').textContent]"
+    );
+    text(&page.execute(&format!("return {parts}.join() + {PLAYER}.querySelector('.player').className"), &[]))
+}
+
+#[track_caller]
+fn copied(page: &Browser) -> String {
+    let catch = "window.copied = undefined;
+      navigator.clipboard.write = async ([item]) => { window.copied = await (await item.getType('text/plain')).text(); }";
+    page.execute(catch, &[]);
+    page.button("Copy fence").click();
+    page.wait_until("it is copied", "window.copied");
+    text(&page.execute("return window.copied", &[]))
+}
+
+/// The picture of a document that holds only this fence.
+#[track_caller]
+fn picture_of(fence: &str) -> String {
+    let code = fence.trim_end().strip_prefix("```ringside\n").and_then(|code| code.strip_suffix("```"));
+    let document = format!(
+        "<!doctype html><meta charset=\"utf-8\"><link rel=\"icon\" href=\"data:,\"><script type=\"module\" src=\"ringside.js\"></script>\
+         <pre><code class=\"language-ringside\">{}</code></pre>",
+        code.expect("it is a fence")
+    );
+    let (site, page) = (Site::start(&dist(), &[("document.html", &document)]), Browser::start());
+    page.emulate_media(&[("prefers-color-scheme", "light"), ("prefers-reduced-motion", "reduce")]);
+    page.open_raw(&site.url("document.html"));
+    picture(&page)
 }
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn what_was_done_by_hand_becomes_a_file_that_runs_the_same() {
+fn a_typed_scenario_with_a_corrected_mistake_gives_a_fence_with_the_same_picture() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    paste(page, OWN);
+    wait_caption(page, "B goes down.");
+
+    page.press("[[step]]\nrestrat = \"B\"");
+    let mistake = page.get("alert", "");
+    mistake.wait_text("13:1");
+    mistake.wait_text("did you mean \"restart\"?");
+    wait_caption(page, "B goes down.");
+    assert_eq!(page.textbox("Scenario").attribute("aria-invalid").as_deref(), Some("true"));
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    mistake.all("button").click();
+    page.press("restart");
+    page.wait_until("the mistake is gone", "document.querySelector('.mistake:empty')");
+    assert_eq!(settled(page), format!("{OWN}[[step]]\nrestart = \"B\""));
+
+    // The cursor goes up into the crash.
+    page.press(&keys::UP.repeat(2));
+    wait_caption(page, "B goes down.");
+    page.get("tablist", "View").get("tab", "Sequence").click();
+    page.combobox("Controls").choose("full");
+    let fence = copied(page);
+    for part in ["view=spacetime", "controls=full", " at=", "# mine"] {
+        assert!(fence.contains(part), "no {part} in {fence}");
+    }
+    wait_caption(page, "B goes down.");
+    assert_eq!(picture(page), picture_of(&fence));
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn it_opens_with_the_run_and_the_visitors_actions_and_leaving_keeps_the_run() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
     visit.type_request("basket", "bread");
@@ -44,115 +125,107 @@ fn what_was_done_by_hand_becomes_a_file_that_runs_the_same() {
     visit.act_on_node("Crash", "B", ["up", "down"]);
     visit.ask("Get");
     let by_hand = visit.to_end();
-    let area = edit(&visit, "crash = \"B\"");
-    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    let toml = area.value();
-    let headless = run(&toml);
+    page.button("Editor").click();
+    let toml = settled(page);
+    let mut headless = Recording::new(Scenario::parse(&toml).expect("it is a scenario"));
+    headless.run_to_end();
     assert_eq!((headless.len(), headless.trace().ops.len()), (by_hand.of, 2), "{toml}");
-    assert_eq!(visit.digest(&toml), format!("{:016x}", headless.digest()));
+    assert!(page.url().ends_with("#editor"));
+    wait_caption(page, "bread");
 
-    // Saved as it stands.
-    page.execute(
-        "HTMLAnchorElement.prototype.click = function () { window.saved = [this.download, decodeURIComponent(this.href)]; }",
-        &[],
-    );
-    page.button("Save file").click();
-    page.wait_until("it is saved", "window.saved");
-    assert_eq!(text(&page.execute("return window.saved[0]", &[])), "sandbox.toml");
-    let saved = text(&page.execute("return window.saved[1]", &[]));
-    assert_eq!(saved.split_once(',').map(|(_, file)| file), Some(toml.as_str()));
-
-    page.button("Run").click();
-    visit.wait_moment("it begins", |now| now.event == 0);
-    page.get("dialog", "Scenario editor").wait_gone();
-    let end = visit.to_end();
-    // What was done after a message of its moment is a step a microsecond later: a step would come before it.
-    assert_eq!(end.of, by_hand.of);
-    visit.tab("Request").wait_text("bread");
+    page.back();
+    visit.wait_moment("the run is back", |now| *now == by_hand);
+    page.button("Editor").click();
+    page.textbox("Scenario").wait();
+    page.button("Workbench").click();
+    visit.wait_moment("the run is back", |now| *now == by_hand);
+    page.wait_until("the URL has left the Editor", "location.hash === '#s=sandbox'");
     page.assert_no_errors();
 }
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_mistake_is_marked_where_it_is_and_nothing_typed_is_lost() {
-    let visit = Visit::to("#s=siblings");
+fn the_fence_of_a_comparison_compares_also_in_the_embed_dialog() {
+    let visit = Visit::to("#s=stale-read&view=spacetime&versus=r=2+w=2");
     let page = &visit.page;
-    let area = edit(&visit, "[[expect]]");
-    let wrong = "ringside = 1\n\n[cluster]\nnodes = 5\nndoes = 6\n";
-    write(&area, wrong);
-    page.button("Run").click();
-    page.poll(|| match area.description() {
-        said if said.contains("Line 5, column 1: ") && said.contains("did you mean \"nodes\"?") => Ok(()),
-        said => Err(said),
-    });
-    assert_eq!(area.attribute("aria-invalid").as_deref(), Some("true"));
-    assert_eq!(page.focused(), ("textbox".to_owned(), "Scenario text".to_owned()));
-    let marked = "return this.value.slice(this.selectionStart, this.selectionEnd)";
-    assert_eq!(text(&area.eval(marked)), "ndoes");
-    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-
-    // Typed over what is marked; closed with Esc, opened again.
-    page.press("seed");
-    page.poll(|| {
-        if area.attribute("aria-invalid").is_none() { Ok(()) } else { Err("still invalid".to_owned()) }
-    });
+    page.button("Embed").click();
+    let block = page.textbox("Code block");
+    let fence = page.poll(|| Some(block.value()).filter(|text| !text.is_empty()).ok_or_else(String::new));
+    assert!(fence.contains("view=spacetime") && fence.contains("versus=\"r=2 w=2\""), "{fence}");
     page.press(keys::ESCAPE);
-    page.get("dialog", "Scenario editor").wait_gone();
-    page.poll(|| match page.focused() {
-        (_, name) if name == "More" => Ok(()),
-        other => Err(format!("the focus is on {other:?}")),
-    });
-    let area = edit(&visit, "seed = 6");
-    assert_eq!(area.value(), wrong.replace("ndoes", "seed"));
-    page.button("Use the run on the page").click();
-    page.poll(|| match area.value() {
-        value if value.contains("[[expect]]") => Ok(()),
-        value => Err(value),
-    });
-    page.button("Back to my text").click();
-    area.wait_value(&wrong.replace("ndoes", "seed"));
-
-    let right =
-        "ringside = 1\n[cluster]\nnodes = 7\n[[step]]\nat = \"1ms\"\nput = { key = \"k\", value = \"v\" }\n";
-    write(&area, right);
-    page.button("Run").click();
-    page.slider("Nodes").wait_value("7");
-    let end = visit.to_end();
-    assert_eq!(end.of, run(right).len());
-    // Its comments and its form are the visitor's: it is not written anew.
-    assert_eq!(edit(&visit, "nodes = 7").value(), right);
-    page.assert_no_errors();
+    page.button("Editor").click();
+    settled(page);
+    let shown = picture(page);
+    assert!(shown.contains("board comparison"));
+    assert_eq!(shown, picture_of(&fence));
 }
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn what_is_typed_outlasts_loading_the_page_again_until_it_is_discarded() {
-    let visit = Visit::to("#s=sandbox");
+fn typed_text_survives_a_reload_and_whatever_replaces_it() {
+    let visit = Visit::to("#editor");
     let page = &visit.page;
-    let mine = "ringside = 1\ntitle = \"Mine\"\n# not finished";
-    write(&edit(&visit, "ringside"), mine);
+    paste(page, OWN);
     page.reload();
-    let area = edit(&visit, "# not finished");
-    assert_eq!(area.value(), mine);
-    page.get("dialog", "Scenario editor").wait_text("what you typed before the page was reloaded");
-    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    // Given up for the run on the page it can still be had back, now and later.
-    page.button("Use the run on the page").click();
+    assert_eq!(settled(page), OWN);
+    page.button("Examples").click();
+    page.button("The current run").click();
     page.button("Back to my text").wait();
+    assert_ne!(settled(page), OWN);
     page.reload();
-    edit(&visit, "# not finished");
-    page.button("Discard my text").click();
-    page.button("Discard my text").wait_gone();
-    page.reload();
-    let area = edit(&visit, "ringside = 1");
-    assert!(!area.value().contains("Mine"), "{}", area.value());
+    page.button("Back to my text").click();
+    page.button("Back to my text").wait_gone();
+    assert_eq!(settled(page), OWN);
 
-    // A browser that keeps nothing is told of.
     page.execute(
         "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); }",
         &[],
     );
-    write(&area, mine);
-    page.get("dialog", "Scenario editor").wait_text("This browser does not keep your text");
+    paste(page, "ringside = 1");
+    page.status().wait_text("This browser does not keep your text");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn keys_are_completed_from_the_schema_and_a_phone_has_two_tabs() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    page.resize(390, 844);
+    paste(page, OWN);
+    page.press("[[step]]\nresta");
+    page.get("listbox", "Completions").wait_text("restart");
+    page.tab("Picture").click();
+    page.textbox("Scenario").wait_gone();
+    page.button("Play").wait();
+    page.get("alert", "").all("button").click();
+    page.textbox("Scenario").wait();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_heavy_scenario_gets_a_still_and_the_next_text_does_not_wait_for_it() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    let heavy = "ringside = 1\n[cluster]\nnodes = 1000\nvnodes = 1024\n[[step]]\nput = { key = \"k\", value = \"v\" }\n# end";
+    paste(page, heavy);
+    page.button("Load the player").wait();
+    page.press("\n[[step]]\nworkload = { rate = 1000, keys = 1000, for = \"600s\" }");
+    paste(page, OWN);
+    wait_caption(page, "B goes down.");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn without_codemirror_it_is_a_text_area() {
+    let plain = include_str!("../../static/editor/codemirror.js");
+    let (site, page) = (Site::start(&dist(), &[("editor/codemirror.js", plain)]), Browser::start());
+    page.open(&site.url("#editor"));
+    page.wait_until("an example is drawn", PLAYER);
+    page.textbox("Scenario").fill(OWN);
+    wait_caption(&page, "B goes down.");
+    assert_eq!(page.textbox("Scenario").value(), OWN);
     page.assert_no_errors();
 }

@@ -149,9 +149,9 @@ fn the_focus_stays_near_a_button_that_has_done_its_deed() {
 
     page.button("More").focus();
     page.press(keys::ENTER);
-    page.button("Edit scenario").focus();
+    page.button("Save picture").focus();
     page.press(keys::ESCAPE);
-    page.button("Edit scenario").wait_gone();
+    page.button("Save picture").wait_gone();
     assert_eq!(page.focused(), ("button".to_owned(), "More".to_owned()));
     page.assert_no_errors();
 }

@@ -140,13 +140,9 @@ fn perform(page: &Browser, act: &Act) {
             page.execute(&script, &[]);
         }
         Act::Write(text) => {
-            let area = page.get("textbox", "Scenario text");
-            page.poll(|| if area.value().is_empty() { Err("nothing yet".to_owned()) } else { Ok(()) });
-            area.eval_with(
-                "Object.getOwnPropertyDescriptor(HTMLTextAreaElement.prototype, 'value').set.call(this, arguments[0]);
-                 this.dispatchEvent(new InputEvent('input', {bubbles: true}));",
-                &[(*text).into()],
-            );
+            page.wait_until("CodeMirror is there", "document.querySelector('.source').shadowRoot");
+            page.textbox("Scenario").press(text);
+            page.get("alert", "").wait_text("last valid text");
         }
         Act::Wait(text) => page.wait_until(text, &format!("document.body.innerText.includes({text:?})")),
     }

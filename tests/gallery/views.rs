@@ -28,7 +28,7 @@ pub(super) enum Act {
     Key(&'static str),
     /// All that is folded away and matches a selector.
     Unfold(&'static str),
-    /// The text of the editor.
+    /// Types a mistake at the beginning of the Editor's text.
     Write(&'static str),
     /// Until the page says so.
     Wait(&'static str),
@@ -180,16 +180,8 @@ fn panels() -> Vec<View> {
         ),
         named("panel-why", "#s=stale-read", vec![Act::End, Act::In("Narration", "Why?")]),
         named("panel-why-answer", "#s=stale-read", vec![Act::End, Act::In("Inspector", "Why?")]),
-        sandbox("panel-editor", vec![Act::Press("More"), Act::Press("Edit scenario"), Act::Wait("Run")]),
-        sandbox(
-            "panel-editor-error",
-            vec![
-                Act::Press("More"),
-                Act::Press("Edit scenario"),
-                Act::Write("ringside = 1\ntitle = \"Mine\"\n[cluster]\nnodes = 5\nreplicas = 3\n"),
-                Act::Press("Run"),
-            ],
-        ),
+        named("editor", "#editor", vec![Act::Wait("Play")]),
+        named("editor-mistake", "#editor", vec![Act::Wait("Play"), Act::Write("replicas = 3\n")]),
         sandbox("panel-help", vec![Act::Press("More"), Act::Press("Keys and terms")]),
         named(
             "panel-lecture",

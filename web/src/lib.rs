@@ -8,6 +8,7 @@
 
 pub mod cluster;
 mod components;
+mod editor;
 mod handle;
 mod hooks;
 pub mod judges;

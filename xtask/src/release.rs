@@ -33,19 +33,28 @@ pub(crate) fn stamp(folder: &Path) -> Result<(), Failure> {
     fs::write(&path, release(&page, &names, &version)?).map_err(|error| Failure::at(&path, &error))
 }
 
-/// Puts the version into the imports of the embed's modules, so that a cache never mixes those of two releases.
+/// Puts the version into the imports of the modules in folders, so that a cache never mixes those of two releases.
 fn stamp_modules(folder: &Path, files: &[PathBuf], version: &str) -> Result<(), Failure> {
     let scripts = || files.iter().filter(|file| file.extension().is_some_and(|end| end == "js"));
-    let modules = scripts().filter_map(|file| file.strip_prefix("embed").ok()?.to_str());
-    let imports: Vec<String> =
-        modules.flat_map(|name| [format!("./{name}"), format!("./embed/{name}")]).collect();
-    let imports: Vec<&str> = imports.iter().map(String::as_str).collect();
-    for path in scripts().map(|file| folder.join(file)) {
+    for script in scripts() {
+        let imports: Vec<String> = scripts().filter_map(|module| import(script, module)).collect();
+        let imports: Vec<&str> = imports.iter().map(String::as_str).collect();
+        let path = folder.join(script);
         let text = fs::read_to_string(&path).map_err(|error| Failure::at(&path, &error))?;
         fs::write(&path, with_version(&text, &imports, version))
             .map_err(|error| Failure::at(&path, &error))?;
     }
     Ok(())
+}
+
+/// The address by which a script imports a module, if that is in a folder. Folders are one level deep.
+fn import(script: &Path, module: &Path) -> Option<String> {
+    let (folder, name) = (module.parent()?.file_name()?.to_str()?, module.file_name()?.to_str()?);
+    Some(match script.parent()?.to_str()? {
+        "" => format!("./{folder}/{name}"),
+        own if own == folder => format!("./{name}"),
+        _ => format!("../{folder}/{name}"),
+    })
 }
 
 /// Whether it is a script beside the page.
@@ -117,6 +126,15 @@ mod tests {
             with_version(page, &["boot.js", "player.js"], "7"),
             "<script src=\"./boot.js?v=7\" data-js=\"./ringside-web-1.js\"></script><script src=\"player.js?v=7\">"
         );
+    }
+
+    #[test]
+    fn modules_in_folders_are_imported_by_relative_addresses() {
+        let from = |script: &str, module: &str| import(Path::new(script), Path::new(module));
+        assert_eq!(from("ringside.js", "embed/files.js").as_deref(), Some("./embed/files.js"));
+        assert_eq!(from("embed/live.js", "embed/files.js").as_deref(), Some("./files.js"));
+        assert_eq!(from("editor/index.js", "embed/files.js").as_deref(), Some("../embed/files.js"));
+        assert_eq!(from("judges.js", "worker.js"), None);
     }
 
     #[test]

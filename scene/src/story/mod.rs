@@ -158,6 +158,22 @@ impl Story {
             || ends.is_some_and(|op| answers::anomaly(recording, op).is_some())
     }
 
+    /// The position that shows what a step of the scenario has led to: the last beat before the next action, and at least the
+    /// end of its request. `None` if the step has not happened.
+    #[must_use]
+    pub fn outcome_of(&self, recording: &Recording, step: usize) -> Option<u64> {
+        let trace = recording.trace();
+        let mut acts = trace.acts();
+        let (begin, request) = acts.find_map(|(position, event)| {
+            let What::Act { step: Some(its), request, .. } = event.what else { return None };
+            (its as usize == step).then_some((position, request))
+        })?;
+        let last = self.at(acts.next().map_or(recording.len(), |(next, _)| next - 1)).position;
+        let end =
+            request.and_then(|request| trace.op(request)?.end.as_ref()).map_or(begin, |end| end.position);
+        Some(last.max(end))
+    }
+
     /// The beat in force at a position.
     #[must_use]
     pub fn at(&self, position: u64) -> Beat {

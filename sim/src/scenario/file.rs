@@ -3,7 +3,7 @@
 use super::action::Scope;
 use super::nodes::Nodes;
 use super::read::{Item, Read, Table, grouped, mistake};
-use super::step::{self, MAX_STEPS};
+use super::step::{self, MAX_STEPS, Steps};
 use super::text::quoted;
 use super::{
     Expectation, Extras, Scenario, ScenarioError, ScenarioFile, cluster, expect, format, lesson, network,
@@ -71,6 +71,15 @@ impl ScenarioFile {
     /// # Errors
     /// The first mistake found: where it is, what is wrong, and what would be right.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
+        Self::parse_numbered(text).map(|(file, _)| file)
+    }
+
+    /// As [`ScenarioFile::parse`]. Also returns, for each step in the text, its index in [`Scenario::steps`]. A step about a
+    /// rack or a datacenter becomes one for each node; its index is that of the last.
+    ///
+    /// # Errors
+    /// As [`ScenarioFile::parse`].
+    pub fn parse_numbered(text: &str) -> Result<(Self, Vec<usize>), ScenarioError> {
         check_size(text.as_bytes())?;
         let text = source::plain(text);
         let document = DeTable::parse(&text).map_err(|error| syntax(&text, &error))?;
@@ -81,7 +90,7 @@ impl ScenarioFile {
     }
 }
 
-fn scenario(document: &Table<'_>) -> Read<ScenarioFile> {
+fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
     let string = |name: &'static str| {
         document.get(name).map_or(Ok(String::new()), |item| item.string("a text").map(str::to_owned))
     };
@@ -100,17 +109,19 @@ fn scenario(document: &Table<'_>) -> Read<ScenarioFile> {
     }
     let until = document.get("until").map(|item| item.span()).transpose()?;
     let (title, about) = (string("title")?, string("about")?);
-    let (steps, expectations, lesson) = {
+    let (steps, written, expectations, lesson) = {
         let nodes = Nodes::new(&setup, &extras.ring);
-        let (steps, mut ops) = step::steps(&tables(document, "step", MAX_STEPS)?, &setup, &nodes)?;
+        let Steps { all, written, mut ops } =
+            step::steps(&tables(document, "step", MAX_STEPS)?, &setup, &nodes)?;
         let known = Scope { nodes: &nodes, ops: &ops };
         let items = tables(document, "expect", expect::MAX_EXPECTATIONS)?;
         let expectations = items.iter().map(|item| expect::expectation(item, &known));
         let expectations = expectations.collect::<Read<Vec<Expectation>>>()?;
         let lesson = raw_lesson.map(|raw| raw.read(&nodes, &mut ops)).transpose()?;
-        (steps, expectations, lesson)
+        (all, written, expectations, lesson)
     };
-    Ok(ScenarioFile::new(Scenario { title, about, setup, until, steps, expectations, lesson }, extras))
+    let scenario = Scenario { title, about, setup, until, steps, expectations, lesson };
+    Ok((ScenarioFile::new(scenario, extras), written))
 }
 
 fn data(document: &Table<'_>) -> Read<Vec<(Key, Value)>> {

@@ -20,8 +20,16 @@ struct Raw<'t> {
     action: Item<'t>,
 }
 
-/// Reads all steps. Also returns their operations, since expectations refer to them.
-pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Read<(Vec<Step>, Ops)> {
+/// The steps of a file.
+pub(super) struct Steps {
+    pub(super) all: Vec<Step>,
+    /// For each step as it is written, the number of the last one that it has become.
+    pub(super) written: Vec<usize>,
+    /// Their operations, which expectations refer to.
+    pub(super) ops: Ops,
+}
+
+pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Read<Steps> {
     let raws: Vec<Raw<'_>> = items.iter().map(raw).collect::<Read<_>>()?;
     let actions: Vec<Item<'_>> = raws.iter().map(|raw| raw.action).collect();
     let ops = Ops::name(&actions)?;
@@ -55,7 +63,7 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     }
     ops.check_order(&waits)?;
     check_changes(&raws, &steps, setup)?;
-    let mut all = Vec::with_capacity(count);
+    let (mut all, mut written) = (Vec::with_capacity(count), Vec::new());
     for (acts, mut step) in before.into_iter().zip(steps) {
         for act in acts {
             all.push(Step { when: step.when.clone(), act, say: None });
@@ -64,9 +72,10 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
                 step.when = When::after_previous(Span::ZERO);
             }
         }
+        written.push(all.len());
         all.push(step);
     }
-    Ok((all, ops))
+    Ok(Steps { all, written, ops })
 }
 
 /// The names of the nodes that join, or take another one's place, in file order.

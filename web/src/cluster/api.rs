@@ -6,6 +6,7 @@
 #![allow(clippy::needless_pass_by_value, reason = "JavaScript hands its values over")]
 
 use super::Cluster;
+use crate::state::embed::milliseconds;
 use js_sys::{Error, JSON};
 use ringside_scene::markdown::Styled;
 use ringside_scene::{Hues, Palette, Size, Theme};
@@ -252,6 +253,21 @@ impl Class {
     #[wasm_bindgen(js_name = goToMarker)]
     pub fn go_to_marker(&mut self, number: JsValue) -> Thrown<()> {
         self.0.go_to_marker(count(&number)? as usize).map_err(thrown)
+    }
+
+    /// The moment that shows the outcome of a step of the scenario's text, counted from 0; none if it never happens.
+    #[wasm_bindgen(js_name = stepMoment)]
+    pub fn step_moment(&mut self, source: JsValue, step: JsValue) -> Option<String> {
+        self.0.step_moment(&source.as_string()?, step.as_f64()? as usize).map(milliseconds)
+    }
+
+    /// The name of the view on display where this one, or none, was asked for.
+    ///
+    /// # Errors
+    /// There is no such view.
+    #[wasm_bindgen(js_name = viewName)]
+    pub fn view_name(&self, asked: JsValue) -> Thrown<String> {
+        self.0.shown(word(&asked)?.as_deref()).map(|view| view.name().to_owned()).map_err(thrown)
     }
 
     /// Does a little of the work of `violations`. Returns whether all of it is done.

@@ -111,11 +111,11 @@ impl Cluster {
         Sentence { lead, rest }
     }
 
-    /// The text of the latest step, while an author's own scenario shows its still. That may be all that a reader sees.
+    /// The text of the latest step, while an author's own scenario shows its first picture. That may be all that a reader sees.
     fn said_in_still(&self) -> Option<String> {
         let here = (self.session.generation(), self.session.position());
-        self.still.filter(|still| self.name.is_none() && *still == here)?;
-        self.scene(|scene| scene.said())
+        let is_first = self.name.is_none() && [self.still, self.begun].contains(&Some(here));
+        is_first.then(|| self.scene(|scene| scene.said())).flatten()
     }
 
     /// A view of this moment as an SVG file.

@@ -1,8 +1,10 @@
 //! The moments of a run that an embed reports: markers and violations.
 
 use super::Cluster;
+use ringside_core::Time;
 use ringside_core::order::by_number;
-use ringside_scene::{figure, markdown};
+use ringside_scene::{Story, figure, markdown};
+use ringside_sim::ScenarioFile;
 use ringside_sim::check::{Breach, BreachSearch, Verdict};
 use ringside_sim::lesson::Spot;
 use serde_json::{Value as Json, json};
@@ -24,6 +26,14 @@ impl Cluster {
             self.session.go_to(position);
         }
         Ok(())
+    }
+
+    /// The moment that shows the outcome of a step in the scenario's text, counted from 0.
+    pub(crate) fn step_moment(&mut self, text: &str, step: usize) -> Option<Time> {
+        let step = *ScenarioFile::parse_numbered(text).ok()?.1.get(step)?;
+        while !self.look_ahead() {}
+        let recording = self.session.recording();
+        Story::of(recording).outcome_of(recording, step).map(|position| recording.trace().time_of(position))
     }
 
     /// Does one slice of the search for violations, or returns them.

@@ -40,6 +40,8 @@ pub(crate) struct Cluster {
     within_story: bool,
     /// The generation and position of its still. That shows the point of a run, so playback from there starts over.
     still: Option<(u64, u64)>,
+    /// The generation and position that `at` has led to.
+    begun: Option<(u64, u64)>,
     /// The view that the still shows. Until it has something to draw, the story's view takes its place.
     awaited: Option<StageView>,
     /// Whether a reader is working with the nodes, so that the view must not turn away from them.
@@ -76,6 +78,7 @@ impl Cluster {
             destination: place,
             within_story: false,
             still: None,
+            begun: None,
             awaited: None,
             pinned: false,
             tuned: None,
@@ -171,7 +174,10 @@ impl Cluster {
                 self.destination = Some(Place::Moment(at));
                 return false;
             }
-            Some(Place::Moment(at)) => self.session.go_to_time(at.min(self.session.recording().ended())),
+            Some(Place::Moment(at)) => {
+                self.session.go_to_time(at.min(self.session.recording().ended()));
+                self.begun = Some((self.session.generation(), self.session.position()));
+            }
             None => {}
         }
         if self.session.is_seeking() {

@@ -333,3 +333,19 @@ fn a_player_ends_with_the_story() {
         assert!((ends..ends + 500.0).contains(&state["at_ms"].as_f64().unwrap()), "{at}: {state}");
     }
 }
+
+#[test]
+fn a_step_of_the_text_has_the_moment_of_its_outcome() {
+    let text = "ringside = 1\ncluster.racks = { left = ['A', 'B'], right = ['C', 'D', 'E'] }\n\
+                step = [{ crash = 'left' }, { put = { key = 'k', value = 'v', via = 'C' } }, { restart = 'A', say = 'A is *back*.' }]";
+    let mut cluster = Cluster::open(text, None).unwrap();
+    let [crash, put, restart] = [0, 1, 2].map(|step| cluster.step_moment(text, step).unwrap());
+    let op = &cluster.session.recording().trace().ops[0];
+    assert!(crash < op.start && op.end.as_ref().unwrap().at <= put && put < restart);
+    assert_eq!(cluster.step_moment(text, 3), None);
+
+    cluster.begin_at("end").unwrap();
+    while !cluster.head_on() {}
+    let words = cluster.words(None);
+    assert!(format!("{} {}", words["lead"], words["rest"]).contains("A is back."), "{words}");
+}

@@ -3,6 +3,7 @@
 use super::dialogs::{
     drop_target::DropTarget, embed::Embed, help::Help, paste::Paste, picture::SavePicture, share::Share,
 };
+use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
 use super::lessons::step::Lesson;
 use super::opening;
@@ -40,7 +41,7 @@ pub(crate) fn App() -> Html {
         use_effect_with((), move |()| {
             let (frames, opener) = (Frames::start(move |now| stage.frame(now)), handle.clone());
             let listening = web_sys::window().map(|window| {
-                EventListener::new(&window, "hashchange", move |_| opening::follow(&opener, &ui))
+                EventListener::new(&window, "hashchange", move |change| opening::follow(change, &opener, &ui))
             });
             move || {
                 drop((frames, listening));
@@ -50,7 +51,11 @@ pub(crate) fn App() -> Html {
     }
     let (look, name) = (Look::of(&page.ui), page.ui.scenario.clone());
     share::remember(&page.session(), name.as_deref(), look);
-    use_effect_with(look, move |look| opening::remember(*look, name.as_deref()));
+    use_effect_with((!page.ui.editing).then_some(look), move |look| {
+        if let Some(look) = look {
+            opening::remember(*look, name.as_deref());
+        }
+    });
     use_keeping(&page);
     page.handle.play_out(page.mode() == Mode::Playground);
     page.stage.dress(&page.selection(), palette, still, forced);
@@ -62,6 +67,11 @@ fn layout(page: &Page) -> Html {
     let (mode, taught) = (page.mode(), page.session().lesson().is_some());
     let lecture = mode == Mode::Lecture;
     let (class, beside) = match mode {
+        Mode::Editor => {
+            return html! {
+                <div class="page"><Staggered turn=4><Header/></Staggered><Editor/>if page.ui.help { <Help/> }</div>
+            };
+        }
         Mode::Playground => ("main story", html! { <Staggered turn=2><Playground/></Staggered> }),
         Mode::Lesson => ("main story taught", Html::default()),
         Mode::Workbench => (if taught { "main bench taught" } else { "main bench" }, workbench::panels()),

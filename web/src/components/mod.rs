@@ -2,6 +2,7 @@
 
 mod app;
 mod dialogs;
+mod editor;
 mod guarantees;
 mod header;
 mod inspector;

@@ -12,19 +12,40 @@ use ringside_scene::StageView;
 use ringside_scene::markdown::plain;
 use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Placed, ScenarioFile};
+use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::HashChangeEvent;
 use yew::prelude::*;
+
+/// The fragment of the Editor.
+const EDITOR: &str = "#editor";
+
+thread_local! {
+    /// While the Editor is shown, the fragment from which the visitor came. Going back there keeps the run.
+    static BEHIND: RefCell<Option<String>> = RefCell::default();
+}
 
 /// The session and the page's own state at the start: those of a kept visit, or what the URL asks for.
 pub(super) fn first(visit: Option<Visit>) -> (Handle, Ui) {
     let opening = visit.as_ref().map_or_else(Opening::of_link, Opening::again);
     let handle = Handle::with_acts(opening.name.clone(), opening.scenario.clone(), opening.acts.clone());
     handle.change(|session| opening.finish(session));
-    (handle, opening.ui(visit))
+    (handle, Ui { editing: fragment() == EDITOR, ..opening.ui(visit) })
 }
 
-/// Opens what the URL asks for now.
-pub(super) fn follow(handle: &Handle, ui: &UseReducerDispatcher<Ui>) {
+/// Opens what the URL asks for after a `hashchange`.
+pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<Ui>) {
+    let now = fragment();
+    ui.dispatch(UiAction::Editing(now == EDITOR));
+    if now == EDITOR {
+        let old = change.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::old_url).unwrap_or_default();
+        BEHIND.set(Some(old.find('#').map_or("", |hash| &old[hash..]).to_owned()));
+        return handle.change(Session::pause);
+    }
+    if BEHIND.take() == Some(now) {
+        return;
+    }
     let opening = Opening::of_link();
     ui.dispatch(UiAction::Opened(opening.name.clone()));
     ui.dispatch(UiAction::Depth(opening.look.depth));
@@ -53,12 +74,27 @@ pub(super) fn go_to(name: &str, depth: Depth) {
     }
 }
 
-/// Writes the look into the URL, without opening anything or adding to the history.
+/// Goes to the Editor.
+pub(super) fn edit() {
+    if let Some(window) = web_sys::window() {
+        // This does not fail with a fragment of our own.
+        let _ = window.location().set_hash(EDITOR);
+    }
+}
+
+/// Whether the visitor has come to the Editor from another place of the page.
+pub(super) fn came_from_run() -> bool {
+    BEHIND.with_borrow(Option::is_some)
+}
+
+/// Writes the look of the run into the URL, without opening anything or adding to the history.
 pub(super) fn remember(look: Look, name: Option<&str>) {
-    let (fragment, history) = (fragment(), web_sys::window().and_then(|window| window.history().ok()));
+    let history = web_sys::window().and_then(|window| window.history().ok());
+    let left_editor = fragment() == EDITOR;
+    let fragment = if left_editor { BEHIND.take().unwrap_or_default() } else { fragment() };
     let route = Route::parse(&fragment);
     let said = Look::named(route.depth, route.view.as_deref());
-    if let Some(history) = history.filter(|_| said != look) {
+    if let Some(history) = history.filter(|_| left_editor || said != look) {
         // Where a page may not do this, such as in a sandboxed frame, the URL stays as it is.
         let _ = history.replace_state_with_url(
             &history.state().unwrap_or_default(),
@@ -88,7 +124,8 @@ struct Opening {
 
 impl Opening {
     fn of_link() -> Self {
-        Self::asked(&fragment())
+        let fragment = fragment();
+        Self::asked(if fragment == EDITOR { "" } else { &fragment })
     }
 
     /// Opens what a link asks for. Where that fails, it opens something else and says so in the notice.

@@ -101,6 +101,7 @@ impl Page {
     /// The layout of the page.
     pub(crate) fn mode(&self) -> Mode {
         match self.ui.depth {
+            _ if self.ui.editing => Mode::Editor,
             _ if self.ui.lecture => Mode::Lecture,
             Depth::Explore => Mode::Workbench,
             Depth::Story if self.session().lesson().is_some() => Mode::Lesson,

@@ -3,7 +3,8 @@
 use js_sys::{Error, Float64Array, Promise, Uint8Array};
 use ringside_player::Question;
 use ringside_scene::quorum_table::Figures;
-use ringside_sim::{Judged, ScenarioFile};
+use ringside_sim::share::acts_to_bytes;
+use ringside_sim::{Judged, Recording, ScenarioFile};
 use std::fmt::Display;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -72,14 +73,14 @@ pub(crate) async fn judge(question: &Question) -> Result<Judged, String> {
     Judged::from_bytes(&judged).map_err(told)
 }
 
-/// The text of a scenario file: the scenario, with the acts by hand as steps. Both are given as bytes.
+/// The text of a scenario file: the scenario of a run, with the acts by hand as steps.
 ///
 /// # Errors
 /// The judges cannot be reached.
-pub(crate) async fn write(scenario: &[u8], acts: &[u8]) -> Result<String, String> {
-    let (scenario, acts) = (Uint8Array::from(scenario), Uint8Array::from(acts));
-    let text = answer(call_write("write", &scenario, &acts)).await?;
-    Ok(text.as_string().unwrap_or_default())
+pub(crate) fn write(run: &Recording) -> impl Future<Output = Result<String, String>> + use<> {
+    let (scenario, acts) = (run.file().to_bytes(), acts_to_bytes(run.acts()));
+    let called = call_write("write", &Uint8Array::from(&*scenario), &Uint8Array::from(&*acts));
+    async { Ok(answer(called).await?.as_string().unwrap_or_default()) }
 }
 
 async fn bytes(called: Result<Promise, JsValue>) -> Result<Vec<u8>, String> {

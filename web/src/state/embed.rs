@@ -1,5 +1,8 @@
 //! Snippets that embed the run on the page in a document: a frame, an element, Markdown, a block of code.
 
+use ringside_core::{Span, Time};
+use ringside_player::Session;
+
 /// A run to be embedded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Embedded {
@@ -97,6 +100,45 @@ impl Embedded {
     }
 }
 
+/// The options of a `#:player` line, with which a scenario's text gives the picture on the page.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct PlayerLine {
+    pub(crate) view: Option<&'static str>,
+    pub(crate) controls: Option<&'static str>,
+    pub(crate) at: Option<Time>,
+    pub(crate) versus: Option<String>,
+}
+
+impl PlayerLine {
+    /// The moment and the comparison of a session.
+    pub(crate) fn of(session: &Session) -> Self {
+        // As a step, each act by hand may come a microsecond later.
+        let late = Span::from_micros(session.recording().acts().len() as u64);
+        let versus = session.comparison().map(|comparison| comparison.versus().to_string());
+        Self { at: Some(session.time() + late), versus, ..Self::default() }
+    }
+
+    /// A scenario's text with this line first.
+    pub(crate) fn above(&self, toml: &str) -> String {
+        // Settings with a table of datacenters may hold double quotes.
+        let quoted =
+            |text: &String| if text.contains('"') { format!("'{text}'") } else { format!("\"{text}\"") };
+        let options = [
+            ("view", self.view.map(str::to_owned)),
+            ("at", self.at.map(milliseconds)),
+            ("controls", self.controls.map(str::to_owned)),
+            ("versus", self.versus.as_ref().map(quoted)),
+        ];
+        let written = options.into_iter().filter_map(|(name, value)| Some(format!(" {name}={}", value?)));
+        format!("#:player{}\n{toml}", written.collect::<String>())
+    }
+}
+
+/// A moment as an author would write it: `23ms` or `5.301ms`.
+pub(crate) fn milliseconds(at: Time) -> String {
+    format!("{}ms", ringside_report::ms(at.as_micros()))
+}
+
 /// A block of code that `ringside.js` turns into a player.
 pub(crate) fn block(toml: &str) -> String {
     // The scenario may contain such a fence itself.
@@ -151,6 +193,18 @@ mod tests {
         let element = "src=\"https://example.org/ringside/#v1.a.bcd\" view=\"both\" controls=\"full\">";
         assert!(run.element().contains(element), "{}", run.element());
         assert!(run.needs_file());
+    }
+
+    #[test]
+    fn the_player_line_has_view_moment_controls_and_comparison() {
+        let line = PlayerLine {
+            view: Some("quorum"),
+            controls: Some("full"),
+            at: Some(Time::from_micros(23_000)),
+            versus: Some("r=2 w=2".to_owned()),
+        };
+        let text = "#:player view=quorum at=23ms controls=full versus=\"r=2 w=2\"\nringside = 1";
+        assert_eq!(line.above("ringside = 1"), text);
     }
 
     #[test]

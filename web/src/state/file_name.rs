@@ -1,4 +1,4 @@
-//! Names of saved files: `stale-read.toml`, `stale-read-24ms.svg`.
+//! Names of saved files: `stale-read-24ms.svg`.
 
 use super::share;
 use ringside_core::Time;
@@ -6,9 +6,9 @@ use ringside_core::Time;
 /// The longest part of a name that comes from a title, in characters.
 const LONGEST: usize = 50;
 
-/// The name of a scenario's file, without its ending: that of the built-in scenario, else the title in letters, digits
+/// The scenario's part of a name: that of the built-in scenario, else the title in letters, digits
 /// and hyphens, which every system takes.
-pub(crate) fn scenario(name: Option<&str>, title: &str) -> String {
+fn scenario(name: Option<&str>, title: &str) -> String {
     if let Some(name) = name {
         return name.to_owned();
     }

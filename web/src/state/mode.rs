@@ -11,4 +11,6 @@ pub(crate) enum Mode {
     Workbench,
     /// The narration alone, in large type.
     Lecture,
+    /// No stage: a scenario's text beside its picture.
+    Editor,
 }

@@ -2,6 +2,7 @@
 //!
 //! xtask does not call trunk: where trunk cannot be downloaded, compiling it takes longer than all the rest.
 
+mod editor;
 mod order;
 mod serve;
 mod template;
@@ -72,6 +73,7 @@ fn assemble(tools: &Toolbox, profile: Profile, folder: &Path) -> Result<(), Fail
             copy(&source.join(file), &folder.join(file))?;
         }
     }
+    editor::write(tools, profile, folder)?;
     template::write(tools.root(), &compiled, folder)?;
     run(figures::draw(tools.cargo([]), "page", folder))?;
     release::stamp(folder)?;

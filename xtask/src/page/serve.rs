@@ -16,7 +16,7 @@ use crate::report::seconds;
 use crate::tools::Toolbox;
 
 /// The files and folders that the page is built from.
-const SOURCES: [&str; 11] = [
+const SOURCES: [&str; 14] = [
     "index.html",
     "Cargo.toml",
     "Cargo.lock",
@@ -28,6 +28,9 @@ const SOURCES: [&str; 11] = [
     "player",
     "web/Cargo.toml",
     "web/src",
+    "web/editor/codemirror.js",
+    "web/editor/package-lock.json",
+    "docs/examples.md",
 ];
 /// The time between two looks at the sources.
 const POLL: Duration = Duration::from_secs(1);

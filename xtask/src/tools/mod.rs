@@ -179,10 +179,29 @@ impl Toolbox {
     /// # Errors
     /// When npm is missing or cannot get them.
     pub(crate) fn for_scripts(&self) -> Result<(), Failure> {
+        self.for_editor()?;
+        self.install_locked("web/package", "checks the JavaScript")
+    }
+
+    /// Installs CodeMirror and its bundler, unless that was done since their lock file last changed.
+    ///
+    /// # Errors
+    /// When npm is missing or cannot get them.
+    pub(crate) fn for_editor(&self) -> Result<(), Failure> {
+        let changed = |file| {
+            fs::metadata(self.root.join("web/editor").join(file)).and_then(|file| file.modified()).ok()
+        };
+        if changed("node_modules/.package-lock.json") >= changed("package-lock.json") {
+            return Ok(());
+        }
+        self.install_locked("web/editor", "is part of the Editor")
+    }
+
+    fn install_locked(&self, folder: &str, why: &str) -> Result<(), Failure> {
         self.for_npm()?;
         let mut npm = self.npm(["ci", "--include=dev", "--ignore-scripts", "--prefer-offline"]);
-        run(npm.args(["--no-audit", "--no-fund"])).map_err(|_| {
-            Failure::missing("a tool of web/package", "checks the JavaScript", "npm ci --prefix web/package")
+        run(npm.args(["--no-audit", "--no-fund"]).current_dir(self.root.join(folder))).map_err(|_| {
+            Failure::missing(&format!("a package of {folder}"), why, &format!("npm ci --prefix {folder}"))
         })
     }
 

@@ -7,14 +7,13 @@ use crate::components::widgets::saving::save;
 use crate::components::workbench::request::sentence;
 use crate::hooks::{Page, use_page};
 use crate::judges;
-use crate::state::embed::{Embedded, block};
+use crate::state::embed::{Embedded, PlayerLine, block};
 use crate::state::route::Look;
 use crate::state::{UiAction, file_name, share};
 use ringside_player::Session;
 use ringside_scene::compare::Pair;
 use ringside_scene::markdown::plain;
 use ringside_scene::{Selection, StageView, figure};
-use ringside_sim::share::acts_to_bytes;
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -38,7 +37,7 @@ pub(crate) fn Embed() -> Html {
 
     let (view, controls) =
         (use_state_eq(|| page.ui.view.map_or(AUTO, StageView::name)), use_state_eq(|| CONTROLS[0]));
-    let toml = use_state_eq(String::new);
+    let toml = use_state_eq(|| None);
     let run = use_memo((), |()| {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         let session = page.session();
@@ -61,17 +60,8 @@ pub(crate) fn Embed() -> Html {
         use_effect_with((), move |()| {
             // Snippets and figure are of one moment.
             page.handle.change(Session::pause);
-            let (scenario, acts) = {
-                let session = page.session();
-                let recording = session.recording();
-                (recording.file().to_bytes(), acts_to_bytes(recording.acts()))
-            };
-            spawn_local(async move {
-                toml.set(match judges::write(&scenario, &acts).await {
-                    Ok(text) => block(&text),
-                    Err(why) => format!("The scenario cannot be written here: {why}"),
-                });
-            });
+            let text = judges::write(page.session().recording());
+            spawn_local(async move { toml.set(Some(text.await)) });
         });
     }
     let chosen = |of: &'static str, usual: &'static str| (of != usual).then_some(of);
@@ -95,6 +85,11 @@ pub(crate) fn Embed() -> Html {
         html! { <label class="setting"><span aria-hidden="true">{ name }</span><List {name} {options} {value} {choose}/></label> }
     };
     let preview = preview(&run);
+    let line = PlayerLine { view: run.view, controls: run.controls, ..PlayerLine::of(&page.session()) };
+    let fence = toml.as_ref().map_or_else(String::new, |toml| match toml {
+        Ok(text) => block(&line.above(text)),
+        Err(why) => format!("The scenario cannot be written here: {why}"),
+    });
     html! {
         <Dialog class="embed" name="Embed" title="This run in your document" {closed}>
             <p class="quiet">{ "Readers see this moment, and can play the run in place." }</p>
@@ -108,7 +103,7 @@ pub(crate) fn Embed() -> Html {
             <Snippet name="Frame" about="Where scripts are not allowed." text={run.frame()}/>
             <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={run.markdown()}/>
             if run.needs_file() { { figure_file(&page, &run, &view) } }
-            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={(*toml).clone()}/>
+            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={fence}/>
         </Dialog>
     }
 }

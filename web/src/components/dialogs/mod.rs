@@ -1,7 +1,6 @@
-//! Dialogs: sharing, embedding, pictures, the editor and help.
+//! Dialogs: sharing, embedding, pictures and help.
 
 pub(super) mod drop_target;
-pub(super) mod editor;
 pub(super) mod embed;
 pub(super) mod help;
 pub(super) mod paste;

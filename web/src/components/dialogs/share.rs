@@ -67,7 +67,7 @@ pub(crate) fn Share() -> Html {
             </div>
             <p><button type="button" onclick={picture}>{ "Save as a picture" }</button></p>
             if link.len() > Link::LONG {
-                <p>{ format!("It has {} characters, and some programs truncate long links. “Edit scenario” in the menu saves the run as a file.", link.len()) }</p>
+                <p>{ format!("It has {} characters, and some programs truncate long links. The Editor exports the run as a file.", link.len()) }</p>
             }
             <p role="alert">{ *said }</p>
         </Dialog>

@@ -1,4 +1,4 @@
-//! The top line: what Ringside is, the way to its three places, and the menu.
+//! The top line: what Ringside is, the way to its places, and the menu.
 
 use super::menu::Menu;
 use super::open_file::open_file;
@@ -24,7 +24,7 @@ pub(crate) fn Header() -> Html {
         let index = index.setter();
         Callback::from(move |open| index.set(open))
     };
-    let [playground, workbench, fewer] = places(&page, &Callback::noop());
+    let [playground, workbench, editor, fewer] = places(&page, &Callback::noop());
     html! {
         <header class="header">
             <h1>{ "Ringside" }</h1>
@@ -39,24 +39,28 @@ pub(crate) fn Header() -> Html {
                 <button type="button" aria-haspopup="dialog" aria-current={(mode == Mode::Lesson).then_some("page")}
                     onclick={set_index.reform(|_| true)}>{ "Lessons" }</button>
                 { workbench }
+                { editor }
             </nav>
-            { open_file(&page) }
-            { share_button(&page) }
-            { embed_button(&page) }
+            if mode != Mode::Editor {
+                { open_file(&page) }
+                { share_button(&page) }
+                { embed_button(&page) }
+            }
             <Menu/>
             if *index { <Index closed={set_index.reform(|()| false)}/> }
         </header>
     }
 }
 
-/// The buttons that lead to the playground, to the workbench, and from there back to the run's simpler layout. The last two
-/// keep the run.
-pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 3] {
+/// The buttons that lead to the playground, to the workbench, to the Editor, and from the workbench back to the run's simpler
+/// layout. All but the first keep the run.
+pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
     let button = |name: &'static str, current: bool, depth: Option<Depth>| {
         let (page, pressed) = (page.clone(), pressed.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             pressed.emit(());
             let Some(depth) = depth else { return opening::go_to(scenarios::FIRST, Depth::Story) };
+            page.dispatch(UiAction::Editing(false));
             page.dispatch(UiAction::Depth(depth));
             if depth == Depth::Story {
                 // Only the workbench has the controls that undo these.
@@ -66,9 +70,13 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 3] {
         html! { <button type="button" class="spread" aria-current={current.then_some("page")} {onclick}>{ name }</button> }
     };
     let (mode, home) = (page.mode(), page.is_preloaded());
+    let edit = pressed.reform(|_: MouseEvent| opening::edit());
     [
         button("Playground", mode == Mode::Playground, home.then_some(Depth::Story)),
         button("Workbench", mode == Mode::Workbench, Some(Depth::Explore)),
+        html! {
+            <button type="button" class="spread" aria-current={(mode == Mode::Editor).then_some("page")} onclick={edit}>{ "Editor" }</button>
+        },
         if mode == Mode::Workbench && !home {
             button("Fewer controls", false, Some(Depth::Story))
         } else {

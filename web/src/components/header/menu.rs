@@ -1,8 +1,7 @@
-//! The menu behind the three dots: the editor, the seed, the theme, the palette, the keys.
+//! The menu behind the three dots: the dialogs, the seed, the theme, the palette, the keys.
 
 use super::digest::Digest;
 use super::open_file::open_file;
-use crate::components::dialogs::editor::Editor;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::icons::{self, icon};
 use crate::hooks::{Page, use_page};
@@ -16,11 +15,6 @@ use yew::prelude::*;
 pub(crate) fn Menu() -> Html {
     let page = use_page();
     let open = use_state_eq(|| false);
-    let editing = use_state_eq(|| false);
-    let edited = use_state_eq(|| false);
-    if *editing && !*edited {
-        edited.set(true);
-    }
     let (menu, opener) = (use_node_ref(), use_node_ref());
     let toggle = {
         let open = open.clone();
@@ -49,13 +43,6 @@ pub(crate) fn Menu() -> Html {
             }
         })
     };
-    let close = {
-        let (editing, opener) = (editing.clone(), opener.clone());
-        Callback::from(move |()| {
-            editing.set(false);
-            focus(&opener);
-        })
-    };
     html! {
         <div class="menu" ref={menu} onkeydown={escape} onfocusout={leave}>
             <button ref={opener.clone()} type="button" aria-label="More" aria-expanded={open.to_string()} aria-controls="more"
@@ -63,22 +50,15 @@ pub(crate) fn Menu() -> Html {
             <div id="more" class="menu-panel" hidden={!*open}>
                 if *open {
                     { for super::bar::places(&page, &pressed) }
-                    { entries(&page, &open, &editing, &opener) }
+                    { entries(&page, &open, &opener) }
                 }
             </div>
-            // The editor stays once it has been opened: it holds what was typed.
-            if *edited { <Editor open={*editing} {close}/> }
         </div>
     }
 }
 
 /// The entries of the menu.
-fn entries(
-    page: &Page,
-    open: &UseStateHandle<bool>,
-    editing: &UseStateHandle<bool>,
-    opener: &NodeRef,
-) -> Html {
+fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
     let themes = ThemeChoice::ALL.map(|theme| (theme.name().to_owned(), theme.name().to_owned()));
     let theme = {
         let page = page.clone();
@@ -103,13 +83,6 @@ fn entries(
             page.dispatch(UiAction::Letters(event.target_unchecked_into::<HtmlInputElement>().checked()));
         })
     };
-    let edit = {
-        let (open, editing) = (open.clone(), editing.clone());
-        Callback::from(move |_: MouseEvent| {
-            open.set(false);
-            editing.set(true);
-        })
-    };
     // A dialog returns the focus to the element that had it, so focus the menu's button first.
     let shows = |action: UiAction| {
         let (open, page, opener) = (open.clone(), page.clone(), opener.clone());
@@ -121,23 +94,26 @@ fn entries(
     };
     html! {
         <>
-            { open_file(page) }
-            <button type="button" class="spread" onclick={shows(UiAction::Share(true))}>{ "Share" }</button>
-            <button type="button" class="spread" onclick={shows(UiAction::Embed(true))}>{ "Embed" }</button>
-            <button type="button" onclick={shows(UiAction::Picture(true))}>{ "Save picture" }</button>
-            <button type="button" onclick={shows(UiAction::Paste(true))}>{ "Paste a cluster" }</button>
-            <button type="button" onclick={edit}>{ "Edit scenario" }</button>
-            <button type="button" onclick={shows(UiAction::Lecture(true))}>{ "Lecture mode" }</button>
+            if !page.ui.editing {
+                { open_file(page) }
+                <button type="button" class="spread" onclick={shows(UiAction::Share(true))}>{ "Share" }</button>
+                <button type="button" class="spread" onclick={shows(UiAction::Embed(true))}>{ "Embed" }</button>
+                <button type="button" onclick={shows(UiAction::Picture(true))}>{ "Save picture" }</button>
+                <button type="button" onclick={shows(UiAction::Paste(true))}>{ "Paste a cluster" }</button>
+                <button type="button" onclick={shows(UiAction::Lecture(true))}>{ "Lecture mode" }</button>
+            }
             <List name="Theme" shown=true options={themes.to_vec()} value={page.ui.theme.name().to_owned()}
                 choose={theme}/>
-            <List name="Palette" shown=true options={palettes.to_vec()} value={page.ui.hues.name().to_owned()}
-                choose={hues}/>
-            <label class="menu-row">
-                <span>{ "Single-key shortcuts on the stage" }</span>
-                <input type="checkbox" checked={page.ui.letters} onchange={letters}/>
-            </label>
-            { seed(page) }
-            <Digest/>
+            if !page.ui.editing {
+                <List name="Palette" shown=true options={palettes.to_vec()} value={page.ui.hues.name().to_owned()}
+                    choose={hues}/>
+                <label class="menu-row">
+                    <span>{ "Single-key shortcuts on the stage" }</span>
+                    <input type="checkbox" checked={page.ui.letters} onchange={letters}/>
+                </label>
+                { seed(page) }
+                <Digest/>
+            }
             <button type="button" onclick={shows(UiAction::Help(true))}>{ "Keys and terms" }</button>
         </>
     }

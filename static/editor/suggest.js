@@ -1,0 +1,73 @@
+// Completions for a scenario's keys and values, from its JSON Schema, and for the options of `#:player` lines.
+
+import { CHOICES, FLAGS } from "../embed/attributes.js";
+import { OPTIONS, PLAYER_LINE } from "../embed/fences.js";
+import { placeAfter } from "./toml.js";
+
+/** @import { Schema, Suggest, Suggestion } from "./types.js" */
+
+/**
+ * A schema and all that it may stand for: its alternatives, and the elements of a list.
+ * @param {Schema | boolean | undefined} schema
+ * @returns {Schema[]}
+ */
+const forms = (schema) => (typeof schema === "object" ? [schema, ...[...(schema.anyOf ?? []), schema.items].flatMap(forms)] : []);
+
+/**
+ * @param {Schema[]} schemas
+ * @param {string} key
+ */
+const below = (schemas, key) => schemas.flatMap(({ properties, additionalProperties }) => forms(properties?.[key] ?? additionalProperties));
+
+/**
+ * @param {Schema[]} schemas
+ * @param {boolean} inHeader
+ * @returns {Suggestion[]}
+ */
+function keys(schemas, inHeader) {
+  const all = schemas.flatMap(({ properties }) => Object.entries(properties ?? {}));
+  const isTable = (/** @type {Schema} */ schema) => forms(schema).some(({ type }) => type === "object");
+  return all
+    .filter(([, schema]) => !inHeader || isTable(schema))
+    .map(([label, { description }]) => ({ label, detail: description, apply: inHeader ? label : `${label} = ` }));
+}
+
+/**
+ * @param {Schema[]} schemas
+ * @returns {Suggestion[]}
+ */
+function values(schemas) {
+  const all = schemas.flatMap((schema) => [...(schema.enum ?? []), ...(schema.type === "boolean" ? [true, false] : []), schema.const ?? []].flat());
+  return [...new Set(all)].map((value) => ({ label: JSON.stringify(value) }));
+}
+
+/**
+ * @param {string} line Up to the word that is being typed.
+ * @param {string[]} views
+ * @returns {Suggestion[]}
+ */
+function playerOptions(line, views) {
+  const name = /(\w+)\s*=\s*$/.exec(line)?.[1];
+  if (name) return (name === "view" ? views : (CHOICES.get(name) ?? [])).map((label) => ({ label }));
+  return OPTIONS.map((label) => ({ label, apply: FLAGS.includes(label) ? label : `${label}=` }));
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string[]} views
+ * @returns {Suggest}
+ */
+export const suggester = (schema, views) => (text, offset, asked) => {
+  const line = text.slice(0, offset).split("\n").at(-1) ?? "";
+  const word = /"?[\w-]*$/.exec(line)?.[0] ?? "";
+  const [before, from] = [line.slice(0, line.length - word.length), offset - word.length];
+  // Within a string or a comment, the author writes what they like.
+  const rest = before.replace(PLAYER_LINE, "").replace(/"(?:[^"\\]|\\.)*"|'[^']*'/g, "");
+  if (/["'#]/.test(rest) || (!word && !asked)) return null;
+  if (PLAYER_LINE.test(before)) return { from, options: playerOptions(before, views) };
+  const { path, wants } = placeAfter(text.slice(0, from));
+  const schemas = path.reduce(below, forms(schema));
+  const options = wants === "value" ? values(schemas) : keys(schemas, wants === "header");
+  // A key that has its value already keeps it.
+  return { from, options: /^[\w-]*\s*=/.test(text.slice(offset, offset + 80)) ? options.map(({ apply, ...option }) => option) : options };
+};

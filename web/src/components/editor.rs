@@ -1,0 +1,37 @@
+//! The place of the Editor. `static/editor/` fills it.
+
+use super::opening;
+use crate::editor::Mounted;
+use crate::hooks::use_page;
+use crate::judges;
+use crate::state::embed::PlayerLine;
+use js_sys::Error;
+use ringside_scene::StageView;
+use wasm_bindgen_futures::future_to_promise;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[function_component]
+pub(crate) fn Editor() -> Html {
+    let (page, host) = (use_page(), use_node_ref());
+    {
+        let host = host.clone();
+        use_effect_with((), move |()| {
+            let has_acts = !page.session().recording().acts().is_empty();
+            let has_run = opening::came_from_run() || has_acts || !page.is_preloaded();
+            let current_run = move || {
+                let session = page.session();
+                let text = judges::write(session.recording());
+                let line = PlayerLine { view: page.ui.view.map(StageView::name), ..PlayerLine::of(&session) };
+                future_to_promise(async move {
+                    let text = text.await.map_err(|why| Error::new(&why))?;
+                    Ok(line.above(&text).into())
+                })
+            };
+            let mounted = host.cast::<Element>().map(|host| Mounted::new(&host, current_run, has_run));
+            let mounted = mounted.transpose().expect("boot.js has started the page");
+            move || drop(mounted)
+        });
+    }
+    html! { <main class="desk" aria-label="Editor" ref={host}></main> }
+}
