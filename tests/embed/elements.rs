@@ -250,7 +250,7 @@ say = "Eine Kopie fehlt."
     assert!(state["position"] == state["events"] && state["events"].as_u64() < Some(50), "{state}");
     assert_eq!(host.value("players[0].offsetHeight"), 333);
     let shown = "[part(0, 'words').textContent.trim(), part(0, 'setting').textContent,
-        [...part(0, 'drawing').querySelectorAll('text')].some((text) => /Hinted handoff/.test(text.textContent))]";
+        [...part(0, 'drawing').querySelectorAll('text')].some((text) => /^Hinted/.test(text.textContent))]";
     assert_eq!(host.value(shown), json!(["Eine Kopie fehlt.", "", false]));
     host.value("void (players[0].bare = false)");
     let full = host.value(shown);

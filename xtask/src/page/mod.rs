@@ -3,8 +3,8 @@
 //! xtask does not call trunk: where trunk cannot be downloaded, compiling it takes longer than all the rest.
 
 mod editor;
-mod order;
 mod serve;
+mod shrink;
 mod template;
 mod wasm;
 

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use cargo_metadata::MetadataCommand;
 
-use super::{Profile, order};
+use super::{Profile, shrink};
 use crate::failure::Failure;
 use crate::folders;
 use crate::release::hashed;
@@ -61,7 +61,8 @@ pub(super) struct Compiled {
 pub(super) fn compile(tools: &Toolbox, profile: Profile) -> Result<Compiled, Failure> {
     let program = cargo_build(tools, profile)?;
     let bytes = fs::read(&program).map_err(|error| Failure::at(&program, &error))?;
-    let name = format!("{PACKAGE}-{:016x}", hashed(bytes.into_iter().chain(WASM_OPT.concat().bytes())));
+    let recipe = WASM_OPT.concat() + include_str!("shrink.rs");
+    let name = format!("{PACKAGE}-{:016x}", hashed(bytes.into_iter().chain(recipe.bytes())));
     let folder = program.with_file_name("glue");
     let compiled = Compiled { glue: format!("{name}.js"), wasm: format!("{name}_bg.wasm"), folder };
     if !compiled.folder.join(&compiled.wasm).is_file() {
@@ -97,9 +98,12 @@ fn bind(tools: &Toolbox, profile: Profile, program: &Path, compiled: &Compiled) 
     let [glue, wasm] = [".js", "_bg.wasm"].map(|end| folder.join(format!("{PACKAGE}{end}")));
     if profile == Profile::Release {
         let module = fs::read(&wasm).map_err(|error| Failure::at(&wasm, &error))?;
-        match order::ranked(&module) {
-            Some(ranked) => fs::write(&wasm, ranked).map_err(|error| Failure::at(&wasm, &error))?,
-            None => println!("the names of the wasm's functions cannot be read: the page will be larger"),
+        let script = fs::read_to_string(&glue).map_err(|error| Failure::at(&glue, &error))?;
+        if let Some((module, script)) = shrink::renamed(&module, &script) {
+            fs::write(&wasm, module).map_err(|error| Failure::at(&wasm, &error))?;
+            fs::write(&glue, script).map_err(|error| Failure::at(&glue, &error))?;
+        } else {
+            println!("the names in the wasm cannot be read: the page will be larger");
         }
         run(tools.wasm_opt().arg(&wasm).args(WASM_OPT).arg("--output").arg(&wasm))?;
     }
