@@ -3,6 +3,7 @@
 use crate::failure::Failure;
 use crate::text::path_name;
 use same_file::Handle;
+use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
@@ -35,6 +36,20 @@ pub(crate) fn file<'a>(
         )));
     }
     Ok(Some(out))
+}
+
+/// Writes a file whole or not at all: an existing one is replaced only by a complete one.
+pub(crate) fn replace(out: &Path, bytes: &[u8]) -> io::Result<()> {
+    // A symbolic link stays one, and so does a pipe or a device.
+    let out = if out.exists() { out.canonicalize()? } else { out.to_owned() };
+    if out.exists() && !out.is_file() {
+        return fs::write(out, bytes);
+    }
+    let draft = out.with_file_name(format!(".ringside-{}.tmp", std::process::id()));
+    let mut file = fs::File::create_new(&draft)?;
+    let written = file.write_all(bytes);
+    drop(file);
+    written.and_then(|()| fs::rename(&draft, out)).or_else(|error| fs::remove_file(&draft).and(Err(error)))
 }
 
 /// Accepts that the reader has gone, as with `| head`, so that the command still exits with its verdict.

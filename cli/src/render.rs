@@ -1,5 +1,6 @@
-//! `ringside render`: a moment of a run as a figure for a document.
+//! `ringside render`: a moment of a run as a figure for a document, or its story as an animation.
 
+mod gif;
 mod png;
 
 use crate::failure::Failure;
@@ -15,9 +16,10 @@ The file's #:player lines give the defaults of these options.
 Without --at, the figure shows the point of the run or of the view, such as a violation, a repair or a join.
 Without --view, it uses the view that shows that moment best; with --at, cluster if there are datacenters, else ring.
 An SVG without --size and --theme fits any size and follows its reader's theme. It is the still for
-<ringside-player figure=\"FIGURE.svg\">.";
+<ringside-player figure=\"FIGURE.svg\">.
+A GIF plays the story with its captions, up to --at or to its end. It is 720x450 unless --size says otherwise.";
 
-/// Draw a moment of a run as an SVG or a PNG
+/// Draw a moment of a run as an SVG or a PNG, or its story as a GIF
 #[derive(Debug, clap::Args)]
 #[command(after_help = NOTES)]
 pub(crate) struct Options {
@@ -43,7 +45,7 @@ pub(crate) struct Options {
     /// Width and height in pixels, such as 640x480
     #[arg(long)]
     size: Option<String>,
-    /// FIGURE.svg, FIGURE.png, or - for an SVG on standard output [default: -]
+    /// FIGURE.svg, FIGURE.png, STORY.gif, or - for an SVG on standard output [default: -]
     #[arg(long, value_name = "FILE", value_parser = options::path())]
     out: Option<PathBuf>,
 }
@@ -51,7 +53,7 @@ pub(crate) struct Options {
 pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
     let Options { file, at, from, view, versus, bare, theme, size, out } = options;
     let out = output::file("--out", out.as_deref(), &file)?;
-    let as_png = out.map_or(Ok(false), is_png)?;
+    let format = out.map_or(Ok(Format::Svg), Format::of)?;
     let bytes = input::scenario_bytes(&file)?;
     let (mut request, scenario) =
         Request::of_file(&bytes).map_err(|error| input::invalid(&file, &bytes, &error))?;
@@ -69,29 +71,43 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
             .map_or(Ok(()), |value| request.set(name, &value))
             .map_err(|why| Failure::usage(format!("--{why}")))?;
     }
-    request.single = as_png;
-    let mut recording = Recording::open(input::parsed(&file, scenario)?, Vec::new());
-    let svg = request.svg(&mut recording).map_err(Failure::usage)?;
-    let Some(out) = out else { return print(&svg) };
-    let bytes = if as_png {
-        png::encode(&svg, request.size, request.palette.unwrap_or_default())?
-    } else {
-        svg.into_bytes()
+    request.single = format == Format::Png;
+    let scenario = input::parsed(&file, scenario)?;
+    let svg = |scenario| request.svg(&mut Recording::open(scenario, Vec::new())).map_err(Failure::usage);
+    let Some(out) = out else { return print(&svg(scenario)?) };
+    let written = match format {
+        Format::Svg => std::fs::write(out, svg(scenario)?),
+        Format::Png => std::fs::write(
+            out,
+            png::encode(&svg(scenario)?, request.size, request.palette.unwrap_or_default())?,
+        ),
+        Format::Gif => output::replace(out, &gif::encode(&request, &scenario)?),
     };
-    std::fs::write(out, bytes).map_err(|error| {
+    written.map_err(|error| {
         Failure::usage(format!("{}: this cannot be written: {error}", out.to_string_lossy()))
     })?;
     Ok(ExitCode::SUCCESS)
 }
 
-/// A name without an extension, such as `/dev/stdout`, gets an SVG.
-fn is_png(out: &Path) -> Result<bool, Failure> {
-    match out.extension().map(|extension| extension.to_string_lossy().to_lowercase()).as_deref() {
-        None | Some("svg") => Ok(false),
-        Some("png") => Ok(true),
-        Some(other) => Err(Failure::usage(format!(
-            "--out {}: .{other} is not a supported format; end the name in .svg or .png",
-            out.display()
-        ))),
+#[derive(Clone, Copy, PartialEq)]
+enum Format {
+    Svg,
+    Png,
+    Gif,
+}
+
+impl Format {
+    /// A name without an extension, such as `/dev/stdout`, gets an SVG.
+    fn of(out: &Path) -> Result<Self, Failure> {
+        let why = match out.extension().map(|end| end.to_string_lossy().to_lowercase()).as_deref() {
+            None | Some("svg") => return Ok(Self::Svg),
+            Some("png") => return Ok(Self::Png),
+            Some("gif") => return Ok(Self::Gif),
+            Some("html" | "htm") => {
+                "an HTML file needs the player of the npm package; use: ringside-player render".to_owned()
+            }
+            Some(other) => format!(".{other} is not a supported format; end the name in .svg, .png or .gif"),
+        };
+        Err(Failure::usage(format!("--out {}: {why}", out.display())))
     }
 }

@@ -2,6 +2,7 @@
 //! and a clock. It uses no browser API: its host reports each frame, and draws the scene that it hands out.
 
 mod acts;
+mod animation;
 mod by_hand;
 pub mod clock;
 mod compared;
@@ -28,6 +29,7 @@ mod steps;
 mod task;
 pub mod units;
 
+pub use animation::{Animation, Frame};
 pub use judged::{Moment, Question};
 pub use run::{Branch, Fork, label};
 pub use sender::Via;

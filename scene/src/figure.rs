@@ -4,10 +4,12 @@
 mod markers;
 mod moment;
 mod request;
+mod screen;
 
 pub use markers::{END, marker, markers, time_named};
 pub use moment::{moment, moment_for};
 pub use request::Request;
+pub use screen::{Screen, Shot};
 
 use crate::board::Board;
 use crate::compare::Pair;

@@ -6,6 +6,7 @@ mod by_hand;
 mod cluster;
 mod editor;
 mod experiments;
+pub(crate) mod export;
 mod faults;
 mod files;
 mod first;

@@ -1,6 +1,7 @@
 //! The page in the two other engines, Firefox's and WebKit's. What a visitor does there is tested once, a put that is
 //! watched; everything else is tested in Chromium.
 
+use crate::e2e::export::{FENCE, PLAY, SAVE, file_url};
 use ringside_tests::browser::{Engine, Site, dist};
 use serde_json::json;
 
@@ -26,6 +27,7 @@ fn firefox() {
     let firefox = Engine::firefox();
     a_put_is_played(&firefox);
     a_put_is_played_in_a_document(&firefox);
+    a_put_is_played_in_an_exported_file(&firefox);
 }
 
 #[test]
@@ -81,4 +83,17 @@ fn a_put_is_played_in_a_document(page: &Engine) {
         &format!("{last}?.value === {VALUE:?} && {last}.outcome === 'ok'"),
     );
     assert_eq!(page.execute("return window.wrong"), json!([]));
+}
+
+/// The same from `file:`, after the server has gone.
+fn a_put_is_played_in_an_exported_file(page: &Engine) {
+    let site = Site::start(&dist(), &[]);
+    page.open(&site.url(""));
+    let html =
+        page.execute(&format!("{SAVE} return save('html', {}).then((file) => file.text())", json!(FENCE)));
+    drop(site);
+    page.open(&file_url("firefox.html", &html));
+    page.execute(PLAY);
+    page.wait_until("the put is played", "window.outcome === 'ok'");
+    assert_eq!(page.execute("return player.text"), json!(FENCE));
 }

@@ -74,4 +74,9 @@ fn the_tarball_works_in_node_typescript_and_vite() {
     reader.plays(0);
     reader.page.wait_until("the player reports its steps", "document.body.dataset.position > 0");
     reader.page.assert_no_errors();
+
+    // package.test.js has written it.
+    reader.page.open_raw(&format!("file://{}", project.0.join("player.html").display()));
+    reader.plays(0);
+    reader.page.assert_no_errors();
 }

@@ -112,6 +112,14 @@ test("render reads #:player lines, and its options win", () => {
   assert.equal(svg(lined, "--bare=false", "--at=2ms", "--view=ring"), svg(plain, "--at=2ms"));
 });
 
+test("render writes a player whose attributes are the #:player lines and the options", () => {
+  const file = write("player.toml", `#:player view=ring at=end figure=a.svg\n# </script><!--\n${SCENARIO}`);
+  assert.equal(run("render", file, "--view=spacetime", "--bare", "--size=700x400", "--out=player.html").status, 0);
+  const page = readFileSync("player.html", "utf8");
+  assert.ok(page.includes('<ringside-player view="spacetime" at="end" bare="" height="400">'));
+  assert.ok(page.includes("# &#60;/script&#62;&#60;!--"));
+});
+
 test("copy replaces an earlier release and keeps the author's files", () => {
   assert.equal(run("copy", "static/ringside").status, 0);
   const [old, own] = ["ringside-web-0123456789abcdef.js", "own.toml"].map((name) => write(`static/ringside/${name}`, ""));
@@ -129,6 +137,8 @@ test("bad usage is one line and status 2", () => {
     [["render", file, "--at", "soon"], "--at: "],
     [["render", write("line.toml", `#:player bare view=map\n${SCENARIO}`)], "line.toml:1:15: view map is not a view"],
     [["render", file, "--out", "put.png"], "must end in .svg"],
+    [["render", file, "--out", "put.gif"], "native command line: ringside render"],
+    [["render", write("speed.toml", `#:player speed=0\n${SCENARIO}`), "--out", "put.html"], "is not a factor"],
   ]) {
     const { status, stderr } = run(...args);
     assert.match(stderr, new RegExp(`^error: .*${message}.*\n$`));

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Which of the [`WATCHED`] packages each package may depend on. The arrows of `ARCHITECTURE.md`:
-/// core ← sim ← scene and report ← player ← web, and cli beside the player.
-const ARROWS: [(&str, &[&str]); 8] = [
+/// core ← sim ← scene and report ← player ← web and cli; gif stands alone.
+const ARROWS: [(&str, &[&str]); 9] = [
     ("core", &[]),
     ("sim", &["ringside-core"]),
     ("scene", &["ringside-core", "ringside-sim"]),
@@ -25,7 +25,8 @@ const ARROWS: [(&str, &[&str]); 8] = [
         ],
     ),
     ("report", &["ringside-core", "ringside-sim"]),
-    ("cli", &["ringside-core", "ringside-sim", "ringside-scene", "ringside-report"]),
+    ("cli", &["ringside-core", "ringside-sim", "ringside-scene", "ringside-report", "ringside-player"]),
+    ("gif", &[]),
     ("player", &["ringside-core", "ringside-sim", "ringside-scene"]),
     ("xtask", &[]),
 ];

@@ -23,4 +23,5 @@ export class Figure {
   constructor(bytes: Uint8Array);
   set(name: string, value: string): void;
   svg(): string;
+  title(): string;
 }

@@ -26,6 +26,7 @@ if (!folder) throw new Error("usage: node pack.js DIST FOLDER");
 
 mkdirSync(folder);
 for (const source of SOURCES) cpSync(new URL(source, import.meta.url), join(folder, basename(source)), { recursive: true });
+cpSync(new URL("../../static/export/html.js", import.meta.url), join(folder, "export", "html.js"));
 cpSync(dist, join(folder, "site"), { recursive: true });
 
 /** @type {{ glue: string, wasm: string }} */

@@ -1,8 +1,10 @@
-//! What the executable of the npm package (`web/package/cli/`) needs beyond the class `Cluster`.
+//! What the executable of the npm package (`web/package/cli/`) and `static/export/` need beyond the class `Cluster`.
 
 #![allow(clippy::needless_pass_by_value, reason = "`map_err` hands its error over")]
 
 use crate::cluster::given;
+use js_sys::Array;
+use ringside_player::Animation;
 use ringside_scene::figure::Request;
 use ringside_sim::Recording;
 use ringside_sim::check::expect::expect;
@@ -83,6 +85,35 @@ impl Figure {
     /// Why there is no such figure.
     pub fn svg(&mut self) -> Result<String, JsError> {
         self.0.svg(&mut self.1).map_err(thrown)
+    }
+
+    /// The scenario's title, without its Markdown.
+    #[must_use]
+    pub fn title(&self) -> String {
+        ringside_scene::markdown::plain(&self.1.scenario().title)
+    }
+
+    /// The frames of the GIF that `ringside render` writes.
+    ///
+    /// # Errors
+    /// Why there is no such animation.
+    pub fn frames(&self) -> Result<Frames, JsError> {
+        Animation::new(&self.0, self.1.file()).map(Frames).map_err(thrown)
+    }
+}
+
+/// The frames of an animation that have not been taken yet.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct Frames(Animation);
+
+#[wasm_bindgen]
+impl Frames {
+    /// The next one as `[svg, milliseconds, share]`. `share` is the part of the animation that has passed after it.
+    pub fn take(&mut self) -> Option<Array> {
+        let frame = self.0.next()?;
+        let share = f64::from(frame.until_ms) / f64::from(self.0.duration_ms());
+        Some(Array::of3(&frame.svg.into(), &frame.duration_ms.into(), &share.into()))
     }
 }
 

@@ -30,14 +30,14 @@ struct Package {
     repository: String,
 }
 
-/// Writes the licences of all that the package in the folder `package` depends on for `target` into `dist`.
+/// Writes the licences of all that the packages `roots` depend on for `target` into `dist`.
 ///
 /// # Errors
 /// When Cargo cannot tell the packages, or a file cannot be read or written.
-pub(crate) fn write(tools: &Toolbox, package: &str, target: &str, dist: &Path) -> Result<(), Failure> {
+pub(crate) fn write(tools: &Toolbox, roots: &[&str], target: &str, dist: &Path) -> Result<(), Failure> {
     let mut tree = tools.cargo(["tree", "--locked", "--target", target, "--format", "{p}|{l}|{r}"]);
     tree.args(["--edges", "normal,no-proc-macro", "--prefix", "none", "--no-dedupe"]);
-    let mut packages = listed(&ask(tree.arg(format!("--manifest-path={package}/Cargo.toml")))?);
+    let mut packages = listed(&ask(tree.args(roots.iter().map(|root| format!("--package={root}"))))?);
     packages.sort();
     packages.dedup();
     let all = ["metadata", "--locked", "--format-version", "1", "--filter-platform", target];

@@ -44,7 +44,7 @@ fn command_line(tools: &Toolbox, staging: &Path, out: &Path) -> Result<(), Failu
     let (name, program) = (format!("ringside-{VERSION}-{ARCH}-{OS}"), format!("ringside{EXE_SUFFIX}"));
     let folder = staging.join(&name);
     copy(&target.join("release").join(&program), &folder.join(&program))?;
-    licences::write(tools, "cli", "host-tuple", &folder)?;
+    licences::write(tools, &["ringside"], "host-tuple", &folder)?;
     let archive = out.join(format!("{name}.tar.gz"));
     run(Command::new("tar").arg("-czf").arg(archive).arg(&name).current_dir(staging))
 }

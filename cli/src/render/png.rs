@@ -9,30 +9,63 @@ use std::collections::BTreeSet;
 /// Pixels of the image for one of the figure, unless a size is given.
 const DENSITY: f32 = 2.0;
 
-/// The figure as a PNG of exactly `size`, with margins in the palette's background.
+/// Draws figures, and loads each set of fonts once.
+pub(super) struct Painter {
+    built_in: FontdbResolver,
+    with_system: FontdbResolver,
+    /// The characters for which there was no font.
+    missing: BTreeSet<char>,
+}
+
+impl Painter {
+    pub(super) fn new() -> Self {
+        Self { built_in: fonts(false), with_system: fonts(true), missing: BTreeSet::new() }
+    }
+
+    /// The figure at exactly `size`, with margins in the palette's background.
+    pub(super) fn paint(
+        &mut self,
+        svg: &str,
+        size: Option<Size>,
+        palette: Palette,
+    ) -> Result<Pixmap, Failure> {
+        let mut tree = parse(svg, &self.built_in)?;
+        // System fonts are only a fallback, so that a figure is the same on every machine.
+        if !missing_glyphs(&tree).is_empty() {
+            tree = parse(svg, &self.with_system)?;
+            self.missing.extend(missing_glyphs(&tree).chars());
+        }
+        rasterise(&tree, size, palette)
+    }
+
+    /// Warns of the characters that were drawn as empty boxes.
+    pub(super) fn finish(self) {
+        let missing: String = self.missing.into_iter().collect();
+        if !missing.is_empty() {
+            eprintln!("warning: no font has the characters \"{missing}\"; install one, or write an SVG");
+        }
+    }
+}
+
+/// The figure as a PNG.
 pub(super) fn encode(svg: &str, size: Option<Size>, palette: Palette) -> Result<Vec<u8>, Failure> {
-    let mut tree = parse(svg, false)?;
-    // System fonts are only a fallback, so that a figure is the same on every machine.
-    if !missing_glyphs(&tree).is_empty() {
-        tree = parse(svg, true)?;
-    }
-    let missing = missing_glyphs(&tree);
-    if !missing.is_empty() {
-        eprintln!("warning: no font has the characters \"{missing}\"; install one, or write an SVG");
-    }
-    rasterise(&tree, size, palette)?.encode_png().map_err(failure)
+    let mut painter = Painter::new();
+    let image = painter.paint(svg, size, palette)?;
+    painter.finish();
+    image.encode_png().map_err(failure)
 }
 
 fn failure(cause: impl std::fmt::Display) -> Failure {
-    Failure::usage(format!("the PNG cannot be drawn: {cause}"))
+    Failure::usage(format!("the picture cannot be drawn: {cause}"))
 }
 
-fn parse(svg: &str, system_fonts: bool) -> Result<Tree, Failure> {
-    let fonts = FontdbResolver::new(move || {
+fn fonts(system_fonts: bool) -> FontdbResolver {
+    FontdbResolver::new(move || {
         let mut fonts = fontdb::Database::new();
         for font in [
             dejavu::sans::regular(),
             dejavu::sans::bold(),
+            dejavu::sans::oblique(),
             dejavu::sans_mono::regular(),
             dejavu::sans_mono::bold(),
         ] {
@@ -44,9 +77,11 @@ fn parse(svg: &str, system_fonts: bool) -> Result<Tree, Failure> {
         fonts.set_sans_serif_family("DejaVu Sans");
         fonts.set_monospace_family("DejaVu Sans Mono");
         fonts
-    });
-    Tree::from_str(svg, &Options::default(), &Resolvers { font: &fonts, ..Resolvers::default() })
-        .map_err(failure)
+    })
+}
+
+fn parse(svg: &str, font: &FontdbResolver) -> Result<Tree, Failure> {
+    Tree::from_str(svg, &Options::default(), &Resolvers { font, ..Resolvers::default() }).map_err(failure)
 }
 
 fn rasterise(tree: &Tree, size: Option<Size>, palette: Palette) -> Result<Pixmap, Failure> {
@@ -113,8 +148,8 @@ mod tests {
         assert_eq!(cases.len(), StageView::ALL.len());
         for (shown, (name, expected)) in StageView::ALL.iter().zip(cases) {
             let (file, view) = (default_figure(name, *shown), shown.name());
-            let tree = parse(&file, false).unwrap();
-            let blank = parse(&file.replace("<text ", "<text display=\"none\" "), false).unwrap();
+            let tree = parse(&file, &fonts(false)).unwrap();
+            let blank = parse(&file.replace("<text ", "<text display=\"none\" "), &fonts(false)).unwrap();
             let [image, blank] =
                 [&tree, &blank].map(|tree| rasterise(tree, None, Palette::default()).unwrap());
             assert_eq!(image.data()[..4], [0xfa, 0xf9, 0xf6, 0xff], "{view}: the background is light");
@@ -139,6 +174,6 @@ mod tests {
     fn characters_without_a_font_are_found() {
         let label = Mark::text(Point::new(50.0, 50.0), "молоко 乳", Lettering::plain(12.0), Ink::Text);
         let file = svg::for_both_themes(&[label], Size { width: 100.0, height: 100.0 }, "");
-        assert_eq!(missing_glyphs(&parse(&file, false).unwrap()), "乳");
+        assert_eq!(missing_glyphs(&parse(&file, &fonts(false)).unwrap()), "乳");
     }
 }

@@ -2,6 +2,7 @@
 
 mod conventions;
 mod find;
+mod gif;
 mod import;
 mod lesson;
 mod link;

@@ -90,7 +90,7 @@ fn the_extension_chooses_the_format() {
     assert!(image.pixels().iter().any(|pixel| pixel.red() > 200), "something is drawn");
     let refused = render(&["--out", &path("figure.pdf")]);
     assert_eq!(refused.status.code(), Some(2));
-    assert!(text(&refused.stderr).contains("end the name in .svg or .png"));
+    assert!(text(&refused.stderr).contains("end the name in .svg, .png or .gif"));
     assert!(!std::path::Path::new(&path("figure.pdf")).exists());
 }
 

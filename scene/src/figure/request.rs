@@ -4,9 +4,9 @@ use super::{marker, moment, moment_for, of_pair, of_scene, sized, time_named};
 use crate::compare::{Comparison, Pair, Progress};
 use crate::{Hues, Palette, Presentation, Selection, Size, StageView, Story, Theme, View, text};
 use ringside_core::Time;
-use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
 use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin};
+use ringside_sim::{Recording, ScenarioFile};
 
 /// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
 const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare";
@@ -27,7 +27,7 @@ pub struct Request {
     pub versus: Option<String>,
     /// Whether it has a single layout in any case, as a raster image needs.
     pub single: bool,
-    presentation: Presentation,
+    pub(super) presentation: Presentation,
     /// The marker that stands in for `at`, from 1.
     step: Option<usize>,
     seed: Option<u64>,
@@ -35,6 +35,8 @@ pub struct Request {
     sliders: bool,
     /// Whether the player is a lesson, and so begins at its first stop. A later moment would give away its answers.
     lesson: bool,
+    /// The factor on the pace, as written. Only an animation reads it, so a mistake in it does not concern a still.
+    speed: Option<String>,
 }
 
 impl Request {
@@ -93,7 +95,8 @@ impl Request {
             ("bare", _) => self.set(name, value)?,
             ("autoplay", _) | ("theme", "auto") | ("palette", "wong") => {}
             (_, "") => return Err(format!("\"{name}\" needs a value; write {name}=VALUE")),
-            ("scenario" | "figure" | "caption" | "speed" | "height", _) => {}
+            ("scenario" | "figure" | "caption" | "height", _) => {}
+            ("speed", _) => self.speed = Some(value.to_owned()),
             ("controls", _) => (self.sliders, self.lesson) = (value == "sliders", value == "lesson"),
             ("view", "both") => self.view = Some(StageView::RING),
             ("palette", _) => {
@@ -112,24 +115,54 @@ impl Request {
         Ok(())
     }
 
+    /// The file with the seed that is asked for.
+    #[must_use]
+    pub fn seeded(&self, file: &ScenarioFile) -> ScenarioFile {
+        file.edited(|scenario| scenario.setup.seed = self.seed.unwrap_or(scenario.setup.seed))
+    }
+
+    /// The moment that `at` or `step` names. Runs the recording as far as that takes.
+    ///
+    /// # Errors
+    /// There is no such step.
+    pub fn moment(&self, recording: &mut Recording) -> Result<Option<Spot>, String> {
+        match self.at {
+            Some(at) => Ok(Some(run_until(recording, at))),
+            None => self.step.map(|step| run_to_marker(recording, step)).transpose(),
+        }
+    }
+
+    /// The factor on the automatic pace.
+    ///
+    /// # Errors
+    /// It is not a number within a player's bounds.
+    pub fn speed(&self) -> Result<f64, String> {
+        let Some(given) = &self.speed else { return Ok(1.0) };
+        // The parser of floats would add a table of 10 kB to the wasm.
+        let (whole, part) = given.split_once('.').unwrap_or((given, ""));
+        let digits = format!("{whole}{part}").parse::<u64>().ok();
+        let speed = digits.map(|digits| digits as f64 / part.bytes().fold(1.0, |scale, _| scale * 10.0));
+        let speed = speed.filter(|speed| (0.05..=100.0).contains(speed));
+        speed.ok_or_else(|| wrong("speed", given, "is not a factor from 0.05 to 100, such as 2"))
+    }
+
+    pub(super) fn asked_view(&self) -> Option<StageView> {
+        self.view.or((self.sliders && self.versus.is_none()).then_some(StageView::QUORUM))
+    }
+
     /// The figure as an SVG file. Runs the recording as far as that takes; with another seed, from its beginning.
     ///
     /// # Errors
     /// Why there is no such figure.
     pub fn svg(&self, recording: &mut Recording) -> Result<String, String> {
-        if let Some(seed) = self.seed {
-            *recording =
-                Recording::open(recording.file().edited(|scenario| scenario.setup.seed = seed), Vec::new());
+        if self.seed.is_some() {
+            *recording = Recording::open(self.seeded(recording.file()), Vec::new());
         }
-        let asked = match (self.at, self.step.or(self.lesson.then_some(1))) {
-            (Some(at), _) => Some(run_until(recording, at)),
-            (None, Some(step)) => {
-                while super::markers(recording).len() < step && !recording.run_story(SOME) {}
-                Some(marker(recording, step)?)
-            }
-            (None, None) => None,
+        let asked = match self.moment(recording)? {
+            None if self.lesson => Some(run_to_marker(recording, 1)?),
+            asked => asked,
         };
-        let view = self.view.or((self.sliders && self.versus.is_none()).then_some(StageView::QUORUM));
+        let view = self.asked_view();
         let picked = view.or(self.at.map(|_| StageView::home(recording.setup())));
         if let Some(versus) = &self.versus {
             let comparison = Comparison::new(recording, 0, Some(versus))?;
@@ -185,4 +218,9 @@ fn look<T>(
 fn run_until(recording: &mut Recording, at: Time) -> Spot {
     while recording.ended() <= at && !recording.run_story(SOME) {}
     Spot { position: recording.position_at(at), at: at.min(recording.ended()) }
+}
+
+fn run_to_marker(recording: &mut Recording, step: usize) -> Result<Spot, String> {
+    while super::markers(recording).len() < step && !recording.run_story(SOME) {}
+    marker(recording, step)
 }

@@ -4,6 +4,7 @@
 //! The rules are those of CommonMark, but only ASCII counts as punctuation. Otherwise `**` would not work beside the
 //! punctuation of Chinese and Japanese, which have no spaces.
 
+use crate::mark::Lettering;
 use std::ops::Range;
 
 /// The HTML element of each bit of a style, from the inside out.
@@ -67,6 +68,40 @@ impl Styled {
 
     pub(crate) fn text(&self) -> String {
         self.0.iter().map(|(letter, _)| letter).collect()
+    }
+
+    /// A caption as one text, with its lead in bold.
+    pub(crate) fn joined([mut lead, rest]: [Self; 2]) -> Self {
+        style(&mut lead.0, STRONG);
+        lead.0.push((' ', 0));
+        lead.0.extend(rest.0);
+        lead
+    }
+
+    /// Breaks it into lines of about `width` pixels: at a space, or within a word that fills a line.
+    pub(crate) fn wrapped(&self, lettering: Lettering, width: f64) -> Vec<Self> {
+        let advance = |(letter, style): &(char, u8)| {
+            let lettering = Lettering { bold: style & STRONG != 0, mono: style & CODE != 0, ..lettering };
+            lettering.width(letter.encode_utf8(&mut [0; 4]))
+        };
+        let (mut lines, mut used) = (Vec::<Self>::new(), f64::INFINITY);
+        for word in self.0.split(|(letter, _)| letter.is_whitespace()).filter(|word| !word.is_empty()) {
+            let whole = word.iter().map(advance).sum::<f64>();
+            if whole <= width && used + whole > width {
+                used = f64::INFINITY;
+            }
+            for letter in word.iter().chain([&(' ', 0)]) {
+                if letter.0 != ' ' && used + advance(letter) > width {
+                    lines.push(Self::default());
+                    used = 0.0;
+                }
+                used += advance(letter);
+                if let Some(line) = lines.last_mut() {
+                    line.0.push(*letter);
+                }
+            }
+        }
+        lines
     }
 
     pub(crate) fn has_strong(&self) -> bool {

@@ -21,7 +21,7 @@ Usage: ringside-player COMMAND
     --bare         no generated headlines, counters, legends or captions
     --theme NAME   light or dark; by default one file for both
     --size SIZE    in pixels, such as 640x480
-    --out FILE     by default standard output
+    --out FILE     FIGURE.svg, or PLAYER.html for a player that needs no network; by default standard output
 
 A FILE of - is a scenario on standard input.
 Exit status: 2 for bad input or usage, 1 if a run is incomplete or an expectation does not hold, else 0.`;

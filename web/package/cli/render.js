@@ -1,30 +1,48 @@
-// `ringside-player render`: the SVG figures of `ringside render`.
+// `ringside-player render`: the SVG figures of `ringside render`, and players as HTML files.
 
-import { writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { extname } from "node:path";
+import { html } from "../export/html.js";
 import { Figure } from "../glue.js";
 import init from "../node.js";
-import { locate, messageOf, readArguments, readBytes } from "./input.js";
+import { decode, locate, messageOf, readArguments, readBytes } from "./input.js";
 
 /** @param {string[]} args */
 export async function render(args) {
   const { options, paths } = readArguments(args, ["at", "from", "view", "versus", "theme", "size", "out"], ["bare"]);
   const { out = "-", ...drawing } = options;
   if (paths.length !== 1) throw new Error("render needs one FILE: a scenario, or - for standard input");
-  if (!["", ".svg"].includes(extname(out).toLowerCase())) {
-    throw new Error(`--out ${out} must end in .svg; for PNG, use the native command line: ringside render`);
+  const format = extname(out).toLowerCase();
+  if (!["", ".svg", ".html", ".htm"].includes(format)) {
+    throw new Error(`--out ${out} must end in .svg or .html; for PNG and GIF, use the native command line: ringside render`);
   }
   await init();
-  const figure = await open(paths[0]);
+  const bytes = await located(paths[0], () => readBytes(paths[0]));
+  const figure = await located(paths[0], () => new Figure(bytes));
   for (const [name, value = ""] of Object.entries(drawing)) figure.set(name, value);
-  if (out === "-") process.stdout.write(figure.svg());
-  else writeFileSync(out, figure.svg());
+  // For an HTML file, drawing it finds the mistakes that a reader would meet.
+  const svg = figure.svg();
+  const player = () => html(site(), { fence: decode(bytes), title: figure.title(), options: drawing });
+  if (out === "-") process.stdout.write(svg);
+  else writeFileSync(out, format.startsWith(".htm") ? await located(paths[0], player) : svg);
 }
 
-/** @param {string} file */
-async function open(file) {
+/** @returns {import("../export/html.js").Site} */
+function site() {
+  const file = (/** @type {string} */ name) => new URL(`../site/${name}`, import.meta.url);
+  const { glue } = JSON.parse(readFileSync(file("release.json"), "utf8"));
+  return { glue, read: async (name) => (existsSync(file(name)) ? new Uint8Array(readFileSync(file(name))) : undefined) };
+}
+
+/**
+ * Names the file in what `action` throws.
+ * @template T
+ * @param {string} file
+ * @param {() => T} action
+ */
+async function located(file, action) {
   try {
-    return new Figure(await readBytes(file));
+    return await action();
   } catch (cause) {
     throw new Error(locate(messageOf(cause), file), { cause });
   }

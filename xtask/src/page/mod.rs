@@ -78,7 +78,7 @@ fn assemble(tools: &Toolbox, profile: Profile, folder: &Path) -> Result<(), Fail
     run(figures::draw(tools.cargo([]), "page", folder))?;
     release::stamp(folder)?;
     if profile == Profile::Release {
-        licences::write(tools, "web", WASM, folder)?;
+        licences::write(tools, &wasm::PACKAGES, WASM, folder)?;
         preview::address(folder)?;
     }
     Ok(())

@@ -16,7 +16,7 @@ use crate::report::seconds;
 use crate::tools::Toolbox;
 
 /// The files and folders that the page is built from.
-const SOURCES: [&str; 14] = [
+const SOURCES: [&str; 15] = [
     "index.html",
     "Cargo.toml",
     "Cargo.lock",
@@ -26,6 +26,7 @@ const SOURCES: [&str; 14] = [
     "scene",
     "report",
     "player",
+    "gif",
     "web/Cargo.toml",
     "web/src",
     "web/editor/codemirror.js",

@@ -17,6 +17,11 @@ use crate::tools::{Toolbox, WASM, output};
 /// The package of the page, and its program.
 const PACKAGE: &str = "ringside-web";
 
+/// The package of the GIF encoder. It has a wasm of its own, which only an export loads.
+const ENCODER: &str = "ringside-gif";
+/// The packages whose code the site hands out.
+pub(super) const PACKAGES: [&str; 2] = [PACKAGE, ENCODER];
+
 /// The variable with rustc's flags for wasm alone. `RUSTFLAGS` would also apply to programs for this machine.
 const WASM_FLAGS: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
 
@@ -60,7 +65,8 @@ pub(super) struct Compiled {
 /// Compiles the page. If Cargo's output has not changed, the files of the last call are reused.
 pub(super) fn compile(tools: &Toolbox, profile: Profile) -> Result<Compiled, Failure> {
     let program = cargo_build(tools, profile)?;
-    let bytes = fs::read(&program).map_err(|error| Failure::at(&program, &error))?;
+    let read = |file: &Path| fs::read(file).map_err(|error| Failure::at(file, &error));
+    let bytes = [read(&program)?, read(&encoder(&program))?].concat();
     let recipe = WASM_OPT.concat() + include_str!("shrink.rs");
     let name = format!("{PACKAGE}-{:016x}", hashed(bytes.into_iter().chain(recipe.bytes())));
     let folder = program.with_file_name("glue");
@@ -73,7 +79,8 @@ pub(super) fn compile(tools: &Toolbox, profile: Profile) -> Result<Compiled, Fai
 
 /// Returns the path of the program that Cargo has built.
 fn cargo_build(tools: &Toolbox, profile: Profile) -> Result<PathBuf, Failure> {
-    let mut cargo = tools.cargo(["build", "--locked", "--target", WASM, "--package", PACKAGE]);
+    let mut cargo = tools.cargo(["build", "--locked", "--target", WASM]);
+    cargo.args(PACKAGES.map(|package| format!("--package={package}")));
     let folder = match profile {
         Profile::Debug => "debug",
         Profile::Release => {
@@ -93,9 +100,32 @@ fn cargo_build(tools: &Toolbox, profile: Profile) -> Result<PathBuf, Failure> {
 fn bind(tools: &Toolbox, profile: Profile, program: &Path, compiled: &Compiled) -> Result<(), Failure> {
     let folder = &compiled.folder;
     folders::empty(folder)?;
+    generate(tools, profile, &encoder(program), &folder.join("export"), "encoder")?;
+    let [glue, wasm] = generate(tools, profile, program, folder, PACKAGE)?;
+    for (file, name) in [(glue, &compiled.glue), (wasm, &compiled.wasm)] {
+        fs::rename(&file, folder.join(name)).map_err(|error| Failure::at(&file, &error))?;
+    }
+    Ok(())
+}
+
+fn encoder(program: &Path) -> PathBuf {
+    program.with_file_name(ENCODER).with_extension("wasm")
+}
+
+/// Writes the glue and the wasm of a program into `folder`, and returns their paths.
+fn generate(
+    tools: &Toolbox,
+    profile: Profile,
+    program: &Path,
+    folder: &Path,
+    name: &str,
+) -> Result<[PathBuf; 2], Failure> {
     let mut bindgen = tools.command("wasm-bindgen");
-    run(bindgen.args(["--target=web", "--no-typescript", "--out-dir"]).arg(folder).arg(program))?;
-    let [glue, wasm] = [".js", "_bg.wasm"].map(|end| folder.join(format!("{PACKAGE}{end}")));
+    run(bindgen
+        .args(["--target=web", "--no-typescript", "--out-name", name, "--out-dir"])
+        .arg(folder)
+        .arg(program))?;
+    let [glue, wasm] = [".js", "_bg.wasm"].map(|end| folder.join(format!("{name}{end}")));
     if profile == Profile::Release {
         let module = fs::read(&wasm).map_err(|error| Failure::at(&wasm, &error))?;
         let script = fs::read_to_string(&glue).map_err(|error| Failure::at(&glue, &error))?;
@@ -107,10 +137,7 @@ fn bind(tools: &Toolbox, profile: Profile, program: &Path, compiled: &Compiled) 
         }
         run(tools.wasm_opt().arg(&wasm).args(WASM_OPT).arg("--output").arg(&wasm))?;
     }
-    for (file, name) in [(glue, &compiled.glue), (wasm, &compiled.wasm)] {
-        fs::rename(&file, folder.join(name)).map_err(|error| Failure::at(&file, &error))?;
-    }
-    Ok(())
+    Ok([glue, wasm])
 }
 
 /// The flags of rustc, with some that keep this machine's folders out of the page. Panics name their source file, so a

@@ -1,0 +1,26 @@
+//! The story as an animated GIF.
+
+use super::png::Painter;
+use crate::failure::Failure;
+use crate::progress;
+use ringside_gif::Encoder;
+use ringside_player::Animation;
+use ringside_scene::figure::Request;
+use ringside_sim::ScenarioFile;
+
+/// The whole file. It is small, so nothing is written until it is complete.
+pub(super) fn encode(request: &Request, scenario: &ScenarioFile) -> Result<Vec<u8>, Failure> {
+    let animation = Animation::new(request, scenario).map_err(Failure::usage)?;
+    let (size, palette) = (animation.size(), request.palette.unwrap_or_default());
+    let failure = |cause| Failure::usage(format!("the GIF cannot be encoded: {cause}"));
+    let mut encoder = Encoder::new(size.width as u16, size.height as u16).map_err(failure)?;
+    let (mut painter, bar) = (Painter::new(), progress::bar(animation.duration_ms().into()));
+    for frame in animation {
+        let image = painter.paint(&frame.svg, Some(size), palette)?;
+        encoder.add(image.data(), frame.duration_ms).map_err(failure)?;
+        bar.set_position(frame.until_ms.into());
+    }
+    drop(bar);
+    painter.finish();
+    encoder.finish().map_err(failure)
+}

@@ -1,0 +1,141 @@
+// Exports a fence as a file. A worker simulates and encodes; only the browser's document can turn an SVG into pixels.
+
+import { fenceOptions } from "../embed/fences.js";
+import { fetched } from "../embed/files.js";
+import { html } from "./html.js";
+
+/** @import { Calls } from "./studio.js" */
+/** @typedef {{ glue: string, module: WebAssembly.Module }} Page What static/boot.js has loaded. */
+/** @typedef {<Name extends keyof Calls>(name: Name, ...given: Parameters<Calls[Name]>) => Promise<Awaited<ReturnType<Calls[Name]>>>} Ask */
+
+/** Pixels of a PNG for one of the figure, as in `ringside render`. */
+const DENSITY = 2;
+
+/**
+ * The file that `render` writes for this fence, in the browser's fonts.
+ *
+ * @param {"svg" | "png" | "gif" | "html"} format
+ * @param {string} fence A scenario with its `#:player` lines.
+ * @param {{ page: Page, dark?: boolean, signal?: AbortSignal, progress?: (share: number) => void }} options `dark` is the
+ *   theme where the fence names none. `progress` gets 0 to 1.
+ * @returns {Promise<Blob>} Rejects with a message for the user, or with the reason of `signal`.
+ */
+export async function exported(format, fence, { page, dark = false, signal, progress = () => {} }) {
+  signal?.throwIfAborted();
+  const named = fenceOptions(fence).findLast(({ name }) => name === "theme")?.value;
+  // Only an SVG and a player can follow their reader's theme.
+  const isThemed = named === "auto" ? format === "svg" || format === "html" : Boolean(named);
+  const options = isThemed ? {} : { theme: dark ? "dark" : "light" };
+  const worker = new Worker(new URL("./studio.js", import.meta.url), { type: "module" });
+  try {
+    const ask = asking(worker, signal);
+    progress(0);
+    const title = await ask("open", { glue: page.glue, module: page.module }, fence, options.theme);
+    const formats = {
+      svg: async () => new Blob([await ask("svg")], { type: "image/svg+xml" }),
+      png: async () => png(await ask("svg")),
+      gif: () => gif(ask, progress),
+      html: async () => {
+        // Drawing it finds the mistakes that a reader would meet.
+        await ask("svg");
+        return new Blob([await html(siteOf(page, signal), { fence, title, options })], { type: "text/html" });
+      },
+    };
+    const file = await formats[format]();
+    signal?.throwIfAborted();
+    progress(1);
+    return file;
+  } finally {
+    worker.terminate();
+  }
+}
+
+/**
+ * Calls the functions of studio.js, one at a time.
+ * @param {Worker} worker
+ * @param {AbortSignal} [signal]
+ * @returns {Ask}
+ */
+function asking(worker, signal) {
+  return (name, ...given) =>
+    new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      const abort = () => reject(signal?.reason);
+      signal?.addEventListener("abort", abort, { once: true });
+      worker.onmessage = ({ data: { answer, error } }) => {
+        signal?.removeEventListener("abort", abort);
+        if (error === undefined) resolve(answer);
+        else reject(new Error(error));
+      };
+      worker.onerror = (event) => {
+        event.preventDefault();
+        reject(new Error("the exporter could not be loaded; check the connection, or reload the page"));
+      };
+      worker.postMessage([name, ...given]);
+    });
+}
+
+/**
+ * @param {Page} page
+ * @param {AbortSignal} [signal]
+ * @returns {import("./html.js").Site}
+ */
+function siteOf({ glue }, signal) {
+  // With the release's version, a cache does not mix the modules of two.
+  const { search } = new URL(import.meta.url);
+  const read = async (/** @type {string} */ name) => {
+    const url = new URL(name.startsWith("embed/") ? name + search : name, glue);
+    try {
+      return new Uint8Array(await (await fetched(url, { signal })).arrayBuffer());
+    } catch (error) {
+      if (error instanceof Error && error.cause === 404) return undefined;
+      throw error;
+    }
+  };
+  return { glue: glue.slice(glue.lastIndexOf("/") + 1), read };
+}
+
+/**
+ * Draws an SVG file on a canvas, which takes its size.
+ * @param {HTMLCanvasElement} canvas
+ * @param {string} svg
+ * @param {number} density
+ */
+async function paint(canvas, svg, density) {
+  const image = new Image();
+  // `decode` would wait while the tab is hidden. The page's policy allows no `blob:` image.
+  await new Promise((resolve, reject) => {
+    image.onload = resolve;
+    image.onerror = () => reject(new Error("this browser cannot draw the picture"));
+    image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+  });
+  Object.assign(canvas, { width: image.width * density, height: image.height * density });
+  const context = canvas.getContext("2d", { willReadFrequently: true });
+  if (!context) throw new Error("this browser has no canvas to draw the picture on");
+  context.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return context;
+}
+
+/** @param {string} svg */
+async function png(svg) {
+  const { canvas } = await paint(document.createElement("canvas"), svg, DENSITY);
+  /** @type {Blob | null} */
+  const file = await new Promise((resolve) => canvas.toBlob(resolve, "image/png"));
+  if (!file) throw new Error("this browser cannot write the PNG");
+  return file;
+}
+
+/**
+ * @param {Ask} ask
+ * @param {(share: number) => void} progress
+ */
+async function gif(ask, progress) {
+  const canvas = document.createElement("canvas");
+  for (let frame = await ask("take"); frame; frame = await ask("take")) {
+    const [svg, duration, share] = frame;
+    const context = await paint(canvas, svg, 1);
+    await ask("add", context.getImageData(0, 0, canvas.width, canvas.height), duration);
+    progress(share);
+  }
+  return new Blob([await ask("finish")], { type: "image/gif" });
+}
