@@ -17,7 +17,7 @@ Without --at, the figure shows the point of the run or of the view, such as a vi
 Without --view, it uses the view that shows that moment best; with --at, cluster if there are datacenters, else ring.
 An SVG without --size and --theme fits any size and follows its reader's theme. It is the still for
 <ringside-player figure=\"FIGURE.svg\">.
-A GIF plays the story with its captions, up to --at or to its end. It is 720x450 unless --size says otherwise.";
+A GIF plays the story with its captions, up to --at or to its outcome. It is 720x450 unless --size says otherwise.";
 
 /// Draw a moment of a run as an SVG or a PNG, or its story as a GIF
 #[derive(Debug, clap::Args)]

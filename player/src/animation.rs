@@ -31,14 +31,14 @@ pub struct Frame {
     pub until_ms: u32,
 }
 
-/// The frames of a story, from its beginning to the moment that is asked for, or else to its end. No two in a row are equal.
+/// The frames of a story, from its beginning to the moment that is asked for, or else to its outcome. No two in a row are equal.
 #[derive(Debug)]
 pub struct Animation {
     session: Session,
     screen: Screen,
     speed: f64,
-    /// Where it rests.
-    end: Spot,
+    /// Where it rests, unless that is the outcome: the end of the story, or the point of a comparison.
+    end: Option<Spot>,
     duration_ms: u32,
     /// How much of that has been played.
     played_ms: u32,
@@ -133,18 +133,20 @@ impl Animation {
             left -= LONGEST_FRAME_MS;
         }
         if let Some((comparison, progress)) = session.compared_progress() {
-            let end = comparison.progress(self.end);
+            let end = self.end.map_or(Progress::at(comparison.point()), |end| comparison.progress(end));
             self.has_ended = (progress.stop, progress.elapsed) >= (end.stop, end.elapsed);
             if self.has_ended {
                 session.go_to_progress(end);
             }
         } else {
             // At the end of the story, playback halts by itself once the last caption has been read.
-            let has_passed = session.position() > self.end.position || session.time() > self.end.at;
+            let recording = session.recording();
+            let end = self.end.unwrap_or(Spot { position: recording.len(), at: recording.ended() });
+            let has_passed = session.position() > end.position || session.time() > end.at;
             self.has_ended = has_passed || !session.playing();
             if self.has_ended {
                 session.pause();
-                session.run.move_to_spot(self.end);
+                session.run.move_to_spot(end);
             }
         }
         if session.playing() { TICK } else { REST }
@@ -164,15 +166,17 @@ impl Iterator for Animation {
     }
 }
 
-/// Simulates the story, or as much of it as a GIF may have. Returns where the animation ends.
-fn simulate(session: &mut Session, request: &Request) -> Result<Spot, String> {
+/// Simulates the story, or as much of it as a GIF may have. Returns the moment that is asked for.
+fn simulate(session: &mut Session, request: &Request) -> Result<Option<Spot>, String> {
     let recording = session.run.simulation();
     let is_over = recording.run_story(MOST_EVENTS) && !recording.is_cut_short();
-    let last = Spot { position: recording.len(), at: recording.ended() };
-    let is_within = is_over || request.at.is_none_or(|at| at < last.at);
+    let is_within = is_over || request.at.is_none_or(|at| at < recording.ended());
     let asked = if is_within { request.moment(recording)? } else { None };
-    let events = || format!("{} events", text::grouped(MOST_EVENTS.min(last.position) as usize));
-    asked.or(is_over.then_some(last)).ok_or_else(|| too_long(&events(), ""))
+    if is_over || asked.is_some() {
+        return Ok(asked);
+    }
+    let events = text::grouped(MOST_EVENTS.min(recording.len()) as usize);
+    Err(too_long(&format!("{events} events"), ""))
 }
 
 fn too_long(limit: &str, remedy: &str) -> String {
@@ -221,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_comparison_plays_both_sides() {
+    fn a_comparison_rests_at_its_point() {
         let frames = frames("scenario=stale-read versus='r=2 w=2' speed=10");
         assert!(frames[0].svg.contains("The same steps"), "{}", frames[0].svg);
         assert!(frames.last().unwrap().svg.contains("Stale read<"));

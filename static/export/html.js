@@ -11,7 +11,7 @@ import { fenceOptions } from "../embed/fences.js";
 
 const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' data:; style-src 'unsafe-inline'; img-src data:";
 /** An import of one module of the embed by another. */
-const IMPORT = /(?<=\bfrom ")\.\/([\w-]+\.js)(\?v=\w+)?(?=")/g;
+const IMPORT = /^(import [^"]*")\.\/([\w-]+\.js)[^"]*/gm;
 /** The file's own script. Its imports are the keys of the import map. */
 const START = `
 import { define } from "ringside/element.js";
@@ -58,8 +58,8 @@ async function importMap(site) {
   const names = new Set(["element.js", "live.js"]);
   for (const name of names) {
     const source = new TextDecoder().decode(await required(site, `embed/${name}`));
-    for (const [, imported] of source.matchAll(IMPORT)) names.add(imported);
-    imports[`ringside/${name}`] = url(new TextEncoder().encode(source.replace(IMPORT, "ringside/$1")));
+    for (const [, , imported] of source.matchAll(IMPORT)) names.add(imported);
+    imports[`ringside/${name}`] = url(new TextEncoder().encode(source.replace(IMPORT, "$1ringside/$2")));
   }
   return JSON.stringify({ imports });
 }

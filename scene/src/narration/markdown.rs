@@ -85,19 +85,21 @@ impl Styled {
             lettering.width(letter.encode_utf8(&mut [0; 4]))
         };
         let (mut lines, mut used) = (Vec::<Self>::new(), f64::INFINITY);
-        for word in self.0.split(|(letter, _)| letter.is_whitespace()).filter(|word| !word.is_empty()) {
+        let words = self.0.split_inclusive(|(letter, _)| letter.is_whitespace());
+        for word in words.filter(|word| !word[0].0.is_whitespace()) {
             let whole = word.iter().map(advance).sum::<f64>();
             if whole <= width && used + whole > width {
                 used = f64::INFINITY;
             }
-            for letter in word.iter().chain([&(' ', 0)]) {
-                if letter.0 != ' ' && used + advance(letter) > width {
-                    lines.push(Self::default());
-                    used = 0.0;
-                }
-                used += advance(letter);
-                if let Some(line) = lines.last_mut() {
-                    line.0.push(*letter);
+            for (letter, style) in word {
+                let letter = (if letter.is_whitespace() { ' ' } else { *letter }, *style);
+                used += advance(&letter);
+                match lines.last_mut().filter(|_| used <= width || letter.0 == ' ') {
+                    Some(line) => line.0.push(letter),
+                    None => {
+                        lines.push(Self(vec![letter]));
+                        used = advance(&letter);
+                    }
                 }
             }
         }
@@ -239,5 +241,14 @@ mod tests {
     fn a_caption_gets_styles_only_where_it_quotes_the_author() {
         let parts = Styled::caption("Put *é*. Run x.", "y now. `k`", &Styled::parse("Run `x. y` now."));
         assert_eq!(parts.each_ref().map(shown), ["Put *é*. Run code(x.)", "code(y) now. `k`"]);
+    }
+
+    #[test]
+    fn lines_break_at_spaces_and_within_a_word_that_fills_one() {
+        let lettering = Lettering::plain(10.0);
+        let lines =
+            Styled::parse(" ab *cd*\n ef ghijklmnop").wrapped(lettering, lettering.width("123456") + 1.0);
+        assert_eq!(lines.iter().map(Styled::text).collect::<Vec<_>>(), ["ab cd ", "ef ghi", "jklmno", "p"]);
+        assert_eq!(lines[0].spans()[1], ("cd".to_owned(), vec!["em"]));
     }
 }
