@@ -66,6 +66,7 @@ fn fonts(system_fonts: bool) -> FontdbResolver {
             dejavu::sans::regular(),
             dejavu::sans::bold(),
             dejavu::sans::oblique(),
+            dejavu::sans::bold_oblique(),
             dejavu::sans_mono::regular(),
             dejavu::sans_mono::bold(),
         ] {
