@@ -2,8 +2,6 @@
 //! rectangle and colours.
 
 use gif::{DisposalMethod, EncodingError, Frame, Repeat};
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::{fmt, io};
 
 /// Red, green, blue and alpha.
@@ -81,10 +79,10 @@ impl Encoder {
         let columns = || changed.iter().map(|(x, ..)| *x);
         let (left, right) = (columns().min()?, columns().max()?);
         let (width, height) = (right - left + 1, bottom - top + 1);
-        let (palette, indices) = palette(changed.iter().map(|(.., pixel)| *pixel));
+        let palette = Palette::of(changed.iter().map(|(.., pixel)| *pixel));
         let mut buffer = vec![UNCHANGED; width * height];
         for (x, y, pixel) in changed {
-            buffer[(y - top) * width + x - left] = indices[&u32::from_le_bytes(pixel)];
+            buffer[(y - top) * width + x - left] = palette.index(pixel);
         }
         Some(Frame {
             left: left as u16,
@@ -93,7 +91,7 @@ impl Encoder {
             height: height as u16,
             dispose: DisposalMethod::Keep,
             transparent: Some(UNCHANGED),
-            palette: Some(palette),
+            palette: Some([&[0; 3], palette.chosen.as_flattened()].concat()),
             buffer: buffer.into(),
             ..Frame::default()
         })
@@ -106,34 +104,52 @@ impl fmt::Debug for Encoder {
     }
 }
 
-/// A palette for these pixels, and the index of each of their colours. Frequent colours come first and stay exact. A
-/// quantiser for photographs would shift the colour of flat areas from frame to frame.
-fn palette(pixels: impl Iterator<Item = Pixel>) -> (Vec<u8>, BTreeMap<u32, u8>) {
-    let mut counts = BTreeMap::new();
-    for pixel in pixels {
-        *counts.entry(u32::from_le_bytes(pixel)).or_insert(0_u32) += 1;
+/// The colours of a frame. Frequent ones are chosen first and stay exact: a quantiser for photographs would shift the colour
+/// of flat areas from frame to frame. It uses sorted lists of one type, since maps would make the wasm larger.
+struct Palette {
+    /// The entries after [`UNCHANGED`].
+    chosen: Vec<[u8; 3]>,
+    /// Each colour of the frame, in ascending order, and the index of its entry.
+    colours: Vec<u64>,
+    indices: Vec<u8>,
+}
+
+impl Palette {
+    fn of(pixels: impl Iterator<Item = Pixel>) -> Self {
+        let mut colours: Vec<u64> = pixels.map(|pixel| u32::from_le_bytes(pixel).into()).collect();
+        colours.sort_unstable();
+        // The count of each colour is in the upper half, and its place among the colours in the lower one.
+        let counted =
+            colours.chunk_by(u64::eq).zip(0..).map(|(same, place)| (same.len() as u64) << 32 | place);
+        let mut by_count: Vec<u64> = counted.collect();
+        by_count.sort_unstable();
+        colours.dedup();
+        let mut palette = Self { chosen: Vec::new(), indices: vec![UNCHANGED; colours.len()], colours };
+        let mut tolerance = TOLERANCE;
+        while !by_count.iter().rev().all(|counted| palette.assign(*counted as u32 as usize, tolerance)) {
+            palette.chosen.clear();
+            tolerance += tolerance / 2;
+        }
+        palette
     }
-    let mut colours: Vec<_> = counts.into_iter().map(|(colour, count)| (Reverse(count), colour)).collect();
-    colours.sort_unstable();
-    let mut tolerance = TOLERANCE;
-    loop {
-        let (mut chosen, mut indices) = (Vec::<[u8; 3]>::new(), BTreeMap::new());
-        for (_, colour) in &colours {
-            let [red, green, blue, _] = colour.to_le_bytes();
-            let distance = |[r, g, b]: [u8; 3]| r.abs_diff(red).max(g.abs_diff(green)).max(b.abs_diff(blue));
-            let nearest = chosen.iter().enumerate().map(|(index, other)| (distance(*other), index)).min();
-            let index =
-                nearest.filter(|(distance, _)| *distance < tolerance).map_or(chosen.len(), |near| near.1);
-            let Ok(number) = u8::try_from(index + 1) else { break };
-            if index == chosen.len() {
-                chosen.push([red, green, blue]);
-            }
-            indices.insert(*colour, number);
-        }
-        if indices.len() == colours.len() {
-            return ([&[0; 3], chosen.as_flattened()].concat(), indices);
-        }
-        tolerance += tolerance / 2;
+
+    /// Gives the colour at this place an entry that is near enough, or else a new one. Returns false if none is left.
+    fn assign(&mut self, place: usize, tolerance: u8) -> bool {
+        let [red, green, blue, ..] = self.colours[place].to_le_bytes();
+        let distance = |[r, g, b]: [u8; 3]| r.abs_diff(red).max(g.abs_diff(green)).max(b.abs_diff(blue));
+        let nearest = self.chosen.iter().zip(1..).map(|(other, index)| (distance(*other), index)).min();
+        let index = if let Some((_, index)) = nearest.filter(|(distance, _)| *distance < tolerance) {
+            index
+        } else {
+            self.chosen.push([red, green, blue]);
+            self.chosen.len()
+        };
+        self.indices[place] = index as u8;
+        index <= u8::MAX.into()
+    }
+
+    fn index(&self, pixel: Pixel) -> u8 {
+        self.indices[self.colours.partition_point(|colour| *colour < u32::from_le_bytes(pixel).into())]
     }
 }
 

@@ -14,7 +14,7 @@ const DENSITY = 2;
 /**
  * The file that `render` writes for this fence, in the browser's fonts.
  *
- * @param {"svg" | "png" | "gif" | "html"} format
+ * @param {string} format `svg`, `png`, `gif` or `html`.
  * @param {string} fence A scenario with its `#:player` lines.
  * @param {{ page: Page, dark?: boolean, signal?: AbortSignal, progress?: (share: number) => void }} options `dark` is the
  *   theme where the fence names none. `progress` gets 0 to 1.
@@ -31,6 +31,7 @@ export async function exported(format, fence, { page, dark = false, signal, prog
     const ask = asking(worker, signal);
     progress(0);
     const title = await ask("open", { glue: page.glue, module: page.module }, fence, options.theme);
+    /** @type {Record<string, () => Promise<Blob>>} */
     const formats = {
       svg: async () => new Blob([await ask("svg")], { type: "image/svg+xml" }),
       png: async () => png(await ask("svg")),
@@ -41,6 +42,7 @@ export async function exported(format, fence, { page, dark = false, signal, prog
         return new Blob([await html(siteOf(page, signal), { fence, title, options })], { type: "text/html" });
       },
     };
+    if (!Object.hasOwn(formats, format)) throw new Error(`there is no format "${format}"`);
     const file = await formats[format]();
     signal?.throwIfAborted();
     progress(1);
