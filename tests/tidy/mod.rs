@@ -26,7 +26,7 @@ const ARROWS: [(&str, &[&str]); 9] = [
     ),
     ("report", &["ringside-core", "ringside-sim"]),
     ("cli", &["ringside-core", "ringside-sim", "ringside-scene", "ringside-report", "ringside-player"]),
-    ("gif", &[]),
+    ("gif", &["wasm-bindgen"]),
     ("player", &["ringside-core", "ringside-sim", "ringside-scene"]),
     ("xtask", &[]),
 ];
