@@ -238,7 +238,10 @@ class Editor {
     signal.throwIfAborted();
     const [text, { view, controls, room }] = [this.#field.text(), this.#parts];
     const ownMoment = `${optionIn(text, "at")} ${optionIn(text, "step")}`;
-    if (ownMoment !== this.#ownMoment || optionIn(text, "controls") === "lesson") this.#setMoment(undefined);
+    if (ownMoment !== this.#ownMoment || optionIn(text, "controls") === "lesson") {
+      this.#step = undefined;
+      this.#setMoment(undefined);
+    }
     this.#ownMoment = ownMoment;
     const asked = optionIn(text, "view")?.toLowerCase();
     view.select(view.all.find((tab) => tab.value === asked || tab.textContent?.toLowerCase() === asked) ?? view.all[0]);

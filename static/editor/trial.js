@@ -7,30 +7,15 @@ import { messageOf } from "../embed/files.js";
 
 /** @import { EditorCluster, Outcome, Page, Trial } from "./types.js" */
 
-/** A fence that works for longer than this many ms without a pause gets a still, not a player. */
+/** A large run that works for longer than this many ms without a pause gets a still, not a player. */
 const HEAVY = 120;
-
-/** Whether the wasm has run here. A browser compiles a function at its first call, which can take as long as a heavy fence. */
-let isWarm = false;
-
-/**
- * @param {Page["code"]} code
- * @param {Trial} trial
- */
-export async function attempt(code, trial) {
-  const [wasWarm, begun] = [isWarm, performance.now()];
-  const outcome = await once(code, trial);
-  if ("mistake" in outcome) return outcome;
-  isWarm = true;
-  return outcome.still && !wasWarm && performance.now() - begun < 10 * HEAVY ? once(code, trial) : outcome;
-}
 
 /**
  * @param {Page["code"]} code
  * @param {Trial} trial
  * @returns {Promise<Outcome>}
  */
-async function once(code, { text, at: kept, step, room: [width, height, dark] }) {
+export async function attempt(code, { text, at: kept, step, room: [width, height, dark] }) {
   let [longest, since] = [0, performance.now()];
   const pause = () => {
     [longest, since] = [Math.max(longest, performance.now() - since), performance.now()];
@@ -59,7 +44,8 @@ async function once(code, { text, at: kept, step, room: [width, height, dark] })
     await begin(cluster, attribute, view, pause);
     pause();
     const outcome = { at, view: cluster.viewName(view) };
-    if (longest <= HEAVY) return outcome;
+    // On a busy machine, even a small run can take that long once.
+    if (longest <= HEAVY || !cluster.isLarge()) return outcome;
     const { lead, rest } = cluster.words(view);
     return { ...outcome, still: { svg: cluster.picture(width, height, view, attribute("palette"), dark), lead, rest } };
   } catch (error) {

@@ -81,5 +81,6 @@ export type Outcome =
 
 export interface EditorCluster extends Cluster {
   stepMoment(text: string, step: number): string | undefined;
+  isLarge(): boolean;
   viewName(asked: string | undefined): string;
 }

@@ -30,7 +30,10 @@ fn paste(page: &Browser, text: &str) {
         &format!("{VIEW}.dispatch({{ selection: {{ anchor: 0, head: {VIEW}.state.doc.length }} }})"),
         &[],
     );
-    page.cdp("Input.insertText", &json!({ "text": text }));
+    let paste = "const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', arguments[0]);
+      this.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));";
+    page.textbox("Scenario").eval_with(paste, &[text.into()]);
     page.wait_until("it is there", &format!("{VIEW}.state.doc.toString() === {}", json!(text)));
 }
 
@@ -85,8 +88,11 @@ fn a_typed_scenario_with_a_corrected_mistake_gives_a_fence_with_the_same_picture
     let visit = Visit::to("#editor");
     let page = &visit.page;
     paste(page, OWN);
+    wait_caption(page, "The put succeeded.");
+    page.press(keys::UP);
     wait_caption(page, "B goes down.");
 
+    page.press(keys::DOWN);
     page.press("[[step]]\nrestrat = \"B\"");
     let mistake = page.get("alert", "");
     mistake.wait_text("13:1");
@@ -225,6 +231,8 @@ fn without_codemirror_it_is_a_text_area() {
     page.open(&site.url("#editor"));
     page.wait_until("an example is drawn", PLAYER);
     page.textbox("Scenario").fill(OWN);
+    page.wait_until("it is drawn", &format!("{PLAYER}.textContent.includes('tea')"));
+    page.press(keys::UP);
     wait_caption(&page, "B goes down.");
     assert_eq!(page.textbox("Scenario").value(), OWN);
     page.assert_no_errors();

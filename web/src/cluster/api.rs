@@ -261,6 +261,13 @@ impl Class {
         self.0.step_moment(&source.as_string()?, step.as_f64()? as usize).map(milliseconds)
     }
 
+    /// Whether the run has many tokens, or many events so far.
+    #[wasm_bindgen(js_name = isLarge)]
+    #[must_use]
+    pub fn is_large(&self) -> bool {
+        self.0.is_large()
+    }
+
     /// The name of the view on display where this one, or none, was asked for.
     ///
     /// # Errors

@@ -207,6 +207,12 @@ impl Cluster {
         self.session.is_complete()
     }
 
+    /// Whether the run has many tokens, or many events so far.
+    pub(crate) fn is_large(&self) -> bool {
+        let tokens = self.session.recording().ring().tokens().len();
+        (tokens as u64).max(self.session.recording().len()) > 4 * Self::SOON
+    }
+
     /// Starts the clock; from the still or the end, at the beginning.
     pub(crate) fn play(&mut self) {
         if self.still.take() == Some((self.session.generation(), self.session.position())) {
