@@ -15,6 +15,7 @@ import { Tester } from "./tester.js";
 import { rangeOf, stepAt } from "./toml.js";
 
 /** @import { Field, Page } from "./types.js" */
+/** @typedef {"svg" | "png" | "gif" | "html" | "toml"} Format */
 
 /** The ms after a keystroke in which a further one replaces it. */
 const DEBOUNCE = 25;
@@ -133,7 +134,7 @@ class Editor {
     const { pane, current, file, open, copy, exports, cancel, back, view, controls, reset } = this.#parts;
     for (const tab of pane.all) tab.onclick = () => this.#showPane(tab);
     for (const tab of view.all) tab.onclick = () => this.#setOption("view", tab.value || undefined);
-    for (const format of exports) format.onclick = () => this.#attempt(() => this.#export(format.value));
+    for (const format of exports) format.onclick = () => this.#attempt(() => this.#export(/** @type {Format} */ (format.value)));
     controls.onchange = () => this.#setOption("controls", controls.selectedIndex > 0 ? controls.value : undefined);
     current.onclick = () => this.#attempt(async () => this.#replace(await this.#currentRun()));
     open.onclick = () => file.click();
@@ -279,7 +280,7 @@ class Editor {
     }
   }
 
-  /** @param {string} format */
+  /** @param {Format} format */
   async #export(format) {
     const name = `${fileName(this.#field.text())}.${format}`;
     if (format === "toml") return save(new Blob([this.#field.text()], { type: "application/toml" }), name);
@@ -296,7 +297,8 @@ class Editor {
       const fence = ["svg", "png"].includes(format) ? withOptions(text, { view }) : text;
       const advance = (/** @type {number} */ share) => progress.setAttribute("value", String(share));
       save(await exported(format, fence, { page: this.#page, dark: isDark(room), signal: exporting.signal, progress: advance }), name);
-      this.#say(`Saved ${name}.`);
+      const ending = format === "gif" && this.#at ? " It ends at the moment on display; for the whole story, press Reset first." : "";
+      this.#say(`Saved ${name}.${ending}`);
     } finally {
       if (this.#exporting === exporting) [this.#exporting, progress.hidden, cancel.hidden] = [undefined, true, true];
     }

@@ -47,9 +47,9 @@ function menu(label, ...entries) {
 function tabs(label, choices) {
   const all = choices.map(([value, title]) => button(title, { role: "tab", value }));
   const list = make("div", { class: "tabs", role: "tablist", "aria-label": label }, ...all);
-  list.addEventListener("keydown", ({ key, target }) => {
+  list.addEventListener("keydown", ({ key }) => {
     const way = { ArrowLeft: -1, ArrowRight: 1 }[key];
-    const next = way && all.at((all.findIndex((tab) => tab === target) + way) % all.length);
+    const next = way && all.at((all.findIndex((tab) => tab.matches(":focus")) + way) % all.length);
     if (!next) return;
     next.focus();
     next.click();
