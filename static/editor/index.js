@@ -196,7 +196,8 @@ class Editor {
   #say(words) {
     const unkept = drafts.areKept ? "" : "This browser does not keep your text: export it as a scenario file before you reload.";
     this.#parts.status.textContent = words || unkept;
-    this.#parts.back.hidden = drafts.earlier.length === 0;
+    const { length } = drafts.earlier;
+    Object.assign(this.#parts.back, { hidden: length === 0, textContent: `Back to my text${length > 1 ? ` (${length} kept)` : ""}` });
   }
 
   /** @param {string | undefined} message */
@@ -257,6 +258,7 @@ class Editor {
     else await this.#preview.show(fence, signal);
     this.#setMoment(outcome.at, this.#followsCursor);
     this.#complain(undefined);
+    this.#parts.advice.textContent = outcome.advice ?? "";
     return { text: fence, view: outcome.view };
   }
 
@@ -294,11 +296,12 @@ class Editor {
     try {
       const [{ text, view }, { exported }] = await Promise.all([this.#settled(), import("../export/index.js")]);
       // At a given moment, a player follows the narration and a still would show the ring.
-      const fence = ["svg", "png"].includes(format) ? withOptions(text, { view }) : text;
+      const still = withOptions(text, { view });
+      // A GIF ends at its moment, and the cursor should not cut the story short.
+      const fence = { svg: still, png: still, html: text, gif: this.#field.text() }[format];
       const advance = (/** @type {number} */ share) => progress.setAttribute("value", String(share));
       save(await exported(format, fence, { page: this.#page, dark: isDark(room), signal: exporting.signal, progress: advance }), name);
-      const ending = format === "gif" && this.#at ? " It ends at the moment on display; for the whole story, press Reset first." : "";
-      this.#say(`Saved ${name}.${ending}`);
+      this.#say(`Saved ${name}.`);
     } finally {
       if (this.#exporting === exporting) [this.#exporting, progress.hidden, cancel.hidden] = [undefined, true, true];
     }
@@ -322,7 +325,7 @@ function save(content, name) {
  * Shows the editor in `host`, until `signal` aborts.
  * @param {HTMLElement} host
  * @param {{ page: Page, currentRun: () => Promise<string>, hasRun: boolean, signal: AbortSignal }} given `hasRun` says whether
- *   the visitor comes from a run.
+ *   to open with the current run.
  */
 export function mount(host, { page, currentRun, hasRun, signal }) {
   if (signal.aborted) return;

@@ -76,7 +76,8 @@ export function build(views) {
   const mistake = make("div", { class: "mistake", role: "alert" });
   const [status, back, cancel] = [make("span", { role: "status" }), button("Back to my text"), button("Cancel", { hidden: "" })];
   const progress = make("progress", { "aria-label": "Export", hidden: "" });
-  const notes = make("div", { class: "notes" }, mistake, make("p", {}, status, progress, cancel, back));
+  const advice = make("div", { class: "quiet", "aria-live": "polite" });
+  const notes = make("div", { class: "notes" }, mistake, advice, make("p", {}, status, progress, cancel, back));
 
   const view = tabs("View", [["", "Automatic"], ...views]);
   const room = make("div", { class: "room" });
@@ -88,7 +89,7 @@ export function build(views) {
   const pane = tabs("Pane", [["text", "Text"], ["picture", "Picture"]]);
   pane.list.classList.add("halves");
   const all = [pane.list, tools, field, picture, notes];
-  return { all, pane, current, examples, file, open, copy, exports, field, mistake, status, progress, cancel, back, view, room, controls, moment, reset };
+  return { all, pane, current, examples, file, open, copy, exports, field, mistake, advice, status, progress, cancel, back, view, room, controls, moment, reset };
 }
 
 /**

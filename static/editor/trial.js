@@ -11,6 +11,15 @@ import { messageOf } from "../embed/files.js";
 const HEAVY = 120;
 
 /**
+ * Explains a failure that authors seldom intend.
+ * @param {EditorCluster} cluster
+ */
+function advice(cluster) {
+  const refused = cluster.isLarge() ? undefined : cluster.ops().find(({ via, error }) => error?.endsWith(`node ${via} is down`));
+  return refused && `The ${refused.kind} went to ${refused.via}, which is down. To ask another node, give it via = "NODE".`;
+}
+
+/**
  * @param {Page["code"]} code
  * @param {Trial} trial
  * @returns {Promise<Outcome>}
@@ -43,7 +52,7 @@ export async function attempt(code, { text, at: kept, step, room: [width, height
     const view = viewFor(attribute);
     await begin(cluster, attribute, view, pause);
     pause();
-    const outcome = { at, view: cluster.viewName(view) };
+    const outcome = { at, view: cluster.viewName(view), advice: advice(cluster) };
     // On a busy machine, even a small run can take that long once.
     if (longest <= HEAVY || !cluster.isLarge()) return outcome;
     const { lead, rest } = cluster.words(view);

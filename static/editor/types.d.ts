@@ -75,12 +75,14 @@ export type Outcome =
       at?: string;
       /** The name of the view that it shows first. */
       view: string;
+      advice?: string;
       /** Its picture, if a player would keep the page busy for too long. */
       still?: Still;
     };
 
 export interface EditorCluster extends Cluster {
   stepMoment(text: string, step: number): string | undefined;
+  ops(): { kind: string; via: string; error?: string | null }[];
   isLarge(): boolean;
   viewName(asked: string | undefined): string;
 }

@@ -146,6 +146,11 @@ fn it_opens_with_the_run_and_the_visitors_actions_and_leaving_keeps_the_run() {
     page.button("Workbench").click();
     visit.wait_moment("the run is back", |now| *now == by_hand);
     page.wait_until("the URL has left the Editor", "location.hash === '#s=sandbox'");
+    page.button("Editor").click();
+    page.wait_until("the visit is kept", "sessionStorage['ringside-visit'].includes('address #editor')");
+    page.reload();
+    page.button("Workbench").click();
+    visit.wait_moment("the run has survived", |now| now.event == by_hand.event);
     page.assert_no_errors();
 }
 
@@ -207,6 +212,15 @@ fn keys_are_completed_from_the_schema_and_a_phone_has_two_tabs() {
     page.get("alert", "").all("button").click();
     page.textbox("Scenario").wait();
     page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_request_to_a_node_that_is_down_gets_advice() {
+    let visit = Visit::to("#editor");
+    let steps = "step = [{ crash = 'A' }, { get = { key = 'k' } }]";
+    paste(&visit.page, &format!("#:player at=end\nringside = 1\ncluster.nodes = 1\n{steps}"));
+    visit.page.get("main", "Editor").wait_text("The get went to A, which is down.");
 }
 
 #[test]

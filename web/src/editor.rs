@@ -36,7 +36,7 @@ pub(crate) struct Mounted {
 }
 
 impl Mounted {
-    /// `has_run` says whether the visitor comes from a run. Fails on a page without `static/boot.js`.
+    /// `has_run` says whether to open with the current run. Fails on a page without `static/boot.js`.
     pub(crate) fn new(
         host: &Element,
         current_run: impl Fn() -> Promise + 'static,

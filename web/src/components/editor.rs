@@ -1,6 +1,5 @@
 //! The place of the Editor. `static/editor/` fills it.
 
-use super::opening;
 use crate::editor::Mounted;
 use crate::hooks::use_page;
 use crate::judges;
@@ -17,8 +16,8 @@ pub(crate) fn Editor() -> Html {
     {
         let host = host.clone();
         use_effect_with((), move |()| {
-            let has_acts = !page.session().recording().acts().is_empty();
-            let has_run = opening::came_from_run() || has_acts || !page.is_preloaded();
+            // An example is a better start than the steps that fill the playground.
+            let has_run = !page.is_preloaded() || !page.session().recording().acts().is_empty();
             let current_run = move || {
                 let session = page.session();
                 let text = judges::write(session.recording());

@@ -82,11 +82,6 @@ pub(super) fn edit() {
     }
 }
 
-/// Whether the visitor has come to the Editor from another place of the page.
-pub(super) fn came_from_run() -> bool {
-    BEHIND.with_borrow(Option::is_some)
-}
-
 /// Writes the look of the run into the URL, without opening anything or adding to the history.
 pub(super) fn remember(look: Look, name: Option<&str>) {
     let history = web_sys::window().and_then(|window| window.history().ok());

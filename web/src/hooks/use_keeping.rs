@@ -92,7 +92,7 @@ pub(crate) fn use_keeping(page: &Page) {
             move || drop(listening)
         });
     }
-    let run = (page.session().generation(), page.ui.depth);
+    let run = (page.session().generation(), page.ui.depth, page.ui.editing);
     use_effect_with(run, move |_| {
         let waiting = Timeout::new(SOON, move || keep(&latest.borrow()));
         move || drop(waiting)
