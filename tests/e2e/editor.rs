@@ -147,7 +147,7 @@ fn it_opens_with_the_run_and_the_visitors_actions_and_leaving_keeps_the_run() {
     visit.wait_moment("the run is back", |now| *now == by_hand);
     page.wait_until("the URL has left the Editor", "location.hash === '#s=sandbox'");
     page.button("Editor").click();
-    page.wait_until("the visit is kept", "sessionStorage['ringside-visit'].includes('address #editor')");
+    page.textbox("Scenario").wait();
     page.reload();
     page.button("Workbench").click();
     visit.wait_moment("the run has survived", |now| now.event == by_hand.event);

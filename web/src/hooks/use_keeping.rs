@@ -94,6 +94,10 @@ pub(crate) fn use_keeping(page: &Page) {
     }
     let run = (page.session().generation(), page.ui.depth, page.ui.editing);
     use_effect_with(run, move |_| {
+        // A mark that is made only while the page unloads comes too late for a reload.
+        if let Some((window, _)) = place() {
+            mark(&window);
+        }
         let waiting = Timeout::new(SOON, move || keep(&latest.borrow()));
         move || drop(waiting)
     });
