@@ -89,7 +89,7 @@ class Editor {
    * @param {boolean} hasRun
    */
   async #begin(hasRun) {
-    const examples = fetched(new URL(`examples.md${new URL(import.meta.url).search}`, import.meta.url))
+    const examples = fetched(new URL(`examples.txt${new URL(import.meta.url).search}`, import.meta.url))
       .then(async (answer) => examplesIn(await answer.text()));
     this.#attempt(async () => {
       for (const { title, text } of await examples) {
