@@ -96,7 +96,7 @@ export function build(views) {
  * The text in a plain text area, for as long as CodeMirror is not there.
  * @param {HTMLElement} host
  * @param {FieldEvents} events
- * @returns {Field & { area: HTMLTextAreaElement }}
+ * @returns {Field}
  */
 export function plain(host, events) {
   const area = make("textarea", { "aria-label": "Scenario", spellcheck: "false", autocomplete: "off", autocapitalize: "off" });
@@ -104,7 +104,6 @@ export function plain(host, events) {
   for (const kind of ["input", "keyup", "click"]) area.addEventListener(kind, () => events.moved(area.selectionStart));
   host.append(area);
   return {
-    area,
     text: () => area.value,
     replace(text) {
       area.value = text;
