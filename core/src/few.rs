@@ -19,7 +19,9 @@ impl<K: Ord, V> FromIterator<(K, V)> for Few<K, V> {
     /// The first of several values for one key counts. Takes least time if the keys come in order.
     fn from_iter<T: IntoIterator<Item = (K, V)>>(entries: T) -> Self {
         let mut all: Vec<(K, V)> = entries.into_iter().collect();
-        all.sort_by(|(one, _), (other, _)| one.cmp(other));
+        if !all.is_sorted_by(|(one, _), (other, _)| one <= other) {
+            crate::order::sort_by(&mut all, |(one, _), (other, _)| one.cmp(other));
+        }
         all.dedup_by(|(later, _), (first, _)| later == first);
         Self(all)
     }

@@ -100,9 +100,11 @@ impl Session {
         }
     }
 
-    /// Looks at both sides of the comparison; `None` without one.
+    /// Looks at both sides of the comparison, or of that at a lesson's stop; `None` without either.
     pub fn pair<T>(&self, look: impl FnOnce(&Pair<'_>) -> T) -> Option<T> {
-        let compared = self.compared()?;
+        let Some(compared) = self.compared() else {
+            return Some(self.stop_comparison.at(&self.run)?.as_ref().as_ref().ok()?.show(look));
+        };
         let (comparison, progress) = (&compared.comparison, compared.progress(&self.run));
         let [left, _] = comparison.spots(self.recording(), progress);
         Some(self.run.view(left, &Selection::default(), |view| {

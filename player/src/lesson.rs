@@ -30,10 +30,7 @@ impl Session {
 
     /// The stop at exactly this moment.
     pub fn stop_here(&self) -> Option<&Stop> {
-        let number = self.lesson_step().checked_sub(1)?;
-        let spot = self.spots().get(number).copied().flatten()?;
-        let here = spot.position == self.position() && spot.at == self.time();
-        self.lesson()?.stops.get(number).filter(|_| here)
+        self.lesson()?.stops.get(self.run.stop_here()?)
     }
 
     /// Plays on to the next stop. It jumps there if it plays already, or if `still` says that nothing may move. While it
@@ -97,6 +94,13 @@ impl Session {
         self.pause_at(number, spot);
     }
 
+    /// Goes to a stop with the tasks before it done, since its text may assume that.
+    pub fn resume_lesson(&mut self, number: usize) {
+        let Some(last) = self.lesson().and_then(|lesson| lesson.stops.len().checked_sub(1)) else { return };
+        (0..number.min(last)).for_each(|before| self.do_task(before, true));
+        self.go_to_stop(number.min(last));
+    }
+
     pub(super) fn pause_at(&mut self, number: usize, spot: Spot) {
         self.playback.halt();
         self.run.move_to_spot(spot);
@@ -113,6 +117,9 @@ impl Session {
         // The clock was on its way to the outcome of an act, whose status is still to be said.
         if let Some(aim) = self.playback.take_aim() {
             self.say(format!("{} {}", self.status(), aim.said).trim_end().to_owned());
+        }
+        if let Some(Err(why)) = self.stop_comparison.at(&self.run).as_deref() {
+            self.warn(&format!("This step has no comparison: {why}."));
         }
     }
 

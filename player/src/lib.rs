@@ -26,6 +26,7 @@ pub mod sites;
 mod stage;
 mod status;
 mod steps;
+mod stop_comparison;
 mod task;
 pub mod units;
 
@@ -48,6 +49,7 @@ use ringside_sim::{
 use run::Run;
 use status::Status;
 use std::rc::Rc;
+use stop_comparison::StopComparison;
 
 /// The run on the page, and everything that can be done with it. Each part keeps its state to itself; the session only
 /// coordinates them.
@@ -60,6 +62,7 @@ pub struct Session {
     /// A slider that is being dragged, and its value.
     preview: Option<(Quorum, u32)>,
     compared: Option<Compared>,
+    stop_comparison: StopComparison,
     /// The change with which a comparison opens.
     remedy: Option<String>,
 }
@@ -110,6 +113,7 @@ impl Session {
             status: Status::default(),
             preview: None,
             compared: None,
+            stop_comparison: StopComparison::default(),
             remedy: None,
         }
     }

@@ -4,6 +4,7 @@ use super::Session;
 use super::outcome::{Outcome, settled};
 use super::run::Run;
 use ringside_core::Span;
+use ringside_scene::StageView;
 use ringside_sim::lesson::{Deed, Way};
 use ringside_sim::{Act, Op, Recording};
 use std::ops::Range;
@@ -15,6 +16,18 @@ impl Session {
         stop.is_some_and(|(_, stop)| stop.deeds().any(|deed| matches!(deed.act, Act::Operation(_))))
     }
 
+    /// Whether the clock stands at the time of a stop whose task only changes settings, beside the Quorum view. That view
+    /// shows the result at once, so the reader stays at the stop.
+    pub fn tunes_quorums(&self) -> bool {
+        let is_setting = |deed: &Deed| matches!(deed.act, Act::Set(_)) && deed.plus == Span::ZERO;
+        self.stop().is_some_and(|(number, stop)| {
+            self.recording().file().view_at(number) == Some(StageView::QUORUM.name())
+                && stop.deeds().next().is_some()
+                && stop.deeds().all(is_setting)
+                && self.spots()[number].is_some_and(|spot| spot.at == self.time())
+        })
+    }
+
     /// Does the task of a stop as a visitor would, and plays to its outcome. If `still` says that nothing may move, it
     /// jumps to the answer.
     pub fn do_task(&mut self, number: usize, still: bool) {
@@ -22,6 +35,9 @@ impl Session {
         let Some(way) = way else { return };
         self.go_to_stop(number);
         match way {
+            Way::Deeds(deeds) if self.tunes_quorums() => {
+                deeds.into_iter().for_each(|deed| self.act(deed.act));
+            }
             Way::Deeds(deeds) if still => {
                 let before = self.run.asked();
                 for deed in deeds {

@@ -6,18 +6,20 @@
 use ringside_core::{Span, Time};
 use ringside_scene::pictures::Picture;
 use ringside_scene::staleness::{Curve, Panel};
-use ringside_scene::{Point, Selection, Size, Story, View, figure, narrate, staleness, svg};
+use ringside_scene::{
+    Point, Presentation, Selection, Size, StageView, Story, View, figure, narrate, staleness, svg,
+};
 use ringside_sim::delay::Preset;
-
+use ringside_sim::lesson::Spot;
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction};
-use ringside_sim::scenario::{BUILTIN, builtin};
-use ringside_sim::{Delay, Recording, Scenario};
+use ringside_sim::scenario::{PLAYGROUND, builtin, builtins};
+use ringside_sim::{Delay, Recording, Scenario, ScenarioFile};
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The scenario that a first visit opens; `web/src/scenarios.rs` has the same.
-const FIRST: &str = "playground";
+/// The room in which a lesson's still is drawn. The index shows it at half that size.
+const CARD: Size = Size { width: 400.0, height: 280.0 };
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut arguments = std::env::args().skip(1);
@@ -30,19 +32,44 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
-    fs::create_dir_all(folder.join("figures"))?;
-    for (name, text) in BUILTIN {
-        let mut recording = Recording::new(Scenario::parse(text)?);
+    fs::create_dir_all(folder.join("figures/cards"))?;
+    for (name, text) in builtins() {
+        let mut recording = Recording::open(ScenarioFile::parse(text)?, Vec::new());
         fs::write(folder.join("figures").join(format!("{name}.svg")), figure::of(&mut recording))?;
+        if !recording.file().takeaways().is_empty() {
+            fs::write(folder.join("figures/cards").join(format!("{name}.svg")), card(&mut recording)?)?;
+        }
     }
     let index = folder.join("index.html");
     let html = first_visit(&fs::read_to_string(&index)?)?;
     Ok(fs::write(index, html)?)
 }
 
+/// The still of a lesson in the index: the last stop with a view that is still clear at that size, or else the ring at the
+/// last comparison or at the figure's moment.
+fn card(recording: &mut Recording) -> Result<String, String> {
+    let point = figure::moment(recording);
+    recording.run_to_end();
+    let spots =
+        recording.scenario().lesson.as_ref().map(|lesson| lesson.spots(recording)).unwrap_or_default();
+    let (file, stops) = (recording.file(), || spots.iter().copied().enumerate().rev());
+    let own = stops().find_map(|(number, spot)| {
+        let shown = StageView::named(file.view_at(number)?)?;
+        (![StageView::RING, StageView::VERSIONS].contains(&shown)).then_some((shown, spot?))
+    });
+    let compared = stops().find_map(|(number, spot)| file.versus_at(number).and(spot));
+    let (shown, Spot { position, at }) = own.unwrap_or((StageView::RING, compared.unwrap_or(point)));
+    let (snapshot, selection) = (recording.snapshot(position), Selection::default());
+    let view = View { recording, snapshot: &snapshot, position, now: at, selection: &selection };
+    let mut bare = Presentation::default();
+    bare.bare = true;
+    Story::of(recording).show(&view, false, |scene| figure::sized(&scene.presented(bare), shown, CARD, None))
+}
+
 /// The page with what a first visit sees in the places of its `{{names}}`.
 fn first_visit(html: &str) -> Result<String, Box<dyn Error>> {
-    let mut recording = Recording::new(Scenario::parse(builtin(FIRST).ok_or("it is built in")?)?);
+    let mut recording =
+        Recording::open(ScenarioFile::parse(builtin(PLAYGROUND).ok_or("it is built in")?)?, Vec::new());
     recording.run_to_end();
     let put = recording.trace().ops.last().ok_or("a first visit plays a put")?;
     let (position, at) = (put.start_at, put.start);

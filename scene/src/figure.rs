@@ -194,13 +194,13 @@ pub fn sized(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_sim::{Scenario, scenario::BUILTIN};
+    use ringside_sim::{ScenarioFile, scenario::builtins};
 
     #[test]
     fn every_built_in_scenario_has_a_figure_of_its_own() {
         let mut seen = std::collections::BTreeSet::new();
-        for (name, text) in BUILTIN {
-            let mut recording = Recording::new(Scenario::parse(text).expect("it is right"));
+        for (name, text) in builtins() {
+            let mut recording = Recording::open(ScenarioFile::parse(text).expect("it is right"), Vec::new());
             let figure = of(&mut recording);
             assert!(figure.starts_with("<svg ") && figure.contains("data-lead=\""), "{name}");
             let visible = figure.matches("<svg class").count() - figure.matches("display=\"none\"").count();

@@ -120,10 +120,11 @@ pub(crate) fn extent(mark: &Mark) -> Option<(&str, [f64; 4])> {
 
 /// The beginning of every built-in scenario.
 pub(crate) fn builtin() -> impl Iterator<Item = (&'static str, Run)> {
-    scenario::BUILTIN.iter().map(|(name, text)| {
-        let mut recording = Recording::new(Scenario::parse(text).expect("it is right"));
+    scenario::builtins().map(|(name, text)| {
+        let mut recording =
+            Recording::open(ringside_sim::ScenarioFile::parse(text).expect("it is right"), Vec::new());
         recording.run(1_500);
-        (*name, Run { recording, selection: Selection::default() })
+        (name, Run { recording, selection: Selection::default() })
     })
 }
 

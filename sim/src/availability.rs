@@ -147,7 +147,8 @@ impl Availability {
         let owned = owned(setup, ring, config.n);
         let mut ownership: Vec<_> =
             ring.members().iter().map(|node| (*node, Share(owned[node.index()]))).collect();
-        ownership.sort_by_cached_key(|(node, _)| (ring.centre(*node), setup.zone(*node)));
+        let place = |node: NodeId| (ring.centre(node), setup.zone(node));
+        ringside_core::order::sort_by(&mut ownership, |one, other| place(one.0).cmp(&place(other.0)));
         let mut assumptions = Vec::new();
         if degraded {
             assumptions.push("Each failure comes on top of the nodes that are down now.");

@@ -237,7 +237,7 @@ impl Setup {
         let members: Vec<Member<'_>> = self.founding().map(|node| self.member(node)).collect();
         let centre = |centre: &Centre| {
             let mut zones: Vec<u32> = centre.nodes.iter().map(|node| self.member(*node).zone).collect();
-            zones.sort_unstable();
+            ringside_core::order::sort(&mut zones);
             zones.dedup();
             ring::Centre { copies: centre.copies, zones }
         };

@@ -1,30 +1,29 @@
 //! Lessons: each can be walked by keyboard alone, and what the page then says is done is what `ringside run` says is.
 
-use super::visit::{Visit, native, text};
-use ringside_sim::Scenario;
-use ringside_sim::check::lesson::walk;
+use super::visit::{Visit, native};
+use ringside_scene::markdown::plain;
+use ringside_sim::ScenarioFile;
+use ringside_sim::check::lesson::walk_file;
 use ringside_sim::lesson::{Lesson, Stop};
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::scenario::builtins;
 use ringside_tests::browser::keys;
 
-/// Scenarios with a higher number have stops, but are no part of the course.
-pub(crate) const LAST_OF_THE_COURSE: u32 = 60;
 /// More tab stops than a story has.
 const MOST_STOPS: usize = 80;
 
 /// Every built-in lesson: its name and what it is.
-pub(crate) fn lessons() -> Vec<(&'static str, Scenario, Lesson)> {
-    let read = |(name, file): &(&'static str, &str)| {
-        let scenario = Scenario::parse(file).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let lesson = scenario.lesson.clone()?;
-        Some((*name, scenario, lesson))
+pub(crate) fn lessons() -> Vec<(&'static str, ScenarioFile, Lesson)> {
+    let read = |(name, file): (&'static str, &str)| {
+        let scenario = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let lesson = scenario.scenario().lesson.clone()?;
+        Some((name, scenario, lesson))
     };
-    BUILTIN.iter().filter_map(read).collect()
+    builtins().filter_map(read).collect()
 }
 
 /// Moves the focus with Tab, or with Shift and Tab, until a button of that name has it.
 #[track_caller]
-fn tab_to(visit: &Visit, name: &str) {
+pub(crate) fn tab_to(visit: &Visit, name: &str) {
     /// The side of the focus on which the button with that text lies: -1, 1, or 0 for neither.
     const SIDE: &str =
         "const buttons = [...document.querySelectorAll('.lesson button:not([aria-label])')], focus = document.activeElement;
@@ -56,12 +55,7 @@ fn every_lesson_can_be_walked_by_keyboard_alone() {
         visit.anew(&format!("#s={name}&stage=story"));
         let panel = page.region("Lesson");
         let count = lesson.stops.len();
-        let what = match lesson.number {
-            _ if name.starts_with("puzzle-") => "Puzzle".to_owned(),
-            number @ ..=LAST_OF_THE_COURSE => format!("Lesson {number} of "),
-            _ => "Lesson, ".to_owned(),
-        };
-        panel.wait_text(&what);
+        panel.wait_text(&format!("{count} steps"));
         for (number, stop) in lesson.stops.iter().enumerate() {
             match number % 3 {
                 0 => page.press(keys::PAGE_DOWN),
@@ -77,7 +71,7 @@ fn every_lesson_can_be_walked_by_keyboard_alone() {
                 let answer = &question.choices[question.answer as usize - 1];
                 let wrong = &question.choices[question.answer as usize % question.choices.len()];
                 assert!(!panel.text().contains(&question.because), "{name}: predict first");
-                tab_to(&visit, wrong);
+                tab_to(&visit, &plain(wrong));
                 page.press(keys::ENTER);
                 panel.wait_text(&format!("The answer is “{answer}”."));
                 tab_to(&visit, answer);
@@ -91,9 +85,12 @@ fn every_lesson_can_be_walked_by_keyboard_alone() {
                 page.next_frame();
             }
         }
-        page.press(keys::PAGE_DOWN);
+        for takeaway in scenario.takeaways() {
+            panel.wait_text(&plain(takeaway));
+        }
+        page.slider("Timeline").press(keys::END);
         visit.wait_moment("the end of the run", |now| now.event == now.of);
-        let (walked, run) = walk(&scenario);
+        let (walked, run) = walk_file(&scenario);
         let end = visit.moment();
         assert_eq!(end.of, run.len(), "{name}: the walk on the page is the walk of the command line");
         page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
@@ -145,9 +142,7 @@ fn playing_pauses_at_stops_and_page_keys_turn_anywhere() {
     // A lesson blocks nothing: beyond its last stop, and in runs without one, everything goes on as ever.
     visit.to_end();
     panel.wait_text("step 4 of 4");
-    assert!(
-        text(&panel.eval("return this.querySelector('.following').textContent")).starts_with("Next lesson: ")
-    );
+    page.button("Next lesson").wait();
     visit.anew("#s=sandbox");
     assert!(!page.region("Lesson").exists());
     page.slider("N").press(keys::PAGE_DOWN);
@@ -178,30 +173,5 @@ fn what_a_visitor_does_alone_counts_too() {
     panel.wait_text(&lesson.stops[1].task.as_ref().expect("it asks for something").then);
     page.button("Undo").click();
     panel.get("button", "Step 2 of 4: One replica is stale").wait();
-    page.assert_no_errors();
-}
-
-#[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn the_index_lists_every_lesson_by_topic_and_opens_it() {
-    let visit = Visit::to("");
-    let page = &visit.page;
-    page.button("Lessons").click();
-    let index = page.get("dialog", "Lessons");
-    for topic in ["Partitioning", "Replication and quorums", "Failures and repair", "Membership"] {
-        index.get("heading", topic).wait();
-    }
-    let listed = index.all("link").names();
-    for (name, scenario, _) in lessons() {
-        assert!(listed.iter().any(|entry| entry.ends_with(&scenario.title)), "{name}: {listed:?}");
-    }
-    for mechanism in ["merkle", "anti-entropy", "gossip", "consistent hashing", "hinted handoff"] {
-        assert!(listed.join(" ").to_lowercase().contains(mechanism), "no title says {mechanism}");
-    }
-    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    index.get("link", "1. Consistent hashing").click();
-    index.wait_gone();
-    page.region("Lesson").wait_text("Lesson 1 of ");
-    assert!(page.url().ends_with("#s=consistent-hashing&stage=story"), "{}", page.url());
     page.assert_no_errors();
 }

@@ -4,6 +4,7 @@ mod accessibility;
 mod branches;
 mod by_hand;
 mod cluster;
+mod course;
 mod editor;
 mod experiments;
 pub(crate) mod export;

@@ -1,24 +1,24 @@
 //! The built-in scenarios: each opens by its link and from the list, runs to its end, and is the very run that the
 //! command line would show.
 
-use super::lessons::LAST_OF_THE_COURSE;
 use super::visit::{Visit, native, written};
-use ringside_sim::scenario::BUILTIN;
-use ringside_sim::{Claim, Scenario};
+use ringside_sim::Claim;
+use ringside_sim::scenario::{PLAYGROUND, builtins};
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn every_scenario_opens_by_its_link_and_is_the_run_of_the_command_line() {
     let visit = Visit::to("");
     let page = &visit.page;
-    for (name, file) in BUILTIN {
+    for (name, file) in builtins() {
         // The playground would open without the inspector.
-        let more = if *name == "playground" { "&stage=explore" } else { "" };
+        let is_playground = [PLAYGROUND, "playground"].contains(&name);
+        let more = if is_playground { "&stage=explore" } else { "" };
         visit.anew(&format!("#s={name}{more}"));
         let recording = native(name);
         page.combobox("Scenario").wait_value(name);
         let start = visit.wait_moment(name, |now| now.of == recording.len());
-        if *name != "playground" {
+        if !is_playground {
             assert_eq!((start.event, start.time.as_str()), (0, "0 ms"), "{name} opens at its beginning");
         }
         assert_ne!(page.region("Narration").text().trim(), "", "{name}");
@@ -43,12 +43,14 @@ fn every_scenario_opens_from_the_list() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
     let list = page.combobox("Scenario");
-    assert_eq!(list.options().len(), BUILTIN.len());
+    let listed = list.eval("return [...this.options].map((option) => option.value)");
+    let listed: Vec<&str> = listed.as_array().unwrap().iter().filter_map(|name| name.as_str()).collect();
+    assert!(listed.len() > 30 && listed.contains(&"gossip") && !listed.contains(&"playground"), "{listed:?}");
     // Each from the middle of the one before: nothing of it may be left.
-    for (name, _) in BUILTIN.iter().cycle().skip(1).take(BUILTIN.len()) {
+    for name in listed {
         let recording = native(name);
-        list.choose(&label(name, recording.scenario()));
-        if *name == "playground" {
+        list.choose(&recording.scenario().title);
+        if name == PLAYGROUND {
             // It opens with its keys loaded.
             visit.wait_moment(name, |now| now.event > 0 && now.of == recording.len());
             list.wait_value(name);
@@ -62,16 +64,6 @@ fn every_scenario_opens_from_the_list() {
         visit.wait_moment(name, |now| now.event == recording.len() / 2);
     }
     page.assert_no_errors();
-}
-
-/// What the list says of a scenario.
-fn label(name: &str, scenario: &Scenario) -> String {
-    match &scenario.lesson {
-        Some(lesson) if lesson.number <= LAST_OF_THE_COURSE && !name.starts_with("puzzle-") => {
-            format!("{}. {}", lesson.number, scenario.title)
-        }
-        Some(_) | None => scenario.title.clone(),
-    }
 }
 
 #[test]

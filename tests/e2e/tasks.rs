@@ -14,6 +14,7 @@ const SETTINGS: &[[&str; 4]] = &[
     ["one-site-is-gone", "combobox", "W, puts wait for", "local-quorum"],
     ["overlap", "slider", "R", "2"],
     ["puzzle-lost-bread", "combobox", "Hint window", "3 h"],
+    ["quorum-overlap", "slider", "R", "2"],
     ["same-sum", "slider", "R", "1"],
     ["same-sum", "slider", "W", "2"],
     ["stale-tombstone", "combobox", "Tombstones", "all replicas"],
@@ -63,7 +64,7 @@ fn every_task_can_be_done_with_its_own_controls() {
             match stop.task.as_ref().map(|task| &task.way) {
                 Some(Way::Deeds(deeds)) => perform(&visit, deeds, &mut settings),
                 Some(Way::Select(nodes)) => {
-                    nodes.iter().for_each(|node| visit.select_node(scenario.setup.name(*node), "up"));
+                    nodes.iter().for_each(|node| visit.select_node(scenario.setup().name(*node), "up"));
                 }
                 Some(Way::Vnodes(least)) => {
                     panel.get("slider", "Virtual nodes").set_value(&(least + 7).to_string());

@@ -3,7 +3,7 @@
 use ringside_core::{Key, Time};
 use ringside_scene::{Selection, View};
 use ringside_sim::scenario::builtin;
-use ringside_sim::{Recording, Scenario};
+use ringside_sim::{Recording, ScenarioFile};
 use ringside_tests::browser::{Browser, Locator, Site, dist};
 use serde_json::{Value, json};
 
@@ -286,7 +286,8 @@ pub(crate) fn text(value: &Value) -> String {
 /// A built-in scenario, run natively.
 pub(crate) fn native(name: &str) -> Recording {
     let file = builtin(name).unwrap_or_else(|| panic!("there is no scenario {name}"));
-    let mut recording = Recording::new(Scenario::parse(file).expect("a built-in scenario is right"));
+    let mut recording =
+        Recording::open(ScenarioFile::parse(file).expect("a built-in scenario is right"), Vec::new());
     recording.run_to_end();
     recording
 }

@@ -1,8 +1,8 @@
 //! Every step of every lesson as its reader meets it: as it begins, after the answer, and after what it asks for.
 
 use super::Gallery;
-use ringside_sim::Scenario;
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::ScenarioFile;
+use ringside_sim::scenario::builtins;
 use ringside_tests::browser::{Browser, Site, dist};
 
 #[test]
@@ -13,9 +13,9 @@ fn every_step_of_every_lesson() {
     let page = Browser::start();
     let mut gallery = Gallery::new("lessons.html");
     page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
-    for (name, file) in BUILTIN {
-        let scenario = Scenario::parse(file).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let Some(lesson) = scenario.lesson.filter(|_| name.contains(&only)) else { continue };
+    for (name, file) in builtins() {
+        let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let Some(lesson) = file.scenario().lesson.as_ref().filter(|_| name.contains(&only)) else { continue };
         page.resize(1366, 768);
         page.open_raw("about:blank");
         page.open(&site.url(&format!("#s={name}&stage=story")));
@@ -25,10 +25,9 @@ fn every_step_of_every_lesson() {
             // What moves comes to rest, and the judges have spoken.
             page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
             (0..10).for_each(|_| page.next_frame());
-            let number = lesson.number;
             for (theme, size) in [("light", (1366, 768)), ("dark", (390, 844))] {
                 page.emulate_media(&[("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")]);
-                gallery.one(&page, size, &format!("lesson-{number:02}-{name}-{step}{when}-{theme}.png"));
+                gallery.one(&page, size, &format!("lesson-{name}-{step}{when}-{theme}.png"));
             }
             page.resize(1366, 768);
         };

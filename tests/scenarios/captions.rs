@@ -4,11 +4,11 @@
 use ringside_core::{Key, NodeId, Time};
 use ringside_scene::values::Values;
 use ringside_scene::{Selection, StageView, Story, View};
-use ringside_sim::check::lesson::walk;
+use ringside_sim::check::lesson::walk_file;
 use ringside_sim::lesson::{Stop, Way};
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::scenario::builtins;
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Act, Op, OpOutcome, Recording, Scenario, What};
+use ringside_sim::{Act, Op, OpOutcome, Recording, Scenario, ScenarioFile, What};
 use std::collections::BTreeMap;
 
 /// The statement of a phrase.
@@ -381,17 +381,16 @@ fn no_caption_is_contradicted_by_its_run() {
     /// Fewer phrases than this mean that the search has missed some.
     const LEAST: u32 = 140;
     let (mut counts, mut wrong) = (BTreeMap::new(), Vec::new());
-    for (name, file) in BUILTIN {
-        let scenario = Scenario::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
-        let mut bare = Recording::new(scenario.clone());
-        bare.run_to_end();
+    for (name, file) in builtins() {
+        let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
+        let (scenario, bare) = (file.scenario(), super::run(file.clone()));
         let mut told = |run: &Recording, caption: &Caption| {
             wrong.extend(check(run, caption, &mut counts).into_iter().map(|why| format!("{name}, {why}")));
         };
         steps(&bare).iter().for_each(|caption| told(&bare, caption));
         let Some(lesson) = &scenario.lesson else { continue };
         // The words of a step stay true whatever a visitor does.
-        let (_, walked) = walk(&scenario);
+        let (_, walked) = walk_file(&file);
         steps(&walked).iter().for_each(|caption| told(&walked, caption));
         for (of_bare, caption) in stops(&bare, &walked, &lesson.stops) {
             told(if of_bare { &bare } else { &walked }, &caption);
@@ -431,10 +430,11 @@ fn acks_match_the_ring(view: &View<'_>, text: &str) -> Vec<bool> {
 #[test]
 fn every_stop_matches_its_picture_whether_or_not_tasks_are_done() {
     let (mut compared, mut wrong) = (0, Vec::new());
-    for (name, file) in BUILTIN {
-        let scenario = Scenario::parse(file).expect(name);
+    for (name, file) in builtins() {
+        let file = ScenarioFile::parse(file).expect(name);
+        let scenario = file.scenario();
         let Some(lesson) = &scenario.lesson else { continue };
-        let (bare, walked) = (super::run(scenario.clone()), walk(&scenario).1);
+        let (bare, walked) = (super::run(file.clone()), walk_file(&file).1);
         // A task that changes the ring restarts the run, which the earlier stops do not describe.
         for run in [&bare, &walked].into_iter().filter(|run| run.setup().vnodes == scenario.setup.vnodes) {
             for (stop, spot) in lesson.stops.iter().zip(lesson.spots(run)) {

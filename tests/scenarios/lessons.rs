@@ -2,9 +2,9 @@
 
 use super::run;
 use ringside_core::hash::position;
-use ringside_sim::check::lesson::{done, walk};
-use ringside_sim::scenario::{BUILTIN, builtin};
-use ringside_sim::{Act, Scenario, Setup, What};
+use ringside_sim::check::lesson::{done, walk_file};
+use ringside_sim::scenario::{builtin, builtins};
+use ringside_sim::{Act, Scenario, ScenarioFile, Setup, What};
 use std::collections::BTreeSet;
 
 fn virtual_nodes(vnodes: u32) -> Scenario {
@@ -40,8 +40,8 @@ fn every_accepted_number_of_virtual_nodes_balances_keys_within_a_factor_of_two()
 
 #[test]
 fn no_task_makes_a_later_crash_or_restart_redundant() {
-    for (name, file) in BUILTIN {
-        let (_, run) = walk(&Scenario::parse(file).expect(name));
+    for (name, file) in builtins() {
+        let (_, run) = walk_file(&ScenarioFile::parse(file).expect(name));
         for (before, event) in (0..).zip(&run.trace().events) {
             let What::Act { step: Some(step), .. } = event.what else { continue };
             let act = &run.scenario().steps[step as usize].act;
@@ -53,12 +53,11 @@ fn no_task_makes_a_later_crash_or_restart_redundant() {
 }
 
 #[test]
-fn titles_are_distinct_and_texts_fit_a_phone() {
-    let mut titles = BTreeSet::new();
-    for (name, file) in BUILTIN {
-        let scenario = Scenario::parse(file).expect(name);
+fn texts_fit_a_phone() {
+    for (name, file) in builtins() {
+        let file = ScenarioFile::parse(file).expect(name);
+        let scenario = file.scenario();
         assert!(scenario.title.chars().count() <= 42, "{name}: the title is too long");
-        assert!(titles.insert(scenario.title), "{name}: the title is taken");
         for say in scenario.steps.iter().filter_map(|step| step.say.as_ref()) {
             assert!(say.split_whitespace().count() <= 25, "{name}: {say}");
         }

@@ -8,10 +8,10 @@ mod released_links;
 mod results;
 
 use ringside_sim::check::expect::expect;
-use ringside_sim::check::lesson::{done, walk};
+use ringside_sim::check::lesson::{done, walk, walk_file};
 use ringside_sim::explore::audit;
 use ringside_sim::lesson::{Stop, Way};
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::scenario::builtins;
 use ringside_sim::{Recording, Scenario, ScenarioFile, What, When};
 use std::collections::BTreeSet;
 use std::fs;
@@ -20,30 +20,30 @@ use std::path::{Path, PathBuf};
 #[test]
 fn every_scenario_does_what_it_says() {
     let files = all();
-    assert!(files.len() > BUILTIN.len(), "those of the mechanisms are found, too");
+    assert!(files.len() > builtins().count(), "those of the mechanisms are found, too");
     let wrong: Vec<String> = files.iter().flat_map(|file| mistakes(file)).collect();
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
 #[test]
 fn every_file_that_visitors_are_offered_is_built_in() {
-    let known: BTreeSet<&str> = BUILTIN.iter().map(|(name, _)| *name).collect();
+    let known: BTreeSet<&str> = builtins().map(|(name, _)| name).collect();
     let stems: Vec<String> = files(&root().join("static/scenarios"))
         .iter()
         .map(|file| file.file_stem().expect("a file has a name").to_string_lossy().into_owned())
         .collect();
-    assert_eq!(known.len(), BUILTIN.len(), "names are unique");
+    assert_eq!(known.len(), builtins().count(), "names are unique");
     assert_eq!(stems.iter().map(String::as_str).collect::<BTreeSet<_>>(), known);
 }
 
 #[test]
 fn every_lesson_can_be_walked() {
-    let mut numbers = BTreeSet::new();
-    for (name, file) in BUILTIN {
-        let scenario = Scenario::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
-        let Some(lesson) = &scenario.lesson else { continue };
-        assert!(numbers.insert(lesson.number), "{name}: another lesson has the number {}", lesson.number);
-        let (walked, recording) = walk(&scenario);
+    let mut lessons = 0;
+    for (name, file) in builtins() {
+        let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
+        let Some(lesson) = &file.scenario().lesson else { continue };
+        lessons += 1;
+        let (walked, recording) = walk_file(&file);
         assert_eq!(walked.len(), lesson.stops.len(), "{name}");
         for stop in &walked {
             assert!(stop.at.is_some() && stop.done != Some(false), "{name}, {}: {}", stop.name, stop.why);
@@ -58,13 +58,13 @@ fn every_lesson_can_be_walked() {
             assert_eq!(said, by_record, "{name}, {}", stop.name);
         }
         // With nothing done by hand nothing is done.
-        let bare = run(scenario.clone());
+        let bare = run(file.clone());
         let idle = done(&bare, bare.len());
         for (stop, idle) in lesson.stops.iter().zip(idle) {
             assert_ne!(idle, Some(true), "{name}, {}: it is done before anyone does anything", stop.name);
         }
     }
-    assert!(!numbers.is_empty(), "there are lessons");
+    assert!(lessons > 0, "there are lessons");
 }
 
 #[test]
@@ -73,8 +73,8 @@ fn no_title_tells_what_a_later_stop_reveals() {
         let words = text.split(|letter: char| !letter.is_alphanumeric()).map(str::to_lowercase);
         words.filter(|word| !matches!(word.as_str(), "" | "a" | "the" | "and" | "is" | "it")).collect()
     };
-    for (name, file) in BUILTIN {
-        let scenario = Scenario::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
+    for (name, file) in builtins() {
+        let scenario = ScenarioFile::parse(file).expect(name).scenario().clone();
         let title = plain(&scenario.title);
         let stops = scenario.lesson.map(|lesson| lesson.stops).unwrap_or_default();
         let questions = stops.iter().filter_map(|stop| stop.question.as_ref());

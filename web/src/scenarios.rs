@@ -1,125 +1,115 @@
-//! The scenarios that can be opened by name.
+//! The built-in scenarios as the page offers them: the course, the other lessons by topic, and the remaining runs.
 
-use std::sync::LazyLock;
+use ringside_sim::ScenarioFile;
+use ringside_sim::scenario::{self, PLAYGROUND};
 
-use ringside_sim::{ScenarioFile, scenario};
-
-/// What a first visit opens.
-pub(crate) const FIRST: &str = "playground";
-/// Scenarios with a higher number have stops, but are no part of the course.
-const LAST_OF_THE_COURSE: u32 = 60;
-/// The prefix of puzzle names.
-const PUZZLE: &str = "puzzle-";
-/// The topics of the index, each with the numbers of its lessons.
-const TOPICS: [(&str, &[u32]); 6] = [
-    ("Partitioning", &[1, 2]),
-    ("Replication and quorums", &[3, 4, 5, 6, 7, 20]),
-    ("Failures and repair", &[8, 9, 10, 13]),
-    ("Versions and deletes", &[11, 12, 14, 17, 18, 19]),
-    ("Membership", &[15, 16]),
-    ("Datacenters", &[21, 22]),
+/// The essentials, in order.
+pub(crate) const ESSENTIALS: [&str; 9] = [
+    "hash-ring",
+    "load-balance",
+    "write-path",
+    QUORUMS,
+    "read-path",
+    "sloppy-quorum",
+    "vector-clocks",
+    "merkle-repair",
+    "gossip",
 ];
-/// The groups of the list before and after the topics.
-const FREE: &str = "Free play";
-const OTHERS: [&str; 2] = ["Puzzles", "More runs"];
 
-/// A scenario in the list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Entry {
-    /// Its name in links.
-    pub(crate) name: &'static str,
-    /// Its title.
-    pub(crate) title: &'static str,
-    /// Its place among the lessons; 0 for what is no lesson.
-    pub(crate) number: u32,
-}
+/// The lesson to which "New to quorums?" leads.
+pub(crate) const QUORUMS: &str = "quorum-overlap";
 
-impl Entry {
-    /// Reads only the two lines that the list needs: parsing every file would delay a first visit. A test compares the
-    /// result with the parser's.
-    fn of(name: &'static str, file: &'static str) -> Self {
-        let value = |text: &'static str, key| text.lines().find_map(|line| line.strip_prefix(key));
-        let title = value(file, "title = ").map_or(name, |title| title.trim_matches('"'));
-        let number =
-            file.split_once("\n[lesson]").and_then(|(_, lesson)| value(lesson, "number = ")?.parse().ok());
-        Self { name, title, number: number.filter(|number| *number <= LAST_OF_THE_COURSE).unwrap_or(0) }
-    }
+/// The lessons after the essentials, by topic and in order.
+pub(crate) const TOPICS: [(&str, &[&str]); 4] = [
+    ("Consistency", &["unknown", "not-linearizable", "compare-and-set", "both-sides-say-ok", "same-sum"]),
+    (
+        "Versions and deletes",
+        &[
+            "late-clock",
+            "cart-item-returns",
+            "deleted-data-comes-back",
+            "stale-tombstone",
+            "siblings-explode",
+            "truncated-clock-zombie",
+        ],
+    ),
+    (
+        "Operating a cluster",
+        &["two-replicas", "a-node-joins", "who-says-it-is-down", "near-or-everywhere", "one-site-is-gone"],
+    ),
+    ("Puzzles", &["puzzle-lost-bread", "puzzle-vanished-eggs"]),
+];
 
-    /// The name of its group.
-    fn group(&self) -> &'static str {
-        match TOPICS.iter().find(|(_, numbers)| numbers.contains(&self.number)) {
-            Some((topic, _)) => topic,
-            None if [FIRST, "sandbox"].contains(&self.name) => FREE,
-            None => OTHERS[usize::from(!self.is_puzzle())],
-        }
-    }
+/// Scenarios that only links and embeds open, each with its successor.
+const SUPERSEDED: [(&str, &str); 12] = [
+    ("playground", PLAYGROUND),
+    ("consistent-hashing", "hash-ring"),
+    ("virtual-nodes", "load-balance"),
+    ("where-a-key-lives", "write-path"),
+    ("one-put-three-copies", "write-path"),
+    ("stale-read", QUORUMS),
+    ("overlap", QUORUMS),
+    ("read-repair", "read-path"),
+    ("hinted-handoff", "sloppy-quorum"),
+    ("siblings", "vector-clocks"),
+    ("anti-entropy", "merkle-repair"),
+    ("merkle-trees", "merkle-repair"),
+];
 
-    /// Whether it is a puzzle, not a lesson.
-    pub(crate) fn is_puzzle(&self) -> bool {
-        self.name.starts_with(PUZZLE)
-    }
-
-    /// Whether it is one of the numbered lessons.
-    fn is_lesson(&self) -> bool {
-        self.number > 0 && !self.is_puzzle()
-    }
-
-    /// The text in the list: `8. Read repair`.
-    fn label(&self) -> String {
-        if self.is_lesson() { format!("{}. {}", self.number, self.title) } else { self.title.to_owned() }
-    }
-}
-
-/// All scenarios: lessons first, in the order of their numbers.
-static ENTRIES: LazyLock<Vec<Entry>> =
-    LazyLock::new(|| scenario::BUILTIN.iter().map(|(name, file)| Entry::of(name, file)).collect());
-
-/// How many lessons there are.
-fn lessons() -> u32 {
-    ENTRIES.iter().filter(|entry| entry.is_lesson()).map(|entry| entry.number).max().unwrap_or(0)
-}
-
-/// The heading of a scenario that has stops: `Lesson 4 of 22`, `Puzzle`, or `Lesson` without a number for a visitor's
-/// own file.
-pub(crate) fn place(name: Option<&str>) -> String {
-    let entry = ENTRIES.iter().copied().find(|entry| Some(entry.name) == name);
-    match entry {
-        Some(entry) if entry.is_lesson() => {
-            format!("Lesson {} of {}", entry.number, lessons())
-        }
-        Some(entry) if entry.is_puzzle() => "Puzzle".to_owned(),
-        Some(_) | None => "Lesson".to_owned(),
-    }
-}
-
-/// The lesson, or the puzzle, after the one of this number.
-pub(crate) fn lesson_after(number: u32) -> Option<Entry> {
-    ENTRIES.iter().copied().find(|entry| entry.number > number)
-}
-
-/// A group of the list: its name, and for each scenario in it its name in links and what the list says.
-pub(crate) type Group = (&'static str, Vec<(String, String)>);
-
-/// The list, by groups.
-pub(crate) fn groups() -> Vec<Group> {
-    let of = |group| {
-        ENTRIES
-            .iter()
-            .filter(|entry| entry.group() == group)
-            .map(|entry| (entry.name.to_owned(), entry.label()))
-            .collect()
-    };
-    [FREE]
-        .into_iter()
-        .chain(TOPICS.map(|(topic, _)| topic))
-        .chain(OTHERS)
-        .map(|group| (group, of(group)))
-        .collect()
-}
-
-/// The built-in scenario of that name; `None` if there is no such one.
+/// The built-in scenario of that name; `None` if there is none.
 pub(crate) fn open(name: &str) -> Option<ScenarioFile> {
     ScenarioFile::parse(scenario::builtin(name)?).ok()
+}
+
+/// The title of a built-in scenario. Reads only that line: parsing every file would delay a first visit.
+pub(crate) fn title(name: &str) -> &'static str {
+    let line =
+        scenario::builtin(name).and_then(|file| file.lines().find_map(|line| line.strip_prefix("title = ")));
+    line.unwrap_or_default().trim_matches('"')
+}
+
+/// The number of stops of a built-in lesson, likewise without parsing it.
+pub(crate) fn stops(name: &str) -> usize {
+    scenario::builtin(name).map_or(0, |file| file.lines().filter(|line| *line == "[[lesson.stop]]").count())
+}
+
+/// The scenario that has taken the place of this one, or else this one.
+fn current(name: &str) -> &str {
+    SUPERSEDED.iter().find(|(old, _)| *old == name).map_or(name, |(_, new)| new)
+}
+
+/// The lessons of the index, in order.
+pub(crate) fn lessons() -> impl Iterator<Item = &'static str> {
+    ESSENTIALS.into_iter().chain(TOPICS.iter().flat_map(|(_, names)| names.iter().copied()))
+}
+
+/// The lesson that follows this one in the index.
+pub(crate) fn lesson_after(name: &str) -> Option<&'static str> {
+    lessons().skip_while(|lesson| *lesson != current(name)).nth(1)
+}
+
+/// The heading of a scenario that has stops: `Lesson 4 of 9` among the essentials, else `Puzzle` or `Lesson`.
+pub(crate) fn place(name: Option<&str>) -> String {
+    match ESSENTIALS.iter().position(|essential| Some(*essential) == name) {
+        Some(at) => format!("Lesson {} of {}", at + 1, ESSENTIALS.len()),
+        None if name.is_some_and(|name| name.starts_with("puzzle-")) => "Puzzle".to_owned(),
+        None => "Lesson".to_owned(),
+    }
+}
+
+/// The workbench's list by groups, with the name and the title of each scenario. Of the superseded ones, it has only the
+/// one that is `open`.
+pub(crate) fn groups(open: Option<&str>) -> Vec<(&'static str, Vec<(String, String)>)> {
+    let mut groups = vec![("Free play", &[PLAYGROUND, "sandbox"][..]), ("The essentials", &ESSENTIALS)];
+    groups.extend(TOPICS);
+    let is_left = |name: &&str| {
+        groups.iter().all(|(_, names)| !names.contains(name))
+            && (current(name) == *name || open == Some(name))
+    };
+    let left: Vec<&str> = scenario::builtins().map(|(name, _)| name).filter(is_left).collect();
+    let entry = |name: &&str| ((*name).to_owned(), title(name).to_owned());
+    let groups = groups.iter().copied().chain([("More runs", &left[..])]);
+    groups.map(|(group, names)| (group, names.iter().map(entry).collect())).collect()
 }
 
 /// The scenario that the page falls back to: five nodes, nothing done.
@@ -127,9 +117,14 @@ pub(crate) fn empty() -> ScenarioFile {
     ScenarioFile::default().edited(|scenario| "Sandbox".clone_into(&mut scenario.title))
 }
 
-/// The position at which the story of a run begins. The playground's earlier steps only preload the store.
+/// Whether it is a playground: all its steps but the last only preload the store.
+pub(crate) fn is_playground(name: Option<&str>) -> bool {
+    name.map(current) == Some(PLAYGROUND)
+}
+
+/// The position at which the story of a run begins.
 pub(crate) fn origin(name: Option<&str>, session: &ringside_player::Session) -> u64 {
-    if name == Some(FIRST) { session.last_step().unwrap_or(0) } else { 0 }
+    if is_playground(name) { session.last_step().unwrap_or(0) } else { 0 }
 }
 
 #[cfg(test)]
@@ -137,53 +132,42 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_entry_opens_and_has_the_title_and_number_of_its_file() {
-        for entry in ENTRIES.iter() {
-            let scenario = open(entry.name).expect(entry.name).scenario().clone();
-            let number =
-                scenario.lesson.map(|lesson| lesson.number).filter(|number| *number <= LAST_OF_THE_COURSE);
-            assert_eq!((entry.title, entry.number), (scenario.title.as_str(), number.unwrap_or(0)));
+    fn titles_and_stops_are_those_of_the_parser() {
+        for (name, _) in scenario::builtins() {
+            let scenario = open(name).expect(name).scenario().clone();
+            let count = scenario.lesson.map_or(0, |lesson| lesson.stops.len());
+            assert_eq!((title(name), stops(name)), (scenario.title.as_str(), count));
         }
-        assert!(open(FIRST).is_some());
         assert_eq!(open("no-such-scenario"), None);
     }
 
     #[test]
-    fn every_lesson_has_exactly_one_topic() {
-        let mut listed = TOPICS.map(|(_, numbers)| numbers).concat();
-        listed.sort_unstable();
-        let lessons: Vec<u32> =
-            ENTRIES.iter().copied().filter(Entry::is_lesson).map(|entry| entry.number).collect();
-        assert_eq!(listed, lessons);
+    fn every_lesson_is_in_the_index_once_or_has_a_successor_there() {
+        assert!(lessons().all(|name| stops(name) > 0));
+        for (name, _) in scenario::builtins().filter(|(name, _)| stops(name) > 0) {
+            assert_eq!(lessons().filter(|listed| *listed == current(name)).count(), 1, "{name}");
+        }
     }
 
     #[test]
-    fn the_list_has_all_of_them_once_and_lessons_in_order() {
-        let groups = groups();
-        assert_eq!(groups.first().map(|(name, _)| *name), Some("Free play"));
-        assert_eq!(groups.last().map(|(name, _)| *name), Some("More runs"));
-        let all: Vec<&str> =
-            groups.iter().flat_map(|(_, entries)| entries).map(|(name, _)| &**name).collect();
-        assert_eq!(all.len(), scenario::BUILTIN.len());
-        let label = |name: &str| {
-            groups
-                .iter()
-                .flat_map(|(_, all)| all)
-                .find(|(known, _)| known == name)
-                .map(|(_, label)| label.clone())
-        };
+    fn the_list_has_every_current_scenario_once_under_a_title_of_its_own() {
+        let listed = |open| groups(open).into_iter().flat_map(|(_, entries)| entries).collect::<Vec<_>>();
+        let titles: std::collections::BTreeSet<String> =
+            listed(None).into_iter().map(|(_, title)| title).collect();
+        assert_eq!(titles.len(), listed(None).len());
+        assert_eq!(titles.len(), scenario::builtins().count() - SUPERSEDED.len());
+        assert!(listed(Some("stale-read")).iter().any(|(name, _)| name == "stale-read"));
+    }
+
+    #[test]
+    fn next_leads_through_the_essentials_and_on_to_the_topics() {
+        assert_eq!(lesson_after("write-path"), Some(QUORUMS));
+        assert_eq!(lesson_after("stale-read"), Some("read-path"), "as from its successor");
+        assert_eq!(lesson_after("gossip"), Some("unknown"));
+        assert_eq!(lesson_after("puzzle-vanished-eggs"), None);
         assert_eq!(
-            label("stale-read"),
-            open("stale-read").map(|lesson| format!("4. {}", lesson.scenario().title))
+            [Some(QUORUMS), Some("stale-read"), None].map(place),
+            ["Lesson 4 of 9", "Lesson", "Lesson"]
         );
-        assert_eq!(label("sandbox").as_deref(), Some("Sandbox"));
-        let numbers: Vec<u32> =
-            ENTRIES.iter().map(|entry| entry.number).filter(|number| *number > 0).collect();
-        assert!(numbers.is_sorted(), "lessons, deeper ones, puzzles: {numbers:?}");
-        for (at, number) in numbers.iter().enumerate() {
-            assert_eq!(lesson_after(*number).map(|entry| entry.number), numbers.get(at + 1).copied());
-        }
-        assert_eq!(place(Some("stale-read")), format!("Lesson 4 of {}", lessons()));
-        assert_eq!(place(None), "Lesson");
     }
 }

@@ -1,7 +1,7 @@
 //! What holds across commands: help, usage errors, built-in names, `-`, colour, and the safety of the input.
 
 use crate::{command, piped, ringside};
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::scenario::builtins;
 use serde_json::{Value, json};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -79,7 +79,7 @@ fn a_mistake_in_a_file_has_an_excerpt() {
 
 #[test]
 fn a_built_in_name_stands_for_its_file_unless_a_file_has_that_name() {
-    assert!(printed("list").lines().map(|line| words(line)[0]).eq(BUILTIN.iter().map(|(name, _)| *name)));
+    assert!(printed("list").lines().map(|line| words(line)[0]).eq(builtins().map(|(name, _)| name)));
     for command in ["run", "digest", "link", "render", "ring", "find --tries 1 --faults timing"] {
         let from_file = printed(&format!("{command} ../static/scenarios/stale-read.toml"));
         assert_eq!(printed(&format!("{command} stale-read")), from_file);

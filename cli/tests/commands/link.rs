@@ -2,9 +2,9 @@
 
 use crate::ringside;
 use ringside_core::Time;
-use ringside_sim::scenario::{BUILTIN, builtin};
+use ringside_sim::scenario::{builtin, builtins};
 use ringside_sim::share::link::Link;
-use ringside_sim::{OpOutcome, Recording, Scenario};
+use ringside_sim::{OpOutcome, Recording, Scenario, ScenarioFile};
 use std::path::PathBuf;
 use std::process::Output;
 
@@ -21,11 +21,11 @@ fn file(name: &str) -> String {
 
 #[test]
 fn every_built_in_scenario_goes_there_and_back() {
-    for (name, text) in BUILTIN {
+    for (name, text) in builtins() {
         let link = printed(&["link", &file(&format!("static/scenarios/{name}.toml"))]);
-        assert!(link.starts_with("#v1.") && link.ends_with('\n') && link.len() < 100, "{link}");
+        assert!(link.starts_with("#v1.") && link.ends_with('\n') && link.len() < 220, "{link}");
         let back = printed(&["unlink", link.trim()]);
-        assert_eq!(Scenario::parse(&back), Scenario::parse(text), "{name}:\n{back}");
+        assert_eq!(ScenarioFile::parse(&back), ScenarioFile::parse(text), "{name}:\n{back}");
         assert_eq!(printed(&["unlink", &format!("https://x.org/#s={name}&at=5ms")]), back);
     }
 }

@@ -156,7 +156,7 @@ impl Hints {
         }
         let over = self.by_age.iter().take_while(|(stored, ..)| *stored + window <= now);
         let mut expired: Vec<(NodeId, Key)> = over.map(|(_, owner, key)| (*owner, key.clone())).collect();
-        expired.sort_unstable();
+        crate::order::sort(&mut expired);
         for (owner, key) in &expired {
             self.remove(*owner, key);
         }

@@ -191,7 +191,7 @@ impl Transfers {
         }
         let moves = roles.plan.moves().iter().filter(gets);
         let sources = moves.flat_map(|moved| sources(moved, turn.config));
-        let sources = sources.map(|source| (source, Source::default())).collect();
+        let sources = crate::order::inserted(sources.map(|source| (source, Source::default())));
         self.receiving = Some(Receiving { rank: roles.plan.rank(), sources });
     }
 

@@ -154,7 +154,7 @@ impl Ring {
     fn laid_out(layout: Layout, options: Optional, members: &[Member<'_>], centres: &[Centre]) -> Self {
         let layout = Layout { vnodes: layout.vnodes.max(1), ..layout };
         let mut members = members.to_vec();
-        members.sort_by_key(|member| member.node);
+        crate::order::by_number(&mut members, |member| member.node.0.into());
         // Of several entries for one node, the one that sorts first stays, whatever their order.
         members.dedup_by(|later, kept| {
             let same = later.node == kept.node;

@@ -71,7 +71,7 @@ pub(super) fn truncate(held: &mut Siblings, limit: u32) {
     };
     // `iter` goes in the order of actors, and the sort keeps that order among entries of one time.
     let mut dots: Vec<Dot> = clock.iter().collect();
-    dots.sort_by_key(|dot| clock.times.of(*dot).as_micros());
+    crate::order::by_number(&mut dots, |dot| clock.times.of(*dot).as_micros());
     dots.truncate(too_many);
     let clock = &mut held.known().clock;
     clock.forget(&dots);

@@ -26,6 +26,12 @@ impl Run {
         Some((number, self.lesson()?.stops.get(number)?))
     }
 
+    /// The index of the stop at exactly this moment.
+    pub(crate) fn stop_here(&self) -> Option<usize> {
+        let number = self.lesson_step().checked_sub(1)?;
+        (self.spots()[number] == Some(self.spot())).then_some(number)
+    }
+
     /// The first stop on the way to `now`, in simulated µs.
     pub(crate) fn stop_on_the_way(&self, now: f64) -> Option<(usize, Spot)> {
         let ahead = |spot: &Spot| !self.has_reached(*spot) && spot.at.as_micros() as f64 <= now;

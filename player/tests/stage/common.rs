@@ -3,7 +3,7 @@
 use ringside_core::Key;
 use ringside_player::{Quorum, Session};
 use ringside_scene::{Experiment, Scene, Selection, Shape, Size, StageView};
-use ringside_sim::{Scenario, scenario};
+use ringside_sim::{Scenario, ScenarioFile, scenario};
 
 /// The milliseconds of a frame.
 pub(crate) const FRAME: u32 = 100;
@@ -19,7 +19,8 @@ pub(crate) struct Seen {
 }
 
 pub(crate) fn open(name: &str) -> Session {
-    Session::new(Scenario::parse(scenario::builtin(name).expect("it is built in")).expect("it is valid"))
+    let file = ScenarioFile::parse(scenario::builtin(name).expect("it is built in"));
+    Session::open(file.expect("it is valid"), Vec::new())
 }
 
 pub(crate) fn cluster(settings: &str) -> Session {
@@ -31,7 +32,7 @@ pub(crate) fn caption(session: &Session) -> String {
 }
 
 pub(crate) fn playground() -> Session {
-    let mut session = open("playground");
+    let mut session = open(scenario::PLAYGROUND);
     session.play_last_step(true);
     session
 }

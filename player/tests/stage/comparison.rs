@@ -147,7 +147,7 @@ fn the_remedy_of_a_counterexample_says_that_the_violation_is_gone() {
 #[test]
 fn every_built_in_scenario_is_compared_or_says_why_not() {
     let mut compared = 0;
-    for (name, _) in scenario::BUILTIN {
+    for (name, _) in scenario::builtins() {
         let mut session = open(name);
         print!("{name}: ");
         if let Err(why) = session.compare(0, None) {

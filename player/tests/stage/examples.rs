@@ -17,20 +17,20 @@ const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 36
 const FIGURES: [(&str, &[&str], &[&str]); 8] = [
     (
         "join",
-        &["k1 = 5", "k2 = 38", "k3 = 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
+        &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
         &[],
     ),
-    ("successors", &["cart = 4", "A", "G", "0", "60", "1", "2", "3", "tea"], &["4"]),
+    ("successors", &["cart at 4", "A", "G", "0", "60", "1", "2", "3", "tea"], &["4"]),
     ("versions", &["D1", "D2", "D3", "D4", "D5", "[Sx:3, Sy:1, Sz:1]"], &[]),
     ("stale", &["milk", "eggs", "Bob", "✕ Stale read", "Fresh read"], &["put milk"]),
-    ("hint", &["cart = 2", "tea", "hint"], &[]),
+    ("hint", &["cart at 2", "tea", "hint"], &[]),
     ("merkle", &["k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "b", "was a"], &[]),
     (
         "read-repair",
         &["Alice", "Bob", "down", "eggs", "milk", "read repair"],
         &["Not shown: 1 earlier request"],
     ),
-    ("quiz", &["cart = 5", "tea"], &["Fresh read", "Bob"]),
+    ("quiz", &["cart at 5", "tea"], &["Fresh read", "Bob"]),
 ];
 
 /// Each fence, with the name of the picture that follows it.
@@ -128,7 +128,8 @@ fn nodes_sit_at_their_positions_and_every_token_and_key_has_its_number() {
         keys.join(", ")
     ));
     let drawn = texts(&session, StageView::RING);
-    let mut wanted = keys.iter().map(String::as_str).chain(["0", "90", "180", "200", "300"]);
+    let labels: Vec<String> = keys.iter().map(|key| key.replace(" = ", " at ")).collect();
+    let mut wanted = labels.iter().map(String::as_str).chain(["0", "90", "180", "200", "300"]);
     assert!(wanted.all(|text| drawn.iter().any(|drawn| drawn == text)), "{drawn:?}");
     assert!(described(&session, StageView::RING).contains("k5 is at 183, on C, B and A."));
 

@@ -5,7 +5,7 @@ use ringside_core::Time;
 use ringside_player::{Session, sites};
 use ringside_scene::Experiment::{self, AddNode, Crash, Heal, Put, Repair, Restart, Split};
 use ringside_scene::StageView;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use ringside_sim::{OpOutcome, Snapshot};
 
 const ALL: [Experiment; 6] = [Crash, Restart, Split, Heal, Repair, AddNode];
@@ -103,10 +103,8 @@ fn assert_shown(experiment: Experiment, before: &Snapshot, session: &Session, se
 
 fn assert_replays(session: &Session) {
     let recording = session.recording();
-    let link =
-        Link { scenario: recording.scenario().clone(), acts: recording.acts().to_vec(), ..Link::default() };
-    let link = Link::parse_with(&link.to_text()[1..], |_| None).expect("it can be read");
-    let mut opened = Session::with_acts(link.scenario, link.acts);
+    let link = FileLink::parse(&FileLink::to_run(None, recording, None).to_text()).expect("it can be read");
+    let mut opened = Session::open(link.file, link.acts);
     opened.go_to_event(session.position());
     while opened.is_seeking() {
         opened.look_ahead(1_000);
@@ -253,7 +251,7 @@ fn only_branches_that_the_current_one_continues_are_pruned() {
 #[test]
 fn a_put_that_is_answered_or_refused_at_once_says_so() {
     for (quorum, experiment, caption) in [
-        ([1, 1, 1], Put, "The client puts cart = tea, and it succeeds at once. C acked, which meets W = 1."),
+        ([1, 1, 1], Put, "The client puts cart = tea, and it succeeds at once. A acked, which meets W = 1."),
         (
             [5, 1, 5],
             Crash,

@@ -1,12 +1,12 @@
 //! The pace and the views of lessons.
 
 use crate::common::{FRAME, look, open};
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::scenario::builtins;
 
 #[test]
 fn next_reaches_every_stop_within_twenty_seconds() {
     let mut slow = Vec::new();
-    for (name, _) in BUILTIN {
+    for (name, _) in builtins() {
         let mut session = open(name);
         for number in 0..session.lesson().map_or(0, |lesson| lesson.stops.len()) {
             session.next_stop(false);

@@ -2,6 +2,7 @@
 
 mod common;
 mod comparison;
+mod course;
 mod examples;
 mod experiments;
 mod lessons;

@@ -153,12 +153,12 @@ fn an_n_that_cannot_rise_says_what_it_waits_for() {
 
 #[test]
 fn a_race_waits_for_a_put_in_flight_and_names_the_coordinators_own_repair() {
-    let mut session = crate::common::open("playground");
+    let mut session = crate::common::open(ringside_sim::scenario::PLAYGROUND);
     session.play_last_step(false);
     session.play_out(true, |session| session.set_quorum(Quorum::R, 1));
     jump(&mut session, Race);
     session.finish();
-    assert!(caption(&session).starts_with("Read repair updated D after"), "{}", caption(&session));
+    assert!(caption(&session).starts_with("Read repair updated C after"), "{}", caption(&session));
     assert_eq!(holders(&session, "tea"), 3);
 }
 
@@ -166,7 +166,7 @@ fn a_race_waits_for_a_put_in_flight_and_names_the_coordinators_own_repair() {
 fn one_undo_takes_back_an_experiment_that_came_by_a_link() {
     let mut session = playground();
     [Race, Split].into_iter().for_each(|experiment| jump(&mut session, experiment));
-    let mut opened = Session::with_acts(session.opened().clone(), session.recording().acts().to_vec());
+    let mut opened = Session::open(session.recording().file().clone(), session.recording().acts().to_vec());
     opened.run_to_end();
     opened.undo();
     session.undo();

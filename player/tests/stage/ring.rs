@@ -4,7 +4,7 @@ use crate::common::{cart, look, open, playground};
 use ringside_player::Session;
 use ringside_scene::Experiment::{AddNode, Crash, Heal, Put, Race, Repair, Restart, Split};
 use ringside_scene::{Ink, Mark, Point, Scene, Shape, Size, StageView};
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::scenario::builtins;
 use std::collections::BTreeSet;
 
 /// Two desktops, a phone, and one side of a comparison on each.
@@ -91,7 +91,7 @@ fn examine(session: &Session, name: &str, found: &mut BTreeSet<String>) {
 #[test]
 fn the_ring_is_legible_in_every_built_in_scenario() {
     let mut found = BTreeSet::new();
-    for (name, _) in BUILTIN {
+    for (name, _) in builtins() {
         let mut session = open(name);
         session.run_on(3_000);
         let ops = session.recording().trace().ops.iter().filter(|op| !op.is_of_workload()).take(8);

@@ -39,19 +39,19 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
     assert_eq!(
         lines("Write path"),
         [
-            "The client asks the coordinator, C",
-            "Preference list: C, B and D",
-            "C writes, and sends it to B and D",
-            "C needs W = 2 acks",
+            "The client asks the coordinator, A",
+            "Preference list: A, B and C",
+            "A writes, and sends it to B and C",
+            "A needs W = 2 acks",
             "The put succeeded"
         ]
     );
     assert_eq!(
         lines("Read path"),
         [
-            "The client asks the coordinator, C",
-            "C asks the replicas C, B and D",
-            "C answers after R = 2 replies",
+            "The client asks the coordinator, A",
+            "A asks the replicas A, B and C",
+            "A answers after R = 2 replies",
             "No read repair took place"
         ]
     );
@@ -59,7 +59,7 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
 
 #[test]
 fn steps_back_retrace_the_steps_forward_and_reach_every_stop_of_a_lesson() {
-    for (name, _) in scenario::BUILTIN.iter().filter(|(_, file)| !file.contains("workload")) {
+    for (name, _) in scenario::builtins().filter(|(_, file)| !file.contains("workload")) {
         let mut session = open(name);
         let mut forward = walk(&mut session, true, 0);
         let mut back = walk(&mut session, false, 0);
@@ -88,7 +88,7 @@ fn the_timeline_has_a_chapter_for_each_request_fault_and_mechanism() {
     assert_eq!(labels(&session), ["put eggs", "settings", "put tea", "✕ stale get", "read repair"]);
     assert_eq!(session.timeline(origin).current(), 3);
     jump(&mut session, Crash);
-    assert_eq!(labels(&session)[5..], ["crash D", "gossip", "put jam"]);
+    assert_eq!(labels(&session)[5..], ["crash C", "gossip", "put jam"]);
     for chapter in 0..8 {
         for part in [0.01, 0.5, 1.0] {
             session.scrub(origin, chapter as f64 + part);

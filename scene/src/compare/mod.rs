@@ -6,9 +6,11 @@
 mod difference;
 mod extent;
 mod picture;
+mod so_far;
 mod suggestions;
 
 pub use picture::Pair;
+pub use so_far::StepsSoFar;
 
 use crate::narrate::Sentence;
 use crate::story::{Chapter, Timeline, answers, chapters};
@@ -249,7 +251,7 @@ impl Comparison {
         story.show(&View { selection: &selections[0], ..*left }, false, |left: &Scene<'_>| {
             self.story.show(&right, false, |right| {
                 let caption = self.caption(left.view.recording, progress);
-                look(&Pair { scenes: [*left, *right], names: &self.point.names, caption })
+                look(&Pair { scenes: [*left, *right], names: &self.point.names, caption, view: None })
             })
         })
     }

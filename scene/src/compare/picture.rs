@@ -20,6 +20,8 @@ pub struct Pair<'a> {
     pub(super) scenes: [Scene<'a>; 2],
     pub(super) names: &'a [String; 2],
     pub(super) caption: Sentence,
+    /// The view that a lesson asks for.
+    pub(super) view: Option<StageView>,
 }
 
 impl<'a> Pair<'a> {
@@ -36,7 +38,7 @@ impl<'a> Pair<'a> {
     #[must_use]
     pub fn presented(&self, presentation: Presentation) -> Self {
         let scenes = self.scenes.map(|scene| scene.presented(presentation));
-        Self { scenes, names: self.names, caption: self.caption.clone() }
+        Self { scenes, names: self.names, caption: self.caption.clone(), view: self.view }
     }
 
     /// What is said of both in a view. The Quorum view shows their settings, and not their story.
@@ -59,7 +61,7 @@ impl<'a> Pair<'a> {
     #[must_use]
     pub fn best_view(&self) -> StageView {
         let [left, right] = &self.scenes;
-        Some(left.best_view())
+        Some(self.view.unwrap_or_else(|| left.best_view()))
             .filter(|view| view.empty(right).is_none())
             .unwrap_or(StageView::home(left.view.setup()))
     }

@@ -82,7 +82,8 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
         );
     }
     // A blocking read repair comes before the answer.
-    phases.sort_by_key(|(phase, spot)| (spot.position, spot.at, *phase));
+    let order = |(phase, spot): &(Phase, Spot)| (spot.position, spot.at, *phase);
+    ringside_core::order::sort_by(&mut phases, |one, other| order(one).cmp(&order(other)));
     phases
 }
 

@@ -115,10 +115,14 @@ impl<'a> Scene<'a> {
         self.phase.map(|(_, phase)| phase as u8)
     }
 
-    /// The view that shows the subject best. At a stop of a lesson, it is the view of what the step has led to.
+    /// The view that shows the subject best. At a stop of a lesson, it is the one that the stop asks for, or else the view
+    /// of what the step has led to.
     #[must_use]
     pub fn best_view(&self) -> StageView {
         let view = &self.view;
+        if let Some(asked) = asked_view(view).filter(|asked| asked.empty(self).is_none()) {
+            return asked;
+        }
         let lesson = view.recording.scenario().lesson.as_ref();
         let asks =
             |stop: &Stop, wanted: fn(&Way) -> bool| stop.task.as_ref().is_some_and(|task| wanted(&task.way));
@@ -191,6 +195,15 @@ fn stop_at<'a>(view: &View<'a>) -> Option<&'a Stop> {
     let lesson = view.recording.scenario().lesson.as_ref()?;
     let here = Some(Spot { position: view.position, at: view.now });
     lesson.stops.get(lesson.spots(view.recording).iter().rposition(|spot| *spot == here)?)
+}
+
+/// The view that a stop asks for. It holds while no time passes, so also after the reader has changed a setting there.
+fn asked_view(view: &View<'_>) -> Option<StageView> {
+    let spots = view.recording.scenario().lesson.as_ref()?.spots(view.recording);
+    let is_here = |spot: Spot| spot.at == view.now && spot.position <= view.position;
+    StageView::named(
+        view.recording.file().view_at(spots.iter().rposition(|spot| spot.is_some_and(is_here))?)?,
+    )
 }
 
 fn read_siblings(view: &View<'_>, op: &Op) -> bool {

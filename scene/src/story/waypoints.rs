@@ -98,7 +98,7 @@ impl Story {
                     .map(|(phase, spot)| Waypoint { spot, phase: op.map(|op| (op.request, phase)) }),
             );
         }
-        all.sort_by_key(Waypoint::order);
+        ringside_core::order::sort_by(&mut all, |one, other| one.order().cmp(&other.order()));
         all.dedup();
         all
     }

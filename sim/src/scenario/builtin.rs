@@ -7,8 +7,28 @@ macro_rules! scenarios {
     };
 }
 
-/// Every built-in scenario, in the order in which they are offered: its name and its file. Lessons come first, by
-/// their numbers.
+/// The name of the scenario on which the page opens.
+pub const PLAYGROUND: &str = "five-nodes";
+
+/// The built-in scenarios that only [`ScenarioFile::parse`](super::ScenarioFile::parse) reads.
+const NEWER: &[(&str, &str)] = scenarios![
+    "hash-ring",
+    "load-balance",
+    "write-path",
+    "quorum-overlap",
+    "read-path",
+    "sloppy-quorum",
+    "vector-clocks",
+    "merkle-repair",
+    "gossip",
+    "two-replicas",
+    "compare-and-set",
+    "cart-item-returns",
+    "five-nodes",
+];
+
+/// The name and the file of each built-in scenario that [`Scenario::parse`](super::Scenario::parse) reads.
+/// [`builtins`] has all of them.
 pub const BUILTIN: &[(&str, &str)] = scenarios![
     "consistent-hashing",
     "virtual-nodes",
@@ -51,8 +71,13 @@ pub const BUILTIN: &[(&str, &str)] = scenarios![
     "sandbox",
 ];
 
+/// The name and the file of every built-in scenario. Read them with [`ScenarioFile::parse`](super::ScenarioFile::parse).
+pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
+    NEWER.iter().chain(BUILTIN).copied()
+}
+
 /// The file of the built-in scenario of that name.
 #[must_use]
 pub fn builtin(name: &str) -> Option<&'static str> {
-    BUILTIN.iter().find(|(known, _)| *known == name).map(|(_, file)| *file)
+    builtins().find(|(known, _)| *known == name).map(|(_, file)| file)
 }

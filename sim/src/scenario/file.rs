@@ -103,7 +103,8 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
     if let Some(item) = document.get("seed") {
         setup.seed = item.number(0..=i64::MAX.unsigned_abs())?;
     }
-    let extras = Extras { ring: cluster::cluster(document, &mut setup, &joiners)?, data: data(document)? };
+    let ring = cluster::cluster(document, &mut setup, &joiners)?;
+    let mut extras = Extras { ring, data: data(document)?, ..Extras::default() };
     if let Some(item) = document.get("network") {
         (setup.network, setup.between) = network::network(&item, &setup)?;
     }
@@ -117,9 +118,13 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
         let items = tables(document, "expect", expect::MAX_EXPECTATIONS)?;
         let expectations = items.iter().map(|item| expect::expectation(item, &known));
         let expectations = expectations.collect::<Read<Vec<Expectation>>>()?;
-        let lesson = raw_lesson.map(|raw| raw.read(&nodes, &mut ops)).transpose()?;
+        let lesson = raw_lesson.as_ref().map(|raw| raw.read(&nodes, &mut ops)).transpose()?;
         (all, written, expectations, lesson)
     };
+    if let Some(raw) = &raw_lesson {
+        let cluster = Scenario { setup: setup.clone(), ..Scenario::default() };
+        extras.lesson = raw.extras(&ScenarioFile::new(cluster, extras.clone()))?;
+    }
     let scenario = Scenario { title, about, setup, until, steps, expectations, lesson };
     Ok((ScenarioFile::new(scenario, extras), written))
 }

@@ -295,11 +295,31 @@ pub fn lesson() -> Vec<Key> {
             "number",
             Shape::Number(1, Lesson::MAX_NUMBER as u64),
             "4",
-            "Its place in the list; by default 1.",
+            "Its place in a course; by default 1. Ringside does not show it.",
+        ),
+        Key::new(
+            "takeaways",
+            Shape::List(&Shape::Text),
+            "[\"Quorums overlap if R + W > N.\"]",
+            "1 to 5 sentences to remember, shown at the last stop.",
         ),
         Key::new("stop", Shape::List(&Shape::Table(stop)), "[]", "Where playing pauses."),
     ]
 }
+
+/// The names of the views that a stop can ask for.
+pub(crate) const VIEWS: [&str; 10] = [
+    "ring",
+    "cluster",
+    "quorum",
+    "spacetime",
+    "versions",
+    "merkle",
+    "gossip",
+    "rebalancing",
+    "members",
+    "charts",
+];
 
 /// The keys of a stop.
 #[must_use]
@@ -308,6 +328,13 @@ pub fn stop() -> Vec<Key> {
     let stop = vec![
         text("name", "\"Bob asks\"", "The marker on the timeline; by default such as \"Question 1\"."),
         text("say", "\"Bob asks too soon.\"", "One or two sentences; optional."),
+        Key::new(
+            "view",
+            Shape::Words(|| VIEWS.to_vec()),
+            "\"quorum\"",
+            "The view; by default that of the story.",
+        ),
+        text("versus", "\"r=2 w=2\"", "Shows the steps so far beside the same steps under these settings."),
         text("question", "\"What will Bob get?\"", "Something to predict."),
         Key::new("choices", VALUES, "[\"milk\", \"oat milk\"]", "The possible answers, 2 to 5."),
         Key::new(

@@ -4,7 +4,7 @@ use super::action::{self, Scope};
 use super::nodes::Nodes;
 use super::ops::Ops;
 use super::read::{Item, Read, Table};
-use super::{When, expect, format, step};
+use super::{LessonExtras, ScenarioFile, Versus, When, expect, format, step};
 use crate::lesson::{Deed, Lesson, Question, Stop, Task, Way};
 use crate::setup::Setup;
 use crate::vocabulary::names;
@@ -22,6 +22,7 @@ const DEEDS: &str = "a task has 1 to 32 actions";
 /// A lesson whose stops and acts are found but not yet read.
 pub(super) struct Raw<'t> {
     number: u32,
+    takeaways: Option<Item<'t>>,
     stops: Vec<RawStop<'t>>,
 }
 
@@ -45,7 +46,7 @@ pub(super) fn raw<'t>(item: &Item<'t>) -> Read<Raw<'t>> {
     let items = list.list("a list of tables: write [[lesson.stop]], in two brackets, above each")?;
     within(&list, &items, 1..=Lesson::MAX_STOPS, "a lesson has 1 to 64 stops")?;
     let stops = items.iter().map(raw_stop).collect::<Read<_>>()?;
-    Ok(Raw { number, stops })
+    Ok(Raw { number, takeaways: table.get("takeaways"), stops })
 }
 
 fn raw_stop<'t>(item: &Item<'t>) -> Read<RawStop<'t>> {
@@ -102,6 +103,30 @@ impl<'t> Raw<'t> {
             stops.push(stop(raw, deeds, &known, &stops)?);
         }
         Ok(Lesson { number: self.number, stops })
+    }
+
+    /// Reads the takeaways, and what the stops show. A `versus` must suit `cluster`.
+    pub(super) fn extras(&self, cluster: &ScenarioFile) -> Read<LessonExtras> {
+        let mut extras = LessonExtras::default();
+        if let Some(list) = &self.takeaways {
+            let items = list.list("a list of sentences, such as [\"Quorums overlap if R + W > N.\"]")?;
+            within(list, &items, 1..=LessonExtras::MAX_TAKEAWAYS, "a lesson has 1 to 5 takeaways")?;
+            for item in &items {
+                extras.takeaways.push(text(item, Lesson::MAX_TEXT)?);
+            }
+        }
+        for (number, RawStop { table, .. }) in (0..).zip(&self.stops) {
+            if let Some(item) = table.get("view") {
+                extras.views.push((number, item.choice(&format::VIEWS.map(|name| (name, name)))?));
+            }
+            if let Some(item) = table.get("versus") {
+                let versus = text(&item, Lesson::MAX_TEXT)?;
+                Versus::parse_for(&versus, cluster, &cluster.setup().config)
+                    .map_err(|why| item.error(why))?;
+                extras.versus.push((number, versus));
+            }
+        }
+        Ok(extras)
     }
 
     fn deeds(&self) -> impl Iterator<Item = &RawDeed<'t>> {

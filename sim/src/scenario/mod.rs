@@ -25,10 +25,10 @@ mod whole;
 mod write;
 
 pub use crate::spelling::{ScenarioError, delay::delay, player::PlayerOption, value::span};
-pub use builtin::{BUILTIN, builtin};
+pub use builtin::{BUILTIN, PLAYGROUND, builtin, builtins};
 pub use versus::Versus;
-pub(crate) use whole::Extras;
 pub use whole::ScenarioFile;
+pub(crate) use whole::{Extras, LessonExtras};
 pub(crate) use {action::MAX_COUNT, expect::MAX_EXPECTATIONS, fault::MAX_FACTOR, step::MAX_STEPS};
 
 use crate::act::Act;

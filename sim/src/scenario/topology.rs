@@ -61,7 +61,8 @@ fn name_by_tokens(placed: &[(usize, Item<'_>)], setup: &mut Setup, later: &[Item
 
 /// Without `nodes`, the initial members are the nodes of the datacenters that no step adds later.
 fn name_by_datacenters(item: &Item<'_>, setup: &mut Setup, later: &[Item<'_>]) -> Read<()> {
-    let later: BTreeSet<&str> = later.iter().map(|item| item.string("a node's name")).collect::<Read<_>>()?;
+    let later = later.iter().map(|item| item.string("a node's name")).collect::<Read<Vec<&str>>>()?;
+    let later: BTreeSet<&str> = ringside_core::order::inserted(later);
     let (mut founders, mut defaults, mut others) = (Vec::new(), 0, false);
     for (_, datacenter) in item.entries(DATACENTERS)? {
         for element in datacenter.list(NODES)? {

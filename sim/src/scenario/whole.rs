@@ -1,6 +1,7 @@
 //! A whole scenario file: the released [`Scenario`], whose fields are fixed, and all settings that it has no field for.
 
 use super::{Scenario, When};
+use crate::lesson::Lesson;
 use crate::setup::Setup;
 use ringside_core::ring::{Placement, RingOptions};
 use ringside_core::{Key, Ring, Span, Value};
@@ -38,6 +39,28 @@ pub(crate) struct Extras {
     pub(crate) ring: RingOptions,
     /// In file order, each key once.
     pub(crate) data: Vec<(Key, Value)>,
+    pub(crate) lesson: LessonExtras,
+}
+
+/// The keys of `[lesson]` and its stops that [`Lesson`] has no field for.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct LessonExtras {
+    pub(crate) takeaways: Vec<String>,
+    /// Each with the index of its stop, in order.
+    pub(crate) views: Vec<(u32, &'static str)>,
+    /// Likewise.
+    pub(crate) versus: Vec<(u32, String)>,
+}
+
+impl LessonExtras {
+    pub(crate) const MAX_TAKEAWAYS: usize = 5;
+
+    /// Drops what belongs to a lesson or a stop that is gone.
+    fn fit(&mut self, lesson: Option<&Lesson>) {
+        let Some(lesson) = lesson else { return *self = Self::default() };
+        self.views.retain(|(stop, _)| (*stop as usize) < lesson.stops.len());
+        self.versus.retain(|(stop, _)| (*stop as usize) < lesson.stops.len());
+    }
 }
 
 impl ScenarioFile {
@@ -46,6 +69,7 @@ impl ScenarioFile {
 
     pub(crate) fn new(mut scenario: Scenario, mut extras: Extras) -> Self {
         extras.ring = fitted(extras.ring, &mut scenario.setup);
+        extras.lesson.fit(scenario.lesson.as_ref());
         Self { scenario: Arc::new(scenario), extras: Arc::new(extras) }
     }
 
@@ -71,6 +95,24 @@ impl ScenarioFile {
     #[must_use]
     pub fn data(&self) -> &[(Key, Value)] {
         &self.extras.data
+    }
+
+    /// The sentences on which its lesson ends.
+    #[must_use]
+    pub fn takeaways(&self) -> &[String] {
+        &self.extras.lesson.takeaways
+    }
+
+    /// The name of the view that the lesson's stop with this index asks for.
+    #[must_use]
+    pub fn view_at(&self, stop: usize) -> Option<&'static str> {
+        self.extras.lesson.views.iter().find(|(at, _)| *at as usize == stop).map(|(_, view)| *view)
+    }
+
+    /// The settings with which the lesson's stop with this index compares the steps so far; see [`Versus`](super::Versus).
+    #[must_use]
+    pub fn versus_at(&self, stop: usize) -> Option<&str> {
+        self.extras.lesson.versus.iter().find(|(at, _)| *at as usize == stop).map(|(_, versus)| &**versus)
     }
 
     /// The ring that the founders form.
@@ -120,12 +162,15 @@ impl ScenarioFile {
 
     /// The scenario, if it says all that the file does; otherwise the first thing that it lacks.
     pub(crate) fn into_scenario(self) -> Result<Scenario, &'static str> {
-        let Extras { ring, data } = &*self.extras;
+        let Extras { ring, data, lesson } = &*self.extras;
         let newer = [
             (ring.size().is_some(), "[ring]"),
             (ring.vnodes().next().is_some(), "\"vnodes\" per node"),
             (ring.merkle().is_some(), "\"merkle\""),
             (!data.is_empty(), "\"data\""),
+            (!lesson.takeaways.is_empty(), "\"takeaways\""),
+            (!lesson.views.is_empty(), "a stop with \"view\""),
+            (!lesson.versus.is_empty(), "a stop with \"versus\""),
             (self.scenario.steps.iter().any(|step| step.when.pause().is_some()), "a step without a time"),
         ];
         match newer.into_iter().find(|(has, _)| *has) {

@@ -5,8 +5,10 @@
 
 use super::Damaged;
 use super::code::{Code, Reader, variants};
+use crate::lesson::Lesson;
 use crate::recording::{check_key, check_value};
-use crate::scenario::{Extras, ScenarioFile};
+use crate::scenario::format::VIEWS;
+use crate::scenario::{Extras, LessonExtras, ScenarioFile};
 use ringside_core::merkle::Shape;
 use ringside_core::{Key, Value};
 
@@ -17,6 +19,9 @@ enum Setting {
     Placed(Key, u64),
     Merkle(u32, u32),
     Data(Key, Value),
+    Takeaway(String),
+    View(u32, String),
+    Versus(u32, String),
 }
 
 variants! {
@@ -27,12 +32,15 @@ variants! {
         3 => Placed(key, position),
         4 => Merkle(width, depth),
         5 => Data(key, value),
+        6 => Takeaway(text),
+        7 => View(stop, name),
+        8 => Versus(stop, settings),
     }
 }
 
 impl Code for Extras {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { ring, data } = self;
+        let Self { ring, data, lesson } = self;
         let mut add = |setting: Setting| setting.write(out);
         ring.size().into_iter().for_each(|size| add(Setting::Size(size)));
         ring.tokens().for_each(|(node, position)| add(Setting::Token(node.to_owned(), position)));
@@ -40,6 +48,9 @@ impl Code for Extras {
         ring.keys().for_each(|(key, position)| add(Setting::Placed(key.clone(), position)));
         ring.merkle().into_iter().for_each(|shape| add(Setting::Merkle(shape.width(), shape.depth())));
         data.iter().for_each(|(key, value)| add(Setting::Data(key.clone(), value.clone())));
+        lesson.takeaways.iter().for_each(|text| add(Setting::Takeaway(text.clone())));
+        lesson.views.iter().for_each(|(stop, name)| add(Setting::View(*stop, (*name).to_owned())));
+        lesson.versus.iter().for_each(|(stop, settings)| add(Setting::Versus(*stop, settings.clone())));
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
@@ -54,7 +65,7 @@ impl Code for Extras {
 impl Extras {
     /// Adds a setting, within the limits of scenario files.
     fn with(self, setting: Setting) -> Result<Self, String> {
-        let Self { ring, mut data } = self;
+        let Self { ring, mut data, mut lesson } = self;
         let ring = match setting {
             Setting::Size(size) => ring.with_size(size),
             Setting::Token(node, position) => ring.with_token(&node, position),
@@ -75,7 +86,35 @@ impl Extras {
                 data.push((key, value));
                 Ok(ring)
             }
+            Setting::Takeaway(text) => {
+                if lesson.takeaways.len() >= LessonExtras::MAX_TAKEAWAYS {
+                    return Err("a lesson has at most 5 takeaways".to_owned());
+                }
+                lesson.takeaways.push(bounded(text)?);
+                Ok(ring)
+            }
+            Setting::View(stop, name) => {
+                let name = VIEWS.into_iter().find(|known| *known == name).ok_or("no view has this name")?;
+                push_for_stop(&mut lesson.views, stop, name)?;
+                Ok(ring)
+            }
+            Setting::Versus(stop, settings) => {
+                push_for_stop(&mut lesson.versus, stop, bounded(settings)?)?;
+                Ok(ring)
+            }
         };
-        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data })
+        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, lesson })
     }
+}
+
+fn bounded(text: String) -> Result<String, &'static str> {
+    if text.len() > Lesson::MAX_TEXT { Err("a text of the lesson is too long") } else { Ok(text) }
+}
+
+fn push_for_stop<T>(list: &mut Vec<(u32, T)>, stop: u32, value: T) -> Result<(), &'static str> {
+    if stop as usize >= Lesson::MAX_STOPS || list.last().is_some_and(|(last, _)| *last >= stop) {
+        return Err("a lesson has at most 64 stops, each once and in order");
+    }
+    list.push((stop, value));
+    Ok(())
 }

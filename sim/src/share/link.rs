@@ -13,7 +13,7 @@ use super::code::{Code, Reader, fields, variants};
 use super::{Damaged, MAX_BYTES, copied, limits, read};
 use crate::lesson::Lesson;
 use crate::recording::{Placed, Recording};
-use crate::scenario::{BUILTIN, Extras, Scenario, ScenarioFile, builtin};
+use crate::scenario::{Extras, LessonExtras, Scenario, ScenarioFile, builtin, builtins};
 use changed::Changed;
 use ringside_core::Time;
 use ringside_core::hash::Fingerprint;
@@ -152,7 +152,7 @@ impl FileLink {
         let same = |text: &str| {
             text.contains(&file.scenario.title) && ScenarioFile::parse(text).is_ok_and(|known| known == file)
         };
-        let name = BUILTIN.iter().find(|(_, text)| same(text)).map(|(name, _)| (*name).to_owned());
+        let name = builtins().find(|(_, text)| same(text)).map(|(name, _)| name.to_owned());
         Self { name, file, ..Self::default() }
     }
 
@@ -182,14 +182,18 @@ impl FileLink {
         let (name, scenario) = (self.name.clone(), self.file.scenario());
         let changed = name
             .as_deref()
-            .zip(base)
+            .zip(base.filter(|base| base.extras.lesson == self.file.extras.lesson))
             .and_then(|(name, base)| Changed::between(name, base.scenario(), scenario));
         let what = match (changed, &scenario.lesson) {
             (Some(changed), _) => What::Changed(changed),
             (None, Some(lesson)) => What::Taught(name, scenario.clone(), lesson.clone()),
             (None, None) => What::Whole(name, scenario.clone()),
         };
-        let (mut bytes, extras) = (Vec::new(), Extras::clone(&self.file.extras));
+        let (mut bytes, mut extras) = (Vec::new(), Extras::clone(&self.file.extras));
+        if matches!(what, What::Changed(_)) {
+            // Like the lesson itself, these come from the built-in file, where they may be reworded.
+            extras.lesson = LessonExtras::default();
+        }
         LinkBytes { what, acts: self.acts.clone(), place: self.place, view: self.view, extras }
             .write(&mut bytes);
         let sum = check_sum(&bytes);
@@ -207,12 +211,14 @@ impl FileLink {
             return Err(damaged());
         }
         let spoilt = |error: Damaged| LinkError(format!("it holds no scenario that can be run: {error}"));
-        let LinkBytes { what, acts, place, view, extras } = read(bytes).map_err(spoilt)?;
+        let LinkBytes { what, acts, place, view, mut extras } = read(bytes).map_err(spoilt)?;
         let (name, scenario) = match what {
             What::Whole(name, scenario) => (name, scenario),
             What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
             What::Changed(changed) => {
-                let base = known(&changed.name).map(|file| file.scenario().clone());
+                let base = known(&changed.name);
+                extras.lesson = base.as_ref().map(|file| file.extras.lesson.clone()).unwrap_or_default();
+                let base = base.map(|file| file.scenario().clone());
                 (Some(changed.name.clone()), changed.apply(base)?)
             }
         };
@@ -260,7 +266,7 @@ impl Link {
     /// # Errors
     /// As [`FileLink::parse`]; also if its file has settings that a [`Scenario`] cannot hold.
     pub fn parse(text: &str) -> Result<Self, LinkError> {
-        Self::parse_with(text, |name| Scenario::parse(builtin(name)?).ok())
+        Self::of(FileLink::parse(text)?)
     }
 
     /// As [`Link::parse`], for callers that have already parsed the built-in scenarios: `known` returns them by name.
@@ -269,8 +275,10 @@ impl Link {
     /// As [`Link::parse`].
     pub fn parse_with(text: &str, known: impl FnOnce(&str) -> Option<Scenario>) -> Result<Self, LinkError> {
         let mut known = Some(known);
-        let FileLink { name, file, acts, place, view } =
-            FileLink::read(text, &mut |name| known.take()?(name).map(Into::into))?;
+        Self::of(FileLink::read(text, &mut |name| known.take()?(name).map(Into::into))?)
+    }
+
+    fn of(FileLink { name, file, acts, place, view }: FileLink) -> Result<Self, LinkError> {
         let scenario = file.into_scenario().map_err(|what| {
             LinkError(format!("it has {what}, which a Link cannot hold; read it with FileLink::parse"))
         })?;

@@ -191,7 +191,10 @@ impl World {
         let changes = members.plan().is_some_and(|plan| plan.pending().is_some());
         let wished = grantable(members, id);
         let owes = node.disk().owed.creditors().any(|to| self.reachable(id, to));
-        let owed = || node.disk().owed.iter().map(|(_, key)| key).collect::<BTreeSet<_>>().len();
+        let owed = || {
+            ringside_core::order::inserted::<_, BTreeSet<_>>(node.disk().owed.iter().map(|(_, key)| key))
+                .len()
+        };
         let held = node.transfers().strange();
         let strange = held > 0 && members.plan().is_some_and(|plan| plan.has(id)) && held > owed();
         [changes, wished, owes, strange]

@@ -3,7 +3,7 @@
 use super::Cluster;
 use super::reader::VNODES;
 use crate::state::Giving;
-use crate::state::lesson::{describe, is_done, selection, verdict};
+use crate::state::lesson::{describe, is_done, is_over, selection, takeaways, verdict};
 use ringside_core::NodeId;
 use ringside_scene::{Selection, text};
 use ringside_sim::lesson::{Deed, Question, Stop, Task, Way};
@@ -35,7 +35,7 @@ impl Cluster {
         self.check_tasks();
         let next = if self.session.playing() {
             "Skip"
-        } else if self.is_over() {
+        } else if is_over(&self.session, &self.answers) {
             "Start again"
         } else {
             "Next"
@@ -54,9 +54,10 @@ impl Cluster {
             is_done(&self.session, &self.answers, before, stop)?.then_some(&stop.task.as_ref()?.then)
         });
         // These texts are true only of the stop's own moment.
-        let here = self.session.stop_here().is_some();
-        let text: Vec<_> =
+        let here = self.session.stop_here().is_some() || self.session.tunes_quorums();
+        let mut text: Vec<_> =
             result.into_iter().chain([&stop.say]).filter(|text| here && !text.is_empty()).collect();
+        text.extend(takeaways(&self.session, &self.answers));
         // The narration would repeat the text, or answer the question.
         let told = !text.is_empty() || here && stop.question.is_some();
         Some(json!({
@@ -64,15 +65,6 @@ impl Cluster {
             "question": stop.question.as_ref().map(|question| self.question(number, question)),
             "task": stop.task.as_ref().map(|task| self.task(number, stop, task)),
         }))
-    }
-
-    /// Whether the last step is reached, and nothing that the reader did there has still to play out.
-    fn is_over(&self) -> bool {
-        let Some((number, stop)) = self.session.stop() else { return false };
-        let pending = self.session.has_tried(number)
-            && is_done(&self.session, &self.answers, number, stop) == Some(false);
-        self.session.at_end()
-            || !pending && self.session.lesson().is_some_and(|lesson| lesson.stops.len() == number + 1)
     }
 
     /// A document of another origin cannot start the page's worker, so tasks are checked here, whenever playback pauses.
@@ -97,7 +89,7 @@ impl Cluster {
         let done = is_done(&self.session, &self.answers, number, stop) == Some(true);
         let (mut names, mut actions) = (Vec::new(), Vec::new());
         names.extend(matches!(task.way, Way::Vnodes(_)).then_some(VNODES));
-        for deed in stop.deeds().filter(|_| !done) {
+        for deed in stop.deeds().filter(|_| !done || self.session.tunes_quorums()) {
             match sliders_for(&deed.act) {
                 Some(sliders) => names.extend(sliders),
                 None if actions.contains(&self.label(deed)) => {}
@@ -143,7 +135,9 @@ impl Cluster {
             (self.session.lesson_step().saturating_sub(1), self.to_select().unwrap_or_default());
         match *gesture {
             _ if self.session.lesson().is_none() => return false,
-            ["next"] if !self.session.playing() && self.is_over() => self.session.start_over(),
+            ["next"] if !self.session.playing() && is_over(&self.session, &self.answers) => {
+                self.session.start_over();
+            }
             ["next"] => self.session.next_stop(still),
             ["back"] => self.session.previous_stop(),
             ["answer", choice] if let Ok(choice) = choice.parse() => {

@@ -94,7 +94,7 @@ impl Cluster {
     /// # Errors
     /// A mistake in them, or why the story cannot be compared.
     pub(crate) fn compare(&mut self, versus: &str) -> Result<(), String> {
-        while self.name.as_deref() == Some(scenarios::FIRST)
+        while scenarios::is_playground(self.name.as_deref())
             && self.session.last_step().is_none()
             && !self.look_ahead()
         {}

@@ -280,7 +280,7 @@ fn wrong_input_is_told_in_the_words_of_the_command_line() {
 
 #[test]
 fn every_built_in_scenario_plays_to_an_end() {
-    for (name, _) in ringside_sim::scenario::BUILTIN {
+    for (name, _) in ringside_sim::scenario::builtins() {
         let mut cluster = open(&format!("#s={name}"));
         cluster.go_to_figure(None);
         cluster.play();

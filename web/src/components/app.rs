@@ -5,7 +5,7 @@ use super::dialogs::{
 };
 use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
-use super::lessons::step::Lesson;
+use super::lessons::{index::Index, step::Lesson};
 use super::opening;
 use super::playground::Playground;
 use super::stage::{narration::Narration, theatre::Theatre};
@@ -16,7 +16,7 @@ use crate::handle::Revisions;
 use crate::hooks::{Page, STILL, kept_visit, use_judges, use_keeping, use_media, use_palette};
 use crate::paint::{Frames, Stage};
 use crate::state::route::Look;
-use crate::state::{Mode, Panel, share};
+use crate::state::{Mode, Panel, Screen, share};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -51,7 +51,7 @@ pub(crate) fn App() -> Html {
     }
     let (look, name) = (Look::of(&page.ui), page.ui.scenario.clone());
     share::remember(&page.session(), name.as_deref(), look);
-    use_effect_with((!page.ui.editing).then_some(look), move |look| {
+    use_effect_with(page.ui.screen.is_none().then_some(look), move |look| {
         if let Some(look) = look {
             opening::remember(*look, name.as_deref());
         }
@@ -67,9 +67,13 @@ fn layout(page: &Page) -> Html {
     let (mode, taught) = (page.mode(), page.session().lesson().is_some());
     let lecture = mode == Mode::Lecture;
     let (class, beside) = match mode {
-        Mode::Editor => {
+        Mode::Screen(screen) => {
             return html! {
-                <div class="page"><Staggered turn=4><Header/></Staggered><Editor/>if page.ui.help { <Help/> }</div>
+                <div class="page">
+                    <Staggered turn=4><Header/></Staggered>
+                    if screen == Screen::Editor { <Editor/> } else { <Index/> }
+                    if page.ui.help { <Help/> }
+                </div>
             };
         }
         Mode::Playground => ("main story", html! { <Staggered turn=2><Playground/></Staggered> }),

@@ -5,11 +5,12 @@ use crate::hooks::{STILL, media};
 use crate::scenarios;
 use crate::state::route::{Look, Route, clipped};
 use crate::state::visit::Visit;
-use crate::state::{Depth, Ui, UiAction};
+use crate::state::{Depth, Screen, Ui, UiAction};
 use ringside_player::Session;
 use ringside_player::clock::Speed;
 use ringside_scene::StageView;
 use ringside_scene::markdown::plain;
+use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Placed, ScenarioFile};
 use std::cell::RefCell;
@@ -18,11 +19,8 @@ use wasm_bindgen::JsCast;
 use web_sys::HashChangeEvent;
 use yew::prelude::*;
 
-/// The fragment of the Editor.
-const EDITOR: &str = "#editor";
-
 thread_local! {
-    /// While the Editor is shown, the fragment from which the visitor came. Going back there keeps the run.
+    /// While a [`Screen`] is shown, the fragment from which the visitor came. Going back there keeps the run.
     static BEHIND: RefCell<Option<String>> = RefCell::default();
 }
 
@@ -31,16 +29,19 @@ pub(super) fn first(visit: Option<Visit>) -> (Handle, Ui) {
     let opening = visit.as_ref().map_or_else(Opening::of_link, Opening::again);
     let handle = Handle::with_acts(opening.name.clone(), opening.scenario.clone(), opening.acts.clone());
     handle.change(|session| opening.finish(session));
-    (handle, Ui { editing: fragment() == EDITOR, ..opening.ui(visit) })
+    (handle, Ui { screen: Screen::at(&fragment()), ..opening.ui(visit) })
 }
 
 /// Opens what the URL asks for after a `hashchange`.
 pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<Ui>) {
     let now = fragment();
-    ui.dispatch(UiAction::Editing(now == EDITOR));
-    if now == EDITOR {
+    ui.dispatch(UiAction::Screen(Screen::at(&now)));
+    if Screen::at(&now).is_some() {
         let old = change.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::old_url).unwrap_or_default();
-        BEHIND.set(Some(old.find('#').map_or("", |hash| &old[hash..]).to_owned()));
+        let old = old.find('#').map_or("", |hash| &old[hash..]);
+        if Screen::at(old).is_none() {
+            BEHIND.set(Some(old.to_owned()));
+        }
         return handle.change(Session::pause);
     }
     if BEHIND.take() == Some(now) {
@@ -74,22 +75,22 @@ pub(super) fn go_to(name: &str, depth: Depth) {
     }
 }
 
-/// Goes to the Editor.
-pub(super) fn edit() {
+/// Goes to a screen.
+pub(super) fn show(screen: Screen) {
     if let Some(window) = web_sys::window() {
         // This does not fail with a fragment of our own.
-        let _ = window.location().set_hash(EDITOR);
+        let _ = window.location().set_hash(screen.fragment());
     }
 }
 
 /// Writes the look of the run into the URL, without opening anything or adding to the history.
 pub(super) fn remember(look: Look, name: Option<&str>) {
     let history = web_sys::window().and_then(|window| window.history().ok());
-    let left_editor = fragment() == EDITOR;
-    let fragment = if left_editor { BEHIND.take().unwrap_or_default() } else { fragment() };
+    let left_screen = Screen::at(&fragment()).is_some();
+    let fragment = if left_screen { BEHIND.take().unwrap_or_default() } else { fragment() };
     let route = Route::parse(&fragment);
     let said = Look::named(route.depth, route.view.as_deref());
-    if let Some(history) = history.filter(|_| left_editor || said != look) {
+    if let Some(history) = history.filter(|_| left_screen || said != look) {
         // Where a page may not do this, such as in a sandboxed frame, the URL stays as it is.
         let _ = history.replace_state_with_url(
             &history.state().unwrap_or_default(),
@@ -110,6 +111,8 @@ struct Opening {
     scenario: ScenarioFile,
     acts: Vec<Placed>,
     place: Option<Place>,
+    /// The step of its lesson, from 1.
+    stop: Option<usize>,
     look: Look,
     versus: Option<String>,
     notice: Option<String>,
@@ -120,12 +123,12 @@ struct Opening {
 impl Opening {
     fn of_link() -> Self {
         let fragment = fragment();
-        Self::asked(if fragment == EDITOR { "" } else { &fragment })
+        Self::asked(if Screen::at(&fragment).is_some() { "" } else { &fragment })
     }
 
     /// Opens what a link asks for. Where that fails, it opens something else and says so in the notice.
     fn asked(fragment: &str) -> Self {
-        let Route { scenario, link, at, depth, view, versus, mut notice } = Route::parse(fragment);
+        let Route { scenario, link, at, stop, depth, view, versus, mut notice } = Route::parse(fragment);
         let (speed, look) = (None, Look::named(depth, view.as_deref()));
         if let Some(name) = view.filter(|_| look.view.is_none() && !look.guarantees) {
             notice.get_or_insert(format!(
@@ -137,9 +140,19 @@ impl Opening {
         let place = at.map(Place::Moment);
         if let Some(link) = link {
             let FileLink { name, file: scenario, acts, place: carried, .. } = *link;
-            return Self { name, scenario, acts, place: place.or(carried), look, versus, notice, speed };
+            return Self {
+                name,
+                scenario,
+                acts,
+                place: place.or(carried),
+                stop,
+                look,
+                versus,
+                notice,
+                speed,
+            };
         }
-        let named = scenario.as_deref().unwrap_or(scenarios::FIRST);
+        let named = scenario.as_deref().unwrap_or(PLAYGROUND);
         let (name, scenario) = match scenarios::open(named) {
             Some(scenario) => (named, scenario),
             None => {
@@ -147,7 +160,17 @@ impl Opening {
                 ("sandbox", scenarios::open("sandbox").unwrap_or_else(scenarios::empty))
             }
         };
-        Self { name: Some(name.to_owned()), scenario, acts: Vec::new(), place, look, versus, notice, speed }
+        Self {
+            name: Some(name.to_owned()),
+            scenario,
+            acts: Vec::new(),
+            place,
+            stop,
+            look,
+            versus,
+            notice,
+            speed,
+        }
     }
 
     /// The run of a kept visit. Where this release cannot open it, such as one from before a scenario was changed, the page
@@ -184,7 +207,8 @@ impl Opening {
         let go = |session: &mut Session| match self.place {
             Some(Place::Moment(at)) => session.go_to_time(at),
             Some(Place::Event(position)) => session.go_to_event(position),
-            None if self.name.as_deref() == Some(scenarios::FIRST) && session.comparison().is_none() => {
+            None if let Some(stop) = self.stop => session.resume_lesson(stop - 1),
+            None if scenarios::is_playground(self.name.as_deref()) && session.comparison().is_none() => {
                 session.play_last_step(media(STILL) || self.notice.is_some());
             }
             None => {}

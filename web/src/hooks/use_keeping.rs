@@ -92,7 +92,7 @@ pub(crate) fn use_keeping(page: &Page) {
             move || drop(listening)
         });
     }
-    let run = (page.session().generation(), page.ui.depth, page.ui.editing);
+    let run = (page.session().generation(), page.ui.depth, page.ui.screen);
     use_effect_with(run, move |_| {
         // A mark that is made only while the page unloads comes too late for a reload.
         if let Some((window, _)) = place() {

@@ -101,7 +101,7 @@ impl Page {
     /// The layout of the page.
     pub(crate) fn mode(&self) -> Mode {
         match self.ui.depth {
-            _ if self.ui.editing => Mode::Editor,
+            _ if let Some(screen) = self.ui.screen => Mode::Screen(screen),
             _ if self.ui.lecture => Mode::Lecture,
             Depth::Explore => Mode::Workbench,
             Depth::Story if self.session().lesson().is_some() => Mode::Lesson,
@@ -111,7 +111,7 @@ impl Page {
 
     /// Whether the run is the playground's own, whose first steps only preload the store.
     pub(crate) fn is_preloaded(&self) -> bool {
-        self.ui.scenario.as_deref() == Some(scenarios::FIRST)
+        scenarios::is_playground(self.ui.scenario.as_deref())
     }
 
     /// The position at which the timeline begins.

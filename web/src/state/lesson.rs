@@ -20,6 +20,22 @@ pub(crate) fn is_done(session: &Session, given: &Given, number: usize, stop: &St
     })
 }
 
+/// Whether the last step is reached, and nothing that the reader did there has still to play out.
+pub(crate) fn is_over(session: &Session, given: &Given) -> bool {
+    let Some((number, stop)) = session.stop() else { return false };
+    let pending = session.has_tried(number) && is_done(session, given, number, stop) == Some(false);
+    session.at_end() || !pending && session.lesson().is_some_and(|lesson| lesson.stops.len() == number + 1)
+}
+
+/// The lesson's takeaways, once they cannot give away the answer to its last question.
+pub(crate) fn takeaways<'a>(session: &'a Session, given: &Given) -> &'a [String] {
+    let is_last = |number: usize| session.lesson().is_some_and(|lesson| lesson.stops.len() == number + 1);
+    let is_due = |(number, stop): (usize, &Stop)| {
+        is_last(number) && (stop.question.is_none() || given.answer(number).is_some())
+    };
+    if session.stop().is_some_and(is_due) { session.recording().file().takeaways() } else { &[] }
+}
+
 /// Whether it was the right choice, without blame.
 pub(crate) fn verdict(question: &Question, chosen: u32) -> String {
     let right = &question.choices[question.answer as usize - 1];

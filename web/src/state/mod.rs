@@ -6,6 +6,7 @@ mod given;
 pub(crate) mod lesson;
 mod mode;
 mod panel;
+pub(crate) mod progress;
 pub(crate) mod route;
 pub(crate) mod share;
 mod tabs;
@@ -13,7 +14,7 @@ mod ui;
 pub(crate) mod visit;
 
 pub(crate) use given::{Given, Giving};
-pub(crate) use mode::Mode;
+pub(crate) use mode::{Mode, Screen};
 pub(crate) use panel::Panel;
 pub(crate) use tabs::{ClusterTab, Tab};
 pub(crate) use ui::{Depth, ThemeChoice, Ui, UiAction};

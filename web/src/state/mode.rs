@@ -11,6 +11,29 @@ pub(crate) enum Mode {
     Workbench,
     /// The narration alone, in large type.
     Lecture,
-    /// No stage: a scenario's text beside its picture.
+    /// No stage.
+    Screen(Screen),
+}
+
+/// A place of the page that is shown instead of the run. The run stays open behind it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Screen {
+    /// The index of lessons.
+    Lessons,
+    /// A scenario's text beside its picture.
     Editor,
+}
+
+impl Screen {
+    pub(crate) const fn fragment(self) -> &'static str {
+        match self {
+            Self::Lessons => "#lessons",
+            Self::Editor => "#editor",
+        }
+    }
+
+    /// The screen that a fragment names.
+    pub(crate) fn at(fragment: &str) -> Option<Self> {
+        [Self::Lessons, Self::Editor].into_iter().find(|screen| screen.fragment() == fragment)
+    }
 }

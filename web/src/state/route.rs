@@ -1,10 +1,11 @@
-//! The contents of a link's fragment: `#s=<name>`, optionally `&at=120ms`, `&stage=story`, `&view=merkle` and `&versus=r=2+w=2`;
+//! The contents of a link's fragment: `#s=<name>`, optionally `&at=120ms`, `&stop=2`, `&stage=story`, `&view=merkle` and `&versus=r=2+w=2`;
 //! or a share link, `#v1.…`.
 
 use super::{Depth, Ui};
 use crate::scenarios;
 use ringside_core::Time;
 use ringside_scene::StageView;
+use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::share::copied;
 use ringside_sim::share::link::FileLink;
 
@@ -17,6 +18,8 @@ pub(crate) struct Route {
     pub(crate) link: Option<Box<FileLink>>,
     /// The moment to open it at.
     pub(crate) at: Option<Time>,
+    /// The step of its lesson to open it at, from 1.
+    pub(crate) stop: Option<usize>,
     /// How much of the page to show.
     pub(crate) depth: Depth,
     /// The name of the view, as it is written.
@@ -42,6 +45,15 @@ impl Route {
                         route.notice = Some(notice);
                     }
                 },
+                Some(("stop", stop)) => {
+                    route.stop = stop.parse().ok().filter(|stop| *stop > 0);
+                    if route.stop.is_none() {
+                        route.notice = Some(format!(
+                            "“{}” is not a step of a lesson; write it like stop=2.",
+                            clipped(stop)
+                        ));
+                    }
+                }
                 Some(("stage", "story")) => depth = Some(Depth::Story),
                 Some(("stage", "explore")) => depth = Some(Depth::Explore),
                 // These parts are for an embedded player; the page ignores them.
@@ -73,7 +85,7 @@ impl Route {
         let name = route
             .link
             .as_ref()
-            .map_or(Some(route.scenario.as_deref().unwrap_or(scenarios::FIRST)), |link| link.name.as_deref());
+            .map_or(Some(route.scenario.as_deref().unwrap_or(PLAYGROUND)), |link| link.name.as_deref());
         route.depth = depth.unwrap_or_else(|| Look::usual(name).depth);
         route
     }
@@ -108,7 +120,7 @@ impl Look {
 
     /// That of a link to a scenario that says nothing more.
     pub(crate) fn usual(name: Option<&str>) -> Self {
-        Self::named(if name == Some(scenarios::FIRST) { Depth::Story } else { Depth::Explore }, None)
+        Self::named(if scenarios::is_playground(name) { Depth::Story } else { Depth::Explore }, None)
     }
 
     /// A fragment of the scenario `name`, with this look in place of its own.
@@ -118,7 +130,7 @@ impl Look {
             .filter(|part| !part.is_empty() && !part.starts_with("stage=") && !part.starts_with("view="));
         let mut parts: Vec<String> = others.map(str::to_owned).collect();
         if parts.is_empty() {
-            parts.push(format!("s={}", name.unwrap_or(scenarios::FIRST)));
+            parts.push(format!("s={}", name.unwrap_or(PLAYGROUND)));
         }
         if self.depth != Self::usual(name).depth {
             parts.push(if self.depth == Depth::Story { "stage=story" } else { "stage=explore" }.to_owned());
@@ -249,7 +261,7 @@ mod tests {
     fn a_link_remembers_the_view() {
         let shared = FileLink::default().to_text();
         for (fragment, name) in
-            [("", Some(scenarios::FIRST)), ("#s=x&view=ring&at=5ms", Some("x")), (&shared, None)]
+            [("", Some(PLAYGROUND)), ("#s=x&view=ring&at=5ms", Some("x")), (&shared, None)]
         {
             for view in StageView::ALL.iter().copied().map(Some).chain([None]) {
                 for depth in [Depth::Story, Depth::Explore] {

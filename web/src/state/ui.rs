@@ -1,6 +1,6 @@
 //! The reducer of the page's own state.
 
-use super::{ClusterTab, Given, Giving, Panel, Tab};
+use super::{ClusterTab, Given, Giving, Panel, Screen, Tab};
 use ringside_core::{Key, Level, NodeId};
 use ringside_player::Via;
 use ringside_player::units::Unit;
@@ -65,8 +65,8 @@ pub(crate) struct Ui {
     pub(crate) filter: Option<Filter>,
     /// Whether this is a lecture: ring and narration alone, in large type.
     pub(crate) lecture: bool,
-    /// Whether the Editor is shown in place of the run.
-    pub(crate) editing: bool,
+    /// What is shown in place of the run.
+    pub(crate) screen: Option<Screen>,
     /// Whether the page of keys and words is open.
     pub(crate) help: bool,
     /// Whether the link to this run is shown.
@@ -140,8 +140,8 @@ pub(crate) enum UiAction {
     Filter(Option<Filter>),
     /// Begins or ends a lecture.
     Lecture(bool),
-    /// Goes to the Editor, or back to the run.
-    Editing(bool),
+    /// Goes to another screen, or back to the run.
+    Screen(Option<Screen>),
     /// Opens or closes the page of keys and words.
     Help(bool),
     /// Shows the link to this run, or closes it.
@@ -195,7 +195,7 @@ impl Default for Ui {
             folded: None,
             filter: None,
             lecture: false,
-            editing: false,
+            screen: None,
             help: false,
             sharing: false,
             embedding: false,
@@ -283,7 +283,7 @@ impl Reducible for Ui {
             UiAction::Fold(folded) => next.folded = Some(folded),
             UiAction::Filter(filter) => next.filter = filter,
             UiAction::Lecture(lecture) => next.lecture = lecture,
-            UiAction::Editing(editing) => next.editing = editing,
+            UiAction::Screen(screen) => next.screen = screen,
             UiAction::Help(help) => next.help = help,
             UiAction::Share(sharing) => next.sharing = sharing,
             UiAction::Embed(embedding) => next.embedding = embedding,

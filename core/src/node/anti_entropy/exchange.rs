@@ -107,7 +107,7 @@ impl With {
         keys: &[(Key, u128, VersionVector)],
     ) {
         let mine = buckets.iter().flat_map(|bucket| trees.keys(sides.place, self.peer, *bucket));
-        let mut mine: BTreeMap<Key, u128> = mine.collect();
+        let mut mine: BTreeMap<Key, u128> = crate::order::inserted(mine);
         let (mut equal, mut different) = (0_u32, 0_u32);
         let (mut sent, mut wanted) = (Vec::new(), Vec::new());
         for (key, theirs, their_clock) in keys {

@@ -98,7 +98,7 @@ impl Kept {
             }
         }
         let tree = |(peer, part): (NodeId, Vec<(u16, u128)>)| (peer, Tree::build(part.into_iter()));
-        trees.by_peer = parts.into_iter().map(tree).collect();
+        trees.by_peer = crate::order::inserted(parts.into_iter().map(tree));
         let Ownership { me, ring, n } = place;
         let (ring, health, changed) = (Arc::clone(ring), Health::SOUND, Few::default());
         Self { me, ring, n, health, peers: OnceBox::new(), before: trees, changed, after: OnceBox::new() }

@@ -83,10 +83,10 @@ impl Transfers {
     /// Finds, after a start, the stored keys that this node neither owns nor receives.
     pub(in crate::node) fn look(&mut self, turn: &Turn<'_>, disk: &Disk, roles: Roles<'_>) {
         let stranger = |key: &&Key| roles.planned(turn.me, key) == Standing::Stranger;
-        self.strange = disk.keys.iter().map(|(key, _)| key).filter(stranger).cloned().collect();
+        self.strange = crate::order::inserted(disk.keys.iter().map(|(key, _)| key).filter(stranger).cloned());
         self.maybe_paid.clone_from(&self.strange);
         let owed = disk.owed.iter().map(|(_, key)| key);
-        self.purged = owed.filter(|key| disk.keys.get(key).is_none()).cloned().collect();
+        self.purged = crate::order::inserted(owed.filter(|key| disk.keys.get(key).is_none()).cloned());
     }
 
     /// Records who is owed a key whose versions have changed here. Without gossip nothing is sent, and more nodes than

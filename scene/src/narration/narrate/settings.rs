@@ -23,7 +23,7 @@ mod tests {
         let all = ConfigChange::to(&Config::default());
         let mut told: Vec<String> = SETTINGS.iter().map(|setting| set(&setting.only(&all)).lead).collect();
         assert!(told.iter().all(|lead| lead.len() > "The settings change: .".len()), "{told:#?}");
-        told.sort();
+        ringside_core::order::sort(&mut told);
         told.dedup();
         assert_eq!(told.len(), SETTINGS.len(), "each in its own words");
     }

@@ -42,13 +42,13 @@ fn movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {
 
 /// The nodes that are or were members, with their numbers of keys before the change and now.
 fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<(NodeId, usize, usize)> {
+    let is_done = movement.is_some_and(|movement| movement.phase(view) == Phase::Done);
     let load = |node: &ringside_sim::NodeSnapshot| {
         let before = movement.map_or(node.store.len(), |movement| movement.before[node.id.index()]);
-        (view.snapshot.plan.has(node.id) || node.state.is_moving() || before > 0).then_some((
-            node.id,
-            before,
-            node.store.len(),
-        ))
+        // What remains on the disk of a node that has left is no part of the cluster.
+        let now = if is_done && !view.snapshot.plan.has(node.id) { 0 } else { node.store.len() };
+        (view.snapshot.plan.has(node.id) || node.state.is_moving() || before > 0)
+            .then_some((node.id, before, now))
     };
     view.snapshot.nodes.iter().filter_map(load).collect()
 }

@@ -65,8 +65,9 @@ impl Movement {
         movement.receivers = plan.receivers();
         let (old, new) = (plan.ring(), plan.next_ring().unwrap_or(plan.ring()));
         movement.respaces = old.placement() == Placement::Even && old.members().len() != new.members().len();
-        let mut keys: BTreeSet<&Key> =
-            snapshot.nodes.iter().flat_map(|node| node.store.iter().map(|(key, _)| key)).collect();
+        let mut keys: BTreeSet<&Key> = ringside_core::order::inserted(
+            snapshot.nodes.iter().flat_map(|node| node.store.iter().map(|(key, _)| key)),
+        );
         let placed = || old.options().keys().map(|(key, _)| key);
         movement.has_data = !keys.is_empty();
         keys.extend(placed().filter(|_| !movement.has_data));

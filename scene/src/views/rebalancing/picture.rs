@@ -62,7 +62,7 @@ pub(super) fn still(
     }
     // The numbers of tokens stand inside the ring.
     let has_numbers = dial.is_seated() && view.snapshot.plan.ring().options().size().is_some();
-    let numbers = if has_numbers { dial.small * 2.2 } else { 0.0 };
+    let numbers = if has_numbers { dial.small } else { 0.0 };
     headline(dial.centre, words, (dial.orbit - dial.disc - numbers) * 1.9, &mut layer.marks);
     let mut placer = dial.placer();
     placer.take_marks(&layer.marks[drawn..]);

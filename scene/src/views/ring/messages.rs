@@ -77,9 +77,13 @@ impl Course {
         let neighbours = layout.nodes > 3 && (apart == 1 || apart + 1 == layout.nodes);
         let upright = neighbours && (end.y - start.y).abs() > (end.x - start.x).abs();
         let bend = match off.abs() - if layout.is_seated() { 0.0 } else { least } < clear {
+            true if layout.is_seated() => (clear - off.abs()).max(layout.orbit * 0.04) + back,
             true => forth.max(clear - off.abs()) + back,
-            // Equal bows keep the lines of one fan-out from crossing.
-            false if layout.is_seated() => -(layout.orbit * 0.15).min(off.abs() - clear) - back * 0.5,
+            // Only lines near the band bow much, so that those of one fan-out do not cross.
+            false if layout.is_seated() => {
+                let bow = (off.abs() - layout.orbit * 0.73).clamp(layout.orbit * 0.04, layout.orbit * 0.15);
+                -bow.min(off.abs() - clear) - back * 0.5
+            }
             false if upright => least * 0.6,
             false => -least,
         };

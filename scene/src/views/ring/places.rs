@@ -125,7 +125,7 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], placer: &mu
         let row = |words: &str| {
             Row::text(words, if named.matters { lettering.bold() } else { lettering }, Ink::Text)
         };
-        let full = row(&number(ring, position).map_or_else(|| name.clone(), |at| format!("{name} = {at}")));
+        let full = row(&number(ring, position).map_or_else(|| name.clone(), |at| format!("{name} at {at}")));
         let notes = named.notes.iter().filter(|_| has_room || named.matters);
         let forms =
             notes.map(|note| vec![full.clone(), note.clone()]).chain([vec![full.clone()], vec![row(&name)]]);
@@ -163,7 +163,8 @@ fn place<'f>(
         };
         Some((places.find(fits)?, form))
     };
-    forms.iter().find_map(|form| find(form, dial.band_outer).or_else(|| find(form, 0.0)))
+    // The middle is kept for the headline.
+    forms.iter().find_map(|form| find(form, dial.band_outer).or_else(|| find(form, dial.orbit * 0.5)))
 }
 
 /// The point of a box that is nearest to `from`.

@@ -114,7 +114,7 @@ pub fn of_all(trace: &Trace) -> Vec<(u64, Option<u64>)> {
         }
     }
     spans.extend(parted.map(|from| (from, None)));
-    spans.sort_unstable();
+    ringside_core::order::sort(&mut spans);
     let mut joined: Vec<(u64, Option<u64>)> = Vec::new();
     for (from, to) in spans {
         match joined.last_mut() {

@@ -45,5 +45,5 @@ pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     if below(6) == 0 {
         data.extend(keys().take(1 + below(KEYS.into()) as usize).map(|key| (key, Value::new("preloaded"))));
     }
-    Extras { ring, data }
+    Extras { ring, data, ..Extras::default() }
 }

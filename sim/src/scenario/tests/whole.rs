@@ -15,12 +15,15 @@ fn run(keys: &str) -> Recording {
     run
 }
 
-const NEWER: [&str; 5] = [
+const NEWER: [&str; 8] = [
     "ring = { tokens = { A = 10, 'B b' = [30, 70], E = 5 }, keys = { k = 38 } }\nstep = [{ at = '1ms', join = 'E' }]",
     "cluster = { preset = 'cassandra', vnodes = { A = 1 } }",
     "cluster.merkle = { width = 2, depth = 2 }",
     "data = { b = '1', a = '2' }",
     "cluster.racks = { r = ['A', 'B'] }\nstep = [{ crash = 'r' }, { plus = '5ms', heal = true }]",
+    "lesson = { takeaways = ['One.', 'Two.'], stop = [{ at = '1ms' }] }",
+    "lesson.stop = [{ at = '1ms' }, { at = '2ms', view = 'quorum' }]",
+    "lesson.stop = [{ at = '1ms', versus = 'r=1 w=1' }]",
 ];
 
 #[test]
@@ -64,6 +67,9 @@ fn mistakes_have_their_place() {
         ("ring.tokens = { A = 1 }\nstep = [{ join = 'A' }]", "2:17: every node in \"tokens\" joins later"),
         ("ring.size = 1", "2:13: \"size\" must be a whole number from 2 to 4,294,967,296"),
         ("cluster.merkle = { width = 17 }", "2:28: \"width\" must be a whole number from 2 to 16"),
+        ("lesson.stop = [{ at = '1ms', view = 'qorum' }]", "2:37: "),
+        ("lesson.stop = [{ at = '1ms', versus = 'r=4' }]", "2:39: "),
+        ("lesson = { takeaways = [], stop = [{ at = '1ms' }] }", "2:24: a lesson has 1 to 5 takeaways"),
         ("data = { '' = 'a' }", "2:10: a key has at least one character"),
         ("data = { k = 1 }", "2:14: \"k\" must be a value in quotes"),
         (

@@ -3,18 +3,28 @@
 use super::{Writer, moment, section, texts};
 use crate::act::Act;
 use crate::lesson::{Deed, Lesson, Question, Stop, Task, Way};
+use crate::scenario::ScenarioFile;
 use crate::spelling::write::{Fields, list, quoted, span, text};
 use ringside_core::Span;
 
 /// The lesson, at the end of the file.
-pub(super) fn write(out: &mut String, writer: &mut Writer<'_>, Lesson { number, stops }: &Lesson) {
+pub(super) fn write(
+    out: &mut String,
+    writer: &mut Writer<'_>,
+    Lesson { number, stops }: &Lesson,
+    file: &ScenarioFile,
+) {
     let mut head = Fields::default();
     head.add("number", number.to_string());
+    head.add_unless(file.takeaways().is_empty(), "takeaways", || texts(file.takeaways()));
     section(out, "[lesson]", &head);
     // Operations of a lesson are written with their names, so that nothing depends on what comes before.
     writer.next_op = None;
-    for stop in stops {
-        section(out, "[[lesson.stop]]", &self::stop(writer, stop));
+    for (number, stop) in stops.iter().enumerate() {
+        let mut fields = self::stop(writer, stop);
+        fields.add_some("view", file.view_at(number), quoted);
+        fields.add_some("versus", file.versus_at(number), quoted);
+        section(out, "[[lesson.stop]]", &fields);
     }
 }
 

@@ -54,7 +54,7 @@ impl ScenarioFile {
             section(&mut out, "[[expect]]", &writer.expectation(expectation));
         }
         if let Some(lesson) = lesson {
-            lesson::write(&mut out, &mut writer, lesson);
+            lesson::write(&mut out, &mut writer, lesson, self);
         }
         out
     }

@@ -4,6 +4,7 @@ use crate::act::{Act, Carried, Operation, OperationKind};
 use crate::explore::draw;
 use crate::recording::Recording;
 use crate::rng::{Purpose, Rng};
+use crate::scenario::BUILTIN;
 use crate::{Setup, Step};
 use proptest::prelude::*;
 use ringside_core::Span;
@@ -319,4 +320,13 @@ proptest! {
             prop_assert!(!error.to_string().is_empty());
         }
     }
+}
+
+#[test]
+fn a_link_to_a_built_in_lesson_does_not_hold_its_takeaways() {
+    let link = FileLink::to(built_in("quorum-overlap").unwrap());
+    let text = link.to_text();
+    assert!(text.len() < 150 && !link.file.takeaways().is_empty(), "{text}");
+    assert_eq!(FileLink::parse(&text), Ok(link));
+    assert!(Link::parse(&text).unwrap_err().to_string().contains("FileLink::parse"));
 }

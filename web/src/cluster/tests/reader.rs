@@ -1,7 +1,7 @@
 //! What a reader does with the controls of an embed.
 
 use super::*;
-use ringside_sim::scenario::BUILTIN;
+use ringside_sim::scenario::builtins;
 
 const ROOM: Size = Size { width: 660.0, height: 400.0 };
 
@@ -51,7 +51,7 @@ fn sliders_and_nodes_decide_whether_a_put_succeeds() {
 
 #[test]
 fn every_lesson_is_done_with_the_controls_that_it_offers() {
-    let lessons = BUILTIN.iter().filter(|(_, text)| text.contains("[lesson]"));
+    let lessons = builtins().filter(|(_, text)| text.contains("[lesson]"));
     for (name, _) in lessons {
         let mut cluster = open(&format!("#s={name}"));
         cluster.teach().unwrap();

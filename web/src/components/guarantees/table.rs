@@ -110,7 +110,7 @@ pub(super) fn table(
 fn tally(rows: &[Json]) -> Vec<(Status, usize)> {
     let mut worst: Vec<_> =
         rows.iter().filter_map(|row| list(&row["cells"]).iter().map(Status::of).min()).collect();
-    worst.sort_unstable();
+    ringside_core::order::sort(&mut worst);
     worst.chunk_by(Status::eq).map(|equal| (equal[0], equal.len())).collect()
 }
 

@@ -4,13 +4,13 @@ use super::menu::Menu;
 use super::open_file::open_file;
 use crate::components::dialogs::embed::embed_button;
 use crate::components::dialogs::share::share_button;
-use crate::components::lessons::index::Index;
 use crate::components::opening;
 use crate::components::widgets::controls::List;
 use crate::hooks::{Page, use_page};
 use crate::scenarios;
-use crate::state::{Depth, Mode, UiAction};
+use crate::state::{Depth, Mode, Screen, UiAction};
 use ringside_scene::markdown::plain;
+use ringside_sim::scenario::PLAYGROUND;
 use yew::prelude::*;
 
 /// The value of the list's entry for a file of the visitor's own.
@@ -19,11 +19,8 @@ const OWN: &str = "";
 #[function_component]
 pub(crate) fn Header() -> Html {
     let page = use_page();
-    let (index, mode) = (use_state_eq(|| false), page.mode());
-    let set_index = {
-        let index = index.setter();
-        Callback::from(move |open| index.set(open))
-    };
+    let mode = page.mode();
+    let is_lessons = matches!(mode, Mode::Lesson | Mode::Screen(Screen::Lessons));
     let [playground, workbench, editor, fewer] = places(&page, &Callback::noop());
     html! {
         <header class="header">
@@ -36,18 +33,17 @@ pub(crate) fn Header() -> Html {
             }
             <nav class="places" aria-label="Places">
                 { playground }
-                <button type="button" aria-haspopup="dialog" aria-current={(mode == Mode::Lesson).then_some("page")}
-                    onclick={set_index.reform(|_| true)}>{ "Lessons" }</button>
+                <button type="button" aria-current={is_lessons.then_some("page")}
+                    onclick={|_| opening::show(Screen::Lessons)}>{ "Lessons" }</button>
                 { workbench }
                 { editor }
             </nav>
-            if mode != Mode::Editor {
+            if page.ui.screen.is_none() {
                 { open_file(&page) }
                 { share_button(&page) }
                 { embed_button(&page) }
             }
             <Menu/>
-            if *index { <Index closed={set_index.reform(|()| false)}/> }
         </header>
     }
 }
@@ -59,8 +55,8 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
         let (page, pressed) = (page.clone(), pressed.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             pressed.emit(());
-            let Some(depth) = depth else { return opening::go_to(scenarios::FIRST, Depth::Story) };
-            page.dispatch(UiAction::Editing(false));
+            let Some(depth) = depth else { return opening::go_to(PLAYGROUND, Depth::Story) };
+            page.dispatch(UiAction::Screen(None));
             page.dispatch(UiAction::Depth(depth));
             if depth == Depth::Story {
                 // Only the workbench has the controls that undo these.
@@ -70,12 +66,12 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
         html! { <button type="button" class="spread" aria-current={current.then_some("page")} {onclick}>{ name }</button> }
     };
     let (mode, home) = (page.mode(), page.is_preloaded());
-    let edit = pressed.reform(|_: MouseEvent| opening::edit());
+    let edit = pressed.reform(|_: MouseEvent| opening::show(Screen::Editor));
     [
         button("Playground", mode == Mode::Playground, home.then_some(Depth::Story)),
         button("Workbench", mode == Mode::Workbench, Some(Depth::Explore)),
         html! {
-            <button type="button" class="spread" aria-current={(mode == Mode::Editor).then_some("page")} onclick={edit}>{ "Editor" }</button>
+            <button type="button" class="spread" aria-current={(mode == Mode::Screen(Screen::Editor)).then_some("page")} onclick={edit}>{ "Editor" }</button>
         },
         if mode == Mode::Workbench && !home {
             button("Fewer controls", false, Some(Depth::Story))
@@ -88,7 +84,7 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
 #[function_component]
 fn Scenarios() -> Html {
     let page = use_page();
-    let groups = (*use_memo((), |()| scenarios::groups())).clone();
+    let groups = (*use_memo(page.ui.scenario.clone(), |open| scenarios::groups(open.as_deref()))).clone();
     let mut options = Vec::new();
     if page.ui.scenario.is_none() {
         let title = plain(&page.session().recording().scenario().title);

@@ -94,7 +94,7 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
     };
     html! {
         <>
-            if !page.ui.editing {
+            if page.ui.screen.is_none() {
                 { open_file(page) }
                 <button type="button" class="spread" onclick={shows(UiAction::Share(true))}>{ "Share" }</button>
                 <button type="button" class="spread" onclick={shows(UiAction::Embed(true))}>{ "Embed" }</button>
@@ -104,7 +104,7 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
             }
             <List name="Theme" shown=true options={themes.to_vec()} value={page.ui.theme.name().to_owned()}
                 choose={theme}/>
-            if !page.ui.editing {
+            if page.ui.screen.is_none() {
                 <List name="Palette" shown=true options={palettes.to_vec()} value={page.ui.hues.name().to_owned()}
                     choose={hues}/>
                 <label class="menu-row">

@@ -1,37 +1,85 @@
-//! The index of lessons, by topic.
+//! The index of lessons: the essentials with their stills, then the others by topic.
 
+use super::store;
 use crate::components::opening;
-use crate::components::widgets::dialog::Dialog;
-use crate::hooks::use_page;
-use crate::scenarios::{self, Group};
+use crate::scenarios::{self, ESSENTIALS, TOPICS};
 use crate::state::Depth;
+use crate::state::progress::{Progress, Reached};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct IndexProps {
-    pub(crate) closed: Callback<()>,
+#[function_component]
+pub(crate) fn Index() -> Html {
+    let (progress, update) = (store::load(), use_force_update());
+    let reset = Callback::from(move |_: MouseEvent| {
+        store::reset();
+        update.force_update();
+    });
+    let done = ESSENTIALS.iter().filter(|name| progress.of(name) == Some(Reached::Done)).count();
+    let summary = match done {
+        0 => "Nine lessons, about 20 minutes: what a design interview or a first course asks.".to_owned(),
+        done => format!("{done} of {} done.", ESSENTIALS.len()),
+    };
+    let is_done = |name: &&str| progress.of(name) == Some(Reached::Done);
+    let next = progress.next().or_else(|| scenarios::lessons().find(|name| !is_done(name)));
+    let onward = match next {
+        Some(name) if !progress.is_empty() => (name, "Continue"),
+        _ => (ESSENTIALS[0], "Start"),
+    };
+    let topic = |(topic, names): (&'static str, &[&'static str])| {
+        let entry = |name: &&'static str| {
+            let title = scenarios::title(name).trim_start_matches("Puzzle: ");
+            html! { <li><a href={link(name, &progress)}>{ ringside_scene::text::capital(title) }{ " " }{ state(name, &progress) }</a></li> }
+        };
+        html! { <div><h3>{ topic }</h3><ul>{ for names.iter().map(entry) }</ul></div> }
+    };
+    html! {
+        <main class="course" aria-label="Lessons">
+            <div class="course-head">
+                <h2>{ "The essentials" }</h2>
+                <p class="quiet">{ summary }</p>
+                <a class="primary" href={link(onward.0, &progress)}>{ format!("{}: {}", onward.1, scenarios::title(onward.0)) }</a>
+            </div>
+            <ol class="essentials" aria-label="Essentials">{ for ESSENTIALS.map(|name| card(name, &progress)) }</ol>
+            <h2>{ "Going deeper" }</h2>
+            <div class="topics">{ for TOPICS.map(topic) }</div>
+            if !progress.is_empty() {
+                <p class="quiet">
+                    { if store::is_stored() { "Your progress is kept in this browser. " } else { "This browser does not let the page store your progress, so a reload forgets it. " } }
+                    <button type="button" class="link" onclick={reset}>{ "Reset progress" }</button>
+                </p>
+            }
+        </main>
+    }
 }
 
-#[function_component]
-pub(crate) fn Index(props: &IndexProps) -> Html {
-    let page = use_page();
-    let entry = |(name, label): (String, String)| {
-        let (href, current) = (opening::link(&name, Depth::Story), page.ui.scenario.as_ref() == Some(&name));
-        let closed = props.closed.clone();
-        let onclick = Callback::from(move |event: MouseEvent| {
-            if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
-                event.prevent_default();
-                closed.emit(());
-                opening::go_to(&name, Depth::Story);
-            }
-        });
-        html! { <li><a {href} aria-current={current.then_some("page")} {onclick}>{ label }</a></li> }
-    };
-    let topic = |(name, entries): Group| html! { <div><h3>{ name }</h3><ul>{ for entries.into_iter().map(entry) }</ul></div> };
+fn card(name: &'static str, progress: &Progress) -> Html {
+    let class = (progress.next() == Some(name)).then_some("next");
     html! {
-        <Dialog class="index" name="Lessons" title="Lessons" closed={props.closed.clone()}>
-            // The header leads to the first group, which has no lessons.
-            <div class="topics">{ for scenarios::groups().into_iter().skip(1).map(topic) }</div>
-        </Dialog>
+        <li>
+            <a {class} href={link(name, progress)}>
+                <img src={format!("figures/cards/{name}.svg")} alt="" width="160" height="112"/>
+                <span><b>{ scenarios::title(name) }</b>{ " " }{ state(name, progress) }</span>
+            </a>
+        </li>
     }
+}
+
+/// The fragment that opens a lesson where the visitor left it.
+fn link(name: &str, progress: &Progress) -> String {
+    let lesson = opening::link(name, Depth::Story);
+    match progress.of(name) {
+        Some(Reached::Step(step)) => format!("{lesson}&stop={step}"),
+        Some(Reached::Done) | None => lesson,
+    }
+}
+
+fn state(name: &str, progress: &Progress) -> Html {
+    let stops = scenarios::stops(name);
+    let text = match progress.of(name) {
+        Some(Reached::Done) => "✓ done".to_owned(),
+        Some(Reached::Step(step)) => format!("step {} of {stops}", step.min(stops)),
+        None if ESSENTIALS.contains(&name) => format!("{stops} steps"),
+        None => return Html::default(),
+    };
+    html! { <small>{ text }</small> }
 }

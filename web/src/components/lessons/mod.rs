@@ -3,3 +3,4 @@
 pub(super) mod controls;
 pub(super) mod index;
 pub(super) mod step;
+mod store;

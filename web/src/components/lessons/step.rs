@@ -1,14 +1,18 @@
 //! The current step of a lesson: its text, its question and its task, and the way to the next step.
 
 use super::controls::ByHand;
+use super::store;
+use crate::components::opening;
 use crate::components::widgets::about::About;
 use crate::components::widgets::markdown::markdown;
 use crate::components::widgets::tabs::bring;
+use crate::handle::Handle;
 use crate::hooks::{Page, STILL, use_media, use_page, use_window_keys};
 use crate::paint::after_layout;
 use crate::scenarios;
-use crate::state::lesson::{is_done, verdict};
-use crate::state::{Depth, Giving, UiAction};
+use crate::state::lesson::{is_done, is_over, takeaways, verdict};
+use crate::state::progress::Reached;
+use crate::state::{Depth, Giving, Screen, UiAction};
 
 use ringside_player::Session;
 use ringside_scene::Thing;
@@ -77,14 +81,25 @@ pub(crate) fn Lesson() -> Html {
             }
         });
     }
+    let count = lesson.map_or(0, |lesson| lesson.stops.len());
+    // Until a scenario has opened, the session still has the one before it.
+    let name = page.ui.scenario.clone().filter(|name| scenarios::title(name) == session.opened().title);
+    use_effect_with((name, step, count), |(name, step, count)| {
+        if let Some(name) =
+            name.as_deref().filter(|name| *step > 0 && scenarios::lessons().any(|known| known == *name))
+        {
+            store::note(name, if step == count { Reached::Done } else { Reached::Step(*step) });
+        }
+    });
+    let (onward, depth) = (Onward::of(&page), page.ui.depth);
     {
         let handle = page.handle.clone();
-        use_window_keys(still, move |still, key| {
+        use_window_keys((onward, depth, still), move |(onward, depth, still), key| {
             if !matches!(key, "PageDown" | "PageUp") || handle.read().lesson().is_none() {
                 return false;
             }
             if key == "PageDown" {
-                handle.next_stop(still);
+                go_on(&handle, onward, depth, still);
             } else {
                 handle.change(Session::previous_stop);
             }
@@ -92,7 +107,6 @@ pub(crate) fn Lesson() -> Html {
         });
     }
     let Some(lesson) = lesson else { return Html::default() };
-    let count = lesson.stops.len();
     let mut place = scenarios::place(page.ui.scenario.as_deref());
     place.push_str(&match step {
         0 => format!(", {count} steps"),
@@ -104,12 +118,11 @@ pub(crate) fn Lesson() -> Html {
     };
     let next = {
         let handle = page.handle.clone();
-        Callback::from(move |_: MouseEvent| handle.next_stop(still))
+        Callback::from(move |_: MouseEvent| go_on(&handle, onward, depth, still))
     };
     let back = page.on(|session| session.previous_stop());
     // While the clock runs, the same button jumps to where it is going to pause.
-    let forward = if session.playing() { "Skip" } else { "Next" };
-    let last = step == count;
+    let forward = if session.playing() { "Skip" } else { onward.map_or("Next", Onward::label) };
     let judged = session.is_judged();
     html! {
         <section class="lesson" aria-label="Lesson" data-judged={judged.to_string()}>
@@ -121,7 +134,7 @@ pub(crate) fn Lesson() -> Html {
             <div class="lesson-body" role="group" aria-label="This step" tabindex="0" key={step}>{ body }</div>
             <div class="lesson-ways">
                 <button type="button" onclick={back}>{ "Back" }</button>
-                <button type="button" class={(!last).then_some("primary")} onclick={next}>{ forward }</button>
+                <button type="button" class="primary" onclick={next}>{ forward }</button>
             </div>
         </section>
     }
@@ -148,9 +161,8 @@ fn at_stop(page: &Page, lesson: &Told, number: usize, stop: &Stop) -> Html {
     let before = number.checked_sub(1).map(|before| (before, &lesson.stops[before]));
     let seen = before.filter(|(before, stop)| done(page, *before, stop) == Some(true));
     let seen = seen.and_then(|(_, stop)| stop.task.as_ref()).filter(|task| !task.then.is_empty());
-    let open = stop.question.is_some() && page.ui.given.answer(number).is_none();
     // The text is true only of this moment. Once the clock has moved on, the caption narrates instead.
-    let here = page.session().stop_here().is_some();
+    let here = page.session().stop_here().is_some() || page.session().tunes_quorums();
     html! {
         <>
             <div class="lesson-told">
@@ -162,9 +174,7 @@ fn at_stop(page: &Page, lesson: &Told, number: usize, stop: &Stop) -> Html {
             </div>
             if let Some(question) = &stop.question { { asked(page, number, question) } }
             if let Some(task) = &stop.task { { wanted(page, number, stop, task) } }
-            if number + 1 == lesson.stops.len() {
-                { following(page, lesson, !open && done(page, number, stop) != Some(false)) }
-            }
+            if number + 1 == lesson.stops.len() { { ending(page) } }
         </>
     }
 }
@@ -236,31 +246,27 @@ fn wanted(page: &Page, number: usize, stop: &Stop, task: &Task) -> Html {
         page.ui.given.picked(number).iter().map(|node| setup.name(*node).to_owned()).collect()
     };
     let is_full = matches!(&task.way, Way::Select(nodes) if nodes.len() == picked.len());
-    if done {
-        let told = if task.then.is_empty() { &task.ask } else { &task.then };
-        return html! {
-            <div class="lesson-task">
-                <p class="lesson-seen"><b>{ "Done. " }</b>{ markdown(told) }</p>
-                // Other numbers are worth trying too.
-                if matches!(task.way, Way::Vnodes(_)) && page.ui.depth == Depth::Story {
-                    <ByHand {number} way={task.way.clone()}/>
-                }
-            </div>
-        };
-    }
+    // Other values of a slider are worth trying too.
+    let has_controls = !done || matches!(task.way, Way::Vnodes(_)) || page.session().tunes_quorums();
+    let (lead, text) = match done {
+        false => ("Your turn: ", &task.ask),
+        true => ("Done. ", if task.then.is_empty() { &task.ask } else { &task.then }),
+    };
     html! {
         <div class="lesson-task">
-            <p><b>{ "Your turn: " }</b>{ markdown(&task.ask) }</p>
-            if page.ui.depth == Depth::Story { <ByHand {number} way={task.way.clone()}/> }
-            <button type="button" {onclick}>{ "Do it for me" }</button>
-            if !page.session().playing() && page.session().has_tried(number) {
-                <p class="lesson-seen">{ "Done. Press Next to see the result." }</p>
-            }
-            if !picked.is_empty() {
-                <p class="quiet">
-                    { "Selected: " }{ picked.join(", ") }{ "." }
-                    if is_full { { " Not quite: select again." } }
-                </p>
+            <p class={done.then_some("lesson-seen")}><b>{ lead }</b>{ markdown(text) }</p>
+            if has_controls && page.ui.depth == Depth::Story { <ByHand {number} way={task.way.clone()}/> }
+            if !done {
+                <button type="button" {onclick}>{ "Do it for me" }</button>
+                if !page.session().playing() && page.session().has_tried(number) {
+                    <p class="lesson-seen">{ "Done. Press Next to see the result." }</p>
+                }
+                if !picked.is_empty() {
+                    <p class="quiet">
+                        { "Selected: " }{ picked.join(", ") }{ "." }
+                        if is_full { { " Not quite: select again." } }
+                    </p>
+                }
             }
         </div>
     }
@@ -337,15 +343,63 @@ pub(crate) fn StopMarks() -> Html {
     html! { <svg class="stop-marks" aria-hidden="true">{ for marks }</svg> }
 }
 
-/// The link to the next lesson. It stands out once this lesson is finished.
-fn following(page: &Page, lesson: &Told, ready: bool) -> Html {
-    let next = page.ui.scenario.as_ref().and_then(|_| scenarios::lesson_after(lesson.number));
-    let Some(next) = next else { return Html::default() };
-    let stage = if page.ui.depth == Depth::Story { "&stage=story" } else { "" };
-    let (kind, title) = match next.title.strip_prefix("Puzzle: ") {
-        Some(title) => ("Next puzzle: ", title),
-        None => ("Next lesson: ", next.title),
-    };
-    let href = format!("#s={}{stage}", next.name);
-    html! { <a class={classes!("following", ready.then_some("primary"))} {href}>{ format!("{kind}{title}") }</a> }
+/// Where the forward button leads at the end of a lesson.
+#[derive(Clone, Copy, PartialEq)]
+enum Onward {
+    Lesson(&'static str),
+    Index,
+    /// The visitor's own file has no successor.
+    Beginning,
+}
+
+impl Onward {
+    /// `None` until the lesson is over.
+    fn of(page: &Page) -> Option<Self> {
+        let session = page.session();
+        let after = |name: &str| scenarios::lesson_after(name).map_or(Self::Index, Self::Lesson);
+        (!session.playing() && is_over(&session, &page.ui.given))
+            .then(|| page.ui.scenario.as_deref().map_or(Self::Beginning, after))
+    }
+
+    const fn label(self) -> &'static str {
+        match self {
+            Self::Lesson(_) => "Next lesson",
+            Self::Index => "All lessons",
+            Self::Beginning => "Start again",
+        }
+    }
+}
+
+/// What the forward button and Page Down do.
+fn go_on(handle: &Handle, onward: Option<Onward>, depth: Depth, still: bool) {
+    match onward {
+        None => handle.next_stop(still),
+        Some(Onward::Lesson(name)) => opening::go_to(name, depth),
+        Some(Onward::Index) => opening::show(Screen::Lessons),
+        Some(Onward::Beginning) => handle.change(Session::start_over),
+    }
+}
+
+/// What to remember of the lesson, and what comes after it.
+fn ending(page: &Page) -> Html {
+    let session = page.session();
+    let takeaways = takeaways(&session, &page.ui.given);
+    let name = page.ui.scenario.as_deref();
+    let ends_course = name == scenarios::ESSENTIALS.last().copied();
+    html! {
+        <>
+            if !takeaways.is_empty() {
+                <div class="takeaways">
+                    <h3>{ "To remember" }</h3>
+                    <ul>{ for takeaways.iter().map(|text| html! { <li>{ markdown(text) }</li> }) }</ul>
+                </div>
+            }
+            if let Some(next) = name.and_then(scenarios::lesson_after) {
+                <p class="quiet">
+                    if ends_course { { "That was the last of the essentials. " }<a href={Screen::Lessons.fragment()}>{ "Choose a topic" }</a>{ ", or go on. " } }
+                    { "Up next: " }{ scenarios::title(next) }
+                </p>
+            }
+        </>
+    }
 }

@@ -19,7 +19,7 @@ use yew::prelude::*;
 #[function_component]
 pub(super) fn Playground() -> Html {
     let (page, wide) = (use_page(), use_media(ROOM_BESIDE));
-    let lesson = scenarios::lesson_after(0).map(|first| opening::link(first.name, Depth::Story));
+    let lesson = opening::link(scenarios::QUORUMS, Depth::Story);
     let title = page.session().recording().scenario().title.clone();
     let summary = match title.as_str() {
         "" => "Your scenario",
@@ -45,7 +45,7 @@ pub(super) fn Playground() -> Html {
                 <Experiments/>
             </section>
             <p class="onward">
-                { "New to quorums? " }<a href={lesson}>{ "Start lesson 1" }</a><br/>
+                { "New to quorums? " }<a href={lesson}>{ "Take the lesson" }</a><br/>
                 { "Running Cassandra? " }
                 <button type="button" class="link" aria-haspopup="dialog" onclick={paste}>{ "Paste a cluster" }</button>
             </p>

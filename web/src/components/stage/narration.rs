@@ -56,7 +56,8 @@ pub(crate) fn Narration() -> Html {
     };
     // One narrator at a time: at a stop, and before the first, that is the lesson.
     let is_told = session.stop_here().is_some_and(|stop| !stop.say.is_empty() || stop.question.is_some());
-    let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
+    let yields =
+        mode == Mode::Lesson && !playing && (is_told || session.tunes_quorums() || session.position() == 0);
     let class = if yields { "narration yields" } else { "narration" };
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {

@@ -27,7 +27,7 @@ pub(crate) const ROOM_BESIDE: &str = "(min-width: 1200px)";
 pub(crate) fn Theatre() -> Html {
     let page = use_page();
     let memory = use_mut_ref(Memory::default);
-    let stage = if page.compares() {
+    let stage = if page.session().pair(|_| ()).is_some() {
         html! { <Compared/> }
     } else {
         html! { <Stage/> }

@@ -19,7 +19,7 @@ pub(crate) fn Sifting() -> Html {
     let nodes = setup.names.iter().map(|name| (name.clone(), name.clone()));
     let node = filter.node.map(|node| setup.name(node).to_owned()).unwrap_or_default();
     let requests = session.recording().trace().requests().iter().rev().take(MOST);
-    let mut keys: BTreeSet<&str> = requests.map(|op| op.key.as_str()).collect();
+    let mut keys: BTreeSet<&str> = ringside_core::order::inserted(requests.map(|op| op.key.as_str()));
     // A key that is typed as that of the next request can be chosen, too.
     let selected = page.selection().key;
     keys.extend(selected.iter().chain(&filter.key).map(Key::as_str));

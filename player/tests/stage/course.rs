@@ -1,0 +1,122 @@
+//! The lessons that end on takeaways: the essentials, and the deeper ones on the same ring.
+
+use crate::common::{described, look, open, total, watch};
+use ringside_player::Session;
+use ringside_scene::StageView;
+use ringside_sim::ScenarioFile;
+use ringside_sim::scenario::{PLAYGROUND, builtins, format};
+use ringside_sim::vocabulary::Shape;
+
+fn course() -> Vec<(&'static str, Session)> {
+    let all = builtins().map(|(name, _)| (name, open(name)));
+    let course: Vec<_> =
+        all.filter(|(_, session)| !session.recording().file().takeaways().is_empty()).collect();
+    assert_eq!(course.len(), 12);
+    course
+}
+
+/// The view on the stage, and its text alternative.
+fn picture(session: &Session) -> (StageView, String) {
+    let compared = session.pair(|pair| (pair.best_view(), pair.alternative(pair.best_view())));
+    compared.unwrap_or_else(|| {
+        let view = look(session, |scene| scene.best_view());
+        (view, described(session, view))
+    })
+}
+
+#[test]
+fn all_share_the_ring_of_the_playground() {
+    let tokens = |session: &Session| {
+        let placed = session.recording().file().ring_options().tokens();
+        placed.filter(|(node, _)| *node != "F").map(|(node, at)| format!("{node}{at}")).collect::<Vec<_>>()
+    };
+    assert_eq!(tokens(&open(PLAYGROUND)), ["A10", "B30", "C50", "D70", "E90"]);
+    for (name, session) in course() {
+        assert_eq!(tokens(&session), tokens(&open(PLAYGROUND)), "{name}");
+    }
+}
+
+#[test]
+fn each_asks_something_within_five_seconds_and_ends_on_two_or_three_points() {
+    for (name, mut session) in course() {
+        session.next_stop(false);
+        let ms = total(&watch(&mut session));
+        let stop = session.stop_here().expect(name);
+        assert!(ms <= 5_000 && (stop.question.is_some() || stop.task.is_some()), "{name}: {ms} ms");
+        assert!((2..=3).contains(&session.recording().file().takeaways().len()), "{name}");
+    }
+}
+
+#[test]
+fn each_stop_shows_what_it_asks_for_whether_or_not_tasks_are_done() {
+    for does_tasks in [false, true] {
+        for (name, mut session) in course() {
+            let file = session.recording().file().clone();
+            for number in 0..session.lesson().unwrap().stops.len() {
+                if does_tasks {
+                    session.resume_lesson(number);
+                } else {
+                    session.go_to_stop(number);
+                }
+                assert_eq!(Some(picture(&session).0.name()), file.view_at(number), "{name}, stop {number}");
+                assert_eq!(
+                    session.pair(|_| ()).is_some(),
+                    file.versus_at(number).is_some(),
+                    "{name}, stop {number}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
+    let facts: [(&str, usize, &[&str]); 14] = [
+        ("hash-ring", 3, &["1 of 6 keys moved", "news moves to F"]),
+        (
+            "load-balance",
+            1,
+            &["A holds 196 keys, 96 before. B holds 120 keys. C holds 103 keys. D holds 81 keys."],
+        ),
+        ("load-balance", 2, &["123 before", "75 before", "105 before", "114 before", "0 keys, 100 before"]),
+        ("load-balance", 3, &["moves 20 %", "would move 82 %"]),
+        ("write-path", 2, &["put milk: ok", "C holds nothing"]),
+        (
+            "quorum-overlap",
+            3,
+            &["With R = 1, the get returns milk, which is stale; with R = 2, it returns eggs"],
+        ),
+        ("sloppy-quorum", 2, &["With a sloppy quorum, the put succeeds; with a strict quorum, it fails"]),
+        ("vector-clocks", 1, &["with a strict quorum, it fails", "Bob, put tea: ok"]),
+        ("vector-clocks", 3, &["milk (A:1), by w1: current", "tea (C:1), by w2: current"]),
+        ("merkle-repair", 2, &["A sent k6. 7 hashes compared and 1 key sent"]),
+        ("gossip", 1, &["2 of 4 suspect C", "A considers C down", "B considers C down", "Threshold 8"]),
+        ("gossip", 2, &["3 of 3 suspect E"]),
+        ("two-replicas", 2, &["With N = 2, the put times out; with N = 3, it succeeds"]),
+        ("compare-and-set", 3, &["Alice (A:1), by w1: lost"]),
+    ];
+    for (name, number, facts) in facts {
+        let mut session = open(name);
+        session.resume_lesson(number);
+        let (_, shown) = picture(&session);
+        assert!(facts.iter().all(|fact| shown.contains(fact)), "{name}, stop {number}: {shown}");
+    }
+}
+
+#[test]
+fn a_stop_can_ask_for_every_view() {
+    let key = format::stop().into_iter().find(|key| key.name == "view").unwrap();
+    let Shape::Words(names) = key.shape else { panic!("a view is one of some words") };
+    assert_eq!(names().join(", "), StageView::names());
+}
+
+#[test]
+fn a_stop_with_nothing_to_compare_says_so() {
+    let file = ScenarioFile::parse("ringside = 1\nlesson.stop = [{ at = '0ms', versus = 'r=1' }]").unwrap();
+    let mut session = Session::open(file, Vec::new());
+    session.go_to_stop(0);
+    assert!(
+        session.warns() && session.status().starts_with("This step has no comparison: nothing has happened")
+    );
+    assert!(session.pair(|_| ()).is_none());
+}

@@ -1,0 +1,100 @@
+//! The index of lessons, and the way through the essentials.
+
+use super::visit::Visit;
+use ringside_tests::browser::keys;
+
+const TITLES: [&str; 9] = [
+    "Consistent hashing",
+    "Virtual nodes",
+    "Replication and the write path",
+    "Quorum overlap",
+    "The read path and read repair",
+    "Sloppy quorums and hinted handoff",
+    "CAP and vector clocks",
+    "Anti-entropy with Merkle trees",
+    "Gossip and failure detection",
+];
+
+fn cards(visit: &Visit) -> Vec<String> {
+    visit.page.get("heading", "The essentials").wait();
+    visit.page.get("list", "Essentials").all("link").names()
+}
+
+fn next(visit: &Visit, step: usize) {
+    visit.page.button("Next").click();
+    visit.page.region("Lesson").wait_text(&format!("step {step} of"));
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn one_key_leads_through_all_essentials_on_a_phone() {
+    let visit = Visit::to("#lessons");
+    let page = &visit.page;
+    page.resize(390, 844);
+    assert!(cards(&visit).iter().zip(TITLES).all(|(card, title)| card.starts_with(title)));
+    page.wait_until("the first still is there", "document.querySelector('.essentials img').naturalWidth > 0");
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    page.get("link", "Start: Consistent hashing").click();
+    for (number, title) in (1..).zip(TITLES) {
+        let panel = page.region("Lesson");
+        panel.wait_text(&format!("Lesson {number} of 9"));
+        panel.get("heading", title).wait();
+        for step in 1.. {
+            page.press(keys::PAGE_DOWN);
+            panel.wait_text(&format!("step {step} of"));
+            if panel.text().contains(&format!("step {step} of {step}")) {
+                break;
+            }
+        }
+        panel.get("heading", "To remember").wait();
+        page.button("Next lesson").press(keys::ENTER);
+    }
+    page.region("Lesson").get("heading", "Write timeouts").wait();
+    page.button("Lessons").click();
+    assert_eq!(cards(&visit), TITLES.map(|title| format!("{title} ✓ done")));
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn progress_outlasts_the_page_until_it_is_reset() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.get("link", "Take the lesson").click();
+    page.region("Lesson").get("heading", TITLES[3]).wait();
+    (1..=2).for_each(|step| next(&visit, step));
+    visit.anew("#lessons");
+    assert_eq!(cards(&visit)[3], "Quorum overlap step 2 of 5");
+    page.get("link", "Continue: Quorum overlap").click();
+    page.region("Lesson").wait_text("step 2 of 5");
+    next(&visit, 3);
+    page.region("Quorum").wait_text("A read can be stale");
+    page.slider("R").press(keys::RIGHT);
+    page.region("Quorum").wait_text("The read is fresh");
+    next(&visit, 4);
+    page.region("Comparison").wait();
+    next(&visit, 5);
+    page.button("Lessons").click();
+    page.get("link", "Continue: The read path and read repair").wait();
+    page.button("Reset progress").click();
+    page.get("link", "Start: Consistent hashing").wait();
+    visit.anew("#lessons");
+    assert_eq!(cards(&visit)[3], "Quorum overlap 5 steps");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_course_works_where_storage_is_refused() {
+    let visit = Visit::to("#lessons");
+    let page = &visit.page;
+    page.execute("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('no', 'SecurityError'); } })", &[]);
+    page.get("link", "Start: Consistent hashing").click();
+    next(&visit, 1);
+    page.button("Lessons").click();
+    assert_eq!(cards(&visit)[0], "Consistent hashing step 1 of 4");
+    page.get("main", "Lessons").wait_text("a reload forgets it");
+    page.button("Reset progress").click();
+    page.get("link", "Start: Consistent hashing").wait();
+    page.assert_no_errors();
+}

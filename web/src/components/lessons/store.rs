@@ -1,0 +1,39 @@
+//! Keeps the visitor's progress in the browser. Where storage is refused or full, it lasts as long as the page.
+
+use crate::state::progress::{Progress, Reached};
+use std::cell::RefCell;
+use web_sys::Storage;
+
+const KEY: &str = "ringside-progress";
+
+thread_local! {
+    /// The progress, if the browser did not take it.
+    static UNSTORED: RefCell<Option<Progress>> = RefCell::default();
+}
+
+fn storage() -> Option<Storage> {
+    web_sys::window()?.local_storage().ok()?
+}
+
+/// Reads the storage each time, since another tab may have written to it.
+pub(super) fn load() -> Progress {
+    let stored = || Some(Progress::read(&storage()?.get_item(KEY).ok()??));
+    UNSTORED.with_borrow(Clone::clone).or_else(stored).unwrap_or_default()
+}
+
+/// Whether the progress will outlast the page.
+pub(super) fn is_stored() -> bool {
+    UNSTORED.with_borrow(Option::is_none)
+}
+
+pub(super) fn note(name: &str, reached: Reached) {
+    let mut progress = load();
+    progress.note(name, reached);
+    let stored = storage().is_some_and(|storage| storage.set_item(KEY, &progress.to_string()).is_ok());
+    UNSTORED.set((!stored).then_some(progress));
+}
+
+pub(super) fn reset() {
+    let removed = storage().is_some_and(|storage| storage.remove_item(KEY).is_ok());
+    UNSTORED.set((!removed).then(Progress::default));
+}
