@@ -19,6 +19,8 @@ new MutationObserver(() => {
   const gone = path[left - 1];
   const kind = gone.classList.length ? `.${CSS.escape(gone.classList[0])}` : gone.localName;
   const places = [...path[left].querySelectorAll(kind)].slice(0, 1).concat(path.slice(left));
+  // Where a whole screen is replaced, the new one may name the control with which it goes on.
+  if (gone.localName === "main") places.unshift(...path[left].querySelectorAll("[data-leads-on]"));
   const within = (place) => [place, ...place.querySelectorAll(TAKES_FOCUS)];
   // Safari has `checkVisibility` from 17.4 on.
   const visible = (element) => element.checkVisibility?.() ?? element.getClientRects().length > 0;

@@ -34,7 +34,8 @@ fn one_key_leads_through_all_essentials_on_a_phone() {
     assert!(cards(&visit).iter().zip(TITLES).all(|(card, title)| card.starts_with(title)));
     page.wait_until("the first still is there", "document.querySelector('.essentials img').naturalWidth > 0");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    page.get("link", "Start: Consistent hashing").click();
+    page.get("link", "Start: Consistent hashing").press(keys::ENTER);
+    page.wait_until("Next has the focus", "document.activeElement.textContent === 'Next'");
     for (number, title) in (1..).zip(TITLES) {
         let panel = page.region("Lesson");
         panel.wait_text(&format!("Lesson {number} of 9"));

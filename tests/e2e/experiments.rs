@@ -3,9 +3,8 @@
 use super::visit::Visit;
 use ringside_report::Report;
 use ringside_sim::Recording;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use serde_json::Value;
-use std::sync::Arc;
 
 /// A playground, with the reports of its run before and after the latest action.
 struct Lab {
@@ -18,8 +17,8 @@ struct Lab {
 fn report(visit: &Visit) -> Value {
     let link = visit.link();
     let fragment = link.split(['#', '&']).nth(1).expect("a link has a fragment");
-    let link = Link::parse(&format!("#{fragment}")).unwrap_or_else(|error| panic!("{link}: {error}"));
-    let mut run = Recording::with_acts(Arc::new(link.scenario), link.acts);
+    let link = FileLink::parse(&format!("#{fragment}")).unwrap_or_else(|error| panic!("{link}: {error}"));
+    let mut run = Recording::open(link.file, link.acts);
     run.run_on(visit.moment().event);
     serde_json::from_str(&Report::of(&run).to_json()).expect("a report is JSON")
 }

@@ -45,8 +45,8 @@ fn a_file_is_opened_and_a_mistake_in_it_is_told_with_its_place() {
     let chosen = page.combobox("Scenario").eval("return this.selectedOptions[0].text");
     assert_eq!(chosen, json!("Mine"));
     // And back to one of those that come with the page.
-    page.combobox("Scenario").choose("11. Version vectors and siblings");
-    visit.wait_moment("a built-in one", |now| now.of == native("siblings").len());
+    page.combobox("Scenario").choose("Write timeouts");
+    visit.wait_moment("a built-in one", |now| now.of == native("unknown").len());
     page.assert_no_errors();
 }
 

@@ -37,7 +37,11 @@ fn the_first_screen_says_what_it_is_and_plays_one_put_unless_motion_is_reduced()
         page.all("banner").wait_text("Dynamo-style key-value store");
         page.status().wait_text("The put succeeded.");
         visit.picture("Ring").wait_text("holds eggs");
-        assert_eq!(visit.at_rest().of, native("playground").len(), "nothing else was done");
+        assert_eq!(
+            visit.at_rest().of,
+            native(ringside_sim::scenario::PLAYGROUND).len(),
+            "nothing else was done"
+        );
         assert_eq!(page.execute("return played", &[]), plays);
         for (role, name) in [
             ("button", "Put"),

@@ -42,7 +42,7 @@ fn the_stage_of_a_phone_stays_in_place_while_controls_are_used() {
         assert_eq!(place(page), before, "{button}");
     }
     visit.pick("Ring");
-    page.get("link", "Start lesson 1").focus();
+    page.get("link", "Take the lesson").focus();
     assert_eq!(place(page), before, "with a picked view and the panel scrolled");
     assert_in_sight(&page.region("Ring"));
 

@@ -61,14 +61,14 @@ fn steps_and_chapters_follow_the_request() {
     let page = &visit.page;
     let current =
         |path: &str| page.get("list", path).eval("return this.querySelector('[aria-current]').textContent");
-    assert_eq!(current("Read path"), "D answers after R = 1 reply");
+    assert_eq!(current("Read path"), "C answers after R = 1 reply");
     page.slider("Timeline").press(keys::LEFT);
-    page.status().wait_text("D asks the replicas C, B and D.");
+    page.status().wait_text("C asks the replicas A, B and C.");
     page.button("Step back").click();
-    page.status().wait_text("Bob gets cart. It asks D, which coordinates");
+    page.status().wait_text("Bob gets cart. It asks C, which coordinates");
     page.slider("Timeline").set_value("140");
-    page.status().wait_text("Preference list: C, B and D.");
-    assert_eq!(current("Write path"), "Preference list: C, B and D");
+    page.status().wait_text("Preference list: A, B and C.");
+    assert_eq!(current("Write path"), "Preference list: A, B and C");
     assert!(
         page.slider("Timeline")
             .attribute("aria-valuetext")

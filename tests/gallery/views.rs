@@ -53,7 +53,7 @@ fn named(name: &'static str, fragment: &str, acts: Vec<Act>) -> View {
 /// Each view of the stage, after the experiment that fills it.
 fn stage() -> Vec<View> {
     let after = |name, buttons: &[&'static str]| {
-        named(name, "#s=playground", buttons.iter().copied().map(Act::Press).collect())
+        named(name, "#s=five-nodes", buttons.iter().copied().map(Act::Press).collect())
     };
     vec![
         after("stage-ring", &[]),
@@ -62,11 +62,11 @@ fn stage() -> Vec<View> {
         after("stage-versions", &["Split the network", "Heal"]),
         after("stage-merkle", &["Repair a stale replica"]),
         after("stage-rebalancing", &["Add a node"]),
-        named("stage-gossip", "#s=playground", vec![Act::Press("Crash a replica"), Act::Tab("Gossip")]),
-        named("stage-sequence", "#s=playground&view=spacetime", vec![]),
-        named("stage-members", "#s=playground&view=members", vec![]),
-        named("stage-charts", "#s=playground&view=charts", vec![]),
-        named("stage-empty", "#s=playground&view=merkle", vec![]),
+        named("stage-gossip", "#s=five-nodes", vec![Act::Press("Crash a replica"), Act::Tab("Gossip")]),
+        named("stage-sequence", "#s=five-nodes&view=spacetime", vec![]),
+        named("stage-members", "#s=five-nodes&view=members", vec![]),
+        named("stage-charts", "#s=five-nodes&view=charts", vec![]),
+        named("stage-empty", "#s=five-nodes&view=merkle", vec![]),
         named(
             "stage-datacenters",
             "#s=sandbox",

@@ -86,14 +86,14 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
             3,
             &["With R = 1, the get returns milk, which is stale; with R = 2, it returns eggs"],
         ),
-        ("sloppy-quorum", 2, &["With a sloppy quorum, the put succeeds; with a strict quorum, it fails"]),
-        ("vector-clocks", 1, &["with a strict quorum, it fails", "Bob, put tea: ok"]),
+        ("sloppy-quorum", 2, &["With a sloppy quorum, the put succeeds; with a strict quorum, it times out"]),
+        ("vector-clocks", 1, &["with a strict quorum, it times out", "Bob, put tea: ok"]),
         ("vector-clocks", 3, &["milk (A:1), by w1: current", "tea (C:1), by w2: current"]),
         ("merkle-repair", 2, &["A sent k6. 7 hashes compared and 1 key sent"]),
         ("gossip", 1, &["2 of 4 suspect C", "A considers C down", "B considers C down", "Threshold 8"]),
         ("gossip", 2, &["3 of 3 suspect E"]),
         ("two-replicas", 2, &["With N = 2, the put times out; with N = 3, it succeeds"]),
-        ("compare-and-set", 3, &["Alice (A:1), by w1: lost"]),
+        ("compare-and-set", 4, &["Alice (A:1), by w1: lost"]),
     ];
     for (name, number, facts) in facts {
         let mut session = open(name);

@@ -8,7 +8,7 @@ use crate::narrate::{self, Sentence};
 use crate::views::{gossip, merkle, rebalancing};
 use crate::{View, figure, text};
 use ringside_core::{Change, Message, Note};
-use ringside_sim::{Act, MessageId, Op, What};
+use ringside_sim::{Act, MessageId, NodeState, Op, What};
 
 impl Scene<'_> {
     /// What is happening, in a sentence or two.
@@ -120,6 +120,7 @@ impl Scene<'_> {
             format!("{} {between} {}", view.label(envelope.from), view.label(envelope.to))
         };
         let condition = |node| format!("{} is {}", view.label(node), view.condition(node));
+        let down = || view.setup().nodes().filter(|node| view.state(*node) == NodeState::Down);
         let (heading, below) = match (self.beat.subject, self.action()) {
             (Subject::Request(_), _) => return None,
             (Subject::Workload, _) => ("Workload".to_owned(), text::counted(view.begun().len(), "request")),
@@ -127,6 +128,10 @@ impl Scene<'_> {
             (Subject::Exchange(id), _) => ("Anti-entropy".to_owned(), ends(id, "and")),
             (Subject::Suspicion(_), _) => return gossip::headline(self),
             (Subject::Rebalance(_), _) => return Some(rebalancing::headline(self)),
+            (_, Some(Act::Crash(_))) if (2..=3).contains(&down().count()) => {
+                let names = down().map(|node| view.label(node).to_string()).collect();
+                (format!("{} are down", text::list(names)), String::new())
+            }
             (
                 _,
                 Some(

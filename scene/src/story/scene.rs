@@ -6,7 +6,7 @@ use super::{Beat, Presentation, Story, Subject, Waypoint, event, message_of};
 use crate::versions::{Standing, Versions};
 use crate::views::merkle::Exchange;
 use crate::{Selection, StageView, View};
-use ringside_core::{Key, Kind, Message, RequestId};
+use ringside_core::{Key, Kind, Message, RequestId, Time};
 use ringside_sim::lesson::{Spot, Stop, Way};
 use ringside_sim::{Act, Event, Op, What};
 
@@ -198,7 +198,11 @@ fn stop_at<'a>(view: &View<'a>) -> Option<&'a Stop> {
 }
 
 /// The view that a stop asks for. It holds while no time passes, so also after the reader has changed a setting there.
+/// A lesson begins in the view of its first stop.
 fn asked_view(view: &View<'_>) -> Option<StageView> {
+    if view.position == 0 && view.now == Time::ZERO {
+        return StageView::named(view.recording.file().view_at(0)?);
+    }
     let spots = view.recording.scenario().lesson.as_ref()?.spots(view.recording);
     let is_here = |spot: Spot| spot.at == view.now && spot.position <= view.position;
     StageView::named(

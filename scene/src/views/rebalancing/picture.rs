@@ -244,7 +244,7 @@ pub(super) fn moving(view: &View<'_>, size: Size) -> Vec<Mark> {
 
 /// How uneven the load is, unless keys are still moving.
 fn spread(view: &View<'_>, loads: &[(ringside_core::NodeId, usize, usize)]) -> Option<String> {
-    let keys = || loads.iter().map(|(_, _, now)| *now);
+    let keys = || loads.iter().filter(|(node, ..)| view.snapshot.plan.has(*node)).map(|(_, _, now)| *now);
     let least = keys().min().filter(|_| view.snapshot.plan.pending().is_none())?;
     let tenths = (keys().max()? * 10 + least / 2).checked_div(least)?;
     Some(format!(", max/min {}.{}", tenths / 10, tenths % 10))

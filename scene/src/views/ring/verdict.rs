@@ -88,7 +88,7 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
     if view.selection.quiz {
         let config = &view.snapshot.config;
         let (n, r, w) = (view.snapshot.replicas(), level_name(config.reads()), level_name(config.writes()));
-        return vec![format!("N = {n}, R = {r}, W = {w}"), format!("{n}, {r}, {w}")];
+        return vec![format!("N = {n}, R = {r}, W = {w}"), format!("R {r} · W {w}"), format!("N = {n}")];
     }
     let kind = op.kind.name();
     let progress = Progress::outline(view, op).filter(|progress| !progress.slots.is_empty());

@@ -134,7 +134,7 @@ pub(crate) fn Lesson() -> Html {
             <div class="lesson-body" role="group" aria-label="This step" tabindex="0" key={step}>{ body }</div>
             <div class="lesson-ways">
                 <button type="button" onclick={back}>{ "Back" }</button>
-                <button type="button" class="primary" onclick={next}>{ forward }</button>
+                <button type="button" class="primary" data-leads-on="" onclick={next}>{ forward }</button>
             </div>
         </section>
     }
