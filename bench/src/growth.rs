@@ -1,6 +1,6 @@
-//! The cost of an event as keys, length and nodes of a run grow: a table, and a chart for the documents.
+//! The cost of an event as keys, length and nodes of a run grow: a table, and a chart for the manual.
 
-use crate::table::Table;
+use crate::table::{Table, log, worst};
 use cpu_time::ThreadTime;
 use ringside_scene::mark::{Anchor, Ink, Lettering, Mark, Point};
 use ringside_scene::{Size, svg};
@@ -9,11 +9,11 @@ use std::path::Path;
 
 /// The size of the chart, in pixels.
 const SIZE: Size = Size { width: 800.0, height: 240.0 };
-/// The end of the chart's scale and the distance of its lines, in µs.
+/// The maximum of the chart's scale and the spacing of its grid lines, in µs.
 const SCALE: (f64, f64) = (20.0, 5.0);
 const LETTERS: f64 = 12.0;
 
-/// One thing that grows: its name, and what an event costs for each of its values, in µs.
+/// A parameter, and the cost of an event in µs at each of its values.
 struct Curve {
     name: &'static str,
     costs: Vec<(u32, f64)>,
@@ -31,9 +31,9 @@ struct Run {
 
 const USUAL: Run = Run { nodes: 5, tokens: 8, rate: 1_000, keys: 100, long: 20 };
 
-/// The seconds after which the usual workload has made as many requests as one may.
+/// The seconds after which the usual workload reaches the limit of 1,000,000 requests.
 const LONGEST: u32 = 1_000;
-/// The workload that goes on from there.
+/// A second workload, which starts at that point.
 const SECOND: &str = "[[step]]\nat = \"1000s\"\n\
     workload = { clients = 10, rate = 1000, keys = 100, reads = \"50%\", for = \"1000s\" }\n";
 
@@ -51,7 +51,8 @@ impl Run {
     }
 }
 
-/// The cost of an event in µs of CPU time, over so many events or all of the run. The better of two runs counts.
+/// The cost of an event in µs of CPU time, over the first `events` events, or the whole run if it is shorter.
+/// The better of two runs counts.
 fn cost(run: &Run, more: &str, events: u64) -> f64 {
     let once = |_| {
         let mut recording = run.recording(more);
@@ -62,8 +63,8 @@ fn cost(run: &Run, more: &str, events: u64) -> f64 {
     (0..2).map(once).fold(f64::INFINITY, f64::min)
 }
 
-/// The growth of this process over a million events, for each of them.
-fn bytes_an_event() -> Option<f64> {
+/// The growth of resident memory per event, over a million events.
+fn bytes_per_event() -> Option<f64> {
     let resident = || memory("/proc/self/status", "VmRSS:");
     let mut recording = Run { long: LONGEST, ..USUAL }.recording("");
     let before = resident()?;
@@ -78,10 +79,10 @@ fn memory(file: &str, name: &str) -> Option<f64> {
     Some(kibibytes * 1_024.0)
 }
 
-/// Measures all of it, and draws the chart into `docs`.
+/// Measures memory and all curves, and draws the chart into `docs`.
 pub(crate) fn measure(table: &mut Table) {
-    // First, since memory that a run has freed is used again unseen.
-    match bytes_an_event() {
+    // Memory comes first: reusing what an earlier run has freed would not show as growth.
+    match bytes_per_event() {
         Some(bytes) => table.add_in("bytes", "memory of an event, in a run of 1 M", bytes, None),
         None => eprintln!("  memory is measured on Linux only"),
     }
@@ -101,8 +102,11 @@ pub(crate) fn measure(table: &mut Table) {
     ];
     for Curve { name, costs } in &curves {
         for (value, cost) in costs {
-            table.add_in("µs", format!("an event, {name}: {}", short(*value)), *cost, None);
+            log("µs", &format!("an event, {name}: {}", short(*value)), *cost);
         }
+        let range = format!("{} to {}", short(costs[0].0), short(costs[costs.len() - 1].0));
+        let highest = worst(costs.iter().map(|(_, cost)| *cost));
+        table.add_in("µs", format!("an event, {name} from {range}, at most"), highest, None);
     }
     let join = "[[step]]\nat = \"5s\"\njoin = \"newcomer\"\n";
     let joining = cost(&Run { nodes: 500, tokens: 256, rate: 200, ..USUAL }, join, u64::MAX);
@@ -145,7 +149,7 @@ fn chart(curves: &[Curve]) -> String {
             marks.push(Mark::text(Point::new(at.x, bottom + 16.0), short(*value), small, Ink::Muted));
         }
     }
-    let told = |Curve { name, costs }: &Curve| {
+    let describe = |Curve { name, costs }: &Curve| {
         let (first, last) = (costs[0], costs[costs.len() - 1]);
         format!(
             "by {name}, {:.1} µs at {} and {:.1} µs at {}",
@@ -155,11 +159,11 @@ fn chart(curves: &[Curve]) -> String {
             short(last.0)
         )
     };
-    let told: Vec<String> = curves.iter().map(told).collect();
-    svg::for_both_themes(&marks, SIZE, &format!("What an event costs, {}.", told.join("; ")))
+    let descriptions: Vec<String> = curves.iter().map(describe).collect();
+    svg::for_both_themes(&marks, SIZE, &format!("What an event costs, {}.", descriptions.join("; ")))
 }
 
-/// A number as it stands below the chart.
+/// Formats a number as an axis label.
 fn short(value: u32) -> String {
     match value {
         1_000_000.. => format!("{} M", value / 1_000_000),

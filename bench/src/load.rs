@@ -1,6 +1,6 @@
-//! How long a first visit waits: for the figure, and for the answer to a click that came before the page was live.
+//! Load times of a first visit: until the figure appears, and until a click made before the wasm has loaded is answered.
 //!
-//! The files are sent as gzip, as a static host has them, over a simulated network and to a slowed-down processor.
+//! Files are served with gzip, as by a static host. The network and the CPU are throttled.
 
 use crate::table::{Table, quantile};
 use ringside_tests::browser::{Browser, Site, dist, gzip};
@@ -8,11 +8,11 @@ use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Visits that are measured, each in a browser of its own.
+/// The number of visits, each in a new browser.
 const VISITS: usize = 5;
 /// Bits per second, and the round trip in milliseconds.
 const NETWORK: (f64, f64) = (9_000_000.0, 85.0);
-/// How many times slower the processor is made.
+/// The factor by which the CPU is throttled.
 const SLOWER: u32 = 4;
 /// The longest wait for a click, in milliseconds.
 const BUDGET: f64 = 1_900.0;
@@ -26,7 +26,7 @@ const HOOK: &str = "new MutationObserver((_, watch) => {
     watch.disconnect();
 }).observe(document, { childList: true, subtree: true, characterData: true })";
 
-/// Visits the page some times and adds the medians to the table.
+/// Visits the page [`VISITS`] times and adds the medians to the table.
 pub(crate) fn visits(table: &mut Table) {
     let folder = compressed(&dist());
     let site = Site::start(&folder, &[]);
@@ -50,7 +50,7 @@ pub(crate) fn visits(table: &mut Table) {
     table.add("first visit: answer to a click, median", quantile(&answer, 0.5), Some(BUDGET));
 }
 
-/// A copy of the page with a compressed file beside each one, which the site sends in its place.
+/// A copy of the page with a compressed file beside each one, which the server sends in its place.
 fn compressed(page: &Path) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("ringside-load-{}", std::process::id()));
     let made = fs::create_dir_all(&folder).and_then(|()| fs::read_dir(page)).and_then(|entries| {

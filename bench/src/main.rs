@@ -1,8 +1,8 @@
-//! The benchmarks: what the page may cost, measured and held against its budget, in one table.
+//! Benchmarks of the page and the simulator. Stdout gets a short table of figures and budgets, and stderr every measurement.
 //!
-//! `cargo xtask bench` builds the page for hosting and runs this. Its figures mean something only on a machine that
-//! does nothing else. They are not tests: a missed budget fails nothing. `RINGSIDE_PROFILE=FILE` keeps a CPU profile of
-//! what was last measured on the page, for the browser's own tools.
+//! `cargo xtask bench` builds the page for hosting and runs this. The figures are meaningful only on an idle machine.
+//! They are not tests: a missed budget fails nothing. `RINGSIDE_PROFILE=FILE` saves a CPU profile of the last
+//! measurement on the page, for the browser's developer tools.
 
 mod growth;
 mod load;
@@ -26,7 +26,7 @@ fn main() -> ExitCode {
     let mut table = Table::default();
     if let Ok(load) = std::fs::read_to_string("/proc/loadavg") {
         // A busy machine makes the figures worse, so readers of the table need to know.
-        eprintln!("load of the machine before it began: {}", load.trim());
+        eprintln!("load average at the start: {}", load.trim());
     }
     if wanted("load") {
         load::visits(&mut table);
@@ -44,17 +44,21 @@ fn main() -> ExitCode {
         growth::measure(&mut table);
     }
     if wanted("small") {
-        for view in StageView::ALL {
-            page::frames(&mut table, "5 nodes, 200 requests/s", &runs::small(), *view, FRAME);
-        }
+        page::frames(
+            &mut table,
+            "5 nodes, 200 requests/s, slowest view",
+            &runs::small(),
+            StageView::ALL,
+            FRAME,
+        );
         page::experiments(&mut table, FRAME);
     }
     if wanted("large") {
         page::frames(
             &mut table,
-            "1,000 × 256, 200 requests/s",
+            "1,000 × 256, 200 requests/s, Ring",
             &runs::large(),
-            StageView::RING,
+            &[StageView::RING],
             [12.0, 33.0],
         );
     }

@@ -1,18 +1,18 @@
-//! What the page costs, measured in headless Chromium.
+//! Frame times and input latency of the page, measured in headless Chromium.
 //!
-//! The page itself is not changed for it. Before the page's own script runs, `requestAnimationFrame` is replaced by one
-//! that asks for two callbacks: the page's, and another right after it in the same frame. The figure is the time from
-//! the beginning of the first to the beginning of the second: all that the page does in a frame. It includes the
-//! rendering of the page's elements, which is a microtask of the first, but not the browser's layout and raster.
+//! The page has no instrumentation. Before its script runs, `requestAnimationFrame` is replaced by a wrapper that
+//! schedules two callbacks in the same frame: the page's, and one right after it. The frame time is the interval between
+//! their starts. It includes the rendering of the page's components, which is a microtask of the first callback, but not
+//! the browser's layout and rasterisation.
 
 use crate::runs;
-use crate::table::{Table, quantile};
+use crate::table::{Table, log, quantile, worst};
 use ringside_scene::StageView;
 use ringside_sim::Scenario;
 use ringside_tests::browser::{Browser, Site, dist, keys};
 use serde_json::{Value, json};
 
-/// Frames that are measured.
+/// The number of frames measured per view.
 const FRAMES: u64 = 300;
 
 const HOOK: &str = "(() => {
@@ -26,8 +26,20 @@ const HOOK: &str = "(() => {
   };
 })()";
 
-/// Plays a run in real time and measures its frames: the median and the 99th percentile.
-pub(crate) fn frames(table: &mut Table, what: &str, scenario: &Scenario, view: StageView, budgets: [f64; 2]) {
+/// Plays a run in each of the views, and adds the worst frame times.
+pub(crate) fn frames(
+    table: &mut Table,
+    what: &str,
+    scenario: &Scenario,
+    views: &[StageView],
+    budgets: [f64; 2],
+) {
+    let times: Vec<_> = views.iter().map(|view| play(scenario, *view)).collect();
+    add(table, what, &times, budgets);
+}
+
+/// Plays a run in real time, and returns the median and the 99th percentile of its frame times.
+fn play(scenario: &Scenario, view: StageView) -> [f64; 2] {
     let site = Site::start(&dist(), &[]);
     let page = open(&site, scenario, view);
     page.slider("Speed").set_value("60");
@@ -36,13 +48,9 @@ pub(crate) fn frames(table: &mut Table, what: &str, scenario: &Scenario, view: S
     // The first frames are slower, since they do everything for the first time.
     frames_taken(&page, 30);
     page.wait_until("the view has something to draw", "!document.querySelector('.stage .empty')");
-    add(
-        table,
-        &format!("{what}, {}", view.title()),
-        &profiled(&page, || frames_taken(&page, FRAMES)),
-        budgets,
-    );
+    let took = profiled(&page, || frames_taken(&page, FRAMES));
     page.assert_no_errors();
+    summary(view.title(), &took)
 }
 
 /// Opens the Guarantees view of the playground while its first put plays.
@@ -63,7 +71,7 @@ pub(crate) fn guarantees(table: &mut Table, budgets: [f64; 2]) {
     table.add("Guarantees, first counterexample", times[0], Some(1_000.0));
     table.add("Guarantees, the rows shown at first", times[1], Some(3_000.0));
     table.add("Guarantees, complete with remedies", times[2], Some(15_000.0));
-    add(table, "during that search", &times[3..], budgets);
+    add(table, "during that search", &[summary("Guarantees", &times[3..])], budgets);
 }
 
 /// Plays the playground's experiments at the automatic pace, and measures all frames of each.
@@ -76,6 +84,7 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
             document.querySelector('[aria-label=Play]') ? done(window.framesTaken) : setTimeout(look, 20);
         })();";
     page.execute_async(until_paused, &[]);
+    let mut times = Vec::new();
     for name in [
         "Read right after a write",
         "Crash a replica",
@@ -88,26 +97,44 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
         page.button(name).click();
         page.button("Pause").wait();
         let took = profiled(&page, || numbers(&page.execute_async(until_paused, &[])));
-        add(table, &format!("playground, {name}"), &took, budgets);
+        times.push(summary(name, &took));
         if name == "Heal" {
             page.button("Compare").click();
             page.region("Comparison").wait();
             page.button("Play").click();
             page.button("Pause").wait();
             let took = profiled(&page, || numbers(&page.execute_async(until_paused, &[])));
-            add(table, "playground, comparison of Split and Heal", &took, [12.0, 24.0]);
+            add(
+                table,
+                "playground, comparison of Split and Heal",
+                &[summary("Compare", &took)],
+                [12.0, 24.0],
+            );
         }
     }
+    add(table, "playground, slowest experiment", &times, budgets);
     page.assert_no_errors();
 }
 
-fn add(table: &mut Table, what: &str, took: &[f64], budgets: [f64; 2]) {
-    table.add(format!("{what}: frame, median"), quantile(took, 0.5), Some(budgets[0]));
-    table.add(format!("{what}: frame, p99"), quantile(took, 0.99), Some(budgets[1]));
-    table.add(format!("{what}: frame, longest"), quantile(took, 1.0), None);
+/// The median and the 99th percentile of frame times. Logs them, with the longest frame.
+fn summary(what: &str, took: &[f64]) -> [f64; 2] {
+    let [median, p99, longest] = [0.5, 0.99, 1.0].map(|part| quantile(took, part));
+    eprintln!("  {what}: median {median:.1} ms, p99 {p99:.1} ms, longest {longest:.1} ms");
+    [median, p99]
 }
 
-/// Drags a slider through some values. Each time is taken from the slider's event to the end of the frame that shows the
+/// Adds the worst median and the worst 99th percentile of these summaries.
+fn add(table: &mut Table, what: &str, times: &[[f64; 2]], budgets: [f64; 2]) {
+    for (at, name) in ["median", "p99"].into_iter().enumerate() {
+        table.add(
+            format!("{what}: frame, {name}"),
+            worst(times.iter().map(|one| one[at])),
+            Some(budgets[at]),
+        );
+    }
+}
+
+/// Drags a slider through `values`. Each time runs from the slider's event to the end of the frame that shows the
 /// answer, so it includes the panels, the browser's layout and the wait for that frame.
 fn drag(page: &Browser, name: &str, values: impl Iterator<Item = u64>) -> Vec<f64> {
     const SCRIPT: &str = "const [name, values, done] = arguments, slider = document.querySelector(`input[aria-label=${name}]`);
@@ -128,7 +155,7 @@ fn drag(page: &Browser, name: &str, values: impl Iterator<Item = u64>) -> Vec<f6
     profiled(page, || numbers(&page.execute_async(SCRIPT, &[json!(name), json!(values.collect::<Vec<_>>())])))
 }
 
-/// Drags N, R and W in the playground, each time to another value, which the Quorum view answers.
+/// Drags N, R and W in the playground. Each move changes the value, so the Quorum view is redrawn.
 pub(crate) fn sliders(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
     let page = hooked(&site, "");
@@ -136,7 +163,7 @@ pub(crate) fn sliders(table: &mut Table) {
     let drags = [("N", 5), ("R", 3), ("W", 3)]
         .map(|(name, most)| drag(&page, name, (0..30).map(|turn| 1 + turn % most)));
     page.region("Quorum").wait();
-    table.add("slider to the Quorum view, median", quantile(&drags.concat(), 0.5), None);
+    log("ms", "slider to the Quorum view, median", quantile(&drags.concat(), 0.5));
     table.add("slider to the Quorum view, p95", quantile(&drags.concat(), 0.95), Some(50.0));
     page.assert_no_errors();
 }
@@ -154,7 +181,7 @@ pub(crate) fn seeks(table: &mut Table) {
         frames_taken(&page, 30);
     }
     let took = drag(&page, "Timeline", (1..=60).map(|seek| seek * 61_803 % 100_000));
-    table.add("seek in 100,000 events, page, median", quantile(&took, 0.5), None);
+    log("ms", "seek in 100,000 events, page, median", quantile(&took, 0.5));
     table.add("seek in 100,000 events, page, p95", quantile(&took, 0.95), Some(50.0));
     page.assert_no_errors();
 }
@@ -183,12 +210,12 @@ pub(crate) fn keystrokes(table: &mut Table) {
         page.wait_until("the picture has followed", &format!("took.length >= {count}"));
     }
     let took = numbers(&page.execute("return took", &[]));
-    table.add("keystroke to the picture, median", quantile(&took, 0.5), None);
+    log("ms", "keystroke to the picture, median", quantile(&took, 0.5));
     table.add("keystroke to the picture, p95", quantile(&took, 0.95), Some(200.0));
     page.assert_no_errors();
 }
 
-/// Does what is measured. If `RINGSIDE_PROFILE` names a file, writes a CPU profile of it there.
+/// Calls `measured`. If `RINGSIDE_PROFILE` names a file, writes a CPU profile of it there.
 fn profiled<T>(page: &Browser, measured: impl FnOnce() -> T) -> T {
     let Some(file) = std::env::var_os("RINGSIDE_PROFILE") else { return measured() };
     page.cdp("Profiler.enable", &json!({}));

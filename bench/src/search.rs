@@ -1,7 +1,6 @@
 //! The search for counterexamples, natively.
 
-use crate::table::Table;
-
+use crate::table::{Table, log, worst};
 use ringside_sim::explore::find::{Fault, Search};
 use ringside_sim::{Claim, Expected, Scenario};
 use ringside_tests::browser::root;
@@ -11,7 +10,7 @@ const CASES: [&str; 6] =
     ["classic", "sloppy", "last-write-wins", "grace-period", "periodic-sync", "local-quorum"];
 
 pub(crate) fn measure(table: &mut Table) {
-    for name in CASES {
+    let took = CASES.map(|name| {
         let text = std::fs::read_to_string(root().join(format!("tests/find/cases/{name}.toml")))
             .expect("the case exists");
         let case = Scenario::parse(&text).expect("it is valid");
@@ -22,12 +21,11 @@ pub(crate) fn measure(table: &mut Table) {
         let search = Search::new(&case.setup).expect("it is small").with_jobs(2);
         let found = search.find(claim, &mut |_| ()).counterexample.expect("it is found");
         assert!(search.remedy(&found).is_some(), "{name} has a remedy");
-        table.add(
-            format!("counterexample and remedy: {name}"),
-            began.elapsed().as_secs_f64() * 1e3,
-            Some(5_000.0),
-        );
-    }
+        let took = began.elapsed().as_secs_f64() * 1e3;
+        log("ms", name, took);
+        took
+    });
+    table.add("counterexample and remedy, slowest case", worst(took), Some(5_000.0));
     // A guaranteed property, so that the search does not end early.
     let setup = Scenario::parse("ringside = 1\ncluster = { quorum = 'strict' }").expect("it is valid").setup;
     let search = Search::new(&setup).expect("it is small").with_faults(&Fault::ALL[..5]).with_tries(10_000);

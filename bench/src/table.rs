@@ -28,7 +28,7 @@ impl Table {
         budget: Option<f64>,
     ) {
         let what = what.into();
-        eprintln!("  {what}: {measured:.2} {unit}");
+        log(unit, &what, measured);
         self.0.push(Row { what, measured, unit, budget });
     }
 
@@ -45,6 +45,16 @@ impl Table {
             println!("| {what} | {measured:.decimals$} {unit} | {budget} |");
         }
     }
+}
+
+/// Prints a figure to the terminal only.
+pub(crate) fn log(unit: &str, what: &str, measured: f64) {
+    eprintln!("  {what}: {measured:.2} {unit}");
+}
+
+/// The largest of the values; 0 if there are none.
+pub(crate) fn worst(values: impl IntoIterator<Item = f64>) -> f64 {
+    values.into_iter().fold(0.0, f64::max)
 }
 
 /// The quantile of the values at `part`, where 0.5 is the median; 0 if there are no values.

@@ -1,13 +1,13 @@
-//! The same runs in the page's wasm and natively, in turns.
+//! Times the same runs in the page's wasm and natively, alternating between the two.
 
 use crate::runs;
-use crate::table::Table;
+use crate::table::{Table, log};
 use ringside_sim::{Recording, Scenario};
 use ringside_tests::browser::{Browser, Site, dist};
 use serde_json::json;
 use std::time::Instant;
 
-/// The number of turns; the best counts.
+/// The number of repetitions; the fastest counts.
 const TIMES: usize = 5;
 
 pub(crate) fn against_native(table: &mut Table) {
@@ -16,7 +16,7 @@ pub(crate) fn against_native(table: &mut Table) {
     page.open(&site.url("#s=sandbox"));
     let [wasm, native] = best(&page, &runs::workload(5, 8, "50s"));
     table.add("5 nodes, 10,000 requests: wasm", wasm, None);
-    table.add("the same, native", native, None);
+    log("ms", "the same, native", native);
     table.add_in("×", "wasm against native", wasm / native, None);
     let [wasm, _] = best(&page, &runs::workload(1_000, 256, "1ms"));
     table.add("start of 1,000 × 256: wasm", wasm, None);

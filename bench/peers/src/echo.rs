@@ -4,7 +4,7 @@ use madsim::net::Endpoint;
 use madsim::runtime::{Handle, Runtime};
 use std::net::SocketAddr;
 
-/// Delivers so many messages, rounded up to whole rounds of ten.
+/// Delivers `count` messages, rounded up to whole rounds of ten.
 pub(crate) fn messages(count: u64) -> u64 {
     let rounds = count.div_ceil(10);
     Runtime::with_seed_and_config(1, madsim::Config::default()).block_on(async move {

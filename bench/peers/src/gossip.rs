@@ -1,5 +1,5 @@
-//! Fifty hosts that gossip ten times a second. Ours exchange what they know of the members, as the protocol has it; those
-//! of the others send an empty message to some host, which answers with another one.
+//! Fifty hosts that gossip ten times a second. Ringside's nodes exchange membership state. In the other simulators, a
+//! host sends an empty message to a random host, which replies with another.
 
 use crate::table::{Row, Unit, seconds};
 use ringside_sim::{Recording, Scenario};
@@ -12,13 +12,13 @@ use std::time::Duration;
 const HOSTS: u64 = 50;
 const EVERY: Duration = Duration::from_millis(100);
 
-/// The next of some numbers that look random.
+/// The next pseudo-random number of a linear congruential generator.
 pub(crate) fn next(random: &mut u64) -> u64 {
     *random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
     *random >> 33
 }
 
-/// The messages that so many seconds of gossip need.
+/// The number of messages in `long` seconds of gossip.
 const fn messages(long: u64) -> f64 {
     (HOSTS * long * 10 * 2) as f64
 }
@@ -39,11 +39,11 @@ fn madsim(long: u64) {
         for host in 0..HOSTS {
             Handle::current().create_node().ip(at(host).ip()).build().spawn(async move {
                 let here = std::sync::Arc::new(Endpoint::bind(at(host)).await.expect("the address is free"));
-                let hears = here.clone();
+                let receiver = here.clone();
                 madsim::task::spawn(async move {
                     loop {
-                        let (_, from) = hears.recv_from(1, &mut []).await.expect("it goes on for ever");
-                        hears.send_to(from, 2, &[]).await.expect("nothing is cut");
+                        let (_, from) = receiver.recv_from(1, &mut []).await.expect("it goes on for ever");
+                        receiver.send_to(from, 2, &[]).await.expect("nothing is cut");
                     }
                 });
                 let mut random = host;
@@ -66,16 +66,16 @@ fn turmoil(long: u64) {
             let here = std::rc::Rc::new(UdpSocket::bind((IpAddr::from(Ipv4Addr::UNSPECIFIED), 1)).await?);
             let mut random = host;
             let mut round = tokio::time::interval(EVERY);
-            let mut heard = [0; 1];
+            let mut received = [0; 1];
             loop {
                 tokio::select! {
                     _ = round.tick() => {
                         let to = turmoil::lookup(format!("host{}", next(&mut random) % HOSTS));
                         here.send_to(&[0], (to, 1)).await?;
                     }
-                    got = here.recv_from(&mut heard) => {
+                    got = here.recv_from(&mut received) => {
                         let (_, from) = got?;
-                        if heard == [0] {
+                        if received == [0] {
                             here.send_to(&[1], from).await?;
                         }
                     }
@@ -90,8 +90,8 @@ fn turmoil(long: u64) {
     sim.run().expect("nothing fails");
 }
 
-/// By hand: a heap of messages, a check of the link and of loss for each, and a hash of all. Returns how many arrived.
-fn floor(long: u64) -> u64 {
+/// The baseline: a heap of messages, a check of the link and of loss for each, and a hash of all. Returns how many arrived.
+fn baseline(long: u64) -> u64 {
     let (mut heap, mut hash, mut random, mut arrived) = (BinaryHeap::new(), DefaultHasher::new(), 1, 0);
     let cut = vec![false; (HOSTS * HOSTS) as usize];
     // A message to oneself is the next round.
@@ -134,13 +134,13 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
         unit: Unit::Rate,
         ours,
         peer: Some(("madsim, empty", messages(LONG) / seconds(|| (), |()| madsim(LONG)))),
-        floor: Some(floor(LONG) as f64 / seconds(|| (), |()| floor(LONG))),
+        baseline: Some(baseline(LONG) as f64 / seconds(|| (), |()| baseline(LONG))),
     });
     rows.push(Row {
-        what: "the same, against another peer".to_owned(),
+        what: "gossip among 50 hosts, against turmoil".to_owned(),
         unit: Unit::Rate,
         ours,
         peer: Some(("turmoil, empty", messages(1) / seconds(|| (), |()| turmoil(1)))),
-        floor: None,
+        baseline: None,
     });
 }

@@ -1,33 +1,33 @@
-//! Judging whether a register is linearizable. The history is that of one key with one replica, asked by ten clients through
-//! three nodes. Ours judges all claims about the run, with a reason for each.
+//! Checks whether a register is linearizable. The history has one key with one replica, and ten clients that use three
+//! nodes. Ringside checks all properties of the run, and explains each verdict.
 
 use crate::table::{Row, Unit, number, seconds};
 use porcupine_rs::{Model, Operation, check_operations};
 use ringside_sim::{Claim, OpOutcome, Recording, Scenario, Verdict};
 
-/// A register, and what is done to it: a write of a number, or a read that finds one.
+/// A register that holds a number.
 #[derive(Clone, Debug)]
 struct Register;
 
 #[derive(Clone, Debug)]
-enum Did {
+enum Access {
     Write(u64),
     Read(u64),
 }
 
 impl Model for Register {
     type State = u64;
-    type Op = Did;
+    type Op = Access;
     type Metadata = ();
 
     fn init() -> u64 {
         0
     }
 
-    fn step(state: &u64, did: &Did) -> (bool, u64) {
-        match did {
-            Did::Write(value) => (true, *value),
-            Did::Read(value) => (value == state, *state),
+    fn step(state: &u64, access: &Access) -> (bool, u64) {
+        match access {
+            Access::Write(value) => (true, *value),
+            Access::Read(value) => (value == state, *state),
         }
     }
 }
@@ -43,19 +43,19 @@ fn run() -> Recording {
     run
 }
 
-/// The operations of a run. A write is told by its request, counted from 1.
+/// The operations of a run. A write is identified by its request id plus 1, since 0 is the initial value.
 fn history(run: &Recording) -> Vec<Operation<Register>> {
     let operation = |op: &ringside_sim::Op| {
         let end = op.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok)?;
         let written = end.returned.iter().flat_map(|returned| returned.versions()).next();
-        let did = if op.kind.is_write() {
-            Did::Write(op.request.0 + 1)
+        let access = if op.kind.is_write() {
+            Access::Write(op.request.0 + 1)
         } else {
-            Did::Read(written.map_or(0, |version| version.request.0 + 1))
+            Access::Read(written.map_or(0, |version| version.request.0 + 1))
         };
         // No call begins at the very moment at which another one ends.
         let (call_time, return_time) = (2 * op.start_at as i64, 2 * end.position as i64 + 1);
-        Some(Operation { client_id: None, call_time, return_time, op: did, metadata: None })
+        Some(Operation { client_id: None, call_time, return_time, op: access, metadata: None })
     };
     run.trace().ops.iter().filter_map(operation).collect()
 }
@@ -63,14 +63,14 @@ fn history(run: &Recording) -> Vec<Operation<Register>> {
 pub(crate) fn measure(rows: &mut Vec<Row>) {
     let run = run();
     let history = history(&run);
-    let judged = run.judge(run.len());
-    let holds = judged.iter().any(|one| one.claim == Claim::Linearizable && one.verdict == Verdict::Holds);
+    let verdicts = run.judge(run.len());
+    let holds = verdicts.iter().any(|one| one.claim == Claim::Linearizable && one.verdict == Verdict::Holds);
     assert!(holds && check_operations(&history), "both find the history linearizable");
     rows.push(Row {
         what: format!("checking {} operations on one key", number(history.len() as f64)),
         unit: Unit::Seconds,
         ours: seconds(|| (), |()| run.judge(run.len())),
         peer: Some(("porcupine-rs, one property", seconds(|| (), |()| check_operations(&history)))),
-        floor: None,
+        baseline: None,
     });
 }

@@ -1,7 +1,7 @@
-//! Ringside beside crates that do the same, and beside a few lines by hand that do no more than they must.
-//! All are measured in one run, so that they meet the same machine: only the ratios mean something on another one.
+//! Compares Ringside with crates that do similar work (peers), and with minimal implementations (baselines).
+//! One run measures all of them on the same machine; only the ratios carry over to other machines.
 //!
-//! CPU time, best of some runs. Nobody does exactly the same as another one; where a peer does less, its row says so.
+//! Figures are CPU time, the best of five. No two sides do exactly the same work; where a peer does less, its row says so.
 
 mod echo;
 mod gossip;
@@ -16,7 +16,7 @@ mod vectors;
 mod whole;
 
 use cpu_time::ThreadTime;
-// The simulator's queue finds it here, see `queues`.
+// The simulator's queue, which `queues` compiles, imports `crate::trace`.
 use ringside_sim::trace;
 use table::{Row, Unit};
 
@@ -38,7 +38,7 @@ fn main() {
     table::print(&rows);
 }
 
-/// The whole protocol beside an empty echo in madsim, in turns.
+/// Measures the whole protocol and an empty echo in madsim, alternately.
 fn protocol(rows: &mut Vec<Row>) {
     let mut best = [0_f64; 5];
     for _ in 0..TIMES {
@@ -53,14 +53,14 @@ fn protocol(rows: &mut Vec<Row>) {
     }
     let [untraced, messages, busy, calm, echo] = best;
     let row =
-        |what: &str, ours, peer| Row { what: what.to_owned(), unit: Unit::Rate, ours, peer, floor: None };
+        |what: &str, ours, peer| Row { what: what.to_owned(), unit: Unit::Rate, ours, peer, baseline: None };
     rows.push(row("whole protocol, messages per second", messages, Some(("madsim, an empty echo", echo))));
     rows.push(row("the same without a trace", untraced, Some(("madsim, an empty echo", echo))));
     rows.push(row("simulated seconds per second, at 1,000 requests/s", busy, None));
     rows.push(row("simulated seconds per second, at 100 requests/s", calm, None));
 }
 
-/// The count that `work` returns, for each second of CPU time that it takes.
+/// The count that `work` returns, per second of CPU time.
 fn rate(work: impl FnOnce() -> u64) -> f64 {
     let began = ThreadTime::now();
     let count = work();

@@ -3,7 +3,7 @@
 use cpu_time::ThreadTime;
 use ringside_sim::{Recording, Scenario, World};
 
-/// The yield of a second of CPU time.
+/// Throughput per second of CPU time.
 pub(crate) struct Rates {
     /// Messages that were delivered.
     pub(crate) messages: f64,
@@ -13,7 +13,7 @@ pub(crate) struct Rates {
     pub(crate) untraced: f64,
 }
 
-/// So many requests a second for so many simulated seconds.
+/// A workload of `rate` requests a second for `seconds` of simulated time.
 pub(crate) fn scenario(rate: u32, seconds: u32) -> Scenario {
     let text = format!(
         "ringside = 1\ntitle = \"Benchmark\"\nuntil = \"{seconds}s\"\n\
@@ -25,7 +25,7 @@ pub(crate) fn scenario(rate: u32, seconds: u32) -> Scenario {
     Scenario::parse(&text).unwrap_or_else(|error| panic!("the scenario: {error}"))
 }
 
-/// Runs it.
+/// Runs that scenario without a trace, then with one.
 pub(crate) fn run(rate: u32, seconds: u32) -> Rates {
     let scenario = scenario(rate, seconds);
     let began = ThreadTime::now();

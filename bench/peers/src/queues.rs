@@ -1,4 +1,4 @@
-//! The event queue with so many events pending: the first is taken, and one is added at a random later time.
+//! The event queue with a constant number of pending events: the first is taken, and one is added at a random later time.
 
 use crate::gossip::next;
 use crate::table::{Row, Unit, each, number};
@@ -17,7 +17,7 @@ mod host {
     pub(super) type Waiting = ringside_core::Envelope;
 }
 
-/// An event is due within so many µs.
+/// An event is due within this many µs.
 const AHEAD: u64 = 16_384;
 const CALLS: usize = 200_000;
 
@@ -50,7 +50,7 @@ impl Events for Heap {
     }
 }
 
-/// The floor: a list for each µs.
+/// The baseline: a timing wheel with a list for each µs.
 struct Wheel {
     now: u64,
     lists: Vec<VecDeque<u32>>,
@@ -96,7 +96,7 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
             unit: Unit::Seconds,
             ours: ours.0,
             peer: Some(("BinaryHeap, no payload", heap.0)),
-            floor: Some(wheel.0),
+            baseline: Some(wheel.0),
         });
     }
 }

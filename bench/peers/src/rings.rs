@@ -9,14 +9,14 @@ use ringside_core::{Key, NodeId, hash};
 const TOKENS: u32 = 256;
 const KEYS: usize = 100_000;
 
-/// By hand: sorted tokens, the first token of each of 2^16 equal parts of the ring, and three owners for each token.
-struct Floor {
+/// The baseline: sorted tokens, the first token of each of 2^16 equal parts of the ring, and three owners for each token.
+struct Baseline {
     tokens: Vec<(u64, u32)>,
     first: Vec<u32>,
     owners: Vec<[u32; 3]>,
 }
 
-impl Floor {
+impl Baseline {
     fn sorted(nodes: u32) -> Vec<(u64, u32)> {
         let token = |node: u32| (0..TOKENS).map(move |at| (hash::token(name(node).as_str(), at, 0), node));
         let mut tokens: Vec<(u64, u32)> = (0..nodes).flat_map(token).collect();
@@ -64,17 +64,17 @@ fn hashring(nodes: u32) -> HashRing<(u32, u32)> {
     ring
 }
 
-/// Adds what a ring of so many nodes costs.
+/// Adds the rows for a ring of `nodes` nodes.
 pub(crate) fn measure(rows: &mut Vec<Row>, nodes: u32) {
     let size = format!("{} × {TOKENS} tokens", number(f64::from(nodes)));
     let keys: Vec<Key> = (0..KEYS).map(|number| Key::new(&format!("key{number}"))).collect();
-    let (ring, floor, other) = (ours(nodes), Floor::new(nodes), hashring(nodes));
+    let (ring, baseline, other) = (ours(nodes), Baseline::new(nodes), hashring(nodes));
     rows.push(Row {
         what: format!("owner of a key, {size}"),
         unit: Unit::Seconds,
         ours: each(KEYS, |at| ring.owner(hash::position(&keys[at]))),
         peer: Some(("hashring", each(KEYS, |at| other.get(&keys[at].as_str())))),
-        floor: Some(each(KEYS, |at| floor.tokens[floor.place(hash::position(&keys[at]))].1)),
+        baseline: Some(each(KEYS, |at| baseline.tokens[baseline.place(hash::position(&keys[at]))].1)),
     });
     let vnodes = usize::try_from(TOKENS).expect("it is small");
     let other = RingBuilder::default().vnodes(vnodes).nodes_iter(0..nodes).build();
@@ -84,13 +84,13 @@ pub(crate) fn measure(rows: &mut Vec<Row>, nodes: u32) {
         unit: Unit::Seconds,
         ours: each(KEYS, |at| ring.first_three(hash::position(&keys[at]))),
         peer: Some(("consistent_hash_ring", each(KEYS, three))),
-        floor: Some(each(KEYS, |at| floor.owners[floor.place(hash::position(&keys[at]))])),
+        baseline: Some(each(KEYS, |at| baseline.owners[baseline.place(hash::position(&keys[at]))])),
     });
     rows.push(Row {
         what: format!("laying out {size}"),
         unit: Unit::Seconds,
         ours: seconds(|| (), |()| ours(nodes)),
         peer: Some(("hashring", seconds(|| (), |()| hashring(nodes)))),
-        floor: Some(seconds(|| (), |()| Floor::sorted(nodes))),
+        baseline: Some(seconds(|| (), |()| Baseline::sorted(nodes))),
     });
 }

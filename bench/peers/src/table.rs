@@ -1,27 +1,39 @@
-//! The measurements, and one table of them.
+//! Timing helpers, and the table of results.
 
 use cpu_time::ProcessTime;
 use std::hint::black_box;
 
-/// The number of measurements of each; the best counts.
+/// The number of repetitions of a measurement; the best counts.
 const TIMES: usize = 5;
+
+/// The rows that the table always has.
+const HEADLINES: [&str; 8] = [
+    "whole protocol, messages per second",
+    "the same without a trace",
+    "simulated seconds per second, at 1,000 requests/s",
+    "bare gets, messages per second",
+    "owner of a key, 100 × 256 tokens",
+    "its three replicas, 100 × 256 tokens",
+    "Merkle tree of 1,000,000 keys",
+    "comparing version vectors of 3",
+];
 
 /// The meaning of a figure.
 #[derive(Clone, Copy)]
 pub(crate) enum Unit {
-    /// Seconds that something takes.
+    /// A duration in seconds.
     Seconds,
-    /// The number in a second of CPU time.
+    /// A count per second of CPU time.
     Rate,
 }
 
-/// One kind of work: ours, the best peer's, and that of a few lines by hand which do no more than they must.
+/// One operation, with the figures of Ringside, the best peer and a minimal implementation.
 pub(crate) struct Row {
     pub(crate) what: String,
     pub(crate) unit: Unit,
     pub(crate) ours: f64,
     pub(crate) peer: Option<(&'static str, f64)>,
-    pub(crate) floor: Option<f64>,
+    pub(crate) baseline: Option<f64>,
 }
 
 impl Row {
@@ -33,7 +45,12 @@ impl Row {
         })
     }
 
-    fn print(&self) {
+    /// Whether the table has this row: a headline, or a comparison that Ringside loses.
+    fn is_listed(&self) -> bool {
+        HEADLINES.contains(&self.what.as_str()) || self.relative_speed().is_some_and(|speed| speed < 1.0)
+    }
+
+    fn markdown(&self) -> String {
         let figure = |value: f64| match self.unit {
             Unit::Seconds => time(value),
             Unit::Rate => number(value),
@@ -41,20 +58,26 @@ impl Row {
         let (name, peer) = self
             .peer
             .map_or((String::new(), String::new()), |(name, value)| (name.to_owned(), figure(value)));
-        let floor = self.floor.map(figure).unwrap_or_default();
+        let baseline = self.baseline.map(figure).unwrap_or_default();
         let speed = self.relative_speed().map(|speed| format!("× {}", number(speed))).unwrap_or_default();
-        println!("| {} | {} | {peer} | {name} | {floor} | {speed} |", self.what, figure(self.ours));
+        format!("| {} | {} | {peer} | {name} | {baseline} | {speed} |", self.what, figure(self.ours))
     }
 }
 
-/// Prints all rows, as Markdown has tables.
+/// Prints the listed rows as a Markdown table, and the others to stderr.
 pub(crate) fn print(rows: &[Row]) {
     println!("| work | Ringside | peer | | baseline | relative speed |");
     println!("|---|---|---|---|---|---|");
-    rows.iter().for_each(Row::print);
+    for row in rows {
+        if row.is_listed() {
+            println!("{}", row.markdown());
+        } else {
+            eprintln!("{}", row.markdown());
+        }
+    }
 }
 
-/// The seconds of CPU time that some work takes, after `prepare` has made what it works on.
+/// The CPU time of `work` in seconds, excluding `prepare`, which makes its input.
 pub(crate) fn seconds<T, R>(mut prepare: impl FnMut() -> T, mut work: impl FnMut(T) -> R) -> f64 {
     let once = |_| {
         let before = prepare();
@@ -67,7 +90,7 @@ pub(crate) fn seconds<T, R>(mut prepare: impl FnMut() -> T, mut work: impl FnMut
     (0..TIMES).map(once).fold(f64::INFINITY, f64::min)
 }
 
-/// The seconds of CPU time that one of many short calls takes. Each gets its number.
+/// The mean CPU time of a short call, in seconds. Each call gets its index.
 pub(crate) fn each<R>(calls: usize, mut call: impl FnMut(usize) -> R) -> f64 {
     let all = |()| {
         for number in 0..calls {
@@ -90,7 +113,7 @@ fn time(seconds: f64) -> String {
     format!("{} {unit}", number(seconds * scale))
 }
 
-/// A number with two digits that count, or more where it has them before the point, and commas between thousands.
+/// A number with up to two decimals below 10, otherwise with two significant digits and commas between thousands.
 pub(crate) fn number(value: f64) -> String {
     if value < 10.0 {
         return format!("{value:.2}").trim_end_matches('0').trim_end_matches('.').to_owned();

@@ -1,4 +1,4 @@
-//! The barest traffic: one node asks five others and waits for their answers. Ringside has no network without nodes, so
+//! Minimal traffic: one node asks five others and waits for their answers. Ringside has no network without nodes, so
 //! its part is a get of an absent key from six replicas, with every other mechanism off and without a trace.
 
 use crate::echo;
@@ -26,8 +26,8 @@ fn world() -> World {
     World::new(Arc::new(scenario))
 }
 
-/// By hand: a heap of messages, a check of the link and of loss for each, and a hash of all.
-fn floor() -> u64 {
+/// The baseline: a heap of messages, a check of the link and of loss for each, and a hash of all.
+fn baseline() -> u64 {
     let (mut heap, mut hash, mut random, mut now) = (BinaryHeap::new(), DefaultHasher::new(), 1, 0);
     let (cut, loss) = black_box(([false; 6], 0));
     let mut send = |heap: &mut BinaryHeap<_>, now: u64, node: usize, asks: bool| {
@@ -60,6 +60,6 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
         unit: Unit::Rate,
         ours: rate(ours),
         peer: Some(("madsim, an empty echo", rate(seconds(|| (), |()| echo::messages(MESSAGES))))),
-        floor: Some(rate(seconds(|| (), |()| floor()))),
+        baseline: Some(rate(seconds(|| (), |()| baseline()))),
     });
 }

@@ -1,4 +1,4 @@
-//! Hash trees over a million keys: building one, changing a key, and finding the one key that differs.
+//! Merkle trees over a million keys: building one, changing a key, and finding the one key that differs.
 
 use crate::table::{Row, Unit, each, seconds};
 use merkle_search_tree::MerkleSearchTree;
@@ -8,7 +8,7 @@ use ringside_core::{Actor, Content, Dot, Key, NodeId, Siblings, Value, VersionVe
 
 const KEYS: usize = 1_000_000;
 
-/// The versions that a replica holds for a key after so many writes of one node.
+/// The versions that a replica holds for a key after `counter` writes by one node.
 fn versions(counter: u64) -> Siblings {
     let mut versions = Siblings::new();
     let dot = Dot { actor: Actor { node: NodeId(0), boot: 0 }, counter };
@@ -55,7 +55,7 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
         unit: Unit::Seconds,
         ours: seconds(|| (), |()| Tree::build(entries())),
         peer: Some(("merkle-search-tree", seconds(|| (), |()| build()))),
-        floor: Some(seconds(|| (), |()| sums())),
+        baseline: Some(seconds(|| (), |()| sums())),
     });
 
     let (before, mut tree, mut other, mut flat) =
@@ -80,7 +80,7 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
                 other.root_hash().clone()
             }),
         )),
-        floor: Some(each(CHANGES, |at| {
+        baseline: Some(each(CHANGES, |at| {
             let (key, [from, to]) = change(at);
             let sum = &mut flat[usize::from(bucket(key))];
             *sum = sum.wrapping_add(entry(key, to)).wrapping_sub(entry(key, from));
@@ -105,6 +105,6 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
         unit: Unit::Seconds,
         ours: each(1_000, |_| different(&before, &tree)),
         peer: Some(("merkle-search-tree", peer)),
-        floor: None,
+        baseline: None,
     });
 }

@@ -6,7 +6,7 @@ use ringside_core::{Actor, Content, Dot, NodeId, Siblings, Value, VersionVector}
 
 const CALLS: usize = 1_000_000;
 
-/// Writes of so many actors: two lists, each of which has one write more than the other has.
+/// The entries of two concurrent version vectors over `actors` actors: each is one write ahead for every other actor.
 fn dots(actors: u32) -> [Vec<(u32, u64)>; 2] {
     let counter = |list: u32| move |actor| (actor, 10 + u64::from(actor % 2 == list));
     [0, 1].map(|list| (0..actors).map(counter(list)).collect())
@@ -32,14 +32,14 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
         let [mine, yours] = [0, 1].map(|at| ours(&dots[at]));
         let [a, b] = [0, 1].map(|at| theirs(&dots[at]));
         let flat = [0, 1].map(|at: usize| dots[at].clone());
-        // Whether one covers the other looks at every entry, if it does.
+        // Equal vectors are the worst case: the comparison reads every entry.
         let (same, again, flat_again) = (mine.clone(), a.clone(), flat[0].clone());
         rows.push(Row {
             what: format!("comparing version vectors of {actors}"),
             unit: Unit::Seconds,
             ours: each(CALLS, |_| std::hint::black_box(&mine).descends(&same)),
             peer: Some(("crdts", each(CALLS, |_| *std::hint::black_box(&a) >= again))),
-            floor: Some(each(CALLS, |_| {
+            baseline: Some(each(CALLS, |_| {
                 std::hint::black_box(&flat[0])
                     .iter()
                     .zip(&flat_again)
@@ -62,7 +62,7 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
                     merged
                 }),
             )),
-            floor: None,
+            baseline: None,
         });
     }
     let [mine, yours] = [0, 1].map(|node| {
@@ -93,6 +93,6 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
                 merged
             }),
         )),
-        floor: None,
+        baseline: None,
     });
 }

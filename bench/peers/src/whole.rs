@@ -1,4 +1,4 @@
-//! The simulator as a whole, with nobody beside it: what the trace and the judges add, and what a checkpoint costs.
+//! The simulator without a peer: the overhead of the trace and the checkers, and the cost of a checkpoint.
 
 use crate::ours;
 use crate::table::{Row, Unit, each, seconds};
@@ -17,20 +17,20 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
             world
         },
     );
-    let judged = seconds(
+    let checked = seconds(
         || Recording::new(scenario.clone()).with_room(u64::MAX),
         |mut run| {
             run.run_to_end();
-            let judged = run.judge(run.len());
-            (run, judged)
+            let verdicts = run.judge(run.len());
+            (run, verdicts)
         },
     );
     rows.push(Row {
         what: "100 simulated seconds, recorded and checked".to_owned(),
         unit: Unit::Seconds,
-        ours: judged,
+        ours: checked,
         peer: Some(("Ringside, neither", alone)),
-        floor: None,
+        baseline: None,
     });
     let text = "ringside = 1\ntitle = \"Checkpoint\"\nuntil = \"60s\"\n[cluster]\nnodes = 64\nn = 16\n\
                 [[step]]\nat = \"1ms\"\nworkload = { clients = 10, rate = 400, keys = 4000, reads = \"0%\", for = \"50s\" }\n";
@@ -46,6 +46,6 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
         unit: Unit::Seconds,
         ours: each(100, |_| world.clone()),
         peer: Some(("a B-tree", seconds(|| (), |()| keys.clone()))),
-        floor: None,
+        baseline: None,
     });
 }
