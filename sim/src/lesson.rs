@@ -140,8 +140,8 @@ impl Stop {
 
     /// The first act of its task that nobody has done by hand yet, if these were. Each of them stands for one act of the
     /// task, but one may change several settings.
-    pub fn undone<'a>(&self, by_hand: impl IntoIterator<Item = &'a Act>) -> Option<&Deed> {
-        let mut left: Vec<&Act> = by_hand.into_iter().collect();
+    pub fn undone<'a>(&self, manual: impl IntoIterator<Item = &'a Act>) -> Option<&Deed> {
+        let mut left: Vec<&Act> = manual.into_iter().collect();
         self.deeds().find(|deed| match left.iter().position(|act| deed.is_done_by(act)) {
             Some(at) if matches!(left[at], Act::Set(_)) => false,
             Some(at) => {
@@ -168,7 +168,7 @@ impl Deed {
             )
         }
         match (&self.act, done) {
-            (Act::Operation(wanted), Act::Operation(done)) => is_alike(wanted, done),
+            (Act::Operation(wanted), Act::Operation(done)) => same_kind_and_key(wanted, done),
             (Act::Set(wanted), Act::Set(done)) => SETTINGS
                 .iter()
                 .all(|setting| setting.written(wanted).is_none() || setting.written(done).is_some()),
@@ -191,6 +191,6 @@ pub(crate) const fn operation(act: &Act) -> Option<&Operation> {
 }
 
 /// Whether both are of the same kind on the same key.
-pub(crate) fn is_alike(one: &Operation, other: &Operation) -> bool {
+pub(crate) fn same_kind_and_key(one: &Operation, other: &Operation) -> bool {
     one.key == other.key && one.kind.name() == other.kind.name()
 }

@@ -191,8 +191,8 @@ fn order(
         let near: Vec<NodeId> =
             replicas.iter().copied().filter(|other| setup.centre(*other) == centre).collect();
         let needs = |level: Level, home| {
-            let by_centre = level == Level::EachQuorum || level.is_local() && centre == home;
-            if by_centre { level.of(u32::try_from(near.len()).unwrap_or(u32::MAX)) as usize } else { 0 }
+            let per_datacenter = level == Level::EachQuorum || level.is_local() && centre == home;
+            if per_datacenter { level.of(u32::try_from(near.len()).unwrap_or(u32::MAX)) as usize } else { 0 }
         };
         let written = near.iter().take(needs(config.writes(), homes.0)).any(|other| other == node);
         let read = near.iter().rev().take(needs(config.reads(), homes.1)).any(|other| other == node);

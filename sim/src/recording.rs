@@ -22,7 +22,7 @@ use crate::scenario::{Scenario, ScenarioFile};
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::Trace;
-use crate::world::{Pictured, Standstill, World};
+use crate::world::{SnapshotCache, Standstill, World};
 use ringside_core::{Ring, Span, Time};
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -55,7 +55,7 @@ pub struct Placed {
 pub struct Cursor {
     at: Option<World>,
     /// The last picture of each node.
-    last: Pictured,
+    last: SnapshotCache,
 }
 
 /// A world to go on from.
@@ -406,9 +406,8 @@ impl Recording {
 
     /// The operations of the scenario, and those done by hand before `position`.
     pub(crate) fn operations(&self, position: u64) -> impl Iterator<Item = &Operation> {
-        let by_hand = self.acts.iter().filter(move |placed| placed.after < position);
-        let acts =
-            self.scenario().steps.iter().map(|step| &step.act).chain(by_hand.map(|placed| &placed.act));
+        let manual = self.acts.iter().filter(move |placed| placed.after < position);
+        let acts = self.scenario().steps.iter().map(|step| &step.act).chain(manual.map(|placed| &placed.act));
         acts.filter_map(|act| if let Act::Operation(operation) = act { Some(operation) } else { None })
     }
 }

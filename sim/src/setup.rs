@@ -153,18 +153,18 @@ impl Setup {
     /// The name of the data centre that a node is in; none where there are no data centres.
     #[must_use]
     pub fn centre(&self, node: NodeId) -> Option<&str> {
-        self.centre_at(node).map(|at| self.centres[at].name.as_str())
+        self.datacenter_index(node).map(|at| self.centres[at].name.as_str())
     }
 
     /// The place of a node's data centre in the list.
-    fn centre_at(&self, node: NodeId) -> Option<usize> {
+    fn datacenter_index(&self, node: NodeId) -> Option<usize> {
         self.centres.iter().position(|centre| centre.nodes.binary_search(&node).is_ok())
     }
 
     /// How long messages take between these two nodes if they are in different data centres and that makes a difference.
     #[must_use]
     pub fn delay_between(&self, one: NodeId, other: NodeId) -> Option<Delay> {
-        self.between.filter(|_| self.centre_at(one) != self.centre_at(other))
+        self.between.filter(|_| self.datacenter_index(one) != self.datacenter_index(other))
     }
 
     /// The nodes that a name stands for: one node, all of a data centre, or all of a zone, whichever has that name first.
@@ -195,7 +195,7 @@ impl Setup {
     /// When there is no such node: ids come from this setup only.
     #[must_use]
     pub fn member(&self, node: NodeId) -> Member<'_> {
-        if let Some(centre) = self.centre_at(node).map(|at| &self.centres[at]) {
+        if let Some(centre) = self.datacenter_index(node).map(|at| &self.centres[at]) {
             let zone = self.zone(node);
             let one = self.config.health.ignores_racks();
             let rack = centre.nodes.iter().find(|other| one || self.zone(**other) == zone);

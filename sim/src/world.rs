@@ -6,23 +6,23 @@
 //! then clients whose patience ends.
 
 mod acts;
-mod asking;
-mod carrying;
 mod client;
 pub mod clock;
 mod data;
 pub mod delay;
+mod delivery;
 mod detail;
 mod draft;
 mod host;
 pub(crate) mod links;
 mod lost_writes;
 mod nodes;
-mod picture;
+mod one_message;
 mod queue;
 mod quiet;
+mod requests;
 pub mod rng;
-mod single;
+mod snapshots;
 mod untimed;
 pub mod workload;
 mod zipf;
@@ -30,8 +30,8 @@ mod zipf;
 pub(crate) use detail::Detail;
 pub use links::LinkState;
 pub(crate) use lost_writes::LostWrite;
-pub(crate) use picture::Pictured;
 pub use quiet::Standstill;
+pub(crate) use snapshots::SnapshotCache;
 
 use crate::act::Act;
 use crate::causality::Causality;
@@ -92,7 +92,7 @@ pub struct World {
     /// The workloads that have begun.
     loads: Vec<Load>,
     /// How many of them were begun by hand.
-    loads_by_hand: u32,
+    manual_loads: u32,
     /// The nodes that a workload may ask; `None` if an act or a new plan may have changed that.
     choice: Option<Arc<[NodeId]>>,
     /// Empty between two events. Its room is used again.
@@ -161,7 +161,7 @@ impl World {
             copies: Rng::new(setup.seed, Purpose::Copy),
             sent: replays.then(RedBlackTreeMapSync::default),
             loads: Vec::new(),
-            loads_by_hand: 0,
+            manual_loads: 0,
             choice: None,
             outbox: Outbox::new(),
             sequence: 0,
@@ -254,7 +254,7 @@ impl World {
     }
 
     /// The messages that are on their way.
-    pub(crate) fn under_way(&self) -> impl Iterator<Item = &Message> + '_ {
+    pub(crate) fn in_flight(&self) -> impl Iterator<Item = &Message> + '_ {
         self.queue.iter().filter_map(|due| match due {
             Due::Arrival(_, envelope, _) => Some(&envelope.message),
             Due::Waited(..) | Due::Step(_) | Due::Load(_) => None,

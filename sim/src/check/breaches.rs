@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_broken_before_it_happens() {
+    fn nothing_is_violated_before_it_happens() {
         let recording = run(builtin("not-linearizable").unwrap());
         let whole = breaches(&recording, recording.len());
         let claims: Vec<Claim> = whole.iter().map(|breach| breach.claim).collect();

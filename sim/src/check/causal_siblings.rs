@@ -5,8 +5,8 @@
 //! starts on it, what the replica keeps now counts as what it had. Once some node has collected a tombstone, any
 //! replica may lose it: the next write of a node that has forgotten the tombstone replaces it.
 
+use super::guarantees;
 use super::history::History;
-use super::owed;
 use super::reached::{Reached, Record};
 use super::words::{content, count, quoted, written};
 use super::{Claim, Evidence, Finding};
@@ -42,7 +42,7 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
             ) {
                 // A collected tombstone excuses breaches of its own key only.
                 let forgotten = record.collected.contains_key(key);
-                if !forgotten || owed::promise(Claim::NoResurrection, history, evidence).is_ok() {
+                if !forgotten || guarantees::guarantee(Claim::NoResurrection, history, evidence).is_ok() {
                     return broken;
                 }
                 let key = quoted(key.as_str());
@@ -140,7 +140,7 @@ mod tests {
     use ringside_core::{Config, Note, Span, Tombstones};
 
     fn judged(story: &Story) -> crate::check::Judgement {
-        story.judged(Claim::CausalSiblings)
+        story.checked(Claim::CausalSiblings)
     }
 
     #[test]

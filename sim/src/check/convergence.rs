@@ -4,9 +4,9 @@
 //! the other. A replica that has purged a tombstone after its grace period agrees with one that still holds it.
 //! There is no verdict before the end of the run, since writes take their time.
 
-mod promise;
+mod guarantee;
 
-pub(super) use promise::{news, promise};
+pub(super) use guarantee::{guarantee, ring_agreement_guarantee};
 
 use super::history::History;
 use super::noted::noted;
@@ -75,7 +75,7 @@ fn waiting(history: &History<'_>, snapshot: &Snapshot) -> Option<Finding> {
     let ops: Vec<&Op> =
         hint.versions.versions().iter().filter_map(|version| history.writer(version)).collect();
     let excuse =
-        promise::slow_retries(history).or_else(|| promise::lasting_suspicion(snapshot, holder, owner));
+        guarantee::slow_retries(history).or_else(|| guarantee::lasting_suspicion(snapshot, holder, owner));
     Some(Finding::broken(Claim::Convergence, &ops, vec![holder, owner], why).excused(excuse))
 }
 
@@ -164,7 +164,7 @@ mod tests {
     }
 
     fn judged(story: &Story) -> Judgement {
-        story.judged(Claim::Convergence)
+        story.checked(Claim::Convergence)
     }
 
     #[test]
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_owed_where_exchanges_can_do_their_work() {
+    fn it_is_guaranteed_where_exchanges_can_complete() {
         let (mut off, _) = story();
         off.config(Config::bare());
         assert_eq!((judged(&off).verdict, judged(&off).owed), (Verdict::Broken, false));

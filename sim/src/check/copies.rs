@@ -290,9 +290,9 @@ fn stands_for(history: &History<'_>, lost: &[Lost<'_>]) -> BTreeMap<RequestId, V
     for (op, lost) in history.writes().filter_map(|op| Some((op, by_key.get(&op.key)?))) {
         let acknowledged = history.end(op).filter(|end| end.outcome == OpOutcome::Ok).map(|end| end.position);
         let later = &lost[lost.partition_point(|lost| lost.position < op.start_at)..];
-        let superseded = history.overtaken(std::iter::once(op));
+        let superseded = history.superseded_by(std::iter::once(op));
         for lost in later.iter().take_while(|lost| acknowledged.is_none_or(|at| lost.position < at)) {
-            if history.is_overtaken(lost.op, &superseded) {
+            if history.is_superseded(lost.op, &superseded) {
                 all.entry(op.request).or_default().push(lost.op.request);
             }
         }
@@ -315,7 +315,7 @@ mod tests {
     use crate::scenario::Scenario;
 
     fn lost(story: &Story) -> Judgement {
-        let judged = story.judged(Claim::NoLostWrites);
+        let judged = story.checked(Claim::NoLostWrites);
         assert_eq!(judged.verdict, Verdict::Broken, "{}", judged.why);
         judged
     }
@@ -364,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn of_several_lost_writes_the_one_that_no_fault_took_is_told_of() {
+    fn of_several_lost_writes_the_unexcused_one_is_reported() {
         let mut story = story();
         story.put("w2", "bob", "B", "eggs").at(4, 5).ok();
         story.act(6, Act::Wipe(story.node("A")));

@@ -27,23 +27,23 @@ pub struct ExpectationResult {
 /// at the end.
 #[must_use]
 pub fn expect(recording: &Recording) -> Vec<ExpectationResult> {
-    let mut judges = Judges { recording, at: None };
+    let mut cache = VerdictCache { recording, at: None };
     recording
         .scenario()
         .expectations
         .iter()
-        .map(|expectation| one(recording, &mut judges, expectation))
+        .map(|expectation| one(recording, &mut cache, expectation))
         .collect()
 }
 
 /// The last judgements, kept because expectations mostly ask for several claims at one moment, and judging takes a
 /// while.
-struct Judges<'a> {
+struct VerdictCache<'a> {
     recording: &'a Recording,
     at: Option<(u64, Vec<Judgement>)>,
 }
 
-impl Judges<'_> {
+impl VerdictCache<'_> {
     fn at(&mut self, position: u64) -> &[Judgement] {
         let recording = self.recording;
         let kept = self.at.take().filter(|(of, _)| *of == position);
@@ -51,9 +51,9 @@ impl Judges<'_> {
     }
 }
 
-fn one(recording: &Recording, judges: &mut Judges<'_>, expectation: &Expectation) -> ExpectationResult {
+fn one(recording: &Recording, cache: &mut VerdictCache<'_>, expectation: &Expectation) -> ExpectationResult {
     let position = expectation.at.map_or(recording.len(), |at| recording.position_at(at));
-    let mut result = subject(recording, judges, &expectation.what, position);
+    let mut result = subject(recording, cache, &expectation.what, position);
     if let Some(at) = expectation.at {
         result.what = format!("at {at}, {}", result.what);
     }
@@ -63,12 +63,12 @@ fn one(recording: &Recording, judges: &mut Judges<'_>, expectation: &Expectation
 /// Checks whether an expectation is met at a position.
 #[must_use]
 pub fn at(recording: &Recording, what: &Expected, position: u64) -> ExpectationResult {
-    subject(recording, &mut Judges { recording, at: None }, what, position)
+    subject(recording, &mut VerdictCache { recording, at: None }, what, position)
 }
 
 fn subject(
     recording: &Recording,
-    judges: &mut Judges<'_>,
+    cache: &mut VerdictCache<'_>,
     what: &Expected,
     position: u64,
 ) -> ExpectationResult {
@@ -82,7 +82,7 @@ fn subject(
             };
             operation(recording, position, id, wanted)
         }
-        Expected::Claim { claim, verdict } => judged(judges.at(position), *claim, *verdict),
+        Expected::Claim { claim, verdict } => judged(cache.at(position), *claim, *verdict),
         Expected::Stored { key, node, values } => {
             let name = recording.setup().name(*node);
             stored(&recording.snapshot(position), name, *node, key, values)
@@ -275,7 +275,7 @@ get = { id = "r1", key = "cart", via = "B" }
     }
 
     #[test]
-    fn a_claim_is_expected_by_its_verdict() {
+    fn a_property_is_expected_by_its_verdict() {
         let good = result("claim = \"fresh-reads\"\nverdict = \"holds\"");
         assert!(
             good.holds && good.what == "fresh-reads holds" && good.why.starts_with("Checked 1 get"),
@@ -287,7 +287,7 @@ get = { id = "r1", key = "cart", via = "B" }
     }
 
     #[test]
-    fn with_a_time_it_is_judged_then() {
+    fn with_a_time_it_is_checked_then() {
         let early = result("op = \"w1\"\noutcome = \"ok\"\nat = \"2ms\"");
         assert_eq!((early.holds, early.what.as_str()), (false, "at 2 ms, w1 ends ok"));
         assert_eq!(early.why, "w1 is still in flight.");

@@ -75,12 +75,12 @@ mod tests {
     use ringside_core::{Key, Note};
 
     #[test]
-    fn a_get_that_returns_or_overtakes_every_earlier_write_is_fresh() {
+    fn a_get_that_returns_or_supersedes_every_earlier_write_is_fresh() {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(4, 6).ok();
         story.get("r1", "carol", "C").at(7, 8).returns(&["w2"]);
-        let judged = story.judged(Claim::FreshReads);
+        let judged = story.checked(Claim::FreshReads);
         assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
         assert!(judged.why.starts_with("Checked 1 get"), "{}", judged.why);
     }
@@ -91,7 +91,7 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(4, 6).ok();
         story.get("r1", "carol", "C").at(7, 8).returns(&["w1"]);
-        let judged = story.judged(Claim::FreshReads);
+        let judged = story.checked(Claim::FreshReads);
         assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, true));
         assert_eq!(judged.ops, ["w2", "r1"]);
         assert_eq!(
@@ -104,12 +104,12 @@ mod tests {
     }
 
     #[test]
-    fn a_concurrent_write_overtakes_nothing() {
+    fn a_concurrent_write_supersedes_nothing() {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "B", "eggs").at(4, 6).ok();
         story.get("r1", "carol", "C").at(7, 8).returns(&["w2"]);
-        assert_eq!(story.judged(Claim::FreshReads).ops, ["w1", "r1"]);
+        assert_eq!(story.checked(Claim::FreshReads).ops, ["w1", "r1"]);
     }
 
     #[test]
@@ -117,9 +117,9 @@ mod tests {
         let mut story = Story::new();
         story.delete("d1", "alice", "A").at(1, 3).ok();
         story.get("r1", "carol", "C").at(7, 8).returns(&["d1"]);
-        assert_eq!(story.judged(Claim::FreshReads).verdict, Verdict::Holds);
+        assert_eq!(story.checked(Claim::FreshReads).verdict, Verdict::Holds);
         story.get("r2", "carol", "C").at(9, 10).returns(&[]);
-        let judged = story.judged(Claim::FreshReads);
+        let judged = story.checked(Claim::FreshReads);
         assert_eq!((judged.verdict, judged.ops), (Verdict::Broken, vec!["d1".to_owned(), "r2".to_owned()]));
     }
 
@@ -132,15 +132,15 @@ mod tests {
         story.get("r1", "carol", "C").at(11, 12).returns(&[]);
         story.put("w2", "bob", "B", "eggs").at(13, 14).ok();
         story.get("r2", "carol", "C").at(15, 16).returns(&["w2"]);
-        let judged = story.judged(Claim::FreshReads);
+        let judged = story.checked(Claim::FreshReads);
         assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
         story.get("r3", "carol", "C").at(17, 18).returns(&["w1", "w2"]);
-        assert_eq!(story.judged(Claim::FreshReads).ops, ["d1", "r3"]);
+        assert_eq!(story.checked(Claim::FreshReads).ops, ["d1", "r3"]);
         let mut early = Story::new();
         early.delete("d1", "alice", "A").at(1, 2).ok();
         early.get("r1", "carol", "C").at(3, 4).returns(&[]);
         early.notes(10, Note::Collected { key: Key::new("cart"), versions: early.siblings(&["d1"]) });
-        assert_eq!(early.judged(Claim::FreshReads).ops, ["d1", "r1"], "it was still there to be returned");
+        assert_eq!(early.checked(Claim::FreshReads).ops, ["d1", "r1"], "it was still there to be returned");
     }
 
     #[test]
@@ -149,7 +149,7 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 6).ok();
         story.put("w2", "bob", "B", "eggs").at(1, 3).unknown();
         story.get("r1", "carol", "C").at(5, 8).returns(&[]);
-        assert_eq!(story.judged(Claim::FreshReads).verdict, Verdict::Holds);
+        assert_eq!(story.checked(Claim::FreshReads).verdict, Verdict::Holds);
     }
 
     #[test]
@@ -157,7 +157,7 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.get("r1", "carol", "C").at(7, 8).returns(&[]);
-        assert_eq!(story.judged_at(Claim::FreshReads, 7).verdict, Verdict::NotApplicable);
-        assert_eq!(story.judged_at(Claim::FreshReads, 8).verdict, Verdict::Broken);
+        assert_eq!(story.checked_at(Claim::FreshReads, 7).verdict, Verdict::NotApplicable);
+        assert_eq!(story.checked_at(Claim::FreshReads, 8).verdict, Verdict::Broken);
     }
 }

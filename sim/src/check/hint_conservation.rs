@@ -112,7 +112,7 @@ mod tests {
         if on_disk {
             story.keeps("D", "B");
         }
-        let judged = story.judged(Claim::HintConservation);
+        let judged = story.checked(Claim::HintConservation);
         assert!(judged.owed);
         (judged.verdict, judged.why)
     }

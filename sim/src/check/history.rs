@@ -31,7 +31,7 @@ pub(super) struct History<'a> {
 /// The writes of a key that some operations supersede. B supersedes A if B saw A or, under last-write-wins, if B began
 /// after A had ended.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Overtaken {
+pub(super) struct Superseded {
     seen: Writes,
     /// Under last-write-wins, the position at which the last of the operations began. Writes that ended before are
     /// superseded.
@@ -136,19 +136,19 @@ impl<'a> History<'a> {
     }
 
     /// The writes that any of `overtakers` supersedes. All must be of one key.
-    pub(super) fn overtaken<'b>(&self, overtakers: impl Iterator<Item = &'b Op>) -> Overtaken {
-        let mut overtaken = Overtaken::default();
-        for op in overtakers {
-            overtaken.seen.join(&op.saw);
+    pub(super) fn superseded_by<'b>(&self, ops: impl Iterator<Item = &'b Op>) -> Superseded {
+        let mut superseded = Superseded::default();
+        for op in ops {
+            superseded.seen.join(&op.saw);
             if self.latest_wins() {
-                overtaken.began = overtaken.began.max(op.start_at);
+                superseded.began = superseded.began.max(op.start_at);
             }
         }
-        overtaken
+        superseded
     }
 
     /// Whether a write is superseded. `by` must be of the same key.
-    pub(super) fn is_overtaken(&self, write: &Op, by: &Overtaken) -> bool {
+    pub(super) fn is_superseded(&self, write: &Op, by: &Superseded) -> bool {
         self.write(write).is_some_and(|id| by.seen.contains(id)) || self.ended(write) < by.began
     }
 
@@ -168,15 +168,15 @@ impl<'a> History<'a> {
         let deletes = self.collected.get(&get.op.key).into_iter().flat_map(BTreeMap::values);
         let before = deletes.filter(move |(collected, _)| *collected < get.end.position);
         before.map(|(_, delete)| *delete).filter(move |delete| {
-            let deleted = self.overtaken(std::iter::once(*delete));
-            !self.returned(get).any(|write| self.is_overtaken(write, &deleted))
+            let deleted = self.superseded_by(std::iter::once(*delete));
+            !self.returned(get).any(|write| self.is_superseded(write, &deleted))
         })
     }
 
     /// Whether, under last-write-wins, a write wins over another one that does not supersede it.
     fn wins(&self, write: &Op, over: &Op) -> bool {
         self.clocks.rank(self.trace, write) > self.clocks.rank(self.trace, over)
-            && !self.is_overtaken(write, &self.overtaken(std::iter::once(over)))
+            && !self.is_superseded(write, &self.superseded_by(std::iter::once(over)))
     }
 
     pub(super) fn latest_wins(&self) -> bool {
@@ -227,12 +227,12 @@ impl<'a> History<'a> {
         returned.extend(get.versions().iter().map(|version| version.request));
         returned.extend(left_out.iter().map(|delete| delete.request));
         let answer = || self.returned(get).chain(left_out.iter().copied());
-        let overtaken = self.overtaken(answer());
+        let superseded = self.superseded_by(answer());
         let missed = |due: &&Due<'a>| !returned.contains::<RequestId>(&due.write.request);
-        let unseen = overtaken.seen.outside(&dues.by_write).filter_map(|mut dues| dues.find(missed));
-        let late = dues.by_end.range((overtaken.began, WriteId::FIRST)..).map(|(_, due)| due);
+        let unseen = superseded.seen.outside(&dues.by_write).filter_map(|mut dues| dues.find(missed));
+        let late = dues.by_end.range((superseded.began, WriteId::FIRST)..).map(|(_, due)| due);
         let late = late.filter(missed).find(|due| {
-            !self.is_overtaken(due.write, &overtaken) && !answer().any(|write| self.wins(write, due.write))
+            !self.is_superseded(due.write, &superseded) && !answer().any(|write| self.wins(write, due.write))
         });
         unseen.chain(late).min_by_key(|due| due.since).copied()
     }

@@ -55,15 +55,15 @@ fn of_stop(
     let until = next.map_or(position, |next| next.min(position));
     let task = lesson.stops[number].task.as_ref()?;
     let acts = recording.acts();
-    let by_hand: Vec<&Placed> = acts.iter().filter(|placed| (from..until).contains(&placed.after)).collect();
-    let Some(what) = &task.done else { return Some(of_acts(recording, lesson, number, &by_hand)) };
+    let manual: Vec<&Placed> = acts.iter().filter(|placed| (from..until).contains(&placed.after)).collect();
+    let Some(what) = &task.done else { return Some(of_acts(recording, lesson, number, &manual)) };
     let before: Vec<&Placed> = acts.iter().filter(|placed| placed.after < until).collect();
     let acted = of_acts(recording, lesson, number, &before);
     let mut judged = vec![until];
-    judged.extend(by_hand.last().map(|placed| placed.after + 1));
+    judged.extend(manual.last().map(|placed| placed.after + 1));
     let mut found = None;
     for at in judged {
-        for what in readings(lesson, what, &by_hand) {
+        for what in readings(lesson, what, &manual) {
             let result = expect::at(recording, &what, at);
             if result.holds {
                 // A result that came without the visitor would be explained wrongly.
@@ -76,7 +76,7 @@ fn of_stop(
 }
 
 /// Whether the acts of a stop's task were done, whatever came of them.
-fn of_acts(recording: &Recording, lesson: &Lesson, number: usize, by_hand: &[&Placed]) -> ExpectationResult {
+fn of_acts(recording: &Recording, lesson: &Lesson, number: usize, manual: &[&Placed]) -> ExpectationResult {
     let stop = &lesson.stops[number];
     let (holds, why) = match stop.task.as_ref().map(|task| &task.way) {
         Some(Way::Vnodes(vnodes)) => {
@@ -85,8 +85,8 @@ fn of_acts(recording: &Recording, lesson: &Lesson, number: usize, by_hand: &[&Pl
             (accepts_vnodes(ask, *vnodes, has), format!("The run has {has} virtual nodes per node."))
         }
         Some(Way::Select(_)) => (true, "It was selected.".to_owned()),
-        Some(Way::Deeds(_)) | None => match stop.undone(by_hand.iter().map(|placed| &placed.act)) {
-            Some(missing) => (false, format!("No manual {} was done.", told(recording, &missing.act))),
+        Some(Way::Deeds(_)) | None => match stop.undone(manual.iter().map(|placed| &placed.act)) {
+            Some(missing) => (false, format!("No manual {} was done.", describe(recording, &missing.act))),
             None => (true, "It was done.".to_owned()),
         },
     };
@@ -104,7 +104,7 @@ fn accepts_vnodes(ask: &str, wanted: u32, has: u32) -> bool {
 }
 
 /// An act in words: its name and its node, as in `restart of C`.
-fn told(recording: &Recording, act: &Act) -> String {
+fn describe(recording: &Recording, act: &Act) -> String {
     match act.stops().or(act.starts()) {
         Some(node) => format!("{} of {}", act.name(), recording.setup().name(node)),
         None => act.name().to_owned(),
@@ -112,10 +112,10 @@ fn told(recording: &Recording, act: &Act) -> String {
 }
 
 /// The expectation, and a copy of it for each operation by hand that may stand in for the task's own.
-fn readings(lesson: &Lesson, what: &Expected, by_hand: &[&Placed]) -> Vec<Expected> {
+fn readings(lesson: &Lesson, what: &Expected, manual: &[&Placed]) -> Vec<Expected> {
     let mut readings = vec![what.clone()];
     if let Expected::Operation { id: named, .. } = what {
-        for placed in by_hand {
+        for placed in manual {
             if let Act::Operation(operation) = &placed.act
                 && operation.id != *named
                 && lesson.stands_for(operation, named)
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn a_result_that_comes_without_the_acts_is_not_the_visitors_doing() {
+    fn a_result_without_the_actions_does_not_complete_a_task() {
         // A get repairs C by itself, so the last one finds the newer value though the write is still held.
         assert_eq!(after("stale-read", 2, &[1]), Some(false));
         assert_eq!(after("stale-read", 2, &[0, 1]), Some(true));

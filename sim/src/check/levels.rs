@@ -30,7 +30,7 @@ pub(super) fn overlap(evidence: Evidence<'_>, configs: &[Config]) -> bool {
 
 /// Whether all gets of a key are at one level and, where that matters, in one data centre. Then what blocking read repair
 /// leaves for later gets is found by them.
-pub(super) fn alike(evidence: Evidence<'_>, configs: &[Config]) -> bool {
+pub(super) fn gets_share_one_level(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     by_key(evidence, configs).values().all(|(gets, _)| gets.len() <= 1)
 }
 
@@ -90,8 +90,8 @@ fn least(setup: &Setup, (level, home): Asked) -> Vec<u32> {
             copies().map(|copies| (level.of(n) + copies).saturating_sub(n)).collect()
         }
     };
-    let by_site = !each.is_empty() && (level.is_local() || level == Level::EachQuorum);
-    let all = if by_site || level == Level::Any { each.iter().sum() } else { level.of(n) };
+    let per_datacenter = !each.is_empty() && (level.is_local() || level == Level::EachQuorum);
+    let all = if per_datacenter || level == Level::Any { each.iter().sum() } else { level.of(n) };
     each.into_iter().chain([all]).collect()
 }
 

@@ -31,7 +31,7 @@ struct Register<'a> {
 }
 
 /// An answer that no register could give.
-struct Odd<'a> {
+struct ImpossibleRead<'a> {
     get: Get<'a>,
     explain: fn(&'a History<'a>, Get<'a>) -> Breach<'a>,
 }
@@ -59,7 +59,7 @@ pub(super) fn judge(history: &History<'_>) -> Finding {
             Ok(register) => register::conflict(&register.calls)
                 .filter(|(at, _)| earlier(at / 2 - 1))
                 .map(|(at, conflict)| register.breach(at / 2 - 1, conflict)),
-            Err(Odd { get, explain }) => {
+            Err(ImpossibleRead { get, explain }) => {
                 Some(explain(history, get)).filter(|breach| earlier(breach.shows_at))
             }
         };
@@ -82,7 +82,7 @@ pub(super) fn judge(history: &History<'_>) -> Finding {
 
 impl<'a> Register<'a> {
     /// The calls, or the first answer that no register could give.
-    fn of(history: &'a History<'a>, all: &[&'a Op]) -> Result<Self, Odd<'a>> {
+    fn of(history: &'a History<'a>, all: &[&'a Op]) -> Result<Self, ImpossibleRead<'a>> {
         let mut register = Self { history, ops: Vec::new(), calls: Vec::new() };
         let mut places: BTreeMap<RequestId, usize> = BTreeMap::new();
         for &op in all.iter().filter(|op| op.kind.is_write()) {
@@ -109,11 +109,11 @@ impl<'a> Register<'a> {
                 Ok(None) => None,
                 Ok(Some(write)) if places.contains_key(&write) => Some(places[&write]),
                 Ok(Some(_)) => {
-                    odd = Some(Odd { get, explain: from_nowhere });
+                    odd = Some(ImpossibleRead { get, explain: from_nowhere });
                     break;
                 }
                 Err(()) => {
-                    odd = Some(Odd { get, explain: many_at_once });
+                    odd = Some(ImpossibleRead { get, explain: many_at_once });
                     break;
                 }
             };
@@ -247,7 +247,11 @@ impl<'a> Register<'a> {
         let (x, y) = (&self.ops[writes.0].id, &self.ops[writes.1].id);
         let because = |(ended, began): (usize, usize)| {
             let (end, start) = (self.ended(ended), self.ops[began].start);
-            format!("{} ended at {end}, before {} began at {start}", self.deed(ended), self.deed(began))
+            format!(
+                "{} ended at {end}, before {} began at {start}",
+                self.describe(ended),
+                self.describe(began)
+            )
         };
         let why = format!(
             "{}: so {x} came before {y}. But {}: so {y} came before {x}. A register cannot do both.",
@@ -259,7 +263,7 @@ impl<'a> Register<'a> {
     }
 
     /// `r1 (bob, through B), which returned w1's "milk",`
-    fn deed(&self, call: usize) -> String {
+    fn describe(&self, call: usize) -> String {
         let name = who(self.history.setup, self.ops[call]);
         match self.calls[call].did {
             Did::Write => format!("{name}, which wrote {},", content(self.ops[call])),

@@ -7,6 +7,7 @@ mod convergence;
 mod copies;
 pub mod expect;
 mod fresh_reads;
+mod guarantees;
 mod hint_conservation;
 mod history;
 pub mod lesson;
@@ -16,7 +17,6 @@ mod monotonic_reads;
 mod no_lost_writes;
 mod no_resurrection;
 pub(crate) mod noted;
-mod owed;
 mod reached;
 mod read_your_writes;
 mod reason;
@@ -96,22 +96,22 @@ pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     let judge = |claim| {
         let Finding { claim, verdict, ops, nodes, mut why, excuse, shown } =
             finding(claim, &history, evidence);
-        let promise = match (shown, excuse) {
+        let guarantee = match (shown, excuse) {
             // Settings and faults after the breach had no part in it.
             (Some((position, reason)), _) => {
-                owed::promise(claim, &history, Evidence { position, ..evidence })
+                guarantees::guarantee(claim, &history, Evidence { position, ..evidence })
                     .map_err(|missing| reason.map_or(missing, |reason| reason.clause(&history)))
             }
             (None, Some(excuse)) => Err(excuse),
-            (None, None) => owed::promise(claim, &history, evidence),
+            (None, None) => guarantees::guarantee(claim, &history, evidence),
         };
         if verdict == Verdict::Broken {
-            why.push_str(&match &promise {
+            why.push_str(&match &guarantee {
                 Ok(because) => format!(" It is guaranteed here: {because}."),
                 Err(missing) => format!(" It is not guaranteed here: {missing}."),
             });
         }
-        Judgement { claim, verdict, owed: promise.is_ok(), ops, nodes, why }
+        Judgement { claim, verdict, owed: guarantee.is_ok(), ops, nodes, why }
     };
     Claim::ALL.into_iter().map(judge).collect()
 }

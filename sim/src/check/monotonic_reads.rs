@@ -73,7 +73,7 @@ mod tests {
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(4, 30).ok();
         story.get("r2", "bob", "B").at(5, 6).returns(&["w1"]);
         story.get("r3", "bob", "B").at(7, 8).returns(&["w2"]);
-        let judged = story.judged(Claim::MonotonicReads);
+        let judged = story.checked(Claim::MonotonicReads);
         assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
         assert!(judged.why.starts_with("Checked 2 repeated reads"), "{}", judged.why);
     }
@@ -84,7 +84,7 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 30).ok();
         story.get("r1", "bob", "B").at(2, 3).returns(&["w1"]);
         story.get("r2", "bob", "C").at(5, 6).returns(&[]);
-        let judged = story.judged(Claim::MonotonicReads);
+        let judged = story.checked(Claim::MonotonicReads);
         assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false));
         assert_eq!(judged.ops, ["w1", "r1", "r2"]);
         assert_eq!(
@@ -102,7 +102,7 @@ mod tests {
         story.put("w2", "alice", "A", "eggs").at(3, 4).ok();
         story.get("r1", "bob", "B").at(5, 6).returns(&["w1", "w2"]);
         story.get("r2", "bob", "C").at(7, 8).returns(&["w2"]);
-        assert_eq!(story.judged(Claim::MonotonicReads).ops, ["w1", "r1", "r2"]);
+        assert_eq!(story.checked(Claim::MonotonicReads).ops, ["w1", "r1", "r2"]);
     }
 
     #[test]
@@ -112,6 +112,6 @@ mod tests {
         story.get("r1", "bob", "B").at(2, 4).returns(&["w1"]);
         story.get("r2", "bob", "C").at(3, 5).returns(&[]);
         story.get("r3", "carol", "C").at(7, 8).returns(&[]);
-        assert_eq!(story.judged(Claim::MonotonicReads).verdict, Verdict::NotApplicable);
+        assert_eq!(story.checked(Claim::MonotonicReads).verdict, Verdict::NotApplicable);
     }
 }

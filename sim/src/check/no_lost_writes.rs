@@ -83,8 +83,8 @@ fn standing<'a>(history: &History<'a>) -> Vec<&'a Op> {
 /// The acknowledged writes that are not superseded by any write that `counts`.
 fn not_superseded<'a>(history: &History<'a>, counts: impl Fn(&Op) -> bool) -> Vec<&'a Op> {
     let of_key = |writes: Vec<&'a Op>| {
-        let by = history.overtaken(writes.iter().copied().filter(|op| counts(op)));
-        writes.into_iter().filter(move |op| is_acknowledged(history, op) && !history.is_overtaken(op, &by))
+        let by = history.superseded_by(writes.iter().copied().filter(|op| counts(op)));
+        writes.into_iter().filter(move |op| is_acknowledged(history, op) && !history.is_superseded(op, &by))
     };
     grouped(history.writes(), |op| &op.key).into_values().flat_map(of_key).collect()
 }
@@ -172,7 +172,7 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.stores("C", &["w1"]);
         story.down("C");
-        let judged = story.judged(Claim::NoLostWrites);
+        let judged = story.checked(Claim::NoLostWrites);
         assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
         assert!(judged.why.starts_with("1 write was acknowledged. One has not"), "{}", judged.why);
     }
@@ -182,20 +182,20 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.keeps_writes("D", "A", &["w1"]);
-        assert_eq!(story.judged(Claim::NoLostWrites).verdict, Verdict::Holds);
+        assert_eq!(story.checked(Claim::NoLostWrites).verdict, Verdict::Holds);
         let mut story = Story::new();
         story.put("w1", "alice", "D", "milk").at(1, 3).ok();
         let (owner, key) = (story.node("A"), Key::new("cart"));
         story.notes(1, Note::HintStored { request: Some(RequestId(0)), owner, key, superseded: false });
         story.hint(4, "D", "A", HintFact::Expired);
-        let judged = story.judged(Claim::NoLostWrites);
+        let judged = story.checked(Claim::NoLostWrites);
         assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false), "{}", judged.why);
         let told = "It is not guaranteed here: w1 had reached D, where the hint for \"cart\" that it kept for A has expired.";
         assert!(judged.why.ends_with(told), "{}", judged.why);
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.hint(4, "D", "A", HintFact::Expired);
-        assert!(story.judged(Claim::NoLostWrites).owed, "it had never been on D");
+        assert!(story.checked(Claim::NoLostWrites).owed, "it had never been on D");
     }
 
     #[test]
@@ -203,9 +203,9 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 2).ok();
         story.delete("d1", "alice", "A").sees(&["w1"]).at(3, 4).ok();
-        assert_eq!(story.judged(Claim::NoLostWrites).ops, ["d1"]);
+        assert_eq!(story.checked(Claim::NoLostWrites).ops, ["d1"]);
         story.notes(5, Note::Collected { key: Key::new("cart"), versions: story.siblings(&["d1"]) });
-        let judged = story.judged(Claim::NoLostWrites);
+        let judged = story.checked(Claim::NoLostWrites);
         assert_eq!(judged.verdict, Verdict::Holds);
         let told = "2 writes were acknowledged. One was a delete whose tombstone has been collected: it is gone on purpose.";
         assert_eq!(judged.why, told);
@@ -217,7 +217,7 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").at(4, 5).ok();
         story.stores("A", &["w1"]);
-        let judged = story.judged(Claim::NoLostWrites);
+        let judged = story.checked(Claim::NoLostWrites);
         assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, true));
         assert_eq!(judged.ops, ["w2"]);
         assert!(
@@ -235,16 +235,16 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").at(4, 5).ok();
         story.stores("A", &["w2"]);
-        assert_eq!(story.judged(Claim::NoLostWrites).ops, ["w1"]);
+        assert_eq!(story.checked(Claim::NoLostWrites).ops, ["w1"]);
     }
 
     #[test]
-    fn what_was_overtaken_may_go_even_if_the_overtaker_was_never_acknowledged() {
+    fn a_write_may_go_even_if_what_superseded_it_was_never_acknowledged() {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").sees(&["w1"]).at(4, 5).unknown();
         story.stores("A", &["w2"]);
-        assert_eq!(story.judged(Claim::NoLostWrites).verdict, Verdict::Holds);
+        assert_eq!(story.checked(Claim::NoLostWrites).verdict, Verdict::Holds);
     }
 
     #[test]
@@ -252,13 +252,13 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").sees(&["w1"]).at(4, 5).unknown();
-        assert_eq!(story.judged(Claim::NoLostWrites).ops, ["w1"]);
+        assert_eq!(story.checked(Claim::NoLostWrites).ops, ["w1"]);
     }
 
     #[test]
     fn without_an_acknowledged_write_there_is_nothing_to_lose() {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).unknown();
-        assert_eq!(story.judged(Claim::NoLostWrites).verdict, Verdict::NotApplicable);
+        assert_eq!(story.checked(Claim::NoLostWrites).verdict, Verdict::NotApplicable);
     }
 }

@@ -9,9 +9,9 @@
 //! delete and still has the old value gains nothing.
 
 use super::copies::Copies;
+use super::guarantees::{durable, ranges_move_safely, require};
 use super::history::{History, collections, grouped};
 use super::no_lost_writes;
-use super::owed::{durable, ranges_move_safely, require};
 use super::reached::{Gain, Record};
 use super::reason::Reason;
 use super::settings::{configs, loses_disk};
@@ -77,9 +77,9 @@ fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Opt
     let seen = grouped(gained.chain(returned), |(write, ..)| *write);
     let (delete, put, (_, _, position, node, get)) = lost.iter().find_map(|delete| {
         let (remains, deleted) =
-            (delete.remains(evidence.snapshot), history.overtaken([delete.op].into_iter()));
+            (delete.remains(evidence.snapshot), history.superseded_by([delete.op].into_iter()));
         let puts = remains.versions().iter().filter_map(|version| history.writer(version));
-        puts.filter(|op| op.kind != OpKind::Delete && history.is_overtaken(op, &deleted)).find_map(|put| {
+        puts.filter(|op| op.kind != OpKind::Delete && history.is_superseded(op, &deleted)).find_map(|put| {
             let last = seen.get(&put.request)?.iter().rfind(|(_, since, ..)| delete.end.position < *since)?;
             Some((delete.op, put, *last))
         })
@@ -177,7 +177,7 @@ fn broken(history: &History<'_>, evidence: Evidence<'_>, gain: &Gain<'_>, delete
 }
 
 /// Why no deleted data can come back, or why it may.
-pub(super) fn promise(evidence: Evidence<'_>, configs: &[Config]) -> Result<&'static str, String> {
+pub(super) fn guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Result<&'static str, String> {
     let grace = configs.iter().any(|config| matches!(config.tombstones, Tombstones::Grace(_)));
     require(!grace, "a grace period may end before every replica has the tombstone")?;
     let Some((first, ..)) = collections(evidence).next() else {
@@ -292,7 +292,7 @@ mod tests {
     const BACK: &str = "[[step]]\nat = \"20s\"\nrestart = \"C\"\n[[step]]\nat = \"21s\"\nrepair = \"C\"\n";
 
     #[test]
-    fn without_a_delete_there_is_nothing_to_judge_and_kept_tombstones_hold() {
+    fn without_a_delete_there_is_nothing_to_check_and_kept_tombstones_hold() {
         assert_eq!(run("keep", "").verdict, Verdict::NotApplicable);
         let judged = run("keep", &[AWAY, DELETE, BACK].concat());
         assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true));
@@ -318,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_older_than_the_collection_is_promised_nothing() {
+    fn a_message_older_than_the_collection_voids_the_guarantee() {
         let late = "[[step]]\nat = \"0s\"\nduplicate = { kind = \"write\", to = \"C\" }\n\
                     [[step]]\nat = \"10s\"\nreplay = { kind = \"write\", to = \"C\", count = 2 }\n";
         let judged = run("all-replicas", &[late, DELETE].concat());

@@ -63,13 +63,13 @@ mod tests {
     use crate::check::story::Story;
 
     #[test]
-    fn a_client_that_finds_its_write_or_what_overtook_it_is_served() {
+    fn it_holds_if_a_client_reads_its_write_or_one_that_supersedes_it() {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.get("r1", "alice", "B").at(4, 5).returns(&["w1"]);
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(6, 7).ok();
         story.get("r2", "alice", "B").at(8, 9).returns(&["w2"]);
-        let judged = story.judged(Claim::ReadYourWrites);
+        let judged = story.checked(Claim::ReadYourWrites);
         assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
         assert!(judged.why.starts_with("Checked 2 gets"), "{}", judged.why);
     }
@@ -80,7 +80,7 @@ mod tests {
         story.put("w0", "bob", "A", "eggs").at(1, 2).ok();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.get("r1", "alice", "B").at(4, 5).returns(&["w0"]);
-        let judged = story.judged(Claim::ReadYourWrites);
+        let judged = story.checked(Claim::ReadYourWrites);
         assert_eq!(judged.verdict, Verdict::Broken);
         assert_eq!(judged.ops, ["w1", "r1"]);
         assert!(
@@ -96,7 +96,7 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.get("r1", "bob", "B").at(4, 5).returns(&[]);
         story.get("r2", "alice", "B").key("list").at(4, 5).returns(&[]);
-        let judged = story.judged(Claim::ReadYourWrites);
+        let judged = story.checked(Claim::ReadYourWrites);
         assert_eq!(judged.verdict, Verdict::NotApplicable, "{}", judged.why);
     }
 
@@ -105,6 +105,6 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).unknown();
         story.get("r1", "alice", "B").at(4, 5).returns(&[]);
-        assert_eq!(story.judged(Claim::ReadYourWrites).verdict, Verdict::NotApplicable);
+        assert_eq!(story.checked(Claim::ReadYourWrites).verdict, Verdict::NotApplicable);
     }
 }

@@ -54,16 +54,16 @@ mod tests {
     use ringside_core::NodeId;
 
     /// The judgement if all nodes have the ring of five, except those `behind`, which have a ring of one.
-    fn judged(behind: &[u32], quiet: bool, down: &[&str]) -> Judgement {
+    fn checked(stale: &[u32], quiet: bool, down: &[&str]) -> Judgement {
         let mut story = Story::new();
         for name in down {
             story.down(name);
         }
         let old = Arc::new(Setup { names: vec!["A".to_owned()], ..Setup::bare() }.ring());
         story
-            .pictured(0, |snapshot| {
+            .checked_with(0, |snapshot| {
                 snapshot.over = quiet;
-                for node in behind {
+                for node in stale {
                     snapshot.nodes[NodeId(*node).index()].ring = Some(Arc::clone(&old));
                 }
             })
@@ -74,20 +74,20 @@ mod tests {
 
     #[test]
     fn equal_rings_agree_once_it_is_quiet() {
-        assert_eq!(judged(&[], true, &[]).verdict, Verdict::Holds);
-        assert_eq!(judged(&[2], false, &[]).verdict, Verdict::NotApplicable);
+        assert_eq!(checked(&[], true, &[]).verdict, Verdict::Holds);
+        assert_eq!(checked(&[2], false, &[]).verdict, Verdict::NotApplicable);
     }
 
     #[test]
     fn two_that_reach_each_other_must_agree() {
-        let judged = judged(&[2], true, &[]);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false));
-        assert_eq!(judged.nodes, [NodeId(0), NodeId(2)]);
-        assert!(judged.why.starts_with("A and C can reach each other and have different rings."));
+        let checked = checked(&[2], true, &[]);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false));
+        assert_eq!(checked.nodes, [NodeId(0), NodeId(2)]);
+        assert!(checked.why.starts_with("A and C can reach each other and have different rings."));
     }
 
     #[test]
     fn who_is_down_has_no_ring() {
-        assert_eq!(judged(&[0, 1], true, &["C", "D", "E"]).verdict, Verdict::Holds);
+        assert_eq!(checked(&[0, 1], true, &["C", "D", "E"]).verdict, Verdict::Holds);
     }
 }

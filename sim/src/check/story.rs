@@ -29,7 +29,7 @@ pub(super) struct Story {
 }
 
 /// The operation that was added last.
-pub(super) struct Told<'a> {
+pub(super) struct OpBuilder<'a> {
     story: &'a mut Story,
     ends: u64,
 }
@@ -47,19 +47,19 @@ impl Story {
         self.setup.config = config;
     }
 
-    pub(super) fn put(&mut self, id: &str, client: &str, via: &str, value: &str) -> Told<'_> {
+    pub(super) fn put(&mut self, id: &str, client: &str, via: &str, value: &str) -> OpBuilder<'_> {
         self.op(id, client, via, OpKind::Put(Value::new(value)))
     }
 
-    pub(super) fn delete(&mut self, id: &str, client: &str, via: &str) -> Told<'_> {
+    pub(super) fn delete(&mut self, id: &str, client: &str, via: &str) -> OpBuilder<'_> {
         self.op(id, client, via, OpKind::Delete)
     }
 
-    pub(super) fn get(&mut self, id: &str, client: &str, via: &str) -> Told<'_> {
+    pub(super) fn get(&mut self, id: &str, client: &str, via: &str) -> OpBuilder<'_> {
         self.op(id, client, via, OpKind::Get)
     }
 
-    fn op(&mut self, id: &str, client: &str, via: &str, kind: OpKind) -> Told<'_> {
+    fn op(&mut self, id: &str, client: &str, via: &str, kind: OpKind) -> OpBuilder<'_> {
         let via = self.setup.node(via).unwrap();
         let request = RequestId(self.trace.ops.len() as u64);
         let minted = self.trace.ops.iter().filter(|op| op.kind.is_write() && op.via == via).count();
@@ -84,7 +84,7 @@ impl Story {
             hinted: Vec::new(),
             end: None,
         });
-        Told { story: self, ends: 0 }
+        OpBuilder { story: self, ends: 0 }
     }
 
     fn named(&self, id: &str) -> &Op {
@@ -237,11 +237,11 @@ impl Story {
     }
 
     pub(super) fn all_at(&self, position: u64) -> Vec<Judgement> {
-        self.pictured(position, |_| {})
+        self.checked_with(position, |_| {})
     }
 
     /// The judgements at `position`, after `retouch` has changed the snapshot.
-    pub(super) fn pictured(&self, position: u64, retouch: impl FnOnce(&mut Snapshot)) -> Vec<Judgement> {
+    pub(super) fn checked_with(&self, position: u64, retouch: impl FnOnce(&mut Snapshot)) -> Vec<Judgement> {
         let ring = Arc::new(self.setup.ring());
         let node = |(id, store): (NodeId, &Store)| NodeSnapshot {
             id,
@@ -281,16 +281,16 @@ impl Story {
         judge(Evidence { setup: &self.setup, trace: &self.trace, position, snapshot: &snapshot })
     }
 
-    pub(super) fn judged(&self, claim: Claim) -> Judgement {
+    pub(super) fn checked(&self, claim: Claim) -> Judgement {
         self.all().into_iter().find(|judgement| judgement.claim == claim).unwrap()
     }
 
-    pub(super) fn judged_at(&self, claim: Claim, position: u64) -> Judgement {
+    pub(super) fn checked_at(&self, claim: Claim, position: u64) -> Judgement {
         self.all_at(position).into_iter().find(|judgement| judgement.claim == claim).unwrap()
     }
 }
 
-impl Told<'_> {
+impl OpBuilder<'_> {
     fn op(&mut self) -> &mut Op {
         self.story.trace.ops.last_mut().unwrap()
     }

@@ -54,7 +54,7 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "alice", "B", "eggs").at(4, 5).ok();
-        let judged = story.judged(Claim::UniqueDots);
+        let judged = story.checked(Claim::UniqueDots);
         assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true));
         assert_eq!(judged.why, "2 dots were issued, all distinct.");
     }
@@ -64,8 +64,8 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").at(4, 5).mints("A", 1).ok();
-        assert_eq!(story.judged_at(Claim::UniqueDots, 3).verdict, Verdict::Holds);
-        let judged = story.judged(Claim::UniqueDots);
+        assert_eq!(story.checked_at(Claim::UniqueDots, 3).verdict, Verdict::Holds);
+        let judged = story.checked(Claim::UniqueDots);
         assert_eq!((judged.verdict, judged.ops), (Verdict::Broken, vec!["w1".to_owned(), "w2".to_owned()]));
         assert_eq!(judged.nodes.len(), 1);
         assert!(
@@ -81,6 +81,6 @@ mod tests {
     fn without_a_write_there_is_no_dot() {
         let mut story = Story::new();
         story.get("r1", "alice", "A").at(1, 3).returns(&[]);
-        assert_eq!(story.judged(Claim::UniqueDots).verdict, Verdict::NotApplicable);
+        assert_eq!(story.checked(Claim::UniqueDots).verdict, Verdict::NotApplicable);
     }
 }

@@ -3,8 +3,8 @@
 use super::history::{History, Missed};
 use super::reason::Reason;
 use super::{
-    Claim, Evidence, Verdict, finding, fresh_reads, linearizable, monotonic_reads, no_lost_writes, owed,
-    read_your_writes,
+    Claim, Evidence, Verdict, finding, fresh_reads, guarantees, linearizable, monotonic_reads,
+    no_lost_writes, read_your_writes,
 };
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
@@ -77,8 +77,8 @@ pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool
         fresh_reads::violation(&history)
     };
     missed.is_some_and(|Missed { get, due }| {
-        let deleted = history.overtaken(std::iter::once(due.write));
-        let is_deleted = |write: &Op| write.kind != OpKind::Delete && history.is_overtaken(write, &deleted);
+        let deleted = history.superseded_by(std::iter::once(due.write));
+        let is_deleted = |write: &Op| write.kind != OpKind::Delete && history.is_superseded(write, &deleted);
         trace.ops.last().is_some_and(|last| last.request == get.op.request)
             && (due.write.kind != OpKind::Delete || history.returned(get).any(is_deleted))
     })
@@ -94,5 +94,5 @@ pub(crate) fn cause(claim: Claim, evidence: Evidence<'_>) -> Cause {
 
 /// Why the settings and faults of a run guarantee a property, or why not.
 pub(crate) fn guarantee(claim: Claim, evidence: Evidence<'_>) -> Result<String, String> {
-    owed::promise(claim, &History::new(evidence), evidence)
+    guarantees::guarantee(claim, &History::new(evidence), evidence)
 }

@@ -68,7 +68,7 @@ fn whole(snapshot: &Snapshot) -> bool {
     let soon = delays.into_iter().chain([network.delay.other]).all(soon);
     let lost = u64::from(network.loss.numerator) * u64::from(MOST_LOST.denominator);
     let much = u64::from(MOST_LOST.numerator) * u64::from(network.loss.denominator);
-    soon && lost <= much && !snapshot.needs_healing() && !snapshot.links.meddles(MOST_DROPPED)
+    soon && lost <= much && !snapshot.needs_healing() && !snapshot.links.has_message_faults(MOST_DROPPED)
 }
 
 fn soon(delay: Delay) -> bool {
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn what_lasts_is_named_and_owed_only_where_no_fault_lasts() {
+    fn a_lasting_disagreement_is_reported_and_only_a_lasting_fault_excuses_it() {
         let joined = run("");
         assert_eq!((joined.head().unrest(), unrest(&joined)), (None, None), "it ends by itself");
         for lasts in [

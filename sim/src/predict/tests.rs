@@ -45,7 +45,7 @@ fn fixed_legs_leave_nothing_to_chance() {
 }
 
 #[test]
-fn another_data_centre_is_75_ms_away() {
+fn another_datacenter_is_75_ms_away() {
     let far = |r, w, coordinator| Prediction::of(model(3, r, w, "wan", coordinator), 2_000, 1);
     let least = |waits: &Waits| waits.quantile(0).expect("there are trials");
     let (way, way_back) = (Span::from_millis(75), Span::from_millis(150));

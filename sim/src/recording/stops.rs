@@ -2,7 +2,7 @@
 
 use super::Recording;
 use crate::act::{Act, Operation};
-use crate::lesson::{Deed, Lesson, Spot, Stop, is_alike, operation};
+use crate::lesson::{Deed, Lesson, Spot, Stop, operation, same_kind_and_key};
 use crate::scenario::When;
 use crate::trace::Op;
 use ringside_core::Time;
@@ -18,9 +18,9 @@ impl Lesson {
                 return None;
             }
             // Acts by hand at this moment come after the stop.
-            let by_hand = recording.acts().iter().find(|placed| placed.at >= at);
+            let manual = recording.acts().iter().find(|placed| placed.at >= at);
             let position = recording.position_at(at);
-            let position = by_hand.map_or(position, |placed| position.min(placed.after));
+            let position = manual.map_or(position, |placed| position.min(placed.after));
             Some(Spot { position, at: at.min(recording.ended()) })
         };
         self.stops.iter().map(spot).collect()
@@ -45,15 +45,15 @@ impl Lesson {
         if let Some(op) = recording.trace().op_named(id) {
             return Some(op);
         }
-        let by_hand = recording.acts().iter().rev().filter_map(|placed| operation(&placed.act));
-        let alike = by_hand.filter(|operation| self.stands_for(operation, id));
-        alike.filter_map(|operation| ops.iter().find(|op| op.id == operation.id)).next()
+        let manual = recording.acts().iter().rev().filter_map(|placed| operation(&placed.act));
+        let matching = manual.filter(|operation| self.stands_for(operation, id));
+        matching.filter_map(|operation| ops.iter().find(|op| op.id == operation.id)).next()
     }
 
     /// Whether this operation asks for the same as the one of that name in a task.
     pub(crate) fn stands_for(&self, asked: &Operation, id: &str) -> bool {
         let mut named = self.deeds().filter_map(|deed| operation(&deed.act)).filter(|deed| deed.id == id);
-        named.any(|deed| is_alike(deed, asked))
+        named.any(|deed| same_kind_and_key(deed, asked))
     }
 }
 

@@ -172,7 +172,7 @@ fn the_same_seed_gives_the_same_trace_and_another_seed_another() {
 }
 
 #[test]
-fn an_act_by_hand_is_checked() {
+fn a_manual_action_is_checked() {
     let recording = run(Scenario::default());
     let refused = |act| recording.branch(0, Time::ZERO, act).unwrap_err();
     assert_eq!(refused(Act::Crash(NodeId(9))), "there is no node number 9; the cluster has 5");
@@ -256,7 +256,7 @@ fn checkpoints_of_a_crowded_world_are_few_and_lead_to_the_same_places() {
 }
 
 mod as_steps;
-mod by_hand;
-mod going_on;
+mod checkpoints;
+mod manual;
 mod one_message;
 mod room;

@@ -28,10 +28,10 @@ pub(super) struct Raw<'t> {
 
 struct RawStop<'t> {
     table: Table<'t>,
-    deeds: Vec<RawDeed<'t>>,
+    deeds: Vec<RawAction<'t>>,
 }
 
-struct RawDeed<'t> {
+struct RawAction<'t> {
     plus: Option<Item<'t>>,
     action: Item<'t>,
 }
@@ -56,18 +56,18 @@ fn raw_stop<'t>(item: &Item<'t>) -> Read<RawStop<'t>> {
             let wanted = "a list of actions, such as [{ get = { key = \"cart\" } }]";
             let items = list.list(wanted)?;
             within(&list, &items, 1..=Lesson::MAX_DEEDS, DEEDS)?;
-            items.iter().map(raw_deed).collect::<Read<_>>()?
+            items.iter().map(raw_action).collect::<Read<_>>()?
         }
         None => Vec::new(),
     };
     Ok(RawStop { table, deeds })
 }
 
-fn raw_deed<'t>(item: &Item<'t>) -> Read<RawDeed<'t>> {
+fn raw_action<'t>(item: &Item<'t>) -> Read<RawAction<'t>> {
     let keys = names(&format::deed());
     let table = item.table(&keys, "a table such as { get = { key = \"cart\" } }")?;
     let action = step::only(&table, &keys[1..])?;
-    Ok(RawDeed { plus: table.get("plus"), action })
+    Ok(RawAction { plus: table.get("plus"), action })
 }
 
 impl<'t> Raw<'t> {
@@ -129,7 +129,7 @@ impl<'t> Raw<'t> {
         Ok(extras)
     }
 
-    fn deeds(&self) -> impl Iterator<Item = &RawDeed<'t>> {
+    fn deeds(&self) -> impl Iterator<Item = &RawAction<'t>> {
         self.stops.iter().flat_map(|stop| &stop.deeds)
     }
 }

@@ -2,7 +2,6 @@
 
 mod action;
 pub mod builtin;
-mod by_hand;
 mod cluster;
 mod expect;
 mod fault;
@@ -10,6 +9,7 @@ mod file;
 pub mod format;
 mod lesson;
 mod load;
+mod manual;
 mod network;
 mod nodes;
 mod ops;

@@ -30,7 +30,7 @@ pub(super) fn read(
         setup.zones = racks(&item, setup)?;
     }
     if let Some(item) = get("centres") {
-        setup.centres = centres(&item, setup)?;
+        setup.centres = datacenters(&item, setup)?;
     }
     Ok(())
 }
@@ -144,7 +144,7 @@ fn check_name(item: &Item<'_>, name: &str) -> Read<()> {
 }
 
 /// The datacenters, in file order. Each node is in one of them.
-fn centres(item: &Item<'_>, setup: &Setup) -> Read<Vec<Centre>> {
+fn datacenters(item: &Item<'_>, setup: &Setup) -> Read<Vec<Centre>> {
     let mut of: Vec<Option<usize>> = vec![None; setup.names.len()];
     let mut centres: Vec<Centre> = Vec::new();
     for (start, centre) in item.entries(DATACENTERS)? {

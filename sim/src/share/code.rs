@@ -201,7 +201,8 @@ macro_rules! fields {
 
 /// Writes an enum as the number of its variant, then its fields. A number never changes its meaning.
 macro_rules! variants {
-    ($($name:ident { $($number:literal => $variant:ident $(($($item:ident),*))? $({ $($field:ident),* })?),* $(,)? })*) => {$(
+    ($($(#[$attribute:meta])* $name:ident { $($number:literal => $variant:ident $(($($item:ident),*))? $({ $($field:ident),* })?),* $(,)? })*) => {$(
+        $(#[$attribute])*
         impl Code for $name {
             fn write(&self, out: &mut Vec<u8>) {
                 match self {$(

@@ -159,7 +159,7 @@ fn check_setup(setup: &Setup) -> Result<(), Damaged> {
         check_node(*node, setup)?;
         within(is_name(zone), "the name of a zone is not allowed")?;
     }
-    check_centres(setup)?;
+    check_datacenters(setup)?;
     setup.config.validate().map_err(|error| Damaged(error.to_string()))?;
     within(setup.sync != Some(Span::ZERO), "\"sync\" must be more than 0")?;
     within(setup.sync.is_none_or(|sync| sync <= MAX_SETTING), "\"sync\" is longer than 365d")?;
@@ -170,7 +170,7 @@ fn check_setup(setup: &Setup) -> Result<(), Damaged> {
     check_ratio(setup.network.duplicate)
 }
 
-fn check_centres(setup: &Setup) -> Result<(), Damaged> {
+fn check_datacenters(setup: &Setup) -> Result<(), Damaged> {
     setup.between.iter().try_for_each(check_delay)?;
     if setup.centres.is_empty() {
         return Ok(());

@@ -33,6 +33,7 @@ pub struct FileLink {
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
     /// Kept for [`Link`].
+    #[expect(deprecated, reason = "version 1 of links encodes a view")]
     view: Option<View>,
 }
 
@@ -48,6 +49,7 @@ pub struct Link {
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
     /// The view; `None` for the one that a page shows first.
+    #[expect(deprecated, reason = "version 1 of links encodes a view")]
     pub view: Option<View>,
 }
 
@@ -61,6 +63,7 @@ pub enum Place {
 }
 
 /// A view of a run. The page ignores it. It stays because links of version 1 have a place for it.
+#[deprecated(note = "use `ringside_scene::StageView`, and put its name in the `&view=` part of the URL")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
     /// `ring`
@@ -103,6 +106,7 @@ struct LinkBytes {
     what: What,
     acts: Vec<Placed>,
     place: Option<Place>,
+    #[expect(deprecated, reason = "version 1 of links encodes a view")]
     view: Option<View>,
     extras: Extras,
 }
@@ -122,9 +126,11 @@ fields! {
 variants! {
     What { 0 => Whole(name, scenario), 1 => Changed(changed), 2 => Taught(name, scenario, lesson) }
     Place { 0 => Event(event), 1 => Moment(time) }
+#[expect(deprecated, reason = "version 1 of links encodes a view")]
     View { 0 => Ring, 1 => Spacetime, 2 => Merkle, 3 => Members, 4 => Versions, 5 => Both }
 }
 
+#[expect(deprecated, reason = "these items are deprecated with the type")]
 impl View {
     /// Every view.
     pub const ALL: [Self; 6] =
@@ -210,8 +216,8 @@ impl FileLink {
         if sum != check_sum(bytes) {
             return Err(damaged());
         }
-        let spoilt = |error: Damaged| LinkError(format!("it holds no scenario that can be run: {error}"));
-        let LinkBytes { what, acts, place, view, mut extras } = read(bytes).map_err(spoilt)?;
+        let invalid = |error: Damaged| LinkError(format!("it holds no scenario that can be run: {error}"));
+        let LinkBytes { what, acts, place, view, mut extras } = read(bytes).map_err(invalid)?;
         let (name, scenario) = match what {
             What::Whole(name, scenario) => (name, scenario),
             What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
@@ -222,7 +228,7 @@ impl FileLink {
                 (Some(changed.name.clone()), changed.apply(base)?)
             }
         };
-        limits::check(&scenario).map_err(spoilt)?;
+        limits::check(&scenario).map_err(invalid)?;
         limits::check_acts(&acts, &scenario)
             .map_err(|error| LinkError(format!("it is damaged, or not made by Ringside ({error})")))?;
         Ok(Self { name, file: ScenarioFile::new(scenario, extras), acts, place, view })
@@ -339,10 +345,10 @@ fn damaged() -> LinkError {
 }
 
 fn check_sum(bytes: &[u8]) -> [u8; SUM] {
-    fingerprint(bytes).to_le_bytes()
+    digest(bytes).to_le_bytes()
 }
 
-fn fingerprint(bytes: &[u8]) -> u32 {
+fn digest(bytes: &[u8]) -> u32 {
     let mut hasher = Fingerprint::default();
     hasher.write(bytes);
     let [a, b, c, d, ..] = hasher.finish().to_le_bytes();

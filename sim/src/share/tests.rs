@@ -42,7 +42,7 @@ fn bytes_that_are_cut_or_longer_are_refused() {
 }
 
 #[test]
-fn acts_by_hand_come_back() {
+fn manual_actions_come_back() {
     let mut recording = Recording::new(story());
     recording.run(4);
     let recording = recording.branch(4, Time::from_micros(2_500), Act::Crash(NodeId(1))).unwrap();
@@ -97,7 +97,7 @@ proptest! {
     }
 
     #[test]
-    fn a_spoilt_byte_is_read_or_refused(at in 0_usize..600, byte in any::<u8>()) {
+    fn a_damaged_byte_is_read_or_refused(at in 0_usize..600, byte in any::<u8>()) {
         let mut bytes = story().to_bytes();
         let at = at % bytes.len();
         bytes[at] = byte;

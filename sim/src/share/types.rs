@@ -93,7 +93,7 @@ impl Code for Scenario {
 }
 
 /// The mark of data centres: a 0 in two bytes, which no number is written as.
-const CENTRES: [u8; 2] = [0x80, 0];
+const DATACENTERS: [u8; 2] = [0x80, 0];
 
 /// Data centres came later. They stand before the names of the nodes, behind a mark, and only if there are any. So setups
 /// without them keep their bytes.
@@ -103,7 +103,7 @@ impl Code for Setup {
             self;
         seed.write(out);
         if !centres.is_empty() || between.is_some() {
-            out.extend(CENTRES);
+            out.extend(DATACENTERS);
             centres.write(out);
             between.write(out);
         }
@@ -118,7 +118,7 @@ impl Code for Setup {
     }
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
         let seed = Code::read(from)?;
-        let (centres, between) = if from.skip(&CENTRES) { Code::read(from)? } else { (Vec::new(), None) };
+        let (centres, between) = if from.skip(&DATACENTERS) { Code::read(from)? } else { (Vec::new(), None) };
         Ok(Self {
             seed,
             centres,

@@ -34,7 +34,7 @@ impl Trace {
     }
 
     /// Records that a message is delivered by hand: it arrives at once, from wherever it is.
-    pub(crate) fn hurried(&mut self, id: MessageId, travel: Travel) {
+    pub(crate) fn delivered_manually(&mut self, id: MessageId, travel: Travel) {
         let began = self.messages[id.0 as usize].travel.map(|earlier| earlier.from);
         self.halted(id, travel.from_at);
         self.departed(id, Travel { from: began.unwrap_or(travel.from), ..travel });

@@ -52,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn a_level_that_cannot_be_met_is_told_with_the_data_centre() {
+    fn a_level_that_cannot_be_met_is_reported_with_the_datacenter() {
         let copies = |levels: &str| format!("n = {{ east = 3, west = 3 }}\n{levels}");
         let fine = "r = \"local-one\"\nw = \"quorum\"";
         assert_eq!(warnings(&copies(fine)), Vec::<String>::new());

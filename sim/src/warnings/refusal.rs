@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_refused_and_told() {
+    fn invalid_admin_actions_are_refused_and_reported() {
         let replace = step("1s", "replace = { dead = \"B\", new = \"F\" }");
         assert_eq!(run(&replace).1, [("replace B by F".to_owned(), Unwilling::IsUp)]);
         let crash = step("1ms", "crash = \"B\"");

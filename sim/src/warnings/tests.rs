@@ -50,7 +50,7 @@ fn steps_that_wait_in_vain_say_for_what() {
 }
 
 #[test]
-fn quorums_above_the_number_of_members_are_told() {
+fn quorums_above_the_number_of_members_are_reported() {
     let alone = run(&format!("[cluster]\nnodes = 1\n{PUT}"));
     let told = "R = 2 and W = 2 cannot be met: the cluster has 1 member, A. Every request fails.";
     assert_eq!(at_end(&alone), [told]);
@@ -68,7 +68,7 @@ fn quorums_above_the_number_of_members_are_told() {
 }
 
 #[test]
-fn changes_that_wait_for_a_silent_node_are_told_until_it_is_back() {
+fn changes_that_wait_for_a_silent_node_are_reported_until_it_is_back() {
     let cluster = "[cluster]\nnodes = 5\ngossip = \"100ms\"\n[[step]]\nat = \"20ms\"\ncrash = \"A\"\n";
     let step = |at, act| format!("[[step]]\nat = \"{at}\"\n{act}\n");
     let raised = format!("until = \"9s\"\n{cluster}{}", step("2s", "set = { n = 5, r = 3, w = 3 }"));

@@ -1,7 +1,7 @@
 //! Acts: what a step of the scenario or a visitor does to the world.
 
 use super::host::{Host, Waiting};
-use super::links::Trick;
+use super::links::MessageFault;
 use super::untimed::Rest;
 use super::{Draft, World};
 use crate::act::{Act, ConfigChange};
@@ -49,9 +49,9 @@ impl World {
                 self.links.release(matcher);
                 self.release_held(&matcher, &mut draft);
             }
-            Act::Drop { matcher, count } => self.links.play(Trick::Drop, matcher, count),
-            Act::Duplicate { matcher, count } => self.links.play(Trick::Duplicate, matcher, count),
-            Act::Corrupt { matcher, count } => self.links.play(Trick::Corrupt, matcher, count),
+            Act::Drop { matcher, count } => self.links.inject(MessageFault::Drop, matcher, count),
+            Act::Duplicate { matcher, count } => self.links.inject(MessageFault::Duplicate, matcher, count),
+            Act::Corrupt { matcher, count } => self.links.inject(MessageFault::Corrupt, matcher, count),
             Act::Replay { matcher, count } => self.replay(&matcher, count, &mut draft),
             Act::Pause(node) => self.pause(node),
             Act::Resume(node) => self.resume(node, &mut draft),
@@ -68,7 +68,7 @@ impl World {
             Act::Join(node) => self.join(node, Want::Join, &mut draft),
             Act::Replace { dead, new } => self.replace(dead, new, &mut draft),
             Act::Remove(dead) => self.remove(dead, &mut draft),
-            Act::Leave(node) => self.tell(node, Admin::Wish(Want::Leave), &mut draft),
+            Act::Leave(node) => self.send_admin(node, Admin::Wish(Want::Leave), &mut draft),
             Act::Abort(node) => self.abort(node, &mut draft),
             Act::Note => {}
             Act::ToMessage { message, deed } => self.do_to_message(message, deed, &mut draft),
@@ -103,7 +103,7 @@ impl World {
         if self.hosts[id.index()].node.is_none() {
             self.start(id, self.hosts[id.index()].disk.clone());
         }
-        self.tell(id, Admin::Wish(want), draft);
+        self.send_admin(id, Admin::Wish(want), draft);
     }
 
     /// Tells a node to take the place of a dead member.
@@ -121,7 +121,7 @@ impl World {
         let member = |node: &Node| node.disk().members.plan().is_some_and(|plan| plan.has(node.actor().node));
         let hears = self.up().find(|(_, node)| member(node)).map(|(id, _)| id);
         match hears {
-            Some(id) => self.tell(id, Admin::Remove(dead), draft),
+            Some(id) => self.send_admin(id, Admin::Remove(dead), draft),
             None => draft.note(dead, Note::Refused { why: Unwilling::NobodyHears }, self.position + 1),
         }
     }
@@ -140,7 +140,7 @@ impl World {
     }
 
     /// Hands an operator's command to a node. It is refused if the node is down or paused.
-    fn tell(&mut self, id: NodeId, admin: Admin, draft: &mut Draft<'_>) {
+    fn send_admin(&mut self, id: NodeId, admin: Admin, draft: &mut Draft<'_>) {
         if self.node(id).is_some() {
             self.handle(id, Input::Admin(admin), draft);
         } else {
@@ -151,11 +151,11 @@ impl World {
     /// Gives up the change under way for a node. If that node is down, the claimant is told instead.
     fn abort(&mut self, id: NodeId, draft: &mut Draft<'_>) {
         if self.node(id).is_some() {
-            return self.tell(id, Admin::Abort, draft);
+            return self.send_admin(id, Admin::Abort, draft);
         }
         let decides = |(one, node): &(NodeId, &Node)| claimant(&node.disk().members) == Some(*one);
         let claimant = self.up().find(decides).map(|(claimant, _)| claimant);
-        self.tell(claimant.unwrap_or(id), Admin::GiveUp(id), draft);
+        self.send_admin(claimant.unwrap_or(id), Admin::GiveUp(id), draft);
     }
 
     /// Stops a node. Messages that waited for it while it was paused are lost.

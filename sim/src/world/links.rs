@@ -14,7 +14,7 @@ pub(crate) struct Links {
     changes: Few<(NodeId, NodeId), LinkState>,
     holds: Vec<Matcher>,
     /// The tricks still to be played: each with its matcher, and on how many more messages.
-    next: Vec<(Trick, Matcher, u32)>,
+    next: Vec<(MessageFault, Matcher, u32)>,
     /// The slowdown factor of each node that has ever been given one.
     slow: Few<NodeId, u32>,
 }
@@ -39,7 +39,7 @@ pub(crate) fn hears(
 
 /// What is done to the next message that matches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Trick {
+pub(crate) enum MessageFault {
     Drop,
     Duplicate,
     Corrupt,
@@ -128,16 +128,16 @@ impl Links {
         self.holds.iter().any(|hold| hold.matches(kind, from, to))
     }
 
-    pub(crate) fn play(&mut self, trick: Trick, matcher: Matcher, count: u32) {
+    pub(crate) fn inject(&mut self, fault: MessageFault, matcher: Matcher, count: u32) {
         if count > 0 {
-            self.next.push((trick, matcher, count));
+            self.next.push((fault, matcher, count));
         }
     }
 
     /// Whether this trick is played on this message. If so, it is left for one message fewer.
-    pub(crate) fn takes(&mut self, trick: Trick, kind: Kind, from: NodeId, to: NodeId) -> bool {
-        let meant = |(wanted, matcher, _): &(Trick, Matcher, u32)| {
-            *wanted == trick && matcher.matches(kind, from, to)
+    pub(crate) fn takes(&mut self, fault: MessageFault, kind: Kind, from: NodeId, to: NodeId) -> bool {
+        let meant = |(wanted, matcher, _): &(MessageFault, Matcher, u32)| {
+            *wanted == fault && matcher.matches(kind, from, to)
         };
         let Some(at) = self.next.iter().position(meant) else { return false };
         self.next[at].2 -= 1;
@@ -148,9 +148,9 @@ impl Links {
     }
 
     /// Whether a hold is in force, or more than `most` messages are still to be dropped or corrupted on purpose.
-    pub(crate) fn meddles(&self, most: u32) -> bool {
-        let spoils = self.next.iter().filter(|(trick, ..)| *trick != Trick::Duplicate);
-        let spoilt = spoils.fold(0_u32, |sum, (.., count)| sum.saturating_add(*count));
+    pub(crate) fn has_message_faults(&self, most: u32) -> bool {
+        let losses = self.next.iter().filter(|(fault, ..)| *fault != MessageFault::Duplicate);
+        let spoilt = losses.fold(0_u32, |sum, (.., count)| sum.saturating_add(*count));
         !self.holds.is_empty() || spoilt > most
     }
 

@@ -23,7 +23,7 @@ pub(super) enum Due {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
     /// A message that is delivered by hand, before all else.
-    ByHand,
+    Manual,
     Step,
     Load,
     Message,
@@ -111,7 +111,7 @@ mod tests {
         let mut queue = Queue::default();
         let at = Time::from_micros;
         let all = [
-            (2, Rank::ByHand, 0),
+            (2, Rank::Manual, 0),
             (1, Rank::Load, 0),
             (1, Rank::Step, 7),
             (1, Rank::Step, 3),

@@ -57,7 +57,7 @@ impl World {
         self.nothing_waits()
             && !self.coordinating()
             && !self.hints_wait()
-            && self.under_way().all(background)
+            && self.in_flight().all(background)
             && self.views_agree()
             && !self.ranges_move()
             && self.replicas_agree()
@@ -65,12 +65,12 @@ impl World {
 
     /// Whether every step is done, and only background traffic is left of it.
     pub(crate) fn requests_settled(&self) -> bool {
-        self.nothing_waits() && !self.coordinating() && self.under_way().all(background)
+        self.nothing_waits() && !self.coordinating() && self.in_flight().all(background)
     }
 
     /// Why the run cannot become quiet until somebody acts; `None` if it is quiet or still makes progress.
     pub(crate) fn standstill(&self) -> Option<Standstill> {
-        if self.coordinating() || !self.under_way().all(background) {
+        if self.coordinating() || !self.in_flight().all(background) {
             return None;
         }
         if self.only_held_wait() {
@@ -146,7 +146,7 @@ impl World {
             (still(2), "a node still has keys to transfer"),
             (still(3), "a node still holds keys that it does not own"),
             (self.replicas_agree() || self.awaits_purge(), "replicas that reach each other still differ"),
-            (self.under_way().all(background), "a message other than background traffic is still in flight"),
+            (self.in_flight().all(background), "a message other than background traffic is still in flight"),
         ];
         settled.into_iter().find(|(settled, _)| !settled).map(|(_, what)| what)
     }
@@ -210,14 +210,14 @@ impl World {
     pub(super) fn views_agree(&self) -> bool {
         let members = |node: NodeId| self.node(node).map(|node| &node.disk().members);
         let Some(first) = self.up().find_map(|(id, _)| members(id)) else { return true };
-        let alike = || self.up().all(|(_, node)| node.disk().members == *first);
+        let all_equal = || self.up().all(|(_, node)| node.disk().members == *first);
         let agrees = |(one, node): (NodeId, &Node)| {
             let differs = |(other, theirs): (NodeId, &Node)| {
                 node.disk().members != theirs.disk().members && self.reachable(one, other)
             };
             !self.up().any(differs)
         };
-        self.config().gossip.is_none() || alike() || self.up().all(agrees)
+        self.config().gossip.is_none() || all_equal() || self.up().all(agrees)
     }
 
     fn coordinating(&self) -> bool {

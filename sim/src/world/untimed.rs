@@ -70,11 +70,11 @@ impl World {
                 let will_hint = |(_, node): (NodeId, &Node)| {
                     node.coordinator().pending().any(|(id, pending)| id == request && pending.keeps_hints())
                 };
-                !self.under_way().any(is_its)
+                !self.in_flight().any(is_its)
                     && (held.any(is_its) || !self.clients.waits_for(request) && !self.up().any(will_hint))
             }
             Rest::Repair => {
-                self.under_way().all(|message| message.kind() != Kind::Merkle || background(message))
+                self.in_flight().all(|message| message.kind() != Kind::Merkle || background(message))
             }
             Rest::Change => {
                 let is_needed = |message: &Message| {
@@ -85,7 +85,7 @@ impl World {
             Rest::Traffic => {
                 !self.queue.iter().any(|due| matches!(due, Due::Load(_)))
                     && !is_resuming()
-                    && self.under_way().all(background)
+                    && self.in_flight().all(background)
                     && (self.clients.waiting() == 0 || held.next().is_some())
             }
         }

@@ -5,11 +5,11 @@ use crate::check::story::Story;
 use crate::check::{Judgement, Verdict};
 
 fn judged(story: &Story) -> Judgement {
-    story.judged(Claim::Linearizable)
+    story.checked(Claim::Linearizable)
 }
 
 #[test]
-fn a_get_may_miss_a_put_that_is_under_way_but_only_until_one_has_seen_it() {
+fn a_get_may_miss_a_pending_put_only_until_one_has_seen_it() {
     let mut story = Story::new();
     story.put("w1", "alice", "A", "milk").at(1, 30).ok();
     story.get("r0", "carol", "C").at(2, 3).returns(&[]);
@@ -112,18 +112,18 @@ fn a_tombstone_beside_a_value_is_not_seen() {
 }
 
 #[test]
-fn the_breach_that_showed_first_is_named_whatever_its_kind() {
+fn the_first_violation_is_reported_whatever_its_kind() {
     let mut story = Story::new();
     story.put("w1", "alice", "A", "milk").at(1, 2).ok();
     story.get("r1", "carol", "C").at(3, 4).returns(&[]);
     story.put("w2", "bob", "B", "eggs").at(5, 6).ok();
     story.get("r2", "carol", "C").at(7, 8).returns(&["w1", "w2"]);
     assert_eq!(judged(&story).ops, ["w1", "r1"]);
-    assert_eq!(story.judged_at(Claim::Linearizable, 3).verdict, Verdict::NotApplicable);
+    assert_eq!(story.checked_at(Claim::Linearizable, 3).verdict, Verdict::NotApplicable);
 }
 
 #[test]
-fn a_delete_writes_absent_and_is_told_from_never_written() {
+fn a_delete_writes_absent_and_differs_from_never_written() {
     let mut story = Story::new();
     story.put("w1", "alice", "A", "milk").at(1, 2).ok();
     story.delete("d1", "alice", "A").sees(&["w1"]).at(3, 4).ok();

@@ -5,7 +5,7 @@ use super::super::copies::synced;
 use super::super::history::{History, Missed};
 use super::super::noted::noted;
 use super::super::settings::{configs, loses_disk};
-use super::super::{owed, timestamps};
+use super::super::{guarantees, timestamps};
 use super::{Reason, local};
 use crate::act::Act;
 use crate::trace::{Op, OpEnd, OpOutcome, What};
@@ -48,7 +48,9 @@ pub(in crate::check) fn apart(history: &History<'_>, one: &Op, other: &Op) -> Op
 /// The unsafe versioning rule in force by then, if there was one.
 pub(in crate::check) fn rule(history: &History<'_>, position: u64) -> Option<Reason> {
     let stamps = history.latest_wins().then(|| timestamps::in_order(history, position).err()).flatten();
-    stamps.or_else(|| owed::errs(&configs(history.setup, history.trace, position)).err()).map(Reason::Rule)
+    stamps
+        .or_else(|| guarantees::safe_rules(&configs(history.setup, history.trace, position)).err())
+        .map(Reason::Rule)
 }
 
 /// Why a get missed a write that was acknowledged before the get began.

@@ -35,8 +35,8 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     let evidence =
         Evidence { setup: recording.setup(), trace: recording.trace(), position, snapshot: &snapshot };
     let history = History::new(evidence);
-    let judges = [fresh_reads::judge, read_your_writes::judge, monotonic_reads::judge, linearizable::judge];
-    let findings = judges.map(|judge| judge(&history)).into_iter();
+    let checkers = [fresh_reads::judge, read_your_writes::judge, monotonic_reads::judge, linearizable::judge];
+    let findings = checkers.map(|judge| judge(&history)).into_iter();
     let broken = findings.chain([no_resurrection::judge(&history, evidence)]).filter_map(|finding| {
         let Finding { claim, shown, why, .. } = finding;
         shown.map(|shown| (claim, shown, why))
@@ -44,8 +44,8 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     let broken = broken.map(|(claim, (shown, reason), why)| {
         let claim = claim.name();
         let reason = reason.unwrap_or_else(|| panic!("{name}, {claim}: no reason. {why}"));
-        let told = reason.clause(&history);
-        assert!(Facts { recording, shown }.hold(&reason), "{name}, {claim}: {told}. {why}");
+        let reason_given = reason.clause(&history);
+        assert!(Facts { recording, shown }.hold(&reason), "{name}, {claim}: {reason_given}. {why}");
     });
     broken.count()
 }
@@ -90,7 +90,7 @@ impl Facts<'_> {
             Reason::Collected { key: of, node: by, position: when } => self.noted(|position, node, note| {
                 (position, node) == (*when, *by) && matches!(note, Note::Collected { key, .. } if key == of)
             }),
-            Reason::Rule(_) => self.errs(),
+            Reason::Rule(_) => self.has_unsafe_rule(),
             Reason::NotRepaired { get } => {
                 let repairs = self.recording.snapshot(self.op(*get).start_at).config.read_repair;
                 self.end(*get).position < self.shown && repairs != ReadRepair::Blocking
@@ -164,7 +164,7 @@ impl Facts<'_> {
     }
 
     /// Whether an unsafe versioning rule was in force.
-    fn errs(&self) -> bool {
+    fn has_unsafe_rule(&self) -> bool {
         let limits = |event: &crate::trace::Event| matches!(&event.what, What::Act { act: Act::Set(change), .. } if change.clock_limit.is_some());
         let mut acts = self.recording.trace().acts().take_while(|(position, _)| *position <= self.shown);
         let config = &self.recording.snapshot(self.shown).config;
@@ -212,7 +212,7 @@ fn the_reasons_of_every_story_are_facts() {
 }
 
 /// The reason that a run in a strict cluster of three gives for a broken claim.
-fn told(claim: Claim, cluster: &str, steps: &[(&str, &str)]) -> String {
+fn reason_given(claim: Claim, cluster: &str, steps: &[(&str, &str)]) -> String {
     let steps = steps.iter().map(|(at, step)| format!("[[step]]\nat = \"{at}\"\n{step}\n"));
     let text = format!(
         "ringside = 1\n[cluster]\nnodes = 3\nquorum = \"strict\"\nhinted_handoff = false\n{cluster}\n{}",
@@ -234,8 +234,8 @@ fn a_cluster_without_fallbacks_blames_none() {
     let recording = run(Scenario::parse(text).unwrap());
     for claim in [Claim::FreshReads, Claim::ReadYourWrites, Claim::Linearizable] {
         let why = judged(&recording, claim).why;
-        let told = "It is not guaranteed here: with N = 3, a get that waits for R = 1 may miss a write that waited for W = 1.";
-        assert!(why.ends_with(told), "{why}");
+        let reason_given = "It is not guaranteed here: with N = 3, a get that waits for R = 1 may miss a write that waited for W = 1.";
+        assert!(why.ends_with(reason_given), "{why}");
     }
 }
 
@@ -250,7 +250,7 @@ fn what_came_later_explains_nothing() {
             ("50ms", "get = { id = \"r1\", key = \"k\", client = \"carol\" }"),
             ("60s", later),
         ];
-        let reason = told(Claim::Linearizable, "", &steps);
+        let reason = reason_given(Claim::Linearizable, "", &steps);
         assert_eq!(reason, "w1 by alice and w2 by bob were written concurrently.");
     }
 }
@@ -267,7 +267,7 @@ fn another_n_is_named_with_its_moment() {
         ("90ms", "release = { kind = \"write\" }"),
     ];
     assert_eq!(
-        told(Claim::FreshReads, "", &lowered),
+        reason_given(Claim::FreshReads, "", &lowered),
         "at 50 ms N was lowered from 3 to 1, so r1 counted no answer of a replica that had the write."
     );
 }
@@ -287,12 +287,12 @@ fn a_lower_r_is_named_where_it_let_a_get_miss_what_the_one_before_had_found() {
         ("5s", "release = {}"),
     ];
     let cluster = "r = 3\nread_repair = \"blocking\"\nanti_entropy = \"off\"";
-    let reason = told(Claim::MonotonicReads, cluster, &steps);
+    let reason = reason_given(Claim::MonotonicReads, cluster, &steps);
     assert_eq!(reason, "R went from 3 to 2, so a get may miss what earlier ones left on too few replicas.");
 }
 
 #[test]
-fn settings_by_hand_before_any_request_promise_what_a_file_of_them_does() {
+fn manual_settings_before_any_request_guarantee_the_same_as_a_file() {
     let sandbox = run(Scenario::parse(builtin("sandbox").unwrap()).unwrap());
     let does = |run: &Recording, act: Act| {
         let mut branch = run.branch(run.len(), run.ended(), act).unwrap();
@@ -309,14 +309,14 @@ fn settings_by_hand_before_any_request_promise_what_a_file_of_them_does() {
             Act::Operation(Operation { id, client, via, key: Key::new("cart"), kind: OperationKind::Get }),
         )
     };
-    let promised = |run: &Recording| judged(run, Claim::ReadYourWrites).owed;
-    assert!(!promised(&sandbox) && !promised(&get(&sandbox)));
-    assert!(promised(&set(&sandbox)) && promised(&get(&set(&sandbox))));
-    assert!(!promised(&set(&get(&sandbox))), "what was asked before was not promised it");
+    let guaranteed = |run: &Recording| judged(run, Claim::ReadYourWrites).owed;
+    assert!(!guaranteed(&sandbox) && !guaranteed(&get(&sandbox)));
+    assert!(guaranteed(&set(&sandbox)) && guaranteed(&get(&set(&sandbox))));
+    assert!(!guaranteed(&set(&get(&sandbox))), "what was asked before was not promised it");
 }
 
 #[test]
-fn a_local_quorum_misses_a_write_of_its_data_centre_by_a_fallback() {
+fn a_local_quorum_misses_a_write_of_its_datacenter_by_a_fallback() {
     let text = "ringside = 1\n[cluster]\nnodes = 9\nr = \"local-quorum\"\nw = \"local-quorum\"\ngossip = \"100ms\"\n\
         failure_detector = \"timeout 500ms\"\nn = { east = 3, west = 3 }\n\
         centres = { east = [\"A\", \"B\", \"C\", \"D\", \"E\", \"F\"], west = [\"G\", \"H\", \"I\"] }\n";

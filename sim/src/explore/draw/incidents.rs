@@ -1,7 +1,7 @@
 //! Situations from production that independent random faults hardly ever add up to: periods of hours, an outage without a
 //! spare node, a stalled transfer, and nodes that are lost for good. They have a random stream of their own.
 
-use super::centres::FIRST;
+use super::datacenters::FIRST;
 use super::{Draw, times};
 use crate::act::{Act, Carried, ConfigChange, Matcher, Operation, OperationKind};
 use crate::rng::Rng;

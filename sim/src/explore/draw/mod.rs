@@ -1,7 +1,7 @@
 //! Whole scenarios drawn from a seed: sizes, settings, network, faults and requests.
 
-mod centres;
 mod churn;
+mod datacenters;
 mod deletes;
 mod faults;
 mod incidents;
@@ -64,7 +64,7 @@ fn drawn(seed: u64, extras: fn(u64, &Scenario) -> Extras) -> ScenarioFile {
     draw.deletes(seed, &mut setup.config, &mut steps);
     draw.removals(seed, &mut steps);
     draw.silences(seed, &setup.config, &mut steps);
-    draw.centres(seed, &mut setup, &mut steps);
+    draw.datacenters(seed, &mut setup, &mut steps);
     stretch(&mut setup.config, &mut steps, slower);
     let undo = draw.undo(&setup, &steps);
     steps.extend(heal(draw.nodes, undo, Time::ZERO + times(HEALED, slower)));

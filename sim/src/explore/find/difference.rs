@@ -11,7 +11,7 @@ use crate::trace::{HintFact, Op};
 use ringside_core::NodeId;
 
 /// As sentences.
-pub(super) fn behind(recording: &Recording, property: Claim) -> Option<String> {
+pub(super) fn explain(recording: &Recording, property: Claim) -> Option<String> {
     let (setup, trace, position) = (recording.setup(), recording.trace(), recording.len());
     let store = Store::of(setup)?;
     let is_skewed = |node: NodeId| {

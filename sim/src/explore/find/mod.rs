@@ -251,9 +251,9 @@ impl Search {
         let (runs, hits) = self.hits(goal, progress);
         let cluster = self.origin.cluster(self.setup.clone());
         let confirmed = |plan: Vec<Move>| {
-            let told = story::tell(&cluster, &plan, Waits::of(&self.setup).steps(&plan), property);
-            let story::Told { scenario, ops, judgement, story, difference } =
-                told.filter(|told| told.judgement.verdict == Verdict::Broken)?;
+            let narrated = story::narrate(&cluster, &plan, Waits::of(&self.setup).steps(&plan), property);
+            let story::Narrated { scenario, ops, judgement, story, difference } =
+                narrated.filter(|narrated| narrated.judgement.verdict == Verdict::Broken)?;
             let fault = self.faults[self.mildest(property, &plan, column)];
             Some(Counterexample {
                 property,

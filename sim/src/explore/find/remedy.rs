@@ -3,7 +3,7 @@
 use super::changes::{Change, applied, reads_a_quorum};
 use super::cost::{self, Outage};
 use super::lab::{Lab, succeeded};
-use super::story::{Told, tell};
+use super::story::{Narrated, narrate};
 use super::{Counterexample, Goal, Search, rules};
 use crate::check::Verdict;
 use crate::import::inherit_assumed_replication;
@@ -45,7 +45,7 @@ impl Remedy {
 struct Candidate {
     changes: Vec<Change>,
     lab: Lab,
-    replay: Told,
+    replay: Narrated,
     /// The fewest replicas whose outage now fails a request, with a sentence.
     failure: Option<(usize, String)>,
 }
@@ -107,7 +107,7 @@ impl Search {
             if is_void || rules::ruling(&lab, goal).guarantee.is_ok() != guaranteed {
                 continue;
             }
-            let replay = tell(&lab.cluster, &found.plan, found.scenario.steps.clone(), found.property);
+            let replay = narrate(&lab.cluster, &found.plan, found.scenario.steps.clone(), found.property);
             if let Some(replay) = replay.filter(|replay| replay.judgement.verdict != Verdict::Broken) {
                 let failure = cost::first_new_failure(outages, &lab);
                 let candidate = Candidate { changes: changes.clone(), lab, replay, failure };

@@ -13,7 +13,7 @@ use ringside_core::Kind;
 const MOST_EVENTS: u64 = 120_000;
 
 /// A narrated scenario, and what its run showed.
-pub(super) struct Told {
+pub(super) struct Narrated {
     pub(super) scenario: Scenario,
     pub(super) ops: Vec<Op>,
     pub(super) judgement: Judgement,
@@ -23,7 +23,12 @@ pub(super) struct Told {
 }
 
 /// `steps` are those of `plan`. `None` if the run is too long.
-pub(super) fn tell(cluster: &ScenarioFile, plan: &[Move], steps: Vec<Step>, property: Claim) -> Option<Told> {
+pub(super) fn narrate(
+    cluster: &ScenarioFile,
+    plan: &[Move],
+    steps: Vec<Step>,
+    property: Claim,
+) -> Option<Narrated> {
     let setup = cluster.setup();
     let mut scenario = Scenario { setup: setup.clone(), steps, ..Scenario::default() };
     let mut recording = Recording::open(cluster.with_scenario(scenario.clone()), Vec::new());
@@ -76,8 +81,8 @@ pub(super) fn tell(cluster: &ScenarioFile, plan: &[Move], steps: Vec<Step>, prop
     scenario.about = story.join(" ");
     scenario.expectations =
         vec![Expectation { at: None, what: Expected::Claim { claim: property, verdict: judgement.verdict } }];
-    let difference = super::difference::behind(&recording, property);
-    Some(Told { scenario, ops: trace.ops.clone(), judgement, story, difference })
+    let difference = super::difference::explain(&recording, property);
+    Some(Narrated { scenario, ops: trace.ops.clone(), judgement, story, difference })
 }
 
 const fn headline(property: Claim) -> &'static str {

@@ -7,7 +7,7 @@ use crate::share::link::Link;
 use crate::{Recording, Scenario};
 
 /// The factors, such as `3 1`, and then in parentheses those that were assumed.
-fn told(scenario: &Scenario) -> String {
+fn factors_of(scenario: &Scenario) -> String {
     let factors: Vec<String> = factors(&scenario.setup).iter().map(u32::to_string).collect();
     let sentence = assumed_replication(scenario).unwrap_or_default();
     let assumed = sentence.split(['(', ')']).nth(1).map(|assumed| format!(" ({assumed})"));
@@ -32,7 +32,7 @@ fn replication_comes_from_the_option_the_keyspace_or_the_default() {
     ] {
         let text = STATUS.replace(" shop", "") + &statements;
         let import = Import::read(text.as_bytes(), option.map(|text| text.parse().unwrap()));
-        assert_eq!(told(&import.unwrap().scenario), expected, "{statements} {option:?}");
+        assert_eq!(factors_of(&import.unwrap().scenario), expected, "{statements} {option:?}");
     }
 }
 
@@ -48,7 +48,7 @@ fn only_the_keyspace_that_the_command_names_is_used() {
         ("Our nodetool status output:", "4 (4 in east)"),
         ("I ran nodetool status twice this morning", "4 (4 in east)"),
     ] {
-        assert_eq!(told(&read(&format!("{command}\n{rest}")).scenario), expected, "{command}");
+        assert_eq!(factors_of(&read(&format!("{command}\n{rest}")).scenario), expected, "{command}");
     }
 }
 
@@ -66,12 +66,12 @@ fn effective_ownership_gives_the_replication_factor() {
     ] {
         let nodes: Vec<String> = shares.split(' ').map(|share| format!("UN ? {share} r1")).collect();
         let status = east(heading, &nodes.iter().map(String::as_str).collect::<Vec<_>>());
-        assert_eq!(told(&read(&status).scenario), expected, "{status}");
+        assert_eq!(factors_of(&read(&status).scenario), expected, "{status}");
     }
     let without_header = "UN a 1 GiB 8 50.0% 0a0a0a0a-01 r1\nUN b 1 GiB 8 50.0% 0a0a0a0a-02 r1";
-    assert_eq!(told(&read(without_header).scenario), "1 (1 in datacenter1)");
+    assert_eq!(factors_of(&read(without_header).scenario), "1 (1 in datacenter1)");
     let simple = STATUS.replace("100.0%", "20.0%").replace("32      ? ", "32 20.0% ");
-    assert_eq!(told(&read(&simple).scenario), "1 0 (1 in north, 0 in south)");
+    assert_eq!(factors_of(&read(&simple).scenario), "1 0 (1 in north, 0 in south)");
 }
 
 #[test]
@@ -84,7 +84,10 @@ fn a_datacenter_that_owns_nothing_saves_no_key() {
 fn a_list_of_racks_keeps_replicas_out_of_the_others() {
     let status = east("Owns", &["UN 8 ? a", "UN 8 ? b", "UN 8 ? c", "UN 8 ? c"]);
     let scenario = read(&(status + &keyspace("k", "'east': ['a', 'c']"))).scenario;
-    assert_eq!((told(&scenario), scenario.setup.names.join(" ")), ("2".to_owned(), "n0 n2 n3".to_owned()));
+    assert_eq!(
+        (factors_of(&scenario), scenario.setup.names.join(" ")),
+        ("2".to_owned(), "n0 n2 n3".to_owned())
+    );
 }
 
 #[test]
@@ -92,14 +95,14 @@ fn an_assumed_factor_stays_marked_until_the_user_states_it() {
     let Import { scenario, toml, .. } = read(&STATUS.replace("100.0%", "?"));
     let assumed = "3 2 (3 in north, 2 in south)";
     let shared = Link::parse(&Link::to(scenario.clone()).to_text()).unwrap().scenario;
-    assert_eq!([told(&shared), told(&Scenario::parse(&shared.to_toml()).unwrap())], [assumed; 2]);
+    assert_eq!([factors_of(&shared), factors_of(&Scenario::parse(&shared.to_toml()).unwrap())], [assumed; 2]);
     for (from, to, expected) in [
         ("north = 3", "north = 1", "1 2 (2 in south)"),
         ("north = 3, south = 2", "north = 2, south = 1", "2 1"),
         ("The replication factor of south is assumed to be 2.", "", "3 2 (3 in north)"),
         ("south =", "west =", "3 2 (3 in north, 2 in west)"),
     ] {
-        assert_eq!(told(&Scenario::parse(&toml.replace(from, to)).unwrap()), expected, "{to}");
+        assert_eq!(factors_of(&Scenario::parse(&toml.replace(from, to)).unwrap()), expected, "{to}");
     }
     let run = Recording::new(scenario);
     assert_eq!(

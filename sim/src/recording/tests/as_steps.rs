@@ -5,7 +5,7 @@ use crate::scenario::{BUILTIN, builtin};
 use crate::trace::Op;
 
 /// The outcome of every operation, as its client saw it.
-fn heard(recording: &Recording) -> Vec<(String, String)> {
+fn outcomes(recording: &Recording) -> Vec<(String, String)> {
     let told =
         |op: &Op| (op.id.clone(), format!("{:?}", op.end.as_ref().map(|end| (end.outcome, &end.returned))));
     recording.trace().ops.iter().map(told).collect()
@@ -17,11 +17,11 @@ fn comes_to_the_same(run: &Recording, what: &str) {
     let scenario = Scenario::parse(&file).unwrap_or_else(|error| panic!("{what}: {error}\n{file}"));
     let mut again = Recording::new(scenario);
     again.run_to_end();
-    assert_eq!(heard(&again), heard(run), "{what}:\n{file}");
+    assert_eq!(outcomes(&again), outcomes(run), "{what}:\n{file}");
 }
 
 #[test]
-fn an_act_stands_after_the_messages_that_it_came_after() {
+fn an_action_stays_after_the_messages_that_preceded_it() {
     for name in ["read-repair", "one-put-three-copies", "siblings"] {
         let mut first = Recording::new(Scenario::parse(builtin(name).unwrap()).unwrap());
         first.run_to_end();
@@ -47,7 +47,7 @@ fn a_lesson_whose_tasks_were_done_can_still_be_read() {
 }
 
 #[test]
-fn without_acts_it_is_the_scenario_with_what_it_expects() {
+fn without_actions_it_is_the_scenario_with_its_expectations() {
     let scenario = Scenario::parse(builtin("siblings").unwrap()).unwrap();
     assert_eq!(scenario.with_acts(&[]), scenario);
     assert!(!scenario.expectations.is_empty());
@@ -58,7 +58,7 @@ fn without_acts_it_is_the_scenario_with_what_it_expects() {
 }
 
 #[test]
-fn acts_of_a_run_that_went_otherwise_are_done_at_their_moments() {
+fn actions_from_a_different_run_keep_their_times() {
     let mut first = Recording::new(Scenario::parse(builtin("read-repair").unwrap()).unwrap());
     first.run_to_end();
     let (crash, heal) = (Time::from_micros(7_777), Time::from_micros(9_999));

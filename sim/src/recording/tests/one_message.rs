@@ -17,7 +17,7 @@ fn two_puts() -> (Recording, u64) {
 
 const MILLI: Span = Span::from_millis(1);
 
-fn by_hand(run: &Recording, position: u64, message: u32, deed: Deed) -> Result<Recording, String> {
+fn act_on(run: &Recording, position: u64, message: u32, deed: Deed) -> Result<Recording, String> {
     let act = Act::ToMessage { message: MessageId(message), deed };
     let at = run.trace().time_of(position);
     run.branch(position, at, act).map(|mut run| {
@@ -46,7 +46,7 @@ fn the_later_of_two_writes_can_be_the_first_to_arrive() {
     let later =
         (2..4).find(|later| message(&run, *later).envelope.to == message(&run, 0).envelope.to).unwrap();
     for (one, other) in [(0, later), (later, 0)] {
-        let swapped = by_hand(&run, here, one, Deed::Deliver).unwrap();
+        let swapped = act_on(&run, here, one, Deed::Deliver).unwrap();
         assert_eq!(end(&swapped, one), here + 2, "the act, and then at once the message");
         assert!(end(&swapped, one) < end(&swapped, other));
         assert_eq!(message(&swapped, one).fate.unwrap().at, Time::ZERO + MILLI);
@@ -62,19 +62,19 @@ fn the_later_of_two_writes_can_be_the_first_to_arrive() {
 #[test]
 fn one_message_is_dropped_held_released_and_doubled() {
     let (run, here) = two_puts();
-    let dropped = by_hand(&run, here, 0, Deed::Drop).unwrap();
+    let dropped = act_on(&run, here, 0, Deed::Drop).unwrap();
     let fate = message(&dropped, 0).fate.unwrap();
     assert_eq!((fate.lost, fate.position), (Some(Loss::Dropped), here + 1));
     assert_eq!(message(&dropped, 1).travel, message(&run, 1).travel);
 
-    let held = by_hand(&run, here, 0, Deed::Hold).unwrap();
+    let held = act_on(&run, here, 0, Deed::Hold).unwrap();
     assert_eq!(message(&held, 0).fate, None, "nobody has released it");
     assert_eq!(message(&held, 0).way(here).map(|way| way.due), message(&run, 0).travel.map(|way| way.due));
     assert_eq!(message(&held, 0).way(here + 1), None);
     for (released, why) in [
-        (by_hand(&held, here + 1, 0, Deed::Release).unwrap(), "by its number"),
+        (act_on(&held, here + 1, 0, Deed::Release).unwrap(), "by its number"),
         (held.branch(here + 1, Time::ZERO, Act::Release(Matcher::default())).unwrap(), "with all others"),
-        (by_hand(&held, here + 1, 0, Deed::Deliver).unwrap(), "delivered, which ends the hold"),
+        (act_on(&held, here + 1, 0, Deed::Deliver).unwrap(), "delivered, which ends the hold"),
     ] {
         let mut released = released;
         released.run_to_end();
@@ -85,7 +85,7 @@ fn one_message_is_dropped_held_released_and_doubled() {
     others.run_to_end();
     assert_eq!(message(&others, 0).fate, None, "a release of others leaves it where it is");
 
-    let doubled = by_hand(&run, here, 0, Deed::Duplicate).unwrap();
+    let doubled = act_on(&run, here, 0, Deed::Duplicate).unwrap();
     let copies: Vec<_> =
         doubled.trace().messages.iter().filter(|message| message.copy_of.is_some()).collect();
     assert_eq!(copies.len(), 1);
@@ -96,13 +96,13 @@ fn one_message_is_dropped_held_released_and_doubled() {
 fn a_message_that_is_not_there_is_refused_and_in_a_link_left_alone() {
     let (run, here) = two_puts();
     let refused =
-        |run: &Recording, position, message, deed| by_hand(run, position, message, deed).unwrap_err();
+        |run: &Recording, position, message, deed| act_on(run, position, message, deed).unwrap_err();
     for (position, message) in [(run.len(), 0), (0, 0), (here, 99), (here, u32::MAX)] {
         let why = refused(&run, position, message, Deed::Drop);
         assert!(why.contains(&format!("Message {message} is not in flight here")), "{why}");
     }
     assert!(refused(&run, here, 0, Deed::Release).contains("is not held"));
-    let held = by_hand(&run, here, 0, Deed::Hold).unwrap();
+    let held = act_on(&run, here, 0, Deed::Hold).unwrap();
     assert!(refused(&held, here + 1, 0, Deed::Hold).contains("is held already"));
 
     let act = Act::ToMessage { message: MessageId(99), deed: Deed::Deliver };
@@ -128,16 +128,16 @@ fn a_message_that_is_not_there_is_refused_and_in_a_link_left_alone() {
 }
 
 #[test]
-fn chance_takes_no_message_that_is_delivered_by_hand_but_a_cut_link_does() {
+fn manual_delivery_overrides_random_loss_but_not_a_cut_link() {
     let (run, here) = two_puts();
     let mut lossy = run.scenario().clone();
     lossy.setup.network.loss = Ratio { numerator: 1, denominator: 1 };
     let lost = self::run(lossy);
     assert_eq!(message(&lost, 0).fate.unwrap().lost, Some(Loss::Chance));
-    let saved = by_hand(&lost, here, 0, Deed::Deliver).unwrap();
+    let saved = act_on(&lost, here, 0, Deed::Deliver).unwrap();
     assert_eq!(message(&saved, 0).fate.unwrap().lost, None);
     let to = message(&run, 0).envelope.to;
     let cut = run.branch(here, Time::ZERO, Act::Partition(vec![vec![to]])).unwrap();
-    let tried = by_hand(&cut, here + 1, 0, Deed::Deliver).unwrap();
+    let tried = act_on(&cut, here + 1, 0, Deed::Deliver).unwrap();
     assert_eq!(message(&tried, 0).fate.unwrap().lost, Some(Loss::Cut));
 }

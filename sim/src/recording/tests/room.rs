@@ -7,7 +7,7 @@ const LOAD: &str =
     "ringside = 1\n[[step]]\nat = \"0s\"\nworkload = { rate = 100, for = \"10s\", keys = 10 }\n";
 
 #[test]
-fn a_run_ends_where_its_room_is_used_up_and_is_the_same_up_to_there() {
+fn a_run_ends_at_its_memory_limit_and_is_the_same_up_to_there() {
     let scenario = Scenario::parse(LOAD).unwrap();
     let mut whole = Recording::new(scenario.clone());
     whole.run_to_end();
@@ -27,7 +27,7 @@ fn a_run_ends_where_its_room_is_used_up_and_is_the_same_up_to_there() {
 }
 
 #[test]
-fn what_is_done_by_hand_in_a_run_takes_room_as_in_one_from_the_beginning() {
+fn a_branch_counts_the_same_memory_as_a_run_from_the_beginning() {
     let mut first = Recording::new(Scenario::parse(LOAD).unwrap()).with_room(1_000_000);
     first.run_to_end();
     let at = first.trace().time_of(200);

@@ -75,7 +75,7 @@ fn every_setting_is_read() {
 }
 
 #[test]
-fn how_versions_are_told_apart_is_read() {
+fn versioning_settings_are_read() {
     for (said, config) in [
         ("versions = \"plain\"", Config { versions: Versions::Plain, ..Config::default() }),
         ("versions = \"last-write-wins\"", Config { versions: Versions::LastWriteWins, ..Config::default() }),
@@ -125,7 +125,7 @@ fn what_is_said_as_the_documented_default_changes_nothing() {
 }
 
 #[test]
-fn what_acts_in_the_background_can_be_switched_off() {
+fn background_work_can_be_switched_off() {
     let said = good(
         r#"
         [cluster]

@@ -328,7 +328,7 @@ fn operations_have_names_of_their_own() {
 }
 
 #[test]
-fn changes_are_judged_in_the_order_of_time() {
+fn changes_are_checked_in_the_order_of_time() {
     let changes = |first: &str, second: &str| {
         format!(
             "step = [{{ at = \"{first}\", set = {{ r = ‸5 }} }}, {{ at = \"{second}\", set = {{ n = 5 }} }}]"

@@ -1,6 +1,6 @@
 //! A built-in scenario as a link carries it: by its name, and what differs from it.
 
-use super::{LinkError, damaged, fingerprint};
+use super::{LinkError, damaged, digest};
 use crate::scenario::{Expectation, Scenario, Step};
 use crate::setup::Setup;
 use crate::share::Damaged;
@@ -97,5 +97,5 @@ pub(super) fn version_of(scenario: &Scenario) -> u32 {
     };
     let mut bytes = Vec::new();
     bare.write(&mut bytes);
-    fingerprint(&bytes)
+    digest(&bytes)
 }

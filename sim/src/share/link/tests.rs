@@ -17,6 +17,7 @@ fn lesson(name: &str) -> Link {
 }
 
 /// A link from a lesson in which a visitor has done some puts and gets and a crash, and looks at some event.
+#[expect(deprecated, reason = "version 1 of links encodes a view")]
 fn visited(name: &str) -> Link {
     let mut link = lesson(name);
     let mut recording = Recording::new(link.scenario.clone());
@@ -203,7 +204,7 @@ fn limits_hold_for_links() {
 }
 
 #[test]
-fn acts_that_no_run_can_have_are_refused() {
+fn impossible_actions_are_refused() {
     let mut link = lesson("sandbox");
     link.scenario.setup = Setup::bare();
     let step = |at| Step { when: crate::scenario::When::At(at), act: Act::Note, say: None };
@@ -298,6 +299,7 @@ proptest! {
     fn any_scenario_comes_back(seed in any::<u64>(), event in any::<u64>(), micros in any::<u64>(), view in 0..6_usize) {
         let scenario = draw::scenario(seed % 100_000);
         let place = if seed % 2 == 0 { Place::Event(event) } else { Place::Moment(Time::from_micros(micros)) };
+        #[expect(deprecated, reason = "version 1 of links encodes a view")]
         let view = Some(View::ALL[view]);
         comes_back(&Link { scenario, place: Some(place), view, ..Link::default() });
     }

@@ -128,7 +128,7 @@ fn operations_that_no_file_may_have_are_refused() {
 }
 
 #[test]
-fn acts_out_of_bounds_are_refused() {
+fn actions_out_of_bounds_are_refused() {
     let (node, matcher) = (NodeId(0), crate::act::Matcher::default());
     let load = Workload { clients: 1, rate: 1, keys: 1, zipf: None, reads: Ratio::ZERO, lasts: LONG };
     for (act, why) in [

@@ -9,17 +9,17 @@ use std::sync::Arc;
 
 /// The last picture of each node, with the machine that it shows.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Pictured(Vec<(Arc<Host>, Arc<NodeSnapshot>)>);
+pub(crate) struct SnapshotCache(Vec<(Arc<Host>, Arc<NodeSnapshot>)>);
 
 impl World {
     /// A picture of this moment.
     #[must_use]
     pub fn snapshot(&self) -> Snapshot {
-        self.snapshot_after(&mut Pictured::default())
+        self.snapshot_after(&mut SnapshotCache::default())
     }
 
     /// The same, but reuses the last pictures of nodes that have not changed since.
-    pub(crate) fn snapshot_after(&self, Pictured(last): &mut Pictured) -> Snapshot {
+    pub(crate) fn snapshot_after(&self, SnapshotCache(last): &mut SnapshotCache) -> Snapshot {
         let setup = &self.scenario.setup;
         // With a sync interval, what a crash would leave depends on the time: then no picture is reused.
         last.truncate(if setup.sync.is_none() { self.hosts.len() } else { 0 });

@@ -67,7 +67,7 @@ fn branches_and_undo_from_a_checkpoint_are_what_runs_from_the_beginning_are() {
 }
 
 #[test]
-fn undoing_an_act_beyond_the_end_of_a_scenario_takes_the_run_back_to_that_end() {
+fn undoing_an_action_beyond_the_end_of_a_scenario_restores_that_end() {
     let end = Span::from_millis(100);
     let scenario = Scenario { until: Some(end), ..busy(0) };
     let late = Placed { after: 0, at: Time::ZERO + Span::from_secs(60), act: Act::Heal };
@@ -82,7 +82,7 @@ fn undoing_an_act_beyond_the_end_of_a_scenario_takes_the_run_back_to_that_end() 
 }
 
 #[test]
-fn a_replay_by_hand_knows_what_was_sent_before_it() {
+fn a_manual_replay_knows_what_was_sent_before_it() {
     let scenario = busy(1);
     let whole = run(scenario.clone());
     let middle = whole.len() / 2;

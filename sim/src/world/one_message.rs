@@ -39,7 +39,7 @@ impl World {
         let position = self.position + 1;
         let Some(message) = self.take_out(id) else { return };
         match deed {
-            Deed::Deliver => self.hurry(message, draft),
+            Deed::Deliver => self.deliver_now(message, draft),
             Deed::Drop => draft.arrived(id, position, Some(Loss::Dropped)),
             Deed::Hold => {
                 if let Some(log) = &mut draft.log {
@@ -75,15 +75,15 @@ impl World {
 
     /// Makes a message the next thing that arrives. It is no longer lost by chance, but still by a cut, and a corrupted
     /// message stays corrupted.
-    fn hurry(&mut self, message: Held, draft: &mut Draft<'_>) {
+    fn deliver_now(&mut self, message: Held, draft: &mut Draft<'_>) {
         let Held { id, envelope, lost, .. } = message;
         let lost = lost.filter(|loss| !matches!(loss, Loss::Chance | Loss::Dropped));
         let travel = Travel { from: self.now, from_at: self.position + 1, due: self.now };
         (id, travel, lost).hash(&mut self.digest);
         if let Some(log) = &mut draft.log {
-            log.hurried(id, travel);
+            log.delivered_manually(id, travel);
         }
         self.sequence += 1;
-        self.queue.insert(self.now, Rank::ByHand, self.sequence, Due::Arrival(id, envelope, lost));
+        self.queue.insert(self.now, Rank::Manual, self.sequence, Due::Arrival(id, envelope, lost));
     }
 }

@@ -9,10 +9,10 @@ use crate::trace::{Op, OpOutcome, What};
 use ringside_core::{Change, Config, Counters, Note, PendingAcks, Quorum, ReadRepair, StreamFrom, Versions};
 
 /// Why a claim is promised, or what is missing for that: a clause without its full stop.
-pub(super) type Promise = Result<String, String>;
+pub(super) type Guarantee = Result<String, String>;
 
 /// The promise of a claim up to the position of the evidence. It leaves out the excuses that only the judge knows.
-pub(super) fn promise(claim: Claim, history: &History<'_>, evidence: Evidence<'_>) -> Promise {
+pub(super) fn guarantee(claim: Claim, history: &History<'_>, evidence: Evidence<'_>) -> Guarantee {
     let configs = &configs(evidence.setup, evidence.trace, evidence.position);
     let because = match claim {
         Claim::FreshReads | Claim::ReadYourWrites => {
@@ -45,7 +45,7 @@ pub(super) fn promise(claim: Claim, history: &History<'_>, evidence: Evidence<'_
         // The checker excuses a tombstone that was lost by a fault.
         Claim::NoResurrection => {
             one_each(configs)?;
-            let because = no_resurrection::promise(evidence, configs)?;
+            let because = no_resurrection::guarantee(evidence, configs)?;
             if history.latest_wins() {
                 timestamps::in_order(history, evidence.position)?;
             } else {
@@ -74,14 +74,14 @@ pub(super) fn promise(claim: Claim, history: &History<'_>, evidence: Evidence<'_
             "each start of a node is a new actor, and an actor counts its writes"
         }
         Claim::HintConservation => "a hint is deleted only once its owner has it",
-        Claim::RingAgreement => return convergence::news(evidence, configs),
+        Claim::RingAgreement => return convergence::ring_agreement_guarantee(evidence, configs),
         Claim::Convergence => {
             // Hash trees would miss a repeated dot.
             if collected(evidence) {
                 dots(configs)?;
             }
             one_each(configs)?;
-            return convergence::promise(evidence, configs);
+            return convergence::guarantee(evidence, configs);
         }
     };
     Ok(because.to_owned())
@@ -93,7 +93,7 @@ pub(super) fn require(met: bool, otherwise: &str) -> Result<(), String> {
 }
 
 /// Checks that all settings use safe versioning rules. The error names the first unsafe one.
-pub(super) fn errs(configs: &[Config]) -> Result<(), String> {
+pub(super) fn safe_rules(configs: &[Config]) -> Result<(), String> {
     dotted(configs)?;
     complete(configs)?;
     dots(configs)
@@ -111,7 +111,7 @@ fn dotted(configs: &[Config]) -> Result<(), String> {
 
 /// Checks that nothing makes a version look newer or older than it is, and that no range moved without its writes.
 fn safe(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
-    errs(configs)?;
+    safe_rules(configs)?;
     ranges_move_safely(evidence, configs)
 }
 
@@ -231,7 +231,7 @@ fn forward(evidence: Evidence<'_>, configs: &[Config]) -> Result<&'static str, S
     let enough = if levels::plain(evidence, configs) {
         configs.windows(2).all(|pair| pair[0].r <= pair[1].r)
     } else {
-        levels::alike(evidence, configs)
+        levels::gets_share_one_level(evidence, configs)
     };
     require(blocking, "read repair is not blocking")?;
     require(

@@ -97,7 +97,7 @@ fn a_write_that_is_unknown_or_blind_is_no_register_any_more() {
 }
 
 #[test]
-fn a_setting_that_was_ever_too_low_voids_the_promise() {
+fn a_setting_that_was_ever_too_low_voids_the_guarantee() {
     let mut story = quorum(2, 2, ReadRepair::Blocking);
     story.set(3, ConfigChange { r: Some(1), ..ConfigChange::default() });
     story.set(5, ConfigChange { r: Some(2), ..ConfigChange::default() });
@@ -138,14 +138,14 @@ fn a_raise_of_n_before_the_first_request_counts_once_all_have_followed() {
 }
 
 #[test]
-fn gossip_owes_one_ring() {
+fn gossip_guarantees_one_ring() {
     let mut story = quorum(1, 1, ReadRepair::Async);
     story.set(3, ConfigChange { gossip: Some(Some(Span::from_secs(1))), ..ConfigChange::default() });
     assert_eq!(owed(&story), [&ALWAYS[..4], &["ring-agreement", "no-resurrection"]].concat());
 }
 
 #[test]
-fn a_quorum_that_was_ever_sloppy_owes_no_overlap() {
+fn a_quorum_that_was_ever_sloppy_guarantees_no_overlap() {
     let mut story = Story::new();
     let sloppy = Config { quorum: Quorum::Sloppy, hinted_handoff: true, w: 3, r: 3, ..Config::bare() };
     story.config(sloppy);
@@ -179,7 +179,7 @@ fn a_disk_that_lost_something_voids_what_is_read() {
     assert_eq!(owed(&story), FRESH, "every write is synced");
     story.sync(Span::from_millis(10));
     assert_eq!(owed(&story), ALWAYS);
-    assert!(story.judged_at(Claim::FreshReads, 2).owed, "the crash comes later");
+    assert!(story.checked_at(Claim::FreshReads, 2).owed, "the crash comes later");
 }
 
 #[test]
@@ -222,7 +222,7 @@ fn ranges_that_may_move_without_their_writes_void_what_depends_on_them_once_they
     story.config(Config { r: 1, w: 1, stream_from: StreamFrom::Any, ..Config::bare() });
     story.notes(3, Note::ChangeBegun { epoch: 1, change: Change::Leave(NodeId(1)), moves: Vec::new() });
     assert_eq!(owed(&story), ["unique-dots", "hint-conservation", "no-resurrection"]);
-    assert!(story.judged_at(Claim::NoLostWrites, 2).owed);
+    assert!(story.checked_at(Claim::NoLostWrites, 2).owed);
 }
 
 #[test]
@@ -230,5 +230,5 @@ fn a_limit_that_was_ever_set_voids_causality() {
     let mut story = quorum(1, 1, ReadRepair::Async);
     story.set(3, ConfigChange { clock_limit: Some(2), ..ConfigChange::default() });
     assert_eq!(owed(&story), ["unique-dots", "hint-conservation"]);
-    assert!(story.judged_at(Claim::CausalSiblings, 2).owed);
+    assert!(story.checked_at(Claim::CausalSiblings, 2).owed);
 }

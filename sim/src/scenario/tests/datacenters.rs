@@ -7,7 +7,7 @@ use crate::trace::OpOutcome;
 use ringside_core::{Level, NodeId, Span};
 
 /// Three nodes and three copies in each of two datacenters, 1 ms in them and 40 ms between.
-const SITES: &str = "\
+const TWO_DATACENTERS: &str = "\
 ringside = 1
 
 [cluster]
@@ -21,13 +21,13 @@ w = \"local-quorum\"
 between = { delay = \"40ms\" }
 ";
 
-fn sites(steps: &str) -> Scenario {
-    Scenario::parse(&format!("{SITES}\n{steps}")).unwrap_or_else(|error| panic!("{error}"))
+fn two_datacenters(steps: &str) -> Scenario {
+    Scenario::parse(&format!("{TWO_DATACENTERS}\n{steps}")).unwrap_or_else(|error| panic!("{error}"))
 }
 
 /// How each operation ended, how long it took in ms, and what the client was told.
 fn ended(steps: &str) -> Vec<(OpOutcome, u64, String)> {
-    let mut recording = Recording::new(sites(steps));
+    let mut recording = Recording::new(two_datacenters(steps));
     recording.run_to_end();
     let ops = recording.trace().ops.iter();
     ops.map(|op| {
@@ -38,7 +38,7 @@ fn ended(steps: &str) -> Vec<(OpOutcome, u64, String)> {
 }
 
 #[test]
-fn a_level_costs_the_way_to_the_data_centres_that_it_asks() {
+fn a_level_costs_the_way_to_the_datacenters_that_it_asks() {
     let put = |at: u32, w: &str| {
         format!(
             "[[step]]\nat = \"{at}ms\"\nput = {{ key = \"cart\", value = \"v{at}\", via = \"e1\", w = {w} }}\n"
@@ -69,7 +69,7 @@ fn a_level_costs_the_way_to_the_data_centres_that_it_asks() {
 }
 
 #[test]
-fn with_a_site_down_local_levels_go_on_and_others_fail_by_name() {
+fn with_a_datacenter_down_local_levels_succeed_and_others_fail_by_name() {
     let steps = "
 [[step]]
 at = \"1ms\"
@@ -94,8 +94,8 @@ get = { key = \"cart\", via = \"e1\", r = \"quorum\" }
 }
 
 #[test]
-fn the_name_of_a_data_centre_or_zone_stands_for_its_nodes() {
-    let zones = SITES.replace("\nn = {", "\nzones = { e1 = \"r1\", w1 = \"r1\" }\nn = {");
+fn the_name_of_a_datacenter_or_zone_stands_for_its_nodes() {
+    let zones = TWO_DATACENTERS.replace("\nn = {", "\nzones = { e1 = \"r1\", w1 = \"r1\" }\nn = {");
     let read = |act: &str| -> Vec<Act> {
         let text = format!("{zones}\n[[step]]\nat = \"1ms\"\n{act}\nsay = \"Now.\"");
         let steps = Scenario::parse(&text).unwrap().steps;
@@ -119,8 +119,9 @@ fn the_name_of_a_data_centre_or_zone_stands_for_its_nodes() {
 }
 
 #[test]
-fn racks_of_one_name_in_two_data_centres_are_two() {
-    let text = SITES.replace("\nn = {", "\nzones = { e1 = \"r1\", w1 = \"r1\", e2 = \"r2\" }\nn = {");
+fn rack_names_are_scoped_to_their_datacenter() {
+    let text =
+        TWO_DATACENTERS.replace("\nn = {", "\nzones = { e1 = \"r1\", w1 = \"r1\", e2 = \"r2\" }\nn = {");
     let setup = Scenario::parse(&text).unwrap().setup;
     let zone = |node| setup.member(NodeId(node)).zone;
     assert_ne!(zone(0), zone(3));
@@ -129,9 +130,9 @@ fn racks_of_one_name_in_two_data_centres_are_two() {
 }
 
 #[test]
-fn copies_are_those_of_each_data_centre_or_shared() {
+fn copies_are_those_of_each_datacenter_or_shared() {
     let copies = |n: &str| -> Vec<u32> {
-        let text = SITES.replace("{ east = 3, west = 3 }", n).replace("\"local-quorum\"", "1");
+        let text = TWO_DATACENTERS.replace("{ east = 3, west = 3 }", n).replace("\"local-quorum\"", "1");
         Scenario::parse(&text).unwrap().setup.centres.iter().map(|centre| centre.copies).collect()
     };
     assert_eq!(copies("{ west = 2, east = 3 }"), [3, 2]);
@@ -140,11 +141,11 @@ fn copies_are_those_of_each_data_centre_or_shared() {
 }
 
 #[test]
-fn a_file_with_data_centres_is_written_as_it_was_read() {
+fn a_file_with_datacenters_is_written_as_it_was_read() {
     let steps = "\n[[step]]\nat = \"1ms\"\nput = { key = \"cart\", value = \"milk\", via = \"w2\", w = \"any\" }\n\n\
                  [[step]]\nat = \"2ms\"\nget = { key = \"cart\", via = \"e1\", r = 5 }\n";
-    let scenario = sites(steps);
-    assert_eq!(scenario.to_toml(), format!("{SITES}{steps}"));
+    let scenario = two_datacenters(steps);
+    assert_eq!(scenario.to_toml(), format!("{TWO_DATACENTERS}{steps}"));
     assert_eq!(Scenario::from_encoded(&scenario.to_bytes()), Ok(scenario.clone()));
     let Act::Operation(Operation { kind, .. }) = &scenario.steps[1].act else { panic!("it is a get") };
     assert_eq!(kind.level(), Some(Level::Count(5)));
@@ -154,8 +155,8 @@ fn a_file_with_data_centres_is_written_as_it_was_read() {
 #[test]
 fn mistakes_say_where_and_what_would_be_right() {
     let wrong = |from: &str, to: &str, must_say: &str| {
-        let text = SITES.replacen(from, to, 1);
-        assert_ne!(text, SITES);
+        let text = TWO_DATACENTERS.replacen(from, to, 1);
+        assert_ne!(text, TWO_DATACENTERS);
         let said = Scenario::parse(&text).unwrap_err().to_string();
         assert!(said.contains(must_say), "{to}: {said}");
     };
@@ -174,7 +175,7 @@ fn mistakes_say_where_and_what_would_be_right() {
     wrong("r = \"local-quorum\"", "r = \"any\"", "\"each-quorum\", not \"any\"");
     wrong("r = \"local-quorum\"", "r = 7", "r = 7 is more than n = 6");
     wrong("{ delay = \"40ms\" }", "\"40ms\"", "\"between\" must be a table such as { delay = \"40ms\" }");
-    let live = format!("{SITES}\n[[step]]\nat = \"1ms\"\nset = {{ n = 3 }}");
+    let live = format!("{TWO_DATACENTERS}\n[[step]]\nat = \"1ms\"\nset = {{ n = 3 }}");
     let said = Scenario::parse(&live).unwrap_err().message;
     assert!(said.contains("the copies in datacenters stay as they are"), "{said}");
     let without = "ringside = 1\n[network]\nbetween = { delay = \"40ms\" }";

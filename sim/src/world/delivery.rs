@@ -2,7 +2,7 @@
 
 use super::detail::{Detail, UNRECORDED};
 use super::host::Waiting;
-use super::links::Trick;
+use super::links::MessageFault;
 use super::{Draft, Due, Held, Rank, World};
 use crate::act::Matcher;
 use crate::trace::{Loss, MessageId, Trace, Travel, What};
@@ -56,7 +56,7 @@ impl World {
         }
         let (kind, from, to) = (envelope.message.kind(), envelope.from, envelope.to);
         let by_chance = self.copies.chance(self.network.duplicate);
-        let twice = self.links.takes(Trick::Duplicate, kind, from, to) || by_chance;
+        let twice = self.links.takes(MessageFault::Duplicate, kind, from, to) || by_chance;
         let copy = twice.then(|| envelope.clone());
         let id = self.post(envelope, None, draft);
         if let Some(copy) = copy {
@@ -95,8 +95,8 @@ impl World {
         if let Some(sent) = self.sent.as_mut().filter(|_| !is_copy) {
             sent.insert_mut(id, envelope.clone());
         }
-        let dropped = self.links.takes(Trick::Drop, kind, from, to);
-        let corrupted = !dropped && self.links.takes(Trick::Corrupt, kind, from, to);
+        let dropped = self.links.takes(MessageFault::Drop, kind, from, to);
+        let corrupted = !dropped && self.links.takes(MessageFault::Corrupt, kind, from, to);
         let lost = if dropped { Some(Loss::Dropped) } else { corrupted.then_some(Loss::Corrupted) };
         let message = Held { id, envelope, lost, is_copy, alone: false };
         if !dropped && self.links.holds(kind, from, to) {

@@ -6,7 +6,7 @@ use crate::trace::MessageRecord;
 use crate::workload::Workload;
 
 #[test]
-fn a_replay_by_hand_sends_what_was_sent_before_it() {
+fn a_manual_replay_sends_what_was_sent_before_it() {
     let mut scenario = Scenario::default();
     scenario.steps = vec![at(1, put("w1", "alice", 0, "milk"))];
     let run = run(scenario);
@@ -26,7 +26,7 @@ fn a_replay_by_hand_sends_what_was_sent_before_it() {
 }
 
 #[test]
-fn workloads_by_hand_are_numbered_after_those_of_the_scenario() {
+fn manual_workloads_are_numbered_after_those_of_the_scenario() {
     let reads = Ratio { numerator: 1, denominator: 2 };
     let load =
         Workload { clients: 2, rate: 100, keys: 3, zipf: Some(990), reads, lasts: Span::from_millis(100) };
@@ -82,7 +82,7 @@ fn what_is_not_synced_is_counted_until_the_sync() {
 }
 
 #[test]
-fn workloads_stop_when_told_and_others_begin_after_them() {
+fn workloads_can_be_stopped_and_others_begin_after_them() {
     let load = Workload {
         clients: 2,
         rate: 100,

@@ -46,8 +46,8 @@ impl World {
         let before = workload::among(steps.iter().map(|step| &step.act)).count();
         let mut number = u32::try_from(before).expect("a scenario has few steps") + 1;
         if step.is_none() {
-            number += self.loads_by_hand;
-            self.loads_by_hand += 1;
+            number += self.manual_loads;
+            self.manual_loads += 1;
         }
         self.last_step = self.last_step.max(self.now + what.lasts);
         self.loads.push(Load::new(what, number, self.now, self.scenario.setup.seed));

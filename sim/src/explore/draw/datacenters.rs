@@ -18,7 +18,7 @@ const DRAWN: u64 = 4;
 
 impl Draw {
     /// Spreads the nodes over up to three data centres. The steps keep their times, but no N changes while the cluster runs.
-    pub(super) fn centres(&mut self, seed: u64, setup: &mut Setup, steps: &mut [Step]) {
+    pub(super) fn datacenters(&mut self, seed: u64, setup: &mut Setup, steps: &mut [Step]) {
         let others = replace(&mut self.rng, Rng::new(seed, Purpose::Centres));
         if seed >= FIRST && self.rng.below(8) == DRAWN {
             let names = ["east", "west", "north"];

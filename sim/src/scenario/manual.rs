@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn a_data_centre_stands_for_its_nodes() {
+    fn a_datacenter_stands_for_its_nodes() {
         let centres = "[cluster]\ncentres = { east = [\"A\", \"B\", \"C\"], west = [\"D\", \"E\"] }";
         let (acts, _) = read_in(centres, "crash = \"west\"").unwrap();
         assert_eq!(acts, [Act::Crash(NodeId(3)), Act::Crash(NodeId(4))]);
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_told_as_in_a_file() {
+    fn mistakes_are_reported_as_in_a_file() {
         for (text, must_say) in [
             ("crahs = \"A\"", "unknown key \"crahs\", did you mean \"crash\"?"),
             ("crash = \"Z\"", "there is no node \"Z\""),
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn members_change_only_where_somebody_hears_of_it() {
+    fn membership_changes_need_gossip() {
         let run = Recording::new(Scenario::default());
         let silent = ConfigChange { gossip: Some(None), ..ConfigChange::default() };
         let config = silent.apply(&Config::default());

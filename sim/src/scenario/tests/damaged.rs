@@ -68,7 +68,7 @@ proptest! {
     }
 
     #[test]
-    fn no_spoilt_file_makes_it_panic(
+    fn no_damaged_file_makes_it_panic(
         cuts in proptest::collection::vec((0..FULL.len(), 0_usize..12, "[ -~\n]{0,6}"), 1..4),
     ) {
         let mut bytes = FULL.as_bytes().to_vec();
@@ -95,7 +95,7 @@ fn sound(bytes: &[u8]) -> Result<(), TestCaseError> {
 }
 
 #[test]
-fn the_file_to_spoil_is_right() {
+fn the_file_to_damage_is_valid() {
     assert_eq!(Scenario::parse(FULL).map(|scenario| scenario.steps.len()), Ok(5));
     for end in 0..FULL.len() {
         if let Err(error) = sound(&FULL.as_bytes()[..end]) {

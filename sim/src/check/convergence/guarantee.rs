@@ -6,8 +6,8 @@
 //! completed exchanges follows from the interval, the number of peers and the share of messages that arrive.
 
 use super::super::Evidence;
+use super::super::guarantees::Guarantee;
 use super::super::history::History;
-use super::super::owed::Promise;
 use super::super::settings::configs;
 use crate::act::{Act, Matcher};
 use crate::delay::Delay;
@@ -31,7 +31,7 @@ const ROUND: u64 = 3;
 const ALL: u64 = 1_000_000;
 
 /// The faults that last until the end.
-struct Rest {
+struct LastingFaults {
     network: Network,
     /// The delay between data centres, if it is another one.
     between: Option<Delay>,
@@ -47,7 +47,7 @@ struct Rest {
 }
 
 /// Promises convergence if exchanges go on for long enough, and enough of their messages arrive.
-pub(in crate::check) fn promise(evidence: Evidence<'_>, configs: &[Config]) -> Promise {
+pub(in crate::check) fn guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Guarantee {
     let interval = configs.last().and_then(|config| config.anti_entropy);
     let Some(interval) = interval else {
         return Err(
@@ -58,7 +58,7 @@ pub(in crate::check) fn promise(evidence: Evidence<'_>, configs: &[Config]) -> P
     if !evidence.snapshot.members_become_known() {
         return Err("without gossip, nodes with different membership views never agree".to_owned());
     }
-    let rest = Rest::of(evidence);
+    let rest = LastingFaults::of(evidence);
     if rest
         .holds
         .iter()
@@ -66,7 +66,7 @@ pub(in crate::check) fn promise(evidence: Evidence<'_>, configs: &[Config]) -> P
     {
         return Err("messages that synchronize replicas are held back and were never released".to_owned());
     }
-    let Some(Met { times, left, lost }) = rest.meet(interval, MESSAGES) else {
+    let Some(Exchanges { times, left, lost }) = rest.exchanges(interval, MESSAGES) else {
         return Err("messages may be so slow that no exchange completes within an hour".to_owned());
     };
     let others = others(evidence);
@@ -98,20 +98,20 @@ pub(super) fn lasting_suspicion(snapshot: &Snapshot, holder: NodeId, owner: Node
 }
 
 /// Promises ring agreement if gossip goes on for long enough, and enough of it arrives.
-pub(in crate::check) fn news(evidence: Evidence<'_>, configs: &[Config]) -> Promise {
+pub(in crate::check) fn ring_agreement_guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Guarantee {
     let interval = configs.last().and_then(|config| config.gossip);
     let Some(interval) = interval else {
         return Err("without gossip, no other node learns of a membership change".to_owned());
     };
-    let rest = Rest::of(evidence);
+    let rest = LastingFaults::of(evidence);
     if rest.holds.iter().any(|hold| holds_back(hold, &[Kind::Gossip])) {
         return Err("gossip is held back and was never released".to_owned());
     }
-    match rest.meet(interval, ROUND) {
+    match rest.exchanges(interval, ROUND) {
         Some(met) if met.times / others(evidence) >= ENOUGH => {
             Ok("gossip spreads every membership change to all reachable nodes".to_owned())
         }
-        Some(Met { left, .. }) => Err(format!(
+        Some(Exchanges { left, .. }) => Err(format!(
             "gossip is so infrequent that two nodes may by chance not meet in the {left} after the last fault or membership change"
         )),
         None => Err("gossip may be so slow that none arrives within an hour".to_owned()),
@@ -124,7 +124,7 @@ fn others(evidence: Evidence<'_>) -> u64 {
 }
 
 /// The exchanges that a node can be expected to have with random peers until the hour is over.
-struct Met {
+struct Exchanges {
     /// How many exchanges the node completes, whether it or its peer began them.
     times: u64,
     /// The time that is left for them.
@@ -141,7 +141,7 @@ fn peers(evidence: Evidence<'_>) -> u64 {
     ring.members().iter().map(of).max().unwrap_or(0)
 }
 
-impl Rest {
+impl LastingFaults {
     fn of(evidence: Evidence<'_>) -> Self {
         let mut rest = Self {
             network: evidence.setup.network.clone(),
@@ -200,12 +200,12 @@ impl Rest {
 
     /// The expected exchanges of a node if each node draws a peer every `interval`, and an exchange takes this many
     /// messages. `None` if too many messages may come too late.
-    fn meet(&self, interval: Span, messages: u64) -> Option<Met> {
+    fn exchanges(&self, interval: Span, messages: u64) -> Option<Exchanges> {
         let left = (self.last + LASTS).since(self.dropped.max(self.changed).max(self.last));
         // Exchanges begin in the first seven eighths of the time. The last eighth is for the last one to complete.
         let arrive = self.arrive(Span::from_micros(left.as_micros() / 8 / messages), messages)?;
         let rounds = left.as_micros() / 8 * 7 / interval.as_micros().max(1);
-        Some(Met { times: rounds.saturating_mul(2 * arrive) / ALL, left, lost: arrive < ALL })
+        Some(Exchanges { times: rounds.saturating_mul(2 * arrive) / ALL, left, lost: arrive < ALL })
     }
 
     /// How many of a million exchanges complete if each message of an exchange must arrive within `way`. `None` if too
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn who_never_hears_of_the_others_is_owed_nothing() {
+    fn nothing_is_guaranteed_if_a_node_never_learns_of_the_others() {
         let joined = |off: u32, more: &str| {
             let text = format!(
                 "ringside = 1\n[cluster]\nnodes = 3\ngossip = \"1s\"\nanti_entropy = \"1s\"\n\
@@ -317,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn news_are_owed_where_gossip_arrives() {
+    fn ring_agreement_is_guaranteed_where_gossip_arrives() {
         let joined = |more: &str| {
             let text = format!(
                 "ringside = 1\n[cluster]\nnodes = 3\ngossip = \"1s\"\n[[step]]\nat = \"2s\"\njoin = \"D\"\n{more}"
