@@ -1,4 +1,4 @@
-//! Finds the files of the built-in scenarios: a clone has them in `static/`, a package of this crate in itself.
+//! Locates the built-in scenario files: in `static/` in a clone of the repository, and inside the crate in a published package.
 
 use std::env;
 use std::path::Path;

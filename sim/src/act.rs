@@ -1,4 +1,4 @@
-//! Acts: what a step of a scenario or a visitor can do to a world. Both use the same type.
+//! Actions: everything that can be done to a [`World`](crate::World). Scenario steps and manual actions use the same type.
 
 mod nodes;
 
@@ -10,29 +10,29 @@ use ringside_core::{Key, Kind, Level, NodeId, Value};
 
 pub use crate::vocabulary::ConfigChange;
 
-/// One deliberate act.
+/// An action: a client request, a fault, an admin command or a change of settings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Act {
-    /// A client asks a node.
+    /// A client sends a request to a node.
     Operation(Operation),
-    /// The node stops; what it has not stored is gone.
+    /// The node stops and loses everything that is not on its disk.
     Crash(NodeId),
-    /// The node starts again on its disk, as a new actor. Does nothing to a node that runs.
+    /// The node starts again on its disk, as a new actor. Does nothing to a node that is running.
     Restart(NodeId),
     /// The node starts again on an empty disk, as a new actor; if it runs, it crashes first.
     Wipe(NodeId),
-    /// The node starts again, as a new actor, on its disk as it was when it last started; if it runs, it crashes first.
+    /// The node restarts, as a new actor, on the disk contents that it last started with. A running node crashes first.
     RestartOld(NodeId),
     /// Splits the network: only nodes of the same group reach each other. Nodes in no group form one more group.
     /// Replaces an earlier partition.
     Partition(Vec<Vec<NodeId>>),
-    /// Changes a link, one way.
+    /// Changes a link in one direction.
     Link(LinkChange),
     /// Ends the partition and every link change; holds stay.
     Heal,
     /// Messages that match are held from now on, until a release that covers them.
     Hold(Matcher),
-    /// Ends the holds that this covers and sends what they held, in order, each with a fresh delay.
+    /// Ends the holds that this matcher covers and sends their messages in order, each with a fresh delay.
     Release(Matcher),
     /// The next `count` messages that match are lost.
     Drop {
@@ -62,15 +62,15 @@ pub enum Act {
         /// How many.
         count: u32,
     },
-    /// The node does nothing until it is resumed; what reaches it waits. Its timers wait, too.
+    /// Suspends the node until it is resumed. Its incoming messages, requests and timers wait.
     Pause(NodeId),
-    /// The node goes on, first with what has waited.
+    /// Resumes the node. It first processes the inputs that arrived during the pause.
     Resume(NodeId),
     /// Messages from and to this node are slowed down by a factor from now on.
     Slow {
         /// The node.
         node: NodeId,
-        /// How many times as long they take: at least 1, which ends the slowdown.
+        /// The multiplier of their delays, at least 1. A factor of 1 ends the slowdown.
         factor: u32,
     },
     /// The node's wall clock jumps.
@@ -87,17 +87,17 @@ pub enum Act {
         /// How many millionths faster; slower if negative. At most [`crate::clock::MAX_DRIFT`] either way.
         millionths: i32,
     },
-    /// Clients start to send requests, and go on for a while.
+    /// Starts a workload: clients send requests for a period of time.
     Workload(Workload),
     /// Changes settings of every node.
     Set(ConfigChange),
-    /// A node compares its replicas with those of every peer now.
+    /// The node starts an anti-entropy exchange with every peer now.
     Repair(NodeId),
-    /// The node becomes a member of the cluster: it starts, if it does not run, and its operator tells it to join.
+    /// The node starts if it is not running, and receives the admin command to join the cluster.
     Join(NodeId),
     /// The node hands over its keys and stops being a member.
     Leave(NodeId),
-    /// Gives up the change of the members that is under way for this node: its join, leave, replacement or removal.
+    /// Aborts the pending membership change of this node: its join, leave, replacement or removal.
     Abort(NodeId),
     /// The node takes the place of a member that is dead.
     Replace {
@@ -112,9 +112,9 @@ pub enum Act {
     Note,
     /// Changes what the network does to every message.
     Network(NetworkChange),
-    /// Ends every workload under way: no more of their requests are made.
+    /// Stops all running workloads. They send no further requests.
     StopWorkloads,
-    /// Does something to one message that is under way or held. Does nothing if it is neither any more.
+    /// Applies to one message that is in flight or held. Has no effect once the message was delivered or lost.
     ToMessage {
         /// The message. Numbers follow the order of sending, so the same run gives the same numbers.
         message: MessageId,
@@ -123,16 +123,16 @@ pub enum Act {
     },
 }
 
-/// What can be done to one message.
+/// An action on a single message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Deed {
-    /// It arrives now, before everything else, even if the network would have lost it by chance.
+    /// The message arrives now, before any other event, even if the network would have lost it at random.
     Deliver,
     /// It is lost.
     Drop,
-    /// It goes no farther until it is released, by itself or with others.
+    /// The message is held until it is released, individually or with others.
     Hold,
-    /// It is no longer held, and goes on its way with a fresh delay.
+    /// The held message is sent on with a fresh delay.
     Release,
     /// A copy of it is sent.
     Duplicate,
@@ -162,15 +162,15 @@ pub struct Operation {
     pub id: String,
     /// The client's name.
     pub client: String,
-    /// The node that is asked.
+    /// The node that the client sends the request to.
     pub via: NodeId,
     /// The key.
     pub key: Key,
-    /// What is asked.
+    /// The kind of request, with its arguments.
     pub kind: OperationKind,
 }
 
-/// What a client asks.
+/// The kinds of client request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OperationKind {
     /// Read the key.
@@ -187,12 +187,12 @@ pub enum OperationKind {
         /// The context it carries.
         context: Carried,
     },
-    /// As [`OperationKind::Get`], at a level of its own.
+    /// As [`OperationKind::Get`], with its own consistency level.
     GetAt {
         /// The level.
         level: Level,
     },
-    /// As [`OperationKind::Put`], at a level of its own.
+    /// As [`OperationKind::Put`], with its own consistency level.
     PutAt {
         /// The level.
         level: Level,
@@ -201,7 +201,7 @@ pub enum OperationKind {
         /// The context it carries.
         context: Carried,
     },
-    /// As [`OperationKind::Delete`], at a level of its own.
+    /// As [`OperationKind::Delete`], with its own consistency level.
     DeleteAt {
         /// The level.
         level: Level,
@@ -211,7 +211,7 @@ pub enum OperationKind {
 }
 
 impl OperationKind {
-    /// The same at this level, whatever the settings say.
+    /// The same operation at this consistency level, which overrides the settings.
     #[must_use]
     pub fn at(self, level: Level) -> Self {
         match self {
@@ -233,7 +233,7 @@ impl OperationKind {
         }
     }
 
-    /// Its own level; none if that of the settings counts.
+    /// Its own consistency level; `None` if the configured one applies.
     #[must_use]
     pub const fn level(&self) -> Option<Level> {
         match self {
@@ -248,7 +248,7 @@ impl OperationKind {
         !matches!(self, Self::Get | Self::GetAt { .. })
     }
 
-    /// What a put or delete carries.
+    /// The context of a put or delete.
     #[must_use]
     pub const fn context(&self) -> Option<&Carried> {
         match self {
@@ -260,7 +260,7 @@ impl OperationKind {
         }
     }
 
-    /// What a put or delete carries, to be changed.
+    /// A mutable reference to the context of a put or delete.
     pub const fn context_mut(&mut self) -> Option<&mut Carried> {
         match self {
             Self::Put { context, .. }
@@ -271,7 +271,7 @@ impl OperationKind {
         }
     }
 
-    /// What a put stores.
+    /// The value of a put.
     #[must_use]
     pub const fn value(&self) -> Option<&Value> {
         match self {
@@ -284,7 +284,7 @@ impl OperationKind {
 /// Which context a put or delete carries.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Carried {
-    /// The join of all that this client received for the key.
+    /// The join of all contexts that this client has received for the key.
     #[default]
     Session,
     /// None: the write is concurrent with everything.
@@ -293,18 +293,18 @@ pub enum Carried {
     Of(String),
 }
 
-/// A change of one link, one way. Fields that are `None` change nothing.
+/// A change of one link in one direction. Fields that are `None` change nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LinkChange {
-    /// From this node …
+    /// The sending node.
     pub from: NodeId,
-    /// … to this one.
+    /// The receiving node.
     pub to: NodeId,
     /// How long messages take on it.
     pub delay: Option<Delay>,
     /// The share of messages lost on it.
     pub loss: Option<Ratio>,
-    /// Whether nothing passes at all.
+    /// Whether the link drops all messages.
     pub cut: Option<bool>,
 }
 
@@ -371,7 +371,7 @@ impl Act {
         }
     }
 
-    /// The node that this act stops, even if it starts again at once: its requests under way are gone.
+    /// The node that this action stops, even if it restarts at once. The node's pending requests are lost.
     #[must_use]
     pub const fn stops(&self) -> Option<NodeId> {
         if let Self::Crash(node) | Self::Wipe(node) | Self::RestartOld(node) = self {
@@ -381,7 +381,7 @@ impl Act {
         }
     }
 
-    /// The node that runs after this act, on whichever disk.
+    /// The node that this action leaves running, on whichever disk.
     #[must_use]
     pub const fn starts(&self) -> Option<NodeId> {
         if let Self::Restart(node) | Self::Wipe(node) | Self::RestartOld(node) = self {

@@ -69,7 +69,7 @@ pub struct Outage {
 }
 
 impl Availability {
-    /// Of the cluster as it starts, with all members up.
+    /// The availability of the initial cluster, with all members up.
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
         Self::of_ring(setup, &setup.ring(), &setup.config, vec![NodeState::Up; setup.names.len()])
@@ -81,7 +81,7 @@ impl Availability {
         Self::of_file(&scenario.clone().into())
     }
 
-    /// Of the cluster as it starts, without the nodes that the steps at time 0 leave crashed or paused.
+    /// The availability of the initial cluster, without the nodes that the steps at time 0 leave crashed or paused.
     #[must_use]
     pub fn of_file(file: &ScenarioFile) -> Self {
         let Scenario { setup, steps, .. } = file.scenario();
@@ -102,7 +102,7 @@ impl Availability {
         Self::of_ring(setup, &file.ring(), &setup.config, states)
     }
 
-    /// Of the ring, the settings and the states of the nodes at a moment.
+    /// The availability for the ring, the settings and the node states of a snapshot.
     #[must_use]
     pub fn at(setup: &Setup, snapshot: &Snapshot) -> Self {
         let mut config = snapshot.config.clone();

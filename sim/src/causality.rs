@@ -1,8 +1,8 @@
-//! The simulator's own record of causality: for every write, which writes it truly saw.
+//! The true causal history: for every write, the writes that it actually saw.
 //!
-//! Nodes know a context as a version vector, which covers too much or too little in some modes of versions. Here a
-//! client has seen exactly the writes that answers returned to it, and what those writes had seen. Nodes never see this
-//! record: judges use it to tell what a mode gets wrong.
+//! Nodes represent a context as a version vector, which covers too much or too little in some versioning modes. In this record
+//! a client has seen exactly the writes that were returned to it, and the writes that those had seen. Nodes have no access to
+//! it. The checkers use it to detect the errors of a mode.
 
 use crate::growing::{Growing, Table};
 use ringside_core::{Actor, Dot, Key, NodeId, RequestId, Siblings, Version};
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::Arc;
 
-/// The true name of one write event of a key. Unlike a dot it never repeats, however dots are counted.
+/// The unique identifier of one write of a key. Unlike a dot, it never repeats, however dots are counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WriteId {
     /// The actor that stored it first.
@@ -20,7 +20,7 @@ pub struct WriteId {
 }
 
 impl WriteId {
-    /// The lowest name: no write sorts before it.
+    /// The lowest identifier: no write sorts before it.
     pub const FIRST: Self = Self { actor: Actor { node: NodeId(0), boot: 0 }, number: 0 };
 }
 
@@ -33,7 +33,7 @@ pub struct Writes {
 }
 
 impl Writes {
-    /// No write.
+    /// The empty set.
     #[must_use]
     pub const fn new() -> Self {
         Self { runs: Vec::new() }
@@ -140,7 +140,7 @@ impl FromIterator<WriteId> for Writes {
     }
 }
 
-/// What is known of every write so far. A copy costs nothing, however much it holds.
+/// The causal history of all writes so far. Clones share their data, so they are cheap.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Causality {
     /// How many writes of a key each actor has made.
@@ -149,13 +149,13 @@ pub(crate) struct Causality {
     requests: Growing<Asked>,
 }
 
-/// A request, and the writes that came of it.
+/// A request, and the writes that it produced.
 #[derive(Clone, Debug)]
 struct Asked {
     /// The writes that its context truly covered.
     saw: Arc<Writes>,
     write: Option<(Dot, WriteId)>,
-    /// Writes that were made again, since the way to the coordinator was duplicated.
+    /// Further writes of the same request, made because the message to the coordinator was duplicated.
     again: Vec<(Dot, WriteId)>,
 }
 

@@ -1,6 +1,6 @@
-//! Claims, and the verdicts on them: the words that scenarios, links and judges share.
+//! Properties and their verdicts: the types that scenarios, links and checkers share.
 
-/// Something a store may promise.
+/// A property that a store may guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Claim {
     /// `fresh-reads`
@@ -27,19 +27,19 @@ pub enum Claim {
     NoResurrection,
 }
 
-/// The outcome of judging a claim.
+/// The result of checking a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Verdict {
-    /// The claim held in this run.
+    /// The property was not violated in this run.
     Holds,
-    /// The claim was broken.
+    /// The property was violated.
     Broken,
-    /// There was nothing to judge.
+    /// There was nothing to check.
     NotApplicable,
 }
 
 impl Claim {
-    /// Every claim that can be judged, in the order of reports.
+    /// Every property that can be checked, in the order of reports.
     pub const ALL: [Self; 11] = [
         Self::FreshReads,
         Self::ReadYourWrites,

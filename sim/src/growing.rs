@@ -1,5 +1,5 @@
-//! A list and a table that only grow, for what a world remembers. A copy shares the items with the original: it costs a
-//! pointer for each block of them, and a later change copies one block.
+//! An append-only list and table for the records of a world. A clone shares its items with the original: it costs one pointer
+//! per block of items, and a later change copies one block.
 
 use rpds::HashTrieMapSync;
 use std::hash::{BuildHasherDefault, DefaultHasher, Hash};
@@ -12,7 +12,7 @@ pub(crate) struct Growing<T>(Vec<Arc<Vec<T>>>);
 /// The items of a block. More would make changes slower after a copy, fewer would make copies slower.
 const BLOCK: usize = 32;
 
-/// Values by key. Nobody goes through them, so their order does not matter.
+/// Values by key. The table is never iterated, so its order cannot affect a run.
 #[derive(Clone, Debug)]
 pub(crate) struct Table<K: Eq + Hash, V> {
     /// The number of each key's value.
@@ -43,7 +43,7 @@ impl<T: Clone> Growing<T> {
         self.0.get(block)?.get(place)
     }
 
-    /// The same, to be changed.
+    /// A mutable reference to the item of this number.
     pub(crate) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
         let (block, place) = Self::place(number)?;
         Arc::make_mut(self.0.get_mut(block)?).get_mut(place)
@@ -77,7 +77,7 @@ impl<K: Clone + Eq + Hash, V: Clone> Table<K, V> {
         self.numbers.get(key).and_then(|number| self.values.get(*number))
     }
 
-    /// The value of the key, to be changed, after adding what `value` makes if there was none.
+    /// A mutable reference to the value of the key. Inserts the result of `value` first if the key is absent.
     pub(crate) fn entry_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
         let number = self.numbers.get(&key).copied().unwrap_or_else(|| {
             let number = self.values.len();

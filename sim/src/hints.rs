@@ -1,4 +1,4 @@
-//! Counting hints, and what a change of disks does to them.
+//! Hint accounting: how many hints were stored, what became of them, and the effect of replacing a disk.
 
 use crate::snapshot::Snapshot;
 use crate::trace::{HintFact, Trace};
@@ -9,8 +9,7 @@ use ringside_core::node::hints::Hints;
 /// superseded + expired + lost + held.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct HintTally {
-    /// Stored by a holder; writes that changed nothing are not counted. Hints on an old disk that was put back count
-    /// again.
+    /// Stored by a holder; writes that changed nothing are not counted. Hints on an old disk that was restored count again.
     pub stored: u64,
     /// Acknowledged by their owner.
     pub delivered: u64,
@@ -18,9 +17,9 @@ pub struct HintTally {
     pub superseded: u64,
     /// Not delivered within the window.
     pub expired: u64,
-    /// Gone with the holder's disk, or by a crash before they were synced.
+    /// Lost with the holder's disk, or in a crash before they were synced.
     pub lost: u64,
-    /// Still kept.
+    /// Still held.
     pub held: u64,
 }
 
@@ -54,7 +53,7 @@ impl HintTally {
     }
 }
 
-/// How many hints lie on all disks together.
+/// The total number of hints on all disks.
 #[must_use]
 pub fn held(snapshot: &Snapshot) -> u64 {
     snapshot.nodes.iter().map(|node| u64::try_from(node.hints.len()).unwrap_or(u64::MAX)).sum()

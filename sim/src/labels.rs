@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 const SHORT: usize = 7;
 const SEPARATORS: [char; 6] = ['.', ':', '-', '_', '/', ' '];
 
-/// A distinct label for each node of a cluster: the part of its name that tells it from the others.
+/// A distinct label for each node of a cluster: the part of its name that distinguishes it from the others.
 #[derive(Clone, Debug)]
 pub struct Labels {
     labels: Vec<String>,
@@ -62,7 +62,7 @@ fn distinct<T: Ord>(items: impl Iterator<Item = T>) -> usize {
     inserted::<T, BTreeSet<T>>(items).len()
 }
 
-/// The last parts of a name. A single part of an address keeps its separator, as operators write it: `.11`.
+/// The last parts of a name. A single part of an IP address keeps its separator, as operators write it: `.11`.
 fn ending(name: &str, parts: usize) -> &str {
     match name.rmatch_indices(SEPARATORS).nth(parts - 1) {
         Some((at, "." | ":")) if parts == 1 => &name[at..],
@@ -71,7 +71,7 @@ fn ending(name: &str, parts: usize) -> &str {
     }
 }
 
-/// Splits the names into columns, and greedily keeps those that tell the most names apart.
+/// Splits the names into columns, and greedily keeps those that distinguish the most names.
 fn differing_parts(names: &[&str], ends_part: fn(char) -> bool) -> Vec<String> {
     let rows: Vec<Vec<&str>> = names.iter().map(|name| name.split_inclusive(ends_part).collect()).collect();
     let labels = |columns: &BTreeSet<usize>| -> Vec<String> {

@@ -1,67 +1,67 @@
-//! Lessons: where the playing of a scenario pauses, what is asked and told there, and what the visitor is to do.
+//! Lessons: the stops at which playback of a scenario pauses, each with a text, a question or a task for the visitor.
 //!
-//! A lesson never changes the run. The places of its stops follow from the recording alone, so a lesson continues on
-//! any branch that a visitor's act makes.
+//! A lesson never changes the run. The positions of its stops depend only on the recording, so a lesson continues on any branch
+//! that a manual action creates.
 
 use crate::act::{Act, Deed as ToMessage, LinkChange, Operation};
 use crate::scenario::{Expected, Step, When};
 use crate::vocabulary::SETTINGS;
 use ringside_core::{Key, NodeId, Span, Time};
 
-/// The part of a scenario that teaches.
+/// The lesson of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lesson {
     /// Its place in the list of lessons, 1 to [`Lesson::MAX_NUMBER`].
     pub number: u32,
-    /// Where playing pauses, in the order of time; 1 to [`Lesson::MAX_STOPS`].
+    /// Where playback pauses, in chronological order; 1 to [`Lesson::MAX_STOPS`].
     pub stops: Vec<Stop>,
 }
 
-/// One place where playing pauses.
+/// A point at which playback pauses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
-    /// When. Events of that very moment come before the stop, acts by hand after it.
+    /// Its time. Events at exactly that time come before the stop, and manual actions after it.
     pub when: When,
     /// A few words, for its marker.
     pub name: String,
-    /// What is told there; may be empty.
+    /// The text shown at the stop; may be empty.
     pub say: String,
-    /// What is asked.
+    /// The question, if any.
     pub question: Option<Question>,
-    /// What the visitor is to do.
+    /// The task for the visitor, if any.
     pub task: Option<Task>,
 }
 
-/// Something to predict.
+/// A multiple-choice question that asks for a prediction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     /// The question.
     pub ask: String,
     /// 2 to [`Lesson::MAX_CHOICES`] answers.
     pub choices: Vec<String>,
-    /// Which of them is right, from 1.
+    /// The number of the correct choice, from 1.
     pub answer: u32,
-    /// Why it is.
+    /// The explanation of the correct answer.
     pub because: String,
 }
 
-/// Something to do.
+/// A task for the visitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
-    /// What, in words.
+    /// The instruction.
     pub ask: String,
     /// How the page does it for visitors who would rather watch.
     pub way: Way,
     /// What must hold afterwards; `None` if doing it is enough.
     pub done: Option<Expected>,
-    /// The text told once it is done, about what was seen; may be empty.
+    /// The text shown once the task is done, which explains the result; may be empty.
     pub then: String,
 }
 
 /// How a task is done.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// By acts, one after the other; 1 to [`Lesson::MAX_DEEDS`].
+    /// By a sequence of 1 to [`Lesson::MAX_DEEDS`] actions.
     Deeds(Vec<Deed>),
     /// By selecting these nodes, in any order.
     Select(Vec<NodeId>),
@@ -69,16 +69,16 @@ pub enum Way {
     Vnodes(u32),
 }
 
-/// An act by hand, and how long after the one before it.
+/// A manual action of a task, with its delay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deed {
-    /// How long after the previous act, or for the first one, after the stop.
+    /// The delay after the previous action or, for the first one, after the stop.
     pub plus: Span,
-    /// The act. An operation gets another name if its own is taken by then.
+    /// The action. An operation is renamed if its name is already taken.
     pub act: Act,
 }
 
-/// Where in a run a stop stands.
+/// The position and time of a stop in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spot {
     /// The number of events before it.
@@ -94,7 +94,7 @@ impl Lesson {
     pub const MAX_STOPS: usize = 64;
     /// The most answers to choose from.
     pub const MAX_CHOICES: usize = 5;
-    /// The most acts of one task.
+    /// The most actions of one task.
     pub const MAX_DEEDS: usize = 32;
     /// The longest name of a stop, in bytes.
     pub const MAX_NAME: usize = 60;
@@ -103,7 +103,7 @@ impl Lesson {
     /// The longest of all other texts, in bytes.
     pub const MAX_TEXT: usize = 1_000;
 
-    /// Every act of every task.
+    /// Every action of every task.
     pub fn deeds(&self) -> impl Iterator<Item = &Deed> {
         self.stops.iter().flat_map(Stop::deeds)
     }
@@ -120,7 +120,7 @@ impl Lesson {
 }
 
 impl Stop {
-    /// The acts of its task.
+    /// The actions of its task.
     pub fn deeds(&self) -> impl Iterator<Item = &Deed> {
         let deeds = match &self.task {
             Some(Task { way: Way::Deeds(deeds), .. }) => &deeds[..],
@@ -138,8 +138,8 @@ impl Stop {
             .any(|text| text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == key.as_str()))
     }
 
-    /// The first act of its task that nobody has done by hand yet, if these were. Each of them stands for one act of the
-    /// task, but one may change several settings.
+    /// The first action of its task that these manual actions leave undone. Each manual action matches one action of the task,
+    /// except that one may change several settings.
     pub fn undone<'a>(&self, manual: impl IntoIterator<Item = &'a Act>) -> Option<&Deed> {
         let mut left: Vec<&Act> = manual.into_iter().collect();
         self.deeds().find(|deed| match left.iter().position(|act| deed.is_done_by(act)) {
@@ -154,9 +154,9 @@ impl Stop {
 }
 
 impl Deed {
-    /// Whether this act by hand does what the task asks for, even if in another way.
+    /// Whether this manual action achieves what the task asks for, possibly in another way.
     fn is_done_by(&self, done: &Act) -> bool {
-        /// Whether an act keeps messages from arriving: all of them, those of a kind, or a single one.
+        /// Whether an action keeps messages from arriving: all of them, those of a kind, or a single one.
         const fn stops_messages(act: &Act) -> bool {
             matches!(
                 act,
@@ -185,7 +185,7 @@ impl Deed {
     }
 }
 
-/// The operation, if the act is one.
+/// The operation, if the action is one.
 pub(crate) const fn operation(act: &Act) -> Option<&Operation> {
     if let Act::Operation(operation) = act { Some(operation) } else { None }
 }

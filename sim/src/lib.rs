@@ -1,5 +1,5 @@
-//! A deterministic world for [`ringside_core`]: time, network, disks, faults, clients — and the judges of what
-//! happened in it.
+//! A deterministic simulator for [`ringside_core`], with simulated time, network, disks, faults and clients, and checkers for
+//! the resulting history.
 //!
 //! ```
 //! use ringside_sim::check::expect::expect;
@@ -32,10 +32,9 @@
 //! # Ok::<(), ringside_sim::ScenarioError>(())
 //! ```
 //!
-//! A [`ScenarioFile`] is what a file says; a [`Scenario`] has the most of it in public fields.
-//! A [`Recording`] is a scenario plus the acts done by hand, and determines a run
-//! completely: same recording, same trace, natively and in wasm. A [`Trace`] is what happened; claims are judged from
-//! it and from a [`Snapshot`] alone.
+//! A [`ScenarioFile`] is a parsed scenario file; its [`Scenario`] exposes most of it in public fields. A [`Recording`] is a
+//! scenario plus manual actions, and determines a run completely: same recording, same trace, natively and in wasm. A [`Trace`]
+//! is the history of the run. The checkers read only the trace and a [`Snapshot`].
 #![deny(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_possible_wrap)]
 
 pub mod act;

@@ -1,5 +1,6 @@
-//! A read right after a write, with the worst timing: the write reaches the replicas in one order, and the get hears from
-//! them in the reverse order. The same delays serve every R and W, and the get is stale exactly if the quorums can be disjoint.
+//! A read right after a write, with the worst timing: the write reaches the replicas in one order, and their replies to the get
+//! arrive in the reverse order. The same delays serve every R and W, and the get is stale exactly if the quorums can be
+//! disjoint.
 
 use crate::act::{Act, Carried, LinkChange, Operation, OperationKind};
 use crate::delay::Delay;
@@ -116,7 +117,7 @@ impl Race {
         self.order.iter().enumerate().filter(|(at, _)| has(*at)).map(|(_, node)| *node).collect()
     }
 
-    /// Whether both requests succeeded, and the get missed the put.
+    /// Whether both requests succeeded, and the get was a stale read.
     #[must_use]
     pub fn is_stale(&self) -> bool {
         let returned = self.op("get").and_then(|get| get.end.as_ref()?.returned.as_ref());

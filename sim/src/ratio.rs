@@ -3,14 +3,14 @@
 /// A probability as a ratio of whole numbers, 0 to 1: state holds no floats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ratio {
-    /// How many …
+    /// The numerator, at most the denominator.
     pub numerator: u32,
-    /// … out of how many. Never zero.
+    /// The denominator. Never zero.
     pub denominator: u32,
 }
 
 impl Ratio {
-    /// Never.
+    /// The probability 0.
     pub const ZERO: Self = Self { numerator: 0, denominator: 1 };
 
     /// `numerator` out of `denominator`, in lowest terms; zero if the denominator is zero.

@@ -1,7 +1,7 @@
-//! A recording: a scenario plus the acts done by hand. It determines a run completely, and is small enough for a link.
+//! Recordings. A recording is a scenario plus manual actions. It determines a run completely, and is small enough for a link.
 //!
-//! Any position of a run is reached by a replay from the nearest checkpoint before it. An act in the past makes another
-//! recording, a branch; the earlier one keeps its future.
+//! Seeking to a position replays from the nearest checkpoint before it. An action in the past creates a new recording, a
+//! branch, and leaves the original unchanged.
 
 mod admit;
 mod branch;
@@ -27,44 +27,44 @@ use ringside_core::{Ring, Span, Time};
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
-/// The fewest events between two checkpoints. Beyond [`ROOM`], big ones are made more rarely: then all of them together
-/// take no more room than the trace does.
+/// The minimum number of events between two checkpoints. Beyond [`ROOM`], large checkpoints are taken less often, so that
+/// together they use no more memory than the trace.
 const CHECKPOINT_EVERY: u64 = 128;
-/// The most checkpoints. Beyond that every other one goes, and the next ones are made half as often. So they cost a long
-/// run next to nothing, and going anywhere replays a 64th of it at most.
+/// The maximum number of checkpoints. Beyond it, every other one is dropped and the interval doubles. So their cost in a long
+/// run is negligible, and a seek replays at most a 64th of the run.
 const MOST_CHECKPOINTS: usize = 128;
 /// The number of copied values up to which no checkpoint is left out.
 const ROOM: u64 = 300_000;
-/// A run that does not become quiet ends this long after its last step or act.
+/// A run that does not become quiet ends this long after its last step or action.
 const LONGEST_WAIT: Span = Span::from_secs(3_600);
 
-/// An act by hand, and where in the run it stands.
+/// A manual action, with its position and time in the run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Placed {
     /// The number of events before it.
     pub after: u64,
     /// At this time.
     pub at: Time,
-    /// The act.
+    /// The action.
     pub act: Act,
 }
 
-/// A world that follows a viewer, so that going forward replays only the events in between. It belongs to one
+/// A world that follows a viewer's position, so that seeking forward replays only the events in between. It belongs to one
 /// recording, which may grow meanwhile.
 #[derive(Clone, Debug, Default)]
 pub struct Cursor {
     at: Option<World>,
-    /// The last picture of each node.
+    /// The last snapshot of each node.
     last: SnapshotCache,
 }
 
-/// A world to go on from.
+/// A saved world from which a replay can start.
 #[derive(Clone, Debug)]
 struct Checkpoint {
     world: Arc<World>,
-    /// About how many things are in it.
+    /// The approximate number of values that it holds.
     size: u64,
-    /// The room that the run had taken by then.
+    /// The run's memory estimate at that point.
     room: Room,
 }
 
@@ -79,9 +79,9 @@ pub struct Recording {
     done: usize,
     trace: Trace,
     checkpoints: Vec<Checkpoint>,
-    /// The number of events between two of them.
+    /// The number of events between two checkpoints.
     every: u64,
-    /// The room that the run takes.
+    /// The run's memory estimate and limit.
     room: Room,
     /// The world after the last event of `trace`.
     head: World,
@@ -101,11 +101,11 @@ impl Recording {
         Self::open(scenario.into(), acts)
     }
 
-    /// A run in which nothing has happened yet, with these acts by hand to come: those of another recording of the
+    /// A run in which nothing has happened yet, with these manual actions scheduled: those of another recording of the
     /// scenario, or those that [`crate::share::acts_from_bytes`] has read.
     ///
-    /// Links outlive the versions of the core that made them. If a run now has more or fewer events before an act than
-    /// it had then, the act keeps its time, and its position is corrected.
+    /// A link may have been made with another version of the core. If the run now has more or fewer events before an action,
+    /// the action keeps its time and its position is corrected.
     #[must_use]
     pub fn open(file: ScenarioFile, acts: Vec<Placed>) -> Self {
         let (mut head, trace) = World::open(&file);
@@ -126,7 +126,7 @@ impl Recording {
         }
     }
 
-    /// All that the run's file says.
+    /// The whole scenario file of the run.
     #[must_use]
     pub const fn file(&self) -> &ScenarioFile {
         &self.file
@@ -150,14 +150,14 @@ impl Recording {
         self.labels.get_or_init(|| Labels::of(&self.setup().names))
     }
 
-    /// The acts done by hand, in order. The positions of those that the run has not come to yet may still change, see
+    /// The manual actions, in order. The positions of those that the run has not reached yet may still change; see
     /// [`Recording::open`].
     #[must_use]
     pub fn acts(&self) -> &[Placed] {
         &self.acts
     }
 
-    /// Everything that has been run so far. For a viewer who has gone back, that includes the future.
+    /// The trace of everything simulated so far. It includes the events after a viewer's current position.
     #[must_use]
     pub const fn trace(&self) -> &Trace {
         &self.trace
@@ -169,7 +169,7 @@ impl Recording {
         self.head.ring()
     }
 
-    /// Events run so far: the highest position there is.
+    /// The number of events simulated so far, which is the highest position.
     #[must_use]
     pub const fn len(&self) -> u64 {
         self.head.position()
@@ -187,7 +187,7 @@ impl Recording {
         self.finished
     }
 
-    /// Why the run waits for somebody to act. `None` if it progresses. Without an act it goes on until its latest
+    /// Why the run cannot progress without an action; `None` if it progresses. Without one, it continues until its latest
     /// possible end.
     #[must_use]
     pub fn standstill(&self) -> Option<Standstill> {
@@ -199,13 +199,13 @@ impl Recording {
         &self.head
     }
 
-    /// The fingerprint of all events so far, the same on every machine.
+    /// The digest of all events so far, the same on every machine.
     #[must_use]
     pub fn digest(&self) -> u64 {
         self.head.digest()
     }
 
-    /// When the run ended; while it is not over, when its last event happened.
+    /// The time of the run's end or, if it is not over, of its last event.
     #[must_use]
     pub fn ended(&self) -> Time {
         match self.scenario().until {
@@ -216,7 +216,7 @@ impl Recording {
         }
     }
 
-    /// Runs on by at most `max_events` events. True when the run is over.
+    /// Simulates at most `max_events` more events. Returns whether the run is over.
     pub fn run(&mut self, max_events: u64) -> bool {
         self.run_while(max_events, |_| true);
         self.finished
@@ -256,7 +256,7 @@ impl Recording {
             && self.scenario().lesson.as_ref().is_none_or(stops_are_known)
     }
 
-    /// Like [`Recording::run`], but goes on although the run is quiet: nodes gossip for as long as someone watches.
+    /// Like [`Recording::run`], but continues even if the run is quiet, so that nodes gossip for as long as someone watches.
     /// Afterwards the run is over only if it is quiet again.
     pub fn run_on(&mut self, max_events: u64) {
         let went_on = (0..max_events).all(|_| self.advance());
@@ -269,12 +269,12 @@ impl Recording {
         self.done == self.acts.len() && self.head.next_at().is_none_or(|at| at > self.end_at())
     }
 
-    /// Whether it is quiet, with no act by hand to come. A scenario with "until" ends at that time only.
+    /// Whether the run is quiet and no manual action is pending. A scenario with `until` ends only at that time.
     fn over(&self) -> bool {
         self.scenario().until.is_none() && self.done == self.acts.len() && self.head.quiet()
     }
 
-    /// Runs on until it is over. A scenario ends by itself, at the latest an hour after its last step.
+    /// Simulates until the run is over. A scenario ends by itself, at the latest an hour after its last step.
     pub fn run_to_end(&mut self) {
         while !self.run(u64::MAX) {}
     }
@@ -298,7 +298,7 @@ impl Recording {
         true
     }
 
-    /// Keeps a checkpoint here, unless it takes too much room.
+    /// Takes a checkpoint here, unless it would use too much memory.
     fn keep(&mut self) {
         let last = self.checkpoints.last().expect("the beginning is kept");
         let since = self.head.position() - last.world.position();
@@ -315,8 +315,7 @@ impl Recording {
         }
     }
 
-    /// The latest end of the run: no event happens after it. Acts by hand keep a run going beyond the scenario's own
-    /// end.
+    /// The latest end of the run: no event happens after it. Manual actions extend a run beyond the scenario's own end.
     pub(crate) fn end_at(&self) -> Time {
         let last_act = self.acts.last().map_or(Time::ZERO, |placed| placed.at);
         match self.scenario().until {
@@ -332,7 +331,7 @@ impl Recording {
         at.expect("it has gone there")
     }
 
-    /// Takes a world to a position: from where it is, or from a checkpoint if that is nearer.
+    /// Moves a world to a position, replaying from its current position or from a checkpoint, whichever is nearer.
     fn go<'a>(&self, at: &'a mut Option<World>, position: u64) -> &'a World {
         let position = position.min(self.len());
         let nearest = &*self.checkpoints[self.checkpoints_until(position) - 1].world;
@@ -350,39 +349,38 @@ impl Recording {
         self.checkpoints.partition_point(|checkpoint| checkpoint.world.position() <= position)
     }
 
-    /// How many events an act by hand at this position runs again: those since the checkpoint from which the new run
-    /// goes on.
+    /// How many events a manual action at this position replays: those since the checkpoint from which the branch starts.
     #[must_use]
     pub fn run_again(&self, position: u64) -> u64 {
         position - self.checkpoints[self.checkpoints_until(position) - 1].world.position()
     }
 
-    /// A picture of the world at a position.
+    /// A snapshot of the world at a position.
     #[must_use]
     pub fn snapshot(&self, position: u64) -> Snapshot {
         self.snapshot_from(&mut Cursor::default(), position)
     }
 
-    /// The same, for a viewer who looks at many positions, mostly one after another.
+    /// As [`Recording::snapshot`], but faster for a caller that visits many positions, mostly in ascending order.
     #[must_use]
     pub fn snapshot_from(&self, cursor: &mut Cursor, position: u64) -> Snapshot {
         let world = if position >= self.len() { &self.head } else { self.go(&mut cursor.at, position) };
         let mut snapshot = world.snapshot_after(&mut cursor.last);
-        // A run without an "until" is over at its last event, even if it never became quiet. Otherwise no judge would
-        // look at its state.
+        // A run without an "until" is over at its last event, even if it never became quiet. Otherwise no checker would examine
+        // its final state.
         let ended = self.finished && !self.is_cut_short();
         let last = ended && self.scenario().until.is_none() && snapshot.position == self.len();
         snapshot.over |= last;
         snapshot
     }
 
-    /// The fingerprint of the events up to a position.
+    /// The digest of the events up to a position.
     #[must_use]
     pub fn digest_at(&self, position: u64) -> u64 {
         self.world(position).digest()
     }
 
-    /// How many events had happened at a time, those of that very moment included.
+    /// The number of events up to and including a time.
     #[must_use]
     pub fn position_at(&self, time: Time) -> u64 {
         let before = self.trace.events.partition_point(|event| event.at <= time);
@@ -404,7 +402,7 @@ impl Recording {
         self.operations(u64::MAX).any(|taken| taken.id == id)
     }
 
-    /// The operations of the scenario, and those done by hand before `position`.
+    /// The operations of the scenario, and the manual ones before `position`.
     pub(crate) fn operations(&self, position: u64) -> impl Iterator<Item = &Operation> {
         let manual = self.acts.iter().filter(move |placed| placed.after < position);
         let acts = self.scenario().steps.iter().map(|step| &step.act).chain(manual.map(|placed| &placed.act));
@@ -412,7 +410,7 @@ impl Recording {
     }
 }
 
-/// Runs one event: the act by hand that stands at this position, else what comes next by itself.
+/// Runs one event: the manual action at this position if there is one, otherwise the next scheduled event.
 fn step(world: &mut World, acts: &[Placed], end_at: Time, log: Option<&mut Trace>) -> bool {
     let at_hand = acts.partition_point(|placed| placed.after < world.position());
     if let Some(placed) = acts.get(at_hand).filter(|placed| placed.after == world.position()) {

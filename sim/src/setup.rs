@@ -1,4 +1,4 @@
-//! What a run starts from.
+//! The initial state of a run: nodes, ring, settings and network.
 
 use crate::act::NetworkChange;
 use crate::delay::{Delay, Delays};
@@ -9,15 +9,14 @@ use std::sync::Arc;
 
 pub use crate::ratio::Ratio;
 
-/// Everything a run depends on besides what is done in it.
+/// Everything that a run depends on besides its steps and manual actions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Setup {
     /// Where all randomness of the run comes from.
     pub seed: u64,
     /// The nodes' names, by [`NodeId`]. 1 to [`Setup::MAX_NODES`].
     pub names: Vec<String>,
-    /// How many nodes, counted from the last, are not members at the beginning. A step or an act by hand may have them
-    /// join.
+    /// How many nodes, counted from the last, are not members at the beginning. A step or a manual action can make them join.
     pub joiners: u32,
     /// How tokens are placed. There are at least as many fixed partitions as nodes.
     pub placement: Placement,
@@ -26,27 +25,27 @@ pub struct Setup {
     /// The nodes that are in a named zone, with its name: sorted, each node once. All other nodes share one more zone,
     /// which has no name.
     pub zones: Vec<(NodeId, String)>,
-    /// The data centres, in the order of the file. Each node is in one of them; or there are none.
+    /// The datacenters, in the order of the file. Each node is in one of them; or there are none.
     pub centres: Vec<Centre>,
     /// The settings that all nodes start with.
     pub config: Config,
     /// The network.
     pub network: Network,
-    /// How long messages take from one data centre to another; `None` if that makes no difference.
+    /// The delay of messages between datacenters; `None` if it is the same as within one.
     pub between: Option<Delay>,
     /// How often a node syncs its writes to disk. A crash loses those that are not synced yet. `None`, the default, syncs
     /// every write at once.
     pub sync: Option<Span>,
 }
 
-/// A data centre. The zones of its nodes are racks in it.
+/// A datacenter. The zones of its nodes are racks in it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Centre {
     /// Its name.
     pub name: String,
     /// Its nodes, sorted, also those that may join later.
     pub nodes: Vec<NodeId>,
-    /// How many copies of a key it has. The N of the settings is the sum of all.
+    /// Its replication factor. The N of the settings is the sum over all datacenters.
     pub copies: u32,
 }
 
@@ -57,7 +56,7 @@ pub struct Network {
     pub delay: Delays,
     /// The share of messages lost.
     pub loss: Ratio,
-    /// The share of messages that arrive twice. A copy takes its own time, and may be lost on its own.
+    /// The share of messages that arrive twice. The delay and loss of a copy are drawn independently.
     pub duplicate: Ratio,
 }
 
@@ -86,8 +85,8 @@ impl Setup {
     /// The most tokens of a node.
     pub const MAX_VNODES: u32 = Placement::MAX_VNODES;
 
-    /// Adds a machine that is not a member; a later act may have it join. Nothing else in a run changes by this. Where there
-    /// are data centres, it stands in the one with the fewest nodes, in the rack with the fewest of these.
+    /// Adds a machine that is not a member, so that a later action can make it join. Nothing else in a run changes. If there
+    /// are datacenters, it goes into the one with the fewest nodes, and there into the rack with the fewest.
     ///
     /// # Errors
     /// The name is invalid or taken, or the cluster has no room for another node.
@@ -112,8 +111,8 @@ impl Setup {
         Ok(node)
     }
 
-    /// Puts the last node into a data centre, if there are any: into the one with the fewest nodes, and there into the rack
-    /// with the fewest.
+    /// Puts the last node into a datacenter, if there are any: into the one with the fewest nodes, and there into the rack with
+    /// the fewest.
     pub fn place(&mut self, node: NodeId) {
         let Some(at) = (0..self.centres.len()).min_by_key(|at| self.centres[*at].nodes.len()) else { return };
         let mut racks: Vec<(Option<&str>, u32)> = Vec::new();
@@ -150,25 +149,25 @@ impl Setup {
         Some(self.zones[at].1.as_str())
     }
 
-    /// The name of the data centre that a node is in; none where there are no data centres.
+    /// The name of a node's datacenter; `None` if there are no datacenters.
     #[must_use]
     pub fn centre(&self, node: NodeId) -> Option<&str> {
         self.datacenter_index(node).map(|at| self.centres[at].name.as_str())
     }
 
-    /// The place of a node's data centre in the list.
+    /// The index of a node's datacenter.
     fn datacenter_index(&self, node: NodeId) -> Option<usize> {
         self.centres.iter().position(|centre| centre.nodes.binary_search(&node).is_ok())
     }
 
-    /// How long messages take between these two nodes if they are in different data centres and that makes a difference.
+    /// The delay between these two nodes, if they are in different datacenters and [`Setup::between`] is set.
     #[must_use]
     pub fn delay_between(&self, one: NodeId, other: NodeId) -> Option<Delay> {
         self.between.filter(|_| self.datacenter_index(one) != self.datacenter_index(other))
     }
 
-    /// The nodes that a name stands for: one node, all of a data centre, or all of a zone, whichever has that name first.
-    /// `west/rack 1` is the zone of that name in one data centre.
+    /// The nodes that a name stands for: one node, all of a datacenter, or all of a zone, whichever has that name first.
+    /// `west/rack 1` is the zone of that name in one datacenter.
     #[must_use]
     pub fn group(&self, name: &str) -> Vec<NodeId> {
         if let Some(node) = self.node(name) {
@@ -187,9 +186,9 @@ impl Setup {
         zone(rack).into_iter().filter(|node| self.centre(*node) == Some(centre)).collect()
     }
 
-    /// The node as a member of the ring. The number of a zone is the place of its first entry in `zones`, from
-    /// 1; 0 is the zone without a name. With data centres it is the number of the first node that stands in the same data
-    /// centre and the same zone, since equal names in two data centres are two racks.
+    /// The node as a member of the ring. A zone's number is the position of its first entry in `zones`, from 1; 0 is the
+    /// unnamed zone. With datacenters it is the number of the first node in the same datacenter and zone, since rack names are
+    /// scoped to their datacenter.
     ///
     /// # Panics
     /// When there is no such node: ids come from this setup only.
@@ -206,7 +205,7 @@ impl Setup {
         Member { node, name: self.name(node), zone }
     }
 
-    /// The nodes that are members from the beginning, in order.
+    /// The initial members, in order.
     pub fn founding(&self) -> impl Iterator<Item = NodeId> + use<> {
         self.nodes().take(self.names.len().saturating_sub(self.joiners as usize))
     }
@@ -216,7 +215,7 @@ impl Setup {
         (0..u32::try_from(self.names.len()).expect("at most 1,024 nodes")).map(NodeId)
     }
 
-    /// The founders of the cluster on [`Setup::ring`], and those that may join them.
+    /// The initial members on [`Setup::ring`], and the nodes that may join them.
     #[must_use]
     pub fn founders(&self) -> Founders {
         self.founders_on(self.ring())
@@ -227,7 +226,8 @@ impl Setup {
         Founders::new(Arc::new(ring), &members, self.config.n)
     }
 
-    /// The ring that the founders form if nothing is placed. [`ScenarioFile::ring`](crate::ScenarioFile::ring) is that of a file.
+    /// The initial ring without placed tokens or keys. [`ScenarioFile::ring`](crate::ScenarioFile::ring) returns that of a
+    /// file.
     #[must_use]
     pub fn ring(&self) -> Ring {
         self.ring_with(&RingOptions::default())

@@ -1,4 +1,4 @@
-//! A read-only picture of the world at one moment: all that viewers and judges may look at.
+//! Snapshots: the read-only state of the world at one moment. Viewers and checkers see no other state.
 
 mod nodes;
 
@@ -28,7 +28,7 @@ pub use nodes::{Iter, Nodes};
 /// The world at one moment. Cheap: the stores are shared, not copied.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
-    /// When.
+    /// The simulated time.
     pub at: Time,
     /// How many events had happened.
     pub position: u64,
@@ -38,13 +38,13 @@ pub struct Snapshot {
     pub nodes: Nodes,
     /// Whether the run is over here: it is quiet, or has come to its end.
     pub over: bool,
-    /// The newest plan of the members that any node follows: the ring in use, and the change under way.
+    /// The newest membership plan that any node follows: the ring in use, and the pending change.
     pub plan: Arc<Plan>,
-    /// The messages that are on their way, held, or waiting at a paused node, in the order of sending.
+    /// The messages that are in flight, held, or waiting at a paused node, in the order of sending.
     pub under_way: Vec<MessageId>,
-    /// What the network does to every message.
+    /// The network settings in force.
     pub network: Network,
-    /// How many workloads are under way.
+    /// The number of running workloads.
     pub loads: usize,
     /// The state of the network between nodes.
     pub(crate) links: Links,
@@ -59,15 +59,15 @@ pub struct NodeSnapshot {
     pub id: NodeId,
     /// Its name.
     pub name: String,
-    /// Its true condition, whatever other nodes believe.
+    /// Its actual state, whatever other nodes believe.
     pub state: NodeState,
     /// Its wall clock.
     pub(crate) clock: Clock,
-    /// How fast its wall clock gains, in millionths; it loses if negative.
+    /// The drift of its wall clock, in millionths; negative if it runs slow.
     pub drift: i32,
     /// The factor by which its messages are slowed down.
     pub slow: u32,
-    /// How many messages and requests wait for it to be resumed.
+    /// The number of messages and requests that wait for it to be resumed.
     pub waiting: u32,
     /// The actor it mints dots as; while it is down, the last one.
     pub actor: Actor,
@@ -79,29 +79,29 @@ pub struct NodeSnapshot {
     pub hints: Hints,
     /// The disk that a crash at this moment would leave; while it is down, the disk as it is.
     pub durable: Disk,
-    /// The members of the cluster that it has heard of, as its disk has them.
+    /// The members that it knows of, as recorded on its disk.
     pub members: Members,
-    /// The keys whose versions it owes to other nodes.
+    /// The keys that it still has to hand over to other nodes.
     pub owed: Owed,
     /// The ring as it sees it; `None` while it is down.
     pub ring: Option<Arc<Ring>>,
-    /// What it knows and believes about the others; `None` while it is down, since a crash makes it forget.
+    /// Its view of the other nodes; `None` while it is down, since this state is not durable.
     pub mind: Option<Mind>,
     /// The requests it coordinates, in the order of their numbers.
     pub coordinating: Vec<Coordinating>,
-    /// When it will be woken next, and for what; `None` while it is down or paused, or plans nothing.
+    /// The time and reason of its next timer; `None` while it is down or paused, or has no timer.
     pub wake: Option<(Time, Wake)>,
-    /// Its hash tree for each peer that it shares keys with; a missing tree is empty. `None` while it keeps no trees:
-    /// when it is down, and without anti-entropy until somebody asks for an exchange.
+    /// Its Merkle tree for each peer that it shares keys with; a missing tree is empty. `None` while it keeps no trees: when it
+    /// is down and, without anti-entropy, until an exchange is requested.
     pub trees: Option<BTreeMap<NodeId, Tree>>,
 }
 
-/// What a running node knows and believes about the others.
+/// A running node's in-memory view of the other nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mind {
-    /// Signs of life.
+    /// The heartbeats that it knows of.
     pub membership: Membership,
-    /// Its opinions.
+    /// Its failure detector.
     pub detector: FailureDetector,
     /// The ranges that it receives or hands over.
     pub transfers: Transfers,
@@ -112,16 +112,16 @@ pub struct Mind {
 pub struct Belief {
     /// The member.
     pub member: NodeId,
-    /// Its part in the cluster.
+    /// Its membership status.
     pub status: Status,
     /// The epoch of the plan that it follows.
     pub epoch: u32,
-    /// The last sign of life that has come.
+    /// The latest heartbeat received.
     pub pulse: Pulse,
     /// Whether it is believed up.
     pub up: bool,
-    /// How long nothing new has come from it, and how long is allowed. `None` for the node itself, and if all nodes count
-    /// as up.
+    /// The time since its last new heartbeat, and the time after which it is suspected. `None` for the node itself, and if all
+    /// nodes count as up.
     pub silence: Option<(Span, Span)>,
     /// Phi of that silence, in thousandths.
     pub phi_thousandths: Option<u64>,
@@ -139,7 +139,7 @@ impl Snapshot {
             self.config.n
         };
         let ring = self.plan.ring();
-        // A data centre may have fewer nodes than copies.
+        // A datacenter may have fewer nodes than copies.
         if ring.centres().is_empty() { n } else { ring.replicas(n) }
     }
 
@@ -149,15 +149,15 @@ impl Snapshot {
         self.plan.ring().preference(key, self.replicas())
     }
 
-    /// The node that a request for a key should go to, of those that are wanted: the key's first replica that runs or, if none
-    /// does, the next node that does.
+    /// The node to send a request for a key to, among those that `wanted` accepts: the key's first running replica or, if there
+    /// is none, the next running node on the ring.
     #[must_use]
     pub fn first_up(&self, key: &Key, wanted: impl Fn(NodeId) -> bool) -> Option<NodeId> {
         let ring = self.plan.ring();
         let serves =
             |node: &NodeId| self.nodes.get(node.index()).is_some_and(NodeSnapshot::runs) && wanted(*node);
         let all = u32::try_from(ring.members().len()).unwrap_or(u32::MAX);
-        // The whole walk is long where there are many nodes, and hardly ever needed.
+        // Walking the whole ring is slow in a large cluster, and rarely needed.
         [self.replicas(), all]
             .into_iter()
             .find_map(|count| ring.preference(key, count).into_iter().find(serves))
@@ -172,14 +172,15 @@ impl Snapshot {
         self.config.gossip.is_some() || rings.all(|ring| Some(ring) == first)
     }
 
-    /// Whether messages can pass between these two, both ways: both are up, and nothing cuts them off from each other.
+    /// Whether messages can pass between these two in both directions: both are up, and no partition or cut link separates
+    /// them.
     #[must_use]
     pub fn reachable(&self, one: NodeId, other: NodeId) -> bool {
         let up = |id: NodeId| self.nodes.get(id.index()).is_some_and(NodeSnapshot::runs);
         up(one) && up(other) && !self.links.cut(one, other) && !self.links.cut(other, one)
     }
 
-    /// Whether gossip gets from one node to the other, directly or by way of others.
+    /// Whether gossip can get from one node to the other, directly or through other nodes.
     #[must_use]
     pub fn hears(&self, one: NodeId, other: NodeId) -> bool {
         let nodes = self.nodes.iter().map(|node| node.id);
@@ -198,7 +199,7 @@ impl Snapshot {
         self.links.group(node)
     }
 
-    /// The links that differ from the network's settings, by their ends and in the order of these.
+    /// The links that differ from the network's settings, sorted by sender and receiver.
     pub fn changed_links(&self) -> impl Iterator<Item = &((NodeId, NodeId), LinkState)> {
         let network = &self.network;
         let differs = move |link: &LinkState| {
@@ -209,7 +210,7 @@ impl Snapshot {
         self.links.changed().filter(move |(_, link)| differs(link))
     }
 
-    /// The links that have a delay of their own, by their ends. It takes precedence over that between datacenters.
+    /// The links that have their own delay, by sender and receiver. It takes precedence over the delay between datacenters.
     pub fn link_delays(&self) -> impl Iterator<Item = ((NodeId, NodeId), crate::Delay)> {
         self.links.changed().filter_map(|(ends, link)| Some((*ends, link.delay?)))
     }
@@ -296,17 +297,17 @@ pub struct Coordinating {
     pub key: Key,
     /// Its slots, in the order of the preference list.
     pub slots: Vec<Slot>,
-    /// Answers needed.
+    /// The number of responses required.
     pub need: u32,
-    /// The nodes whose answers have come, in the order they came, and for a get what each holds.
+    /// The nodes that have responded, in order of arrival, each with its versions if the request is a get.
     pub heard: Vec<(NodeId, Option<Siblings>)>,
     /// Whether the client has been answered.
     pub answered: bool,
-    /// When the coordinator gives up.
+    /// When the coordinator times out.
     pub deadline: Time,
 }
 
-/// The true condition of a node.
+/// The actual state of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NodeState {
     /// Running.
@@ -315,17 +316,16 @@ pub enum NodeState {
     Down,
     /// Running, but doing nothing until it is resumed.
     Paused,
-    /// Running, and on its way to become a member.
+    /// Running, and joining the cluster.
     Joining,
-    /// Running, and about to hand over what it has.
+    /// Running, and about to hand over its data and leave.
     Leaving,
-    /// No member: it has left, was removed or replaced, or has not joined yet. It may still run.
+    /// Not a member: it has left, was removed or replaced, or has not joined yet. It may still run.
     Left,
 }
 
 impl NodeSnapshot {
-    /// All that it holds for `key`, as a replica and as a holder of hints, merged by these rules. This is what it
-    /// answers.
+    /// Everything that it holds for `key`, as a replica and in hints, merged by these rules. This is its reply to a read.
     #[must_use]
     pub fn held(&self, rules: Rules, key: &Key) -> Siblings {
         Disk { keys: self.store.clone(), hints: self.hints.clone(), ..Disk::default() }.held(rules, key)

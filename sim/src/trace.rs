@@ -1,7 +1,7 @@
-//! What happened: every event, every message, every operation of a run.
+//! The trace: the history of every event, message and operation of a run.
 //!
-//! Every fact is recorded with the number of the event that made it true. It holds at all positions from that number
-//! on, so one trace answers for every position of the run.
+//! Every fact is recorded with the number of the event that established it, and holds at all positions from there on. So one
+//! trace serves every position of the run.
 
 mod hint;
 mod message;
@@ -23,11 +23,11 @@ use std::collections::BTreeMap;
 /// One event. The position that it leads to is its index in [`Trace::events`] plus one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Event {
-    /// When.
+    /// The simulated time.
     pub at: Time,
     /// What happened.
     pub what: What,
-    /// What the nodes concerned did, in order.
+    /// The notes of the nodes involved, in order.
     pub notes: Vec<Note>,
     /// The messages that were sent in it.
     pub sent: Vec<MessageId>,
@@ -35,31 +35,31 @@ pub struct Event {
     pub answers: Vec<(RequestId, Answer)>,
 }
 
-/// What an event was.
+/// The kinds of event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum What {
-    /// An act: of the scenario, with the number of its step from 0, or by hand.
+    /// An action: a step of the scenario, or a manual one.
     Act {
-        /// The step, `None` if it was done by hand.
+        /// The index of the step, from 0; `None` for a manual action.
         step: Option<u32>,
-        /// The act.
+        /// The action.
         act: Act,
         /// The request that an operation became.
         request: Option<RequestId>,
     },
-    /// A client of a workload asks, in this request.
+    /// A client of a workload sends this request.
     Asked(Operation, RequestId),
-    /// A node took a message: when it arrived or, if the node was paused then, after the node was resumed.
+    /// A node processed a message: on arrival or, if the node was paused then, after it was resumed.
     Delivered(MessageId),
     /// A message arrived at a node that is paused, and waits there.
     Waits(MessageId),
-    /// A node that was paused takes a request that had waited for it.
+    /// A resumed node processes a request that arrived while it was paused.
     Took(NodeId, RequestId),
-    /// A message that was under way was lost.
+    /// A message in flight was lost.
     Lost(MessageId, Loss),
-    /// A node was woken.
+    /// A node's timer fired.
     Woke(NodeId, Wake),
-    /// A client stopped waiting, after twice the coordinator's time limit.
+    /// A client stopped waiting, after twice the coordinator's timeout.
     GaveUp(RequestId),
 }
 
@@ -72,17 +72,17 @@ pub struct Trace {
     pub messages: Vec<MessageRecord>,
     /// Every operation, in the order of invocation. Those that [preload data](Op::is_preloaded) come first.
     pub ops: Vec<Op>,
-    /// The true names of writes that were made a second time for one request, since its way to the coordinator was
+    /// The identifiers of writes that were made a second time for one request, because the message to its coordinator was
     /// duplicated.
     pub again: BTreeMap<(RequestId, Dot), WriteId>,
-    /// What became of hints, in order.
+    /// The life cycle of all hints, in order.
     pub hints: Vec<HintRecord>,
-    /// The node that each note of an act comes from, since an act may reach several nodes. By the position that the act
-    /// leads to.
+    /// The node that made each note of an action, since an action may affect several nodes. Keyed by the position after the
+    /// action.
     pub acted: BTreeMap<u64, Vec<NodeId>>,
     /// The messages that were lost, in the order in which they were lost.
     pub lost: Vec<MessageId>,
-    /// The positions that acts lead to, in order.
+    /// The position after each action, in order.
     pub acts: Vec<u64>,
 }
 
@@ -134,7 +134,7 @@ impl Trace {
         })
     }
 
-    /// The true name of the write that made a version.
+    /// The identifier of the write that created a version.
     #[must_use]
     pub fn write_of(&self, version: &Version) -> Option<WriteId> {
         let op = self.op(version.request)?;
@@ -144,7 +144,7 @@ impl Trace {
         }
     }
 
-    /// The acts, each with the position that it leads to and its event, in order.
+    /// The actions in order, each as the position after it and its event.
     pub fn acts(&self) -> impl Iterator<Item = (u64, &Event)> {
         let event = |position: &u64| {
             let at = usize::try_from(position.checked_sub(1)?).ok()?;
@@ -153,7 +153,7 @@ impl Trace {
         self.acts.iter().filter_map(event)
     }
 
-    /// When the event that leads to `position` happened; the beginning for position 0.
+    /// The time of the event that leads to `position`; the start of the run for position 0.
     #[must_use]
     pub fn time_of(&self, position: u64) -> Time {
         let before = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));

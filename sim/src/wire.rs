@@ -1,4 +1,4 @@
-//! The size that messages would have on a wire.
+//! Estimates of the encoded size of messages.
 
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Change, Content, Context, Key, Message, Plan, Siblings, Transfer, VersionVector};
@@ -7,7 +7,7 @@ use ringside_core::{Change, Content, Context, Key, Message, Plan, Siblings, Tran
 /// - the header: 21 (kind 1, sender 4, receiver 4, request 8, length 4);
 /// - a text: 4, and its UTF-8;
 /// - a vector: 2, and 16 for each entry (node 4, boot 4, counter 8);
-/// - versions: their clock, 2, and for each its dot (16), what it saw, 1 to tell a value from a tombstone, and the
+/// - versions: their clock, 2, and for each its dot (16), what it saw, 1 to distinguish a value from a tombstone, and the
 ///   value;
 /// - a `merkle` message: 17 for its exchange, 16 for each hash, and 4 for each length, number and place.
 #[must_use]
@@ -38,9 +38,9 @@ pub fn encoded_bytes(message: &Message) -> u64 {
         }
 }
 
-/// A list takes 2 and its items. A line of a digest takes 20 (node 4, boot 4, heartbeat 4, stamp 8). A fact takes 13
-/// (node 4, boot 4, heartbeat 4, 1 to tell whether more follows); if more follows, another 41 and the name. The rank of
-/// a plan takes 12. A plan takes 20, and for each change in its log 13 and the name of the node that joined.
+/// A list takes 2 and its items. A line of a digest takes 20 (node 4, boot 4, heartbeat 4, stamp 8). A fact takes 13 (node 4,
+/// boot 4, heartbeat 4, 1 for whether more follows); if more follows, another 41 and the name. The rank of a plan takes 12. A
+/// plan takes 20, and for each change in its log 13 and the name of the node that joined.
 fn gossip(exchange: &ringside_core::Exchange) -> u64 {
     use ringside_core::Exchange;
     use ringside_core::node::membership::{Fact, Known};

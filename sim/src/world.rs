@@ -1,9 +1,8 @@
-//! The world: nodes, network, disks and clients, moved on by exactly one event at a time. The modules below say what an
-//! event does: acts, clients, messages, nodes.
+//! The world: nodes, network, disks and clients, advanced one event at a time. The submodules handle the kinds of event:
+//! actions, client requests, message delivery and node inputs.
 //!
-//! Ties in time always break the same way: first messages delivered by hand, then steps of the scenario in file order,
-//! then requests of workloads, then messages in the order they went on their way, then nodes that want to be woken,
-//! then clients whose patience ends.
+//! Events at the same time always run in this order: manually delivered messages, scenario steps in file order, workload
+//! requests, messages in order of departure, node timers, and client timeouts.
 
 mod acts;
 mod client;
@@ -57,23 +56,23 @@ use std::sync::Arc;
 use untimed::Rest;
 use workload::Load;
 
-/// A cluster and everything around it, at one moment.
+/// The state of a simulated cluster, with its network and clients, at one moment.
 #[derive(Clone, Debug)]
 pub struct World {
     scenario: Arc<Scenario>,
     /// The steps that wait for the end of an operation, by its name, and how long after it they come.
     followers: Arc<BTreeMap<String, Vec<(u32, Span)>>>,
-    /// The steps without a time that wait, each for the rest of the step before it.
+    /// The untimed steps that are waiting, each with what remains of the step before it.
     untimed: Vec<(u32, Rest)>,
-    /// While data is preloaded: the messages to hand over, past the network.
+    /// While data is preloaded: the messages to deliver directly, bypassing the network.
     direct: Option<Vec<Envelope>>,
     founders: Founders,
     now: Time,
     position: u64,
     config: Config,
-    /// Shared with checkpoints and pictures until they change.
+    /// Shared with checkpoints and snapshots until they change.
     hosts: Vec<Arc<Host>>,
-    /// What the network does to every message.
+    /// The network settings in force.
     network: Network,
     links: Links,
     held: Vec<Held>,
@@ -87,15 +86,15 @@ pub struct World {
     delays: Rng,
     losses: Rng,
     copies: Rng,
-    /// Every message sent so far; `None` if the run has no replay that may need them.
+    /// Every message sent so far; `None` if the run has no replay action that may need them.
     sent: Option<RedBlackTreeMapSync<MessageId, Envelope>>,
     /// The workloads that have begun.
     loads: Vec<Load>,
-    /// How many of them were begun by hand.
+    /// How many of them were started manually.
     manual_loads: u32,
-    /// The nodes that a workload may ask; `None` if an act or a new plan may have changed that.
+    /// The nodes that a workload may ask; `None` if an action or a new plan may have changed that.
     choice: Option<Arc<[NodeId]>>,
-    /// Empty between two events. Its room is used again.
+    /// Empty between events. Kept to reuse its allocation.
     outbox: Outbox,
     sequence: u64,
     requests: u64,
@@ -105,14 +104,14 @@ pub struct World {
     longest_delay: Span,
 }
 
-/// A message that is held, and what will become of it once it goes on its way.
+/// A held message, and what will happen to it once it is released.
 #[derive(Clone, Debug)]
 struct Held {
     id: MessageId,
     envelope: Envelope,
     lost: Option<Loss>,
     is_copy: bool,
-    /// Whether it is held by itself. Then only a release that matches it sends it on.
+    /// Whether it was held individually. If so, only a release that matches it sends it on.
     alone: bool,
 }
 
@@ -176,7 +175,7 @@ impl World {
         (world.with_steps(), trace)
     }
 
-    /// Schedules the steps of the scenario.
+    /// Schedules the scenario's steps.
     fn with_steps(mut self) -> Self {
         let mut followers: BTreeMap<String, Vec<(u32, Span)>> = BTreeMap::new();
         for (index, step) in (0..).zip(&self.scenario.steps) {
@@ -214,7 +213,7 @@ impl World {
         self.last_step
     }
 
-    /// About how much room a copy of this world takes: the number of things that are copied one by one.
+    /// The approximate size of a clone of this world: the number of values that are copied individually.
     pub(crate) fn size(&self) -> u64 {
         let coordinating =
             |host: &Arc<Host>| host.node.as_ref().map_or(0, |node| node.coordinator().pending().count());
@@ -224,8 +223,8 @@ impl World {
         u64::try_from(size).unwrap_or(u64::MAX)
     }
 
-    /// About how much room a copy takes that is made `events` events after the previous one. What nodes know about each
-    /// other is shared between copies until a node learns something.
+    /// The approximate size of a clone made `events` events after the previous one. Clones share each node's membership state
+    /// until it changes.
     pub(crate) fn size_after(&self, events: u64) -> u64 {
         let known = |host: &Arc<Host>| host.node.as_ref().map_or(0, |node| node.membership().heard_of());
         let all: usize = self.hosts.iter().map(known).sum();
@@ -253,7 +252,7 @@ impl World {
         self.clients.waiting() > 0 || self.queue.has_others() || !self.untimed.is_empty()
     }
 
-    /// The messages that are on their way.
+    /// The messages in flight.
     pub(crate) fn in_flight(&self) -> impl Iterator<Item = &Message> + '_ {
         self.queue.iter().filter_map(|due| match due {
             Due::Arrival(_, envelope, _) => Some(&envelope.message),
@@ -292,7 +291,7 @@ impl World {
         self.links.cut(from, to)
     }
 
-    /// The newest plan of the members that any node follows; the founders' plan if no disk has kept one.
+    /// The newest membership plan that any node follows; the initial plan if no disk has one.
     pub(crate) fn plan(&self) -> &Arc<Plan> {
         let disks = self.hosts.iter().map(|host| host.node.as_ref().map_or(&host.disk, Node::disk));
         let plans = disks.filter_map(|disk| disk.members.plan());
@@ -306,7 +305,7 @@ impl World {
         self.founders.ring()
     }
 
-    /// The fingerprint of everything that has happened, the same on every machine.
+    /// The digest of everything that has happened, the same on every machine.
     #[must_use]
     pub fn digest(&self) -> u64 {
         self.digest.finish()
@@ -318,12 +317,12 @@ impl World {
         self.next().map(|(at, _)| at)
     }
 
-    /// Lets exactly one event happen and writes it to `log`. False if nothing is left to happen.
+    /// Runs exactly one event and records it in `log`. Returns false if no event is left.
     pub fn step(&mut self, log: Option<&mut Trace>) -> bool {
         self.step_by(Time::from_micros(u64::MAX), log)
     }
 
-    /// The same, but only if it happens by `latest`.
+    /// As [`World::step`], but only if the event happens no later than `latest`.
     pub(crate) fn step_by(&mut self, latest: Time, log: Option<&mut Trace>) -> bool {
         let Some((at, next)) = self.next().filter(|(at, _)| *at <= latest) else { return false };
         self.now = at;
@@ -356,7 +355,7 @@ impl World {
         true
     }
 
-    /// Does something by hand at `at`, a time from now to the next event.
+    /// Performs a manual action at `at`, which lies between now and the next event.
     pub fn act(&mut self, at: Time, act: Act, log: Option<&mut Trace>) {
         assert!(at >= self.now, "an act by hand is not in the past");
         self.now = at;

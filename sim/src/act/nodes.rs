@@ -1,4 +1,4 @@
-//! The nodes that an act names.
+//! The nodes that an action names.
 
 use super::Act;
 use ringside_core::NodeId;

@@ -1,4 +1,4 @@
-//! The table against requests in the simulator: one key in each range of the ring, so the shares must be equal.
+//! Compares the table with simulated requests. There is one key in each range of the ring, so the shares must be equal.
 
 use super::model::domain_name;
 use super::*;

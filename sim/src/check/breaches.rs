@@ -1,33 +1,33 @@
-//! The events at which claims broke, shown to a viewer while a run plays.
+//! Finds the events at which properties were violated, for display during playback.
 
 use super::{Claim, Judgement, Verdict};
 use crate::recording::Recording;
 use std::collections::BTreeMap;
 
-/// A claim that held, or could not be judged, until an event broke it.
+/// A violation: the event before which a property held, or was not applicable, and after which it was violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Breach {
-    /// The claim.
+    /// The property.
     pub claim: Claim,
-    /// The position after that event: the end of a request, a change at a replica, or where the judging ended.
+    /// The position after that event: the end of a request, a change at a replica, or the last position checked.
     pub position: u64,
 }
 
-/// The judges' findings on a run, ready to display.
+/// The checkers' results for a run, ready to display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Judged {
-    /// Each claim at one position, in the order of [`Claim::ALL`].
+    /// The verdict on each property at one position, in the order of [`Claim::ALL`].
     pub judgements: Vec<Judgement>,
-    /// The known breaches of the run, in the order of [`Claim::ALL`].
+    /// The known violations of the run, in the order of [`Claim::ALL`].
     pub breaches: Vec<Breach>,
     /// For each stop of the lesson, whether its task is done at that position. See
     /// [`lesson::done`](super::lesson::done).
     pub tasks: Vec<Option<bool>>,
 }
 
-/// Every claim that is broken at `position`, with an event that broke it: the claim is broken after that event and was
-/// not before. A binary search finds the event, so few positions are judged. If a claim broke several times, it is one
-/// of these events.
+/// Every property that is violated at `position`, with an event after which it is violated and before which it was not. A
+/// binary search finds the event, so few positions are checked. If a property became violated several times, any of these
+/// events may be returned.
 #[must_use]
 pub fn breaches(recording: &Recording, position: u64) -> Vec<Breach> {
     let mut search = BreachSearch::default();
@@ -38,7 +38,7 @@ pub fn breaches(recording: &Recording, position: u64) -> Vec<Breach> {
     }
 }
 
-/// [`breaches`] in slices, for a caller that must stay responsive. One search belongs to one recording.
+/// An incremental form of [`breaches`], for a caller that must stay responsive. One search belongs to one recording.
 #[derive(Clone, Debug, Default)]
 pub struct BreachSearch {
     /// The properties that are violated at each position checked so far.

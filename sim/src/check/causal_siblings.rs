@@ -40,7 +40,7 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
                 (&reached, record.collected.get(key).unwrap_or(&NONE)),
                 kept,
             ) {
-                // A collected tombstone excuses breaches of its own key only.
+                // A collected tombstone excuses violations of its own key only.
                 let forgotten = record.collected.contains_key(key);
                 if !forgotten || guarantees::guarantee(Claim::NoResurrection, history, evidence).is_ok() {
                     return broken;

@@ -1,8 +1,8 @@
 //! `convergence`: when a run is over, the replicas that are up and not cut off from each other agree on every key.
 //!
-//! Two replicas agree if they hold the same concurrent versions and know of the same writes: then neither has news for
-//! the other. A replica that has purged a tombstone after its grace period agrees with one that still holds it.
-//! There is no verdict before the end of the run, since writes take their time.
+//! Two replicas agree if they hold the same concurrent versions and know of the same writes: then a merge would change neither.
+//! A replica that has purged a tombstone after its grace period agrees with one that still holds it. There is no verdict before
+//! the end of the run, since writes take time to propagate.
 
 mod guarantee;
 

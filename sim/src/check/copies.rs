@@ -81,7 +81,7 @@ impl<'a> Copies<'a> {
         // What follows is about the whole run.
         copies.position = 0;
         copies.abandoned_earlier(lost);
-        // A replacement asks so many other nodes that it finds every write which two of them had.
+        // A replacement streams from enough other nodes to find every write that two of them had.
         if configs(evidence.setup, evidence.trace, evidence.position).iter().any(|config| config.w < 2) {
             copies.replaces();
         } else {

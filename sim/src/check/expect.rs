@@ -12,7 +12,7 @@ use crate::warnings::not_begun;
 use ringside_core::order::by_number;
 use ringside_core::{Key, NodeId};
 
-/// The result of checking an expectation.
+/// The result of checking one expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExpectationResult {
     /// What was expected, in one sentence without its full stop.
@@ -23,8 +23,8 @@ pub struct ExpectationResult {
     pub why: String,
 }
 
-/// Every expectation of the scenario, in file order, judged as far as the recording has been run: at its own time, or
-/// at the end.
+/// Every expectation of the scenario, in file order, checked as far as the recording has been run: at its own time, or at the
+/// end.
 #[must_use]
 pub fn expect(recording: &Recording) -> Vec<ExpectationResult> {
     let mut cache = VerdictCache { recording, at: None };
@@ -36,8 +36,7 @@ pub fn expect(recording: &Recording) -> Vec<ExpectationResult> {
         .collect()
 }
 
-/// The last judgements, kept because expectations mostly ask for several claims at one moment, and judging takes a
-/// while.
+/// Caches the last verdicts. Expectations mostly ask for several properties at one moment, and checking is slow.
 struct VerdictCache<'a> {
     recording: &'a Recording,
     at: Option<(u64, Vec<Judgement>)>,

@@ -1,6 +1,6 @@
-//! The promises: which claims a configuration must keep, and why.
+//! The guarantees: which properties a configuration must satisfy, and why.
 //!
-//! A claim is promised only where it can be proved for all settings in force up to a position.
+//! A property is guaranteed only where it can be proved for all settings in force up to a position.
 
 use super::history::{History, grouped};
 use super::settings::{configs, loses_disk, quiet};
@@ -8,10 +8,11 @@ use super::{Claim, Evidence, convergence, levels, no_resurrection, timestamps};
 use crate::trace::{Op, OpOutcome, What};
 use ringside_core::{Change, Config, Counters, Note, PendingAcks, Quorum, ReadRepair, StreamFrom, Versions};
 
-/// Why a claim is promised, or what is missing for that: a clause without its full stop.
+/// Why a property is guaranteed, or what is missing for that: a clause without its full stop.
 pub(super) type Guarantee = Result<String, String>;
 
-/// The promise of a claim up to the position of the evidence. It leaves out the excuses that only the judge knows.
+/// Whether a property is guaranteed up to the position of the evidence. Exceptions that only its checker can detect are left
+/// out.
 pub(super) fn guarantee(claim: Claim, history: &History<'_>, evidence: Evidence<'_>) -> Guarantee {
     let configs = &configs(evidence.setup, evidence.trace, evidence.position);
     let because = match claim {
@@ -53,7 +54,7 @@ pub(super) fn guarantee(claim: Claim, history: &History<'_>, evidence: Evidence<
             }
             because
         }
-        // The judge excuses losses due to faults, write by write.
+        // The checker excuses losses due to faults, write by write.
         Claim::NoLostWrites if history.latest_wins() => {
             timestamps::in_order(history, evidence.position)?;
             require(in_sequence(history), "the last write wins, even over writes it had not seen")?;
@@ -64,7 +65,7 @@ pub(super) fn guarantee(claim: Claim, history: &History<'_>, evidence: Evidence<
             safe(evidence, configs)?;
             "a write stays on disk until a newer write supersedes it"
         }
-        // The judge excuses writes that come back after a collected tombstone, key by key.
+        // The checker excuses writes that come back after a collected tombstone, key by key.
         Claim::CausalSiblings => {
             safe(evidence, configs)?;
             "dotted version vectors record exactly which writes they cover"
@@ -76,7 +77,7 @@ pub(super) fn guarantee(claim: Claim, history: &History<'_>, evidence: Evidence<
         Claim::HintConservation => "a hint is deleted only once its owner has it",
         Claim::RingAgreement => return convergence::ring_agreement_guarantee(evidence, configs),
         Claim::Convergence => {
-            // Hash trees would miss a repeated dot.
+            // Merkle trees would miss a repeated dot.
             if collected(evidence) {
                 dots(configs)?;
             }
@@ -128,7 +129,7 @@ pub(super) fn ranges_move_safely(evidence: Evidence<'_>, configs: &[Config]) -> 
     }
 }
 
-/// Checks that no version vector is cut. A cut one lets ancestors back in, beside their descendants.
+/// Checks that no version vector is truncated. A truncated one lets ancestors return beside their descendants.
 fn complete(configs: &[Config]) -> Result<(), String> {
     match configs.iter().find(|config| config.clock_limit > 0) {
         None => Ok(()),
@@ -164,8 +165,8 @@ fn collected(evidence: Evidence<'_>) -> bool {
     noted(evidence).any(|(_, note)| matches!(note, Note::Collected { .. }))
 }
 
-/// Whether a range has moved. Nodes learn of a change one by one. Those that have not yet heard ask the old owners. A
-/// raise of N moves nothing if all nodes had applied it before the first request.
+/// Whether a range has moved. Nodes learn of a change one by one. Until then they ask the previous owners. A raise of N moves
+/// nothing if all nodes had applied it before the first request.
 fn moved(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     let counts = configs.iter().any(|config| config.pending_acks == PendingAcks::Count);
     let quiet = quiet(evidence.setup, evidence.trace);

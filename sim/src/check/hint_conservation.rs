@@ -103,7 +103,7 @@ mod tests {
     use crate::check::Verdict;
     use crate::check::story::Story;
 
-    /// The judgement of a story in which these facts happen to a hint that D keeps for B.
+    /// The verdict on a history in which these facts happen to a hint that D holds for B.
     fn after(facts: &[HintFact], on_disk: bool) -> (Verdict, String) {
         let mut story = Story::new();
         for (at, fact) in (1..).zip(facts) {

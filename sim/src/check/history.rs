@@ -1,5 +1,5 @@
-//! The index of operations that the judges share: the operations up to a position, what each of them saw, and what a
-//! get returned and superseded.
+//! An index that the checkers share: the operations up to a position, what each of them saw, and what each get returned and
+//! superseded.
 //!
 //! Causality comes from the simulator's own record, never from what nodes say. Writes are identified by their
 //! `WriteId`, since dots repeat under unsafe rules.
@@ -135,7 +135,7 @@ impl<'a> History<'a> {
         })
     }
 
-    /// The writes that any of `overtakers` supersedes. All must be of one key.
+    /// The writes that any of `ops` supersedes. All must be of one key.
     pub(super) fn superseded_by<'b>(&self, ops: impl Iterator<Item = &'b Op>) -> Superseded {
         let mut superseded = Superseded::default();
         for op in ops {
@@ -188,8 +188,8 @@ impl<'a> History<'a> {
         op.end_by(self.position).map_or(u64::MAX, |end| end.position)
     }
 
-    /// The first get to end of those that missed a write which was due when they began. All dues and gets are of one
-    /// key (and, for promises to a client, of one client).
+    /// The first get to end of those that missed a write which was due when they began. All dues and gets are of one key (and,
+    /// for session guarantees, of one client).
     pub(super) fn first_missed(&self, mut dues: Vec<Due<'a>>, mut gets: Vec<Get<'a>>) -> Option<Missed<'a>> {
         by_number(&mut dues, |due| due.since);
         by_number(&mut gets, |get| get.op.start_at);

@@ -1,4 +1,4 @@
-//! The tasks of a lesson: whether they are done, and a walk through a lesson without a visitor.
+//! Checks whether the tasks of a lesson are done, and completes a lesson automatically.
 
 use super::expect::{self, ExpectationResult};
 use crate::act::Act;
@@ -8,7 +8,7 @@ use crate::scenario::{Expected, Scenario, ScenarioFile, When};
 use ringside_core::Time;
 use std::cmp::Ordering;
 
-/// A stop, after a walk through its lesson.
+/// The result of a stop, after [`walk_file`] has completed its lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Walked {
     /// Its name.
@@ -21,12 +21,12 @@ pub struct Walked {
     pub why: String,
 }
 
-/// Whether the task of each stop is done after `position` events. `None` for a stop without a task, or if its task is
-/// only to select something, which no recording knows.
+/// Whether the task of each stop is done after `position` events. `None` for a stop without a task, or if its task is only to
+/// select something, which is not recorded.
 ///
-/// An act by hand belongs to the last stop before it. A task is done once its acts are. If it names a result, that must
-/// also hold right after the last such act, or at `position` or the next stop, whichever comes first; then the acts may
-/// have been done before the stop, since a setting that is right already cannot be set again.
+/// A manual action belongs to the last stop before it. A task is done once its actions are. If the task names a result, that
+/// must also hold right after the last such action, or at `position` or the next stop, whichever comes first. In that case the
+/// actions may precede the stop, since a setting that already has the right value cannot be set again.
 #[must_use]
 pub fn done(recording: &Recording, position: u64) -> Vec<Option<bool>> {
     let Some(lesson) = &recording.scenario().lesson else { return Vec::new() };
@@ -66,7 +66,7 @@ fn of_stop(
         for what in readings(lesson, what, &manual) {
             let result = expect::at(recording, &what, at);
             if result.holds {
-                // A result that came without the visitor would be explained wrongly.
+                // The task's explanation would be wrong for a result that came without its actions.
                 return Some(if acted.holds { result } else { acted });
             }
             found.get_or_insert(result);
@@ -75,7 +75,7 @@ fn of_stop(
     found
 }
 
-/// Whether the acts of a stop's task were done, whatever came of them.
+/// Whether the actions of a stop's task were done, whatever their result.
 fn of_acts(recording: &Recording, lesson: &Lesson, number: usize, manual: &[&Placed]) -> ExpectationResult {
     let stop = &lesson.stops[number];
     let (holds, why) = match stop.task.as_ref().map(|task| &task.way) {
@@ -103,7 +103,7 @@ fn accepts_vnodes(ask: &str, wanted: u32, has: u32) -> bool {
     }
 }
 
-/// An act in words: its name and its node, as in `restart of C`.
+/// An action in words: its name and its node, as in `restart of C`.
 fn describe(recording: &Recording, act: &Act) -> String {
     match act.stops().or(act.starts()) {
         Some(node) => format!("{} of {}", act.name(), recording.setup().name(node)),
@@ -111,7 +111,7 @@ fn describe(recording: &Recording, act: &Act) -> String {
     }
 }
 
-/// The expectation, and a copy of it for each operation by hand that may stand in for the task's own.
+/// The expectation, and a copy of it for each manual operation that may stand in for the task's own.
 fn readings(lesson: &Lesson, what: &Expected, manual: &[&Placed]) -> Vec<Expected> {
     let mut readings = vec![what.clone()];
     if let Expected::Operation { id: named, .. } = what {
@@ -195,7 +195,7 @@ pub fn walk_file(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
     (walked.collect(), recording)
 }
 
-/// Performs a deed by hand, and runs to the end. A refused act changes nothing.
+/// Performs one action of a task, and runs to the end. A refused action changes nothing.
 fn perform(recording: &Recording, here: Spot, deed: &Deed) -> (Recording, Spot) {
     let mut here = here;
     if deed.plus > ringside_core::Span::ZERO {
@@ -219,7 +219,7 @@ mod tests {
     use super::*;
     use crate::scenario::builtin;
 
-    /// The verdict on a stop's task, after these of its acts were done at the stop and the run has ended.
+    /// The verdict on a stop's task, after these of its actions were done at the stop and the run has ended.
     fn after(name: &str, number: usize, acts: &[usize]) -> Option<bool> {
         let scenario = Scenario::parse(builtin(name).expect("it is built in")).expect("it is right");
         let lesson = scenario.lesson.clone().expect("it is a lesson");

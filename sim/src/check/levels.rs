@@ -1,8 +1,8 @@
-//! Whether the levels of gets and puts overlap, and where.
+//! Decides whether the consistency levels of gets and puts guarantee overlapping quorums.
 //!
-//! A level guarantees a number of answers from each data centre and in all. A get meets a put if the two guarantees are
-//! together more than the copies of a data centre, or more than all copies. Local levels depend on the node that was
-//! asked: its data centre, which the request never leaves.
+//! A level guarantees a number of responses from each datacenter and in total. A get overlaps a put if their two numbers add up
+//! to more than the replicas of a datacenter, or to more than all replicas. A local level applies to the datacenter of the node
+//! that received the request, which the request never leaves.
 
 use super::Evidence;
 use crate::setup::Setup;
@@ -10,11 +10,11 @@ use crate::trace::Op;
 use ringside_core::{Config, Key, Level};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A level and, where it matters, the data centre of the node that was asked.
+/// A level and, where it matters, the datacenter of the node that was asked.
 type Asked = (Level, Option<usize>);
 
-/// Whether numbers tell everything: there are no data centres, no request has a level of its own, and none is content with
-/// a hint.
+/// Whether R, W and N alone decide: there are no datacenters, no request has its own level, and none accepts a hint as its
+/// response.
 pub(super) fn plain(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     let own = ops(evidence).any(|op| op.level.is_some());
     evidence.setup.centres.is_empty() && !own && configs.iter().all(|config| config.writes() != Level::Any)
@@ -28,8 +28,8 @@ pub(super) fn overlap(evidence: Evidence<'_>, configs: &[Config]) -> bool {
         .all(|(gets, writes)| gets.iter().all(|get| writes.iter().all(|write| meet(setup, *get, *write))))
 }
 
-/// Whether all gets of a key are at one level and, where that matters, in one data centre. Then what blocking read repair
-/// leaves for later gets is found by them.
+/// Whether all gets of a key use one level and, where that matters, one datacenter. Then later gets find what blocking read
+/// repair wrote.
 pub(super) fn gets_share_one_level(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     by_key(evidence, configs).values().all(|(gets, _)| gets.len() <= 1)
 }
@@ -48,7 +48,7 @@ fn ops(evidence: Evidence<'_>) -> impl Iterator<Item = &Op> {
     evidence.trace.ops.iter().take_while(move |op| op.start_at <= evidence.position)
 }
 
-/// For each key, how its gets and its writes were asked. A request without a level may have met any of the settings.
+/// For each key, the levels of its gets and writes. A request without its own level may have run under any of the settings.
 fn by_key<'a>(
     evidence: Evidence<'a>,
     configs: &[Config],
@@ -74,11 +74,11 @@ fn meet(setup: &Setup, get: Asked, write: Asked) -> bool {
     gets.iter().zip(&writes).zip(copies).any(|((get, write), copies)| get + write > copies)
 }
 
-/// How many answers a request counts at least from each data centre, and in all.
+/// How many answers a request counts at least from each datacenter, and in all.
 fn least(setup: &Setup, (level, home): Asked) -> Vec<u32> {
     let (n, copies) = (setup.config.n, || setup.centres.iter().map(|centre| centre.copies));
     let each: Vec<u32> = match level {
-        // A hint is no copy.
+        // A hint does not count as a replica.
         Level::Any => copies().map(|_| 0).collect(),
         Level::LocalOne | Level::LocalQuorum if !setup.centres.is_empty() => {
             let of = |(at, copies)| if home == Some(at) { level.of(copies) } else { 0 };

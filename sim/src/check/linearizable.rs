@@ -1,7 +1,7 @@
 //! `linearizable`: every key behaves like one register that is written and read at single moments.
 //!
-//! Values are told apart by the write that made them, not by what they say. A put or delete that `failed` never
-//! happened; one that is `unknown` or still under way takes effect at some time or never. A delete writes "absent".
+//! Values are identified by the write that made them, not by their content. A put or delete that `failed` never happened; one
+//! that is `unknown` or still pending takes effect at some time or never. A delete writes "absent".
 
 use super::history::{Due, Get, History, Missed, grouped};
 use super::reason::{self, Reason};
@@ -14,7 +14,7 @@ use ringside_core::{Content, NodeId, RequestId, Version};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// One breach, and when it was certain.
+/// One violation, and when it was certain.
 struct Breach<'a> {
     shows_at: u64,
     ops: Vec<&'a Op>,
@@ -120,7 +120,7 @@ impl<'a> Register<'a> {
             register.push(get.op, Some(get.end.position), Did::Read(read));
         }
         match odd {
-            // A conflict among the calls before the odd answer is the earlier breach.
+            // A conflict among the calls before the impossible read is the earlier violation.
             Some(odd) if register::conflict(&register.calls).is_none() => Err(odd),
             Some(_) | None => Ok(register),
         }

@@ -1,4 +1,4 @@
-//! The judges, one file per claim. A judge reads what happened ([`Trace`]) and what is stored ([`Snapshot`]), never a
+//! The checkers, one file per property. A checker reads the history ([`Trace`]) and the stored data ([`Snapshot`]), never a
 //! node's internal state.
 
 mod breaches;
@@ -48,34 +48,34 @@ use ringside_core::order::by_number;
 /// A verdict with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Judgement {
-    /// The claim that was judged.
+    /// The property that was checked.
     pub claim: Claim,
     /// The outcome.
     pub verdict: Verdict,
-    /// Whether this configuration promises the claim.
+    /// Whether this configuration guarantees the property.
     pub owed: bool,
-    /// Names of the operations that prove it, in the order of invocation.
+    /// The names of the operations that show the verdict, in the order of invocation.
     pub ops: Vec<String>,
-    /// The nodes that prove it.
+    /// The nodes that show the verdict.
     pub nodes: Vec<NodeId>,
     /// The explanation, in full sentences.
     pub why: String,
 }
 
-/// Everything a judge may look at.
+/// The input of the checkers.
 #[derive(Clone, Copy, Debug)]
 pub struct Evidence<'a> {
     /// The setup of the run.
     pub setup: &'a Setup,
     /// The whole trace, also beyond `position`.
     pub trace: &'a Trace,
-    /// The position to judge at. Later events count as not having happened.
+    /// The position to check at. Later events count as not having happened.
     pub position: u64,
     /// The state of the cluster at that position.
     pub snapshot: &'a Snapshot,
 }
 
-/// A judge's verdict, before it is known whether the claim was promised.
+/// A checker's verdict, before it is known whether the property was guaranteed.
 #[derive(Debug)]
 struct Finding {
     claim: Claim,
@@ -83,13 +83,13 @@ struct Finding {
     ops: Vec<String>,
     nodes: Vec<NodeId>,
     why: String,
-    /// The cause of the breach, if it voids a promise that otherwise stands: a clause without its full stop.
+    /// The cause of the violation, if it voids a guarantee that otherwise applies: a clause without its full stop.
     excuse: Option<String>,
-    /// The position of the breach, if known, and the fact that made it possible.
+    /// The position of the violation, if known, and the fact that made it possible.
     shown: Option<(u64, Option<Reason>)>,
 }
 
-/// Judges every claim, in the order of [`Claim::ALL`].
+/// Checks every property, in the order of [`Claim::ALL`].
 #[must_use]
 pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     let history = History::new(evidence);
@@ -97,7 +97,7 @@ pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
         let Finding { claim, verdict, ops, nodes, mut why, excuse, shown } =
             finding(claim, &history, evidence);
         let guarantee = match (shown, excuse) {
-            // Settings and faults after the breach had no part in it.
+            // Settings and faults after the violation had no part in it.
             (Some((position, reason)), _) => {
                 guarantees::guarantee(claim, &history, Evidence { position, ..evidence })
                     .map_err(|missing| reason.map_or(missing, |reason| reason.clause(&history)))
@@ -133,7 +133,7 @@ fn finding<'a>(claim: Claim, history: &History<'a>, evidence: Evidence<'a>) -> F
 }
 
 impl Recording {
-    /// Every claim, judged at a position.
+    /// Checks every property at a position.
     #[must_use]
     pub fn judge(&self, position: u64) -> Vec<Judgement> {
         let snapshot = self.snapshot(position);
@@ -168,12 +168,12 @@ impl Finding {
         Self { claim, verdict: Verdict::Broken, ops, nodes, why, excuse: None, shown: None }
     }
 
-    /// Adds the cause that excuses the breach, if there is one.
+    /// Adds the cause that excuses the violation, if there is one.
     fn excused(self, excuse: Option<String>) -> Self {
         Self { excuse, ..self }
     }
 
-    /// Adds the position of the breach and the fact that made it possible.
+    /// Adds the position of the violation and the fact that made it possible.
     fn shown(self, position: u64, reason: Option<Reason>) -> Self {
         Self { shown: Some((position, reason)), ..self }
     }

@@ -4,9 +4,9 @@
 //! The tombstone itself may come back, from a node that wrote it and missed the end of its collection. That brings no
 //! deleted data back.
 //!
-//! A replica gains a write by merging it, if the write is new there or forgotten, and no write there had seen it. A
-//! node also gains such a write if it has it on its disk when it becomes a member. A replica that never heard of the
-//! delete and still has the old value gains nothing.
+//! A replica gains a write by merging it, if the write is new there or forgotten, and no write there had seen it. A node also
+//! gains such a write if it has it on its disk when it becomes a member. A replica that never received the delete and still has
+//! the old value gains nothing.
 
 use super::copies::Copies;
 use super::guarantees::{durable, ranges_move_safely, require};
@@ -66,7 +66,8 @@ fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Opt
     if lost.is_empty() {
         return None;
     }
-    // Where each write turned up: since when it had to be gone, the position, the node, and the get if it was one.
+    // Each appearance of a write: the position from which it had to be gone, the position of the appearance, the node, and the
+    // get if one returned it.
     let returned = history.gets().flat_map(|get| {
         history
             .returned(get)
@@ -176,7 +177,7 @@ fn broken(history: &History<'_>, evidence: Evidence<'_>, gain: &Gain<'_>, delete
     Finding::broken(Claim::NoResurrection, &[gain.op, delete], vec![gain.node], why)
 }
 
-/// Why no deleted data can come back, or why it may.
+/// Why deleted data is guaranteed not to come back, or why it may.
 pub(super) fn guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Result<&'static str, String> {
     let grace = configs.iter().any(|config| matches!(config.tombstones, Tombstones::Grace(_)));
     require(!grace, "a grace period may end before every replica has the tombstone")?;
@@ -227,7 +228,7 @@ fn arrived(evidence: Evidence<'_>) -> impl Iterator<Item = (&MessageRecord, u64)
     })
 }
 
-/// The changes of the members that have taken effect, and the positions at which they did.
+/// The membership changes that have taken effect, and the positions at which they did.
 fn changes(evidence: Evidence<'_>) -> Vec<(u64, &Change)> {
     let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
     let events = (1..).zip(evidence.trace.events.iter().take(happened));

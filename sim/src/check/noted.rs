@@ -1,4 +1,4 @@
-//! The notes of a run, with the node that made each.
+//! Iterates over the notes of a run, with the node that made each.
 
 use crate::trace::{Event, Trace, What};
 use ringside_core::{NodeId, Note};
@@ -18,7 +18,7 @@ pub(crate) fn noted(trace: &Trace, since: u64, until: u64) -> impl Iterator<Item
     })
 }
 
-/// The node at which an event happened. An act may reach several nodes; [`Trace::acted`] then names them.
+/// The node at which an event happened. An action may reach several nodes; [`Trace::acted`] then names them.
 fn node(trace: &Trace, event: &Event) -> NodeId {
     match &event.what {
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => trace.message(*id).envelope.to,

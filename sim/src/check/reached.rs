@@ -1,6 +1,6 @@
-//! The writes that have reached each replica, taken from the messages that it merged. All judges that inspect stores
-//! use this record. What a write saw comes from the simulator's own record. A node that collects a tombstone forgets
-//! the key and everything that had reached it.
+//! The writes that have reached each replica, taken from the messages that it merged. All checkers that inspect stores use this
+//! record. What a write saw comes from the simulator's own record. A node that collects a tombstone forgets the key and
+//! everything that had reached it.
 
 use super::Evidence;
 use crate::act::Act;
@@ -105,7 +105,7 @@ impl<'a> Record<'a> {
             What::Act { act, request, .. } => {
                 self.act(act);
                 let via = request.and_then(|request| self.evidence.trace.op(request)).map(|op| op.via);
-                // An act that is no operation makes no node store anything.
+                // Only an operation can make a node store anything.
                 self.node(via.unwrap_or_default(), event, None);
             }
             What::Delivered(id) => {
@@ -118,7 +118,7 @@ impl<'a> Record<'a> {
         }
     }
 
-    /// Follows what an act does to disks.
+    /// Follows what an action does to disks.
     fn act(&mut self, act: &Act) {
         if let Act::Crash(node) = act {
             if !self.down.contains(node) {
@@ -148,8 +148,8 @@ impl<'a> Record<'a> {
         self.disks.insert(node, disk);
     }
 
-    /// Follows what a node did in an event. `message` is the one that the event delivered, if any. In an act, other
-    /// nodes may have done something, too.
+    /// Follows what a node did in an event. `message` is the one that the event delivered, if any. In an action, other nodes
+    /// may have done something, too.
     fn node(&mut self, node: NodeId, event: &'a Event, message: Option<&'a MessageRecord>) {
         let message = message.map(|message| &message.envelope.message);
         let acted = self.evidence.trace.acted.get(&self.position);

@@ -1,7 +1,7 @@
-//! Why a broken claim was not promised: one fact that was true before the breach and contributed to it.
+//! Explains why a violated property was not guaranteed, by one fact that preceded the violation and contributed to it.
 //!
-//! Each reason carries that fact, so that a test can check it against the trace. If no such fact is found, the reader is
-//! told which condition of the guarantee is not met.
+//! Each reason carries that fact, so that a test can check it against the trace. If no such fact is found, the explanation says
+//! which condition of the guarantee is not met.
 
 mod find;
 
@@ -13,12 +13,12 @@ use crate::act::Act;
 use crate::trace::{MessageId, Op, What};
 use ringside_core::{Change, Key, NodeId, RequestId, Time};
 
-/// A fact that voids a promise. Each position is the one after the event in question.
+/// A fact that voids a guarantee. Each position is the one after the event in question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Reason {
     /// R + W ≤ N: the write and the get waited for so few replicas that they may have none in common.
     NoOverlap { write: RequestId, get: RequestId, n: u32, r: u32, w: u32 },
-    /// The request counted the answer of a fallback.
+    /// The request counted the response of a fallback.
     Fallback { request: RequestId, fallback: NodeId, owner: NodeId },
     /// The write counted the acknowledgement of a node that was still receiving its range.
     Incomplete { write: RequestId, node: NodeId },
@@ -119,13 +119,13 @@ impl Reason {
     }
 }
 
-/// The data centres for which a write and a get waited, if that was one each and not the same one.
+/// The datacenters for which a write and a get waited, if that was one each and not the same one.
 fn apart_from<'a>(history: &History<'a>, write: RequestId, get: RequestId) -> Option<(&'a str, &'a str)> {
     let only = |request| local(history, history.trace.op(request)?);
     only(write).zip(only(get)).filter(|(there, here)| there != here)
 }
 
-/// The data centre for which a request waited, if its level is about that one alone.
+/// The datacenter for which a request waited, if its level is about that one alone.
 fn local<'a>(history: &History<'a>, op: &Op) -> Option<&'a str> {
     let level = history.trace.level(history.setup, op);
     history.setup.centre(op.via).filter(|_| level.is_local())

@@ -1,5 +1,5 @@
-//! Checks whether the history of one register is linearizable, after Gibbons and Korach ("Testing Shared Memories",
-//! 1997). This takes O(n log n) if it is, because every read tells which write it read.
+//! Checks whether the history of one register is linearizable, after Gibbons and Korach ("Testing Shared Memories", 1997). This
+//! takes O(n log n) if it is, because every read identifies the write that it read.
 //!
 //! A write and the reads of it form a **cluster**. In any order that a register allows, a cluster stands together:
 //! the write, then its reads, and nothing of another cluster between them. So if one operation of a cluster X ended
@@ -66,7 +66,7 @@ struct Cluster {
 
 /// The moment from which the history is certainly not linearizable, and why; `None` if it is linearizable.
 ///
-/// A broken history stays broken, so a binary search over the ends finds that moment.
+/// A history that is not linearizable stays so, so a binary search over the ends finds that moment.
 pub(super) fn conflict(calls: &[Call]) -> Option<(u64, Conflict)> {
     any_conflict(calls)?;
     let mut ends: Vec<u64> = calls.iter().filter_map(|call| call.end).collect();

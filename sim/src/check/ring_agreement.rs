@@ -53,7 +53,7 @@ mod tests {
     use crate::setup::Setup;
     use ringside_core::NodeId;
 
-    /// The judgement if all nodes have the ring of five, except those `behind`, which have a ring of one.
+    /// The verdict if all nodes have the ring of five, except the `stale` ones, which have a ring of one.
     fn checked(stale: &[u32], quiet: bool, down: &[&str]) -> Judgement {
         let mut story = Story::new();
         for name in down {

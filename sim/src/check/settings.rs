@@ -1,4 +1,4 @@
-//! The settings that requests may have met, in order, and the acts that lose data on a disk.
+//! The settings that requests may have run under, in order, and the actions that lose data on a disk.
 
 use super::noted::noted;
 use crate::act::Act;
@@ -42,7 +42,7 @@ pub(super) fn quiet(setup: &Setup, trace: &Trace) -> u64 {
     if n <= setup.config.n || follow.len() >= members { before } else { 0 }
 }
 
-/// The node whose disk loses data by this act. A crash loses what was not synced.
+/// The node whose disk loses data through this action. A crash loses what was not synced.
 pub(crate) fn loses_disk(setup: &Setup, act: &Act) -> Option<NodeId> {
     let (Act::Wipe(node) | Act::RestartOld(node) | Act::Crash(node)) = act else { return None };
     (setup.sync.is_some() || !matches!(act, Act::Crash(_))).then_some(*node)

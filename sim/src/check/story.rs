@@ -1,5 +1,5 @@
-//! Small histories by hand, for the tests of the judges. Event number `p` happens at `p` ms, so that a story tells
-//! times and positions with the same numbers.
+//! Builds small synthetic histories for the tests of the checkers. Event number `p` happens at `p` ms, so times and positions
+//! have the same numbers.
 
 use super::{Claim, Evidence, Judgement, judge};
 use crate::act::{Act, ConfigChange};
@@ -17,7 +17,7 @@ use ringside_core::{
 };
 use std::sync::Arc;
 
-/// A run that is made up. The nodes are those of the default setup, A to E; operations are on `cart`.
+/// A synthetic run. The nodes are those of the default setup, A to E; operations are on `cart`.
 pub(super) struct Story {
     setup: Setup,
     trace: Trace,
@@ -28,7 +28,7 @@ pub(super) struct Story {
     over: bool,
 }
 
-/// The operation that was added last.
+/// A builder for the operation that was added last.
 pub(super) struct OpBuilder<'a> {
     story: &'a mut Story,
     ends: u64,
@@ -240,7 +240,7 @@ impl Story {
         self.checked_with(position, |_| {})
     }
 
-    /// The judgements at `position`, after `retouch` has changed the snapshot.
+    /// The verdicts at `position`, after `retouch` has changed the snapshot.
     pub(super) fn checked_with(&self, position: u64, retouch: impl FnOnce(&mut Snapshot)) -> Vec<Judgement> {
         let ring = Arc::new(self.setup.ring());
         let node = |(id, store): (NodeId, &Store)| NodeSnapshot {

@@ -1,4 +1,4 @@
-//! `unique-dots`: no dot is minted twice. Two writes under one name could not be told apart, and one would vanish.
+//! `unique-dots`: no dot is minted twice. Two writes with the same dot would be indistinguishable, and one would vanish.
 
 use super::history::History;
 use super::words::{count, dot, were, who};

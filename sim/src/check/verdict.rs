@@ -66,7 +66,7 @@ pub(crate) fn is_violated(
 }
 
 /// Whether the values of the last request show that it violates one of the three properties about stale reads. They do not if
-/// it has only missed a tombstone: a client cannot tell that from a key that was never written.
+/// it has only missed a tombstone: a client cannot distinguish that from a key that was never written.
 pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool {
     let history = History::of(setup, trace, trace.events.len() as u64);
     let (_, missed) = if claim == Claim::MonotonicReads {

@@ -1,4 +1,4 @@
-//! The wording of the judges: names of dots and actors, lists, and descriptions of operations.
+//! Text for the checkers' explanations: names of dots and actors, lists, and descriptions of operations.
 
 use super::history::{Get, History};
 use crate::setup::Setup;
@@ -42,7 +42,7 @@ pub fn context(setup: &Setup, vector: &VersionVector) -> Vec<(String, u64)> {
     vector.iter().map(|dot| (actor(setup, dot.actor), dot.counter)).collect()
 }
 
-/// Why an operator's act has no effect, and what to do instead: a sentence.
+/// Why an admin action was rejected, and what to do instead, as a sentence.
 #[must_use]
 pub const fn unwilling(why: Unwilling) -> &'static str {
     match why {

@@ -1,4 +1,4 @@
-//! Runs a scenario and checks that it keeps every promise of its configuration.
+//! Runs a scenario and checks every property that its configuration guarantees.
 
 use super::read_back::contradiction;
 use super::rest::unrest;
@@ -15,33 +15,33 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// What was found wrong with a run.
+/// A failure of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Break {
-    /// A claim is broken that the configuration promises.
+    /// A guaranteed property is violated.
     Claim(Claim, String),
-    /// The run had not come to rest long after the last fault, and ended only at its time limit.
+    /// The run was still not quiet long after the last fault, and ended only at its maximum duration.
     Unrest(String),
-    /// A broken invariant stopped the run.
+    /// A panic, such as a failed assertion of an invariant, stopped the run.
     Panic(String),
     /// The same scenario ran differently a second time.
     Repeat,
-    /// Going back to this position gave another state than the run had there.
+    /// Seeking back to this position gave a different state than the run had there.
     Seek(u64),
 }
 
-/// What one run has shown.
+/// The results of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Examined {
-    /// What is wrong; `None` if the run kept all its promises.
+    /// The failure; `None` if all guarantees held.
     pub broken: Option<Break>,
     /// How long it took, in simulated time.
     pub simulated: Span,
     /// How many events it had.
     pub events: u64,
-    /// Counts of acts, lost messages and some other events, by name.
+    /// Counts of actions, lost messages and some other events, by name.
     pub hits: BTreeMap<&'static str, u64>,
-    /// Every claim, judged at the end.
+    /// The verdict on every property at the end.
     pub judgements: Vec<Judgement>,
 }
 
@@ -51,12 +51,12 @@ pub struct Examined {
 pub enum Extent {
     /// All of it.
     Complete,
-    /// The run stopped early, so what it did not reach is unchecked.
+    /// The run stopped early, so the rest of the scenario is unchecked.
     Incomplete,
 }
 
 impl Break {
-    /// Whether it is the same kind of break, whatever the details.
+    /// Whether it is the same kind of failure, whatever the details.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
@@ -69,7 +69,7 @@ impl Break {
         }
     }
 
-    /// The name of the claim, or a word for any other kind of break.
+    /// The name of the property, or a word for any other kind of failure.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -94,7 +94,7 @@ impl fmt::Display for Break {
     }
 }
 
-/// Runs a scenario to its end and judges it. If `thorough`, it also runs it a second time and goes back into it.
+/// Runs a scenario to its end and checks it. If `thorough`, also checks that a second run and a seek give the same results.
 #[must_use]
 pub fn examine(scenario: &Scenario, thorough: bool) -> Examined {
     examine_with_extent(scenario, thorough).0
@@ -193,7 +193,7 @@ fn message(panic: &(dyn Any + Send)) -> String {
     text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no reason given").to_owned()
 }
 
-/// The name of a loss. It says that it is one, since acts are counted in the same list.
+/// The name of a kind of loss. It is marked as a loss, since actions are counted in the same list.
 const fn lost(why: Loss) -> &'static str {
     match why {
         Loss::Chance => "lost by chance",

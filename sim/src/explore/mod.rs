@@ -1,4 +1,4 @@
-//! The search for runs that break a promise: draws scenarios from seeds, judges their runs and shrinks those that fail.
+//! Randomised testing: generates scenarios from seeds, checks their guarantees, and shrinks those that fail.
 
 pub mod draw;
 pub mod examine;

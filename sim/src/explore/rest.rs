@@ -1,6 +1,6 @@
-//! Checks that a run comes to rest. Once every fault has ended it must do so, well before the hour after which it is
-//! cut off. No claim covers this, since claims judge the state that a run has reached: a membership change that never
-//! ends, hints that are never delivered and replicas that never agree break none.
+//! The liveness check: once every fault has ended, a run must become quiet, well before it is cut off after an hour. No
+//! property covers this, since properties describe the state that a run has reached. A membership change that never ends, hints
+//! that are never delivered and replicas that never agree violate none.
 
 use crate::delay::Delay;
 use crate::recording::Recording;
@@ -25,8 +25,8 @@ const LONGEST_TIMEOUT: Span = Span::from_secs(5);
 /// The most events that are simulated beyond the end of a trace: about an hour of ten nodes that gossip every 20 ms.
 const MOST_UNTRACED: u64 = 8_000_000;
 
-/// What still goes on at the end of a run that should have come to rest, as a sentence. `None` if it has, if the scenario
-/// sets its end, or if a fault lasts.
+/// What is still happening at the end of a run that should be quiet, as a sentence. `None` if the run is quiet, if the scenario
+/// sets its end, or if a fault persists.
 ///
 /// A run that was cut short proves nothing by itself. If it got past its last step, the rest of its hour is simulated
 /// without a trace, which takes no memory.

@@ -1,4 +1,4 @@
-//! Shrinks a failing scenario: leaves out what it does not need to fail in the same way.
+//! Shrinks a failing scenario by removing everything that it does not need to fail in the same way.
 
 use super::examine::{Break, examine_file};
 use crate::act::{Act, Carried};
@@ -30,8 +30,8 @@ pub fn shrink_file(file: &ScenarioFile, broken: &Break, tries: u32) -> ScenarioF
 /// The smallest scenario found for which `fails` is true, as it is for `scenario`. `fails` is called at most `tries`
 /// times.
 ///
-/// Steps go first, in halves, then quarters, down to single ones (delta debugging; Zeller and Hildebrandt, 2002); then
-/// settings are put back to their defaults, the network is made simple and moments are made round.
+/// Removes steps first, in halves, then quarters, down to single ones (delta debugging; Zeller and Hildebrandt, 2002). Then
+/// resets settings to their defaults, simplifies the network and rounds times.
 #[must_use]
 pub fn shrink_while(scenario: &Scenario, tries: u32, fails: impl Fn(&Scenario) -> bool) -> Scenario {
     smallest(&scenario.clone().into(), tries, &|file| fails(file.scenario())).scenario().clone()
@@ -119,7 +119,7 @@ impl Search<'_> {
         }
     }
 
-    /// Each simplification is tried on its own, so that one which hides the break does not keep the others out.
+    /// Each simplification is tried on its own, so that one which hides the failure does not block the others.
     fn simplify(&mut self) {
         let simpler: [fn(&mut Scenario); 12] = [
             |scenario| scenario.setup.network = Network::default(),
@@ -262,7 +262,7 @@ mod tests {
     #[test]
     fn what_is_left_is_what_its_file_says() {
         for large in (0..100).map(draw::scenario) {
-            // The condition to keep is that some step has the same act as the last one.
+            // The condition to keep is that some step has the same action as the last one.
             let Some(last) = large.steps.last().map(|step| &step.act) else { continue };
             let keeps = |candidate: &Scenario| candidate.steps.iter().any(|step| step.act == *last);
             let small = shrink_while(&large, 100, keeps);

@@ -1,4 +1,4 @@
-//! Pastes as people make them, and those that cannot be read.
+//! Tests with realistic pasted input, both readable and unreadable.
 
 mod printed;
 mod replication;

@@ -1,4 +1,4 @@
-//! All R and W of one N, from one set of trials.
+//! Predictions for every R and W of one N, from one set of trials.
 
 use super::{Model, Waits};
 use crate::rng::{Purpose, Rng};

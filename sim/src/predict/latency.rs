@@ -1,10 +1,10 @@
-//! How long the four legs of a request take, as `--latency` writes it.
+//! The delays of the four legs of a request, in the syntax of `--latency`.
 
 use crate::delay::{Delay, Preset};
 use crate::scenario::delay;
 use ringside_core::Span;
 
-/// How long each leg takes, drawn anew for each replica.
+/// How long each leg takes, drawn independently for each replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Latency {
     /// W: a write, from the coordinator to a replica.
@@ -15,13 +15,12 @@ pub struct Latency {
     pub read: Delay,
     /// S: its reply.
     pub reply: Delay,
-    /// The extra time of each leg to and from a replica in another data centre. Each replica has a data centre of its
-    /// own. The coordinator is in that of a random replica, drawn anew for each operation. Zero if all are in one
-    /// place.
+    /// The extra time of each leg to and from a replica in another datacenter. Each replica has a datacenter of its own. The
+    /// coordinator is in that of a random replica, drawn independently for each operation. Zero if all are in one place.
     pub far: Span,
 }
 
-/// The preset of three data centres.
+/// The preset of three datacenters.
 const WAN: &str = "wan";
 
 impl Latency {
@@ -31,7 +30,7 @@ impl Latency {
         Self { write: delay, ack: delay, read: delay, reply: delay, far: Span::ZERO }
     }
 
-    /// `wan`: `lnkd-disk`, with 75 ms more each way between data centres.
+    /// `wan`: `lnkd-disk`, with 75 ms more each way between datacenters.
     #[must_use]
     pub const fn wan() -> Self {
         Self { far: Span::from_millis(75), ..Self::all(Delay::Preset(Preset::LnkdDisk)) }

@@ -1,5 +1,5 @@
-//! How stale reads are and how long requests take, predicted without running the protocol: the WARS model of Bailis and
-//! others, "Probabilistically Bounded Staleness for Practical Partial Quorums" (VLDB 2012), by Monte Carlo.
+//! Predicts staleness and latency without running the protocol, by a Monte Carlo simulation of the WARS model (Bailis and
+//! others, "Probabilistically Bounded Staleness for Practical Partial Quorums", VLDB 2012).
 //!
 //! A trial is one write and one read that begins a while after the write has been acknowledged. It draws for each of the
 //! N replicas how long the write takes to it (W), its acknowledgement (A), a read request (R) and its reply (S). The
@@ -26,7 +26,7 @@ pub enum Coordinator {
     /// A node that is not a replica, so that every leg takes time: the model as published.
     #[default]
     Outside,
-    /// A random replica, drawn anew for each operation. Its legs to itself take no time: it has its own write, and
+    /// A random replica, drawn independently for each operation. Its legs to itself take no time: it has its own write, and
     /// reads its own copy, before anyone else does. This is what the simulated store does.
     Replica,
 }

@@ -31,8 +31,8 @@ fn fixed_legs_leave_nothing_to_chance() {
     let ms = |millis| Some(Span::from_millis(millis));
     assert_eq!((outside.writes().quantile(500), outside.reads().quantile(999)), (ms(12), ms(7)));
     assert!((outside.waits().within(Span::ZERO) - 1.0).abs() < 1e-9);
-    // A replica has its own write at once. Another one has it after 10 ms, and hears of the read after 3 ms, but
-    // with R = 1 the coordinator reads its own copy only.
+    // A replica has its own write at once. Another one has it after 10 ms, and receives the read after 3 ms, but with R = 1 the
+    // coordinator reads its own copy only.
     let replica = Prediction::of(model(3, 1, 1, legs, Coordinator::Replica), 1_000, 0);
     assert_eq!((replica.writes().quantile(999), replica.reads().quantile(999)), (ms(0), ms(0)));
     let stale = 1.0 - replica.waits().within(Span::from_micros(9_999));
@@ -55,7 +55,7 @@ fn another_datacenter_is_75_ms_away() {
     assert!(least(two.reads()) >= way_back && least(two.writes()) >= way_back);
     let replica = far(1, 1, Coordinator::Replica);
     assert_eq!(replica.writes().quantile(999), Some(Span::ZERO));
-    // In two of three trials the read has another data centre than the write, which takes at least 75 ms to get there.
+    // In two of three trials the read has another datacenter than the write, which takes at least 75 ms to get there.
     assert!(replica.waits().within(way) < 0.4);
 }
 

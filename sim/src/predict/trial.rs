@@ -46,8 +46,8 @@ impl Model {
         Trial { wait: drawn.wait(self.r, commit), read: drawn.read(self.r), commit }
     }
 
-    /// Draws one trial. All coordinators and presets take the same number of random draws, so that models with the same
-    /// seed differ by what they are and not by luck.
+    /// Draws one trial. All coordinators and presets take the same number of random draws, so that models with the same seed
+    /// differ only by their parameters.
     pub(super) fn draw(&self, rng: &mut Rng) -> Drawn {
         let (near_write, near_read) = (self.replica(rng), self.replica(rng));
         let (mut acks, mut arrivals) = (Sorted::new(), [0; MOST]);
@@ -78,8 +78,8 @@ impl Model {
         usize::try_from(rng.below(u64::from(self.n))).unwrap_or(0)
     }
 
-    /// Draws the way to one replica and the way back. `near`: the replica is the coordinator itself or, if that is
-    /// outside, in the same data centre.
+    /// Draws the way to one replica and the way back. `near`: the replica is the coordinator itself or, if that is outside, in
+    /// the same datacenter.
     fn legs(&self, near: bool, legs: [(Delay, bool); 2], rng: &mut Rng) -> [u64; 2] {
         let far = if near { 0 } else { self.latency.far.as_micros() };
         let drawn = legs.map(|(delay, write)| delay.sample(write, rng).as_micros() + far);

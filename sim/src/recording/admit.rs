@@ -1,4 +1,4 @@
-//! Checks whether an act may be done by hand.
+//! Validates manual actions.
 
 use super::Recording;
 use crate::act::{Act, ConfigChange};
@@ -6,7 +6,7 @@ use crate::workload;
 use ringside_core::{Key, Value};
 
 impl Recording {
-    /// Whether an act may be done at this position; if not, a sentence that says why.
+    /// Checks whether an action is allowed at this position. The error is a sentence that says why not.
     pub(super) fn admit(&self, position: u64, act: &Act) -> Result<(), String> {
         let count = self.setup().names.len();
         for node in act.nodes() {

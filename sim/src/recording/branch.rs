@@ -1,4 +1,4 @@
-//! Other runs of the same scenario, with one act by hand added or removed.
+//! Branches: runs of the same scenario with a manual action added or removed.
 
 use super::room::Room;
 use super::{Placed, Recording};
@@ -8,12 +8,12 @@ use ringside_core::Time;
 use std::sync::Arc;
 
 impl Recording {
-    /// Another run, which is the same up to `position` and then has `act` at time `at`. Later acts by hand are dropped.
-    /// `at` is moved, if necessary, to lie between the neighbouring events.
+    /// A branch that equals this run up to `position` and then has `act` at time `at`. Later manual actions are dropped. If
+    /// necessary, `at` is moved to lie between the neighbouring events.
     ///
     /// # Errors
-    /// The act is impossible: a node does not exist, an operation's name is taken, a key or value is too long, or a
-    /// message is not there any more.
+    /// The action is impossible: a node does not exist, an operation's name is taken, a key or value is too long, or a message
+    /// was already delivered or lost.
     pub fn branch(&self, position: u64, at: Time, act: Act) -> Result<Self, String> {
         let position = position.min(self.len());
         self.admit(position, &act)?;
@@ -29,7 +29,7 @@ impl Recording {
         Ok(self.with_other_acts(acts, position, position + 1))
     }
 
-    /// The run with several acts by hand at one moment, each as in [`Recording::branch`].
+    /// The run with several manual actions at one moment, each as in [`Recording::branch`].
     ///
     /// # Errors
     /// A sentence that says why one of them is refused, or that there is none.
@@ -41,14 +41,14 @@ impl Recording {
         run.ok_or_else(|| "there is nothing to do".to_owned())
     }
 
-    /// The run without its last act by hand; `None` where there is no such act.
+    /// The run without its last manual action; `None` if it has none.
     #[must_use]
     pub fn undo(&self) -> Option<Self> {
         let (last, before) = self.acts.split_last()?;
         Some(self.with_other_acts(before.to_vec(), last.after, last.after))
     }
 
-    /// The run with other acts by hand, run on to `position`. The acts before `same` are unchanged, so the new run
+    /// The run with other manual actions, simulated up to `position`. The actions before `same` are unchanged, so the new run
     /// continues from the last checkpoint up to there.
     pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64, position: u64) -> Self {
         let mut recording = self.begun(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
@@ -56,8 +56,9 @@ impl Recording {
         recording
     }
 
-    /// The run up to the last checkpoint that is not after `same`, with these acts. `None` where it has to begin anew,
-    /// for example because a replay needs the messages sent before it, or because the run with fewer acts ends earlier.
+    /// The run up to the last checkpoint that is not after `same`, with these actions. `None` where it has to restart from the
+    /// beginning, for example because a replay needs the messages sent before it, or because the run with fewer actions ends
+    /// earlier.
     fn begun(&self, acts: &[Placed], same: u64) -> Option<Self> {
         let checkpoints = &self.checkpoints[..self.checkpoints_until(same)];
         let head = &checkpoints.last()?.world;

@@ -1,10 +1,10 @@
-//! Places acts by hand in a run that may differ from the one in which they were done.
+//! Positions manual actions in a run that may differ from the one in which they were recorded.
 
 use super::Recording;
 
 impl Recording {
-    /// Takes the next act by hand if it is due. Its time decides; the number of events before it only orders it among
-    /// the events of that time.
+    /// Takes the next manual action if it is due. Its time decides; the number of events before it only orders it among the
+    /// events of that time.
     pub(super) fn place_next(&mut self) {
         let Some(placed) = self.acts.get_mut(self.done) else { return };
         let (here, now) = (self.head.position(), self.head.now());
@@ -19,7 +19,7 @@ impl Recording {
         }
     }
 
-    /// Moves the remaining acts to positions from `least` on, one act per position.
+    /// Moves the remaining actions to positions from `least` on, one action per position.
     pub(super) fn keep_order(&mut self, mut least: u64) {
         for placed in &mut self.acts[self.done..] {
             if placed.after >= least {
@@ -30,7 +30,7 @@ impl Recording {
         }
     }
 
-    /// Runs on until every act by hand has been done.
+    /// Simulates until every manual action has been performed.
     pub(super) fn run_through_acts(&mut self) {
         while self.done < self.acts.len() && self.advance() {}
     }

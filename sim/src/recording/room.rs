@@ -1,5 +1,5 @@
-//! The memory limit of a run. A workload within the limits of scenarios can have more events than fit in any machine's
-//! memory. Such a run ends where it reaches the limit, and is up to there the same as a longer one.
+//! The memory limit of a run. A valid workload can produce more events than fit in any machine's memory. Such a run ends when
+//! it reaches the limit, and up to there equals a run with a higher limit.
 
 use super::{MOST_CHECKPOINTS, Recording};
 use crate::trace::Trace;
@@ -47,8 +47,8 @@ impl Room {
         self.stored = self.stored.max(stored);
     }
 
-    /// Each checkpoint keeps its version of every store alive, so large stores allow few. A tab needs them all for
-    /// scrubbing, and has room for them, since its pointers are half as wide.
+    /// Each checkpoint keeps its version of every store alive, so large stores allow few. A tab needs them all for scrubbing,
+    /// and can afford them, since its pointers are half as wide.
     pub(super) fn most_checkpoints(self) -> usize {
         if cfg!(target_family = "wasm") {
             return MOST_CHECKPOINTS;
@@ -82,7 +82,7 @@ fn content(message: &Message) -> u64 {
 impl Recording {
     /// The memory limit of a run in a terminal, in bytes.
     pub const ROOM: u64 = 3 << 28;
-    /// The memory limit of a run in a browser tab, which also holds other runs and their judges.
+    /// The memory limit of a run in a browser tab, which also holds other runs and their checkers.
     pub const ROOM_IN_A_TAB: u64 = 1 << 29;
 
     /// The same run with another memory limit, in bytes.

@@ -1,4 +1,4 @@
-//! Turns a run with acts by hand into a scenario with steps, for files and for the command line.
+//! Turns a run with manual actions into a scenario with steps, for files and for the command line.
 
 use super::{Placed, Recording};
 use crate::act::{Act, Carried};
@@ -18,9 +18,9 @@ impl Scenario {
 }
 
 impl ScenarioFile {
-    /// The scenario with the acts by hand as further steps. A step comes before the messages of its moment, so an act
-    /// that came after one of these becomes a step a microsecond later. What follows from it is later, too, so later
-    /// acts move along. The expectations are left out, since they are about the run without these acts.
+    /// The scenario with the manual actions as further steps. A step runs before the messages of the same time, so an action
+    /// that followed such a message becomes a step one microsecond later. Its effects are delayed too, so later actions shift
+    /// with it. The expectations are dropped, since they describe the run without these actions.
     #[must_use]
     pub fn with_acts(&self, acts: &[Placed]) -> Self {
         if acts.is_empty() {
@@ -31,7 +31,7 @@ impl ScenarioFile {
         self.edited(|scenario| {
             scenario.steps.extend(recording.acts_as_steps());
             scenario.expectations.clear();
-            // Acts by hand keep a run going beyond its own end.
+            // Manual actions extend a run beyond the scenario's own end.
             scenario.until = None;
         })
     }
@@ -54,7 +54,7 @@ impl Recording {
         acts.into_iter().map(step).collect()
     }
 
-    /// Renames operations by hand whose names the tasks of the lesson use, since a file uses a name once.
+    /// Renames manual operations whose names the tasks of the lesson use, since a file uses a name once.
     fn rename_operations(&self, acts: &mut [Placed]) {
         let deeds = self.scenario().lesson.iter().flat_map(crate::lesson::Lesson::deeds);
         let name =
@@ -70,7 +70,7 @@ impl Recording {
     }
 }
 
-/// Renames an operation where an act is that operation or carries its context.
+/// Renames an operation where an action is that operation or carries its context.
 fn rename(act: &mut Act, old: &str, new: &str) {
     let Act::Operation(operation) = act else { return };
     if operation.id == old {

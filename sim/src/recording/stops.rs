@@ -1,4 +1,4 @@
-//! A lesson in a run: where its stops stand, and which operations are those of its tasks.
+//! Locates a lesson in a run: the positions of its stops, and the operations of its tasks.
 
 use super::Recording;
 use crate::act::{Act, Operation};
@@ -17,7 +17,7 @@ impl Lesson {
             if at > recording.ended() && !recording.finished() {
                 return None;
             }
-            // Acts by hand at this moment come after the stop.
+            // Manual actions at this moment come after the stop.
             let manual = recording.acts().iter().find(|placed| placed.at >= at);
             let position = recording.position_at(at);
             let position = manual.map_or(position, |placed| position.min(placed.after));
@@ -38,8 +38,8 @@ impl Lesson {
         }
     }
 
-    /// The operation of that name. For an operation of a task, one by hand of the same kind on the same key will do,
-    /// since a visitor cannot choose names.
+    /// The operation of that name. For an operation of a task, a manual one of the same kind on the same key will do, since a
+    /// visitor cannot choose names.
     pub(crate) fn op<'r>(&self, recording: &'r Recording, id: &str) -> Option<&'r Op> {
         let ops = &recording.trace().ops;
         if let Some(op) = recording.trace().op_named(id) {
@@ -58,7 +58,7 @@ impl Lesson {
 }
 
 impl Deed {
-    /// The act as it can be done now: an operation gets a free name.
+    /// The action as it can be done now: an operation gets a free name.
     #[must_use]
     pub fn act(&self, recording: &Recording) -> Act {
         let mut act = self.act.clone();

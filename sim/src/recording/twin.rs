@@ -1,4 +1,4 @@
-//! The same steps under other settings. A step that followed a request follows it there too, after the same pause, however
+//! Repeats a run's steps under other settings. A step that followed a request still follows it, after the same pause, however
 //! long that request takes.
 
 use super::{Placed, Recording};

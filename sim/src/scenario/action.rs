@@ -1,4 +1,4 @@
-//! The actions of steps.
+//! Parses the actions of steps.
 
 use super::nodes::Nodes;
 use super::ops::Ops;
@@ -27,7 +27,7 @@ pub(super) fn table<'t>(item: &Item<'t>) -> Read<Table<'t>> {
     item.table(&keys, format_args!("a table such as {example}"))
 }
 
-/// Reads an action. Where it names a data centre or a zone, it is one act for each node there.
+/// Reads an action. If it names a datacenter or a zone, it yields one [`Act`] for each node there.
 pub(super) fn acts(item: &Item<'_>, known: &Scope<'_>, id: Option<&str>) -> Read<Vec<Act>> {
     let each = |act: fn(NodeId) -> Act| {
         known.nodes.resolve_group(item).map(|nodes| nodes.into_iter().map(act).collect())
@@ -42,7 +42,7 @@ pub(super) fn acts(item: &Item<'_>, known: &Scope<'_>, id: Option<&str>) -> Read
     }
 }
 
-/// Reads an action that is a single act. `id` is the operation's name if the action is an operation.
+/// Reads an action that yields exactly one [`Act`]. `id` is the operation's name if the action is an operation.
 fn act(item: &Item<'_>, known: &Scope<'_>, id: Option<&str>) -> Read<Act> {
     if let Some(id) = id {
         return operation(item, known, id).map(Act::Operation);

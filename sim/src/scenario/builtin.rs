@@ -1,4 +1,4 @@
-//! The scenarios that come with Ringside.
+//! The built-in scenarios.
 
 /// The scenarios of these names, each with its file. The build script knows the folder.
 macro_rules! scenarios {

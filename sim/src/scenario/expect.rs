@@ -29,7 +29,7 @@ pub(super) fn expectation(item: &Item<'_>, known: &Scope<'_>) -> Read<Expectatio
     Ok(Expectation { at, what })
 }
 
-/// Reads an expectation without a time of its own: its context says when it is judged.
+/// Reads an expectation without a time of its own: its context says when it is checked.
 pub(super) fn untimed(item: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     let keys = names(&format::expected());
     let table = item.table(&keys, "a table such as { op = \"r1\", values = [\"milk\"] }")?;

@@ -1,4 +1,4 @@
-//! A whole scenario file, from bytes to a [`ScenarioFile`].
+//! Parses a whole scenario file into a [`ScenarioFile`].
 
 use super::action::Scope;
 use super::nodes::Nodes;

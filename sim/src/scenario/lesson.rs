@@ -19,7 +19,7 @@ const QUESTION: [(&str, &str); 3] =
 
 const DEEDS: &str = "a task has 1 to 32 actions";
 
-/// A lesson whose stops and acts are found but not yet read.
+/// A lesson whose stops and actions are found but not yet read.
 pub(super) struct Raw<'t> {
     number: u32,
     takeaways: Option<Item<'t>>,
@@ -36,7 +36,7 @@ struct RawAction<'t> {
     action: Item<'t>,
 }
 
-/// Finds the stops of a lesson and the acts of their tasks.
+/// Finds the stops of a lesson and the actions of their tasks.
 pub(super) fn raw<'t>(item: &Item<'t>) -> Read<Raw<'t>> {
     let table = item.table(&names(&format::lesson()), "a table: write [lesson] above it")?;
     let number = table.get("number").map_or(Ok(1), |item| item.count(Lesson::MAX_NUMBER))?;
@@ -92,7 +92,7 @@ impl<'t> Raw<'t> {
             for deed in &raw.deeds {
                 let mut plus = deed.plus.map_or(Ok(Span::ZERO), |item| item.span())?;
                 for act in action::acts(&deed.action, &known, names.next().flatten())? {
-                    // All nodes of a data centre or a zone at once.
+                    // All nodes of a datacenter or a zone at once.
                     deeds.push(Deed { plus: std::mem::take(&mut plus), act });
                 }
             }

@@ -1,4 +1,4 @@
-//! Reads an action for a run that is under way. It is written like that of a step and has the same errors.
+//! Parses a manual action for a running simulation. The syntax and the errors are those of a step's action.
 
 use super::action::{self, Scope};
 use super::nodes::Nodes;
@@ -13,9 +13,9 @@ use ringside_core::Config;
 use toml::de::DeTable;
 
 impl Scenario {
-    /// Reads an action such as `put = { key = "cart", value = "milk" }` or `crash = "A"`, to be done by hand in this
-    /// run while `config` is in force. It is one act, or one for each node of a data centre or zone. If a node with a new
-    /// name joins, it is the last node of the returned setup.
+    /// Reads an action such as `put = { key = "cart", value = "milk" }` or `crash = "A"`, to be performed manually in this run
+    /// while `config` is in force. It is one action, or one for each node of a datacenter or zone. If a node with a new name
+    /// joins, it is the last node of the returned setup.
     ///
     /// ```
     /// use ringside_core::Config;

@@ -110,9 +110,9 @@ pub enum Expected {
         /// The hints that the write left, each with holder and owner, in any order.
         hinted: Option<Vec<Hinted>>,
     },
-    /// The verdict on a claim.
+    /// The verdict on a property.
     Claim {
-        /// The claim.
+        /// The property.
         claim: Claim,
         /// The verdict.
         verdict: Verdict,

@@ -1,4 +1,4 @@
-//! Finds the node that a scenario means: by name, or by its place on a key's walk round the initial ring.
+//! Resolves references to nodes: by name, or by rank in a key's preference order on the initial ring.
 
 use super::read::{Item, Read};
 use super::text::{listed, meant, quoted};
@@ -67,7 +67,7 @@ impl<'s> Nodes<'s> {
         })
     }
 
-    /// The nodes that a name stands for: one, or all of a data centre or a zone.
+    /// The nodes that a name stands for: one, or all of a datacenter or a zone.
     pub(super) fn resolve_group(&self, item: &Item<'_>) -> Read<Vec<NodeId>> {
         let group = item.string("a node's name, such as \"A\"").map(|name| self.setup.group(name))?;
         if group.is_empty() { self.resolve(item).map(|node| vec![node]) } else { Ok(group) }

@@ -22,7 +22,7 @@ pub(super) struct Ops {
 }
 
 impl Ops {
-    /// The operations of a run that is under way, each with its kind: put, get or delete.
+    /// The operations of an existing run, each with its kind: put, get or delete.
     pub(super) fn of_run(operations: impl Iterator<Item = (String, &'static str)>) -> Self {
         Self { by_step: Vec::new(), kinds: inserted(operations), loads: Vec::new() }
     }

@@ -29,8 +29,8 @@ pub(super) fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     })
 }
 
-/// The byte order of UTF-16, and the text behind a byte order mark; `None` for another encoding. Without a mark, the
-/// first two characters show the order, since they are ASCII in a scenario.
+/// The byte order of UTF-16, and the text after a byte order mark; `None` for another encoding. Without a mark, the first two
+/// characters show the order, since they are ASCII in a scenario.
 fn utf16(bytes: &[u8]) -> Option<(Order, &[u8])> {
     match bytes {
         [0xff, 0xfe, units @ ..] | units @ [1..=0x7f, 0, 1..=0x7f, 0, ..] => {

@@ -36,7 +36,7 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     let known = Scope { nodes, ops: &ops };
     let mut steps = Vec::with_capacity(raws.len());
     let mut waits = Vec::new();
-    // What each step does to the other nodes of a group, before its own act.
+    // What each step does to the other nodes of a group, before its own action.
     let mut before = Vec::with_capacity(raws.len());
     let mut count = raws.len();
     for (number, raw) in raws.iter().enumerate() {
@@ -166,8 +166,8 @@ fn check_changes(raws: &[Raw<'_>], steps: &[Step], setup: &Setup) -> Read<()> {
     check_gossip(raws, steps, setup)
 }
 
-/// Refuses a change of the members while gossip is off, since no node would hear of it. The order of changes is found
-/// as in [`check_changes`].
+/// Refuses a membership change while gossip is off, since no node would learn of it. The order of changes is found as in
+/// [`check_changes`].
 fn check_gossip(raws: &[Raw<'_>], steps: &[Step], setup: &Setup) -> Read<()> {
     let changes = names(&format::members());
     let of_members = |raw: &Raw<'_>| changes.contains(&raw.action.name());
@@ -189,7 +189,7 @@ fn check_gossip(raws: &[Raw<'_>], steps: &[Step], setup: &Setup) -> Read<()> {
     Ok(())
 }
 
-/// The error for a change of the members while gossip is off.
+/// The error for a membership change while gossip is off.
 pub(super) fn needs_gossip(action: &Item<'_>) -> ScenarioError {
     let name = action.name();
     action.error(format_args!(

@@ -1,4 +1,4 @@
-//! A whole scenario file: the released [`Scenario`], whose fields are fixed, and all settings that it has no field for.
+//! [`ScenarioFile`]: a [`Scenario`], whose public fields cannot grow, plus all settings that it has no field for.
 
 use super::{Scenario, When};
 use crate::lesson::Lesson;
@@ -7,7 +7,7 @@ use ringside_core::ring::{Placement, RingOptions};
 use ringside_core::{Key, Ring, Span, Value};
 use std::sync::Arc;
 
-/// Everything that a scenario file says. Copies are cheap.
+/// A complete scenario file. Clones are cheap.
 ///
 /// Recordings, links and searches take it. A [`Scenario`] converts into one.
 ///
@@ -73,7 +73,7 @@ impl ScenarioFile {
         Self { scenario: Arc::new(scenario), extras: Arc::new(extras) }
     }
 
-    /// The title, setup, steps, expectations and lesson. On its own, it may describe another run than the file does.
+    /// The title, setup, steps, expectations and lesson. Without the file's other settings, it may describe a different run.
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
@@ -115,7 +115,7 @@ impl ScenarioFile {
         self.extras.lesson.versus.iter().find(|(at, _)| *at as usize == stop).map(|(_, versus)| &**versus)
     }
 
-    /// The ring that the founders form.
+    /// The ring of the initial members.
     #[must_use]
     pub fn ring(&self) -> Ring {
         self.setup().ring_with(self.ring_options())
@@ -160,7 +160,7 @@ impl ScenarioFile {
         Self::new(Scenario { setup, ..Scenario::default() }, extras)
     }
 
-    /// The scenario, if it says all that the file does; otherwise the first thing that it lacks.
+    /// The scenario, if it represents the whole file; otherwise the first setting that it lacks.
     pub(crate) fn into_scenario(self) -> Result<Scenario, &'static str> {
         let Extras { ring, data, lesson } = &*self.extras;
         let newer = [

@@ -1,7 +1,7 @@
-//! Links as they come out of chats and mails: broken into lines, in quotes or brackets, with a full stop behind them.
+//! Cleans up links copied from chats and mails, which wrap lines, add quotes or brackets, and append full stops.
 
-/// The fragment of a copied address, without its `#` and without the characters that chats and mails add. None of these
-/// can be part of a link.
+/// The fragment of a copied URL, without its `#` and without the characters that chats and mails add. None of these can be part
+/// of a link.
 ///
 /// ```
 /// use ringside_sim::share::copied::fragment;
@@ -23,7 +23,7 @@ pub fn fragment(text: &str) -> String {
     };
     let inside =
         text[start..].trim_start_matches(around).trim_end_matches(|letter| letter == '.' || around(letter));
-    // Services that count clicks add a query even behind a fragment.
+    // Services that count clicks add a query even after a fragment.
     inside.replace("&amp;", "&").replace('?', "&")
 }
 

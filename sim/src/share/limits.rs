@@ -1,4 +1,4 @@
-//! Checks the limits of scenario files for whatever was read from bytes.
+//! Enforces the limits of scenario files on decoded scenarios and actions.
 
 use super::Damaged;
 use crate::act::{Act, Carried, ConfigChange, Operation};
@@ -124,8 +124,8 @@ pub(super) fn check_acts(acts: &[Placed], scenario: &Scenario) -> Result<(), Dam
     acts.iter().try_for_each(|placed| check_act(&placed.act, &scenario.setup))
 }
 
-/// Whether the events before the first act can have happened by its time. A cluster without gossip and anti-entropy has
-/// no event before its first step.
+/// Whether the events before the first action can have happened by its time. A cluster without gossip and anti-entropy has no
+/// event before its first step.
 fn can_follow(first: &Placed, scenario: &Scenario) -> bool {
     let config = &scenario.setup.config;
     let begun =

@@ -1,7 +1,7 @@
-//! Share links: `#v1.<codec>.<base64url>`, the part of an address behind its `#`, which no server sees.
+//! Share links: `#v1.<codec>.<base64url>`. A link is a URL fragment, so no server sees it.
 //!
-//! A link carries a scenario, the acts by hand, the viewer's place in the run, and the view. A built-in scenario is
-//! carried as its name and its changes, provided that only settings differ, or steps or expectations are removed.
+//! A link carries a scenario, the manual actions, the viewer's place in the run, and the view. A built-in scenario is carried
+//! as its name and its changes, provided that only settings differ, or steps or expectations are removed.
 //!
 //! The bytes are `LinkBytes` and a checksum of four bytes, which reveals damage. Codec `p` holds them as they are, `d`
 //! holds them deflated (RFC 1951); a writer takes the shorter one.
@@ -20,7 +20,7 @@ use ringside_core::hash::Fingerprint;
 use std::fmt;
 use std::hash::Hasher;
 
-/// The content of a link, with all that a scenario file can say.
+/// The content of a link, with a whole scenario file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FileLink {
@@ -37,14 +37,14 @@ pub struct FileLink {
     view: Option<View>,
 }
 
-/// The content of a link whose file is all in a [`Scenario`]. [`FileLink`] reads and writes every link.
+/// The content of a link whose file fits in a [`Scenario`]. [`FileLink`] reads and writes every link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
     /// The name of the built-in scenario that this one began as, if any.
     pub name: Option<String>,
     /// The scenario.
     pub scenario: Scenario,
-    /// The acts by hand, in order.
+    /// The manual actions, in order.
     pub acts: Vec<Placed>,
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
@@ -56,13 +56,13 @@ pub struct Link {
 /// A place in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// After so many events.
+    /// After this number of events.
     Event(u64),
     /// At this moment.
     Moment(Time),
 }
 
-/// A view of a run. The page ignores it. It stays because links of version 1 have a place for it.
+/// A view of a run. The page ignores it. It remains because links of version 1 encode it.
 #[deprecated(note = "use `ringside_scene::StageView`, and put its name in the `&view=` part of the URL")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
@@ -80,7 +80,7 @@ pub enum View {
     Both,
 }
 
-/// The reason why a text is no link, as a clause that also says what would be right.
+/// Why a text is not a valid link, as a clause that also says what would be right.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkError(String);
 
@@ -246,7 +246,7 @@ impl From<Link> for FileLink {
 }
 
 impl Link {
-    /// Some chats and mail programs cut addresses of more characters than this.
+    /// Some chats and mail programs truncate URLs of more characters than this.
     pub const LONG: usize = 2_000;
 
     /// As [`FileLink::to`].

@@ -1,8 +1,8 @@
-//! Scenarios, acts and judgements as bytes, for links and for handing a run from one program to another.
+//! The binary encoding of scenarios, actions and verdicts, for links and for passing a run between programs.
 //!
-//! The format is compact and self-contained. Numbers are of variable length, texts and lists begin with their length,
-//! and no byte may be left over. Scenarios and acts must then keep the limits of scenario files, so damaged or hostile
-//! bytes lead to an error message, never to a panic or a run that hangs.
+//! The format is compact and self-contained. Numbers are of variable length, texts and lists begin with their length, and no
+//! byte may be left over. Scenarios and actions must then keep the limits of scenario files, so damaged or hostile bytes lead
+//! to an error message, never to a panic or a run that hangs.
 
 mod base64;
 mod code;
@@ -60,7 +60,7 @@ impl Scenario {
 }
 
 impl ScenarioFile {
-    /// The file as bytes. If its scenario says all, they are those of [`Scenario::to_bytes`].
+    /// The file as bytes. If its scenario represents the whole file, they are those of [`Scenario::to_bytes`].
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut out = self.scenario.to_bytes();
@@ -81,7 +81,7 @@ impl ScenarioFile {
 }
 
 impl Judged {
-    /// The judgements as bytes.
+    /// The verdicts as bytes.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut out = Vec::new();
@@ -89,7 +89,7 @@ impl Judged {
         out
     }
 
-    /// Reads judgements from the bytes of [`Judged::to_bytes`].
+    /// Reads verdicts from the bytes of [`Judged::to_bytes`].
     ///
     /// # Errors
     /// The bytes are cut short, longer than [`MAX_BYTES`], or not in this format.
@@ -98,7 +98,7 @@ impl Judged {
     }
 }
 
-/// The acts by hand as bytes.
+/// The manual actions as bytes.
 #[must_use]
 pub fn acts_to_bytes(acts: &[Placed]) -> Vec<u8> {
     let mut out = Vec::new();
@@ -106,10 +106,10 @@ pub fn acts_to_bytes(acts: &[Placed]) -> Vec<u8> {
     out
 }
 
-/// Reads the acts by hand of a run of `scenario`.
+/// Reads the manual actions of a run of `scenario`.
 ///
 /// # Errors
-/// As [`Scenario::from_encoded`]; also acts out of order, and acts on nodes that the scenario does not have.
+/// As [`Scenario::from_encoded`]; also actions out of order, and actions on nodes that the scenario does not have.
 pub fn acts_from_bytes(bytes: &[u8], scenario: &Scenario) -> Result<Vec<Placed>, Damaged> {
     let acts = read::<Vec<Placed>>(bytes)?;
     limits::check_acts(&acts, scenario)?;

@@ -1,8 +1,8 @@
-//! Settings as bytes.
+//! The binary form of settings.
 //!
-//! Version 1 of links holds the settings of its time, one after the other. A setting that was added later stands before
-//! them, as the table of a `set`, and only if it is not at its default. So old links keep their meaning, and links
-//! without later settings keep their bytes.
+//! Version 1 of links encodes its original settings in a fixed order. Settings that were added later precede them, as the table
+//! of a `set`, and only if they differ from their defaults. So old links keep their meaning, and links without later settings
+//! keep their bytes.
 
 use super::Damaged;
 use super::code::{Code, Reader};
@@ -10,7 +10,7 @@ use crate::spelling::write::Fields;
 use crate::vocabulary::{ConfigChange, SETTINGS, Setting, Words};
 use ringside_core::{Config, Counters, PendingAcks, Quorum, ReadRepair, StreamFrom, Versions};
 
-/// A word is its place in the list of its type.
+/// A word is encoded as its index in the list of its type.
 macro_rules! words {
     ($($name:ty),*) => {$(
         impl Code for $name {
@@ -88,7 +88,7 @@ impl Code for ConfigChange {
     }
 }
 
-/// Writes the settings that version 1 does not have, behind a `mark`. Writes nothing if they are as `usual`.
+/// Writes the settings that version 1 does not have, after a `mark`. Writes nothing if they are as `usual`.
 fn write_later(mark: u8, change: &ConfigChange, usual: &ConfigChange, out: &mut Vec<u8>) {
     let mut later = Fields::default();
     // Version 1 has numbers for R and W, and no levels.

@@ -59,7 +59,7 @@ fn manual_actions_come_back() {
     assert!(acts_from_bytes(&bytes, &small).is_err(), "the node is not there");
 }
 
-/// The check for impossible acts relies on this.
+/// The check for impossible actions relies on this.
 #[test]
 fn a_cluster_that_does_nothing_by_itself_begins_with_a_step() {
     let mut quiet = 0;

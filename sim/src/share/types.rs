@@ -92,11 +92,11 @@ impl Code for Scenario {
     }
 }
 
-/// The mark of data centres: a 0 in two bytes, which no number is written as.
+/// The marker for datacenters: a 0 in two bytes, which is not the encoding of any number.
 const DATACENTERS: [u8; 2] = [0x80, 0];
 
-/// Data centres came later. They stand before the names of the nodes, behind a mark, and only if there are any. So setups
-/// without them keep their bytes.
+/// Datacenters are encoded before the names of the nodes, after a marker, and only if there are any. So setups without them
+/// keep the bytes of version 1.
 impl Code for Setup {
     fn write(&self, out: &mut Vec<u8>) {
         let Self { seed, names, joiners, placement, vnodes, zones, centres, config, network, between, sync } =

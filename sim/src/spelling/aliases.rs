@@ -1,4 +1,4 @@
-//! The words of Cassandra and Riak: those that are read as ours, and those for features that Ringside does not model.
+//! Cassandra and Riak terms: aliases of Ringside's own, and names of features that it does not model.
 
 use super::text::{quoted, same_word};
 

@@ -1,4 +1,4 @@
-//! How values are spelt in scenario files: reading them from TOML, writing them, and errors with line and column.
+//! The syntax of single values in scenario files: parsing them from TOML, formatting them, and errors with line and column.
 
 pub(crate) mod aliases;
 pub(crate) mod delay;

@@ -137,7 +137,7 @@ impl Item<'_> {
     }
 }
 
-/// Splits a text into its leading number and the unit behind it. White space around both is ignored.
+/// Splits a text into its leading number and the unit after it. White space around both is ignored.
 pub(crate) fn measure(text: &str) -> (&str, &str) {
     let text = text.trim();
     let (number, unit) =

@@ -1,4 +1,4 @@
-//! What becomes of hints.
+//! The life cycle of hints in a trace.
 
 use ringside_core::{Key, NodeId};
 
@@ -14,7 +14,7 @@ pub struct Hinted {
 /// One step in the life of a hint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HintRecord {
-    /// The position from which on this holds.
+    /// The position from which this holds.
     pub position: u64,
     /// The node that keeps the hint.
     pub holder: NodeId,
@@ -38,12 +38,12 @@ pub enum HintFact {
     Merged,
     /// The owner's acknowledgement came, and it was deleted.
     Delivered,
-    /// Hints for the key's present owners superseded it.
+    /// Hints for the key's current owners superseded it.
     PassedOn,
     /// Its window ended.
     Expired,
-    /// It went with the holder's disk, or by a crash before it was synced.
+    /// It was lost with the holder's disk, or in a crash before it was synced.
     Lost,
-    /// It is on an old disk that was put back: it counts as stored anew.
+    /// It is on an old disk that was restored, and counts as stored again.
     Returned,
 }

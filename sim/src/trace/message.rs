@@ -9,11 +9,11 @@ pub struct MessageId(pub u32);
 /// Why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Loss {
-    /// The network lost it, by chance.
+    /// The network lost it at random.
     Chance,
-    /// The link was cut or the partition stood between.
+    /// The link was cut, or a partition separated the nodes.
     Cut,
-    /// A `drop` took it.
+    /// A `drop` action matched it.
     Dropped,
     /// It arrived with a wrong checksum, and its receiver discarded it.
     Corrupted,
@@ -24,7 +24,7 @@ pub enum Loss {
 /// A message and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MessageRecord {
-    /// Addresses and content.
+    /// Sender, receiver and content.
     pub envelope: Envelope,
     /// When it was sent.
     pub sent: Time,
@@ -32,33 +32,33 @@ pub struct MessageRecord {
     pub sent_at: u64,
     /// The message that this is a copy of: the network duplicated it, or it was replayed.
     pub copy_of: Option<MessageId>,
-    /// Its way since it was sent, or released from a hold. `None` while it is held.
+    /// Its transit since it was sent or released from a hold. `None` while it is held.
     pub travel: Option<Travel>,
-    /// Earlier ways, which an act by hand on this message cut short, each with the position at which it ended.
+    /// Earlier transits that a manual action on this message cut short, each with the position at which it ended.
     pub earlier: Vec<(Travel, u64)>,
-    /// What became of it; `None` while it is under way.
+    /// What became of it; `None` while it is in flight.
     pub fate: Option<Fate>,
 }
 
-/// A message's way.
+/// One transit of a message through the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Travel {
-    /// When it went on its way.
+    /// When it departed.
     pub from: Time,
-    /// The position from which on it is on this way.
+    /// The position at which this transit began.
     pub from_at: u64,
     /// When it arrives, or would have.
     pub due: Time,
 }
 
-/// The end of a message.
+/// The delivery or loss of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Fate {
-    /// When.
+    /// The simulated time.
     pub at: Time,
-    /// The position from which on this holds.
+    /// The position from which this holds.
     pub position: u64,
-    /// Lost, and why; `None` if it was delivered.
+    /// The cause of its loss; `None` if it was delivered.
     pub lost: Option<Loss>,
 }
 
@@ -77,7 +77,7 @@ impl Loss {
 }
 
 impl MessageRecord {
-    /// The way that it was on at `position`; `None` while it was held, or not sent yet.
+    /// Its transit at `position`; `None` while it was held, or not sent yet.
     #[must_use]
     pub fn way(&self, position: u64) -> Option<Travel> {
         let earlier = self.earlier.iter().filter(|(_, until)| position < *until).map(|(travel, _)| *travel);

@@ -1,4 +1,4 @@
-//! Operations of clients: what was asked, by whom, and how it ended.
+//! Client operations: the request, the client, and the outcome.
 
 use super::{Hinted, MessageId};
 use crate::causality::{WriteId, Writes};
@@ -12,41 +12,41 @@ pub struct Op {
     pub request: RequestId,
     /// Its name.
     pub id: String,
-    /// The client that asked.
+    /// The client that sent it.
     pub client: String,
     /// The key.
     pub key: Key,
-    /// What was asked.
+    /// The kind of request.
     pub kind: OpKind,
-    /// Its own level; none if that of the settings counted.
+    /// Its own consistency level; `None` if the configured one applied.
     pub level: Option<Level>,
-    /// The node that was asked.
+    /// The node that the client sent it to.
     pub via: NodeId,
     /// The context that a put or delete carried.
     pub carried: Option<Context>,
     /// The writes of its key that this context truly covers, by the simulator's own record.
     pub saw: Arc<Writes>,
-    /// When it was asked.
+    /// When it was invoked.
     pub start: Time,
     /// The position that the invocation leads to.
     pub start_at: u64,
-    /// The node that coordinated it, and from which position on.
+    /// The node that coordinated it, and the position at which it began to.
     pub coordinator: Option<(NodeId, u64)>,
-    /// The dot that a put or delete was given, and from which position on.
+    /// The dot of a put or delete, and the position at which it was minted.
     pub dot: Option<(Dot, u64)>,
-    /// The true name of the write that has this dot.
+    /// The identifier of the write that has this dot.
     pub write: Option<WriteId>,
-    /// What the coordinator of a get held itself when it took charge.
+    /// The versions that the coordinator of a get held itself when it began to coordinate.
     pub own: Option<Siblings>,
     /// The messages that were sent on behalf of it, in order.
     pub sent: Vec<MessageId>,
-    /// The hints that were stored for it, each with the position from which on it existed.
+    /// The hints that were stored for it, each with the position at which it was stored.
     pub hinted: Vec<(Hinted, u64)>,
-    /// How it ended; `None` while it is under way.
+    /// How it ended; `None` while it is pending.
     pub end: Option<OpEnd>,
 }
 
-/// What an operation asked.
+/// The kind of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OpKind {
     /// A get.
@@ -60,17 +60,17 @@ pub enum OpKind {
 /// How an operation ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpEnd {
-    /// When.
+    /// The simulated time.
     pub at: Time,
-    /// The position from which on this holds.
+    /// The position from which this holds.
     pub position: u64,
-    /// How.
+    /// The outcome.
     pub outcome: OpOutcome,
     /// The versions it returned: those a get read, or those a put or delete resulted in.
     pub returned: Option<Siblings>,
     /// The nodes whose answers counted, in the order they came.
     pub replies: Vec<NodeId>,
-    /// What the client is told when it is not `ok`.
+    /// The error that the client receives if the outcome is not `ok`.
     pub error: Option<String>,
 }
 
@@ -81,12 +81,12 @@ pub enum OpOutcome {
     Ok,
     /// A put or delete certainly stored nothing; a get gave no answer.
     Failed,
-    /// A put or delete may have landed, or may still.
+    /// A put or delete may have taken effect, or may still do so.
     Unknown,
 }
 
 impl OpEnd {
-    /// The answers that it could count on, if it was refused before anything was begun: `0 of 2 acks from west`.
+    /// The responses that were available, if it was refused before it began: `0 of 2 acks from west`.
     #[must_use]
     pub fn refused(&self) -> Option<&str> {
         self.error.as_deref()?.strip_prefix("unavailable: ")
@@ -106,7 +106,7 @@ impl Op {
         crate::workload::parse_name(&self.id).is_some()
     }
 
-    /// How it had ended at `position`; `None` if it was still under way.
+    /// How it had ended at `position`; `None` if it was still pending.
     #[must_use]
     pub fn end_by(&self, position: u64) -> Option<&OpEnd> {
         self.end.as_ref().filter(|end| end.position <= position)

@@ -1,10 +1,10 @@
-//! The beginning of a trace, up to a position. A branch of the run goes on from it.
+//! Truncates a trace to a position, from which a branch continues.
 
 use super::{MessageRecord, Op, Trace};
 use ringside_core::order::inserted;
 
 impl Trace {
-    /// The trace as it was after `position` events. `None` if that cannot be told: a write that was made again by another
+    /// The trace as it was after `position` events. `None` if that cannot be determined: a write that was made again by another
     /// node has no position.
     pub(crate) fn until(&self, position: u64) -> Option<Self> {
         if !self.again.is_empty() {

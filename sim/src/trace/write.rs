@@ -1,4 +1,4 @@
-//! How a trace grows with the run.
+//! Appends to a trace as the run proceeds.
 
 use super::{
     Fate, HintFact, HintRecord, Hinted, Loss, MessageId, MessageRecord, Op, OpEnd, OpKind, Trace, Travel,
@@ -33,14 +33,14 @@ impl Trace {
         self.messages[id.0 as usize].travel = Some(travel);
     }
 
-    /// Records that a message is delivered by hand: it arrives at once, from wherever it is.
+    /// Records that a message is delivered manually: it arrives at once.
     pub(crate) fn delivered_manually(&mut self, id: MessageId, travel: Travel) {
         let began = self.messages[id.0 as usize].travel.map(|earlier| earlier.from);
         self.halted(id, travel.from_at);
         self.departed(id, Travel { from: began.unwrap_or(travel.from), ..travel });
     }
 
-    /// Records that the way of a message has ended before its arrival.
+    /// Records that the transit of a message ended before its arrival.
     pub(crate) fn halted(&mut self, id: MessageId, position: u64) {
         let record = &mut self.messages[id.0 as usize];
         record.earlier.extend(record.travel.take().map(|travel| (travel, position)));
@@ -110,7 +110,7 @@ impl Trace {
         }
     }
 
-    /// Records the true name of a write. Call this before its note is recorded.
+    /// Records the identifier of a write. Call this before its note is recorded.
     pub(crate) fn wrote(&mut self, request: RequestId, dot: Dot, write: WriteId) {
         let op = usize::try_from(request.0).ok().and_then(|at| self.ops.get_mut(at));
         let op = op.expect("a write is made after it was asked for");

@@ -1,4 +1,4 @@
-//! The words of scenario files, each declared once: its meaning, its values and its default.
+//! The keys of scenario files, each declared once with its meaning, values and default.
 //!
 //! A setting that may change while a cluster runs is one row in [`settings`]: files, links, the page, its sentences and the
 //! search for small scenarios follow from it. [`scenario::format`](crate::scenario::format) has the keys of all tables.
@@ -28,7 +28,7 @@ pub struct Key {
     pub example: &'static str,
     /// Its meaning, in Markdown.
     pub about: &'static str,
-    /// The heading in the manual that says more, as the part of an address behind its `#`; empty for none.
+    /// The URL fragment of the manual's section on this key, without `#`; empty if there is none.
     pub see: &'static str,
 }
 

@@ -29,9 +29,9 @@ pub struct Setting {
     said: fn(&ConfigChange) -> Option<String>,
 }
 
-/// Declares [`ConfigChange`] and [`SETTINGS`] from rows. A row has the field of [`Config`], its meaning, the heading of
-/// the manual that says more, the form of its values, its name on the page with the values that are offered there, and the
-/// phrase that tells of a change. A number that may give way to a level has the field of that, too.
+/// Declares [`ConfigChange`] and [`SETTINGS`] from rows. A row has the field of [`Config`], its meaning, the heading of the
+/// manual that says more, the form of its values, its name on the page with the values that are offered there, and the phrase
+/// that describes a change. A number that a level can replace also has the level's field.
 macro_rules! settings {
     ($(
         $field:ident: $type:ty {
@@ -371,9 +371,9 @@ impl ConfigChange {
         Self::read(&set.table(&keys, "a table such as { r = 1 }")?)
     }
 
-    /// The settings after the change, always valid: N stays from 1 to [`Config::MAX_N`], R and W from 1 to N, so
-    /// lowering N below R or W lowers them, too. Where a level counts, R or W is what it takes in a single data centre. A
-    /// sloppy quorum turns hinted handoff on.
+    /// The settings after the change, which are always valid. N stays from 1 to [`Config::MAX_N`], and R and W from 1 to N, so
+    /// lowering N below R or W lowers them too. If a level is set, R or W is the number that it requires in a single
+    /// datacenter. A sloppy quorum turns hinted handoff on.
     #[must_use]
     pub fn apply(&self, config: &Config) -> Config {
         let new = self.replace(config);

@@ -1,4 +1,4 @@
-//! Settings that are one of a few words.
+//! Settings whose value is one of a few keywords.
 
 use super::Shape;
 use crate::spelling::value::DAY;
@@ -24,7 +24,7 @@ pub struct Word<T> {
     pub value: T,
     /// The effect of a change to it, as a phrase: "The settings change: …".
     pub said: &'static str,
-    /// Whether it gives up a promise of the store, and is there to be shown.
+    /// Whether it gives up a guarantee, and exists only for demonstration.
     pub is_unsafe: bool,
 }
 

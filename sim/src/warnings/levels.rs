@@ -1,4 +1,4 @@
-//! Warnings about a level that cannot be met, since a data centre has too few members, or will have.
+//! Warnings about a consistency level that cannot be met, because a datacenter has or will have too few members.
 
 use crate::setup::{Centre, Setup};
 use crate::snapshot::Snapshot;
@@ -21,7 +21,7 @@ pub(super) fn unmet(setup: &Setup, snapshot: &Snapshot, members: &[NodeId]) -> V
         }
         let short =
             |centre: &&Centre| present(centre).min(centre.copies as usize) < level.of(centre.copies) as usize;
-        // A data centre without copies has no quorum to ask for, except for its own clients.
+        // A datacenter without copies has no quorum to ask for, except for its own clients.
         let mut asked = setup.centres.iter().filter(|centre| level.is_local() || centre.copies > 0);
         let centre = asked.find(short)?;
         let has = match (centre.copies, present(centre)) {

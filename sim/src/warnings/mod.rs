@@ -1,5 +1,5 @@
-//! Warnings about a run that are easily missed: its replication factor was assumed, it ended for lack of memory,
-//! requests cannot succeed, changes wait for a silent node, steps were never reached, messages were never released.
+//! Warnings about facts that are easy to miss: an assumed replication factor, a run that reached its memory limit, requests
+//! that cannot succeed, changes that wait for a silent node, steps that never ran, and messages that were never released.
 //!
 //! Each kind is a function in `KINDS`.
 
@@ -22,7 +22,7 @@ use waits::Waits;
 /// Finds the warnings of one kind, as sentences.
 type Kind = fn(&Recording, &Snapshot) -> Vec<String>;
 
-/// Every kind, in the order in which the warnings are told.
+/// Every kind, in the order in which the warnings are reported.
 const KINDS: [Kind; 6] =
     [assumed_factor, cut_short, members::warnings, blocked, unreached::warnings, held::warnings];
 
@@ -33,8 +33,8 @@ pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     [obstacles(recording, snapshot), differences(recording, snapshot)].concat()
 }
 
-/// The warnings about what keeps the run from going as written, or puts its results in doubt: all but the [`differences`] from
-/// other stores.
+/// The warnings about what keeps the run from going as written, or makes its results unreliable: all but the [`differences`]
+/// from other stores.
 #[must_use]
 pub fn obstacles(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     KINDS.iter().flat_map(|kind| kind(recording, snapshot)).collect()

@@ -1,18 +1,18 @@
-//! Refused acts of an operator, with the reason. A run reports them, since they leave no other trace.
+//! Rejected admin actions, with reasons. A run reports them, since they have no other visible effect.
 
 use crate::act::Act;
 use crate::setup::Setup;
 use crate::trace::{Trace, What};
 use ringside_core::{NodeId, Note, Time, Unwilling};
 
-/// A refused act.
+/// A rejected admin action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     /// When it was refused.
     pub at: Time,
     /// What was asked, in words: `replace B by F`.
     pub act: String,
-    /// Why.
+    /// The reason.
     pub why: Unwilling,
 }
 
@@ -32,8 +32,8 @@ pub fn refusals(setup: &Setup, trace: &Trace) -> Vec<Refusal> {
     refusals
 }
 
-/// What is refused in an event, in words. If the event is no act, a leave is refused: all other members have left
-/// meanwhile.
+/// The rejected action of an event, in words. If the event is not an action, it is a leave that was rejected because all other
+/// members have left meanwhile.
 fn asked(setup: &Setup, trace: &Trace, what: &What) -> String {
     let name = |node: &NodeId| setup.name(*node);
     match what {

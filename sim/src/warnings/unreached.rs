@@ -10,7 +10,7 @@ use crate::trace::What;
 use ringside_core::order::inserted;
 use std::collections::BTreeSet;
 
-/// The most steps that are named; the rest is told as a number.
+/// The most steps that are named; the rest are only counted.
 const NAMED: usize = 5;
 /// Why a step without a time never came.
 const UNFINISHED: &str = "the step before it had not played out in time";

@@ -1,5 +1,5 @@
-//! The nodes that a change of the members waits for, and why, as sentences. The page shows them beside a node; a report
-//! shows them at the end of a run.
+//! Describes which nodes a membership change waits for, and why. The page shows these sentences beside a node; a report shows
+//! them at the end of a run.
 
 use crate::check::words::nodes;
 use crate::setup::Setup;
@@ -10,9 +10,9 @@ use ringside_core::{Change, NodeId, Want};
 /// A moment of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Waits<'a> {
-    /// The names.
+    /// The setup, for the names of nodes.
     pub setup: &'a Setup,
-    /// The moment.
+    /// The state of the cluster.
     pub snapshot: &'a Snapshot,
 }
 
@@ -44,7 +44,7 @@ impl<'a> Waits<'a> {
         })
     }
 
-    /// The changes of the members that are blocked because a node that they need is silent, a sentence each.
+    /// A sentence for each membership change that is blocked by a silent node.
     #[must_use]
     pub fn blocked(self) -> Vec<String> {
         let Snapshot { plan, nodes, config, .. } = self.snapshot;
@@ -79,8 +79,8 @@ impl<'a> Waits<'a> {
         format!("{}, which coordinates membership changes", self.setup.name(node))
     }
 
-    /// What the change under way waits for: a silent node, or the receivers that do not have all their keys yet. `None`
-    /// if all have them.
+    /// What the pending change waits for: a silent node, or the receivers that do not have all their keys yet. `None` if all
+    /// have them.
     fn holds_up(self) -> Option<String> {
         self.silent_one().or_else(|| {
             let names: Vec<NodeId> = self.receivers().map(|node| node.id).collect();
@@ -89,7 +89,7 @@ impl<'a> Waits<'a> {
         })
     }
 
-    /// The receivers of the change under way that do not have all their keys yet, or cannot say so.
+    /// The receivers of the pending change that do not have all their keys yet, or cannot say so.
     fn receivers(self) -> impl Iterator<Item = &'a NodeSnapshot> {
         let Snapshot { plan, nodes, .. } = self.snapshot;
         let newest = self.newest();
@@ -101,7 +101,7 @@ impl<'a> Waits<'a> {
         plan.receivers().into_iter().filter_map(|node| nodes.get(node.index())).filter(lacks)
     }
 
-    /// The first silent node that the change under way needs, and why nothing comes from it.
+    /// The first silent node that the pending change needs, and why nothing comes from it.
     fn silent_one(self) -> Option<String> {
         self.receivers().find_map(|to| {
             let name = self.setup.name(to.id);
@@ -140,7 +140,7 @@ impl<'a> Waits<'a> {
         }
     }
 
-    /// Why no news of one node gets to another, as the end of a sentence; `None` if gossip brings it.
+    /// Why gossip from one node cannot reach another, as the end of a sentence; `None` if it can.
     fn silent(self, from: NodeId, to: NodeId) -> Option<String> {
         self.stopped(from).or_else(|| (!self.snapshot.hears(from, to)).then(|| self.cut_off(to)))
     }

@@ -1,4 +1,4 @@
-//! Acts: what a step of the scenario or a visitor does to the world.
+//! Applies actions, from scenario steps or manual ones, to the world.
 
 use super::host::{Host, Waiting};
 use super::links::MessageFault;
@@ -90,8 +90,7 @@ impl World {
         }
     }
 
-    /// Tells a node to become a member. A running node that has left restarts first, so that its earlier wish is
-    /// forgotten.
+    /// Sends a node the command to join. A running node that has left restarts first, so that it forgets its request to leave.
     fn join(&mut self, id: NodeId, want: Want, draft: &mut Draft<'_>) {
         let left = |node: &&Node| node.disk().members.status(id) == Status::Left;
         let disk = self.hosts[id.index()].node.as_ref().filter(left).map(|node| node.disk().clone());
@@ -106,14 +105,14 @@ impl World {
         self.send_admin(id, Admin::Wish(want), draft);
     }
 
-    /// Tells a node to take the place of a dead member.
+    /// Sends a node the command to replace a dead member.
     fn replace(&mut self, dead: NodeId, new: NodeId, draft: &mut Draft<'_>) {
         if self.is_dead_member(dead, draft) {
             self.join(new, Want::Replace { dead }, draft);
         }
     }
 
-    /// Removes a dead member, by telling the first member that is up.
+    /// Removes a dead member, by sending the command to the first member that is up.
     fn remove(&mut self, dead: NodeId, draft: &mut Draft<'_>) {
         if !self.is_dead_member(dead, draft) {
             return;
@@ -126,7 +125,7 @@ impl World {
         }
     }
 
-    /// Whether `dead` is a member that is down. If it is not, the act is refused with the reason.
+    /// Whether `dead` is a member that is down. If it is not, the action is refused with the reason.
     fn is_dead_member(&self, dead: NodeId, draft: &mut Draft<'_>) -> bool {
         let why = if self.hosts[dead.index()].node.is_some() {
             Unwilling::IsUp
@@ -148,7 +147,7 @@ impl World {
         }
     }
 
-    /// Gives up the change under way for a node. If that node is down, the claimant is told instead.
+    /// Aborts the pending membership change of a node. If that node is down, the command goes to the claimant instead.
     fn abort(&mut self, id: NodeId, draft: &mut Draft<'_>) {
         if self.node(id).is_some() {
             return self.send_admin(id, Admin::Abort, draft);
@@ -183,7 +182,7 @@ impl World {
     }
 }
 
-/// The machine whose disk an act may change.
+/// The machine whose disk an action may change.
 const fn machine_of(act: &Act) -> Option<NodeId> {
     if let Act::Crash(node) | Act::Restart(node) | Act::Wipe(node) | Act::RestartOld(node) = act {
         Some(*node)

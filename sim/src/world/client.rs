@@ -1,4 +1,4 @@
-//! Clients: what each has been told, and which requests they still wait for.
+//! Clients: the session of each, and their pending requests.
 
 use super::data::LOADER;
 use crate::act::{Carried, Operation};
@@ -126,7 +126,7 @@ impl Clients {
         self.waiting.len()
     }
 
-    /// The client remembers what it was told.
+    /// Updates the client's session with a response.
     pub(crate) fn learn(&mut self, waiting: &Waiting, returned: &Siblings, causality: &Causality) {
         let operation = &waiting.operation;
         self.has_data |= operation.client == LOADER;
@@ -139,7 +139,7 @@ impl Clients {
         self.returned.push((id, operation.key.clone(), returned.clone()));
     }
 
-    /// The next moment at which a client loses patience.
+    /// The next client timeout.
     pub(crate) fn next_deadline(&self) -> Option<(Time, RequestId)> {
         self.deadlines.first().copied()
     }

@@ -5,19 +5,19 @@ use ringside_core::Time;
 /// The most that a clock's rate may be off, in millionths: at the limits it stands still, or runs twice as fast.
 pub const MAX_DRIFT: i32 = 1_000_000;
 
-/// A wall clock. It outlives the node: a restart does not set it right.
+/// A wall clock. It belongs to the machine, so restarting the node does not correct it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Clock {
     /// The moment of the last change.
     since: Time,
-    /// How far it was ahead of the truth at that moment, in µs; behind if negative.
+    /// Its offset from the true time at that moment, in µs; positive if it was ahead.
     ahead: i64,
     /// How fast it has gained since then, in millionths of the time that passed.
     drift: i32,
 }
 
 impl Clock {
-    /// How far it is ahead of the truth at `now`, in µs.
+    /// Its offset from the true time at `now`, in µs; positive if it is ahead.
     fn ahead(self, now: Time) -> i64 {
         if self.drift == 0 {
             return self.ahead;

@@ -14,9 +14,9 @@ pub enum Delay {
     Fixed(Span),
     /// Anything from `low` to `high`, each µs equally likely.
     Uniform {
-        /// The least.
+        /// The minimum.
         low: Span,
-        /// The most.
+        /// The maximum.
         high: Span,
     },
     /// Exponential with this mean.
@@ -26,7 +26,7 @@ pub enum Delay {
     },
     /// Pareto: at least `min`. The smaller alpha is, the heavier the tail.
     Pareto {
-        /// The least.
+        /// The minimum.
         min: Span,
         /// Alpha in thousandths, above 0.
         alpha_thousandths: u32,
@@ -93,8 +93,8 @@ impl Delay {
         !matches!(self, Self::Fixed(_) | Self::Uniform { .. })
     }
 
-    /// Draws how long one message takes, at most one hour. `write` tells whether it is a write: some presets have a
-    /// slower leg for it.
+    /// Draws how long one message takes, at most one hour. `write` says whether it is a write: some presets have a slower leg
+    /// for it.
     pub fn sample(&self, write: bool, rng: &mut Rng) -> Span {
         match *self {
             Self::Fixed(span) => span.min(Self::LONGEST),
@@ -118,7 +118,7 @@ impl Delay {
         }
     }
 
-    /// The median of its draws, rounded for presets. It serves to choose a speed at which a hop can be followed.
+    /// The median delay, rounded for presets. Playback uses it to choose a speed at which a hop is visible.
     #[must_use]
     pub fn median(&self) -> Span {
         match *self {

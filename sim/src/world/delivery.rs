@@ -1,4 +1,4 @@
-//! Messages: sent, duplicated, held, on their way, arriving or lost.
+//! Message delivery: sending, duplication, holds, delays, loss and arrival.
 
 use super::detail::{Detail, UNRECORDED};
 use super::host::Waiting;

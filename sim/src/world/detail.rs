@@ -1,7 +1,7 @@
-//! The fast path: a world that computes no digest, and records only a part of what happens.
+//! The fast path: a world that computes no digest and records only some events.
 //!
-//! What is left out gets no number. So the trace is that of a run without those events and messages, and checkers read it
-//! like any other. The nodes behave exactly as on the full path.
+//! Omitted events and messages get no number. So the trace looks like that of a run without them, and checkers read it like any
+//! other. The nodes behave exactly as on the full path.
 
 use super::World;
 use super::rng::{Purpose, Rng};
@@ -57,7 +57,7 @@ impl Detail {
 
 impl World {
     /// As [`World::new`], but faster for a run without a trace: it computes no [`World::digest`], and its events are not
-    /// fit for a log.
+    /// suitable for a log.
     #[must_use]
     pub fn untraced(scenario: Arc<Scenario>) -> Self {
         Self { detail: Detail::Nothing, ..Self::new(scenario) }

@@ -1,4 +1,4 @@
-//! One event while it happens, and how it is written down.
+//! Builds the current event and records it in the trace.
 
 use super::detail::{Detail, UNRECORDED};
 use super::{Due, Rank, World};
@@ -10,7 +10,7 @@ use ringside_core::{Dot, NodeId, Note, RequestId, Siblings, Time};
 use std::hash::Hash;
 use std::sync::Arc;
 
-/// What one event has produced so far, and where it is written down.
+/// The output of the current event so far, and the trace that it goes into.
 pub(super) struct Draft<'a> {
     pub(super) event: Event,
     pub(super) log: Option<&'a mut Trace>,
@@ -24,8 +24,8 @@ impl<'a> Draft<'a> {
         Self { event, log, ended: Vec::new() }
     }
 
-    /// Makes room for what a node has produced. The lists of an event stay for as long as its trace, so they take no more
-    /// than they need.
+    /// Reserves capacity for a node's output. An event's lists live as long as its trace, so they reserve no more than they
+    /// need.
     pub(super) fn expect(&mut self, items: &[Out]) {
         let (mut notes, mut sent, mut answers) = (0, 0, 0);
         for item in items {
@@ -89,8 +89,7 @@ impl World {
         }
     }
 
-    /// Ends the event: counts it, adds it to the fingerprint, writes it down, and schedules the steps that waited for
-    /// it.
+    /// Ends the event: counts it, adds it to the digest, records it, and schedules the steps that waited for it.
     pub(super) fn finish(&mut self, draft: Draft<'_>) {
         if !self.detail.numbers_event(&draft.event) {
             return;

@@ -135,8 +135,8 @@ impl Host {
         }
     }
 
-    /// The condition of the node: whether it runs is the truth, its part in the cluster is what its own disk says.
-    /// Only the newest `plan` can tell that it was removed while it was down.
+    /// The state of the node. Whether it runs is the actual fact; its membership status comes from its own disk. Only the
+    /// newest `plan` shows that it was removed while it was down.
     pub(crate) fn state(&self, id: NodeId, plan: &Plan) -> NodeState {
         let status = self.node.as_ref().map_or(&self.disk, Node::disk).members.status(id);
         match (status, &self.node) {

@@ -1,4 +1,4 @@
-//! The state of the network: partition, links, slow nodes, holds, and what is to happen to the next message.
+//! The state of the network: partition, links, slow nodes, holds, and pending message faults.
 
 use super::delay::Delay;
 use crate::act::{LinkChange, Matcher};
@@ -13,7 +13,7 @@ pub(crate) struct Links {
     groups: Few<NodeId, u32>,
     changes: Few<(NodeId, NodeId), LinkState>,
     holds: Vec<Matcher>,
-    /// The tricks still to be played: each with its matcher, and on how many more messages.
+    /// The pending message faults, each with its matcher and the number of messages that it still applies to.
     next: Vec<(MessageFault, Matcher, u32)>,
     /// The slowdown factor of each node that has ever been given one.
     slow: Few<NodeId, u32>,
@@ -37,7 +37,7 @@ pub(crate) fn hears(
     false
 }
 
-/// What is done to the next message that matches.
+/// A fault that applies to the next matching message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum MessageFault {
     Drop,
@@ -45,14 +45,14 @@ pub(crate) enum MessageFault {
     Corrupt,
 }
 
-/// The changes of a link, one way.
+/// The changed settings of a link, in one direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LinkState {
     /// How long messages take on it; `None` if the network's delay applies.
     pub delay: Option<Delay>,
     /// The share of messages lost on it; `None` if the network's loss applies.
     pub loss: Option<Ratio>,
-    /// Whether nothing passes at all.
+    /// Whether the link drops all messages.
     pub cut: bool,
 }
 
@@ -93,7 +93,7 @@ impl Links {
         self.group(from) != self.group(to) || self.changes.get(&(from, to)).is_some_and(|link| link.cut)
     }
 
-    /// How long a message takes. `between` is the delay between data centres, where that counts.
+    /// How long a message takes. `between` is the delay between datacenters, where that counts.
     pub(crate) fn delay(
         &self,
         network: &setup::Network,
@@ -134,7 +134,7 @@ impl Links {
         }
     }
 
-    /// Whether this trick is played on this message. If so, it is left for one message fewer.
+    /// Whether this fault applies to this message. If so, its remaining count is decremented.
     pub(crate) fn takes(&mut self, fault: MessageFault, kind: Kind, from: NodeId, to: NodeId) -> bool {
         let meant = |(wanted, matcher, _): &(MessageFault, Matcher, u32)| {
             *wanted == fault && matcher.matches(kind, from, to)

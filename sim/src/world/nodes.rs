@@ -1,4 +1,4 @@
-//! Nodes: handing them their inputs, and carrying out what they ask for.
+//! Passes inputs to nodes and carries out their outputs.
 
 use super::host::Waiting;
 use super::lost_writes::{copies, key_to_write};

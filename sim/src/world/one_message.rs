@@ -1,4 +1,4 @@
-//! Acts by hand on one message: it arrives at once, is lost, held, released, or duplicated.
+//! Manual actions on one message: deliver, drop, hold, release or duplicate it.
 //!
 //! Its new random draws come from the stream of copies, so that the times of all other messages stay the same.
 
@@ -52,7 +52,7 @@ impl World {
         }
     }
 
-    /// A message that is on its way or held.
+    /// A message that is in flight or held.
     fn envelope(&self, id: MessageId) -> Option<&Envelope> {
         let held = self.held.iter().find(|held| held.id == id).map(|held| &held.envelope);
         held.or_else(|| {
@@ -63,7 +63,7 @@ impl World {
         })
     }
 
-    /// Takes out a message that is on its way or held.
+    /// Takes out a message that is in flight or held.
     fn take_out(&mut self, id: MessageId) -> Option<Held> {
         if let Some(at) = self.held.iter().position(|held| held.id == id) {
             return Some(self.held.remove(at));

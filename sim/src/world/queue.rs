@@ -1,6 +1,6 @@
-//! Everything that is still to come, in the order in which it happens.
+//! The event queue: future events in the order in which they happen.
 //!
-//! A heap orders small entries, so that moving them is cheap. What happens lies beside it and stays in its place.
+//! The heap holds small entries, so that moving them is cheap. The events are stored beside it and never move.
 
 use super::host::Waiting;
 use crate::trace::{Loss, MessageId};
@@ -8,7 +8,7 @@ use ringside_core::{Envelope, NodeId, Time};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Something that is still to come.
+/// A future event.
 #[derive(Clone, Debug)]
 pub(super) enum Due {
     Step(u32),
@@ -19,10 +19,10 @@ pub(super) enum Due {
     Waited(NodeId, Waiting),
 }
 
-/// The order at one moment.
+/// The order of events at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
-    /// A message that is delivered by hand, before all else.
+    /// A manually delivered message, which comes first.
     Manual,
     Step,
     Load,
@@ -37,7 +37,7 @@ pub(super) struct Queue {
     dues: Vec<Option<Due>>,
     /// The empty places in `dues`.
     free: Vec<u32>,
-    /// The number of those that are no messages under way.
+    /// The number of entries that are not messages in flight.
     others: usize,
 }
 
@@ -69,7 +69,7 @@ impl Queue {
         self.take(place)
     }
 
-    /// Takes out all that is meant, in order.
+    /// Removes and returns all entries that match, in order.
     pub(super) fn take_out(&mut self, meant: impl Fn(&Due) -> bool) -> Vec<Due> {
         let is_meant = |Reverse((.., place)): &Reverse<(_, _, _, u32)>| {
             self.dues[*place as usize].as_ref().is_some_and(&meant)
@@ -89,7 +89,7 @@ impl Queue {
         self.order.len()
     }
 
-    /// Whether it has anything but messages under way.
+    /// Whether it has anything but messages in flight.
     pub(super) const fn has_others(&self) -> bool {
         self.others > 0
     }

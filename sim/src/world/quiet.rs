@@ -1,6 +1,6 @@
-//! When a run is quiet, and so over: nothing is left to happen but messages that nodes exchange for ever.
+//! Detects when a run is quiet, and so over: only periodic background messages remain.
 //!
-//! The world judges this by the true state of all nodes at once, which no node knows.
+//! This uses the actual state of all nodes at once, which no single node knows.
 
 use super::World;
 use super::links;
@@ -15,17 +15,16 @@ const SHORT_GRACE: Span = Span::from_secs(60);
 /// A run does not wait for anti-entropy that is rarer than this.
 const RAREST_EXCHANGE: Span = Span::from_secs(86_400);
 
-/// Why a run makes no progress until somebody acts.
+/// Why a run cannot progress without an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standstill {
-    /// Messages are held, and only a release sends them on.
+    /// Messages are held, and only a release delivers them.
     Held,
-    /// A change of the members waits for nodes that are down or cut off.
+    /// A membership change waits for nodes that are down or cut off.
     Down,
 }
 
-/// Whether nodes exchange such messages for ever. A comparison that an operator asked for is not among them: a run
-/// waits for its end.
+/// Whether this is periodic background traffic. An exchange that an operator requested is not: a run waits for its end.
 pub(super) const fn background(message: &Message) -> bool {
     match message {
         Message::Write { .. }
@@ -48,10 +47,10 @@ pub(super) const fn background(message: &Message) -> bool {
 }
 
 impl World {
-    /// Whether the run is quiet: every step is done, every operation has ended and is no longer coordinated, nothing is
-    /// held, no hint waits for an owner that is up and reachable, and only background messages are under way. With
-    /// gossip on, nodes that can reach each other know the same members, and no range moves. With anti-entropy on, they
-    /// hold the same.
+    /// Whether the run is quiet: every step is done, every operation has ended and is no longer coordinated, nothing is held,
+    /// no hint waits for an owner that is up and reachable, and only background messages are in flight. With gossip on, nodes
+    /// that can reach each other must also know the same members, and no range may be moving. With anti-entropy on, they must
+    /// hold the same data.
     #[must_use]
     pub fn quiet(&self) -> bool {
         self.nothing_waits()
@@ -68,7 +67,7 @@ impl World {
         self.nothing_waits() && !self.coordinating() && self.in_flight().all(background)
     }
 
-    /// Why the run cannot become quiet until somebody acts; `None` if it is quiet or still makes progress.
+    /// Why the run cannot become quiet without an action; `None` if it is quiet or still makes progress.
     pub(crate) fn standstill(&self) -> Option<Standstill> {
         if self.coordinating() || !self.in_flight().all(background) {
             return None;
@@ -103,8 +102,8 @@ impl World {
                 || held(&[Kind::Gossip, Kind::Transfer, Kind::TransferAck]))
     }
 
-    /// Whether a change of the members waits for nodes that are down or cut off: for the claimant, for the receivers of
-    /// ranges, or for the sources of these ranges. [`Waits`](crate::waits::Waits) says for which, by the same rules.
+    /// Whether a membership change waits for nodes that are down or cut off: for the claimant, for the receivers of ranges, or
+    /// for the sources of these ranges. [`Waits`](crate::waits::Waits) says for which, by the same rules.
     pub(super) fn stalled(&self) -> bool {
         let rank = |(_, node): &(NodeId, &Node)| node.disk().members.plan().map(|plan| plan.rank());
         let Some((newest, node)) = self.up().filter(|_| self.config().gossip.is_some()).max_by_key(rank)
@@ -151,8 +150,8 @@ impl World {
         settled.into_iter().find(|(settled, _)| !settled).map(|(_, what)| what)
     }
 
-    /// Whether all owners that can reach each other hold the same; always true without anti-entropy. It is enough to
-    /// compare the roots of their hash trees, since these always equal trees built from scratch.
+    /// Whether all owners that can reach each other hold the same data; always true without anti-entropy. Comparing the roots
+    /// of their Merkle trees is enough, since these always equal trees built from scratch.
     fn replicas_agree(&self) -> bool {
         if self.config().anti_entropy.is_none_or(|every| every > RAREST_EXCHANGE) {
             return true;
@@ -184,8 +183,8 @@ impl World {
         matches!(config.tombstones, Tombstones::Grace(grace) if grace > SHORT_GRACE) && self.up().any(lingers)
     }
 
-    /// Whether a node has work left, of four kinds: a change of the members under way, a wish that could be granted,
-    /// keys that it owes to nodes in reach, and keys that it holds but neither owns nor owes.
+    /// Whether a node has work left, of four kinds: a pending membership change, a requested change that could be granted, keys
+    /// to hand over to reachable nodes, and keys that it holds but neither owns nor has to hand over.
     fn moves(&self, id: NodeId, node: &Node) -> [bool; 4] {
         let members = &node.disk().members;
         let changes = members.plan().is_some_and(|plan| plan.pending().is_some());

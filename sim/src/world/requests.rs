@@ -1,4 +1,4 @@
-//! Clients and their requests: asking, being answered, losing patience.
+//! Client requests: invocation, responses and timeouts, and the workloads that generate them.
 
 use super::client;
 use super::host::Waiting;
@@ -39,7 +39,7 @@ impl World {
         }
     }
 
-    /// A workload begins. Those of the scenario are numbered in file order, then those by hand.
+    /// Starts a workload. Those of the scenario are numbered in file order, followed by the manual ones.
     pub(super) fn begin(&mut self, what: Workload, step: Option<u32>) {
         let steps = &self.scenario.steps;
         let steps = &steps[..step.map_or(steps.len(), |step| step as usize)];
@@ -54,7 +54,7 @@ impl World {
         self.plan_next(u32::try_from(self.loads.len() - 1).expect("there are few acts"));
     }
 
-    /// Ends all workloads under way: no more of their requests are made.
+    /// Stops all running workloads. They send no further requests.
     pub(super) fn stop_workloads(&mut self) {
         self.queue.take_out(|due| matches!(due, Due::Load(_)));
     }

@@ -1,4 +1,5 @@
-//! Randomness that replays the same for ever: own generator, own sampling, one stream per purpose.
+//! Reproducible randomness. The generator and the sampling are implemented here so that they never change, and each purpose has
+//! its own stream.
 
 use crate::setup::Ratio;
 use ringside_core::NodeId;
@@ -12,34 +13,34 @@ pub struct Rng {
     random: Random,
 }
 
-/// What a stream is for. A new draw for one purpose shifts no draw for another.
+/// The purpose of a stream. An additional draw for one purpose does not shift the draws for another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// How long messages take.
+    /// Message delays.
     Delay,
-    /// Which messages are lost.
+    /// Message loss.
     Loss,
-    /// What a random scenario is made of.
+    /// The basic steps and settings of a random scenario.
     Scenario,
     /// Additions to a random scenario: see [`crate::explore::draw`].
     More,
-    /// What a random scenario about deletes is made of: see [`crate::explore::draw`].
+    /// The deletes of a random scenario: see [`crate::explore::draw`].
     Deletes,
-    /// What a random scenario about changes of the members is made of: see [`crate::explore::draw`].
+    /// The membership churn of a random scenario: see [`crate::explore::draw`].
     Churn,
-    /// When gossip falls silent in a random scenario: see [`crate::explore::draw`].
+    /// The periods without gossip in a random scenario: see [`crate::explore::draw`].
     Silence,
     /// Which nodes are removed in a random scenario: see [`crate::explore::draw`].
     Removal,
     /// How many members a node gossips with in a random scenario: see [`crate::explore::draw`].
     Fanout,
-    /// Data centres and levels of a random scenario: see [`crate::explore::draw`].
+    /// Datacenters and levels of a random scenario: see [`crate::explore::draw`].
     Centres,
     /// Which messages the network duplicates, and what becomes of the copies.
     Copy,
-    /// What the requests of a workload are, by its number in the run.
+    /// The requests of a workload, by its number in the run.
     Workload(u32),
-    /// What a prediction draws.
+    /// The trials of a prediction.
     Prediction,
 }
 
@@ -78,7 +79,7 @@ impl Rng {
         Self { random: Random::new(mixed.finish()) }
     }
 
-    /// The seed of a node's own randomness, from one start to the next.
+    /// The seed of a node's own randomness. It differs for each boot.
     #[must_use]
     pub fn of_node(seed: u64, node: NodeId, boot: u32) -> u64 {
         let mut mixed = Fingerprint::default();

@@ -1,4 +1,4 @@
-//! Pictures of the world at one moment.
+//! Takes snapshots of the world.
 
 use super::host::{Host, Waiting};
 use super::{Due, World};
@@ -7,21 +7,21 @@ use crate::trace::MessageId;
 use ringside_core::order::by_number;
 use std::sync::Arc;
 
-/// The last picture of each node, with the machine that it shows.
+/// The last snapshot of each node, with the host that it was taken of.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SnapshotCache(Vec<(Arc<Host>, Arc<NodeSnapshot>)>);
 
 impl World {
-    /// A picture of this moment.
+    /// A snapshot of the current state.
     #[must_use]
     pub fn snapshot(&self) -> Snapshot {
         self.snapshot_after(&mut SnapshotCache::default())
     }
 
-    /// The same, but reuses the last pictures of nodes that have not changed since.
+    /// As [`World::snapshot`], but reuses the last snapshots of nodes that have not changed since.
     pub(crate) fn snapshot_after(&self, SnapshotCache(last): &mut SnapshotCache) -> Snapshot {
         let setup = &self.scenario.setup;
-        // With a sync interval, what a crash would leave depends on the time: then no picture is reused.
+        // With a sync interval, what a crash would leave depends on the time: then no snapshot is reused.
         last.truncate(if setup.sync.is_none() { self.hosts.len() } else { 0 });
         let plan = self.plan();
         for (at, (host, id)) in self.hosts.iter().zip(setup.nodes()).enumerate() {

@@ -1,4 +1,4 @@
-//! Steps without a time: each follows once the step before it has played out.
+//! Untimed steps: each runs once the effects of the step before it have finished.
 
 use super::quiet::background;
 use super::{Due, Rank, World};
@@ -12,7 +12,7 @@ pub(super) enum Rest {
     Request(RequestId),
     /// The exchanges that an operator asked for.
     Repair,
-    /// A change of the members, or of N.
+    /// A membership change, or of N.
     Change,
     /// Messages that were let go, or a workload: all that is not background traffic.
     Traffic,
@@ -41,7 +41,7 @@ impl Rest {
 }
 
 impl World {
-    /// Has a step wait for the rest of the one before it, if there is such a step and it has no time.
+    /// Makes a step wait for the rest of the one before it, if there is such a step and it has no time.
     pub(super) fn follow(&mut self, step: u32, rest: Rest) {
         if self.scenario.steps.get(step as usize).is_some_and(|step| step.when.pause().is_some()) {
             self.untimed.push((step, rest));

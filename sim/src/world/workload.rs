@@ -1,5 +1,5 @@
-//! Workloads: many requests of many clients, evenly spaced. Each request is drawn when its time comes, so even a long
-//! workload takes no more room in a scenario than its description.
+//! Workloads: many requests of many clients, evenly spaced. Each request is drawn when its time comes, so even a long workload
+//! takes no more space in a scenario than its description.
 
 use super::rng::{Purpose, Rng};
 use super::zipf::Zipf;
@@ -13,16 +13,15 @@ use std::sync::Arc;
 pub struct Workload {
     /// How many clients take turns, 1 to [`Workload::MAX_CLIENTS`].
     pub clients: u32,
-    /// How many requests there are a second, all clients together: 1 to [`Workload::MAX_RATE`].
+    /// Requests per second, of all clients together: 1 to [`Workload::MAX_RATE`].
     pub rate: u32,
     /// How many keys there are, `key1` and on: 1 to [`Workload::MAX_KEYS`].
     pub keys: u32,
-    /// How unevenly keys are chosen: the exponent of Zipf's law in thousandths, 1 to [`Workload::MAX_ZIPF`]. `None`
-    /// chooses all keys equally often.
+    /// The key skew: the exponent of Zipf's law in thousandths, 1 to [`Workload::MAX_ZIPF`]. `None` chooses keys uniformly.
     pub zipf: Option<u32>,
-    /// The share of gets among the requests. All others are puts, each of a value of its own.
+    /// The share of gets among the requests. All others are puts, each of a distinct value.
     pub reads: Ratio,
-    /// How long it lasts. At most [`Workload::MAX_OPERATIONS`] requests come of it.
+    /// Its duration. It may produce at most [`Workload::MAX_OPERATIONS`] requests.
     pub lasts: Span,
 }
 
@@ -38,7 +37,7 @@ impl Workload {
     /// The most requests of one workload.
     pub const MAX_OPERATIONS: u64 = 1_000_000;
 
-    /// How many requests come of it.
+    /// The number of requests that it produces.
     #[must_use]
     pub fn operations(&self) -> u64 {
         let rated = u128::from(self.lasts.as_micros()) * u128::from(self.rate);
@@ -52,7 +51,7 @@ impl Workload {
         Span::from_micros(u64::try_from(micros).unwrap_or(u64::MAX))
     }
 
-    /// Checks all bounds. `lasts` is only held to the number of requests that come of it.
+    /// Checks all bounds. `lasts` is limited only by the number of requests that it produces.
     ///
     /// # Errors
     /// The first field that is out of bounds, by its name in scenarios, and what would be right.
@@ -115,12 +114,12 @@ pub(crate) fn names_one_of<'a>(mut loads: impl Iterator<Item = &'a Workload>, na
     load.is_some_and(|load| number <= load.operations())
 }
 
-/// The workloads among acts, in their order.
+/// The workloads among actions, in their order.
 pub(crate) fn among<'a>(acts: impl Iterator<Item = &'a Act>) -> impl Iterator<Item = &'a Workload> {
     acts.filter_map(|act| if let Act::Workload(load) = act { Some(load) } else { None })
 }
 
-/// A workload under way.
+/// A running workload.
 #[derive(Clone, Debug)]
 pub(crate) struct Load {
     what: Workload,

@@ -1,9 +1,9 @@
-//! When convergence and ring agreement are promised: any two nodes must meet so often after the last fault that they
-//! cannot have missed each other all the time.
+//! The conditions under which convergence and ring agreement are guaranteed: after the last fault, any two nodes must be
+//! expected to complete so many exchanges that at least one is practically certain.
 //!
-//! A run lasts at most an hour after its last step. If exchanges are rare, or few of them complete, two replicas may by
-//! chance never have compared all they hold within that hour. Then nothing is promised. The expected number of
-//! completed exchanges follows from the interval, the number of peers and the share of messages that arrive.
+//! A run lasts at most an hour after its last step. If exchanges are rare, or few of them complete, two replicas may by chance
+//! never have compared all they hold within that hour. Then nothing is guaranteed. The expected number of completed exchanges
+//! follows from the interval, the number of peers and the share of messages that arrive.
 
 use super::super::Evidence;
 use super::super::guarantees::Guarantee;
@@ -33,20 +33,20 @@ const ALL: u64 = 1_000_000;
 /// The faults that last until the end.
 struct LastingFaults {
     network: Network,
-    /// The delay between data centres, if it is another one.
+    /// The delay between datacenters, if it differs from that within one.
     between: Option<Delay>,
     links: BTreeMap<(NodeId, NodeId), (Option<Ratio>, Option<Delay>)>,
     slow: BTreeMap<NodeId, u32>,
     holds: Vec<Matcher>,
-    /// The time of the last act or workload request.
+    /// The time of the last action or workload request.
     last: Time,
-    /// The time at which an act last dropped or corrupted a message.
+    /// The time at which an action last dropped or corrupted a message.
     dropped: Time,
     /// The time at which the last membership change took effect on its first node. Its retries may have taken most of the hour.
     changed: Time,
 }
 
-/// Promises convergence if exchanges go on for long enough, and enough of their messages arrive.
+/// Guarantees convergence if exchanges continue for long enough, and enough of their messages arrive.
 pub(in crate::check) fn guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Guarantee {
     let interval = configs.last().and_then(|config| config.anti_entropy);
     let Some(interval) = interval else {
@@ -97,7 +97,7 @@ pub(super) fn lasting_suspicion(snapshot: &Snapshot, holder: NodeId, owner: Node
         .then(|| format!("with gossip every {every}, the holder of the hint still suspects its owner"))
 }
 
-/// Promises ring agreement if gossip goes on for long enough, and enough of it arrives.
+/// Guarantees ring agreement if gossip continues for long enough, and enough of it arrives.
 pub(in crate::check) fn ring_agreement_guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Guarantee {
     let interval = configs.last().and_then(|config| config.gossip);
     let Some(interval) = interval else {

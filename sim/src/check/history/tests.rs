@@ -54,7 +54,7 @@ fn ended_before(op: &Op, later: &Op) -> bool {
     op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok && end.position < later.start_at)
 }
 
-/// Whether each of the three claims about gets is broken, by its literal definition.
+/// Whether each of the three properties about gets is violated, by its literal definition.
 fn broken(ops: &[Op]) -> [bool; 3] {
     let (puts, gets): (Vec<&Op>, Vec<&Op>) = ops.iter().partition(|op| op.kind.is_write());
     let misses_one = |own: bool| {
@@ -96,7 +96,7 @@ fn it_agrees_with_the_definition() {
 const ABOUT_GETS: [Claim; 4] =
     [Claim::FreshReads, Claim::ReadYourWrites, Claim::MonotonicReads, Claim::Linearizable];
 
-/// The judgements of the four claims about gets for a run in which `w1` is put and got; `then` may delete it.
+/// The verdicts on the four properties of gets, for a run in which `w1` is put and read; `then` may delete it.
 fn after_a_collection(tombstones: &str, then: &str) -> Vec<Judgement> {
     let text = format!(
         "ringside = 1\n[cluster]\nnodes = 3\nr = 1\nw = 1\nread_repair = \"off\"\nquorum = \"strict\"\n\

@@ -1,4 +1,4 @@
-//! The operations and sentences that explain a breach, on small histories by hand.
+//! Tests the operations and sentences that explain a violation, on small synthetic histories.
 
 use super::*;
 use crate::check::story::Story;

@@ -61,7 +61,7 @@ fn unmet(history: &History<'_>, write: &Part<'_>, get: &Part<'_>) -> Option<Reas
         let stood_in = || write.stood_in().or_else(|| get.stood_in());
         return common.find_map(gone).or_else(stood_in).or_else(|| rule(history, get.end.position));
     }
-    // Requests that both waited for one data centre have only its copies to miss each other in.
+    // If both requests waited for the same datacenter, only its replicas matter for their overlap.
     let here = local(history, write.op).filter(|here| local(history, get.op) == Some(here));
     let there = here.and_then(|here| history.setup.centres.iter().find(|centre| centre.name == here));
     let few = |of: &Part<'_>| write.need + get.need <= there.map_or(of.n(), |centre| centre.copies);

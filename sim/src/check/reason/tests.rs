@@ -15,7 +15,7 @@ use crate::trace::OpEnd;
 use ringside_core::{Counters, Note, Quorum, ReadRepair, Versions};
 use std::path::Path;
 
-/// The number of random runs that are judged.
+/// The number of random runs that are checked.
 const SEEDS: u64 = 800;
 
 fn run(file: impl Into<ScenarioFile>) -> Recording {
@@ -29,7 +29,7 @@ fn judged(recording: &Recording, claim: Claim) -> Judgement {
     judged.into_iter().find(|judged| judged.claim == claim).unwrap()
 }
 
-/// Checks every reason that the judges of requests give for a run against its trace. Returns the number of reasons.
+/// Checks each reason that the request checkers give for a run against its trace. Returns the number of reasons.
 fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     let (position, snapshot) = (recording.len(), recording.snapshot(recording.len()));
     let evidence =
@@ -50,7 +50,7 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     broken.count()
 }
 
-/// A run up to the position at which a claim is broken.
+/// A run up to the position at which a property is violated.
 struct Facts<'a> {
     recording: &'a Recording,
     shown: u64,
@@ -211,7 +211,7 @@ fn the_reasons_of_every_story_are_facts() {
     assert!(reasons > 10, "{reasons}");
 }
 
-/// The reason that a run in a strict cluster of three gives for a broken claim.
+/// The reason that a run in a strict cluster of three gives for a violated property.
 fn reason_given(claim: Claim, cluster: &str, steps: &[(&str, &str)]) -> String {
     let steps = steps.iter().map(|(at, step)| format!("[[step]]\nat = \"{at}\"\n{step}\n"));
     let text = format!(

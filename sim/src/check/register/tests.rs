@@ -1,4 +1,4 @@
-//! The checker against an exhaustive search for an order (after Wing and Gong, 1993), on random small histories.
+//! Compares the checker with an exhaustive search for an order (after Wing and Gong, 1993), on small random histories.
 
 use super::*;
 

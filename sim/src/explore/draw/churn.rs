@@ -1,9 +1,9 @@
-//! Runs about ranges on the move: members come and go while nodes fail.
+//! Adds membership churn: nodes join and leave while others fail.
 //!
-//! A run with membership changes mostly has one or two. One in six of these runs has up to ten, with nodes that crash,
-//! pause and lose their disks between them, so that changes wait, are given up and follow each other closely. In one in
-//! four gossip is off for a while, and in one in four an operator removes a crashed node. Each of these has a random
-//! stream of its own, so that all other seeds are the same as without it.
+//! A run with membership changes usually has one or two. One in six of these runs has up to ten, interleaved with crashes,
+//! pauses and disk losses, so that changes stall, are aborted and follow each other closely. In one in four gossip is off for a
+//! while, and in one in four an operator removes a crashed node. Each of these uses its own random stream, so other seeds are
+//! unaffected.
 
 use super::Draw;
 use crate::act::{Act, ConfigChange};
@@ -48,10 +48,9 @@ impl Draw {
         self.rng = others;
     }
 
-    /// In one of four runs with membership changes, gossip is off for a while, once or twice, so that work under way
-    /// goes on without news. A change that would fall into this time is moved to its end, since a file with a change
-    /// that nobody would hear of is refused. For the same reason, no other step turns gossip off before the last
-    /// change.
+    /// In one of four runs with membership changes, turns gossip off once or twice, so that pending work continues without
+    /// membership updates. A change that would fall into such a period moves to its end, since a file may not change the
+    /// membership while gossip is off. For the same reason, no other step turns gossip off before the last change.
     pub(super) fn silences(&mut self, seed: u64, config: &Config, steps: &mut Vec<Step>) {
         let others = replace(&mut self.rng, Rng::new(seed, Purpose::Silence));
         let changes: Vec<Time> = steps.iter_mut().filter_map(of_the_members).map(|at| *at).collect();
@@ -80,7 +79,7 @@ impl Draw {
         self.rng = others;
     }
 
-    /// Mostly a moment soon after a change, when news of it may be on its way, in microseconds.
+    /// A time in microseconds, usually soon after a change, while gossip may still be spreading it.
     fn soon_after(&mut self, changes: &[Time]) -> Option<u64> {
         let one = self.rng.below(changes.len() as u64 + 1);
         let change = changes.get(usize::try_from(one).expect("below their number"))?;

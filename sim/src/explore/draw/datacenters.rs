@@ -1,5 +1,5 @@
-//! Data centres, racks in them and levels, in one run of eight. They have a random stream of their own, and all other seeds
-//! are the same as without them.
+//! Adds datacenters, racks and consistency levels to one run in eight. They use their own random stream, so other seeds are
+//! unaffected.
 
 use super::Draw;
 use crate::act::{Act, ConfigChange};
@@ -11,13 +11,14 @@ use crate::vocabulary::LEVELS;
 use ringside_core::{Config, Level, NodeId, Span};
 use std::mem::replace;
 
-/// The first seed that may have data centres. The digests of the seeds before it are written down in tests.
+/// The first seed that may have datacenters. The digests of the seeds before it are pinned in tests.
 pub(super) const FIRST: u64 = 64;
-/// The one number of eight that stands for data centres. With it, none of the seeds that are known to show a broken node has any.
+/// The one value in eight that selects datacenters. It is chosen so that no seed that is known to expose a faulty node gets
+/// any.
 const DRAWN: u64 = 4;
 
 impl Draw {
-    /// Spreads the nodes over up to three data centres. The steps keep their times, but no N changes while the cluster runs.
+    /// Spreads the nodes over up to three datacenters. The steps keep their times, but no N changes while the cluster runs.
     pub(super) fn datacenters(&mut self, seed: u64, setup: &mut Setup, steps: &mut [Step]) {
         let others = replace(&mut self.rng, Rng::new(seed, Purpose::Centres));
         if seed >= FIRST && self.rng.below(8) == DRAWN {
@@ -45,7 +46,7 @@ impl Draw {
         self.rng = others;
     }
 
-    /// Half of these clusters have racks in every data centre.
+    /// Half of these clusters have racks in every datacenter.
     fn racks(&mut self, setup: &mut Setup) {
         if self.rng.below(2) == 0 {
             let rack = |draw: &mut Self| ["r1", "r2", "r3"][draw.small(0, 2) as usize].to_owned();

@@ -1,9 +1,8 @@
-//! Runs about the collection of tombstones: deletes while nodes come and go.
+//! Runs that exercise tombstone collection: deletes while nodes fail and recover.
 //!
-//! A collection begins only once nothing is under way for its key, so a run in which everything happens seldom gets
-//! there. One seed in twelve is about collections: few keys, many deletes, time limits so short that collections begin
-//! early, and nodes that crash, pause and come back while others stand in for them. These runs have a random stream of
-//! their own, so that all other seeds are the same as without them.
+//! A collection begins only once nothing is pending for its key, so a general random run seldom reaches one. One seed in twelve
+//! therefore has few keys, many deletes, timeouts short enough for collections to begin early, and nodes that crash, pause and
+//! return while fallbacks replace them. These runs use their own random stream, so other seeds are unaffected.
 
 use super::Draw;
 use crate::act::{Act, Carried, OperationKind};

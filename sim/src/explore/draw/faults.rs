@@ -39,7 +39,7 @@ impl Draw {
         steps
     }
 
-    /// A change of the members or of N by an operator, sensible or not.
+    /// An admin action that changes the membership or N. It need not be valid.
     pub(super) fn change(&mut self) -> Act {
         let node = NodeId(self.small(0, self.nodes + self.joiners - 1));
         match self.rng.below(6) {

@@ -110,7 +110,7 @@ impl Draw {
             }
             _ => return,
         };
-        // A removal needs gossip, and a failure detector that tells the claimant not to wait for the dead.
+        // A removal needs gossip, and a failure detector that stops the claimant from waiting for dead nodes.
         let (gossip, detector) = (Some(Span::from_secs(1)), Detector::Timeout(Span::from_secs(5)));
         (setup.config.gossip, setup.config.failure_detector) = (gossip, detector);
         for step in &mut scenario.steps {

@@ -1,8 +1,8 @@
 //! Steps on a cluster that has changed since it began: requests to nodes that joined, faults on them, further changes of
-//! settings and network, stopped workloads, and acts on single messages.
+//! settings and network, stopped workloads, and actions on single messages.
 //!
-//! They have a random stream of their own and are drawn after the basic steps. Every other seed draws none of them and
-//! is the same as without them. So is everything in the other seeds that does not depend on them.
+//! They use their own random stream and are drawn after the basic steps. Half of the seeds draw none of them and are
+//! unaffected. In the other half, everything that does not depend on them is unaffected too.
 
 use super::Draw;
 use crate::act::{Act, ConfigChange, Deed, NetworkChange};
@@ -68,7 +68,7 @@ impl Draw {
                 let limit = Span::from_millis(u64::from(self.small(20, 250)));
                 ConfigChange { timeout: Some(limit), ..none }
             }
-            // These void most promises, so most runs do without.
+            // These void most guarantees, so most runs do without.
             14 if self.rng.below(4) == 0 => ConfigChange { clock_limit: Some(self.small(0, 4)), ..none },
             15 if self.rng.below(4) == 0 => ConfigChange {
                 stream_from: Some(if self.rng.below(2) == 0 { StreamFrom::Any } else { StreamFrom::Giver }),
@@ -118,8 +118,8 @@ impl Draw {
         acts
     }
 
-    /// Acts on single messages, in one run of six. Only the run itself shows which messages are under way, so it is run
-    /// up to each moment. A panic on the way is ignored here, since it recurs when the scenario is examined.
+    /// Actions on single messages, in one run of six. Only the run shows which messages are in flight, so it is simulated up to
+    /// each moment. A panic is ignored here, since it recurs when the scenario is examined.
     pub(super) fn messages(&mut self, scenario: &ScenarioFile, within: Span) -> Vec<Step> {
         if self.rng.below(6) > 0 {
             return Vec::new();

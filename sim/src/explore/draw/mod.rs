@@ -1,4 +1,4 @@
-//! Whole scenarios drawn from a seed: sizes, settings, network, faults and requests.
+//! Generates whole scenarios from a seed: sizes, settings, network, faults and requests.
 
 mod churn;
 mod datacenters;
@@ -48,7 +48,7 @@ fn drawn(seed: u64, extras: fn(u64, &Scenario) -> Extras) -> ScenarioFile {
     let mut setup = draw.setup(seed);
     draw.keys = draw.rng.below(3) + 1;
     draw.clients = draw.rng.below(4) + 1;
-    // A run in which everything goes wrong at once finds less than one in which something is left out.
+    // Runs that omit some kinds of fault find more bugs than runs with all of them.
     let faults = draw.rng.below(4);
     let steps = draw.rng.below(60) + 1;
     let mut steps: Vec<Step> = (0..steps).map(|number| draw.step(number, faults)).collect();
@@ -117,7 +117,7 @@ struct Draw {
     clients: u64,
     /// The least N of the cluster while it runs.
     n: u32,
-    /// Whether nodes lose disks. That voids most promises, so most runs do without.
+    /// Whether nodes lose disks. That voids most guarantees, so most runs do without.
     disks: bool,
     /// The operations drawn so far.
     ops: Vec<String>,

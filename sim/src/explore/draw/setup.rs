@@ -119,7 +119,7 @@ impl Draw {
         Config { versions, clock_limit, counters, tombstones, ..others.clone() }
     }
 
-    /// Half of the clusters collect tombstones, some of them before all replicas can have heard of the delete.
+    /// Half of the clusters collect tombstones, some of them before all replicas can have received the delete.
     pub(super) fn tombstones(&mut self) -> Tombstones {
         match self.rng.below(4) {
             0 => Tombstones::Grace(Span::from_millis(u64::from(self.small(1, 500)))),

@@ -1,11 +1,12 @@
-//! The changes of settings that may be a remedy, and how the operator of another store would make them.
+//! The changes of settings that may remove a violation, and how an operator of another store would make them.
 
 use crate::preset::Store;
 use crate::setup::Setup;
 use crate::vocabulary::{ConfigChange, SETTINGS, level_name};
 use ringside_core::{Config, Counters, Level, Quorum, ReadRepair, Tombstones, Versions};
 
-/// One setting, changed towards safety. A larger N is none: it only makes counterexamples longer than the search allows.
+/// One setting, changed towards safety. A larger N is not included: it only makes counterexamples longer than the search
+/// allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Change {
     Dotted,

@@ -1,4 +1,4 @@
-//! What a remedy costs: the outages that requests no longer survive, and the latency of the counterexample's requests.
+//! The cost of a remedy: the outages that requests no longer survive, and the latency of the counterexample's requests.
 
 use super::Goal;
 use super::draw::{CLIENTS, put, request};
@@ -69,7 +69,7 @@ fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
     let mut nodes = lab.replicas.iter().copied().chain(lab.setup.nodes());
     let Some(via) = nodes.find(|node| is_near(lab, *node) && !down.contains(node)) else { return [false; 2] };
     let mut plan: Vec<Move> = down.iter().map(|node| Move::new(Wait::Answer, Act::Crash(*node))).collect();
-    // Both begin at once, since a put that times out would tell its coordinator of the outage.
+    // Both begin at once, since a put that times out would reveal the outage to its coordinator.
     plan.push(Move::new(
         if detected { Wait::Detection } else { Wait::Answer },
         request(CLIENTS[0], via, put()),

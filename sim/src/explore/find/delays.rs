@@ -1,4 +1,5 @@
-//! Variations that delay one write on the links by which it travels. Each takes several steps that show nothing one by one.
+//! Variations that delay one write on every link that it uses. Each needs several steps, none of which has a visible effect
+//! alone.
 
 use super::Fault;
 use super::draw::{Draw, insert, slow_link};

@@ -1,4 +1,5 @@
-//! Tells when a counterexample comes from a rule that the store of its preset does not share. `docs/comparison.md` lists them.
+//! Detects when a counterexample depends on a rule that the store of its preset does not share. `docs/comparison.md` lists
+//! these rules.
 //!
 //! A counterexample has no needless step, so a fault that is in it is a part of its cause.
 
@@ -10,7 +11,7 @@ use crate::recording::Recording;
 use crate::trace::{HintFact, Op};
 use ringside_core::NodeId;
 
-/// As sentences.
+/// The difference that the counterexample depends on, as sentences.
 pub(super) fn explain(recording: &Recording, property: Claim) -> Option<String> {
     let (setup, trace, position) = (recording.setup(), recording.trace(), recording.len());
     let store = Store::of(setup)?;

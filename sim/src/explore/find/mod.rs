@@ -62,7 +62,7 @@ pub struct Search {
 pub struct Found {
     /// How many runs were searched, without those for shrinking.
     pub runs: u64,
-    /// `None` proves nothing.
+    /// The violation that was found. `None` does not prove that there is none.
     pub counterexample: Option<Counterexample>,
 }
 
@@ -175,7 +175,7 @@ impl Search {
         }
     }
 
-    /// Has 1 to [`Search::MAX_WRITERS`] clients write. Each waits for its own writes.
+    /// Sets the number of writing clients, 1 to [`Search::MAX_WRITERS`]. Each waits for its own writes.
     #[must_use]
     pub fn with_writers(self, writers: u32) -> Self {
         Self { writers: writers.clamp(1, Self::MAX_WRITERS) as usize, ..self }

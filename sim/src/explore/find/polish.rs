@@ -1,4 +1,4 @@
-//! Turns a hit into a story: short, independent of lucky delays, and ending on the read that shows the damage.
+//! Shrinks a violating plan until it is short, does not depend on random delays, and ends on the read that shows the violation.
 
 use super::draw::{CLIENTS, Draw, insert, request, slow_link};
 use super::lab::{Trial, last_answer, succeeded};

@@ -12,7 +12,7 @@ use crate::scenario::{Scenario, ScenarioFile};
 use std::cmp::Reverse;
 use std::mem::discriminant;
 
-/// Settings under which the property is guaranteed or, failing that, under which the search finds no violation.
+/// Settings under which the property is guaranteed or, failing that, the search finds no violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Remedy {

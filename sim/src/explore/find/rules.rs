@@ -1,7 +1,7 @@
-//! Whether a property is guaranteed for every run that a search could draw.
+//! Decides whether a property is guaranteed for every run that a search could generate.
 //!
-//! The checkers decide that for one run. So they are asked about a run with requests in every datacenter and the worst
-//! fault that is allowed. What they excuse case by case is ruled out here for the whole class, or stated as an assumption.
+//! The checkers decide that for one run only. So they are given a run with requests in every datacenter and the worst allowed
+//! fault. Whatever they excuse case by case is either ruled out here for the whole fault class, or stated as an assumption.
 
 use super::draw::{CLIENTS, put, request};
 use super::lab::Lab;

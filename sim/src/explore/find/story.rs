@@ -1,4 +1,4 @@
-//! Replays a hit in full, and narrates it.
+//! Replays a violating plan with a full trace, and narrates it.
 
 use super::plan::{KEY, Move, Wait, Waits};
 use crate::act::{Act, Matcher};

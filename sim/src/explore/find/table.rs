@@ -47,7 +47,7 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Whether a search can tell more than the rules do.
+    /// Whether a search can add anything to what the rules say.
     #[must_use]
     pub const fn needs_search(&self) -> bool {
         self.guarantee.is_err() && self.unsearchable.is_none()

@@ -1,4 +1,4 @@
-//! The fast path against the full one. The search as a whole is tested in `tests/find`.
+//! Compares the fast path with the full one. The search as a whole is tested in `tests/find`.
 
 use super::draw::Draw;
 use super::*;

@@ -1,4 +1,4 @@
-//! A run with acts by hand, told as steps: clients hear the same.
+//! Converting manual actions to steps gives clients the same results.
 
 use super::*;
 use crate::scenario::{BUILTIN, builtin};

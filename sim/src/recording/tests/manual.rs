@@ -1,4 +1,4 @@
-//! Faults and workloads by hand.
+//! Manual faults and workloads.
 
 use super::*;
 use crate::act::NetworkChange;

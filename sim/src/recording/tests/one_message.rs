@@ -1,4 +1,4 @@
-//! Acts by hand on one message.
+//! Manual actions on one message.
 
 use super::*;
 use crate::act::Deed;
@@ -52,7 +52,7 @@ fn the_later_of_two_writes_can_be_the_first_to_arrive() {
         assert_eq!(message(&swapped, one).fate.unwrap().at, Time::ZERO + MILLI);
         assert_eq!(message(&swapped, other).travel, message(&run, other).travel, "others take their time");
         assert_eq!(swapped.digest_at(swapped.len()), swapped.digest(), "also after going back");
-        // Before the act, the message is due when it would have arrived anyway; after it, at once.
+        // Before the action, the message is due when it would have arrived anyway; after it, at once.
         let way = |position| message(&swapped, one).way(position).unwrap().due;
         assert_eq!(way(here), message(&run, one).travel.unwrap().due);
         assert_eq!(way(here + 1), Time::ZERO + MILLI);
@@ -116,7 +116,7 @@ fn a_message_that_is_not_there_is_refused_and_in_a_link_left_alone() {
             .iter()
             .cloned()
             .map(|mut message| {
-                // The act is one more event; everything else is unchanged.
+                // The action is one more event; everything else is unchanged.
                 let later = |position: &mut u64| *position += u64::from(*position > here);
                 later(&mut message.sent_at);
                 message.travel.iter_mut().for_each(|travel| later(&mut travel.from_at));

@@ -1,4 +1,4 @@
-//! Runs that are longer than their room.
+//! Runs that exceed their memory limit.
 
 use super::*;
 use crate::warnings::warnings;

@@ -368,7 +368,7 @@ mod tests {
         for action in actions().into_iter().filter(|action| action.name != "set") {
             let keys = action.shape.keys();
             for key in &keys {
-                // The keys that the action needs, and this one.
+                // The keys that the action requires, plus this one.
                 let needed = |other: &&Key| {
                     other.name == key.name
                         || (other.name == "node" && action.name == "restart")

@@ -1,4 +1,4 @@
-//! Data centres, racks in them, and levels.
+//! Datacenters, racks in them, and levels.
 
 use crate::act::{Act, LinkChange, Operation};
 use crate::recording::Recording;
@@ -25,7 +25,7 @@ fn two_datacenters(steps: &str) -> Scenario {
     Scenario::parse(&format!("{TWO_DATACENTERS}\n{steps}")).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// How each operation ended, how long it took in ms, and what the client was told.
+/// How each operation ended, how long it took in ms, and the error that the client received.
 fn ended(steps: &str) -> Vec<(OpOutcome, u64, String)> {
     let mut recording = Recording::new(two_datacenters(steps));
     recording.run_to_end();

@@ -1,4 +1,4 @@
-//! `[lesson]`: what it says, that the run does not depend on it, and its mistakes.
+//! Tests of `[lesson]`: its parsed content, its errors, and that it does not affect the run.
 
 use super::mistakes::wrong;
 use crate::lesson::{Lesson, Question, Stop, Task, Way};

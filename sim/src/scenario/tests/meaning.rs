@@ -1,4 +1,4 @@
-//! What files mean.
+//! Tests of what valid files parse to.
 
 use crate::act::{Act, Carried, Deed, LinkChange, Matcher, Operation, OperationKind};
 use crate::delay::{Delay, Delays, Preset};
@@ -15,7 +15,7 @@ pub(super) fn good(body: &str) -> Scenario {
     Scenario::parse(&format!("ringside = 1\n{body}")).unwrap_or_else(|error| panic!("{error}\n{body}"))
 }
 
-/// The acts of a file that must be right.
+/// The actions of a file that must be right.
 pub(super) fn acts(body: &str) -> Vec<Act> {
     good(body).steps.into_iter().map(|step| step.act).collect()
 }

@@ -1,4 +1,4 @@
-//! What is wrong with files: each mistake at its place, with a hint.
+//! Tests of invalid files: each error has the right position and a hint.
 
 use super::meaning::{acts, good};
 use crate::scenario::Scenario;

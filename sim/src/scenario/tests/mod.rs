@@ -1,4 +1,4 @@
-//! What files mean, what is wrong with them, and that no file at all makes the reader panic.
+//! Tests of the parser: valid files, error messages, and that no input makes it panic.
 
 mod damaged;
 mod datacenters;

@@ -1,4 +1,4 @@
-//! The actions of steps.
+//! Writes the actions of steps.
 
 use super::Writer;
 use crate::act::{Act, Carried, LinkChange, Matcher, NetworkChange, Operation};

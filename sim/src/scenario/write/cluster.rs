@@ -65,7 +65,7 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
         zones.iter().for_each(|(node, zone)| table.add(&key(setup.name(*node)), quoted(zone)));
         table.inline()
     });
-    // Settings without data centres do not mention them, not even in full.
+    // Datacenters are omitted if there are none, even where defaults are included.
     if !centres.is_empty() {
         let mut table = Fields::default();
         for centre in centres {

@@ -1,4 +1,4 @@
-//! A built-in scenario as a link carries it: by its name, and what differs from it.
+//! Encodes a built-in scenario in a link as its name and the changes to it.
 
 use super::{LinkError, damaged, digest};
 use crate::scenario::{Expectation, Scenario, Step};
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// A built-in scenario and what was changed in it.
 pub(super) struct Changed {
     pub(super) name: String,
-    /// The fingerprint of everything that its run depends on. It shows whether the built-in scenario has changed since.
+    /// The digest of everything that its run depends on. It shows whether the built-in scenario has changed since.
     pub(super) version: u32,
     pub(super) setup: Option<Setup>,
     pub(super) until: Option<Option<Span>>,
@@ -86,7 +86,7 @@ fn kept(base: &[Step], steps: &[Step]) -> Option<Vec<u32>> {
     steps.iter().map(|step| numbered.find(|(_, known)| *known == step).map(|(at, _)| at)).collect()
 }
 
-/// The fingerprint of everything that a run depends on. Texts, expectations and the lesson are left out.
+/// The digest of everything that a run depends on. Texts, expectations and the lesson are left out.
 pub(super) fn version_of(scenario: &Scenario) -> u32 {
     let silent = |step: &Step| Step { say: None, ..step.clone() };
     let bare = Scenario {

@@ -84,7 +84,6 @@ fn changes_of_a_lesson_are_carried_without_the_lesson() {
         // A step that waits for the removed one makes the scenario invalid.
         if limits::check(&link.scenario).is_ok() {
             // Each kept step is stored as a number.
-            // Each kept step is stored as a number.
             let most = 300 + link.scenario.steps.len() * 2;
             assert!(comes_back(&link).len() < most, "{name}");
         }
@@ -285,7 +284,7 @@ fn changed_bytes_with_a_right_sum_are_refused_in_a_sentence_or_run() {
         };
         assert_eq!(Link::parse(&link.to_text()).as_ref(), Ok(&link), "{text}");
         let file = link.scenario.with_acts(&link.acts).to_toml();
-        // A file has more rules than a link, such as gossip for changes of the members. Their errors have a place.
+        // A file has more rules than a link, such as gossip for membership changes. Their errors have a place.
         assert!(Scenario::parse(&file).err().is_none_or(|error| error.place.is_some()), "{text}");
         let mut recording = Recording::with_acts(Arc::new(link.scenario), link.acts);
         recording.run(100);

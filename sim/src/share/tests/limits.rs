@@ -14,7 +14,7 @@ use ringside_core::{Config, Detector, Key, Span, Tombstones, Value};
 /// Longer than anything may last.
 const LONG: Span = Span::from_micros(MAX_SPAN.as_micros() + 1);
 
-/// Why a story that was spoilt like this is refused.
+/// The error for a scenario that was damaged in this way.
 #[track_caller]
 fn refused(spoil: impl FnOnce(&mut Scenario)) -> String {
     let mut scenario = story();

@@ -22,7 +22,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<St
         } else if let (Note::BatchReceived { keys: 1.., .. }, Some(n)) = (note, raised_to) {
             streamed.get_or_insert((node, n));
         } else if let Note::RangeDropped { keys, .. } = note {
-            // A node also passes on and drops writes that came before it heard of a change. It can only have lost a key that
+            // A node also passes on and drops writes that came before it learned of a change. It can only have lost a key that
             // it owned at first, or after a join or a lower N.
             let was_owner = position >= shrunk_at
                 || keys.iter().any(|key| recording.ring().owns(node, key, setup.config.n));
