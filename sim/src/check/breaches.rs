@@ -91,8 +91,8 @@ mod tests {
         for (name, text) in BUILTIN {
             let recording = run(text);
             let verdict = |claim, position| {
-                let judged = recording.judge(position);
-                judged.iter().find(|judged| judged.claim == claim).expect("all are judged").verdict
+                let checked = recording.judge(position);
+                checked.iter().find(|checked| checked.claim == claim).expect("all are judged").verdict
             };
             for Breach { claim, position } in breaches(&recording, recording.len()) {
                 assert_eq!(verdict(claim, position), Verdict::Broken, "{name}");

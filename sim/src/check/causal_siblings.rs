@@ -17,9 +17,9 @@ use std::sync::Arc;
 
 const NONE: Writes = Writes::new();
 
-pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
+pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
     let mut record = Record::of(evidence);
-    let (mut judged, mut excused) = (0, None);
+    let (mut checked, mut excused) = (0, None);
     for node in &evidence.snapshot.nodes {
         let mut keys: Vec<&Key> = node.store.iter().map(|(key, _)| key).collect();
         let disk = record.disks.remove(&node.id).unwrap_or_default();
@@ -32,7 +32,7 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
                     reached.add(evidence, version);
                 }
             }
-            judged += 1;
+            checked += 1;
             if let Some(broken) = differs(
                 history,
                 evidence,
@@ -55,12 +55,12 @@ pub(super) fn judge(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
     if let Some(excused) = excused {
         return excused;
     }
-    if judged == 0 {
+    if checked == 0 {
         return Finding::nothing(Claim::CausalSiblings, "No replica keeps a write, and none should.");
     }
     let why = format!(
         "Checked {}: each keeps exactly the writes that no other write there supersedes.",
-        count(judged, "key replica", "key replicas")
+        count(checked, "key replica", "key replicas")
     );
     Finding::holds(Claim::CausalSiblings, why)
 }
@@ -139,7 +139,7 @@ mod tests {
     use crate::check::story::Story;
     use ringside_core::{Config, Note, Span, Tombstones};
 
-    fn judged(story: &Story) -> crate::check::Judgement {
+    fn checked(story: &Story) -> crate::check::Judgement {
         story.checked(Claim::CausalSiblings)
     }
 
@@ -150,8 +150,8 @@ mod tests {
         story.put("w2", "bob", "A", "eggs").at(4, 6).ok();
         story.put("w3", "carol", "A", "milk and tea").sees(&["w1"]).at(7, 8).ok();
         story.stores("A", &["w2", "w3"]);
-        let judged = judged(&story);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
+        let checked = checked(&story);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true), "{}", checked.why);
     }
 
     #[test]
@@ -160,9 +160,9 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").at(4, 6).ok();
         story.stores("A", &["w2"]);
-        let judged = judged(&story);
-        assert_eq!((judged.verdict, judged.ops), (Verdict::Broken, vec!["w1".to_owned()]));
-        assert!(judged.why.starts_with("w1 wrote \"milk\" to \"cart\". It reached A"), "{}", judged.why);
+        let checked = checked(&story);
+        assert_eq!((checked.verdict, checked.ops), (Verdict::Broken, vec!["w1".to_owned()]));
+        assert!(checked.why.starts_with("w1 wrote \"milk\" to \"cart\". It reached A"), "{}", checked.why);
     }
 
     #[test]
@@ -171,16 +171,16 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").sees(&["w1"]).at(4, 6).ok();
         story.stores("A", &["w1"]);
-        assert_eq!(judged(&story).ops, ["w2"], "it lacks the newer one");
+        assert_eq!(checked(&story).ops, ["w2"], "it lacks the newer one");
         story.stores_all("A", &["w1", "w2"]);
-        let judged = judged(&story);
-        assert_eq!(judged.ops, ["w1", "w2"]);
+        let checked = checked(&story);
+        assert_eq!(checked.ops, ["w1", "w2"]);
         assert!(
-            judged.why.starts_with(
+            checked.why.starts_with(
                 "For \"cart\", at 6 ms A keeps w1's \"milk\", though it also received w2, which supersedes it."
             ),
             "{}",
-            judged.why
+            checked.why
         );
     }
 
@@ -190,8 +190,8 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.stores("A", &["w1"]);
         story.stores("B", &["w1"]);
-        let judged = judged(&story);
-        assert!(judged.why.contains("B keeps w1's \"milk\", which it never received."), "{}", judged.why);
+        let checked = checked(&story);
+        assert!(checked.why.contains("B keeps w1's \"milk\", which it never received."), "{}", checked.why);
     }
 
     #[test]
@@ -204,7 +204,7 @@ mod tests {
             story.put("w2", "bob", "A", "eggs").at(4, 6).ok();
             story.notes(7, Note::Collected { key: Key::new(of), versions: Siblings::new() });
             story.stores("B", &["w1"]);
-            judged(&story)
+            checked(&story)
         };
         let other = collected("list");
         assert_eq!((other.verdict, other.owed), (Verdict::Broken, true), "{}", other.why);
@@ -223,15 +223,15 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         let node = story.node("A");
         story.act(4, Act::Wipe(node));
-        let judged = judged(&story);
-        assert_eq!(judged.verdict, Verdict::NotApplicable);
-        assert_eq!(judged.why, "No replica keeps a write, and none should.");
+        let checked = checked(&story);
+        assert_eq!(checked.verdict, Verdict::NotApplicable);
+        assert_eq!(checked.why, "No replica keeps a write, and none should.");
     }
 
     #[test]
     fn without_a_write_there_is_nothing_to_keep() {
         let mut story = Story::new();
         story.get("r1", "alice", "A").at(1, 3).returns(&[]);
-        assert_eq!(judged(&story).verdict, Verdict::NotApplicable);
+        assert_eq!(checked(&story).verdict, Verdict::NotApplicable);
     }
 }

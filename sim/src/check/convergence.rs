@@ -18,7 +18,7 @@ use ringside_core::{Dot, Key, NodeId, Note, Siblings, Tombstones, Version};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-pub(super) fn judge(history: &History<'_>, snapshot: &Snapshot) -> Finding {
+pub(super) fn check(history: &History<'_>, snapshot: &Snapshot) -> Finding {
     if !snapshot.over {
         return Finding::nothing(Claim::Convergence, "The run is not over, so replicas may still differ.");
     }
@@ -30,7 +30,7 @@ pub(super) fn judge(history: &History<'_>, snapshot: &Snapshot) -> Finding {
     }
     let purged = purged(history, snapshot);
     let last_held = |node, key| held(snapshot, node, key).or_else(|| purged.get(&(node, key)).copied());
-    let (mut compared, mut judged) = (0_usize, 0_usize);
+    let (mut compared, mut checked) = (0_usize, 0_usize);
     for key in keys {
         let owners = snapshot.plan.owners(key, snapshot.config.n);
         let before = compared;
@@ -44,7 +44,7 @@ pub(super) fn judge(history: &History<'_>, snapshot: &Snapshot) -> Finding {
                 }
             }
         }
-        judged += usize::from(compared > before);
+        checked += usize::from(compared > before);
     }
     if let Some(excused) = undelivered {
         return excused;
@@ -55,7 +55,7 @@ pub(super) fn judge(history: &History<'_>, snapshot: &Snapshot) -> Finding {
     let why = format!(
         "At {}, the live, connected replicas of {} are equal.",
         snapshot.at,
-        count(judged, "key", "keys")
+        count(checked, "key", "keys")
     );
     Finding::holds(Claim::Convergence, why)
 }
@@ -163,63 +163,63 @@ mod tests {
         (story, replicas)
     }
 
-    fn judged(story: &Story) -> Judgement {
+    fn checked(story: &Story) -> Judgement {
         story.checked(Claim::Convergence)
     }
 
     #[test]
     fn replicas_that_differ_at_the_end_break_it_and_are_named() {
         let (story, replicas) = story();
-        let judged = judged(&story);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, true), "{}", judged.why);
-        assert_eq!(judged.ops, ["w1", "w2"]);
+        let checked = checked(&story);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, true), "{}", checked.why);
+        assert_eq!(checked.ops, ["w1", "w2"]);
         let name = |node: &NodeId| crate::setup::Setup::bare().name(*node).to_owned();
-        assert_eq!(judged.nodes.iter().map(name).collect::<Vec<_>>(), [&replicas[0][..], &replicas[2]]);
-        assert!(judged.why.contains("holds w2's \"eggs\" for \"cart\""), "{}", judged.why);
+        assert_eq!(checked.nodes.iter().map(name).collect::<Vec<_>>(), [&replicas[0][..], &replicas[2]]);
+        assert!(checked.why.contains("holds w2's \"eggs\" for \"cart\""), "{}", checked.why);
     }
 
     #[test]
     fn who_is_down_or_cut_off_need_not_agree() {
         let (mut down, replicas) = story();
         down.down(&replicas[2]);
-        assert_eq!(judged(&down).verdict, Verdict::Holds, "{}", judged(&down).why);
+        assert_eq!(checked(&down).verdict, Verdict::Holds, "{}", checked(&down).why);
         let (mut cut, replicas) = story();
         cut.cut_off(&replicas[2]);
-        assert_eq!(judged(&cut).verdict, Verdict::Holds, "{}", judged(&cut).why);
+        assert_eq!(checked(&cut).verdict, Verdict::Holds, "{}", checked(&cut).why);
         cut.down(&replicas[0]);
-        assert_eq!(judged(&cut).verdict, Verdict::NotApplicable, "nobody is left to compare with");
+        assert_eq!(checked(&cut).verdict, Verdict::NotApplicable, "nobody is left to compare with");
     }
 
     #[test]
     fn equal_replicas_hold_it_and_before_the_end_there_is_no_verdict() {
         let (mut story, replicas) = story();
         story.stores(&replicas[2], &["w2"]);
-        assert_eq!(judged(&story).verdict, Verdict::Holds);
+        assert_eq!(checked(&story).verdict, Verdict::Holds);
         story.stores(&replicas[2], &["w1"]);
         story.goes_on();
-        assert_eq!(judged(&story).verdict, Verdict::NotApplicable);
+        assert_eq!(checked(&story).verdict, Verdict::NotApplicable);
     }
 
     #[test]
     fn it_is_guaranteed_where_exchanges_can_complete() {
         let (mut off, _) = story();
         off.config(Config::bare());
-        assert_eq!((judged(&off).verdict, judged(&off).owed), (Verdict::Broken, false));
+        assert_eq!((checked(&off).verdict, checked(&off).owed), (Verdict::Broken, false));
         let merkle = Matcher { kind: Some(Kind::Merkle), ..Matcher::default() };
         let writes = Matcher { kind: Some(Kind::Write), ..Matcher::default() };
         let (mut held, _) = story();
         held.act(5, Act::Hold(writes));
-        assert!(judged(&held).owed, "writes may be held");
+        assert!(checked(&held).owed, "writes may be held");
         held.act(6, Act::Hold(merkle));
-        assert!(!judged(&held).owed);
+        assert!(!checked(&held).owed);
         held.act(7, Act::Release(Matcher::default()));
-        assert!(judged(&held).owed);
+        assert!(checked(&held).owed);
         let (mut lossy, _) = story();
         let loss = Some(Ratio { numerator: 2, denominator: 3 });
         let (from, to) = (NodeId(0), NodeId(1));
         lossy.act(5, Act::Link(crate::act::LinkChange { from, to, delay: None, loss, cut: None }));
-        assert!(!judged(&lossy).owed);
+        assert!(!checked(&lossy).owed);
         lossy.act(6, Act::Heal);
-        assert!(judged(&lossy).owed);
+        assert!(checked(&lossy).owed);
     }
 }

@@ -88,7 +88,7 @@ impl<'a> Copies<'a> {
             copies.abandons();
         }
         copies.misplaces();
-        copies.settles(lost);
+        copies.drop_unfounded_excuses(lost);
         copies
     }
 
@@ -115,7 +115,11 @@ impl<'a> Copies<'a> {
         let every = self.evidence.setup.sync.unwrap_or(Span::ZERO);
         let crashed = matches!(act, Act::Crash(_));
         let wiped = matches!(act, Act::Wipe(_));
-        self.takes(node, |_, came| came.map_or(wiped, |came| !(crashed && synced(every, came, at))), &what);
+        self.record_fault(
+            node,
+            |_, came| came.map_or(wiped, |came| !(crashed && synced(every, came, at))),
+            &what,
+        );
         if wiped {
             self.came.remove(&node);
         }
@@ -145,7 +149,7 @@ impl<'a> Copies<'a> {
             | Note::HintStored { key, .. }
             | Note::HintMerged { key, .. } = note
             {
-                self.is_written_again(node, key, event.at);
+                self.renew_arrivals(node, key, event.at);
             } else if let Note::RangeDropped { keys, .. } = note
                 && self.forgetful.contains_key(&node)
             {
@@ -184,7 +188,7 @@ impl<'a> Copies<'a> {
     }
 
     /// Renews the time at which the lost writes of a key came to a node: they may only now be on their way to the disk.
-    fn is_written_again(&mut self, node: NodeId, key: &Key, at: Time) {
+    fn renew_arrivals(&mut self, node: NodeId, key: &Key, at: Time) {
         for (request, came) in self.came.get_mut(&node).into_iter().flatten() {
             if self.lost[request].0 == key {
                 *came = Some(at);
@@ -200,7 +204,7 @@ impl<'a> Copies<'a> {
             quoted(key.as_str()),
             name(owner)
         );
-        self.takes(holder, |of, _| of == key, &what);
+        self.record_fault(holder, |of, _| of == key, &what);
     }
 
     /// A node that is replaced or removed takes with it the writes that only its disk held.
@@ -208,7 +212,7 @@ impl<'a> Copies<'a> {
         for (dead, began) in std::mem::take(&mut self.replaced) {
             let name = self.evidence.setup.name(dead);
             let what = format!("{name}, {began} and which may have had the only copy");
-            self.takes(dead, |_, _| true, &what);
+            self.record_fault(dead, |_, _| true, &what);
         }
     }
 
@@ -242,7 +246,7 @@ impl<'a> Copies<'a> {
             let dropped = std::mem::take(&mut self.dropped);
             let gone = self.left(node);
             let what = format!("{what}, and so may have lost its membership state");
-            self.takes(node, |key, _| gone || dropped.contains(&(node, key)), &what);
+            self.record_fault(node, |key, _| gone || dropped.contains(&(node, key)), &what);
             self.dropped = dropped;
         }
     }
@@ -254,7 +258,7 @@ impl<'a> Copies<'a> {
     }
 
     /// Notes what happened at a node for each lost write that had come there and matches `which`.
-    fn takes(&mut self, node: NodeId, which: impl Fn(&Key, Option<Time>) -> bool, what: &str) {
+    fn record_fault(&mut self, node: NodeId, which: impl Fn(&Key, Option<Time>) -> bool, what: &str) {
         for (request, came) in self.came.get(&node).into_iter().flatten() {
             let (key, found_missing) = self.lost[request];
             if self.position <= found_missing && which(key, *came) {
@@ -267,7 +271,7 @@ impl<'a> Copies<'a> {
     }
 
     /// Removes the excuses for writes that some disk must still hold.
-    fn settles(&mut self, lost: &[Lost<'_>]) {
+    fn drop_unfounded_excuses(&mut self, lost: &[Lost<'_>]) {
         let mut record = Record::new(self.evidence);
         for Lost { op, position, earlier, .. } in lost {
             let Some(write) = op.write.filter(|_| self.taken.contains_key(&op.request)) else { continue };
@@ -315,9 +319,9 @@ mod tests {
     use crate::scenario::Scenario;
 
     fn lost(story: &Story) -> Judgement {
-        let judged = story.checked(Claim::NoLostWrites);
-        assert_eq!(judged.verdict, Verdict::Broken, "{}", judged.why);
-        judged
+        let checked = story.checked(Claim::NoLostWrites);
+        assert_eq!(checked.verdict, Verdict::Broken, "{}", checked.why);
+        checked
     }
 
     /// `w1` was put at A, and no disk holds it.
@@ -335,12 +339,12 @@ mod tests {
         ] {
             let mut had = story();
             had.act(4, act(had.node("A")));
-            let judged = lost(&had);
-            assert!(!judged.owed && judged.why.ends_with(what), "{}", judged.why);
+            let checked = lost(&had);
+            assert!(!checked.owed && checked.why.ends_with(what), "{}", checked.why);
             let mut elsewhere = story();
             elsewhere.act(4, act(elsewhere.node("B")));
-            let judged = lost(&elsewhere);
-            assert!(judged.owed && judged.why.contains("It is guaranteed here"), "{}", judged.why);
+            let checked = lost(&elsewhere);
+            assert!(checked.owed && checked.why.contains("It is guaranteed here"), "{}", checked.why);
             let mut before = Story::new();
             before.act(1, act(before.node("A")));
             before.put("w1", "alice", "A", "milk").at(2, 3).ok();
@@ -356,9 +360,9 @@ mod tests {
             story.act(at, Act::Crash(story.node("A")));
             lost(&story)
         };
-        let judged = crash(10, 9);
+        let checked = crash(10, 9);
         let told = "w1 had reached A, which crashed before it was synced at 9 ms.";
-        assert!(!judged.owed && judged.why.ends_with(told), "{}", judged.why);
+        assert!(!checked.owed && checked.why.ends_with(told), "{}", checked.why);
         assert!(crash(10, 10).owed, "the sync of that moment came first");
         assert!(crash(4, 9).owed);
     }
@@ -368,8 +372,8 @@ mod tests {
         let mut story = story();
         story.put("w2", "bob", "B", "eggs").at(4, 5).ok();
         story.act(6, Act::Wipe(story.node("A")));
-        let judged = lost(&story);
-        assert_eq!((judged.owed, judged.ops), (true, vec!["w2".to_owned()]), "{}", judged.why);
+        let checked = lost(&story);
+        assert_eq!((checked.owed, checked.ops), (true, vec!["w2".to_owned()]), "{}", checked.why);
         story.act(7, Act::Wipe(story.node("B")));
         assert_eq!(lost(&story).ops, ["w1"], "now the first one lost is as good as any");
     }
@@ -386,14 +390,14 @@ mod tests {
             );
             let mut recording = Recording::new(Scenario::parse(&text).unwrap());
             recording.run_to_end();
-            let judged = recording.judge(recording.len());
-            judged.into_iter().find(|judged| judged.claim == Claim::NoLostWrites).unwrap()
+            let checked = recording.judge(recording.len());
+            checked.into_iter().find(|checked| checked.claim == Claim::NoLostWrites).unwrap()
         };
-        let judged = run("cart#1");
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false), "{}", judged.why);
-        assert!(judged.why.contains("It is not guaranteed here: w1 had reached "), "{}", judged.why);
-        assert!(judged.why.ends_with(", which lost its disk at 50 ms."), "{}", judged.why);
-        let judged = run("cart#2");
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
+        let checked = run("cart#1");
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false), "{}", checked.why);
+        assert!(checked.why.contains("It is not guaranteed here: w1 had reached "), "{}", checked.why);
+        assert!(checked.why.ends_with(", which lost its disk at 50 ms."), "{}", checked.why);
+        let checked = run("cart#2");
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true), "{}", checked.why);
     }
 }

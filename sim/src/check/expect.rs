@@ -81,7 +81,7 @@ fn subject(
             };
             operation(recording, position, id, wanted)
         }
-        Expected::Claim { claim, verdict } => judged(cache.at(position), *claim, *verdict),
+        Expected::Claim { claim, verdict } => of_property(cache.at(position), *claim, *verdict),
         Expected::Stored { key, node, values } => {
             let name = recording.setup().name(*node);
             stored(&recording.snapshot(position), name, *node, key, values)
@@ -130,7 +130,7 @@ fn operation(recording: &Recording, position: u64, id: &str, of: Wanted<'_>) -> 
     ExpectationResult { what, holds, why: format!("{id} {} at {}.{error}", list(&did), end.at) }
 }
 
-fn judged(judgements: &[Judgement], claim: Claim, verdict: Verdict) -> ExpectationResult {
+fn of_property(judgements: &[Judgement], claim: Claim, verdict: Verdict) -> ExpectationResult {
     let judgement = judgements.iter().find(|judgement| judgement.claim == claim);
     let what = match verdict {
         Verdict::Holds | Verdict::NotApplicable => format!("{} {}", claim.name(), verb(verdict)),

@@ -22,7 +22,7 @@ impl Recording {
 /// How many gets were checked, and the first that violates the property.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
     let gets = grouped(history.gets(), |get| &get.op.key);
-    let judged = gets.values().map(Vec::len).sum();
+    let checked = gets.values().map(Vec::len).sum();
 
     let dues = history.acknowledged().map(|(op, end)| Due { write: op, by: op, since: end.position });
     let mut dues = grouped(dues, |due| &due.write.key);
@@ -30,21 +30,21 @@ pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>
         let dues = dues.remove(key).unwrap_or_default();
         history.first_missed(dues, gets)
     });
-    (judged, missed.min_by_key(|missed| missed.get.end.position))
+    (checked, missed.min_by_key(|missed| missed.get.end.position))
 }
 
-pub(super) fn judge(history: &History<'_>) -> Finding {
-    let (judged, first) = violation(history);
+pub(super) fn check(history: &History<'_>) -> Finding {
+    let (checked, first) = violation(history);
     match first {
         Some(missed) => broken(history, &missed),
-        None if judged == 0 => {
+        None if checked == 0 => {
             Finding::nothing(Claim::FreshReads, "No get has succeeded, so there is nothing to check.")
         }
         None => {
             let why = format!(
                 "Checked {}: each returned every write acknowledged before it began, or one that supersedes \
                  it.",
-                count(judged, "get", "gets")
+                count(checked, "get", "gets")
             );
             Finding::holds(Claim::FreshReads, why)
         }
@@ -80,9 +80,9 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(4, 6).ok();
         story.get("r1", "carol", "C").at(7, 8).returns(&["w2"]);
-        let judged = story.checked(Claim::FreshReads);
-        assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
-        assert!(judged.why.starts_with("Checked 1 get"), "{}", judged.why);
+        let checked = story.checked(Claim::FreshReads);
+        assert_eq!(checked.verdict, Verdict::Holds, "{}", checked.why);
+        assert!(checked.why.starts_with("Checked 1 get"), "{}", checked.why);
     }
 
     #[test]
@@ -91,11 +91,11 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(4, 6).ok();
         story.get("r1", "carol", "C").at(7, 8).returns(&["w1"]);
-        let judged = story.checked(Claim::FreshReads);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, true));
-        assert_eq!(judged.ops, ["w2", "r1"]);
+        let checked = story.checked(Claim::FreshReads);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, true));
+        assert_eq!(checked.ops, ["w2", "r1"]);
         assert_eq!(
-            judged.why,
+            checked.why,
             "w2 (bob, through B) wrote \"eggs\" to \"cart\", acknowledged at 6 ms. r1 (carol, through C) \
              began at 7 ms, after that, and returned w1's \"milk\", but neither w2's \"eggs\" nor a write \
              that supersedes it. It is guaranteed here: R + W stayed above N, so every get sees the writes \
@@ -119,8 +119,8 @@ mod tests {
         story.get("r1", "carol", "C").at(7, 8).returns(&["d1"]);
         assert_eq!(story.checked(Claim::FreshReads).verdict, Verdict::Holds);
         story.get("r2", "carol", "C").at(9, 10).returns(&[]);
-        let judged = story.checked(Claim::FreshReads);
-        assert_eq!((judged.verdict, judged.ops), (Verdict::Broken, vec!["d1".to_owned(), "r2".to_owned()]));
+        let checked = story.checked(Claim::FreshReads);
+        assert_eq!((checked.verdict, checked.ops), (Verdict::Broken, vec!["d1".to_owned(), "r2".to_owned()]));
     }
 
     #[test]
@@ -132,8 +132,8 @@ mod tests {
         story.get("r1", "carol", "C").at(11, 12).returns(&[]);
         story.put("w2", "bob", "B", "eggs").at(13, 14).ok();
         story.get("r2", "carol", "C").at(15, 16).returns(&["w2"]);
-        let judged = story.checked(Claim::FreshReads);
-        assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
+        let checked = story.checked(Claim::FreshReads);
+        assert_eq!(checked.verdict, Verdict::Holds, "{}", checked.why);
         story.get("r3", "carol", "C").at(17, 18).returns(&["w1", "w2"]);
         assert_eq!(story.checked(Claim::FreshReads).ops, ["d1", "r3"]);
         let mut early = Story::new();

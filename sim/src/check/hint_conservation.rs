@@ -18,7 +18,7 @@ struct Held {
     merged: bool,
 }
 
-pub(super) fn judge(evidence: Evidence<'_>) -> Finding {
+pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     let Evidence { setup, trace, position, snapshot } = evidence;
     let mut held: BTreeMap<HintId<'_>, Held> = BTreeMap::new();
     for record in trace.hints.iter().take_while(|record| record.position <= position) {
@@ -112,9 +112,9 @@ mod tests {
         if on_disk {
             story.keeps("D", "B");
         }
-        let judged = story.checked(Claim::HintConservation);
-        assert!(judged.owed);
-        (judged.verdict, judged.why)
+        let checked = story.checked(Claim::HintConservation);
+        assert!(checked.owed);
+        (checked.verdict, checked.why)
     }
 
     const STORED: HintFact = HintFact::Stored { superseding: false };

@@ -198,7 +198,7 @@ impl<'a> History<'a> {
         let mut first: Option<Missed<'a>> = None;
         for get in gets {
             while let Some(due) = waiting.next_if(|due| due.since < get.op.start_at) {
-                self.is_due(&mut due_now, due);
+                self.add_due(&mut due_now, due);
             }
             if first.is_some_and(|missed| missed.get.end.position <= get.end.position) {
                 continue;
@@ -210,7 +210,7 @@ impl<'a> History<'a> {
         first
     }
 
-    fn is_due(&self, dues: &mut Dues<'a>, due: Due<'a>) {
+    fn add_due(&self, dues: &mut Dues<'a>, due: Due<'a>) {
         let Some(write) = self.write(due.write) else { return };
         if self.latest_wins() {
             dues.by_end.entry((self.ended(due.write), write)).or_insert(due);

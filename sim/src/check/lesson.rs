@@ -59,10 +59,10 @@ fn of_stop(
     let Some(what) = &task.done else { return Some(of_acts(recording, lesson, number, &manual)) };
     let before: Vec<&Placed> = acts.iter().filter(|placed| placed.after < until).collect();
     let acted = of_acts(recording, lesson, number, &before);
-    let mut judged = vec![until];
-    judged.extend(manual.last().map(|placed| placed.after + 1));
+    let mut checked = vec![until];
+    checked.extend(manual.last().map(|placed| placed.after + 1));
     let mut found = None;
-    for at in judged {
+    for at in checked {
         for what in readings(lesson, what, &manual) {
             let result = expect::at(recording, &what, at);
             if result.holds {

@@ -43,10 +43,10 @@ pub(super) fn is_violated(history: &History<'_>) -> bool {
     })
 }
 
-pub(super) fn judge(history: &History<'_>) -> Finding {
+pub(super) fn check(history: &History<'_>) -> Finding {
     let keys = grouped(history.ops.iter().copied(), |op| &op.key);
-    let judged = history.gets().count();
-    if judged == 0 {
+    let checked = history.gets().count();
+    if checked == 0 {
         return Finding::nothing(
             Claim::Linearizable,
             "No get has succeeded, so there is no order of writes to check.",
@@ -70,7 +70,7 @@ pub(super) fn judge(history: &History<'_>) -> Finding {
             .shown(breach.shows_at, breach.reason),
         None => {
             let keys = grouped(history.gets(), |get| &get.op.key).len();
-            let (gets, keys) = (count(judged, "get", "gets"), count(keys, "key", "keys"));
+            let (gets, keys) = (count(checked, "get", "gets"), count(keys, "key", "keys"));
             let why = format!(
                 "Checked {gets} of {keys}: each key's operations fit one order that respects real time, in \
                  which every get returns the latest write."

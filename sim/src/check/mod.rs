@@ -93,7 +93,7 @@ struct Finding {
 #[must_use]
 pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     let history = History::new(evidence);
-    let judge = |claim| {
+    let check = |claim| {
         let Finding { claim, verdict, ops, nodes, mut why, excuse, shown } =
             finding(claim, &history, evidence);
         let guarantee = match (shown, excuse) {
@@ -113,22 +113,22 @@ pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
         }
         Judgement { claim, verdict, owed: guarantee.is_ok(), ops, nodes, why }
     };
-    Claim::ALL.into_iter().map(judge).collect()
+    Claim::ALL.into_iter().map(check).collect()
 }
 
 fn finding<'a>(claim: Claim, history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     match claim {
-        Claim::FreshReads => fresh_reads::judge(history),
-        Claim::ReadYourWrites => read_your_writes::judge(history),
-        Claim::MonotonicReads => monotonic_reads::judge(history),
-        Claim::Linearizable => linearizable::judge(history),
-        Claim::NoLostWrites => no_lost_writes::judge(history, evidence),
-        Claim::CausalSiblings => causal_siblings::judge(history, evidence),
-        Claim::UniqueDots => unique_dots::judge(history, evidence.trace),
-        Claim::HintConservation => hint_conservation::judge(evidence),
-        Claim::RingAgreement => ring_agreement::judge(evidence),
-        Claim::Convergence => convergence::judge(history, evidence.snapshot),
-        Claim::NoResurrection => no_resurrection::judge(history, evidence),
+        Claim::FreshReads => fresh_reads::check(history),
+        Claim::ReadYourWrites => read_your_writes::check(history),
+        Claim::MonotonicReads => monotonic_reads::check(history),
+        Claim::Linearizable => linearizable::check(history),
+        Claim::NoLostWrites => no_lost_writes::check(history, evidence),
+        Claim::CausalSiblings => causal_siblings::check(history, evidence),
+        Claim::UniqueDots => unique_dots::check(history, evidence.trace),
+        Claim::HintConservation => hint_conservation::check(evidence),
+        Claim::RingAgreement => ring_agreement::check(evidence),
+        Claim::Convergence => convergence::check(history, evidence.snapshot),
+        Claim::NoResurrection => no_resurrection::check(history, evidence),
     }
 }
 

@@ -7,10 +7,10 @@ use super::{Claim, Finding, reason};
 
 /// How many gets were checked, and the first that violates the property.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
-    let (mut judged, mut first) = (0, None::<Missed<'_>>);
+    let (mut checked, mut first) = (0, None::<Missed<'_>>);
     for gets in grouped(history.gets(), |get| (&get.op.key, &get.op.client)).into_values() {
         let answered = gets.iter().map(|get| get.end.position).min().unwrap_or(u64::MAX);
-        judged += gets.iter().filter(|get| answered < get.op.start_at).count();
+        checked += gets.iter().filter(|get| answered < get.op.start_at).count();
         let mut dues = Vec::new();
         for &get in &gets {
             let due = |write| Due { write, by: get.op, since: get.end.position };
@@ -22,20 +22,20 @@ pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>
         let missed = history.first_missed(dues, gets);
         first = first.into_iter().chain(missed).min_by_key(|missed| missed.get.end.position);
     }
-    (judged, first)
+    (checked, first)
 }
 
-pub(super) fn judge(history: &History<'_>) -> Finding {
-    let (judged, first) = violation(history);
+pub(super) fn check(history: &History<'_>) -> Finding {
+    let (checked, first) = violation(history);
     match first {
         Some(missed) => broken(history, &missed),
-        None if judged == 0 => {
+        None if checked == 0 => {
             Finding::nothing(Claim::MonotonicReads, "No client read a key again after a successful read.")
         }
         None => {
             let why = format!(
                 "Checked {}: no client saw older data than before.",
-                count(judged, "repeated read", "repeated reads")
+                count(checked, "repeated read", "repeated reads")
             );
             Finding::holds(Claim::MonotonicReads, why)
         }
@@ -73,9 +73,9 @@ mod tests {
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(4, 30).ok();
         story.get("r2", "bob", "B").at(5, 6).returns(&["w1"]);
         story.get("r3", "bob", "B").at(7, 8).returns(&["w2"]);
-        let judged = story.checked(Claim::MonotonicReads);
-        assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
-        assert!(judged.why.starts_with("Checked 2 repeated reads"), "{}", judged.why);
+        let checked = story.checked(Claim::MonotonicReads);
+        assert_eq!(checked.verdict, Verdict::Holds, "{}", checked.why);
+        assert!(checked.why.starts_with("Checked 2 repeated reads"), "{}", checked.why);
     }
 
     #[test]
@@ -84,11 +84,11 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 30).ok();
         story.get("r1", "bob", "B").at(2, 3).returns(&["w1"]);
         story.get("r2", "bob", "C").at(5, 6).returns(&[]);
-        let judged = story.checked(Claim::MonotonicReads);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false));
-        assert_eq!(judged.ops, ["w1", "r1", "r2"]);
+        let checked = story.checked(Claim::MonotonicReads);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false));
+        assert_eq!(checked.ops, ["w1", "r1", "r2"]);
         assert_eq!(
-            judged.why,
+            checked.why,
             "r1 (bob, through B) returned w1's \"milk\" at 3 ms. The same client's r2 began at 5 ms through \
              C, and returned nothing. It is not guaranteed here: without blocking read repair a get may see \
              a write that the next one misses."

@@ -40,7 +40,7 @@ impl Lost<'_> {
     }
 }
 
-pub(super) fn judge<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
+pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     let acknowledged = history.acknowledged().count();
     if acknowledged == 0 {
         return Finding::nothing(
@@ -172,9 +172,9 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.stores("C", &["w1"]);
         story.down("C");
-        let judged = story.checked(Claim::NoLostWrites);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
-        assert!(judged.why.starts_with("1 write was acknowledged. One has not"), "{}", judged.why);
+        let checked = story.checked(Claim::NoLostWrites);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true), "{}", checked.why);
+        assert!(checked.why.starts_with("1 write was acknowledged. One has not"), "{}", checked.why);
     }
 
     #[test]
@@ -188,10 +188,10 @@ mod tests {
         let (owner, key) = (story.node("A"), Key::new("cart"));
         story.notes(1, Note::HintStored { request: Some(RequestId(0)), owner, key, superseded: false });
         story.hint(4, "D", "A", HintFact::Expired);
-        let judged = story.checked(Claim::NoLostWrites);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false), "{}", judged.why);
+        let checked = story.checked(Claim::NoLostWrites);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false), "{}", checked.why);
         let told = "It is not guaranteed here: w1 had reached D, where the hint for \"cart\" that it kept for A has expired.";
-        assert!(judged.why.ends_with(told), "{}", judged.why);
+        assert!(checked.why.ends_with(told), "{}", checked.why);
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.hint(4, "D", "A", HintFact::Expired);
@@ -205,10 +205,10 @@ mod tests {
         story.delete("d1", "alice", "A").sees(&["w1"]).at(3, 4).ok();
         assert_eq!(story.checked(Claim::NoLostWrites).ops, ["d1"]);
         story.notes(5, Note::Collected { key: Key::new("cart"), versions: story.siblings(&["d1"]) });
-        let judged = story.checked(Claim::NoLostWrites);
-        assert_eq!(judged.verdict, Verdict::Holds);
+        let checked = story.checked(Claim::NoLostWrites);
+        assert_eq!(checked.verdict, Verdict::Holds);
         let told = "2 writes were acknowledged. One was a delete whose tombstone has been collected: it is gone on purpose.";
-        assert_eq!(judged.why, told);
+        assert_eq!(checked.why, told);
     }
 
     #[test]
@@ -217,15 +217,15 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").at(4, 5).ok();
         story.stores("A", &["w1"]);
-        let judged = story.checked(Claim::NoLostWrites);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, true));
-        assert_eq!(judged.ops, ["w2"]);
+        let checked = story.checked(Claim::NoLostWrites);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, true));
+        assert_eq!(checked.ops, ["w2"]);
         assert!(
-            judged.why.starts_with(
+            checked.why.starts_with(
                 "w2 (bob, through A) wrote \"eggs\" to \"cart\" as A:2, acknowledged at 5 ms by A"
             ),
             "{}",
-            judged.why
+            checked.why
         );
     }
 

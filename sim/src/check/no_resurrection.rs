@@ -25,7 +25,7 @@ use std::collections::BTreeMap;
 /// The collections of each key: the position, and the delete whose tombstone was collected.
 type Collected<'a> = BTreeMap<&'a Key, Vec<(u64, &'a Op)>>;
 
-pub(super) fn judge<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
+pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     let deleted = history.acknowledged().filter(|(op, _)| op.kind == OpKind::Delete).count();
     if deleted == 0 {
         return Finding::nothing(
@@ -284,8 +284,8 @@ mod tests {
         );
         let mut recording = Recording::new(Scenario::parse(&text).unwrap());
         recording.run_to_end();
-        let judged = recording.judge(recording.len());
-        judged.into_iter().find(|judged| judged.claim == Claim::NoResurrection).unwrap()
+        let checked = recording.judge(recording.len());
+        checked.into_iter().find(|checked| checked.claim == Claim::NoResurrection).unwrap()
     }
 
     const DELETE: &str = "[[step]]\nat = \"2s\"\ndelete = { id = \"d1\", key = \"cart\", via = \"A\" }\n";
@@ -295,34 +295,34 @@ mod tests {
     #[test]
     fn without_a_delete_there_is_nothing_to_check_and_kept_tombstones_hold() {
         assert_eq!(run("keep", "").verdict, Verdict::NotApplicable);
-        let judged = run("keep", &[AWAY, DELETE, BACK].concat());
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true));
-        assert_eq!(judged.why, "1 delete was acknowledged; no tombstone has been collected yet.");
+        let checked = run("keep", &[AWAY, DELETE, BACK].concat());
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true));
+        assert_eq!(checked.why, "1 delete was acknowledged; no tombstone has been collected yet.");
     }
 
     #[test]
     fn a_replica_that_was_away_for_longer_than_the_grace_period_brings_the_old_value_back() {
-        let judged = run("5s", &[AWAY, DELETE, BACK].concat());
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false), "{}", judged.why);
-        assert_eq!((judged.ops.join(" "), judged.nodes.len()), ("w1 d1".to_owned(), 1));
-        let judged = run("50s", &[AWAY, DELETE, BACK].concat());
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, false), "{}", judged.why);
+        let checked = run("5s", &[AWAY, DELETE, BACK].concat());
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false), "{}", checked.why);
+        assert_eq!((checked.ops.join(" "), checked.nodes.len()), ("w1 d1".to_owned(), 1));
+        let checked = run("50s", &[AWAY, DELETE, BACK].concat());
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, false), "{}", checked.why);
     }
 
     #[test]
     fn once_all_replicas_have_confirmed_nothing_comes_back() {
-        let judged = run("all-replicas", &[AWAY, DELETE, BACK].concat());
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
-        let judged = run("all-replicas", DELETE);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
-        assert!(judged.why.contains("3 tombstones were collected"), "{}", judged.why);
+        let checked = run("all-replicas", &[AWAY, DELETE, BACK].concat());
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true), "{}", checked.why);
+        let checked = run("all-replicas", DELETE);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true), "{}", checked.why);
+        assert!(checked.why.contains("3 tombstones were collected"), "{}", checked.why);
     }
 
     #[test]
     fn a_message_older_than_the_collection_voids_the_guarantee() {
         let late = "[[step]]\nat = \"0s\"\nduplicate = { kind = \"write\", to = \"C\" }\n\
                     [[step]]\nat = \"10s\"\nreplay = { kind = \"write\", to = \"C\", count = 2 }\n";
-        let judged = run("all-replicas", &[late, DELETE].concat());
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false), "{}", judged.why);
+        let checked = run("all-replicas", &[late, DELETE].concat());
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false), "{}", checked.why);
     }
 }

@@ -164,7 +164,7 @@ impl<'a> Record<'a> {
             } else if let Note::HintStored { key, request, .. } = note {
                 self.stores_hint(node, key, *request);
             } else if let Note::HintMerged { from, key, .. } = note {
-                self.comes_home(node, *from, key, message);
+                self.hint_merged(node, *from, key, message);
             } else if let Note::Counted { request, .. }
             | Note::CountedLate { request, .. }
             | Note::NotCounted { request, .. } = note
@@ -240,7 +240,7 @@ impl<'a> Record<'a> {
     }
 
     /// A hint was merged into what a node stores as a replica.
-    fn comes_home(&mut self, node: NodeId, from: NodeId, key: &'a Key, message: Option<&'a Message>) {
+    fn hint_merged(&mut self, node: NodeId, from: NodeId, key: &'a Key, message: Option<&'a Message>) {
         match message {
             // The node kept the hint itself, and owns the key now.
             _ if from == node => self.reached(node, key).unsure = true,

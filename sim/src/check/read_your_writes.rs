@@ -9,22 +9,22 @@ use super::{Claim, Finding, reason};
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
     let dues = history.acknowledged().map(|(op, end)| Due { write: op, by: op, since: end.position });
     let mut dues = grouped(dues, |due| (&due.write.key, &due.write.client));
-    let (mut judged, mut first) = (0, None::<Missed<'_>>);
+    let (mut checked, mut first) = (0, None::<Missed<'_>>);
     for (of, gets) in grouped(history.gets(), |get| (&get.op.key, &get.op.client)) {
         let Some(dues) = dues.remove(&of) else { continue };
         let written = dues.iter().map(|due| due.since).min().unwrap_or(u64::MAX);
-        judged += gets.iter().filter(|get| written < get.op.start_at).count();
+        checked += gets.iter().filter(|get| written < get.op.start_at).count();
         let missed = history.first_missed(dues, gets);
         first = first.into_iter().chain(missed).min_by_key(|missed| missed.get.end.position);
     }
-    (judged, first)
+    (checked, first)
 }
 
-pub(super) fn judge(history: &History<'_>) -> Finding {
-    let (judged, first) = violation(history);
+pub(super) fn check(history: &History<'_>) -> Finding {
+    let (checked, first) = violation(history);
     match first {
         Some(missed) => broken(history, &missed),
-        None if judged == 0 => Finding::nothing(
+        None if checked == 0 => Finding::nothing(
             Claim::ReadYourWrites,
             "No client read a key after its own write to it was acknowledged.",
         ),
@@ -32,7 +32,7 @@ pub(super) fn judge(history: &History<'_>) -> Finding {
             let why = format!(
                 "Checked {} after a client's own write: each returned that client's writes, or ones that \
                  supersede them.",
-                count(judged, "get", "gets")
+                count(checked, "get", "gets")
             );
             Finding::holds(Claim::ReadYourWrites, why)
         }
@@ -69,9 +69,9 @@ mod tests {
         story.get("r1", "alice", "B").at(4, 5).returns(&["w1"]);
         story.put("w2", "bob", "B", "eggs").sees(&["w1"]).at(6, 7).ok();
         story.get("r2", "alice", "B").at(8, 9).returns(&["w2"]);
-        let judged = story.checked(Claim::ReadYourWrites);
-        assert_eq!(judged.verdict, Verdict::Holds, "{}", judged.why);
-        assert!(judged.why.starts_with("Checked 2 gets"), "{}", judged.why);
+        let checked = story.checked(Claim::ReadYourWrites);
+        assert_eq!(checked.verdict, Verdict::Holds, "{}", checked.why);
+        assert!(checked.why.starts_with("Checked 2 gets"), "{}", checked.why);
     }
 
     #[test]
@@ -80,13 +80,13 @@ mod tests {
         story.put("w0", "bob", "A", "eggs").at(1, 2).ok();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.get("r1", "alice", "B").at(4, 5).returns(&["w0"]);
-        let judged = story.checked(Claim::ReadYourWrites);
-        assert_eq!(judged.verdict, Verdict::Broken);
-        assert_eq!(judged.ops, ["w1", "r1"]);
+        let checked = story.checked(Claim::ReadYourWrites);
+        assert_eq!(checked.verdict, Verdict::Broken);
+        assert_eq!(checked.ops, ["w1", "r1"]);
         assert!(
-            judged.why.contains("The same client's r1 began at 4 ms through B, and returned w0's \"eggs\""),
+            checked.why.contains("The same client's r1 began at 4 ms through B, and returned w0's \"eggs\""),
             "{}",
-            judged.why
+            checked.why
         );
     }
 
@@ -96,8 +96,8 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.get("r1", "bob", "B").at(4, 5).returns(&[]);
         story.get("r2", "alice", "B").key("list").at(4, 5).returns(&[]);
-        let judged = story.checked(Claim::ReadYourWrites);
-        assert_eq!(judged.verdict, Verdict::NotApplicable, "{}", judged.why);
+        let checked = story.checked(Claim::ReadYourWrites);
+        assert_eq!(checked.verdict, Verdict::NotApplicable, "{}", checked.why);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::snapshot::{NodeSnapshot, NodeState};
 use ringside_core::Ring;
 use std::sync::Arc;
 
-pub(super) fn judge(evidence: Evidence<'_>) -> Finding {
+pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     let claim = Claim::RingAgreement;
     if !evidence.snapshot.over {
         return Finding::nothing(

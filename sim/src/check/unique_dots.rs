@@ -7,7 +7,7 @@ use crate::trace::Trace;
 use ringside_core::{Counters, Dot, Key, Note, RequestId};
 use std::collections::BTreeMap;
 
-pub(super) fn judge(history: &History<'_>, trace: &Trace) -> Finding {
+pub(super) fn check(history: &History<'_>, trace: &Trace) -> Finding {
     // A counter of one key names the writes of that key only.
     let per_key = history.setup.config.counters == Counters::PerKey;
     let mut minted: BTreeMap<(Option<&Key>, Dot), RequestId> = BTreeMap::new();
@@ -54,9 +54,9 @@ mod tests {
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "alice", "B", "eggs").at(4, 5).ok();
-        let judged = story.checked(Claim::UniqueDots);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true));
-        assert_eq!(judged.why, "2 dots were issued, all distinct.");
+        let checked = story.checked(Claim::UniqueDots);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true));
+        assert_eq!(checked.why, "2 dots were issued, all distinct.");
     }
 
     #[test]
@@ -65,15 +65,15 @@ mod tests {
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();
         story.put("w2", "bob", "A", "eggs").at(4, 5).mints("A", 1).ok();
         assert_eq!(story.checked_at(Claim::UniqueDots, 3).verdict, Verdict::Holds);
-        let judged = story.checked(Claim::UniqueDots);
-        assert_eq!((judged.verdict, judged.ops), (Verdict::Broken, vec!["w1".to_owned(), "w2".to_owned()]));
-        assert_eq!(judged.nodes.len(), 1);
+        let checked = story.checked(Claim::UniqueDots);
+        assert_eq!((checked.verdict, checked.ops), (Verdict::Broken, vec!["w1".to_owned(), "w2".to_owned()]));
+        assert_eq!(checked.nodes.len(), 1);
         assert!(
-            judged.why.starts_with(
+            checked.why.starts_with(
                 "A gave the dot A:1 twice: to w1 (alice, through A) and to w2 (bob, through A)."
             ),
             "{}",
-            judged.why
+            checked.why
         );
     }
 

@@ -152,7 +152,7 @@ fn first_failure(recording: &Recording, judgements: &[Judgement], thorough: bool
 }
 
 fn owed_and_broken(judgements: &[Judgement]) -> Option<Break> {
-    let broken = judgements.iter().find(|judged| judged.owed && judged.verdict == Verdict::Broken)?;
+    let broken = judgements.iter().find(|checked| checked.owed && checked.verdict == Verdict::Broken)?;
     Some(Break::Claim(broken.claim, broken.why.clone()))
 }
 

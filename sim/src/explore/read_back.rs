@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 /// How the cluster contradicts the verdict, as a sentence. `None` if they agree.
 pub(super) fn contradiction(recording: &Recording, judgements: &[Judgement]) -> Option<String> {
-    let judged = judgements.iter().find(|judged| judged.claim == Claim::NoLostWrites)?;
+    let checked = judgements.iter().find(|checked| checked.claim == Claim::NoLostWrites)?;
     let snapshot = &recording.snapshot(recording.len());
     let is_read = |op: &Op| {
         // Owners come first, since the first of them nearly always has the write.
@@ -23,18 +23,18 @@ pub(super) fn contradiction(recording: &Recording, judgements: &[Judgement]) -> 
             asked.filter_map(|id| recording.head().node(id)).map(|node| read(node.clone(), snapshot, op));
         replies.any(|reply| covers(recording, &reply, op))
     };
-    match judged.verdict {
+    match checked.verdict {
         Verdict::Holds if let Some((op, position)) = lost_to_a_fault(recording) => {
             let at = recording.trace().time_of(position);
             Some(format!("The checker reports no loss, but at {at} no disk holds {}.", op.id))
         }
         // Under unsafe versioning rules a reply may leave out what a disk holds.
-        Verdict::Holds if judged.owed && is_healed(recording, snapshot) => {
+        Verdict::Holds if checked.owed && is_healed(recording, snapshot) => {
             let missing = required(recording, recording.len()).into_iter().find(|op| !is_read(op))?;
             Some(format!("The checker found a copy of {}, but no member returns it.", missing.id))
         }
         Verdict::Broken => {
-            let op = recording.trace().op_named(judged.ops.first()?)?;
+            let op = recording.trace().op_named(checked.ops.first()?)?;
             // A write that superseded it after the loss is no copy of it.
             let is_found = match snapshot.lost_writes.latest().find(|lost| lost.request == op.request) {
                 Some(lost) => is_stored(recording, &recording.snapshot(lost.position), op, true),
@@ -173,8 +173,8 @@ mod tests {
             recording.run_to_end();
             let mut judgements = recording.judge(recording.len());
             assert_eq!(contradiction(&recording, &judgements), None);
-            for judged in &mut judgements {
-                (judged.verdict, judged.owed, judged.ops) = (wrong, true, vec!["w".to_owned()]);
+            for checked in &mut judgements {
+                (checked.verdict, checked.owed, checked.ops) = (wrong, true, vec!["w".to_owned()]);
             }
             assert!(contradiction(&recording, &judgements).is_some_and(|why| why.contains(told)), "{steps}");
         }

@@ -52,7 +52,10 @@ pub fn unrest(recording: &Recording) -> Option<String> {
 
 /// Whether no fault or setting is left that could keep a run from coming to rest.
 fn is_healed(snapshot: &Snapshot) -> bool {
-    everybody_runs(snapshot) && whole(snapshot) && timely(&snapshot.config) && snapshot.members_become_known()
+    everybody_runs(snapshot)
+        && network_is_healthy(snapshot)
+        && intervals_are_short(&snapshot.config)
+        && snapshot.members_become_known()
 }
 
 /// Whether no node is down, paused or slow. Nodes that have not joined yet need not run.
@@ -62,7 +65,7 @@ fn everybody_runs(snapshot: &Snapshot) -> bool {
 }
 
 /// Whether most messages arrive soon, on every link.
-fn whole(snapshot: &Snapshot) -> bool {
+fn network_is_healthy(snapshot: &Snapshot) -> bool {
     let network = &snapshot.network;
     let delays = [network.delay.write, network.delay.ack, network.delay.read, network.delay.reply];
     let soon = delays.into_iter().chain([network.delay.other]).all(soon);
@@ -85,7 +88,7 @@ fn soon(delay: Delay) -> bool {
 }
 
 /// Whether the intervals of background work are short enough.
-fn timely(config: &Config) -> bool {
+fn intervals_are_short(config: &Config) -> bool {
     [config.anti_entropy, config.gossip].into_iter().flatten().all(|every| every <= RAREST)
         && config.timeout <= LONGEST_TIMEOUT
 }
@@ -106,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lasting_disagreement_is_reported_and_only_a_lasting_fault_excuses_it() {
+    fn a_run_must_become_quiet_only_if_no_fault_lasts() {
         let joined = run("");
         assert_eq!((joined.head().unrest(), unrest(&joined)), (None, None), "it ends by itself");
         for lasts in [
@@ -118,12 +121,12 @@ mod tests {
             assert!(moving.head().unrest().is_some(), "{lasts} keeps ranges from moving");
             assert_eq!(unrest(&moving), None, "{lasts}");
         }
-        for (delay, owed) in [("2ms", true), ("pareto 2ms 2.5", true), ("pareto 2ms 1.0", false)] {
+        for (delay, healed) in [("2ms", true), ("pareto 2ms 2.5", true), ("pareto 2ms 1.0", false)] {
             let network = format!("[network]\ndelay = \"{delay}\"\n");
             let scenario = Scenario::parse(&CLUSTER.replacen("[[step]]", &format!("{network}[[step]]"), 1));
             let mut left = Recording::new(scenario.expect("it is right"));
             left.run(1);
-            assert_eq!(is_healed(&left.snapshot(1)), owed, "{delay}");
+            assert_eq!(is_healed(&left.snapshot(1)), healed, "{delay}");
             assert_eq!(unrest(&left), None, "{delay}: a run that is not over has not failed");
         }
         // Each of these nine messages is sent again, so that the change ends all the same.

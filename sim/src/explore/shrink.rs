@@ -104,7 +104,7 @@ impl Search<'_> {
                 let to = (from + chunk).min(self.best.steps.len());
                 let mut fewer = self.best.clone();
                 fewer.steps.drain(from..to);
-                mend(&mut fewer.steps);
+                drop_dangling_references(&mut fewer.steps);
                 let members = fewer.setup.names.len();
                 let Scenario { setup, steps, .. } = &mut fewer;
                 setup.zones.retain(|(node, _)| node.index() < members || joins(steps, *node));
@@ -207,7 +207,7 @@ fn nodes_used(steps: &[Step]) -> usize {
 }
 
 /// Removes references to operations that are gone: steps that wait for them, and contexts taken from them.
-fn mend(steps: &mut Vec<Step>) {
+fn drop_dangling_references(steps: &mut Vec<Step>) {
     loop {
         let ops: BTreeSet<String> = steps.iter().filter_map(name_of).map(str::to_owned).collect();
         let loads: Vec<Workload> = workload::among(steps.iter().map(|step| &step.act)).copied().collect();
@@ -245,7 +245,9 @@ mod tests {
     /// Whether a get is stale in this run.
     fn stale(scenario: &Scenario) -> bool {
         let judgements = examine(scenario, false).judgements;
-        judgements.iter().any(|judged| judged.claim == Claim::FreshReads && judged.verdict == Verdict::Broken)
+        judgements
+            .iter()
+            .any(|checked| checked.claim == Claim::FreshReads && checked.verdict == Verdict::Broken)
     }
 
     #[test]

@@ -55,7 +55,7 @@ fn another_datacenter_is_75_ms_away() {
     assert!(least(two.reads()) >= way_back && least(two.writes()) >= way_back);
     let replica = far(1, 1, Coordinator::Replica);
     assert_eq!(replica.writes().quantile(999), Some(Span::ZERO));
-    // In two of three trials the read has another datacenter than the write, which takes at least 75 ms to get there.
+    // In two of three trials the read is in a different datacenter from the write, which takes at least 75 ms to get there.
     assert!(replica.waits().within(way) < 0.4);
 }
 

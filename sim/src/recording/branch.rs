@@ -51,7 +51,8 @@ impl Recording {
     /// The run with other manual actions, simulated up to `position`. The actions before `same` are unchanged, so the new run
     /// continues from the last checkpoint up to there.
     pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64, position: u64) -> Self {
-        let mut recording = self.begun(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
+        let mut recording =
+            self.resume_from_checkpoint(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
         recording.run_on(position.saturating_sub(recording.len()));
         recording
     }
@@ -59,7 +60,7 @@ impl Recording {
     /// The run up to the last checkpoint that is not after `same`, with these actions. `None` where it has to restart from the
     /// beginning, for example because a replay needs the messages sent before it, or because the run with fewer actions ends
     /// earlier.
-    fn begun(&self, acts: &[Placed], same: u64) -> Option<Self> {
+    fn resume_from_checkpoint(&self, acts: &[Placed], same: u64) -> Option<Self> {
         let checkpoints = &self.checkpoints[..self.checkpoints_until(same)];
         let head = &checkpoints.last()?.world;
         let replays = acts.iter().any(|placed| matches!(placed.act, Act::Replay { .. }));

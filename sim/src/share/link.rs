@@ -33,8 +33,7 @@ pub struct FileLink {
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
     /// Kept for [`Link`].
-    #[expect(deprecated, reason = "version 1 of links encodes a view")]
-    view: Option<View>,
+    view: OptionalView,
 }
 
 /// The content of a link whose file fits in a [`Scenario`]. [`FileLink`] reads and writes every link.
@@ -49,8 +48,7 @@ pub struct Link {
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
     /// The view; `None` for the one that a page shows first.
-    #[expect(deprecated, reason = "version 1 of links encodes a view")]
-    pub view: Option<View>,
+    pub view: OptionalView,
 }
 
 /// A place in a run.
@@ -80,6 +78,10 @@ pub enum View {
     Both,
 }
 
+/// The type of the fields that hold a view. An `#[expect]` on a field would not cover the derived impls.
+#[expect(deprecated, reason = "version 1 of links encodes a view")]
+type OptionalView = Option<View>;
+
 /// Why a text is not a valid link, as a clause that also says what would be right.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkError(String);
@@ -106,8 +108,7 @@ struct LinkBytes {
     what: What,
     acts: Vec<Placed>,
     place: Option<Place>,
-    #[expect(deprecated, reason = "version 1 of links encodes a view")]
-    view: Option<View>,
+    view: OptionalView,
     extras: Extras,
 }
 

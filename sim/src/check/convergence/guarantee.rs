@@ -271,14 +271,14 @@ mod tests {
         );
         let mut recording = Recording::new(Scenario::parse(&text).unwrap());
         recording.run_to_end();
-        let judged = recording.judge(recording.len());
-        judged.into_iter().find(|judged| judged.claim == Claim::Convergence).unwrap()
+        let checked = recording.judge(recording.len());
+        checked.into_iter().find(|checked| checked.claim == Claim::Convergence).unwrap()
     }
 
     fn owed(cluster: &str, more: &str) -> bool {
-        let judged = run(cluster, more);
-        assert!(!judged.owed || judged.verdict == Verdict::Holds, "{cluster} {more}: {}", judged.why);
-        judged.owed
+        let checked = run(cluster, more);
+        assert!(!checked.owed || checked.verdict == Verdict::Holds, "{cluster} {more}: {}", checked.why);
+        checked.owed
     }
 
     #[test]
@@ -302,9 +302,9 @@ mod tests {
             recording.run_to_end();
             let rings = recording.snapshot(recording.len());
             let differ = rings.nodes.iter().any(|node| node.ring != rings.nodes[0].ring);
-            let judged = recording.judge(recording.len());
-            let judged = judged.into_iter().find(|judged| judged.claim == Claim::Convergence).unwrap();
-            (differ, judged.owed)
+            let checked = recording.judge(recording.len());
+            let checked = checked.into_iter().find(|checked| checked.claim == Claim::Convergence).unwrap();
+            (differ, checked.owed)
         };
         let moments: Vec<u32> =
             (0..80).map(|tenth| 100 * tenth + 50).filter(|off| joined(*off, "").0).collect();
@@ -324,9 +324,9 @@ mod tests {
             );
             let mut recording = Recording::new(Scenario::parse(&text).unwrap());
             recording.run_to_end();
-            let judged = recording.judge(recording.len());
-            let judged = judged.into_iter().find(|judged| judged.claim == Claim::RingAgreement).unwrap();
-            (judged.verdict, judged.owed)
+            let checked = recording.judge(recording.len());
+            let checked = checked.into_iter().find(|checked| checked.claim == Claim::RingAgreement).unwrap();
+            (checked.verdict, checked.owed)
         };
         let at = |moment: &str, step: &str| format!("[[step]]\nat = \"{moment}\"\n{step}\n");
         assert_eq!(joined(""), (Verdict::Holds, true));
@@ -362,11 +362,11 @@ mod tests {
             let drop = format!("[[step]]\nat = \"1s\"\ndrop = {{ kind = \"merkle\", count = {count} }}\n");
             run("anti_entropy = \"1s\"", &drop)
         };
-        let judged = dropped(1_000);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Holds, true), "{}", judged.why);
-        let judged = dropped(1_000_000);
-        assert_eq!((judged.verdict, judged.owed), (Verdict::Broken, false), "{}", judged.why);
-        assert!(judged.why.contains("after the last fault or membership change"), "{}", judged.why);
+        let checked = dropped(1_000);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true), "{}", checked.why);
+        let checked = dropped(1_000_000);
+        assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false), "{}", checked.why);
+        assert!(checked.why.contains("after the last fault or membership change"), "{}", checked.why);
     }
 
     #[test]

@@ -4,8 +4,8 @@ use crate::check::story::Story;
 use ringside_core::{NodeId, Span};
 
 fn owed(story: &Story) -> Vec<&'static str> {
-    let judged = story.all().into_iter();
-    judged.filter(|judgement| judgement.owed).map(|judgement| judgement.claim.name()).collect()
+    let checked = story.all().into_iter();
+    checked.filter(|judgement| judgement.owed).map(|judgement| judgement.claim.name()).collect()
 }
 
 const ALWAYS: [&str; 5] =

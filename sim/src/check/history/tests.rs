@@ -80,11 +80,11 @@ fn it_agrees_with_the_definition() {
     let mut seen = [[0, 0]; 3];
     for number in 0..5_000 {
         let story = random(&mut dice);
-        let judged: Vec<Judgement> = story.all();
+        let checked: Vec<Judgement> = story.all();
         let expected = broken(story.ops());
         let claims = [Claim::FreshReads, Claim::ReadYourWrites, Claim::MonotonicReads];
         for (at, claim) in claims.into_iter().enumerate() {
-            let judgement = judged.iter().find(|judgement| judgement.claim == claim).unwrap();
+            let judgement = checked.iter().find(|judgement| judgement.claim == claim).unwrap();
             let is_broken = judgement.verdict == Verdict::Broken;
             assert_eq!(is_broken, expected[at], "story {number}: {} {}", claim.name(), judgement.why);
             seen[at][usize::from(is_broken)] += 1;
@@ -106,34 +106,34 @@ fn after_a_collection(tombstones: &str, then: &str) -> Vec<Judgement> {
     );
     let mut recording = crate::Recording::new(crate::Scenario::parse(&text).unwrap());
     recording.run_to_end();
-    let judged = recording.judge(recording.len());
-    judged.into_iter().filter(|judged| ABOUT_GETS.contains(&judged.claim)).collect()
+    let checked = recording.judge(recording.len());
+    checked.into_iter().filter(|checked| ABOUT_GETS.contains(&checked.claim)).collect()
 }
 
 const DELETE: &str = "[[step]]\nat = \"2s\"\ndelete = { id = \"d1\", key = \"cart\", via = \"A\" }\n";
 const GET: &str = "[[step]]\nat = \"60s\"\nget = { id = \"r2\", key = \"cart\", via = \"C\" }\n";
 
-fn verdicts(judged: &[Judgement]) -> Vec<Verdict> {
-    judged.iter().map(|judged| judged.verdict).collect()
+fn verdicts(checked: &[Judgement]) -> Vec<Verdict> {
+    checked.iter().map(|checked| checked.verdict).collect()
 }
 
 #[test]
 fn nothing_is_the_right_answer_once_a_tombstone_has_been_collected() {
-    let judged = after_a_collection("all-replicas", &[DELETE, GET].concat());
-    assert_eq!(verdicts(&judged), [Verdict::Holds; 4], "{judged:?}");
+    let checked = after_a_collection("all-replicas", &[DELETE, GET].concat());
+    assert_eq!(verdicts(&checked), [Verdict::Holds; 4], "{checked:?}");
 }
 
 #[test]
 fn a_value_that_no_delete_has_seen_is_missed_also_after_a_collection() {
     let lost = "[[step]]\nat = \"50s\"\nput = { id = \"w2\", key = \"cart\", value = \"eggs\", via = \"A\" }\n\
                 [[step]]\nat = \"55s\"\nwipe = \"C\"\n";
-    let judged = after_a_collection("all-replicas", &[DELETE, lost, GET].concat());
+    let checked = after_a_collection("all-replicas", &[DELETE, lost, GET].concat());
     assert_eq!(
-        verdicts(&judged),
+        verdicts(&checked),
         [Verdict::Broken, Verdict::Broken, Verdict::Holds, Verdict::Broken],
-        "{judged:?}"
+        "{checked:?}"
     );
-    assert_eq!(judged[0].ops, ["w2", "r2"]);
+    assert_eq!(checked[0].ops, ["w2", "r2"]);
 }
 
 #[test]
@@ -142,8 +142,8 @@ fn deleted_data_that_is_back_is_no_answer_after_the_delete() {
     let away = "[[step]]\nat = \"1500ms\"\ncrash = \"C\"\n";
     let back = "[[step]]\nat = \"50s\"\nget = { id = \"r3\", key = \"cart\", via = \"A\" }\n\
                 [[step]]\nat = \"55s\"\nrestart = \"C\"\n";
-    let judged = after_a_collection("5s", &[away, DELETE, back, GET].concat());
-    assert_eq!(verdicts(&judged), [Verdict::Broken; 4], "{judged:?}");
-    assert_eq!((judged[0].ops.join(" "), judged[2].ops.join(" ")), ("d1 r2".into(), "d1 r3 r2".into()));
-    assert!(judged[2].why.contains("returned d1's \"not found\" at 50 s."), "{}", judged[2].why);
+    let checked = after_a_collection("5s", &[away, DELETE, back, GET].concat());
+    assert_eq!(verdicts(&checked), [Verdict::Broken; 4], "{checked:?}");
+    assert_eq!((checked[0].ops.join(" "), checked[2].ops.join(" ")), ("d1 r2".into(), "d1 r3 r2".into()));
+    assert!(checked[2].why.contains("returned d1's \"not found\" at 50 s."), "{}", checked[2].why);
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::check::story::Story;
 use crate::check::{Judgement, Verdict};
 
-fn judged(story: &Story) -> Judgement {
+fn checked(story: &Story) -> Judgement {
     story.checked(Claim::Linearizable)
 }
 
@@ -15,12 +15,12 @@ fn a_get_may_miss_a_pending_put_only_until_one_has_seen_it() {
     story.get("r0", "carol", "C").at(2, 3).returns(&[]);
     story.get("r1", "bob", "B").at(4, 6).returns(&["w1"]);
     story.get("r2", "carol", "C").at(5, 7).returns(&[]);
-    let good = judged(&story);
+    let good = checked(&story);
     assert_eq!(good.verdict, Verdict::Holds, "{}", good.why);
     assert!(good.why.starts_with("Checked 3 gets of 1 key"), "{}", good.why);
     story.get("r3", "carol", "C").at(8, 10).returns(&[]);
     story.get("r4", "carol", "C").at(11, 12).returns(&[]);
-    let bad = judged(&story);
+    let bad = checked(&story);
     assert_eq!((bad.verdict, bad.owed), (Verdict::Broken, false));
     assert_eq!(bad.ops, ["w1", "r1", "r3"]);
     assert_eq!(
@@ -39,7 +39,7 @@ fn an_older_value_after_a_newer_one_names_the_three_that_matter() {
     story.put("w1", "alice", "A", "milk").sees(&["w0"]).at(3, 30).ok();
     story.get("r1", "bob", "B").at(4, 6).returns(&["w1"]);
     story.get("r2", "carol", "C").at(8, 10).returns(&["w0"]);
-    let bad = judged(&story);
+    let bad = checked(&story);
     assert_eq!((bad.verdict, bad.ops.join(" ")), (Verdict::Broken, "w1 r1 r2".to_owned()));
     assert!(
         bad.why
@@ -56,7 +56,7 @@ fn a_get_that_misses_a_put_which_had_ended_shows_it_alone() {
     story.put("w0", "alice", "A", "eggs").at(1, 2).ok();
     story.put("w1", "alice", "A", "milk").sees(&["w0"]).at(3, 4).ok();
     story.get("r1", "carol", "C").at(8, 10).returns(&["w0"]);
-    let bad = judged(&story);
+    let bad = checked(&story);
     assert_eq!(bad.ops, ["w1", "r1"]);
     assert!(
         bad.why.contains("It had ended at 4 ms. r1 (carol, through C) began at 8 ms, after w1 had ended")
@@ -70,9 +70,9 @@ fn two_gets_that_disagree_on_the_order_of_concurrent_puts() {
     story.put("w2", "bob", "B", "eggs").at(1, 30).ok();
     story.get("r1", "carol", "C").at(2, 3).returns(&["w1"]);
     story.get("r2", "carol", "C").at(4, 5).returns(&["w2"]);
-    assert_eq!(judged(&story).verdict, Verdict::Holds);
+    assert_eq!(checked(&story).verdict, Verdict::Holds);
     story.get("r3", "dave", "D").at(6, 7).returns(&["w1"]);
-    let bad = judged(&story);
+    let bad = checked(&story);
     assert_eq!(bad.ops, ["w1", "w2", "r1", "r2", "r3"]);
     assert!(
         bad.why.starts_with(
@@ -90,7 +90,7 @@ fn two_values_in_one_answer_are_not_a_registers() {
     story.put("w1", "alice", "A", "milk").at(1, 2).ok();
     story.put("w2", "bob", "B", "eggs").at(1, 2).ok();
     story.get("r1", "carol", "C").at(3, 4).returns(&["w1", "w2"]);
-    let bad = judged(&story);
+    let bad = checked(&story);
     assert_eq!((bad.verdict, bad.ops.join(" ")), (Verdict::Broken, "w1 w2 r1".to_owned()));
     assert!(
         bad.why.contains("returned w1's \"milk\" and w2's \"eggs\" at 4 ms, as siblings."),
@@ -105,10 +105,10 @@ fn a_tombstone_beside_a_value_is_not_seen() {
     story.delete("d1", "alice", "A").at(1, 2).ok();
     story.put("w1", "bob", "B", "milk").at(3, 4).ok();
     story.get("r1", "carol", "C").at(5, 6).returns(&["d1", "w1"]);
-    assert_eq!(judged(&story).verdict, Verdict::Holds, "delete, put, get: milk");
+    assert_eq!(checked(&story).verdict, Verdict::Holds, "delete, put, get: milk");
     story.delete("d2", "alice", "A").at(7, 8).ok();
     story.get("r2", "carol", "C").at(9, 10).returns(&["d1", "w1", "d2"]);
-    assert_eq!(judged(&story).verdict, Verdict::Broken, "the delete is over, and milk is still there");
+    assert_eq!(checked(&story).verdict, Verdict::Broken, "the delete is over, and milk is still there");
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn the_first_violation_is_reported_whatever_its_kind() {
     story.get("r1", "carol", "C").at(3, 4).returns(&[]);
     story.put("w2", "bob", "B", "eggs").at(5, 6).ok();
     story.get("r2", "carol", "C").at(7, 8).returns(&["w1", "w2"]);
-    assert_eq!(judged(&story).ops, ["w1", "r1"]);
+    assert_eq!(checked(&story).ops, ["w1", "r1"]);
     assert_eq!(story.checked_at(Claim::Linearizable, 3).verdict, Verdict::NotApplicable);
 }
 
@@ -128,9 +128,9 @@ fn a_delete_writes_absent_and_differs_from_never_written() {
     story.put("w1", "alice", "A", "milk").at(1, 2).ok();
     story.delete("d1", "alice", "A").sees(&["w1"]).at(3, 4).ok();
     story.get("r1", "carol", "C").at(5, 6).returns(&["d1"]);
-    assert_eq!(judged(&story).verdict, Verdict::Holds);
+    assert_eq!(checked(&story).verdict, Verdict::Holds);
     story.get("r2", "carol", "C").at(7, 8).returns(&[]);
-    assert_eq!(judged(&story).ops, ["d1", "r2"]);
+    assert_eq!(checked(&story).ops, ["d1", "r2"]);
 }
 
 #[test]
@@ -138,12 +138,12 @@ fn an_unknown_put_may_take_effect_late_or_never_and_a_failed_one_never() {
     let mut story = Story::new();
     story.put("w1", "alice", "A", "milk").at(1, 2).unknown();
     story.get("r1", "carol", "C").at(3, 4).returns(&[]);
-    assert_eq!(judged(&story).verdict, Verdict::Holds);
+    assert_eq!(checked(&story).verdict, Verdict::Holds);
     story.get("r2", "carol", "C").at(5, 6).returns(&["w1"]);
-    assert_eq!(judged(&story).verdict, Verdict::Holds);
+    assert_eq!(checked(&story).verdict, Verdict::Holds);
     story.put("w2", "alice", "A", "eggs").at(7, 8).failed();
     story.get("r3", "carol", "C").at(9, 10).returns(&["w2"]);
-    let bad = judged(&story);
+    let bad = checked(&story);
     assert_eq!(bad.ops, ["w2", "r3"]);
     assert!(bad.why.contains("returned w2's \"eggs\" at 10 ms, but w2 had failed."), "{}", bad.why);
 }
@@ -153,7 +153,7 @@ fn keys_are_registers_of_their_own() {
     let mut story = Story::new();
     story.put("w1", "alice", "A", "milk").at(1, 2).ok();
     story.get("r1", "carol", "C").key("list").at(3, 4).returns(&[]);
-    assert_eq!(judged(&story).verdict, Verdict::Holds);
+    assert_eq!(checked(&story).verdict, Verdict::Holds);
 }
 
 #[test]
@@ -161,5 +161,5 @@ fn without_an_answer_nobody_has_seen_an_order() {
     let mut story = Story::new();
     story.put("w1", "alice", "A", "milk").at(1, 2).ok();
     story.get("r1", "carol", "C").at(3, 4).failed();
-    assert_eq!(judged(&story).verdict, Verdict::NotApplicable);
+    assert_eq!(checked(&story).verdict, Verdict::NotApplicable);
 }

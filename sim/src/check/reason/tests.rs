@@ -24,9 +24,9 @@ fn run(file: impl Into<ScenarioFile>) -> Recording {
     recording
 }
 
-fn judged(recording: &Recording, claim: Claim) -> Judgement {
-    let judged = recording.judge(recording.len());
-    judged.into_iter().find(|judged| judged.claim == claim).unwrap()
+fn checked(recording: &Recording, claim: Claim) -> Judgement {
+    let checked = recording.judge(recording.len());
+    checked.into_iter().find(|checked| checked.claim == claim).unwrap()
 }
 
 /// Checks each reason that the request checkers give for a run against its trace. Returns the number of reasons.
@@ -35,9 +35,9 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     let evidence =
         Evidence { setup: recording.setup(), trace: recording.trace(), position, snapshot: &snapshot };
     let history = History::new(evidence);
-    let checkers = [fresh_reads::judge, read_your_writes::judge, monotonic_reads::judge, linearizable::judge];
-    let findings = checkers.map(|judge| judge(&history)).into_iter();
-    let broken = findings.chain([no_resurrection::judge(&history, evidence)]).filter_map(|finding| {
+    let checkers = [fresh_reads::check, read_your_writes::check, monotonic_reads::check, linearizable::check];
+    let findings = checkers.map(|check| check(&history)).into_iter();
+    let broken = findings.chain([no_resurrection::check(&history, evidence)]).filter_map(|finding| {
         let Finding { claim, shown, why, .. } = finding;
         shown.map(|shown| (claim, shown, why))
     });
@@ -188,8 +188,8 @@ impl Facts<'_> {
 
 #[test]
 fn every_reason_is_a_fact_from_before_the_end_of_what_it_explains() {
-    let judge = |seed| holds_reasons_to_facts(&format!("seed {seed}"), &run(draw::scenario(seed)));
-    let reasons: usize = (0..SEEDS).map(judge).sum();
+    let check = |seed| holds_reasons_to_facts(&format!("seed {seed}"), &run(draw::scenario(seed)));
+    let reasons: usize = (0..SEEDS).map(check).sum();
     assert!(reasons > 100, "{reasons} of {SEEDS} runs");
 }
 
@@ -218,9 +218,9 @@ fn reason_given(claim: Claim, cluster: &str, steps: &[(&str, &str)]) -> String {
         "ringside = 1\n[cluster]\nnodes = 3\nquorum = \"strict\"\nhinted_handoff = false\n{cluster}\n{}",
         steps.collect::<String>()
     );
-    let judged = judged(&run(Scenario::parse(&text).unwrap()), claim);
-    assert!(!judged.owed, "{}", judged.why);
-    let (_, reason) = judged.why.split_once("It is not guaranteed here: ").expect(&judged.why);
+    let checked = checked(&run(Scenario::parse(&text).unwrap()), claim);
+    assert!(!checked.owed, "{}", checked.why);
+    let (_, reason) = checked.why.split_once("It is not guaranteed here: ").expect(&checked.why);
     reason.to_owned()
 }
 
@@ -233,7 +233,7 @@ fn a_cluster_without_fallbacks_blames_none() {
                 [[step]]\nat = \"20ms\"\nrelease = { kind = \"write\" }\n";
     let recording = run(Scenario::parse(text).unwrap());
     for claim in [Claim::FreshReads, Claim::ReadYourWrites, Claim::Linearizable] {
-        let why = judged(&recording, claim).why;
+        let why = checked(&recording, claim).why;
         let reason_given = "It is not guaranteed here: with N = 3, a get that waits for R = 1 may miss a write that waited for W = 1.";
         assert!(why.ends_with(reason_given), "{why}");
     }
@@ -309,7 +309,7 @@ fn manual_settings_before_any_request_guarantee_the_same_as_a_file() {
             Act::Operation(Operation { id, client, via, key: Key::new("cart"), kind: OperationKind::Get }),
         )
     };
-    let guaranteed = |run: &Recording| judged(run, Claim::ReadYourWrites).owed;
+    let guaranteed = |run: &Recording| checked(run, Claim::ReadYourWrites).owed;
     assert!(!guaranteed(&sandbox) && !guaranteed(&get(&sandbox)));
     assert!(guaranteed(&set(&sandbox)) && guaranteed(&get(&set(&sandbox))));
     assert!(!guaranteed(&set(&get(&sandbox))), "what was asked before was not promised it");
@@ -325,6 +325,6 @@ fn a_local_quorum_misses_a_write_of_its_datacenter_by_a_fallback() {
     // All of the west is down, and those of the east that had the key.
     let get = "[[step]]\nat = \"3s\"\nget = { key = \"cart\", via = \"cart#7\", client = \"alice\" }\n";
     let steps: String = [put.to_owned()].into_iter().chain(crashes).chain([get.to_owned()]).collect();
-    let why = judged(&run(Scenario::parse(&format!("{text}{steps}")).unwrap()), Claim::ReadYourWrites).why;
+    let why = checked(&run(Scenario::parse(&format!("{text}{steps}")).unwrap()), Claim::ReadYourWrites).why;
     assert!(why.contains("a fallback for"), "{why}");
 }
