@@ -5,7 +5,7 @@ mod text;
 use crate::failure::Failure;
 use crate::options::Jobs;
 use crate::{input, options, output, print, progress};
-use ringside_report::find as report;
+use ringside_report::find::{Finding, Table};
 use ringside_sim::explore::find::{Fault, Search};
 use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
 use ringside_sim::{Claim, Scenario};
@@ -53,23 +53,23 @@ pub(crate) struct Options {
     json: bool,
 }
 
-pub(crate) fn run(asked: &Options) -> Result<ExitCode, Failure> {
-    let file = &asked.file;
-    let out = output::file("--out", asked.out.as_deref(), file)?;
+pub(crate) fn run(options: &Options) -> Result<ExitCode, Failure> {
+    let file = &options.file;
+    let out = output::file("--out", options.out.as_deref(), file)?;
     let origin = input::scenario(file)?;
     let search = Search::of(&origin).map_err(|why| Failure::usage(format!("{}: {why}", file.display())))?;
     let search = search
-        .with_faults(&asked.faults)
-        .with_writers(asked.writers)
-        .with_tries(asked.tries.into())
-        .with_seed(asked.seed)
-        .with_jobs(asked.jobs.count());
-    match asked.property {
-        Some(property) => one(&search, origin.scenario(), property, out, asked),
+        .with_faults(&options.faults)
+        .with_writers(options.writers)
+        .with_tries(options.tries.into())
+        .with_seed(options.seed)
+        .with_jobs(options.jobs.count());
+    match options.property {
+        Some(property) => one(&search, origin.scenario(), property, out, options),
         None if out.is_some() => {
             Err(Failure::usage("--out writes one counterexample; choose it with --break PROPERTY"))
         }
-        None => table(&search, origin.scenario(), asked.json),
+        None => table(&search, origin.scenario(), options.json),
     }
 }
 
@@ -91,11 +91,20 @@ fn table(search: &Search, origin: &Scenario, json: bool) -> Result<ExitCode, Fai
     for found in rows.iter_mut().filter_map(|row| row.counterexample.as_mut()) {
         inherit_assumed_replication(origin, &mut found.scenario);
     }
-    let mut table = report::table(search, &rows);
-    table["warnings"] = Vec::from_iter(assumed_replication(origin)).into();
-    report::add_remedies(&mut table, search, &rows, &mut |_| ());
+    let mut table = Table::of(search, &rows);
+    table.add_remedies(search, &rows, &mut |_| ());
     drop(bar);
-    print(&if json { format!("{table:#}\n") } else { text::warnings(&table) + &text::table(&table) })
+    let warning = assumed_replication(origin);
+    print(&if json {
+        json_text(table.to_json(), warning)
+    } else {
+        text::warning(warning.as_deref()) + &text::table(&table)
+    })
+}
+
+fn json_text(mut result: serde_json::Value, warning: Option<String>) -> String {
+    result["warnings"] = Vec::from_iter(warning).into();
+    format!("{result:#}\n")
 }
 
 fn one(
@@ -103,35 +112,39 @@ fn one(
     origin: &Scenario,
     property: Claim,
     out: Option<&Path>,
-    asked: &Options,
+    options: &Options,
 ) -> Result<ExitCode, Failure> {
-    let classes = if asked.faults.is_empty() { Fault::ALL.len() } else { asked.faults.len() };
-    let bar = progress::bar(u64::from(asked.tries) * classes as u64);
+    let classes = if options.faults.is_empty() { Fault::ALL.len() } else { options.faults.len() };
+    let bar = progress::bar(u64::from(options.tries) * classes as u64);
     let mut found = search.find(property, &mut |runs| bar.set_position(runs));
     if let Some(found) = &mut found.counterexample {
         inherit_assumed_replication(origin, &mut found.scenario);
     }
     let remedy = found.counterexample.as_ref().and_then(|found| search.remedy(found));
     drop(bar);
-    let mut result = report::one(search, property, &found, remedy.as_ref());
-    result["warnings"] = Vec::from_iter(assumed_replication(origin)).into();
-    let mut text = text::warnings(&result) + &text::one(&result);
-    match (found.counterexample.as_ref().map(|found| found.file().to_toml()), out) {
+    let finding = Finding::of(search, property, &found, remedy.as_ref());
+    let warning = assumed_replication(origin);
+    let mut text = text::warning(warning.as_deref()) + &text::finding(&finding);
+    match (finding.counterexample.as_ref().map(|found| &found.scenario), out) {
         (Some(scenario), Some(out)) => {
             fs::write(out, scenario).map_err(|error| {
                 Failure::usage(format!("--out {} cannot be written: {error}", out.display()))
             })?;
             text += &format!("\nReplay it: ringside run {}\n", out.display());
         }
-        // As comments, the report leaves the output a scenario file.
+        // The report becomes comments, so that the output is a valid scenario file.
         (Some(scenario), None) => {
             text =
                 text.lines().map(|line| format!("# {line}").trim_end().to_owned() + "\n").collect::<String>()
                     + "\n"
-                    + &scenario;
+                    + scenario;
         }
         (None, _) => {}
     }
-    output::allow_closed_pipe(print(&if asked.json { format!("{result:#}\n") } else { text }))?;
+    output::allow_closed_pipe(print(&if options.json {
+        json_text(finding.to_json(), warning)
+    } else {
+        text
+    }))?;
     Ok(if found.counterexample.is_some() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

@@ -1,34 +1,21 @@
-//! The results of `ringside find` for people, from the same JSON as on the page.
+//! The results of `ringside find` as text.
 
-use ringside_report::find::{assumptions, effect, footnotes};
-use serde_json::Value as Json;
+use ringside_report::find::{Cell, Counterexample, Finding, Footnotes, Row, Status, Table};
+use ringside_sim::Claim;
 use std::collections::BTreeSet;
 
-pub(super) fn warnings(result: &Json) -> String {
-    list(&result["warnings"]).iter().map(|warning| format!("{}\n\n", word(warning))).collect()
+pub(super) fn warning(warning: Option<&str>) -> String {
+    warning.map(|warning| format!("{warning}\n\n")).unwrap_or_default()
 }
 
-pub(super) fn table(table: &Json) -> String {
-    let rows = list(&table["properties"]);
-    let assumed = assumptions(rows);
-    let mut grid = vec![(
-        "",
-        list(&rows[0]["cells"]).iter().map(|cell| word(&cell["fault"]).to_owned()).collect::<Vec<_>>(),
-    )];
+pub(super) fn table(Table { runs, properties: rows, .. }: &Table) -> String {
+    let notes = Footnotes::of(rows);
+    let mut grid = vec![("", rows[0].cells.iter().map(|cell| cell.fault.name().to_owned()).collect())];
     for row in rows {
-        let found = &row["counterexample"];
-        let cell = |cell: &Json| match word(&cell["result"]) {
-            "counterexample" if cell["fault"] == found["fault"] => {
-                format!("VIOLATED, {} steps", found["steps"])
-            }
-            "counterexample" => "violated".to_owned(),
-            "none-found" => format!("none found ({})", cell["runs"]),
-            "guaranteed" if !list(&cell["assumptions"]).is_empty() => {
-                format!("guaranteed[{}]", footnotes(std::slice::from_ref(cell), &assumed))
-            }
-            other => other.replace('-', " "),
-        };
-        grid.push((word(&row["property"]), list(&row["cells"]).iter().map(cell).collect()));
+        grid.push((
+            row.property.name(),
+            row.cells.iter().map(|one| cell(row, one, &notes)).collect::<Vec<_>>(),
+        ));
     }
     let width = grid.iter().flat_map(|(_, cells)| cells).map(String::len).fold(17, usize::max);
     let line = |(name, cells): &(&str, Vec<String>)| {
@@ -38,82 +25,69 @@ pub(super) fn table(table: &Json) -> String {
     let mut lines: Vec<String> = grid.iter().map(line).collect();
     lines.push(format!(
         "\nEach column allows its fault and those to its left, with fixed members and settings. All nodes begin up.\n\
-         {} runs searched; \"none found (runs)\" is not a proof.",
-        table["runs"]
+         {runs} runs searched; \"none found (runs)\" is not a proof."
     ));
     lines.extend(
-        (1..).zip(&assumed).map(|(number, assumption)| format!("[{number}] Assumes that {assumption}.")),
+        (1..)
+            .zip(notes.assumptions())
+            .map(|(number, assumption)| format!("[{number}] Assumes that {assumption}.")),
     );
-    lines.extend(
-        rows.iter()
-            .filter_map(|row| row["not_searched"].as_str().map(str::to_owned))
-            .collect::<BTreeSet<_>>(),
-    );
-    let violated = || rows.iter().filter(|row| !row["counterexample"].is_null());
-    lines.extend(
-        violated().map(|row| {
-            format!("\n{}\n  {}", story(row), remedy(&row["counterexample"]).replace('\n', "\n  "))
-        }),
-    );
-    lines.extend(violated().next().map(|row| {
+    lines.extend(rows.iter().filter_map(|row| row.not_searched.clone()).collect::<BTreeSet<_>>());
+    let violated = || rows.iter().filter_map(|row| Some((row.property, row.counterexample.as_ref()?)));
+    lines.extend(violated().map(|(property, found)| {
+        format!("\n{}\n  {}", story(property, found), remedy(found).replace('\n', "\n  "))
+    }));
+    lines.extend(violated().next().map(|(property, _)| {
         format!(
             "\nEach row has only its mildest counterexample. To see one of another class, add: --faults clock\n\
              To save one as a scenario, add: --break {} --out FILE",
-            word(&row["property"])
+            property.name()
         )
     }));
     lines.join("\n") + "\n"
 }
 
-pub(super) fn one(result: &Json) -> String {
-    let (property, runs, found) = (word(&result["property"]), &result["runs"], &result["counterexample"]);
-    let why = word(&result["why"]);
-    if !found.is_null() {
-        return format!(
-            "{}\n\n{}\n\n{}\n",
-            story(result),
-            word(&found["why"]).replace(". ", ".\n"),
-            remedy(found)
-        );
+fn cell(row: &Row, cell: &Cell, notes: &Footnotes<'_>) -> String {
+    match (cell.result, &row.counterexample) {
+        (Status::Violated, Some(found)) if found.fault == cell.fault => {
+            format!("VIOLATED, {} steps", found.steps)
+        }
+        (Status::Violated, _) => "violated".to_owned(),
+        (Status::NoneFound, _) => format!("none found ({})", cell.runs),
+        (Status::Guaranteed, _) if !cell.assumptions.is_empty() => {
+            format!("guaranteed[{}]", notes.numbers(std::slice::from_ref(cell)))
+        }
+        (other, _) => other.name().replace('-', " "),
     }
-    if result["guaranteed"] == true {
+}
+
+pub(super) fn finding(finding: &Finding) -> String {
+    if let Some(found) = &finding.counterexample {
+        let why = found.why.replace(". ", ".\n");
+        return format!("{}\n\n{why}\n\n{}\n", story(finding.property, found), remedy(found));
+    }
+    let (property, runs, why) = (finding.property.name(), finding.runs, &finding.why);
+    if finding.guaranteed {
         return format!("{property}: none found in {runs} runs. It is guaranteed: {why}.\n");
     }
     let further =
-        result["not_searched"].as_str().unwrap_or("More --tries, --faults or --writers may find one.");
+        finding.not_searched.as_deref().unwrap_or("More --tries, --faults or --writers may find one.");
     format!(
         "{property}: none found in {runs} runs, which is not a proof.\nIt is not guaranteed: {why}.\n{further}\n"
     )
 }
 
-fn story(result: &Json) -> String {
-    let found = &result["counterexample"];
-    let steps: String = (1..)
-        .zip(list(&found["story"]))
-        .map(|(number, step)| format!("\n  {number}. {}", word(step)))
-        .collect();
-    let difference = found["difference"].as_str().map(|text| format!("\n  {text}")).unwrap_or_default();
-    format!(
-        "{} is violated ({}): {}.{steps}{difference}",
-        word(&result["property"]),
-        word(&found["fault"]),
-        word(&found["title"])
-    )
+fn story(property: Claim, found: &Counterexample) -> String {
+    let steps: String =
+        (1..).zip(&found.story).map(|(number, step)| format!("\n  {number}. {step}")).collect();
+    let difference = found.difference.as_ref().map(|text| format!("\n  {text}")).unwrap_or_default();
+    format!("{} is violated ({}): {}.{steps}{difference}", property.name(), found.fault.name(), found.title)
 }
 
-fn remedy(found: &Json) -> String {
-    let remedy = &found["remedy"];
-    let effect = effect(remedy, "with these faults");
-    if remedy.is_null() {
-        return format!("Remedy: none. {effect}");
+fn remedy(found: &Counterexample) -> String {
+    let effect = found.remedy.effect("with these faults");
+    match found.remedy.found() {
+        Some(remedy) => format!("Remedy: {}\n{effect}\nCost: {}", remedy.setting, remedy.cost),
+        None => format!("Remedy: none. {effect}"),
     }
-    format!("Remedy: {}\n{effect}\nCost: {}", word(&remedy["setting"]), word(&remedy["cost"]))
-}
-
-fn word(json: &Json) -> &str {
-    json.as_str().unwrap_or_default()
-}
-
-fn list(json: &Json) -> &[Json] {
-    json.as_array().map_or(&[], Vec::as_slice)
 }

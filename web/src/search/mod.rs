@@ -1,14 +1,15 @@
-//! The search for counterexamples, on both sides of its workers (`static/search.js`).
+//! The search for counterexamples, as the page and its workers run it (`static/search.js`).
 
+mod reply;
 mod schedule;
 
-pub(crate) use schedule::OBSERVABLE;
+pub(crate) use schedule::{OBSERVABLE, Progress};
 
 use js_sys::{Function, Uint8Array};
+use reply::Reply;
 use ringside_sim::ScenarioFile;
 use ringside_sim::explore::find::Search;
 use schedule::Schedule;
-use serde_json::{Value as Json, json};
 use wasm_bindgen::prelude::{Closure, JsError, JsValue, wasm_bindgen};
 use yew::Callback;
 
@@ -32,10 +33,10 @@ pub fn search(
 ) -> Result<String, JsError> {
     let scenario = ScenarioFile::from_encoded(scenario).map_err(|error| JsError::new(&error.to_string()))?;
     let search = Search::of(&scenario).map_err(|why| JsError::new(&why))?.with_writers(writers);
-    let mut post = |reply: &Json| {
-        drop(interim.call1(&JsValue::NULL, &reply.to_string().into()).expect("a text can be posted"));
+    let mut post = |reply: Reply| {
+        drop(interim.call1(&JsValue::NULL, &reply.to_text().into()).expect("a text can be posted"));
     };
-    Ok(schedule::perform(&search, task, &mut post).to_string())
+    Ok(schedule::perform(&search, task, &mut post).to_text())
 }
 
 /// On the page: a search in progress. Dropping it cancels it.
@@ -45,21 +46,21 @@ pub(crate) struct Running {
 }
 
 impl Running {
-    /// `report` gets the table of `ringside find --json` whenever it grows, the last time with `done`; or `{ error }`.
-    pub(crate) fn start(cluster: &ScenarioFile, writers: u32, report: &Callback<Json>) -> Option<Self> {
+    /// `report` gets the progress after each reply of a worker.
+    pub(crate) fn start(cluster: &ScenarioFile, writers: u32, report: &Callback<Progress>) -> Option<Self> {
         let (mut schedule, listening) = (Schedule::default(), report.clone());
         let listener = Closure::new(move |text: String, free| {
-            schedule.enter(
-                serde_json::from_str(&text).unwrap_or_else(|error| json!({ "error": error.to_string() })),
-            );
-            listening.emit(schedule.table());
+            schedule.receive(Reply::parse(&text));
+            listening.emit(schedule.progress());
             std::iter::from_fn(|| schedule.next_task()).take(free).collect()
         });
         let scenario = cluster.to_bytes();
         let cancel = start(&Uint8Array::from(&*scenario), writers, &listener);
-        let cancel = cancel
-            .inspect_err(|_| report.emit(json!({ "error": "the search could not start; reload the page" })))
-            .ok()?;
+        let failed = || Progress {
+            error: Some("the search could not start; reload the page".to_owned()),
+            ..Progress::default()
+        };
+        let cancel = cancel.inspect_err(|_| report.emit(failed())).ok()?;
         Some(Self { cancel, _listener: listener })
     }
 }

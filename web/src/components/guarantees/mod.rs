@@ -1,5 +1,5 @@
-//! The Guarantees view: what can go wrong with the settings in force. It is about a configuration, not about a moment of a
-//! run, so it is no `StageView`.
+//! The Guarantees view: what can go wrong with the settings in force. It describes a configuration rather than a moment of a
+//! run, so it is not a `StageView`.
 
 mod card;
 mod table;
@@ -10,34 +10,40 @@ use super::workbench::mechanisms;
 use super::workbench::request::sentence;
 use crate::hooks::{Page, use_page};
 use crate::paint::after_layout;
-use crate::search::Running;
+use crate::search::{Progress, Running};
 use crate::state::UiAction;
 use ringside_core::{Level, Quorum};
+use ringside_report::find::{Row, Status};
 use ringside_scene::text;
 use ringside_sim::explore::find::{Fault, Search};
 use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
 use ringside_sim::share::link::FileLink;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Claim, ConfigChange, Scenario, ScenarioFile, Setup};
-use serde_json::Value as Json;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 pub(super) const TITLE: &str = "Guarantees";
 
-/// What outlasts the view, so that a visitor who watches a counterexample comes back to the same table.
-#[derive(Default, PartialEq)]
+/// State that outlives the view, so that a visitor who watches a counterexample returns to the same table.
+#[derive(Default)]
 pub(super) struct Memory {
     /// The cluster and the number of writers that were searched.
     question: Option<(ScenarioFile, u32)>,
-    /// The latest report of the search.
-    table: Json,
+    progress: Progress,
     /// The row and column that the visitor chose.
     chosen: Option<(usize, usize)>,
     /// Whether the internal properties are shown.
     unfolded: bool,
     cancelled: bool,
+}
+
+/// Properties share one `Memory`, so identity suffices. Comparing the results would only add code to the wasm.
+impl PartialEq for Memory {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -91,13 +97,13 @@ fn summary(Setup { names, config, .. }: &Setup) -> String {
 }
 
 /// Whether fresh reads fail because the quorum is sloppy, although R + W > N.
-fn fallbacks_break_overlap(Setup { names, config, centres, .. }: &Setup, rows: &[Json]) -> bool {
+fn fallbacks_break_overlap(Setup { names, config, centres, .. }: &Setup, rows: &[Row]) -> bool {
     let levels = [config.reads(), config.writes()];
     let local =
         centres.len() > 1 && levels.iter().any(|level| matches!(level, Level::LocalOne | Level::LocalQuorum));
     let overlap = !local && levels.iter().map(|level| level.of(config.n)).sum::<u32>() > config.n;
-    let fresh_reads = rows.iter().find(|row| row["property"] == Claim::FreshReads.name());
-    // Worse faults lose or reorder writes, which breaks strict quorums too.
+    let fresh_reads = rows.iter().find(|row| row.property == Claim::FreshReads);
+    // Worse faults lose or reorder writes, which violates the property under strict quorums too.
     let violated = fresh_reads
         .and_then(table::first_violated)
         .is_some_and(|column| Fault::ALL[column] <= Fault::Partition);
@@ -129,7 +135,7 @@ fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
     page.dispatch(UiAction::Opened(None));
 }
 
-/// Shows the table of the visitor's own run, which comes back if a counterexample is on the stage.
+/// Shows the table for the visitor's own run. If a counterexample is on the stage, that run is restored first.
 pub(super) fn open(page: &Page) {
     page.handle.change(ringside_player::Session::end_comparison);
     if let Some(name) = page.handle.come_back() {
@@ -157,10 +163,10 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
         });
     }
     let asked = question.clone();
-    let report = updating(memory, &render, move |memory, table: Json| {
+    let report = updating(memory, &render, move |memory, progress: Progress| {
         // The search for earlier settings is cancelled only after this render.
         if memory.question.as_ref() == Some(&asked) {
-            memory.table = table;
+            memory.progress = progress;
         }
     });
     let card = use_node_ref();
@@ -172,23 +178,23 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
     });
     let toggle = updating(memory, &render, |memory, _: MouseEvent| memory.cancelled = !memory.cancelled);
     let fold = updating(memory, &render, |memory, _: MouseEvent| memory.unfolded = !memory.unfolded);
-    let Memory { table, chosen, unfolded, cancelled, .. } = &*memory.borrow();
-    let done = table["done"] == true;
-    use_effect_with((question.clone(), done || *cancelled), move |((cluster, writers), rests)| {
-        let running = (!rests).then(|| Running::start(cluster, *writers, &report));
+    let Memory { progress: Progress { table, done, error }, chosen, unfolded, cancelled, .. } =
+        &*memory.borrow();
+    use_effect_with((question.clone(), *done || *cancelled), move |((cluster, writers), idle)| {
+        let running = (!idle).then(|| Running::start(cluster, *writers, &report));
         move || drop(running)
     });
-    if let Some(why) = table["error"].as_str() {
+    if let Some(why) = error {
         return html! { <p class="finding" role="alert">{ sentence(why) }</p> };
     }
-    let rows = list(&table["properties"]);
+    let rows = &table.properties;
     let chosen = chosen.or_else(|| table::mildest_violation(rows));
     let cells = || {
         rows.iter()
-            .flat_map(|row| list(&row["cells"]))
-            .filter(|cell| cell["result"] != "guaranteed" && cell["result"] != "not-searched")
+            .flat_map(|row| &row.cells)
+            .filter(|cell| !matches!(cell.result, Status::Guaranteed | Status::NotSearched))
     };
-    let settled = cells().filter(|cell| cell["result"] != "pending").count();
+    let settled = cells().filter(|cell| cell.result != Status::Pending).count();
     html! {
         <>
             if !rows.is_empty() { { table::table(rows, chosen, &choose, *unfolded, fold) } }
@@ -197,13 +203,13 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
                     <progress aria-label="Search" max={(cells().count() + 1).to_string()} value={settled.to_string()}/>
                     <button type="button" class="link" onclick={toggle}>{ if *cancelled { "Search again" } else { "Cancel" } }</button>
                 }
-                <span>{ format!("{} runs searched{}. Finding no violation is not a proof.", count(&table["runs"]), if done { "" } else { " so far" }) }</span>
+                <span>{ format!("{} runs searched{}. Finding no violation is not a proof.", text::grouped(table.runs as usize), if *done { "" } else { " so far" }) }</span>
             </p>
             if fallbacks_break_overlap(question.0.setup(), rows) {
                 <p class="explanation"><b>{ "Fresh reads fail although R + W > N:" }</b>{ " a sloppy quorum lets fallbacks answer for slow or \
                     unreachable replicas, so a put and a get can both succeed without a replica in common." }</p>
             }
-            if let Some((row, column)) = chosen { <div ref={card}>{ card::card(&table["properties"][row], column, watch) }</div> }
+            if let Some((row, column)) = chosen { <div ref={card}>{ card::card(&rows[row], column, watch) }</div> }
         </>
     }
 }
@@ -220,20 +226,8 @@ fn updating<T>(
     })
 }
 
-fn word(json: &Json) -> &str {
-    json.as_str().unwrap_or_default()
-}
-
-fn list(json: &Json) -> &[Json] {
-    json.as_array().map_or(&[], Vec::as_slice)
-}
-
-fn count(json: &Json) -> String {
-    text::grouped(json.as_u64().unwrap_or(0) as usize)
-}
-
-fn property(row: &Json) -> String {
-    text::capital(&word(&row["property"]).replace('-', " "))
+fn property(row: &Row) -> String {
+    text::capital(&row.property.name().replace('-', " "))
 }
 
 #[cfg(test)]
@@ -248,10 +242,7 @@ mod tests {
             let mut row = search.row(Claim::FreshReads);
             row.counterexample = search.find(Claim::FreshReads, &mut |_| ()).counterexample;
             assert!(row.counterexample.is_some(), "{cluster}");
-            fallbacks_break_overlap(
-                &setup,
-                list(&ringside_report::find::table(&search, &[row])["properties"]),
-            )
+            fallbacks_break_overlap(&setup, &ringside_report::find::Table::of(&search, &[row]).properties)
         };
         assert!(blamed("r = 2, w = 2") && blamed("r = 'quorum', w = 'all'"));
         for cluster in ["r = 1, w = 2", "quorum = 'strict'", "nodes = 3"] {

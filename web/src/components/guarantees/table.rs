@@ -1,55 +1,31 @@
-//! Properties by fault class. Equal neighbours in a row are one cell, which is a button that explains it.
+//! Properties by fault class. Adjacent cells with the same status merge into one button, which opens its explanation.
 
-use super::card::meaning;
-use super::{list, property, word};
+use super::property;
 use crate::search::OBSERVABLE;
-use ringside_report::find::{assumptions, footnotes};
+use ringside_report::find::{Footnotes, Row, Status};
 use ringside_sim::explore::find::Fault;
-use serde_json::Value as Json;
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 
-/// What is known about a cell, the worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Status {
-    Violated,
-    Pending,
-    NotSearched,
-    NoneFound,
-    Guaranteed,
-}
-
-impl Status {
-    fn of(cell: &Json) -> Self {
-        match word(&cell["result"]) {
-            "guaranteed" => Self::Guaranteed,
-            "counterexample" => Self::Violated,
-            "not-searched" => Self::NotSearched,
-            "none-found" => Self::NoneFound,
-            _ => Self::Pending,
-        }
-    }
-
-    /// Its class, sign and words.
-    const fn look(self) -> (&'static str, &'static str, &'static str) {
-        match self {
-            Self::Violated => ("violated", "✕", "violated"),
-            Self::Pending => ("pending", "…", "not searched yet"),
-            Self::NotSearched => ("unproved", "?", "not searched"),
-            Self::NoneFound => ("unproved", "?", "no violation found"),
-            Self::Guaranteed => ("proved", "✓", "guaranteed"),
-        }
+/// The CSS class, sign and label of a status.
+const fn look(status: Status) -> (&'static str, &'static str, &'static str) {
+    match status {
+        Status::Violated => ("violated", "✕", "violated"),
+        Status::NotSearched => ("unproved", "?", "not searched"),
+        Status::NoneFound => ("unproved", "?", "no violation found"),
+        Status::Guaranteed => ("proved", "✓", "guaranteed"),
+        Status::Pending | _ => ("pending", "…", "not searched yet"),
     }
 }
 
 /// The column of a row's counterexample.
-pub(super) fn first_violated(row: &Json) -> Option<usize> {
-    list(&row["cells"]).iter().position(|cell| Status::of(cell) == Status::Violated)
+pub(super) fn first_violated(row: &Row) -> Option<usize> {
+    row.cells.iter().position(|cell| cell.result == Status::Violated)
 }
 
-/// The row and column of the observable violation with the mildest fault, once no milder one can turn up.
-pub(super) fn mildest_violation(rows: &[Json]) -> Option<(usize, usize)> {
-    let status = |(at, column): (usize, usize)| Some(Status::of(&rows.get(at)?["cells"][column]));
+/// The row and column of the observable violation with the mildest fault, once no milder cell is pending.
+pub(super) fn mildest_violation(rows: &[Row]) -> Option<(usize, usize)> {
+    let status = |(at, column): (usize, usize)| Some(rows.get(at)?.cells[column].result);
     let mut cells = (0..Fault::ALL.len()).flat_map(|column| (0..OBSERVABLE).map(move |at| (at, column)));
     cells
         .find(|cell| status(*cell) <= Some(Status::Pending))
@@ -57,7 +33,7 @@ pub(super) fn mildest_violation(rows: &[Json]) -> Option<(usize, usize)> {
 }
 
 pub(super) fn table(
-    rows: &[Json],
+    rows: &[Row],
     chosen: Option<(usize, usize)>,
     choose: &Callback<(usize, usize)>,
     unfolded: bool,
@@ -65,20 +41,20 @@ pub(super) fn table(
 ) -> Html {
     let head = |fault: &Fault| html! { <th scope="col">{ fault.title() }</th> };
     let shown = &rows[..if unfolded { rows.len() } else { OBSERVABLE.min(rows.len()) }];
-    let assumed = assumptions(shown);
-    let line = |(at, row): (usize, &Json)| {
+    let footnotes = Footnotes::of(shown);
+    let line = |(at, row): (usize, &Row)| {
         let chosen = chosen.filter(|(row, _)| *row == at).map(|(_, column)| column);
         let choose = choose.reform(move |column| (at, column));
         html! {
             <tr>
-                <th scope="row" title={meaning(row)}>{ property(row) }</th>
-                { for spans(row).into_iter().map(|(status, columns)| cell(row, (status, columns), &assumed, chosen, &choose)) }
+                <th scope="row" title={row.property.meaning()}>{ property(row) }</th>
+                { for spans(row).into_iter().map(|(status, columns)| cell(row, (status, columns), &footnotes, chosen, &choose)) }
             </tr>
         }
     };
     let internal = rows.get(OBSERVABLE..).unwrap_or_default();
     let count = |(status, rows): (Status, usize)| {
-        let (class, sign, words) = status.look();
+        let (class, sign, words) = look(status);
         let with = if status == Status::NoneFound { "with " } else { "" };
         html! { <>{ " " }<span {class}><span aria-hidden="true">{ sign }{ " " }</span>{ format!("{rows} {with}{words}") }</span></> }
     };
@@ -99,28 +75,28 @@ pub(super) fn table(
                     if unfolded { { for rows.iter().enumerate().skip(OBSERVABLE).map(line) } }
                 </tbody>
             </table>
-            if !assumed.is_empty() {
-                <ol class="assumptions quiet" aria-label="Assumptions">{ for (1..).zip(&assumed).map(note) }</ol>
+            if !footnotes.assumptions().is_empty() {
+                <ol class="assumptions quiet" aria-label="Assumptions">{ for (1..).zip(footnotes.assumptions()).map(note) }</ol>
             }
         </>
     }
 }
 
 /// How many rows have each status as their worst.
-fn tally(rows: &[Json]) -> Vec<(Status, usize)> {
+fn tally(rows: &[Row]) -> Vec<(Status, usize)> {
     let mut worst: Vec<_> =
-        rows.iter().filter_map(|row| list(&row["cells"]).iter().map(Status::of).min()).collect();
+        rows.iter().filter_map(|row| row.cells.iter().map(|cell| cell.result).min()).collect();
     ringside_core::order::sort(&mut worst);
     worst.chunk_by(Status::eq).map(|equal| (equal[0], equal.len())).collect()
 }
 
-fn spans(row: &Json) -> Vec<(Status, RangeInclusive<usize>)> {
-    let cells: Vec<_> = list(&row["cells"]).iter().map(Status::of).enumerate().collect();
+fn spans(row: &Row) -> Vec<(Status, RangeInclusive<usize>)> {
+    let cells: Vec<_> = row.cells.iter().map(|cell| cell.result).enumerate().collect();
     let equal = cells.chunk_by(|one, next| one.1 == next.1);
     equal.map(|equal| (equal[0].1, equal[0].0..=equal[equal.len() - 1].0)).collect()
 }
 
-/// The columns in words, which a narrow table has in place of its head.
+/// The columns in words, which a narrow table shows instead of its header.
 fn faults(columns: &RangeInclusive<usize>) -> String {
     let name = |column: usize| {
         let fault = Fault::ALL[column];
@@ -135,32 +111,27 @@ fn faults(columns: &RangeInclusive<usize>) -> String {
 }
 
 fn cell(
-    row: &Json,
+    row: &Row,
     (status, columns): (Status, RangeInclusive<usize>),
-    assumed: &[&str],
+    footnotes: &Footnotes<'_>,
     chosen: Option<usize>,
     choose: &Callback<usize>,
 ) -> Html {
-    let (class, sign, words) = status.look();
+    let (class, sign, words) = look(status);
     let (first, last) = (*columns.start(), *columns.end());
-    let faults = match status {
-        Status::Pending => String::new(),
-        Status::Guaranteed | Status::NoneFound | Status::NotSearched
-            if columns == (0..=Fault::ALL.len() - 1) =>
-        {
-            " with any of these faults".to_owned()
-        }
-        Status::Guaranteed | Status::NoneFound | Status::NotSearched | Status::Violated => {
-            format!(" {}", faults(&columns))
-        }
+    let faults = if status == Status::Pending {
+        String::new()
+    } else if status != Status::Violated && columns == (0..=Fault::ALL.len() - 1) {
+        " with any of these faults".to_owned()
+    } else {
+        format!(" {}", faults(&columns))
     };
-    // The strongest statement: a violation with the mildest faults, anything else with the worst.
+    // A click selects the strongest statement: the mildest fault for a violation, and otherwise the worst.
     let onclick = choose.reform(move |_| if status == Status::Violated { first } else { last });
-    let cells = &list(&row["cells"])[columns.clone()];
-    let notes = footnotes(cells, assumed);
+    let cells = &row.cells[columns.clone()];
+    let notes = footnotes.numbers(cells);
     // The strongest cell has the most assumptions.
-    let description =
-        list(&row["cells"][last]["assumptions"]).iter().map(word).collect::<Vec<_>>().join("; ");
+    let description = row.cells[last].assumptions.join("; ");
     let description = (!notes.is_empty()).then(|| format!("Assumes that {description}."));
     let pressed = chosen.is_some_and(|column| columns.contains(&column));
     html! {
@@ -175,22 +146,31 @@ fn cell(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
+    use ringside_report::find::Table;
+    use ringside_sim::explore::find::Search;
+    use ringside_sim::{Claim, Setup};
 
     /// Rows from the first letters of their results.
-    fn rows(letters: &str) -> Vec<Json> {
-        let results = ["guaranteed", "counterexample", "none-found", "pending"];
-        let cell = |letter| json!({ "result": results.iter().find(|result| result.starts_with(letter)) });
-        letters.split(' ').map(|row| json!({ "cells": row.chars().map(cell).collect::<Vec<_>>() })).collect()
+    fn rows(letters: &str) -> Vec<Row> {
+        let search = Search::new(&Setup::default()).unwrap();
+        let results = [Status::Guaranteed, Status::Violated, Status::NoneFound, Status::Pending];
+        let row = |letters: &str| {
+            let mut row = Table::of(&search, &[search.row(Claim::FreshReads)]).properties.remove(0);
+            for (cell, letter) in row.cells.iter_mut().zip(letters.chars()) {
+                cell.result = results.into_iter().find(|result| result.name().starts_with(letter)).unwrap();
+            }
+            row
+        };
+        letters.split(' ').map(row).collect()
     }
 
     #[test]
     fn equal_cells_merge_and_name_their_faults() {
-        let told = spans(&rows("gnnccc")[0])
+        let labels = spans(&rows("gnnccc")[0])
             .into_iter()
-            .map(|(status, columns)| format!("{} {}", status.look().2, faults(&columns)));
+            .map(|(status, columns)| format!("{} {}", look(status).2, faults(&columns)));
         assert_eq!(
-            told.collect::<Vec<_>>(),
+            labels.collect::<Vec<_>>(),
             [
                 "guaranteed with slow messages",
                 "no violation found up to a partition",

@@ -1,0 +1,54 @@
+use super::*;
+use ringside_sim::Setup;
+use serde_json::json;
+
+/// The row of `fresh-reads` on the default cluster, which has a counterexample, and a row that has assumptions.
+fn searched() -> (Search, [find::Row; 2]) {
+    let search = Search::new(&Setup::default()).unwrap();
+    let mut row = search.row(Claim::FreshReads);
+    row.counterexample = search.find(Claim::FreshReads, &mut |_| ()).counterexample;
+    let rows = [row, search.row(Claim::Convergence)];
+    (search, rows)
+}
+
+#[test]
+fn a_table_is_read_back_at_each_state_of_its_remedy_unless_it_is_damaged() {
+    let (search, rows) = searched();
+    let pending = Table::of(&search, &rows);
+    let (mut found, mut none) = (pending.clone(), pending.clone());
+    found.add_remedies(&search, &rows, &mut |_| ());
+    none.properties[0].counterexample.as_mut().unwrap().remedy = RemedyStatus::NoneFound;
+    let remedy = |table: &Table| table.to_json().pointer("/properties/0/counterexample/remedy").cloned();
+    assert_eq!((remedy(&pending), remedy(&none)), (None, Some(Json::Null)));
+    for table in [&pending, &none, &found] {
+        assert_eq!(Table::from_json(&table.to_json()).as_ref(), Some(table));
+    }
+    for (place, value) in [
+        ("/format", json!(2)),
+        ("/properties/0/cells/0/result", json!("violated")),
+        ("/properties/0/cells/0/why", Json::Null),
+        ("/properties/0/counterexample/remedy", json!({})),
+    ] {
+        let mut damaged = found.to_json();
+        *damaged.pointer_mut(place).unwrap() = value;
+        assert_eq!(Table::from_json(&damaged), None, "{place}");
+    }
+}
+
+#[test]
+#[allow(deprecated, reason = "it tests them")]
+fn the_released_functions_agree_with_the_types() {
+    let (search, rows) = searched();
+    let (mut typed, mut json) = (Table::of(&search, &rows), table(&search, &rows));
+    typed.add_remedies(&search, &rows, &mut |_| ());
+    add_remedies(&mut json, &search, &rows, &mut |_| ());
+    assert_eq!(json, typed.to_json());
+
+    let (notes, rows) = (Footnotes::of(&typed.properties), json["properties"].as_array().unwrap());
+    assert_eq!(assumptions(rows), notes.assumptions());
+    let numbers = footnotes(rows[1]["cells"].as_array().unwrap(), notes.assumptions());
+    assert!(!numbers.is_empty() && numbers == notes.numbers(&typed.properties[1].cells), "{numbers}");
+    let remedy = &typed.properties[0].counterexample.as_ref().unwrap().remedy;
+    assert_eq!(effect(&rows[0]["counterexample"]["remedy"], "here"), remedy.effect("here"));
+    assert_eq!(effect(&Json::Null, "here"), RemedyStatus::NoneFound.effect("here"));
+}
