@@ -1,4 +1,4 @@
-//! Why a command could not do its work, and how the user is told.
+//! The errors of commands, with their messages and exit statuses.
 
 use crate::text::BAD;
 use std::fmt;
@@ -20,12 +20,12 @@ impl Failure {
         Self::Usage(message.into())
     }
 
-    /// Whether the reader of standard output has gone.
+    /// Whether standard output is a closed pipe.
     pub(crate) fn is_closed_pipe(&self) -> bool {
         matches!(self, Self::Output(error) if error.kind() == io::ErrorKind::BrokenPipe)
     }
 
-    /// Tells the user, and gives the exit status. A reader that has seen enough (`| head`) is no failure.
+    /// Prints the error, and returns the exit status. A closed pipe (`| head`) is not a failure.
     pub(crate) fn report(&self) -> ExitCode {
         if self.is_closed_pipe() {
             return ExitCode::SUCCESS;

@@ -16,7 +16,7 @@ pub(crate) const HELP: &str = "A scenario: a TOML file, a name from 'ringside li
 /// The scenario in a file or, if there is no such file, the built-in one of that name. `-` is standard input.
 ///
 /// # Errors
-/// Where it cannot be read or is no scenario: `FILE: …` or `FILE:LINE:COLUMN: …`.
+/// If it cannot be read or is not a valid scenario: `FILE: …` or `FILE:LINE:COLUMN: …`.
 pub(crate) fn scenario(file: &Path) -> Result<ScenarioFile, Failure> {
     parsed(file, &scenario_bytes(file)?)
 }

@@ -59,7 +59,7 @@ pub(crate) fn unlink(UnlinkOptions { link }: &UnlinkOptions) -> Result<ExitCode,
     print(&scenario(&text)?.to_toml())
 }
 
-/// The scenario of a link. Acts by hand become steps.
+/// The scenario of a link. Manual actions become steps.
 fn scenario(text: &str) -> Result<ScenarioFile, Failure> {
     let fragment = copied::fragment(text);
     let named = fragment.split('&').find_map(|part| part.strip_prefix("s="));

@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::thread::available_parallelism;
 
-/// The most threads: more than any machine has use for.
+/// The limit of `--jobs`, above the core count of any machine.
 const MAX_JOBS: u32 = 1_024;
 
 #[derive(Debug, clap::Args)]

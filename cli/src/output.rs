@@ -8,7 +8,7 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-/// Writes to standard output, and is done.
+/// Writes to standard output, and returns the exit status for success.
 pub(crate) fn print(text: &str) -> Result<ExitCode, Failure> {
     let mut out = io::stdout().lock();
     out.write_all(text.as_bytes())?;
@@ -38,9 +38,9 @@ pub(crate) fn file<'a>(
     Ok(Some(out))
 }
 
-/// Writes a file whole or not at all: an existing one is replaced only by a complete one.
+/// Writes a file atomically: an existing one is replaced only by a complete one.
 pub(crate) fn replace(out: &Path, bytes: &[u8]) -> io::Result<()> {
-    // A symbolic link stays one, and so does a pipe or a device.
+    // A symbolic link, a pipe or a device must not be replaced by a regular file.
     let out = if out.exists() { out.canonicalize()? } else { out.to_owned() };
     if out.exists() && !out.is_file() {
         return fs::write(out, bytes);
@@ -52,7 +52,7 @@ pub(crate) fn replace(out: &Path, bytes: &[u8]) -> io::Result<()> {
     written.and_then(|()| fs::rename(&draft, out)).or_else(|error| fs::remove_file(&draft).and(Err(error)))
 }
 
-/// Accepts that the reader has gone, as with `| head`, so that the command still exits with its verdict.
+/// Ignores a closed pipe, as with `| head`, so that the command still exits with its verdict.
 pub(crate) fn allow_closed_pipe<T>(written: Result<T, impl Into<Failure>>) -> Result<(), Failure> {
     match written.map_err(Into::into) {
         Err(failure) if !failure.is_closed_pipe() => Err(failure),

@@ -37,8 +37,8 @@ const MOMENTS: &str = "0ms,1ms,5ms,10ms,50ms,100ms";
 /// The most moments of `--at`.
 const MAX_MOMENTS: usize = 1_000;
 const TRIALS: u32 = 100_000;
-/// Trials between two looks at the clock.
-const PORTION: u32 = 10_000;
+/// Trials between two updates of the progress bar.
+const BATCH: u32 = 10_000;
 
 /// Predict stale reads and request latency with the WARS model
 #[derive(Debug, clap::Args)]
@@ -82,7 +82,7 @@ struct Options {
     numbers: (u32, u32, u32),
     /// R and W as they were given.
     levels: [Level; 2],
-    /// As it was written.
+    /// The text of `--latency`.
     latency: String,
     coordinator: Coordinator,
     model: Model,
@@ -162,7 +162,7 @@ fn moments(text: &str) -> Result<Vec<Span>, Failure> {
 fn predict(options: &Options) -> Prediction {
     let (mut trials, bar) = (Trials::new(options.model, options.seed), progress::bar(options.trials.into()));
     while trials.count() < options.trials {
-        trials.run(PORTION.min(options.trials - trials.count()));
+        trials.run(BATCH.min(options.trials - trials.count()));
         bar.set_position(trials.count().into());
     }
     trials.prediction()
@@ -197,18 +197,18 @@ struct Percentiles {
 
 #[derive(Debug, Serialize)]
 struct Latencies {
-    read: Took,
-    write: Took,
+    read: Quantiles,
+    write: Quantiles,
 }
 
 #[derive(Debug, Serialize)]
-struct Took {
+struct Quantiles {
     p50: Json,
     p99: Json,
     p999: Json,
 }
 
-impl Took {
+impl Quantiles {
     fn of(waits: &Waits) -> Self {
         Self { p50: quantile(waits, 500), p99: quantile(waits, 990), p999: quantile(waits, 999) }
     }
@@ -230,7 +230,10 @@ fn json(options: &Options, prediction: &Prediction) -> String {
         trials: options.trials,
         fresh: options.at.iter().map(fresh).collect(),
         t_ms: Percentiles { p99: quantile(waits, 990), p999: quantile(waits, 999) },
-        latency_ms: Latencies { read: Took::of(prediction.reads()), write: Took::of(prediction.writes()) },
+        latency_ms: Latencies {
+            read: Quantiles::of(prediction.reads()),
+            write: Quantiles::of(prediction.writes()),
+        },
     };
     pretty(&report)
 }
@@ -242,15 +245,15 @@ fn pretty(report: &impl Serialize) -> String {
 }
 
 /// The coordinator in words.
-const fn told(coordinator: Coordinator) -> &'static str {
+const fn coordinator_text(coordinator: Coordinator) -> &'static str {
     match coordinator {
         Coordinator::Outside => "a coordinator outside of the replicas",
         Coordinator::Replica => "a random replica as the coordinator of each operation",
     }
 }
 
-/// A quantile for people.
-fn shown(waits: &Waits, thousandths: u32) -> String {
+/// A quantile as text.
+fn quantile_text(waits: &Waits, thousandths: u32) -> String {
     waits.quantile(thousandths).map_or("not within 1 h".to_owned(), |span| span.to_string())
 }
 
@@ -265,12 +268,12 @@ fn tables(options: &Options, prediction: &Prediction) -> String {
         vec![at.to_string(), format!("{:.2} %", p * 100.0)]
     };
     let fresh = rows(["t", "fresh", "", ""], options.at.iter().map(fresh).collect());
-    let took = |name: &str, waits: &Waits| {
-        vec![name.to_owned(), shown(waits, 500), shown(waits, 990), shown(waits, 999)]
+    let latencies = |name: &str, waits: &Waits| {
+        vec![name.to_owned(), quantile_text(waits, 500), quantile_text(waits, 990), quantile_text(waits, 999)]
     };
-    let took = rows(
+    let latencies = rows(
         ["", "p50", "p99", "p99.9"],
-        vec![took("read", prediction.reads()), took("write", prediction.writes())],
+        vec![latencies("read", prediction.reads()), latencies("write", prediction.writes())],
     );
     let fresh_from = match (waits.quantile(990), waits.quantile(999)) {
         (Some(most), Some(nearly_all)) => {
@@ -285,9 +288,9 @@ fn tables(options: &Options, prediction: &Prediction) -> String {
         "N = {n}, R = {r}, W = {w}, latency {}, {}\ntrials: {}, seed {}\n{assumed}\n\
          Reads that begin t after a write was acknowledged\n{fresh}\n\
          {}.{}\n\n\
-         Time until the client has its answer\n{took}",
+         Time until the client has its answer\n{latencies}",
         options.latency.escape_debug(),
-        told(options.coordinator),
+        coordinator_text(options.coordinator),
         options.trials,
         options.seed,
         fresh_from,

@@ -1,4 +1,4 @@
-//! `ringside ring`: how evenly a ring is divided, what a cluster survives, and where a key lies.
+//! `ringside ring`: how evenly a ring is divided, what a cluster survives, and where a key is placed.
 
 mod cluster;
 
@@ -154,7 +154,7 @@ struct Report {
     copies: Option<Copies>,
 }
 
-/// How evenly the copies of all keys lie on the nodes.
+/// How evenly the replicas of all keys are spread over the nodes.
 #[derive(Debug, Serialize)]
 struct Copies {
     n: u32,
@@ -215,7 +215,7 @@ fn report(options: &Options) -> Report {
         let shares: Vec<u128> = before.balance().shares().iter().map(|share| share.1).collect();
         primary.add(&shares);
         if let Some(n) = n {
-            copies.add(&held(&before, nodes, n));
+            copies.add(&positions_held(&before, nodes, n));
         }
     }
     let seeds = f64::from(seeds);
@@ -234,7 +234,7 @@ fn report(options: &Options) -> Report {
 }
 
 /// How many positions each node holds a copy of.
-fn held(ring: &Ring, nodes: u32, n: u32) -> Vec<u128> {
+fn positions_held(ring: &Ring, nodes: u32, n: u32) -> Vec<u128> {
     let mut held = vec![0; nodes as usize];
     for range in ring.ranges() {
         for node in ring.preference_at(range.end, n) {

@@ -12,7 +12,7 @@ const HEADING: Style = Style::new().bold();
 
 /// The longest value in a table, in characters.
 const LONGEST: usize = 40;
-/// Sentences are broken before this column.
+/// Prose is wrapped before this column.
 const WIDTH: usize = 100;
 
 /// A path as error messages show it.
@@ -29,7 +29,7 @@ pub(crate) fn line(out: &mut String, text: &str) {
     writeln!(out, "{}", text.trim_end()).expect("a text can be written into");
 }
 
-/// Escapes control characters, which would steer the terminal, and marks of direction and line ends, which would
+/// Escapes control characters, which the terminal would interpret, and bidirectional marks and line separators, which would
 /// rearrange the text around them.
 pub(crate) fn escaped(text: &str) -> String {
     let steers = |char: char| {
@@ -48,7 +48,7 @@ pub(crate) fn cut(text: &str) -> String {
     }
 }
 
-/// Prose, indented, broken between words.
+/// Prose, indented and wrapped between words.
 pub(crate) fn sentences(out: &mut String, text: &str) {
     let mut row = String::from("   ");
     let text = escaped(text);
@@ -63,7 +63,7 @@ pub(crate) fn sentences(out: &mut String, text: &str) {
     line(out, &row);
 }
 
-/// Columns as wide as what they hold, two spaces apart.
+/// Columns as wide as their content, two spaces apart.
 pub(crate) fn table(rows: &[Vec<String>]) -> String {
     let mut widths: Vec<usize> = Vec::new();
     for row in rows {
@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn columns_line_up_and_long_prose_is_broken() {
+    fn columns_line_up_and_long_prose_is_wrapped() {
         let cell = str::to_owned;
         let rows = [vec![cell("a"), cell("b")], vec![cell("long"), cell("c")]];
         assert_eq!(table(&rows), "  a     b\n  long  c\n");

@@ -19,7 +19,7 @@ pub struct Encoder {
     width: usize,
     /// The last image. It is transparent at first, so that every pixel of the first frame differs.
     shown: Vec<Pixel>,
-    /// The last frame, which equal images prolong.
+    /// The last frame. An identical image extends its duration.
     pending: Option<Frame<'static>>,
 }
 

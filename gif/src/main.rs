@@ -1,4 +1,4 @@
-//! The encoder as a wasm of its own, for `static/export/`. A visit to the page does not load it.
+//! The encoder as a separate wasm module, which `static/export/` loads only to export a GIF.
 
 #[cfg(target_arch = "wasm32")]
 pub mod exports {

@@ -1,10 +1,10 @@
 //! The trace of `ringside run --trace`: every event of a run, one JSON object per line.
 
-mod collections;
-mod moving;
+mod membership;
 mod notes;
+mod tombstones;
 
-pub(crate) use moving::unwilling;
+pub(crate) use membership::unwilling;
 
 use crate::metrics::ms;
 use ringside_core::{Kind, NodeId, RequestId, Siblings, Span, Wake};
@@ -18,7 +18,7 @@ use ringside_sim::{
 use serde_json::{Map, Value as Json, json};
 use std::io;
 
-/// Writes events down, with names in the place of ids.
+/// Converts events to JSON, with names instead of ids.
 struct Writer<'a> {
     setup: &'a Setup,
     trace: &'a Trace,
@@ -144,11 +144,11 @@ impl Writer<'_> {
             Carried::Of(id) => id.as_str(),
         });
         let (client, key, via) = (&operation.client, operation.key.as_str(), self.node(operation.via));
-        let mut told = json!({ "kind": kind, "client": client, "key": key, "value": value, "via": via, "context": context });
+        let mut object = json!({ "kind": kind, "client": client, "key": key, "value": value, "via": via, "context": context });
         if let Some(level) = operation.kind.level() {
-            told["level"] = json!(level_name(level));
+            object["level"] = json!(level_name(level));
         }
-        told
+        object
     }
 
     fn act(&self, act: &Act) -> Json {
@@ -173,9 +173,9 @@ impl Writer<'_> {
             | Act::Duplicate { matcher, count }
             | Act::Replay { matcher, count }
             | Act::Corrupt { matcher, count } => {
-                let mut told = self.matcher(act.name(), *matcher);
-                told["count"] = json!(count);
-                told
+                let mut object = self.matcher(act.name(), *matcher);
+                object["count"] = json!(count);
+                object
             }
             Act::Workload(load) => workload(load),
             Act::StopWorkloads => json!({ "kind": "workload", "stop": true }),
@@ -243,25 +243,25 @@ fn workload(load: &Workload) -> Json {
     })
 }
 
-/// Which settings change, each by its name in a file. Times have the ending `_ms`.
+/// The settings that change, by their keys in a scenario file. Durations have the suffix `_ms`.
 fn set(change: &ConfigChange) -> Json {
     let time = |time: Span| ms(time.as_micros());
     let often = |often: Option<Span>| often.map_or(json!("off"), time);
-    let mut told = json!({
+    let mut object = json!({
         "kind": "set", "timeout_ms": change.timeout.map(time), "hint_window_ms": change.hint_window.map(time),
         "gossip_ms": change.gossip.map(often), "anti_entropy_ms": change.anti_entropy.map(often),
         "failure_detector": change.failure_detector.map(|detector| detector.to_string()),
     });
     for setting in SETTINGS {
         let name = setting.key.name;
-        if told.get(name).or_else(|| told.get(format!("{name}_ms"))).is_none() {
+        if object.get(name).or_else(|| object.get(format!("{name}_ms"))).is_none() {
             // Numbers, switches and words are the same in JSON and in a file.
             let value =
                 setting.written(change).map(|value| serde_json::from_str(&value).unwrap_or(json!(value)));
-            told[name] = json!(value);
+            object[name] = json!(value);
         }
     }
-    told
+    object
 }
 
 #[cfg(test)]
@@ -270,7 +270,7 @@ mod tests {
     use ringside_core::Config;
 
     #[test]
-    fn a_change_of_any_setting_is_told() {
+    fn a_change_of_any_setting_is_reported() {
         let all = ConfigChange::to(&Config::default());
         // Scripts rely on these names. A new setting only adds one.
         let promised = json!({
@@ -283,9 +283,9 @@ mod tests {
             assert_eq!(set(&all)[name], *value, "{name}");
         }
         for setting in SETTINGS {
-            let told = set(&setting.only(&all));
-            let values = told.as_object().unwrap().values().filter(|value| !value.is_null());
-            assert_eq!(values.count(), 2, "the kind and {}: {told}", setting.key.name);
+            let object = set(&setting.only(&all));
+            let values = object.as_object().unwrap().values().filter(|value| !value.is_null());
+            assert_eq!(values.count(), 2, "the kind and {}: {object}", setting.key.name);
         }
     }
 }

@@ -1,7 +1,7 @@
-//! The outcome of a run as JSON, in the words of `ringside run --json`, for the command line and for scripts on a page.
+//! Results as JSON, in the formats that the command line and the JavaScript API share.
 //!
-//! [`Report`] is the whole object. [`ops`] and [`claims`] are two of its parts at any position of a run, for a viewer
-//! who has not seen the rest yet. [`trace`] is the run event by event.
+//! [`Report`] is the object that `ringside run --json` prints. [`ops`] and [`claims`] give two of its parts at any position of a
+//! run, without later events. [`trace`] lists the run event by event, and [`find`] has the results of `ringside find`.
 
 mod events;
 pub mod find;

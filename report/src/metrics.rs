@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
-/// Everything counted.
+/// The counters of a run.
 #[derive(Debug, Serialize)]
 pub(crate) struct Metrics {
     /// Messages sent, by kind.
@@ -17,7 +17,7 @@ pub(crate) struct Metrics {
     pub(crate) bytes: BTreeMap<&'static str, u64>,
     pub(crate) merkle: Merkle,
     hints: Hints,
-    /// Replicas that read repair found behind, counted each time.
+    /// Times that read repair found a stale replica.
     pub(crate) read_repairs: u64,
     detector: Detector,
     tombstones: Tombstones,
@@ -39,44 +39,44 @@ pub(crate) struct Merkle {
     pub(crate) keys_sent: u64,
 }
 
-/// How often the members' failure detectors changed their minds.
+/// State changes in the members' failure detectors.
 #[derive(Debug, Default, Serialize)]
 struct Detector {
-    /// Times that a member stopped believing another one up.
+    /// Times that a member began to suspect another.
     suspected: u64,
-    /// Times that a member believed one up again.
+    /// Times that a member marked another up again.
     trusted: u64,
-    /// How many of the trusted had restarted in between; the others had run all along, paused or cut off.
+    /// How many of those marked up again had restarted; the others had only been paused or unreachable.
     restarted: u64,
 }
 
-/// What became of deletes where `tombstones` is a grace period or `"all-replicas"`.
+/// Tombstone collection, if `tombstones` is a grace period or `"all-replicas"`.
 #[derive(Debug, Default, Serialize)]
 struct Tombstones {
-    /// Times that a first owner asked all members whether a tombstone may go.
+    /// Times that a first owner asked all members whether a tombstone can be collected.
     asked: u64,
     /// Times that a member did not confirm it.
     refused: u64,
-    /// Times that a node forgot a tombstone.
+    /// Times that a node removed a tombstone.
     collected: u64,
 }
 
-/// What changes of the members, and of N, cost.
+/// The cost of changes to the membership and to N.
 #[derive(Debug, Default, Serialize)]
 struct Membership {
-    /// Changes begun by the member that writes the plan.
+    /// Changes that the claimant began.
     begun: u64,
-    /// Changes given up.
+    /// Changes aborted.
     aborted: u64,
     /// Keys that future owners received in batches.
     keys_moved: u64,
-    /// Keys written to old owners meanwhile, which these handed on to new ones.
+    /// Keys that previous owners received during a change, and forwarded to the new owners.
     keys_handed_on: u64,
-    /// Keys that former owners dropped.
+    /// Keys that previous owners dropped.
     keys_dropped: u64,
 }
 
-/// What became of hints: stored is the sum of all others.
+/// The outcomes of hints. `stored` is the sum of the other fields.
 #[derive(Debug, Serialize)]
 struct Hints {
     stored: u64,
@@ -103,7 +103,7 @@ pub(crate) struct Latency {
     pub(crate) max: Json,
 }
 
-/// Microseconds as milliseconds, a whole number where they are whole.
+/// Microseconds as milliseconds: an integer if that is exact, and otherwise a float.
 #[must_use]
 pub fn ms(micros: u64) -> Json {
     if micros.is_multiple_of(1_000) {

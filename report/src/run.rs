@@ -28,28 +28,28 @@ pub struct Report {
     ended_ms: Json,
     /// How many events it had.
     pub events: u64,
-    /// Its fingerprint: 16 hex digits.
+    /// Its digest: 16 hex digits.
     pub digest: String,
     /// Whether it stopped at its memory limit, before its end.
     pub incomplete: bool,
     ops: Vec<Operation>,
-    /// Every claim, judged at the end.
+    /// Every property, checked at the end.
     pub claims: Vec<Claimed>,
     /// The expectations of the scenario, in file order.
     pub expect: Vec<Expected>,
-    /// The stops of its lesson, after a walk through it on which every task is done.
+    /// The stops of its lesson, after playing it with every task done.
     pub lesson: Vec<Stopped>,
     /// The nodes at the end.
     pub nodes: Vec<Node>,
     keys: BTreeMap<String, BTreeMap<String, Vec<Stored>>>,
-    /// Acts of operators that had no effect.
+    /// Rejected admin actions.
     pub refused: Vec<Refused>,
     /// Warnings, as sentences: steps that were never reached, quorums that cannot be met.
     pub warnings: Vec<String>,
     metrics: Metrics,
 }
 
-/// An operation of a client, as far as it went.
+/// A client's operation, which may still be pending.
 #[derive(Debug, Serialize)]
 pub struct Operation {
     /// Its name, unique in a run.
@@ -74,14 +74,14 @@ pub struct Operation {
     error: Option<String>,
 }
 
-/// A claim, and what was found.
+/// A property and its verdict.
 #[derive(Debug, Serialize)]
 pub struct Claimed {
     /// Its name, such as `fresh-reads`.
     pub claim: &'static str,
     /// `holds`, `broken` or `not-applicable`.
     pub verdict: &'static str,
-    /// Whether the configuration promises it.
+    /// Whether the configuration guarantees it.
     pub owed: bool,
     /// Operations in the order of the story, then nodes.
     pub witness: Vec<String>,
@@ -107,7 +107,7 @@ pub struct Stopped {
     stop: usize,
     /// Its name.
     pub name: String,
-    /// Null if the run never comes to it.
+    /// Null if the run never reaches it.
     at_ms: Json,
     /// Whether its task was done; null if it has none.
     pub done: Option<bool>,
@@ -115,11 +115,11 @@ pub struct Stopped {
     pub why: String,
 }
 
-/// An act that had no effect.
+/// A rejected admin action.
 #[derive(Debug, Serialize)]
 pub struct Refused {
     at_ms: Json,
-    /// The act, in words.
+    /// The action, in words.
     pub act: String,
     /// One word, as in the trace.
     why: &'static str,
@@ -185,15 +185,15 @@ pub fn ops(recording: &Recording, position: u64) -> Vec<Operation> {
     begun.map(|op| Operation::of(recording.setup(), op, position)).collect()
 }
 
-/// Every claim, judged after `position` events.
+/// Every property, checked after `position` events.
 #[must_use]
 pub fn claims(recording: &Recording, position: u64) -> Vec<Claimed> {
-    let judged = recording.judge(position).into_iter();
-    judged.map(|judgement| Claimed::of(recording.setup(), judgement)).collect()
+    let verdicts = recording.judge(position).into_iter();
+    verdicts.map(|judgement| Claimed::of(recording.setup(), judgement)).collect()
 }
 
 impl Report {
-    /// The run as far as it went.
+    /// The report of the run so far.
     #[must_use]
     pub fn of(recording: &Recording) -> Self {
         let keys = keys(recording.setup(), &recording.snapshot(recording.len())).collect();
@@ -228,14 +228,14 @@ impl Report {
         }
     }
 
-    /// Whether every expectation held or, where there is none, no owed claim is broken; and whether its lesson can be
-    /// walked. An incomplete run is never good.
+    /// Whether every expectation held or, where there is none, no guaranteed property is violated; and whether its
+    /// lesson can be completed. An incomplete run is never good.
     #[must_use]
     pub fn is_good(&self) -> bool {
         !self.incomplete && self.expectations_hold() && self.lesson.iter().all(Stopped::is_good)
     }
 
-    /// Whether every expectation held or, where there is none, no owed claim is broken.
+    /// Whether every expectation held or, where there is none, no guaranteed property is violated.
     #[must_use]
     pub fn expectations_hold(&self) -> bool {
         if self.expect.is_empty() {
@@ -246,7 +246,7 @@ impl Report {
 
     /// The properties that are violated although the configuration guarantees them, whatever the scenario expects.
     pub fn violated_guarantees(&self) -> impl Iterator<Item = &Claimed> {
-        self.claims.iter().filter(|claim| claim.owed && claim.verdict == Verdict::Broken.name())
+        self.claims.iter().filter(|property| property.owed && property.verdict == Verdict::Broken.name())
     }
 
     /// The JSON text, on several lines.

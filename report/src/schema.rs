@@ -26,7 +26,7 @@ fn table(keys: &[Key]) -> Json {
 }
 
 fn property(name: &str, key: &Key) -> Json {
-    // `Shape` has no form for what these keys also take.
+    // These keys accept further forms, which `Shape` cannot express.
     let mut property = match name {
         "zipf" => json!({ "type": ["number", "string"], "minimum": 0.001, "maximum": 10 }),
         "gc_grace_seconds" => json!({ "type": ["integer", "string"], "minimum": 0 }),
@@ -36,7 +36,7 @@ fn property(name: &str, key: &Key) -> Json {
         _ => shape(&key.shape),
     };
     property["description"] = json!(key.about);
-    // Tables are written otherwise in JSON than in a scenario file, so they are no examples here.
+    // TOML tables are not valid JSON, so such examples are left out.
     if let Ok(example) = serde_json::from_str::<Json>(key.example) {
         property["examples"] = json!([example]);
     }

@@ -1,5 +1,5 @@
-//! Consistency levels as `--r` and `--w`. The model knows only numbers of replicas, in one datacenter, so a report says how
-//! it has read each level.
+//! Consistency levels as `--r` and `--w`. The model knows only numbers of replicas, in one datacenter, so a report says which
+//! number it assumed for each level.
 
 use crate::failure::Failure;
 use ringside_core::Level;

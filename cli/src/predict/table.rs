@@ -1,12 +1,12 @@
 //! `ringside predict --table`: all R and W of one N.
 
-use super::{Options, Took, pretty, shown, told};
+use super::{Options, Quantiles, coordinator_text, pretty, quantile_text};
 use crate::failure::Failure;
 use crate::text;
 use ringside_sim::predict::{Grid, Waits};
 use serde::Serialize;
 
-/// Refuses options that the table has no use for, each with whether it was given, and too many trials.
+/// Rejects too many trials, and the options in `others` (name, whether it was given), which the table does not use.
 pub(super) fn check(others: [(&str, bool); 3], trials: u32) -> Result<(), Failure> {
     if let Some((option, _)) = others.iter().find(|(_, given)| *given) {
         return Err(Failure::usage(format!(
@@ -37,14 +37,14 @@ struct Report<'a> {
 struct Read {
     r: u32,
     may_be_down: u32,
-    latency_ms: Took,
+    latency_ms: Quantiles,
 }
 
 #[derive(Debug, Serialize)]
 struct Write {
     w: u32,
     may_be_down: u32,
-    latency_ms: Took,
+    latency_ms: Quantiles,
 }
 
 #[derive(Debug, Serialize)]
@@ -56,8 +56,8 @@ struct Missed {
 
 pub(super) fn json(options: &Options, grid: &Grid) -> String {
     let n = options.numbers.0;
-    let read = |(r, waits): (u32, &Waits)| Read { r, may_be_down: n - r, latency_ms: Took::of(waits) };
-    let write = |(w, waits): (u32, &Waits)| Write { w, may_be_down: n - w, latency_ms: Took::of(waits) };
+    let read = |(r, waits): (u32, &Waits)| Read { r, may_be_down: n - r, latency_ms: Quantiles::of(waits) };
+    let write = |(w, waits): (u32, &Waits)| Write { w, may_be_down: n - w, latency_ms: Quantiles::of(waits) };
     let pairs = (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w)));
     pretty(&Report {
         n,
@@ -84,18 +84,18 @@ pub(super) fn text(options: &Options, grid: &Grid) -> String {
             ["median".to_owned(), "may be down".to_owned()],
             (1..=n).map(|w| format!("W = {w}")).collect(),
         ),
-        row("median", none(), grid.writes().iter().map(|waits| shown(waits, 500)).collect()),
+        row("median", none(), grid.writes().iter().map(|waits| quantile_text(waits, 500)).collect()),
         row("may be down", none(), (1..=n).map(|w| (n - w).to_string()).collect()),
     ];
     rows.extend((1..).zip(grid.reads()).map(|(r, waits)| {
-        let head = [shown(waits, 500), (n - r).to_string()];
+        let head = [quantile_text(waits, 500), (n - r).to_string()];
         row(&format!("R = {r}"), head, (1..=n).map(|w| missed(r, w)).collect())
     }));
     format!(
         "N = {n}, latency {}, {}\ntrials: {}, seed {}\n\n\
          Reads that miss a write that was acknowledged right before they began\n{}",
         options.latency.escape_debug(),
-        told(options.coordinator),
+        coordinator_text(options.coordinator),
         options.trials,
         options.seed,
         text::table(&rows),

@@ -6,7 +6,7 @@ use resvg::usvg::{FontdbResolver, Group, Node, Options, Resolvers, Text, Tree, f
 use ringside_scene::{Ink, Palette, Rgb, Size};
 use std::collections::BTreeSet;
 
-/// Pixels of the image for one of the figure, unless a size is given.
+/// Image pixels per figure pixel, unless a size is given.
 const DENSITY: f32 = 2.0;
 
 /// Draws figures, and loads each set of fonts once.

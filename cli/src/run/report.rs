@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// Without `--verbose`, a table has at most this many rows.
 const MAX_ROWS: usize = 20;
 
-/// The whole report. `prefix` stands before the title.
+/// The whole report. `prefix` precedes the title.
 pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     let Checked { recording, report, .. } = checked;
     let limit = if verbose { usize::MAX } else { MAX_ROWS };
@@ -75,7 +75,7 @@ fn headline(checked: &Checked, prefix: &str) -> String {
     format!("{style}{word}{style:#}  {prefix}{}\n", escaped(&title.replace(char::is_control, " ")))
 }
 
-/// The counts behind the verdict, and every failure. A passing expectation never hides a violated guarantee.
+/// The counts that explain the verdict, and every failure. A passing expectation never hides a violated guarantee.
 fn failures(out: &mut String, Checked { recording, report, failure, .. }: &Checked) {
     line(out, &[reproduced(recording.scenario(), report), verdict(report)].concat());
     let failed_stops = || report.lesson.iter().filter(|stop| !stop.is_good());

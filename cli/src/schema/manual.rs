@@ -1,6 +1,6 @@
 //! The tables of `docs/scenario-format.md`, made from the keys of the format.
 //!
-//! `RINGSIDE_WRITE=1 cargo test -p ringside manual` writes them anew.
+//! `RINGSIDE_WRITE=1 cargo test -p ringside manual` regenerates them.
 
 use ringside_sim::Setup;
 use ringside_sim::scenario::format;
@@ -8,7 +8,7 @@ use ringside_sim::vocabulary::{Key, Shape, aliases};
 
 const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/scenario-format.md");
 
-/// The table that stands between `<!-- NAME -->` and `<!-- end -->`.
+/// The table between `<!-- NAME -->` and `<!-- end -->`.
 fn table(name: &str) -> String {
     match name {
         "settings" => settings(&format::set()),
@@ -95,8 +95,8 @@ fn code(text: &str) -> String {
     format!("`{text}`")
 }
 
-/// The manual with every table made anew.
-fn made_anew(manual: &str) -> String {
+/// The manual with every table regenerated.
+fn regenerated(manual: &str) -> String {
     const END: &str = "<!-- end -->";
     let mut out = String::new();
     let mut rest = manual;
@@ -113,7 +113,7 @@ fn made_anew(manual: &str) -> String {
 #[test]
 fn the_manual_has_every_key_as_the_format_has_it() {
     let manual = std::fs::read_to_string(MANUAL).unwrap();
-    let new = made_anew(&manual);
+    let new = regenerated(&manual);
     if std::env::var_os("RINGSIDE_WRITE").is_some() {
         std::fs::write(MANUAL, &new).unwrap();
     } else {

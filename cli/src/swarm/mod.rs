@@ -1,4 +1,4 @@
-//! `ringside swarm`: random clusters, faults and workloads, each held to everything that its configuration owes.
+//! `ringside swarm`: checks every guaranteed property on random clusters, faults and workloads.
 
 mod options;
 
@@ -18,11 +18,11 @@ use std::sync::Mutex;
 use std::thread;
 use std::time::Duration;
 
-/// One seed in so many is examined thoroughly: run twice, and gone back into.
+/// Every `n`th seed is also checked for determinism: it is run twice, and replayed from an earlier position.
 const THOROUGH_EVERY: u64 = 10;
-/// How many runs are spent on making one failing scenario small.
+/// The most runs for shrinking one failing scenario.
 const SHRINK_TRIES: u32 = 2_000;
-/// The same for a scenario that does not come to rest: each of its runs simulates an hour.
+/// The same for a scenario that never becomes quiescent: each of its runs simulates an hour.
 const LONG_SHRINK_TRIES: u32 = 300;
 
 /// The report of `ringside swarm --json`.
@@ -32,7 +32,7 @@ struct Report {
     clean: u64,
     /// Seeds that reached the memory limit without a failure.
     incomplete: Vec<Incomplete>,
-    broken: Vec<Broken>,
+    broken: Vec<FailedSeed>,
     simulated_s: f64,
     cpu_s: f64,
     faults: BTreeMap<&'static str, u64>,
@@ -47,7 +47,7 @@ struct Incomplete {
 
 /// One failing seed.
 #[derive(Debug, Serialize)]
-struct Broken {
+struct FailedSeed {
     seed: u64,
     claim: &'static str,
     file: String,
@@ -63,11 +63,11 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, Failure> {
             "--out - is standard output, but each seed needs a file; give a directory",
         ));
     }
-    // A panic is reported with the seed of its run; Rust's own message would only tear the progress bar.
+    // A panic is reported with the seed of its run; Rust's own message would only garble the progress bar.
     panic::set_hook(Box::new(|_| {}));
     let (mut report, failing) = search(options);
-    for (seed, broken) in failing {
-        report.broken.push(write_down(options, seed, &broken)?);
+    for (seed, failure) in failing {
+        report.broken.push(shrink_and_save(options, seed, &failure)?);
     }
     report.incomplete.sort_by_key(|incomplete| incomplete.seed);
     for Incomplete { seed, file } in &mut report.incomplete {
@@ -102,7 +102,7 @@ fn search(options: &Options) -> (Report, BTreeMap<u64, Break>) {
             let cpu = started.elapsed();
             let mut found = found.lock().expect("no thread stops while it holds this");
             found.report.count(seed, &examined, extent, cpu);
-            found.failing.extend(examined.broken.map(|broken| (seed, broken)));
+            found.failing.extend(examined.broken.map(|failure| (seed, failure)));
             bar.inc(1);
         }
     };
@@ -135,18 +135,18 @@ impl Report {
     }
 }
 
-/// Makes the scenario of a failing seed small, and writes it into the folder.
-fn write_down(options: &Options, seed: u64, broken: &Break) -> Result<Broken, Failure> {
-    let tries = if matches!(broken, Break::Unrest(_)) { LONG_SHRINK_TRIES } else { SHRINK_TRIES };
-    let small = shrink_file(&draw::file(seed), broken, tries).edited(|scenario| {
-        scenario.title = format!("Seed {seed}: {}", broken.name());
-        scenario.about = broken.to_string();
+/// Shrinks the scenario of a failing seed, and writes it into the folder.
+fn shrink_and_save(options: &Options, seed: u64, failure: &Break) -> Result<FailedSeed, Failure> {
+    let tries = if matches!(failure, Break::Unrest(_)) { LONG_SHRINK_TRIES } else { SHRINK_TRIES };
+    let small = shrink_file(&draw::file(seed), failure, tries).edited(|scenario| {
+        scenario.title = format!("Seed {seed}: {}", failure.name());
+        scenario.about = failure.to_string();
     });
-    Ok(Broken {
+    Ok(FailedSeed {
         seed,
-        claim: broken.name(),
+        claim: failure.name(),
         file: save(options, seed, &small)?,
-        what: broken.to_string(),
+        what: failure.to_string(),
         link: FileLink::to(small).to_text(),
     })
 }
@@ -175,13 +175,13 @@ fn text(report: &Report) -> String {
         text.push_str(&format!("\nseed {seed}: incomplete, since the run reached its memory limit\n"));
         text.push_str(&format!("  ringside run --strict --memory 4 {}\n", shell_word(file)));
     }
-    for broken in &report.broken {
+    for failure in &report.broken {
         text.push_str(&format!(
             "\nseed {}: {}\n  ringside run --strict {}\n  {}\n",
-            broken.seed,
-            broken.what,
-            shell_word(&broken.file),
-            broken.link
+            failure.seed,
+            failure.what,
+            shell_word(&failure.file),
+            failure.link
         ));
     }
     text
@@ -215,16 +215,16 @@ mod tests {
     }
 
     #[test]
-    fn a_failing_seed_is_written_down_as_a_scenario_that_can_be_read() {
+    fn a_failing_seed_is_saved_as_a_scenario_that_can_be_read() {
         let out = std::env::temp_dir().join(format!("ringside-swarm-{}", std::process::id()));
         let args = ["--out", out.to_str().expect("the folder's name is text")];
         let options: Options = crate::usage::parse(&args).unwrap();
-        let broken = Break::Claim(Claim::FreshReads, "a get was stale".to_owned());
-        let written = write_down(&options, 7, &broken).unwrap();
+        let failure = Break::Claim(Claim::FreshReads, "a get was stale".to_owned());
+        let written = shrink_and_save(&options, 7, &failure).unwrap();
         assert_eq!((written.seed, written.claim), (7, "fresh-reads"));
         let scenario = ScenarioFile::parse(&fs::read_to_string(&written.file).unwrap()).unwrap();
         assert_eq!(scenario.scenario().about, "fresh-reads is violated: a get was stale");
-        // Nothing breaks in it, so nothing could be left out.
+        // It violates nothing, so shrinking removes no step.
         assert_eq!(scenario.scenario().steps, draw::file(7).scenario().steps);
         assert_eq!(FileLink::parse(&written.link).map(|link| link.to_text()), Ok(written.link.clone()));
         let report = Report { seeds: 1, broken: vec![written], ..Report::default() };

@@ -1,4 +1,4 @@
-//! What `ringside swarm` is asked to do.
+//! The options of `ringside swarm`.
 
 use crate::failure::Failure;
 use crate::options::{self, Jobs};

@@ -1,4 +1,4 @@
-//! `ringside run` walks lessons.
+//! `ringside run` plays lessons to their end.
 
 use crate::ringside;
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ fn a_lesson_is_reported_stop_by_stop() {
 }
 
 #[test]
-fn a_lesson_whose_act_comes_to_nothing_fails() {
+fn a_lesson_whose_action_has_no_effect_fails() {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("no-use.toml");
     let head = "ringside = 1\n[[step]]\nat = \"1ms\"\nget = { key = \"k\" }\n[lesson]\nnumber = 1\n[[lesson.stop]]\n";
     let stop = "at = \"1ms\"\nname = \"Put\"\nsay = \"s\"\nact = \"a\"\ndo = [{ put = { id = \"w\", key = \"k\", value = \"v\" } }]\n";

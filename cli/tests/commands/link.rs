@@ -62,7 +62,7 @@ fn a_link_comes_through_chats_and_mails() {
 
 #[test]
 fn a_link_that_chats_would_cut_is_printed_with_a_warning() {
-    // Texts without any pattern, so that packing them does not help.
+    // Texts without any pattern, so that compressing them does not help.
     let mut state = 1_u64;
     let mut word = || {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -81,9 +81,9 @@ fn a_link_that_chats_would_cut_is_printed_with_a_warning() {
     assert!(short.stderr.is_empty(), "{short:?}");
 }
 
-/// A visitor's put, and a crash of its coordinator right after the acknowledgement.
+/// A manual put, and a crash of its coordinator right after the acknowledgement.
 #[test]
-fn an_act_right_after_an_answer_stays_after_it() {
+fn an_action_right_after_an_answer_stays_after_it() {
     let heard = |recording: &Recording| {
         let end = recording.trace().ops[0].end.as_ref().expect("it has ended");
         (end.at, end.outcome)

@@ -14,7 +14,7 @@ fn report(more: &[&str]) -> Value {
 }
 
 #[test]
-fn the_report_has_every_promised_field_and_no_other() {
+fn the_report_has_every_documented_field_and_no_other() {
     let report = report(&["--at", "0ms,1.5ms,10ms", "--trials", "50000", "--seed", "3"]);
     for (field, expected) in [("n", 3), ("r", 1), ("w", 1), ("trials", 50_000)] {
         assert_eq!(report[field], expected, "{field}");
@@ -46,7 +46,7 @@ fn the_same_seed_says_the_same_and_what_is_not_reached_is_null() {
 }
 
 #[test]
-fn the_table_of_all_r_and_w_has_every_promised_field_and_agrees_with_single_calls() {
+fn the_table_of_all_r_and_w_has_every_documented_field_and_agrees_with_single_calls() {
     let trials = ["--trials", "5000"];
     let output = ringside(
         &[&["predict", "--table", "--n", "3", "--latency", "lnkd-disk", "--json"][..], &trials].concat(),
@@ -77,7 +77,7 @@ fn the_tables_are_for_people() {
 }
 
 #[test]
-fn a_level_is_reported_with_what_was_assumed_and_promises_no_more() {
+fn a_level_is_reported_with_what_was_assumed_and_guarantees_no_more() {
     for (r, w, assumed, is_guaranteed) in [
         ("all", "any", "--w any is taken as 1 of 3 replicas, assuming that a replica acknowledges.", false),
         (

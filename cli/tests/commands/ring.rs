@@ -11,7 +11,7 @@ fn json(args: &[&str]) -> Value {
 }
 
 #[test]
-fn the_balance_has_every_promised_field() {
+fn the_balance_has_every_documented_field() {
     let report = json(&["ring", "--nodes", "5", "--vnodes", "16", "--seeds", "200", "--json"]);
     assert_eq!((&report["nodes"], &report["vnodes"]), (&Value::from(5), &Value::from(16)));
     assert_eq!(report["partitioning"], "tokens");

@@ -206,7 +206,7 @@ fn an_expectation_that_fails_is_status_1_and_says_what_was_so() {
 }
 
 #[test]
-fn the_tables_show_operations_claims_and_nodes() {
+fn the_tables_show_operations_properties_and_nodes() {
     let output = ringside(&["run", &builtin("not-linearizable")]);
     let text = String::from_utf8(output.stdout).unwrap();
     for must_say in
@@ -297,7 +297,7 @@ fn what_is_no_file_is_said_with_a_hint() {
 }
 
 #[test]
-fn a_reader_that_has_gone_does_not_change_the_verdict() {
+fn a_closed_pipe_does_not_change_the_verdict() {
     let mut child = Command::new(env!("CARGO_BIN_EXE_ringside"))
         .args(["run", "-"])
         .stdin(Stdio::piped())

@@ -1,4 +1,4 @@
-//! What nodes did: notes as JSON.
+//! The notes in which nodes report what they did, as JSON.
 
 use super::Writer;
 use crate::metrics::ms;
@@ -51,7 +51,7 @@ impl Writer<'_> {
             | Note::Suspects { .. }
             | Note::Trusts { .. }
             | Note::Avoids { .. }
-            | Note::HeardAgain { .. } => self.opinion(note),
+            | Note::HeardAgain { .. } => self.gossip_note(note),
             Note::ExchangeBegins { exchange, with }
             | Note::HashesCompared { exchange, with, .. }
             | Note::KeysCompared { exchange, with, .. }
@@ -59,7 +59,7 @@ impl Writer<'_> {
             | Note::Synchronised { exchange, from: with, .. }
             | Note::ExchangeEnded { exchange, with, .. } => self.exchange(note, *exchange, *with),
             Note::CollectionBegins { .. } | Note::CollectionRefused { .. } | Note::Collected { .. } => {
-                self.collection(note)
+                self.tombstone_note(note)
             }
             Note::Wished { .. }
             | Note::Refused { .. }
@@ -71,7 +71,7 @@ impl Writer<'_> {
             | Note::Complete { .. }
             | Note::OwedSent { .. }
             | Note::OwedReceived { .. }
-            | Note::RangeDropped { .. } => self.moving(note),
+            | Note::RangeDropped { .. } => self.membership_note(note),
             Note::Ignored { kind, from, request, why } => json!({
                 "note": "ignored", "message": kind.name(), "from": self.node(*from), "op": request.map(|request| self.op(request)),
                 "why": ignored(*why),
@@ -91,8 +91,8 @@ impl Writer<'_> {
         }
     }
 
-    /// What a node has heard of others, and believes of them; null for any other note.
-    pub(super) fn opinion(&self, note: &Note) -> Json {
+    /// A note about gossip or the failure detector; null for any other note.
+    pub(super) fn gossip_note(&self, note: &Note) -> Json {
         if let Note::Learned { advanced, members } = note {
             let (heartbeats, members) = (self.nodes(advanced), self.nodes(members));
             json!({ "note": "learned", "heartbeats": heartbeats, "members": members })
@@ -115,7 +115,7 @@ impl Writer<'_> {
         }
     }
 
-    /// A note of fallbacks, of hints, or of acknowledgements that do not count; null for any other note.
+    /// A note about fallbacks, hints, or acknowledgements that do not count; null for any other note.
     pub(super) fn hint_note(&self, note: &Note) -> Json {
         if let Note::StandsIn { request, fallback, owner, believed_up, counts } = note {
             return json!({
@@ -134,10 +134,10 @@ impl Writer<'_> {
             return json!({ "note": "not-counted", "op": self.op(*request), "from": from, "owner": owner });
         }
         if let Note::HintStored { request, owner, key, superseded } = note {
-            let mut told = self.hint("hint-stored", *owner, key);
-            told["op"] = json!(request.map(|request| self.op(request)));
-            told["superseded"] = json!(superseded);
-            return told;
+            let mut object = self.hint("hint-stored", *owner, key);
+            object["op"] = json!(request.map(|request| self.op(request)));
+            object["superseded"] = json!(superseded);
+            return object;
         }
         if let Note::HintsSent { owner, hints, failures } = note {
             let owner = self.node(*owner);
@@ -174,29 +174,29 @@ impl Writer<'_> {
         json!({ "note": note, "owner": self.node(owner), "key": key.as_str() })
     }
 
-    /// A note of anti-entropy.
+    /// A note about anti-entropy.
     pub(super) fn exchange(&self, note: &Note, exchange: ExchangeId, with: NodeId) -> Json {
         let ExchangeId { by, number, asked } = exchange;
         let of = json!({ "by": words::actor(self.setup, by), "number": number, "asked": asked });
-        let mut told = json!({ "note": "exchange-begins", "exchange": of, "with": self.node(with) });
+        let mut object = json!({ "note": "exchange-begins", "exchange": of, "with": self.node(with) });
         if let Note::HashesCompared { level, equal, different, .. } = note {
-            told["note"] = json!("hashes-compared");
-            (told["level"], told["equal"], told["different"]) =
+            object["note"] = json!("hashes-compared");
+            (object["level"], object["equal"], object["different"]) =
                 (json!(level), json!(equal), json!(different));
         } else if let Note::KeysCompared { equal, different, .. } = note {
-            told["note"] = json!("keys-compared");
-            (told["equal"], told["different"]) = (json!(equal), json!(different));
+            object["note"] = json!("keys-compared");
+            (object["equal"], object["different"]) = (json!(equal), json!(different));
         } else if let Note::KeysSent { keys, .. } = note {
-            told["note"] = json!("keys-sent");
-            told["keys"] = keys.iter().map(Key::as_str).collect();
+            object["note"] = json!("keys-sent");
+            object["keys"] = keys.iter().map(Key::as_str).collect();
         } else if let Note::Synchronised { key, changed, .. } = note {
-            told["note"] = json!("synchronised");
-            (told["key"], told["changed"]) = (json!(key.as_str()), json!(changed));
+            object["note"] = json!("synchronised");
+            (object["key"], object["changed"]) = (json!(key.as_str()), json!(changed));
         } else if let Note::ExchangeEnded { alike, .. } = note {
-            told["note"] = json!("exchange-ended");
-            told["alike"] = json!(alike);
+            object["note"] = json!("exchange-ended");
+            object["alike"] = json!(alike);
         }
-        told
+        object
     }
 }
 

@@ -52,7 +52,7 @@ impl Schedule {
     pub(super) fn receive(&mut self, reply: Result<Reply, String>) {
         match reply {
             Ok(Reply { task: Some(task), mut table }) => {
-                drop(self.started.insert(task, table.properties.pop()))
+                self.started.insert(task, table.properties.pop());
             }
             Ok(Reply { task: None, table }) => self.blank = table.properties,
             Err(why) => (self.blank, self.error) = (Vec::new(), Some(why)),

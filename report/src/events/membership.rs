@@ -1,12 +1,12 @@
-//! Notes of members that come and go, and of ranges on the move, in the trace.
+//! Notes about membership changes and range transfers, as JSON.
 
 use super::Writer;
 use ringside_core::{Change, Key, Move, Note, Unwilling, Want};
 use serde_json::{Value as Json, json};
 
 impl Writer<'_> {
-    /// A note of members that come and go or of ranges on the move; null for any other note.
-    pub(super) fn moving(&self, note: &Note) -> Json {
+    /// A note about a membership change or a range transfer; null for any other note.
+    pub(super) fn membership_note(&self, note: &Note) -> Json {
         if let Note::Wished { want } = note {
             json!({ "note": "wished", "what": want.map(|want| self.want(want)) })
         } else if let Note::Refused { why } = note {
@@ -21,12 +21,12 @@ impl Writer<'_> {
         } else if let Note::Switched { epoch, change } = note {
             json!({ "note": "switched", "epoch": epoch, "change": self.change(change) })
         } else {
-            self.carried(note)
+            self.transfer_note(note)
         }
     }
 
-    /// A note of ranges on the move; null for any other note.
-    fn carried(&self, note: &Note) -> Json {
+    /// A note about a range transfer; null for any other note.
+    fn transfer_note(&self, note: &Note) -> Json {
         if let Note::BatchReceived { from, keys, so_far, left } = note {
             let from = self.node(*from);
             json!({ "note": "batch-received", "from": from, "keys": keys, "so_far": so_far, "left": left })
@@ -71,13 +71,13 @@ impl Writer<'_> {
     /// Positions are written as 16 hex digits, since JSON readers round 64-bit numbers.
     fn moves(&self, moves: &[Move]) -> Vec<Json> {
         let hex = |position: u64| format!("{position:016x}");
-        let told = |moved: &Move| {
+        let object = |moved: &Move| {
             json!({
                 "after": hex(moved.start), "to_end": hex(moved.end), "from": moved.from.map(|node| self.node(node)),
                 "to": self.node(moved.to),
             })
         };
-        moves.iter().map(told).collect()
+        moves.iter().map(object).collect()
     }
 }
 

@@ -1,12 +1,12 @@
-//! Lines about the collection of tombstones.
+//! Notes about tombstone collection, as JSON.
 
 use super::Writer;
 use ringside_core::Note;
 use serde_json::{Value as Json, json};
 
 impl Writer<'_> {
-    /// What was asked, refused or forgotten; null for any other note.
-    pub(super) fn collection(&self, note: &Note) -> Json {
+    /// A collection that begins, is refused or removes a tombstone; null for any other note.
+    pub(super) fn tombstone_note(&self, note: &Note) -> Json {
         if let Note::CollectionBegins { key } = note {
             return json!({ "note": "collection-begins", "key": key.as_str() });
         }
