@@ -1,4 +1,4 @@
-//! What a visit costs: everything the browser asks the server for, compressed as a host would send it.
+//! The download size of a visit: everything that the browser requests, compressed as a host would send it.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,4 +1,4 @@
-//! axe-core on the whole page, in both themes, on a desktop and on a phone; room and targets on the phone.
+//! axe-core on the whole page, in both themes, on a desktop and a phone; overflow and touch target sizes on the phone.
 
 use super::visit::{Visit, sandbox_nodes};
 use ringside_scene::StageView;
@@ -6,10 +6,10 @@ use ringside_tests::browser::Browser;
 
 /// A desktop and a phone: width and height in CSS pixels.
 const SIZES: [(u32, u32); 2] = [(1440, 900), (390, 844)];
-/// The least width and height of what a finger is to hit, in CSS pixels.
+/// The minimum width and height of a touch target, in CSS pixels.
 const TARGET: f64 = 44.0;
 
-/// How far the page, or a landmark that stands fixed in the window, sticks out of it sideways, in CSS pixels.
+/// How far the page, or a fixed landmark, overflows the window horizontally, in CSS pixels.
 const TOO_WIDE: &str = "const edges = [...document.querySelectorAll('header, main, section, form')]
       .map((part) => part.getBoundingClientRect().right);
     return Math.max(document.documentElement.scrollWidth, ...edges) - innerWidth;";

@@ -1,4 +1,4 @@
-//! Runs that are kept: copied by a letter, named, removed.
+//! Branches of a run: copying, naming and removing them.
 
 use super::visit::Visit;
 use ringside_tests::browser::keys;

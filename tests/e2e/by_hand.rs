@@ -1,4 +1,4 @@
-//! What is done by hand has a control of its own, with a name of its own, on every stage that asks for it.
+//! Each manual action has its own named control, in every mode of the page that offers it.
 
 use super::visit::{Visit, native, text};
 use ringside_core::{Kind, NodeId, Span, Time};
@@ -60,7 +60,7 @@ fn the_page_says_the_digest_that_the_command_line_says_and_copies_it() {
     page.assert_no_errors();
 }
 
-/// The sandbox with this done at its beginning, run to its end.
+/// The sandbox with these actions at its start, run to its end.
 fn done(acts: Vec<Act>) -> Recording {
     let mut recording = native("sandbox");
     for (position, act) in (0..).zip(acts) {

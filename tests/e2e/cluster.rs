@@ -1,5 +1,4 @@
-//! The views of the cluster as a whole: versions, beliefs. Each shows what a headless run of the same
-//! scenario says.
+//! The views of the whole cluster, such as versions and gossip. Each agrees with a headless run of the same scenario.
 
 use super::visit::{Visit, native, seen};
 use ringside_core::NodeId;

@@ -1,4 +1,4 @@
-//! What a visitor does to the network and to nodes by hand, held to the same acts in a run without a page.
+//! Manual faults of the network and of nodes, compared with the same actions in a headless run.
 
 use super::visit::{Visit, native, sandbox_nodes};
 use ringside_core::{NodeId, Note, Span, Time};
@@ -6,7 +6,7 @@ use ringside_sim::scenario::builtin;
 use ringside_sim::{Act, LinkChange, NetworkChange, Ratio, Recording, Scenario, Workload};
 use ringside_tests::browser::keys;
 
-/// The sandbox with this done at its beginning, run to its end.
+/// The sandbox with these actions at its start, run to its end.
 fn done(acts: Vec<Act>) -> Recording {
     let mut recording = native("sandbox");
     for act in acts {
@@ -17,7 +17,7 @@ fn done(acts: Vec<Act>) -> Recording {
     recording
 }
 
-/// Goes to the end and holds what the page ran to what a run without it does.
+/// Goes to the end, and compares the page's run with a headless one.
 #[track_caller]
 fn same_as(visit: &Visit, headless: &Recording) {
     let end = visit.to_end();
@@ -111,7 +111,7 @@ fn a_partition_is_made_by_keyboard_of_the_nodes_one_chooses() {
     let pressed = |name: &str| sides.get("button", name).attribute("aria-pressed").unwrap_or_default();
     sides.get("button", "D").wait();
     assert_eq!(["A", "D"].map(pressed), ["false", "true"], "the selected node against the rest");
-    // In the list and in the ring alike; what is selected stays selected.
+    // In both the list and the ring; the selection is kept.
     sides.get("button", "A").press(" ");
     page.get("group", "Nodes").get("button", "Node B, up").click();
     page.poll(|| match ["A", "B", "C", "D", "E"].map(pressed).join(" ") {
@@ -123,7 +123,7 @@ fn a_partition_is_made_by_keyboard_of_the_nodes_one_chooses() {
     assert_eq!(page.focused(), ("button".to_owned(), "Partition".to_owned()), "the ring's keys go on");
     same_as(&visit, &done(vec![Act::Partition(vec![[0, 1, 3].map(NodeId).to_vec()])]));
 
-    // Nobody on a side is no partition, and what is begun can be left.
+    // A partition needs a node on each side, and can be cancelled while it is being set up.
     page.region("Ring").press("p");
     sides.get("button", "D").click();
     page.poll(|| if pressed("D") == "false" { Ok(()) } else { Err("D is still chosen".to_owned()) });

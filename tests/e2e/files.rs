@@ -1,4 +1,4 @@
-//! A scenario file of the visitor's own: opened, or refused with the place of the mistake.
+//! Opening a user's scenario file. An invalid one is rejected with the position of the error.
 
 use super::visit::{Visit, native};
 use ringside_tests::browser::{Browser, Site, dist};
@@ -50,7 +50,7 @@ fn a_file_is_opened_and_a_mistake_in_it_is_told_with_its_place() {
     page.assert_no_errors();
 }
 
-/// Drags a file over the page, and drops it if asked to, as a browser tells of it.
+/// Dispatches the events of dragging a file over the page, and optionally of dropping it.
 const DRAG: &str = "const [kind, bytes, name] = arguments;
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
@@ -73,7 +73,7 @@ fn a_file_is_dropped_on_the_page_and_a_refused_one_is_a_warning() {
     drag("drop", b"ringside = 2\n");
     page.wait_until("the target is gone", "!document.querySelector('.drop-target')");
     page.status().wait_text("mine.toml was not opened");
-    // The clock stands, so nothing takes its place until something is done.
+    // The clock is paused, so nothing replaces it until the next action.
     page.button("Play").wait();
     page.wait_until(
         "it stands out",

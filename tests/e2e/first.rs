@@ -1,4 +1,4 @@
-//! The first screen: the playground, and the static picture of it that stands until the wasm has loaded.
+//! The first screen: the playground, and the static copy that is shown until the wasm has loaded.
 
 use super::visit::{Visit, assert_in_sight, native};
 use ringside_tests::browser::{Browser, Site, dist, keys};

@@ -1,4 +1,4 @@
-//! The harness itself, on a page made for it: it has to find what is there, and to notice what is wrong.
+//! Tests of the browser harness itself, on a fixture page: it must find elements and detect errors.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 

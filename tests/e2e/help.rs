@@ -1,4 +1,4 @@
-//! Keys and words explain themselves.
+//! The help for keyboard shortcuts and terms.
 
 use super::visit::Visit;
 use ringside_tests::browser::keys;

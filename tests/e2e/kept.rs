@@ -1,4 +1,4 @@
-//! A tab keeps the visit: loading the page again brings it back.
+//! Reloading a tab restores its run.
 
 use super::visit::{Visit, sandbox_nodes};
 use ringside_tests::browser::{Browser, Site, dist, keys};
@@ -36,7 +36,7 @@ fn loading_the_page_again_brings_the_run_back_with_what_was_chosen() {
     page.reload();
     is_back();
     assert!(page.url().ends_with("#s=sandbox"), "the address is as it was: {}", page.url());
-    // An address that asks for nothing goes on with it, too; a link gets what it asks for.
+    // A URL without a fragment also restores it; a link opens what it names.
     visit.anew("");
     is_back();
     visit.anew("#s=sandbox");

@@ -1,15 +1,15 @@
-//! The keyboard: the order of the tab stops, and the keys that act in the ring and nowhere else.
+//! The keyboard: the tab order, and the shortcuts that work only in the ring.
 
 use super::visit::{Visit, text};
 use ringside_tests::browser::keys;
 
-/// Where a tab stop lies: the name of the landmark round it, or, in the header, its own.
+/// The name of the landmark around a tab stop or, in the header, of the stop itself.
 const WHERE: &str = "const here = document.activeElement;
     if (!here || here === document.body) return '';
     const around = here.closest('main section[aria-label], main form[aria-label]');
     return around ? around.getAttribute('aria-label') : here.getAttribute('aria-label') ?? here.textContent.trim();";
 
-/// The stops that the contract names, in its order; others may lie between.
+/// The required stops, in order; others may lie between them.
 const ORDER: [&str; 9] = [
     "Scenario",
     "Narration",

@@ -48,7 +48,7 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
     }
     let asked = "Can her put succeed?";
     assert!(told.iter().any(|told| told.contains(asked) && told.contains("Answer")), "{told:?}");
-    // What the file says stands there, and the keys act wherever the focus is.
+    // The file's narration is shown, and the keys work wherever the focus is.
     page.button("Back").focus();
     for wanted in [1, 0] {
         page.press(keys::PAGE_UP);

@@ -1,4 +1,4 @@
-//! Links that name nothing, are damaged, or are of another version: a plain notice and a page that works.
+//! Unknown or damaged links, and those of another version, show a notice and leave the page usable.
 
 use super::visit::Visit;
 

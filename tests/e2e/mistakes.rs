@@ -1,4 +1,4 @@
-//! What no store would take: told at once and plainly, with nothing lost of what was typed or done.
+//! Invalid requests are reported at once, and the input and the run are kept.
 
 use super::visit::Visit;
 

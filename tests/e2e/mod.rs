@@ -1,4 +1,4 @@
-//! The page as a visitor meets it, end to end in Chromium.
+//! End-to-end tests of the page in Chromium.
 
 mod accessibility;
 mod branches;

@@ -1,11 +1,11 @@
-//! What can happen next: messages are delivered, dropped, held and doubled one by one, by hand.
+//! The list "What can happen next": delivering, dropping, holding and duplicating single messages manually.
 
 use super::visit::{Visit, native};
 use ringside_sim::{Act, Deed, MessageId, Placed, Recording};
 use ringside_tests::browser::keys;
 use std::sync::Arc;
 
-/// The run that the page has after these deeds at `position`: each delivery is an event of its own.
+/// The page's run after these actions at `position`. Each delivery is a separate event.
 fn by_hand(name: &str, position: u64, deeds: &[(u32, Deed)]) -> Recording {
     let opened = native(name);
     let (mut after, mut acts) = (position, Vec::new());
@@ -19,7 +19,7 @@ fn by_hand(name: &str, position: u64, deeds: &[(u32, Deed)]) -> Recording {
     run
 }
 
-/// Where two writes to one node are under way at once: the position, and the numbers of the earlier and the later.
+/// A position at which two writes to one node are in flight, and the numbers of the earlier and the later one.
 fn racing(run: &Recording) -> (u64, u32, u32, String) {
     let under_way = |position: u64, id: usize| {
         let message = &run.trace().messages[id];

@@ -1,4 +1,4 @@
-//! Play and pause: the clock runs, the status speaks of what matters, and less motion is motion enough.
+//! Playback: the clock, the announcements of the status line, and reduced motion.
 
 use super::visit::{Visit, native};
 use ringside_sim::{Claim, check};

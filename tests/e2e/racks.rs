@@ -1,4 +1,4 @@
-//! Racks and data centres in the ring's place.
+//! The view of racks and datacenters.
 
 use super::visit::Visit;
 use ringside_sim::Scenario;

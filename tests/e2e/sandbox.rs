@@ -1,4 +1,4 @@
-//! The main job: put what one has typed, watch it being acknowledged, get it back, step back, change W, break a node.
+//! The main workflow: put a value, watch the acks, get it, step back, change W, crash a node.
 
 use super::visit::{Visit, sandbox_nodes};
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ fn count(text: &str) -> Option<&str> {
     text.lines().map(str::trim).find(|line| line.ends_with(" acks") || line.ends_with(" replies"))
 }
 
-/// Goes to where so many events have happened.
+/// Goes to this position of the run.
 fn from_event(visit: &Visit, event: u64) {
     visit.scrub(event);
     visit.wait_moment("the timeline", |now| now.event == event);
@@ -131,7 +131,7 @@ fn the_next_put_waits_for_a_w_that_was_changed() {
     visit.ask("Put");
     visit.at_rest();
     from_event(&visit, 1);
-    // While the first put is under way: it goes on waiting for the W it began with.
+    // The first put is still in flight, and keeps the W that it began with.
     page.slider("W").set_value("3");
     page.status().wait_text("W is 3");
     let request = visit.tab("Request");
@@ -169,7 +169,7 @@ fn a_crashed_node_decides_outcomes_until_it_is_restarted() {
     visit.act_on_node("Crash", first, ["up", "down"]);
     page.status().wait_text(&format!("{first} crashes"));
 
-    // By way of the node that is down nothing is stored, and nothing is found.
+    // Through the node that is down, nothing is stored or found.
     page.combobox("Coordinator").wait_chosen(&format!("{second}, next replica"));
     page.combobox("Coordinator").choose(&format!("{first}, down"));
     for button in ["Put", "Get"] {
@@ -178,8 +178,8 @@ fn a_crashed_node_decides_outcomes_until_it_is_restarted() {
         visit.tab("Request");
         request.wait_text("failed");
     }
-    // By way of another replica two acknowledgements are there to be had: enough for W = 2. For W = 3 a fallback has to
-    // stand in for the node that is down, and keeps the write as a hint.
+    // Through another replica, two acks are available: enough for W = 2. For W = 3 a fallback replaces the node that is down,
+    // and stores the write as a hint.
     page.combobox("Coordinator").choose(second);
     visit.ask("Put");
     visit.to_end();
@@ -193,7 +193,7 @@ fn a_crashed_node_decides_outcomes_until_it_is_restarted() {
     request.wait_text("3 of 3 acks");
     request.wait_text(&format!(" for {first}\tack"));
 
-    // The others ask it again once they have heard from it, so it is the one to ask now.
+    // The others contact it again only after a message from it, so it has to coordinate.
     visit.act_on_node("Restart", first, ["down", "up"]);
     page.combobox("Coordinator").choose(first);
     visit.ask("Put");

@@ -1,4 +1,4 @@
-//! Many nodes and much traffic: what is drawn of it, what stays an element, and that figures are those of the run.
+//! Large clusters and heavy traffic: what is drawn, what remains a DOM element, and that the numbers are the run's.
 
 use super::visit::{Visit, native, seen};
 use ringside_scene::charts::{Measured, percentile};

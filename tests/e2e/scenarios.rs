@@ -1,5 +1,4 @@
-//! The built-in scenarios: each opens by its link and from the list, runs to its end, and is the very run that the
-//! command line would show.
+//! Each built-in scenario opens by its link and from the list, runs to its end, and gives the same run as the command line.
 
 use super::visit::{Visit, native, written};
 use ringside_sim::Claim;

@@ -1,4 +1,4 @@
-//! The sliders: what acts from the next request on, what begins a new run, what follows what.
+//! The settings: which apply from the next request, which restart the run, and which adjust others.
 
 use super::visit::{Visit, sandbox_nodes};
 use ringside_tests::browser::keys;
@@ -41,7 +41,7 @@ fn a_cell_of_the_table_sets_r_and_w() {
     let page = &visit.page;
     visit.pick("Quorum");
     let table = page.get("table", "How often is a get stale?");
-    // Three of the nine cells have R + W of at most N. They have figures once the judges have answered.
+    // Three of the nine cells have R + W of at most N. They have numbers once the worker has answered.
     page.poll(|| {
         let names = table.all("button").names();
         let figures = names.iter().filter(|name| name.ends_with(" % of gets are stale")).count();
@@ -129,7 +129,7 @@ fn another_ring_is_a_new_run_and_the_old_one_is_kept() {
 fn a_put_right_after_a_change_of_nodes_goes_to_the_new_ring() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
-    // A choice by keys waits for another key, but not while something else is done.
+    // A choice made by keyboard waits for a further key, but any other action applies it.
     page.slider("Nodes").press(keys::RIGHT);
     page.button("Put").click();
     visit.wait_moment("the put", |now| now.event > 0);

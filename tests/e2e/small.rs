@@ -1,4 +1,4 @@
-//! Small windows: what has the focus is to be seen, and the ring keeps its room.
+//! Small windows: the focused element stays visible, and the ring keeps its space.
 
 use super::visit::Visit;
 use ringside_tests::browser::keys;
@@ -16,7 +16,7 @@ const COVERED: &str = "const fixed = '.transport, .narration, header, .nodes';
       return !hit || !(hit.contains(e) || e.contains(hit) || hit.closest('.slider, .field')?.contains(e));
     }).map((e) => e.ariaLabel ?? e.textContent);";
 
-/// The panels that scroll sideways, but for the rows that are made to.
+/// The panels that scroll horizontally, except the rows that are meant to.
 const SIDEWAYS: &str = "const rows = '.stage-bar, .theatre > .tabs, .node-list, pre, textarea';
     return [...document.querySelectorAll('main, main *')]
       .filter((e) => !e.matches(rows) && ['auto', 'scroll'].includes(getComputedStyle(e).overflowX))
@@ -111,7 +111,7 @@ fn the_sentence_is_seen_whole() {
     page.assert_no_errors();
 }
 
-/// The panels that are to be seen.
+/// The visible panels.
 const SHOWN: &str = "return ['.lesson', '.side', '.spacetime', '.inspector', '.log']
     .filter((panel) => document.querySelector(panel)?.checkVisibility());";
 

@@ -1,4 +1,4 @@
-//! A lesson and the workbench: the same run, less or more of the page round it.
+//! Switching between a lesson and the workbench keeps the run.
 
 use super::visit::Visit;
 
@@ -29,7 +29,7 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     assert_eq!(visit.moment(), there, "the same run, at the same moment");
     visit.to_end();
     assert_eq!(visit.verdict("linearizable"), "violated");
-    // The address says which: loaded again, it is the same page.
+    // The URL records the mode, so a reload shows the same page.
     page.reload();
     page.region("Inspector").wait();
     page.button("Fewer controls").click();

@@ -1,4 +1,4 @@
-//! What the page is made of, as assistive technology meets it.
+//! The structure of the page for assistive technology.
 
 use super::visit::Visit;
 use serde_json::json;

@@ -21,7 +21,7 @@ const SETTINGS: &[[&str; 4]] = &[
     ["truncated-clock-zombie", "combobox", "Clock limit", "none"],
 ];
 
-/// Uses one control for each deed.
+/// Uses one control for each action.
 fn perform<'a>(visit: &Visit, deeds: &[Deed], settings: &mut impl Iterator<Item = &'a [&'a str; 4]>) {
     let controls = visit.page.get("group", "Controls for this task");
     controls.wait();
@@ -33,7 +33,7 @@ fn perform<'a>(visit: &Visit, deeds: &[Deed], settings: &mut impl Iterator<Item 
                 [_, role, name, value] => controls.get(role, name).choose(value),
             }
         } else {
-            // Equal deeds share a button.
+            // Equal actions share a button.
             if !pressed.contains(&act) {
                 pressed.push(act);
             }

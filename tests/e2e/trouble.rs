@@ -1,4 +1,4 @@
-//! What a page does when something around it fails: files that are gone, a browser that refuses, a mistake of its own.
+//! How the page handles failures: missing files, browser APIs that refuse, and its own panics.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::visit::Visit;
 
-/// The present release, as `release.json` tells it.
+/// The content of `release.json`.
 fn release() -> Value {
     let text = fs::read_to_string(dist().join("release.json")).expect("a build has its release.json");
     serde_json::from_str(&text).expect("it is JSON")

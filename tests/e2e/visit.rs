@@ -1,4 +1,4 @@
-//! What the journeys share: a browser at the page, where its clock stands, what its inspector says.
+//! Helpers of the end-to-end tests: opening the page, moving its clock, and reading its inspector.
 
 use ringside_core::{Key, Time};
 use ringside_scene::{Selection, View};
@@ -7,7 +7,7 @@ use ringside_sim::{Recording, ScenarioFile};
 use ringside_tests::browser::{Browser, Locator, Site, dist};
 use serde_json::{Value, json};
 
-/// A visitor: a browser of its own at the page, and the server it came from.
+/// A browser tab with the page, and the server of that page.
 pub(crate) struct Visit {
     pub(crate) page: Browser,
     pub(crate) site: Site,
@@ -111,14 +111,14 @@ impl Visit {
         self.page.next_frame();
     }
 
-    /// Loads the page anew at another fragment; a fragment alone would only be followed.
+    /// Reloads the page at another fragment. Changing only the fragment would not reload it.
     #[track_caller]
     pub(crate) fn anew(&self, fragment: &str) {
         self.page.open_raw("about:blank");
         self.page.open(&self.site.url(fragment));
     }
 
-    /// Where the clock stands.
+    /// The current position and time.
     #[track_caller]
     pub(crate) fn moment(&self) -> Moment {
         let words = self.page.slider("Timeline").attribute("aria-valuetext").unwrap_or_default();
@@ -130,7 +130,7 @@ impl Visit {
             .unwrap_or_else(|| panic!("the timeline says {words:?}"))
     }
 
-    /// Waits until the clock stands where `good` says, and gives where that is.
+    /// Waits until the current moment satisfies `good`, and returns it.
     #[track_caller]
     pub(crate) fn wait_moment(&self, what: &str, good: impl Fn(&Moment) -> bool) -> Moment {
         self.page.poll(|| {
@@ -146,7 +146,7 @@ impl Visit {
         self.page.slider("Timeline").set_value(&position.to_string());
     }
 
-    /// Presses a button of the transport and waits until the clock stands elsewhere.
+    /// Presses a button of the transport and waits until the moment changes.
     #[track_caller]
     pub(crate) fn move_by(&self, button: &str) -> Moment {
         let before = self.moment();
@@ -174,7 +174,7 @@ impl Visit {
         self.move_by(button)
     }
 
-    /// Waits until the clock has paused by itself: an act by hand plays to its outcome.
+    /// Waits until playback pauses by itself, as it does at the outcome of a manual action.
     #[track_caller]
     pub(crate) fn at_rest(&self) -> Moment {
         self.page.button("Play").wait();
@@ -228,13 +228,13 @@ impl Visit {
         self.page.button(&format!("Node {name}, {after}")).wait();
     }
 
-    /// What the page says of a claim where the clock stands: `holds`, `violated`, `not-applicable` or `not violated so far`.
+    /// The current verdict on a property: `holds`, `violated`, `not-applicable` or `not violated so far`.
     #[track_caller]
     pub(crate) fn verdict(&self, claim: &str) -> String {
         self.verdicts(&[claim]).remove(0)
     }
 
-    /// The same for several claims.
+    /// The same for several properties.
     #[track_caller]
     pub(crate) fn verdicts(&self, claims: &[&str]) -> Vec<String> {
         self.wait_judged();
@@ -254,7 +254,7 @@ impl Visit {
         })
     }
 
-    /// Waits until the judges, who work beside the page, have had their say about where the clock stands.
+    /// Waits until the worker has checked the run up to the current position.
     #[track_caller]
     pub(crate) fn wait_judged(&self) {
         self.page.tab("Properties").click();

@@ -1,4 +1,4 @@
-//! From a slider to a stale read, along its path, and to its twin under other settings.
+//! Provoking a stale read with a slider, following its path, and comparing it with other settings.
 
 use super::visit::{Visit, assert_in_sight};
 use ringside_tests::browser::keys;

@@ -1,4 +1,4 @@
-//! Why? The page's sentences are those of the same run natively; the list opens in place and closes with Esc.
+//! The "Why?" list has the sentences of a native run, opens in place, and closes with Esc.
 
 use super::visit::{Visit, assert_in_sight, native};
 use ringside_scene::{Selection, View, why};

@@ -1,5 +1,5 @@
-//! Ringside inside of other people's documents: as elements, code blocks and frames. The document is on another origin than the
-//! page, as it is for whoever embeds it.
+//! Ringside embedded in other documents, as elements, code blocks and frames. As in real use, the document and the page have
+//! different origins.
 
 mod elements;
 mod frames;
@@ -20,7 +20,7 @@ struct Host {
     page: Browser,
 }
 
-/// Keeps what the players and frames of a document tell, and calls them.
+/// Records the events of a document's players and frames, and calls their methods.
 const LISTEN: &str = r"
 const EVENTS = ['ready', 'play', 'pause', 'step', 'marker', 'violation', 'change', 'error', 'resize'];
 const told = [], waiting = new Map();
@@ -58,7 +58,7 @@ impl Host {
         }
     }
 
-    /// Opens a document with this in its body; `RINGSIDE/` in it is the address of the page.
+    /// Opens a document with this body. `RINGSIDE/` in it stands for the page's URL.
     fn open(body: &str) -> Self {
         let ringside = Site::start(&dist(), &[]);
         let document = format!(
@@ -84,7 +84,7 @@ impl Host {
             .wait_until(text, &format!("part({of}, '{part}').textContent.includes({})", Value::from(text)));
     }
 
-    /// Waits until each of so many players shows its figure.
+    /// Waits until this number of players show their figures.
     #[track_caller]
     fn wait_ready(&self, count: usize) {
         let all = format!("[...Array({count}).keys()].every((of) => heard(of, 'ready').length === 1)");
@@ -114,7 +114,7 @@ impl Host {
         self.page.click_at(number(0) + number(2) / 2.0, number(1) + number(3) / 2.0);
     }
 
-    /// Where a picture of this name lies: to look at, whatever the test says.
+    /// The path of a screenshot, which is kept for inspection even if the test passes.
     fn file(&self, name: &str) -> PathBuf {
         let test = std::thread::current().name().unwrap_or("test").replace("::", "-");
         root().join("target").join("embed").join(test).join(name)

@@ -1,4 +1,4 @@
-//! What a reader can do in an embed, and what its host hears of it.
+//! A reader's controls in an embed, and the events that its host receives.
 
 use super::Host;
 use crate::e2e::QUIZ;

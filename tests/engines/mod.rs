@@ -1,5 +1,4 @@
-//! The page in the two other engines, Firefox's and WebKit's. What a visitor does there is tested once, a put that is
-//! watched; everything else is tested in Chromium.
+//! A smoke test in Firefox and WebKit: playing a put. Everything else is tested in Chromium.
 
 use crate::e2e::export::{FENCE, PLAY, SAVE, file_url};
 use ringside_tests::browser::{Engine, Site, dist};
@@ -8,7 +7,7 @@ use serde_json::json;
 /// What the visitor types. No built-in scenario has it.
 const KEY: &str = "basket";
 const VALUE: &str = "bread and butter";
-/// Keeps what goes wrong from now on: these drivers do not show the console.
+/// Records errors from now on, since these drivers do not expose the console.
 const LISTEN: &str = "window.wrong = [];
     addEventListener('error', (event) => window.wrong.push(event.message));
     addEventListener('unhandledrejection', (event) => window.wrong.push(String(event.reason)));";
@@ -16,7 +15,7 @@ const LISTEN: &str = "window.wrong = [];
 const PICTURE: &str =
     "return [...document.querySelectorAll('[aria-label=Ring] canvas')].map((c) => c.toDataURL()).join()";
 
-/// A document with a player; `RINGSIDE/` is the address of the page.
+/// A document with a player. `RINGSIDE/` stands for the page's URL.
 const DOCUMENT: &str = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><title>A document</title>
     <script type=\"module\" src=\"RINGSIDE/ringside.js\"></script>
     <ringside-player scenario=\"stale-read\"></ringside-player>";

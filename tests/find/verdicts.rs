@@ -1,4 +1,4 @@
-//! Runs whose verdicts must not look safer than the truth, nor worse.
+//! Runs whose verdicts must neither hide nor overstate a violation.
 
 use ringside_sim::{Claim, Judgement, Recording, Scenario, Verdict};
 

@@ -1,6 +1,5 @@
-//! Pictures of the page, to look at: every built-in scenario and every view, in both themes and at two sizes, and every
-//! step of every lesson, with pages that show them all. `cargo xtask gallery` runs this; it judges nothing but that each picture could be taken
-//! without an error.
+//! `cargo xtask gallery`: screenshots for review, with index pages. They cover every built-in scenario and view, in both themes
+//! and at two sizes, and every step of every lesson. The only check is that each is taken without an error.
 //!
 //! `RINGSIDE_GALLERY_ONLY=NAME` takes only the views and lessons with that in their names.
 
@@ -35,13 +34,13 @@ fn pictures_of_everything() {
         for act in &view.acts {
             perform(&page, act);
         }
-        // What moves comes to rest, and the judges have spoken.
+        // Wait for animations and for the verdicts.
         (0..30).for_each(|_| page.next_frame());
         gallery.take(&page, view.name);
     }
     page.assert_no_errors();
     if "view-loading".contains(&only) {
-        // What stands there until the wasm has come, and where it never does.
+        // What is shown until the wasm has loaded, or if it never does.
         let page = Browser::start();
         site.withhold("_bg.wasm", usize::MAX);
         page.open_raw(&site.url(""));
@@ -50,7 +49,7 @@ fn pictures_of_everything() {
     gallery.finish();
 }
 
-/// What the names of those that are wanted contain.
+/// The filter on names.
 fn only() -> String {
     std::env::var("RINGSIDE_GALLERY_ONLY").unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! Every step of every lesson as its reader meets it: as it begins, after the answer, and after what it asks for.
+//! Screenshots of every step of every lesson: at its start, after the answer, and after its task.
 
 use super::Gallery;
 use ringside_sim::ScenarioFile;
@@ -22,7 +22,7 @@ fn every_step_of_every_lesson() {
         let panel = page.region("Lesson");
         panel.wait();
         let mut take = |step: usize, when: &str| {
-            // What moves comes to rest, and the judges have spoken.
+            // Wait for animations and for the verdicts.
             page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
             (0..10).for_each(|_| page.next_frame());
             for (theme, size) in [("light", (1366, 768)), ("dark", (390, 844))] {

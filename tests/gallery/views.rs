@@ -196,7 +196,7 @@ fn panels() -> Vec<View> {
     ]
 }
 
-/// Lessons as a visitor meets them: the index, a step that is told, a question, an answer, an act.
+/// The states of a lesson: the index, a narrated step, a question, an answer and a task.
 fn stories() -> Vec<View> {
     let story = |name, lesson: &str, acts| named(name, &format!("#s={lesson}&stage=story"), acts);
     let steps = |count: usize| (0..count).map(|_| Act::Press("Next")).collect();

@@ -8,12 +8,12 @@ use ringside_tests::browser::{Site, dist, root};
 
 use super::tools::install_player;
 
-/// What the snippets write for the address of the hosted page.
+/// The snippets' placeholder for the URL of the hosted page.
 const PLAYER: &str = "https://example.org/ringside/";
-/// What the projects write for the address of the handbook.
+/// The projects' placeholder for the URL of the handbook.
 const HANDBOOK: &str = "https://example.org/handbook/";
 
-/// A handbook and the two sites it takes: one serves it, the other the player.
+/// A handbook and two servers: one for it, and one for the player.
 pub(crate) struct Project {
     /// Where the tool finds its input.
     pub(crate) source: PathBuf,
@@ -87,7 +87,7 @@ impl Project {
         }
     }
 
-    /// Adds text to the end of a file, with the addresses of the two sites.
+    /// Appends text to a file, with the URLs of the two servers filled in.
     fn add(&self, file: &Path, text: &str) {
         let file = self.source.join(file);
         let before = fs::read_to_string(&file).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Somebody who reads a handbook and uses the players in it.
+//! Drives the players in a built handbook, as a reader would.
 
 use ringside_tests::browser::{Browser, ConsoleEntry, root};
 use serde_json::json;

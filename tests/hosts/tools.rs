@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use super::project::run;
 use ringside_tests::browser::{dist, root};
 
-/// Programs of PyPI packages, each at one version: the folder they lie in.
+/// Installs pinned PyPI packages, and returns the folder of their programs.
 pub(crate) fn python(name: &str, packages: &[&str]) -> PathBuf {
     let bin = if cfg!(windows) { "Scripts" } else { "bin" };
     installed(name, packages, |place| {
@@ -19,7 +19,7 @@ pub(crate) fn python(name: &str, packages: &[&str]) -> PathBuf {
     .join(bin)
 }
 
-/// An npm package and what it needs: the folder with `node_modules`. Scripts of packages do not run.
+/// Installs npm packages without running their scripts, and returns the folder that has `node_modules`.
 pub(crate) fn npm(name: &str, packages: &[&str]) -> PathBuf {
     installed(name, packages, |place| {
         let mut npm = Command::new("npm");
@@ -70,8 +70,8 @@ pub(crate) fn install_player(project: &Path) -> PathBuf {
     project.join("node_modules/.bin/ringside-player")
 }
 
-/// The folder of a tool, filled by `install` unless it holds just these versions. The list is written last: an
-/// installation that was interrupted begins anew.
+/// The folder of a tool, filled by `install` unless it holds exactly these versions. The list is written last, so an
+/// interrupted installation is repeated.
 fn installed(name: &str, versions: &[&str], install: impl FnOnce(&Path)) -> PathBuf {
     let place = root().join("target").join("hosts").join(name);
     let (list, wanted) = (place.join("installed.txt"), versions.join("\n"));

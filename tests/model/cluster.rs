@@ -62,7 +62,7 @@ pub(crate) enum Step {
     Ask(RequestId, NodeId),
     /// The message at this place arrives.
     Deliver(usize),
-    /// The next time limit of a node passes.
+    /// The next timeout of a node expires.
     TimeLimit(NodeId),
     Crash(NodeId),
     Restart(NodeId),

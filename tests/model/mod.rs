@@ -1,6 +1,6 @@
-//! Every interleaving of a put, a get and a crash, on the very nodes that run everywhere else (model checking with
-//! stateright). The simulator draws the order by chance; here all orders are enumerated. Each message in flight may be
-//! delivered next, a time limit may pass at any moment, and one node may crash and come back.
+//! Model checking with stateright: every interleaving of a put, a get and a crash, on the real `Node`. The simulator samples
+//! one order; here all are enumerated. Any message in flight may be delivered next, a timeout may expire at any moment, and one
+//! node may crash and restart.
 //!
 //! Loss needs no step of its own: a lost message is one that is never delivered. Gossip, failure detector and
 //! anti-entropy are off, since their messages never end.

@@ -1,4 +1,4 @@
-//! The scenarios about bugs of other stores would notice these bugs: if nodes have the bug, the expectations fail.
+//! The scenarios about other stores' bugs detect those bugs: with the bug injected, their expectations fail.
 
 use super::{keeps, read, with};
 use ringside_core::Mutant;

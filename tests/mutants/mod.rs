@@ -1,5 +1,5 @@
-//! Judges notice nodes that are broken on purpose. For every mutant there is a run that breaks a claim which this
-//! mutant should break, or a scenario whose expectations fail. In the same run sound nodes break nothing.
+//! The checkers detect injected bugs. For every mutant there is a run that violates the expected property, or a scenario whose
+//! expectations fail. Correct nodes pass the same run.
 
 mod bugs;
 
@@ -16,15 +16,15 @@ use std::thread;
 /// How many seeds are searched for a run that shows a mutant.
 const SEEDS: u64 = 12_000;
 
-/// The way in which a mutant is noticed.
+/// How a mutant is detected.
 enum Notices {
-    /// One of these claims, in a random run: that of this seed, or else the first one that is found.
+    /// One of these properties is violated in a random run: that of this seed, or else the first one found.
     Claims(u64, &'static [Claim]),
-    /// One of these claims, in the run of a file in `tests/scenarios`.
+    /// One of these properties is violated in the run of a file in `tests/scenarios`.
     ClaimsIn(&'static str, &'static [Claim]),
-    /// The expectations of a file in `tests/scenarios`, where no claim says what must happen.
+    /// The expectations of a file in `tests/scenarios` fail, where no property covers the behaviour.
     Scenario(&'static str),
-    /// The run of a file in `tests/scenarios` goes on for ever, since replicas that hold the same seem to differ.
+    /// The run of a file in `tests/scenarios` never ends, since equal replicas seem to differ.
     NeverQuiet(&'static str),
 }
 
@@ -145,7 +145,7 @@ fn noticed(mutant: Mutant) -> bool {
     }
 }
 
-/// The claim that the run of a seed breaks first, with the seed; `None` if it is not one of these claims.
+/// The first property that the run of a seed violates, with the seed; `None` if it is not one of these.
 fn breaks(mutant: Mutant, claims: &[Claim], seed: u64) -> Option<(u64, Claim)> {
     match examine(&with(&draw::scenario(seed), mutant), false).broken {
         Some(Break::Claim(claim, _)) if claims.contains(&claim) => Some((seed, claim)),
@@ -153,7 +153,7 @@ fn breaks(mutant: Mutant, claims: &[Claim], seed: u64) -> Option<(u64, Claim)> {
     }
 }
 
-/// One of these claims that the run breaks, although its configuration owes it; `None` if it breaks none.
+/// One of these properties that the run violates although its configuration guarantees it, if any.
 fn broken(scenario: &Scenario, claims: &[Claim]) -> Option<Claim> {
     let broken = |judged: &&Judgement| judged.owed && judged.verdict == Verdict::Broken;
     let judgements = examine(scenario, false).judgements;

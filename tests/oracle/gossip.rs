@@ -1,6 +1,5 @@
-//! Known answers about gossip: how many rounds it takes until all n nodes have heard a rumour (Demers and others, 1987;
-//! the figures are from an independent Monte Carlo of a million trials, given to one decimal), and how long a silence
-//! makes a node suspected.
+//! Known answers about gossip: the rounds until a rumour reaches all n nodes (Demers and others, 1987; the figures are from an
+//! independent Monte Carlo of a million trials, given to one decimal), and the silence after which a node is suspected.
 //!
 //! A mean is held to the published figure within five standard errors of the trials here, plus the 0.05 by which a figure
 //! of one decimal may be off.
@@ -52,8 +51,8 @@ fn lock_step(count: usize, pull: bool, random: &mut Random) -> u32 {
     unreachable!("a rumour spreads")
 }
 
-/// The number of rounds, as time over the interval, until all of `count` real nodes have heard that one of them started
-/// again. Each gossips at its own moment of the interval, over a network that takes no time.
+/// The number of rounds, as time over the interval, until all of `count` real nodes know that one of them has restarted. Each
+/// gossips at its own offset in the interval, over a network without delay.
 fn as_nodes_do_it(count: u32, founders: &Founders, seed: u64) -> f64 {
     let config = Config { gossip: Some(INTERVAL), failure_detector: Detector::Off, ..Config::bare() };
     let mut seeds = Random::new(seed);

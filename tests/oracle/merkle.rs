@@ -1,4 +1,4 @@
-//! Known answers about hash trees: what an exchange costs, and how many buckets differ.
+//! Known answers about Merkle trees: the cost of an exchange, and the number of buckets that differ.
 
 use ringside_core::merkle::{self, Tree};
 use ringside_core::random::Random;

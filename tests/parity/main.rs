@@ -1,4 +1,4 @@
-//! The same numbers natively and in wasm: each test runs in both, against one answer written down here.
+//! Native and wasm builds give the same numbers: each test runs in both, against one recorded answer.
 
 use std::hash::Hasher;
 

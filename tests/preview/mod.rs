@@ -1,5 +1,5 @@
-//! Makes `static/preview.png`, the picture that chats show with a link to the page: its name beside the figure of the first
-//! visit. `docs/testing.md` says when to make it anew.
+//! Generates `static/preview.png`, the link preview: the project's name beside the figure of the first visit. `docs/testing.md`
+//! says when to regenerate it.
 
 use ringside_tests::browser::{Browser, Site, dist, root};
 

@@ -1,4 +1,4 @@
-//! Properties that hold for every run: a configuration keeps what it owes, and a run can be played in both directions.
+//! Properties of every run: a configuration meets its guarantees, and a run can be played in both directions.
 
 use ringside_core::{Key, Kind, NodeId, Note, Quorum, Versions};
 use ringside_sim::explore::{draw, examine_file};
@@ -15,7 +15,7 @@ fn run(seed: u64) -> Recording {
     recording
 }
 
-/// How often each claim was broken, held where it was owed, and anything else.
+/// For each property, how often it was violated, held where guaranteed, or neither.
 type Counts = BTreeMap<&'static str, [u32; 3]>;
 
 /// Runs these seeds, and counts the verdicts.
@@ -50,8 +50,8 @@ fn every_configuration_keeps_what_it_owes() {
         let sums = judged.entry(claim).or_default();
         (0..3).for_each(|at| sums[at] += counts[at]);
     }
-    // The test is not vacuous: each claim was owed and judged often, and those that a weak setting can break were seen
-    // broken.
+    // The test is not vacuous: each property was often guaranteed and checked, and those that a weak setting can violate were
+    // violated.
     for (claim, [broken, owed, _]) in &judged {
         assert!(*owed >= 20, "{claim} was owed and judged only {owed} times");
         // Dots repeat only once a key is forgotten, hints are always accounted for, and nodes that gossip agree in the
@@ -85,7 +85,7 @@ fn every_operation_ends_and_every_message_has_a_fate() {
             // Nodes go on gossiping and comparing what they hold when everything else is over.
             let under_way = message.fate.is_none()
                 && matches!(message.envelope.message.kind(), Kind::Gossip | Kind::Merkle);
-            // A held message may be dropped by hand.
+            // A held message may be dropped manually.
             let dropped = message.fate.is_some_and(|fate| fate.lost == Some(Loss::Dropped));
             assert!(under_way || dropped || held != message.fate.is_some(), "seed {seed}: {message:?}");
         }
@@ -116,7 +116,7 @@ fn every_data_centre_keeps_its_copies_while_members_come_and_go() {
                 assert!(same, "seed {seed}: {moved:?}");
                 moves += 1;
             }
-            // Nodes may follow different plans for a while, and each plan gives every data centre its copies.
+            // Nodes may follow different plans for a while, and each plan gives every datacenter its replicas.
             for ring in snapshot.nodes.iter().filter_map(|node| node.ring.as_ref()) {
                 let list = ring.preference(&Key::new("key0"), setup.config.n);
                 for centre in &setup.centres {

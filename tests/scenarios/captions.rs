@@ -1,5 +1,5 @@
-//! No caption of a lesson is contradicted by its run. The words of every step and stop are searched for phrases that
-//! state a fact, such as “C has the milk” or “W is 2”, and each is held to the run at the moment at which it is read.
+//! No caption of a lesson contradicts its run. Every step and stop is searched for phrases that state a fact, such as “C has
+//! the milk” or “W is 2”, and each is checked against the run at the moment when it is shown.
 
 use ringside_core::{Key, NodeId, Time};
 use ringside_scene::values::Values;
@@ -24,13 +24,13 @@ enum Fact {
     Lag(Vec<NodeId>),
     /// These nodes are up, or down.
     Up(Vec<NodeId>, bool),
-    /// Each of these nodes holds so many keys.
+    /// Each of these nodes holds this number of keys.
     Keys(Vec<NodeId>, usize),
     /// These are the replicas of the key.
     Replicas(Key, Vec<NodeId>),
     /// All of these nodes have acknowledged the same put.
     Acked(Vec<NodeId>),
-    /// The client's last request but for those under way ended so.
+    /// The client's last completed request had this outcome.
     Told(String, OpOutcome),
     /// The client's last get returned this value.
     Got(String, String),
@@ -40,7 +40,7 @@ enum Fact {
     Ahead(String, &'static str, Option<String>, Option<NodeId>),
     /// The sum of these settings.
     Setting(Vec<String>, u32),
-    /// Something happened at this moment, which is rounded to so many µs.
+    /// Something happened at this time, which is rounded to this number of µs.
     At(u64, u64),
 }
 
@@ -362,7 +362,7 @@ fn with_view<T>(run: &Recording, position: u64, look: impl FnOnce(&View<'_>) -> 
     look(&View { recording: run, snapshot: &snapshot, position, now, selection: &selection })
 }
 
-/// Holds the facts of a caption to the run. Returns those that are wrong.
+/// Checks the facts of a caption against the run. Returns those that are wrong.
 fn check(
     run: &Recording,
     (text, from, to): &Caption,

@@ -1,5 +1,5 @@
-//! Runs every scenario file, those that visitors are offered and those here, one folder per mechanism, and holds each to
-//! its own expectations and to the checks of `ringside run --strict`.
+//! Runs every scenario file: the built-in ones, and those here, in one folder per mechanism. Each must meet its own
+//! expectations and pass the checks of `ringside run --strict`.
 
 mod captions;
 mod lessons;
@@ -57,7 +57,7 @@ fn every_lesson_can_be_walked() {
             let by_record = walked.done.filter(|_| !selects(stop));
             assert_eq!(said, by_record, "{name}, {}", stop.name);
         }
-        // With nothing done by hand nothing is done.
+        // Without manual actions, no task is complete.
         let bare = run(file.clone());
         let idle = done(&bare, bare.len());
         for (stop, idle) in lesson.stops.iter().zip(idle) {
@@ -118,7 +118,7 @@ fn a_broken_expectation_is_noticed() {
 /// More events than any file needs; an hour of two nodes that do nothing but answer each other has some more.
 const MOST_EVENTS: u64 = 1_000_000;
 
-/// What a file promises and does not keep.
+/// The expectations and checks that a file fails.
 fn mistakes(file: &Path) -> Vec<String> {
     let name = file.strip_prefix(root()).expect("it is inside").display().to_string();
     let bytes = fs::read(file).unwrap_or_else(|error| panic!("{name}: {error}"));

@@ -1,6 +1,6 @@
 //! What the tests of Ringside share.
 //!
-//! `browser` drives Chromium; its module page is the handbook for end-to-end tests.
+//! `browser` drives Chromium; its documentation explains how to write end-to-end tests.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod browser;

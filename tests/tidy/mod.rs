@@ -1,5 +1,4 @@
-//! House rules that no compiler checks: which package may know which, how long a file may be, what must not be left
-//! in the text.
+//! House rules that no compiler checks: dependencies between packages, file length, and markers of unfinished work.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -30,7 +29,7 @@ const ARROWS: [(&str, &[&str]); 9] = [
     ("player", &["ringside-core", "ringside-sim", "ringside-scene"]),
     ("xtask", &[]),
 ];
-/// Our own packages and what touches a browser: the rest is free.
+/// Our own packages and those that use browser APIs. Other dependencies are unrestricted.
 const WATCHED: [&str; 11] = [
     "ringside-core",
     "ringside-sim",
@@ -90,7 +89,7 @@ fn nothing_unfinished_or_private_is_left_in_the_text() {
     let banned = [concat!("TO", "DO"), concat!("FIX", "ME"), concat!("/wo", "rk/"), concat!("sha", "red/")];
     let mut found = Vec::new();
     for file in files(&root()) {
-        // What is no text is a picture.
+        // Files that are not text are pictures.
         let Ok(text) = fs::read_to_string(&file) else { continue };
         for (number, line) in text.lines().enumerate() {
             for word in banned.iter().filter(|word| line.contains(**word)) {

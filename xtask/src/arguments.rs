@@ -25,10 +25,10 @@ Environment: RINGSIDE_TOOLS (folder of the cache; default ~/.cache/ringside), CH
 a browser and its driver).
 ";
 
-/// The port `serve` listens on unless told otherwise.
+/// The default port of `serve`.
 const PORT: u16 = 8080;
 
-/// One call of xtask.
+/// A parsed command line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Command {
     /// Print the usage.

@@ -1,4 +1,4 @@
-//! A command of this program that runs beside others, such as the build of the page beside the tests that need none.
+//! Runs an xtask command in the background, such as the build of the page during the tests that do not need it.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::process::{Child, Command};
 
 use crate::failure::Failure;
 
-/// A command that runs beside others. It is ended when this is dropped.
+/// A background command. It is killed when this is dropped.
 #[derive(Debug)]
 pub(crate) struct Background {
     name: &'static str,
@@ -48,7 +48,7 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // It has ended already if all went well. What it has started itself ends by itself.
+        // Normally it has already exited. Its own child processes are left to finish.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }

@@ -9,12 +9,12 @@ use crate::tools::{apt, on_path, works};
 /// Names under which a browser of the Chromium family is installed.
 const BROWSERS: [&str; 5] =
     ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
-/// Chromium without a window and its furniture, as Debian installs it. It starts in a fraction of the time. The script
-/// of that name on the search path would leave the browser running when the driver ends it.
+/// Debian's headless shell, which starts in a fraction of the full browser's time. The wrapper script on the search path would
+/// leave the browser running when the driver kills it.
 const HEADLESS: &str = "/usr/lib/chromium/chromium-headless-shell";
 /// The driver of Ubuntu's snap. It runs inside the snap, where the wrappers on the search path do not start.
 const SNAP_DRIVER: &str = "/snap/bin/chromium.chromedriver";
-/// The browser behind those wrappers.
+/// The browser that those wrappers start.
 const SNAP_BROWSER: &str = "/snap/chromium/current/usr/lib/chromium-browser/chrome";
 /// Where macOS keeps it.
 const MAC: &str = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
@@ -39,7 +39,7 @@ pub(crate) fn find() -> Result<Chromium, Failure> {
         return Ok(found);
     }
     if apt::install(&["chromium", "chromium-driver"]) {
-        // By itself, since not every distribution has it.
+        // Separately, since not every distribution has it.
         apt::install(&["chromium-headless-shell"]);
     }
     look()?.ok_or_else(|| {

@@ -1,4 +1,4 @@
-//! Why a command of xtask ended early.
+//! The error type of xtask: a message and an exit status.
 
 use std::path::Path;
 
@@ -27,7 +27,7 @@ impl Failure {
         Self { message: message.into(), status: UNUSABLE }
     }
 
-    /// The system refuses something at this path.
+    /// An I/O error at this path.
     pub(crate) fn at(path: &Path, error: &std::io::Error) -> Self {
         Self::failed(format!("{}: {error}", path.display()))
     }

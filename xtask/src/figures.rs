@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-/// Makes a call of Cargo draw figures: `what` is `page` or `docs`, see `scene/examples/figures.rs`.
+/// Makes a Cargo command draw figures. `what` is `page` or `docs`; see `scene/examples/figures.rs`.
 pub(crate) fn draw(mut cargo: Command, what: &str, folder: &Path) -> Command {
     cargo.args([
         "run",

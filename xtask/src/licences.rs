@@ -1,7 +1,7 @@
 //! The licences of the packages that are compiled into the page, as a file beside it.
 //!
-//! A hosted page hands out copies of these packages, and most licences ask for their text to come along. Cargo says which
-//! packages these are and where their sources lie; the texts are the packages' own files.
+//! Hosting the page distributes these packages, and most licences require their text to be included. Cargo lists the packages
+//! and their source folders; the texts are the packages' own files.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -18,7 +18,7 @@ use crate::tools::Toolbox;
 const FILE: &str = "licences.txt";
 /// The notices of Rust's standard library, which is in every wasm: its name beside `index.html`, and in the toolchain.
 const OF_RUST: (&str, &str) = ("licences-rust.html", "share/doc/rust/COPYRIGHT-library.html");
-/// How the names of licence files begin, in small letters.
+/// The prefixes of licence file names, in lower case.
 const NAMES: [&str; 6] = ["license", "licence", "copying", "copyright", "notice", "unlicense"];
 
 /// A package in the page: its name and version, and what it says of its licence.
@@ -33,7 +33,7 @@ struct Package {
 /// Writes the licences of all that the packages `roots` depend on for `target` into `dist`.
 ///
 /// # Errors
-/// When Cargo cannot tell the packages, or a file cannot be read or written.
+/// When Cargo cannot list the packages, or a file cannot be read or written.
 pub(crate) fn write(tools: &Toolbox, roots: &[&str], target: &str, dist: &Path) -> Result<(), Failure> {
     let mut tree = tools.cargo(["tree", "--locked", "--target", target, "--format", "{p}|{l}|{r}"]);
     tree.args(["--edges", "normal,no-proc-macro", "--prefix", "none", "--no-dedupe"]);

@@ -1,7 +1,7 @@
 //! The previews that chats and search engines show for a link to the page.
 //!
-//! Their tags need full addresses, but those in `index.html` are relative. `RINGSIDE_URL` says where the page will be
-//! hosted. Without it these tags are left out, and a link is shown with its title and description alone.
+//! Their tags need absolute URLs, but those in `index.html` are relative. `RINGSIDE_URL` says where the page will be hosted.
+//! Without it these tags are left out, and a link is shown with only its title and description.
 
 use std::env;
 use std::fs;
@@ -11,13 +11,13 @@ use crate::failure::Failure;
 
 /// Where the page will be, with or without a slash at the end.
 const VARIABLE: &str = "RINGSIDE_URL";
-/// How a tag begins its address in `index.html`.
+/// How a relative URL begins in these tags of `index.html`.
 const RELATIVE: &str = "content=\"./";
 
-/// Completes the addresses in the tags of the built page, or leaves these tags out.
+/// Makes the URLs in the built page's preview tags absolute, or removes these tags.
 ///
 /// # Errors
-/// When `RINGSIDE_URL` is no address of the web, or the page cannot be read or written.
+/// When `RINGSIDE_URL` is not an HTTP(S) URL, or the page cannot be read or written.
 pub(crate) fn address(dist: &Path) -> Result<(), Failure> {
     let url = env::var(VARIABLE).unwrap_or_default();
     let page = dist.join("index.html");

@@ -1,5 +1,5 @@
-//! The version of a build of the page. Browsers and hosts keep files for a while, so a script whose name stays the same
-//! carries the version in its address; `release.json` says what the other files are called now.
+//! Cache busting for the built page. Browsers and hosts cache files, so a script with a fixed name gets the build's version in
+//! its URL. `release.json` lists the current names of the other files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ const HASHED: &str = "ringside-web-";
 /// Stamps the version on the page in `folder`.
 ///
 /// # Errors
-/// When the page is not whole.
+/// When a file of the page is missing.
 pub(crate) fn stamp(folder: &Path) -> Result<(), Failure> {
     let files = folders::files(folder)?;
     let version = version(folder, &files)?;
@@ -47,7 +47,7 @@ fn stamp_modules(folder: &Path, files: &[PathBuf], version: &str) -> Result<(), 
     Ok(())
 }
 
-/// The address by which a script imports a module, if that is in a folder. Folders are one level deep.
+/// The URL by which a script imports a module, if that is in a folder. Folders are one level deep.
 fn import(script: &Path, module: &Path) -> Option<String> {
     let (folder, name) = (module.parent()?.file_name()?.to_str()?, module.file_name()?.to_str()?);
     Some(match script.parent()?.to_str()? {
@@ -62,7 +62,7 @@ fn is_script(name: &str) -> bool {
     name.ends_with(".js") && !name.contains('/')
 }
 
-/// The text of a page with the version in the addresses of these scripts.
+/// The text of a page with the version in the URLs of these scripts.
 fn with_version(page: &str, scripts: &[&str], version: &str) -> String {
     let mut page = page.to_owned();
     for name in scripts {

@@ -1,4 +1,4 @@
-//! The steps of a long command, each with a heading and a time, and a last line that says how it went.
+//! Progress output of a long command: a heading and a time for each step, then a summary.
 
 use std::time::{Duration, Instant};
 

@@ -1,4 +1,4 @@
-//! The W3C WebDriver protocol, as far as the tests need it: JSON over HTTP to a chromedriver of one's own.
+//! A minimal W3C WebDriver client: JSON over HTTP to a driver that the test starts.
 
 use std::cell::RefCell;
 use std::fmt;
@@ -111,7 +111,7 @@ impl Driver {
         self.send(method, &format!("/session/{}{path}", self.session), body)
     }
 
-    /// The same for a command that only fails when something is broken.
+    /// The same for a command that is not expected to fail.
     pub(super) fn must(&self, method: &str, path: &str, body: &Value) -> Value {
         self.call(method, path, body)
             .unwrap_or_else(|refused| panic!("{method} {path}: {}: {}", refused.code, refused.message))
@@ -174,7 +174,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // The driver closes the browser and removes its profile; killed first, it would leave both behind. `send` may
+        // The driver closes the browser and removes its profile, which it could not do if it were killed first. `send` may
         // panic, and a panic here, while another unwinds, would abort the whole test process.
         if !self.session.is_empty() {
             let _ = self.exchange("DELETE", &format!("/session/{}", self.session), "");

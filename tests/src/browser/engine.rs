@@ -1,4 +1,4 @@
-//! Browsers other than Chromium, driven by the protocol that all browsers speak.
+//! Firefox and WebKit, driven by standard WebDriver commands only.
 
 use std::io::{BufRead, BufReader};
 use std::path::PathBuf;
@@ -55,7 +55,7 @@ impl Engine {
         Self { driver, _screen: Some(screen) }
     }
 
-    /// Opens an address and waits for the document.
+    /// Opens a URL and waits for the document.
     #[track_caller]
     pub fn open(&self, url: &str) {
         self.driver.must("POST", "/url", &json!({"url": url}));

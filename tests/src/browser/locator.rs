@@ -15,7 +15,7 @@ struct Query {
     name: Option<String>,
 }
 
-/// A description of elements by role and accessible name, perhaps inside another; looked up anew at each use.
+/// A query for elements by role and accessible name, optionally inside another. It is evaluated at each use.
 #[derive(Clone)]
 pub struct Locator<'b> {
     browser: &'b Browser,
@@ -88,7 +88,7 @@ impl<'b> Locator<'b> {
     /// How many elements match now.
     ///
     /// # Panics
-    /// When the browser cannot tell, or the element to look in is missing: that is no proof of absence.
+    /// When the query fails, or the enclosing element is missing: neither proves absence.
     #[must_use]
     #[track_caller]
     pub fn count(&self) -> usize {
@@ -158,8 +158,7 @@ impl<'b> Locator<'b> {
     /// Replaces the text of an input, by typing over it; `change` fires when it loses the focus.
     #[track_caller]
     pub fn fill(&self, text: &str) {
-        // WebDriver's own way to clear an input tells the page too late: a page that renders in between writes the old
-        // text back.
+        // WebDriver's own command to clear an input notifies the page too late: a render in between restores the old text.
         self.eval("this.focus(); this.select()");
         let text = if text.is_empty() { keys::BACKSPACE } else { text };
         self.act(|id| {

@@ -17,7 +17,7 @@
 //! ```
 //!
 //! - **Finding**: by role and exact accessible name, both as Chromium's own accessibility tree has them: what a test
-//!   finds is what a screen reader finds. A [`Locator`] is a description, looked up anew at each use, so it never
+//!   finds is what a screen reader finds. A [`Locator`] is a query, evaluated again at each use, so it never
 //!   goes stale when the page renders again. It has to match exactly one element.
 //! - **Waiting**: every action waits until its element is there and can be acted on, from one animation frame to the
 //!   next. For anything else there is [`Browser::wait_until`]. A wait lasts for as long as the page changes.

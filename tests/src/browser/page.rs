@@ -59,16 +59,15 @@ impl Browser {
         browser
     }
 
-    /// Opens an address and waits until the page runs, that is, until the wasm has started and has
-    /// drawn once.
+    /// Opens a URL and waits until the wasm has started and has drawn once.
     #[track_caller]
     pub fn open(&self, url: &str) {
         self.open_raw(url);
         self.wait_running();
     }
 
-    /// Opens an address and waits only for the document: for pages that are not Ringside's own, and for links that
-    /// must not start it. If only the fragment differs from the address before, nothing is loaded.
+    /// Opens a URL and waits only for the document: for pages that are not Ringside's own, and for links that must not start
+    /// it. If only the fragment differs from the current URL, nothing is loaded.
     #[track_caller]
     pub fn open_raw(&self, url: &str) {
         self.driver.visits(url);
@@ -100,7 +99,7 @@ impl Browser {
         self.next_frame();
     }
 
-    /// The address shown, with its fragment.
+    /// The current URL, with its fragment.
     #[must_use]
     pub fn url(&self) -> String {
         self.driver.must("GET", "/url", &Value::Null).as_str().unwrap_or_default().to_owned()

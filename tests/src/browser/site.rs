@@ -9,7 +9,7 @@ use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 
-/// The path under which everything lies: a page that only works at the root of a host fails its tests.
+/// The path prefix of all files, so that a page that only works at the root of a host fails its tests.
 const PREFIX: &str = "/some/where/";
 
 /// Serves a folder until dropped, to pages of any origin as static hosts do. It forbids caching. If a file `NAME.gz`
@@ -57,8 +57,8 @@ impl Site {
         Self { port, shared }
     }
 
-    /// The address of a file of the folder, perhaps with a fragment: `""` is the page, `"#s=sandbox"` the page at
-    /// that scenario, `"embed.html"` another page.
+    /// The URL of a file, optionally with a fragment: `""` is the page, `"#s=sandbox"` the page at that scenario, and
+    /// `"embed.html"` another page.
     #[must_use]
     pub fn url(&self, rest: &str) -> String {
         format!("http://127.0.0.1:{}{PREFIX}{rest}", self.port)

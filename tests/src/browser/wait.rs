@@ -20,7 +20,7 @@ pub(super) const CLOCK: &str = "if (window === top) {
 const MARKUP: &str = "return [document.documentElement, ...document.querySelectorAll('ringside-player')]
     .map((element) => (element.shadowRoot ?? element).innerHTML).join()";
 
-/// A page that keeps changing is given so many frames: more than a quarter of an hour of playback.
+/// The most frames to wait while a page keeps changing: more than a quarter of an hour of playback.
 const MOST_FRAMES: u32 = 20_000;
 /// The most frames that one script waits for.
 const SLICE: u32 = 30;

@@ -19,7 +19,7 @@ const PACKAGE: &str = "ringside-web";
 
 /// The package of the GIF encoder. It has a wasm of its own, which only an export loads.
 const ENCODER: &str = "ringside-gif";
-/// The packages whose code the site hands out.
+/// The packages whose code is distributed with the site.
 pub(super) const PACKAGES: [&str; 2] = [PACKAGE, ENCODER];
 
 /// The variable with rustc's flags for wasm alone. `RUSTFLAGS` would also apply to programs for this machine.
@@ -156,7 +156,7 @@ fn flags(tools: &Toolbox) -> OsString {
             flags.push(format!("={short}"));
         }
     }
-    // LLVM promises none of its options for later versions. Without one the page is larger, and works the same.
+    // A later LLVM may drop any of these options. Without one the page is larger, and works the same.
     let known = output("rustc", &["-Cllvm-args=--help-hidden"]).unwrap_or_default();
     for option in COMPRESSIBLE {
         if known.split([' ', '=']).any(|word| option.split('=').next() == Some(word)) {

@@ -79,7 +79,7 @@ impl Crate {
     /// Makes the programs available to later commands.
     ///
     /// # Errors
-    /// When none of the four ways works: see the module above.
+    /// When none of the four sources works; see the parent module.
     pub(super) fn ready(&self, tools: &mut Toolbox) -> Result<(), Failure> {
         let place = tools.place(self.folder, &self.version);
         let bin = place.join("bin");
@@ -109,7 +109,7 @@ impl Crate {
         Ok(())
     }
 
-    /// Whether all programs lie in `folder`, and say that they are of the right version.
+    /// Whether all programs are in `folder` and report the right version.
     fn lies_in(&self, folder: &Path) -> bool {
         self.programs.iter().all(|name| is_version(&program(folder, name), &self.version))
     }

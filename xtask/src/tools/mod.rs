@@ -7,8 +7,7 @@
 //! 4. a build from source, unoptimised: about a minute, but it needs only the registry that Cargo needs anyway. An
 //!    optimised build takes more than twice as long, and these tools run for seconds.
 //!
-//! A fetched tool must report its version before it gets its place in the cache, so half a download is never taken for
-//! a tool.
+//! A fetched tool must report its version before it is moved into the cache, so a partial download is never used.
 
 pub(crate) mod apt;
 mod archive;
@@ -32,7 +31,7 @@ pub(crate) use npm::NPM;
 /// The target of the page.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
-/// Where the tools are, and what commands must be told to find them.
+/// Where the tools are, and the environment that commands need to find them.
 #[derive(Debug)]
 pub(crate) struct Toolbox {
     root: PathBuf,
@@ -241,8 +240,8 @@ impl Toolbox {
         self.cache.join(format!("{name}-{version}"))
     }
 
-    /// Fills the folder `place` by `fill`, which gets a temporary folder beside it. That is moved into place only if it
-    /// is `good` then. Two processes may do so at once: the folder of the first stays, since its tools may be running.
+    /// Calls `fill` on a temporary folder, and moves that to `place` only if it is then `good`. If two processes race, the
+    /// first one's folder stays, since its tools may be running.
     fn fill(&self, place: &Path, good: impl Fn(&Path) -> bool, fill: impl FnOnce(&Path) -> bool) -> bool {
         let draft = self.cache.join(format!(".{}", std::process::id()));
         let filled = fs::create_dir_all(&draft).is_ok() && fill(&draft) && good(&draft);
@@ -257,7 +256,7 @@ fn replaced(draft: &Path, place: &Path) -> bool {
     fs::remove_dir_all(place).is_ok() && fs::rename(draft, place).is_ok()
 }
 
-/// Writes a file and the folders it lies in.
+/// Writes a file, creating its parent folders.
 fn write(path: &Path, text: &str) -> Result<(), Failure> {
     let folder = path.parent().expect("a file lies in a folder");
     fs::create_dir_all(folder)
@@ -265,7 +264,7 @@ fn write(path: &Path, text: &str) -> Result<(), Failure> {
         .map_err(|error| Failure::failed(format!("{}: {error}", path.display())))
 }
 
-/// Copies a file, and makes the folders it comes to lie in.
+/// Copies a file, creating the parent folders of the copy.
 pub(crate) fn copy(from: &Path, to: &Path) -> Result<(), Failure> {
     let folder = to.parent().expect("a file lies in a folder");
     fs::create_dir_all(folder)

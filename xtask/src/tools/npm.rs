@@ -15,7 +15,7 @@ const BINARYEN_PACKAGE: &str = "132.0.0";
 const AXE: &str = "4.14.1";
 /// The oldest major version of Node.js that runs these tools and the npm package.
 const NODE: u32 = 18;
-/// npm as a program: a script on Windows, and found there by its whole name only.
+/// The npm program. On Windows it is a script, which is found only by its full name.
 pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
 /// The path of wasm-opt.
