@@ -14,7 +14,8 @@ jobs:
       contents: read
 
   package:
-    runs-on: ubuntu-latest
+    # Not `ubuntu-latest`: linking against a newer glibc can raise the version that the binary needs.
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
       contents: read
@@ -26,6 +27,12 @@ jobs:
         run: grep --fixed-strings --line-regexp "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - uses: ./.github/actions/prepare
       - run: cargo xtask package
+      - name: The binary needs no newer glibc than docs/hosting.md states
+        run: |
+          needed=$(objdump -T target/release/ringside | grep -o 'GLIBC_[0-9.]*' | cut -d_ -f2 | sort -V | tail -n 1)
+          echo "needs glibc $needed"
+          test -n "$needed"
+          dpkg --compare-versions "$needed" le 2.35
       - uses: actions/upload-artifact@v7
         with:
           name: package

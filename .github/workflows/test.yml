@@ -49,6 +49,14 @@ jobs:
   semver:
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - release: c1d44f2cb71abb7c94e449ee0e73c0f1148aec70
+            crates: -p ringside-core -p ringside-sim -p ringside-scene -p ringside-report
+          - release: cf92021277a58cf815a756c9861afbc796db2f17
+            crates: -p ringside-core -p ringside-sim -p ringside-scene -p ringside-report -p ringside-player
     steps:
       - uses: actions/checkout@v7
         with:
@@ -57,8 +65,7 @@ jobs:
       - uses: ./.github/actions/prepare
       - uses: taiki-e/install-action@v2
         with:
-          tool: cargo-semver-checks
-      - name: The libraries are compatible with release c1d44f2
-        run: >-
-          cargo semver-checks --baseline-rev c1d44f2cb71abb7c94e449ee0e73c0f1148aec70 --release-type minor
-          -p ringside-core -p ringside-sim -p ringside-scene -p ringside-report
+          # Each version reads only a few formats of rustdoc's JSON; Rust 1.95 writes v57. Update it with `rust-version`.
+          tool: cargo-semver-checks@0.51.0
+      - name: The libraries are compatible with the release
+        run: cargo semver-checks --baseline-rev ${{ matrix.release }} --release-type minor ${{ matrix.crates }}
