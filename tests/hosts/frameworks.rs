@@ -22,7 +22,7 @@ fn vue() {
 
 /// Each app has the manual's component, then a fence with buttons that edit and remove it.
 fn check_app(name: &str, heading: &'static str, packages: &[&str]) {
-    let vite = tools::npm(name, packages).join("node_modules/.bin/vite");
+    let vite = tools::npm_program(&tools::npm(name, packages), "vite");
     let app = Project::new(name, heading).with_package();
     app.run(Command::new(vite).args(["build", "--base", "./", "--outDir"]).arg(&app.out));
     let reader = Reader::at(&app.site.url(""));

@@ -37,7 +37,7 @@ fn sphinx() {
 #[test]
 #[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
 fn vitepress() {
-    let program = tools::npm("vitepress", &["vitepress@1.6.4"]).join("node_modules/.bin/vitepress");
+    let program = tools::npm_program(&tools::npm("vitepress", &["vitepress@1.6.4"]), "vitepress");
     for heading in ["VitePress", "VitePress with a hosted site"] {
         let book = Project::new("vitepress", heading).with_fence("page.md").with_package();
         book.run(Command::new(&program).args(["build", "--base", "/some/where/", "--outDir"]).arg(&book.out));
@@ -50,7 +50,7 @@ fn vitepress() {
 fn docusaurus() {
     let packages =
         ["@docusaurus/core@3.10.2", "@docusaurus/preset-classic@3.10.2", "react@19.3.1", "react-dom@19.3.1"];
-    let program = tools::npm("docusaurus", &packages).join("node_modules/.bin/docusaurus");
+    let program = tools::npm_program(&tools::npm("docusaurus", &packages), "docusaurus");
     for heading in ["Docusaurus", "Docusaurus with a hosted site"] {
         let book = Project::new("docusaurus", heading).with_fence("docs/page.md").with_package();
         book.run(

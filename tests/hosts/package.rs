@@ -10,7 +10,7 @@ use ringside_tests::browser::{Site, root};
 
 use super::project::{manual, run, snippets};
 use super::reader::Reader;
-use super::tools::install_player;
+use super::tools::{install_player, npm_program};
 
 /// A temporary project, removed when dropped.
 struct Consumer(PathBuf);
@@ -39,7 +39,7 @@ impl Consumer {
 
     /// Runs one of the tools that `npm ci` installs in `web/package/`.
     fn tool(&self, name: &str, arguments: &[&str]) {
-        let program = root().join("web/package/node_modules/.bin").join(name);
+        let program = npm_program(&root().join("web/package"), name);
         run(Command::new(program).args(arguments).current_dir(&self.0));
     }
 }

@@ -22,10 +22,20 @@ pub(crate) fn python(name: &str, packages: &[&str]) -> PathBuf {
 /// Installs npm packages without running their scripts, and returns the folder that has `node_modules`.
 pub(crate) fn npm(name: &str, packages: &[&str]) -> PathBuf {
     installed(name, packages, |place| {
-        let mut npm = Command::new("npm");
+        let mut npm = Command::new(script("npm"));
         npm.args(["install", "--ignore-scripts", "--no-audit", "--no-fund", "--prefix"]).arg(place);
         run(npm.args(packages).current_dir(place));
     })
+}
+
+/// The program `name` of a package that npm has installed in `folder`.
+pub(crate) fn npm_program(folder: &Path, name: &str) -> PathBuf {
+    folder.join("node_modules").join(".bin").join(script(name))
+}
+
+/// The file name of npm, or of a package's program. On Windows these are scripts, which are found only by their full names.
+fn script(name: &str) -> String {
+    if cfg!(windows) { format!("{name}.cmd") } else { name.to_owned() }
 }
 
 /// A program of crates.io. It is taken from the search path if its minor version is right, and else built cheaply.
@@ -61,13 +71,13 @@ pub(crate) fn install_player(project: &Path) -> PathBuf {
         let _ = fs::remove_dir_all(&folder);
         fs::create_dir_all(&folder).expect("target/ is writable");
         run(Command::new("node").args([root().join("web/package/pack.js"), dist(), folder.join("package")]));
-        run(Command::new("npm").args(["pack", "./package"]).current_dir(&folder));
+        run(Command::new(script("npm")).args(["pack", "./package"]).current_dir(&folder));
         folder.join(format!("ringside-player-{}.tgz", env!("CARGO_PKG_VERSION")))
     });
-    let mut npm = Command::new("npm");
+    let mut npm = Command::new(script("npm"));
     npm.args(["install", "--offline", "--no-audit", "--no-fund", "--prefix", "."]);
     run(npm.arg(&*TARBALL).current_dir(project));
-    project.join("node_modules/.bin/ringside-player")
+    npm_program(project, "ringside-player")
 }
 
 /// The folder of a tool, filled by `install` unless it holds exactly these versions. The list is written last, so an

@@ -10,7 +10,10 @@ import init, { Cluster } from "ringside-player";
 const SCENARIO = 'ringside = 1\n[[step]]\nat = "1ms"\nput = { key = "cart", value = "milk" }\n';
 const TYPO = "ringside = 1\n[cluster]\nnodse = 5\n";
 
-const run = (...args) => spawnSync("node_modules/.bin/ringside-player", args, { encoding: "utf8" });
+// On Windows, the shim in `.bin` needs a shell. package.rs runs the shim.
+const MAIN = "node_modules/ringside-player/cli/main.js";
+
+const run = (...args) => spawnSync(process.execPath, [MAIN, ...args], { encoding: "utf8" });
 const fence = (text) => `\`\`\`ringside\n${text}\`\`\`\n`;
 const indent = (text, margin) => text.replace(/^(?=.)/gm, margin);
 
