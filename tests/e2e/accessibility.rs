@@ -58,7 +58,7 @@ fn axe_finds_nothing_where_a_visitor_has_been_at_work() {
     visit.ask("Put");
     visit.to_end();
     visit.select_node(first, "up");
-    visit.act_on_node("Crash", first, ["up", "down"]);
+    visit.crash_or_restart("Crash", first, ["up", "down"]);
     page.textbox("Key").fill("");
     page.button("Put").click();
     page.button("More").click();

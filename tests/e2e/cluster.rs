@@ -70,7 +70,7 @@ fn beliefs_that_are_not_true_are_outlined_beside_the_truth() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_message_that_is_selected_is_told_in_its_tab() {
+fn a_selected_message_is_described_in_its_tab() {
     let visit = Visit::to("#s=one-put-three-copies");
     let panel = visit.tab("Message");
     panel.wait_text("No message selected");

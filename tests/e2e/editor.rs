@@ -128,29 +128,29 @@ fn it_opens_with_the_run_and_the_visitors_actions_and_leaving_keeps_the_run() {
     visit.ask("Put");
     visit.to_end();
     visit.select_node("B", "up");
-    visit.act_on_node("Crash", "B", ["up", "down"]);
+    visit.crash_or_restart("Crash", "B", ["up", "down"]);
     visit.ask("Get");
-    let by_hand = visit.to_end();
+    let manual = visit.to_end();
     page.button("Editor").click();
     let toml = settled(page);
     let mut headless = Recording::new(Scenario::parse(&toml).expect("it is a scenario"));
     headless.run_to_end();
-    assert_eq!((headless.len(), headless.trace().ops.len()), (by_hand.of, 2), "{toml}");
+    assert_eq!((headless.len(), headless.trace().ops.len()), (manual.of, 2), "{toml}");
     assert!(page.url().ends_with("#editor"));
     wait_caption(page, "bread");
 
     page.back();
-    visit.wait_moment("the run is back", |now| *now == by_hand);
+    visit.wait_moment("the run is back", |now| *now == manual);
     page.button("Editor").click();
     page.textbox("Scenario").wait();
     page.button("Workbench").click();
-    visit.wait_moment("the run is back", |now| *now == by_hand);
+    visit.wait_moment("the run is back", |now| *now == manual);
     page.wait_until("the URL has left the Editor", "location.hash === '#s=sandbox'");
     page.button("Editor").click();
     page.textbox("Scenario").wait();
     page.reload();
     page.button("Workbench").click();
-    visit.wait_moment("the run has survived", |now| now.event == by_hand.event);
+    visit.wait_moment("the run has survived", |now| now.event == manual.event);
     page.assert_no_errors();
 }
 

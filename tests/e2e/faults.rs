@@ -88,12 +88,12 @@ fn a_node_that_comes_back_says_how_far_it_is_behind_and_when_it_has_caught_up() 
     let page = &visit.page;
     let away = sandbox_nodes("cart")[2].clone();
     visit.select_node(&away, "up");
-    visit.act_on_node("Crash", &away, ["up", "down"]);
+    visit.crash_or_restart("Crash", &away, ["up", "down"]);
     visit.type_request("cart", "milk");
     visit.ask("Put");
     visit.to_end();
     visit.tab("Node").wait_text("It has missed writes to 1 key so far.");
-    visit.act_on_node("Restart", &away, ["down", "up"]);
+    visit.crash_or_restart("Restart", &away, ["down", "up"]);
     page.status().wait_text(&format!("{away} came back stale on 1 key."));
     page.status().wait_text(&format!("{away} has caught up."));
     visit.tab("Node").wait_text("stale on 1 key, and had caught up at ");
@@ -262,7 +262,7 @@ fn a_node_of_a_new_name_joins_and_another_replaces_a_dead_one() {
     assert_eq!(end.of, headless.len(), "as if it had been in the file");
 
     visit.select_node("B", "up");
-    visit.act_on_node("Crash", "B", ["up", "down"]);
+    visit.crash_or_restart("Crash", "B", ["up", "down"]);
     page.region("Ring").get("button", "Replace with F").click();
     page.region("Narration").wait_text("F will replace B");
     visit.to_end();
@@ -284,7 +284,7 @@ fn a_dead_node_is_removed_unless_it_is_kept() {
     visit.slow_down();
     let page = &visit.page;
     visit.select_node("B", "up");
-    visit.act_on_node("Crash", "B", ["up", "down"]);
+    visit.crash_or_restart("Crash", "B", ["up", "down"]);
     let ring = page.region("Ring");
     ring.get("button", "Remove").click();
     page.region("Event log").wait_text("B will be removed from the cluster");
@@ -305,7 +305,7 @@ fn past_the_end_of_a_run_nodes_go_on_until_they_believe_that_a_crashed_one_is_do
     let fastest = page.slider("Speed").attribute("max").expect("a range has an end");
     page.slider("Speed").set_value(&fastest);
     visit.select_node("C", "up");
-    visit.act_on_node("Crash", "C", ["up", "down"]);
+    visit.crash_or_restart("Crash", "C", ["up", "down"]);
     let end = visit.to_end();
     let mut headless = done(vec![Act::Crash(NodeId(2))]);
     assert_eq!(end.of, headless.len(), "there is nothing left to be done");

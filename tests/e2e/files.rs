@@ -18,7 +18,7 @@ pub(crate) fn give(visit: &Visit, name: &str, bytes: &[u8]) {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_file_is_opened_and_a_mistake_in_it_is_told_with_its_place() {
+fn a_file_opens_and_an_error_is_reported_with_its_position() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
     visit.type_request("basket", "bread");
@@ -89,7 +89,7 @@ fn a_file_is_dropped_on_the_page_and_a_refused_one_is_a_warning() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_page_without_a_worker_judges_and_opens_files_by_itself() {
+fn a_page_without_a_worker_checks_and_opens_files_by_itself() {
     let site = Site::start(&dist(), &[("worker.js", "throw new Error('gone');")]);
     let page = Browser::start();
     page.open(&site.url("#s=not-linearizable"));
@@ -102,7 +102,7 @@ fn a_page_without_a_worker_judges_and_opens_files_by_itself() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_page_whose_judges_cannot_be_fetched_runs_and_says_why_it_opens_no_file() {
+fn a_page_whose_worker_cannot_be_fetched_runs_and_says_why_it_opens_no_file() {
     let site = Site::start(&dist(), &[]);
     site.withhold("judges.js", usize::MAX);
     let page = Browser::start();

@@ -101,7 +101,7 @@ fn a_page_without_workers_searches_by_itself() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_cluster_that_is_too_large_is_told() {
+fn a_cluster_that_is_too_large_is_reported() {
     let (visit, _) = with("nodes = 100");
     visit.page.tab("Guarantees").click();
     visit.page.region("Guarantees").wait_text("100 nodes is too large to search");

@@ -51,7 +51,7 @@ fn tab_goes_through_the_page_in_order() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn keys_act_in_the_ring_and_in_the_diagram() {
+fn shortcuts_work_in_the_ring_and_in_the_diagram() {
     let visit = Visit::moving("#s=one-put-three-copies");
     let page = &visit.page;
     visit.slow_down();
@@ -134,7 +134,7 @@ fn keys_typed_into_a_field_are_text() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn the_focus_stays_near_a_button_that_has_done_its_deed() {
+fn the_focus_stays_near_a_button_after_its_action() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
     visit.select_node("B", "up");

@@ -39,20 +39,24 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
             &[],
         )
     };
-    let (mut told, size) = (vec![narration()], ring());
+    let (mut narrated, size) = (vec![narration()], ring());
     for _ in 0..2 {
         page.press(keys::PAGE_DOWN);
-        let before = told.last().cloned().unwrap_or_default();
-        told.push(page.poll(|| if narration() == before { Err(before.clone()) } else { Ok(narration()) }));
+        let before = narrated.last().cloned().unwrap_or_default();
+        narrated
+            .push(page.poll(|| if narration() == before { Err(before.clone()) } else { Ok(narration()) }));
         assert_eq!(ring(), size, "the ring keeps its size, however much is told");
     }
     let asked = "Can her put succeed?";
-    assert!(told.iter().any(|told| told.contains(asked) && told.contains("Answer")), "{told:?}");
+    assert!(
+        narrated.iter().any(|narrated| narrated.contains(asked) && narrated.contains("Answer")),
+        "{narrated:?}"
+    );
     // The file's narration is shown, and the keys work wherever the focus is.
     page.button("Back").focus();
     for wanted in [1, 0] {
         page.press(keys::PAGE_UP);
-        page.poll(|| if narration() == told[wanted] { Ok(()) } else { Err(narration()) });
+        page.poll(|| if narration() == narrated[wanted] { Ok(()) } else { Err(narration()) });
     }
     page.press(keys::PAGE_UP);
     page.status().wait_text("nothing has happened yet");

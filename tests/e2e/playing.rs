@@ -58,7 +58,7 @@ fn a_property_that_breaks_is_said_when_it_breaks() {
     let page = &visit.page;
     visit.scrub(place.position - 3);
     visit.wait_moment("just before", |now| now.event == place.position - 3);
-    visit.wait_judged();
+    visit.wait_checked();
     page.button("Play").click();
     page.status().wait_text("linearizable is violated");
     // A stop of a lesson may have paused it there.

@@ -49,7 +49,7 @@ fn a_cluster_without_racks_has_nothing_to_choose() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn data_centres_and_levels_are_set_by_hand() {
+fn datacenters_and_levels_are_set_manually() {
     let visit = Visit::unfolded("#s=sandbox");
     let page = &visit.page;
     page.combobox("Datacenters").choose("two");

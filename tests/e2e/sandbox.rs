@@ -166,7 +166,7 @@ fn a_crashed_node_decides_outcomes_until_it_is_restarted() {
     visit.to_end();
 
     visit.select_node(first, "up");
-    visit.act_on_node("Crash", first, ["up", "down"]);
+    visit.crash_or_restart("Crash", first, ["up", "down"]);
     page.status().wait_text(&format!("{first} crashes"));
 
     // Through the node that is down, nothing is stored or found.
@@ -194,7 +194,7 @@ fn a_crashed_node_decides_outcomes_until_it_is_restarted() {
     request.wait_text(&format!(" for {first}\tack"));
 
     // The others contact it again only after a message from it, so it has to coordinate.
-    visit.act_on_node("Restart", first, ["down", "up"]);
+    visit.crash_or_restart("Restart", first, ["down", "up"]);
     page.combobox("Coordinator").choose(first);
     visit.ask("Put");
     visit.to_end();

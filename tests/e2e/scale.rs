@@ -121,7 +121,7 @@ fn a_get_shows_whom_it_shares_with_the_last_put() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn doubts_about_a_node_are_drawn_over_time() {
+fn suspicion_of_a_node_is_drawn_over_time() {
     let visit = Visit::to("#s=who-says-it-is-down");
     visit.to_end();
     visit.select_node("C", "up");
@@ -132,7 +132,7 @@ fn doubts_about_a_node_are_drawn_over_time() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn the_other_palette_colours_the_ring_anew() {
+fn the_other_palette_recolours_the_ring() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
     let picture = || page.execute("return document.querySelector('.ring canvas').toDataURL()", &[]);

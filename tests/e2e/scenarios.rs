@@ -26,8 +26,8 @@ fn every_scenario_opens_by_its_link_and_is_the_run_of_the_command_line() {
         let last = recording.trace().time_of(recording.len());
         assert_eq!(end, written(recording.len(), recording.len(), last), "{name}");
         assert_eq!(visit.digest(file), format!("{:016x}", recording.digest()), "{name}");
-        let judged = recording.judge(recording.len());
-        let (claims, verdicts): (Vec<_>, Vec<_>) = judged
+        let checked = recording.judge(recording.len());
+        let (claims, verdicts): (Vec<_>, Vec<_>) = checked
             .iter()
             .map(|one| (one.claim.name(), one.verdict.name().replace("broken", "violated")))
             .unzip();
@@ -75,20 +75,24 @@ fn overlapping_quorums_are_not_linearizability() {
         visit.to_end();
         let recording = native(name);
         let judgements = recording.judge(recording.len());
-        let judged = judgements.iter().find(|judgement| judgement.claim == Claim::Linearizable);
-        let judged = judged.expect("every claim is judged");
-        assert_eq!(judged.verdict.name(), verdict, "natively");
+        let checked = judgements.iter().find(|judgement| judgement.claim == Claim::Linearizable);
+        let checked = checked.expect("every claim is judged");
+        assert_eq!(checked.verdict.name(), verdict, "natively");
         assert_eq!(visit.verdict("linearizable"), verdict.replace("broken", "violated"), "on the page");
         // What the page says of it is what the command line says, with the operations that show it.
         visit.page.poll(|| {
             let text = visit.page.region("Inspector").eval("return this.textContent");
             let text = text.as_str().unwrap_or_default();
-            if text.contains(&judged.why) { Ok(()) } else { Err(format!("not {:?} but {text}", judged.why)) }
+            if text.contains(&checked.why) {
+                Ok(())
+            } else {
+                Err(format!("not {:?} but {text}", checked.why))
+            }
         });
         if verdict == "broken" {
-            assert_eq!(judged.ops.len(), 3, "three operations show it: {judged:?}");
-            for op in &judged.ops {
-                assert!(judged.why.contains(op.as_str()), "{op} is named: {}", judged.why);
+            assert_eq!(checked.ops.len(), 3, "three operations show it: {checked:?}");
+            for op in &checked.ops {
+                assert!(checked.why.contains(op.as_str()), "{op} is named: {}", checked.why);
             }
         }
     }
@@ -97,7 +101,7 @@ fn overlapping_quorums_are_not_linearizability() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_link_to_the_end_is_judged_there() {
+fn a_link_to_the_end_is_checked_there() {
     let visit = Visit::to("#s=not-linearizable&at=1s");
     assert_eq!(visit.verdict("linearizable"), "violated");
     visit.page.assert_no_errors();

@@ -5,7 +5,7 @@ use ringside_tests::browser::keys;
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_lower_n_lowers_r_and_w_in_the_same_act_and_says_so() {
+fn a_lower_n_lowers_r_and_w_in_the_same_action_and_says_so() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
     for name in ["R", "W"] {

@@ -222,7 +222,7 @@ impl Visit {
 
     /// Crashes or restarts the selected node, whose state is `before`, and waits until its state is `after`.
     #[track_caller]
-    pub(crate) fn act_on_node(&self, button: &str, name: &str, [before, after]: [&str; 2]) {
+    pub(crate) fn crash_or_restart(&self, button: &str, name: &str, [before, after]: [&str; 2]) {
         self.wait_selected(name, before);
         self.page.button(button).click();
         self.page.button(&format!("Node {name}, {after}")).wait();
@@ -237,7 +237,7 @@ impl Visit {
     /// The same for several properties.
     #[track_caller]
     pub(crate) fn verdicts(&self, claims: &[&str]) -> Vec<String> {
-        self.wait_judged();
+        self.wait_checked();
         self.page.poll(|| {
             let text = self.page.region("Inspector").text();
             let verdict = |claim: &&str| {
@@ -256,7 +256,7 @@ impl Visit {
 
     /// Waits until the worker has checked the run up to the current position.
     #[track_caller]
-    pub(crate) fn wait_judged(&self) {
+    pub(crate) fn wait_checked(&self) {
         self.page.tab("Properties").click();
         self.page.wait_until("judged", "document.querySelector('.properties:not([aria-busy])')");
     }

@@ -88,7 +88,7 @@ fn the_live_picture_takes_the_place_of_the_figure_unseen() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_data_centre_goes_down_and_its_client_asks_in_the_picture() {
+fn a_datacenter_goes_down_and_its_client_asks_in_the_picture() {
     let host = Host::open(
         r#"<script type="module" src="RINGSIDE/ringside.js"></script>
            <main><h1>Sites</h1><ringside-player scenario="one-site-is-gone" step="1"></ringside-player></main>"#,
@@ -167,7 +167,7 @@ fn a_player_is_dark_where_its_document_is() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn it_plays_by_itself_only_where_told_and_never_with_reduced_motion() {
+fn autoplay_is_opt_in_and_off_with_reduced_motion() {
     let body = r#"<script type="module" src="RINGSIDE/ringside.js"></script>
         <ringside-player scenario="stale-read"></ringside-player><div></div>"#;
     let host = Host::open(body);

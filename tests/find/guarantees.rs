@@ -107,15 +107,15 @@ impl Dice {
     fn holds(&mut self, setup: &Setup, worst: Fault, properties: &[Claim], runs: u32) -> Vec<Claim> {
         let mut checked = Vec::new();
         for (scenario, verdicts) in (0..runs).filter_map(|_| self.run(setup, worst)) {
-            for judged in verdicts.iter().filter(|judged| properties.contains(&judged.claim)) {
+            for checked in verdicts.iter().filter(|checked| properties.contains(&checked.claim)) {
                 assert_ne!(
-                    judged.verdict,
+                    checked.verdict,
                     Verdict::Broken,
                     "up to {worst:?}: {}\n{}",
-                    judged.why,
+                    checked.why,
                     scenario.to_toml()
                 );
-                checked.extend((judged.verdict == Verdict::Holds).then_some(judged.claim));
+                checked.extend((checked.verdict == Verdict::Holds).then_some(checked.claim));
             }
         }
         checked

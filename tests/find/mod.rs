@@ -243,7 +243,7 @@ fn no_guaranteed_property_is_violated_in_100_000_runs() {
 }
 
 #[test]
-fn broken_nodes_violate_what_is_guaranteed() {
+fn mutants_violate_what_is_guaranteed() {
     for (mutant, property) in [
         (Mutant::AcknowledgesWithoutStoring, Claim::FreshReads),
         (Mutant::AnswersEarly, Claim::FreshReads),

@@ -3,7 +3,7 @@
 use ringside_sim::{Claim, Judgement, Recording, Scenario, Verdict};
 
 /// Each step is a time and an action, as in `1s wipe = 'B'`.
-fn judged(cluster: &str, steps: &[&str], property: Claim) -> Judgement {
+fn check(cluster: &str, steps: &[&str], property: Claim) -> Judgement {
     let step = |step: &&str| {
         let (at, act) = step.split_once(' ').expect("it begins with a time");
         format!("[[step]]\nat = '{at}'\n{act}\n")
@@ -13,7 +13,7 @@ fn judged(cluster: &str, steps: &[&str], property: Claim) -> Judgement {
     let mut run = Recording::new(Scenario::parse(&text).expect("it is valid"));
     run.run_to_end();
     assert_eq!(ringside_sim::explore::audit(&run), None);
-    run.judge(run.len()).into_iter().find(|judged| judged.claim == property).expect("all are checked")
+    run.judge(run.len()).into_iter().find(|check| check.claim == property).expect("all are checked")
 }
 
 const STRICT: &str = "nodes = 3, quorum = 'strict'";
@@ -30,7 +30,7 @@ fn a_loss_stays_a_loss() {
             [&WIPES[..], &again].concat(),
             [&times_out[..], &WIPES, &again].concat(),
         ] {
-            let lost = judged(cluster, &[&[MILK], &steps[..]].concat(), Claim::NoLostWrites);
+            let lost = check(cluster, &[&[MILK], &steps[..]].concat(), Claim::NoLostWrites);
             assert_eq!(
                 (lost.verdict, lost.owed, &lost.ops[0][..]),
                 (Verdict::Broken, false, "w1"),
@@ -39,7 +39,7 @@ fn a_loss_stays_a_loss() {
             assert!(lost.why.contains("which lost its disk at 1 s"), "{}", lost.why);
         }
         let one_is_left = [&[MILK], &times_out[..], &WIPES[..2], &again].concat();
-        assert_eq!(judged(cluster, &one_is_left, Claim::NoLostWrites).verdict, Verdict::Holds);
+        assert_eq!(check(cluster, &one_is_left, Claim::NoLostWrites).verdict, Verdict::Holds);
     }
 }
 
@@ -47,11 +47,11 @@ fn a_loss_stays_a_loss() {
 fn deleted_data_comes_back_when_the_last_copy_of_its_tombstone_is_lost() {
     let delete = [MILK, "10ms partition = [['C']]", "20ms delete = { key = 'cart', via = 'A' }"];
     let read = ["2s heal = true", "3s get = { key = 'cart', via = 'C' }"];
-    let back = judged(STRICT, &[&delete[..], &WIPES[..2], &read].concat(), Claim::NoResurrection);
+    let back = check(STRICT, &[&delete[..], &WIPES[..2], &read].concat(), Claim::NoResurrection);
     assert_eq!((back.verdict, back.owed), (Verdict::Broken, false), "{}", back.why);
     assert!(back.why.contains("No copy of its tombstone is left"), "{}", back.why);
     for wiped in [&WIPES[..1], &WIPES] {
-        let gone = judged(STRICT, &[&delete[..], wiped, &read].concat(), Claim::NoResurrection);
+        let gone = check(STRICT, &[&delete[..], wiped, &read].concat(), Claim::NoResurrection);
         assert_eq!(gone.verdict, Verdict::Holds, "{}", gone.why);
     }
 }
@@ -61,13 +61,13 @@ fn under_last_write_wins_only_the_concurrent_write_that_won_is_fresh() {
     let cluster = format!("{STRICT}, versions = 'last-write-wins'");
     let eggs = "0.1ms put = { key = 'cart', value = 'eggs', via = 'B', client = 'bob' }";
     let get = "1s get = { key = 'cart', via = 'A' }";
-    let won = judged(&cluster, &[MILK, eggs, get], Claim::FreshReads);
+    let won = check(&cluster, &[MILK, eggs, get], Claim::FreshReads);
     assert_eq!((won.verdict, won.owed), (Verdict::Holds, true), "{}", won.why);
     let overwritten = "2s put = { key = 'cart', value = 'tea' }";
-    assert_eq!(judged(&cluster, &[MILK, eggs, overwritten], Claim::NoLostWrites).verdict, Verdict::Broken);
+    assert_eq!(check(&cluster, &[MILK, eggs, overwritten], Claim::NoLostWrites).verdict, Verdict::Broken);
 
     let alone = format!("{cluster}, r = 1, w = 2, hinted_handoff = false");
-    let lost = judged(
+    let lost = check(
         &alone,
         &["0ms link = { from = 'B', to = 'A', delay = '5s' }", MILK, eggs, get],
         Claim::FreshReads,

@@ -89,8 +89,8 @@ impl Cluster {
         for item in out.drain() {
             match item {
                 Out::Send(envelope) => state.wire.push(envelope),
-                Out::Reply(PUT, answer) => state.put = told(&answer),
-                Out::Reply(_, answer) => state.get = told(&answer),
+                Out::Reply(PUT, answer) => state.put = progress_of(&answer),
+                Out::Reply(_, answer) => state.get = progress_of(&answer),
                 Out::Note(Note::Minted { dot, .. }) => state.minted.push(dot),
                 Out::Note(_) => {}
             }
@@ -99,7 +99,7 @@ impl Cluster {
     }
 }
 
-fn told(answer: &Answer) -> Progress {
+fn progress_of(answer: &Answer) -> Progress {
     Progress::Told(answer.outcome.clone())
 }
 

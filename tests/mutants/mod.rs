@@ -71,7 +71,7 @@ fn notices(mutant: Mutant) -> Notices {
 }
 
 #[test]
-fn every_broken_node_is_noticed() {
+fn every_mutant_is_detected() {
     // Some take minutes: as many at a time as there are cores.
     let (next, missed) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     let search = || {
@@ -116,9 +116,9 @@ fn a_livelock_is_found_beyond_the_memory_limit() {
 
 fn noticed(mutant: Mutant) -> bool {
     match notices(mutant) {
-        Notices::Claims(known, claims) => {
+        Notices::Claims(known, properties) => {
             let mut seeds = std::iter::once(known).chain(0..SEEDS);
-            let Some((seed, claim)) = seeds.find_map(|seed| breaks(mutant, claims, seed)) else {
+            let Some((seed, claim)) = seeds.find_map(|seed| breaks(mutant, properties, seed)) else {
                 return false;
             };
             println!("{mutant:?} breaks {} in seed {seed}", claim.name());
@@ -126,10 +126,10 @@ fn noticed(mutant: Mutant) -> bool {
             assert_eq!(sound, None, "{mutant:?}: seed {seed} with sound nodes");
             true
         }
-        Notices::ClaimsIn(file, claims) => {
+        Notices::ClaimsIn(file, properties) => {
             let scenario = read(file);
-            assert_eq!(broken(&scenario, claims), None, "{file} with sound nodes");
-            let found = broken(&with(&scenario, mutant), claims);
+            assert_eq!(violated(&scenario, properties), None, "{file} with sound nodes");
+            let found = violated(&with(&scenario, mutant), properties);
             found.inspect(|claim| println!("{mutant:?} breaks {} in {file}", claim.name())).is_some()
         }
         Notices::Scenario(file) => {
@@ -146,24 +146,24 @@ fn noticed(mutant: Mutant) -> bool {
 }
 
 /// The first property that the run of a seed violates, with the seed; `None` if it is not one of these.
-fn breaks(mutant: Mutant, claims: &[Claim], seed: u64) -> Option<(u64, Claim)> {
+fn breaks(mutant: Mutant, properties: &[Claim], seed: u64) -> Option<(u64, Claim)> {
     match examine(&with(&draw::scenario(seed), mutant), false).broken {
-        Some(Break::Claim(claim, _)) if claims.contains(&claim) => Some((seed, claim)),
+        Some(Break::Claim(claim, _)) if properties.contains(&claim) => Some((seed, claim)),
         Some(_) | None => None,
     }
 }
 
 /// One of these properties that the run violates although its configuration guarantees it, if any.
-fn broken(scenario: &Scenario, claims: &[Claim]) -> Option<Claim> {
-    let broken = |judged: &&Judgement| judged.owed && judged.verdict == Verdict::Broken;
+fn violated(scenario: &Scenario, properties: &[Claim]) -> Option<Claim> {
+    let violated = |checked: &&Judgement| checked.owed && checked.verdict == Verdict::Broken;
     let judgements = examine(scenario, false).judgements;
-    let found = judgements.iter().filter(broken).find(|judged| claims.contains(&judged.claim));
-    found.map(|judged| judged.claim)
+    let found = judgements.iter().filter(violated).find(|checked| properties.contains(&checked.claim));
+    found.map(|checked| checked.claim)
 }
 
 fn with(scenario: &Scenario, mutant: Mutant) -> Scenario {
     let mut scenario = scenario.clone();
-    scenario.setup.config.health = Health::broken(mutant);
+    scenario.setup.config.health = Health::violated(mutant);
     scenario
 }
 

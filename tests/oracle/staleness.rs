@@ -88,7 +88,7 @@ fn with_exponential_writes_and_nothing_else_staleness_decays_at_r_times_the_rate
 /// With (3, 1, 1) above, a share of 2/3 e^−t of the reads is stale. So a share of q is fresh from t = ln(2/3 / (1 − q))
 /// seconds on.
 #[test]
-fn the_moment_from_which_so_many_are_fresh_is_where_the_formula_has_it() {
+fn the_quantiles_of_freshness_match_the_formula() {
     let prediction = predict((3, 1, 1), "0ms,write=exponential 1s", Coordinator::Outside);
     for (thousandths, q) in [(500, 0.5), (990, 0.99), (999, 0.999)] {
         let at = prediction.waits().quantile(thousandths).expect("it is reached").as_micros() as f64 / 1e6;

@@ -19,13 +19,13 @@ fn run(seed: u64) -> Recording {
 type Counts = BTreeMap<&'static str, [u32; 3]>;
 
 /// Runs these seeds, and counts the verdicts.
-fn judged(seeds: impl Iterator<Item = u64>) -> Counts {
-    let mut judged = Counts::new();
+fn verdicts(seeds: impl Iterator<Item = u64>) -> Counts {
+    let mut verdicts = Counts::new();
     for seed in seeds {
         let (examined, _) = examine_file(&draw::file(seed), false);
         assert!(examined.broken.is_none(), "seed {seed}: {:?}", examined.broken);
         for judgement in examined.judgements {
-            let counts = judged.entry(judgement.claim.name()).or_default();
+            let counts = verdicts.entry(judgement.claim.name()).or_default();
             match judgement.verdict {
                 Verdict::Broken => counts[0] += 1,
                 Verdict::Holds if judgement.owed => counts[1] += 1,
@@ -33,33 +33,33 @@ fn judged(seeds: impl Iterator<Item = u64>) -> Counts {
             }
         }
     }
-    judged
+    verdicts
 }
 
 #[test]
-fn every_configuration_keeps_what_it_owes() {
+fn every_configuration_meets_its_guarantees() {
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
-    let of_core = |core| judged((core..SEEDS).step_by(usize::try_from(cores).expect("a few cores")));
+    let of_core = |core| verdicts((core..SEEDS).step_by(usize::try_from(cores).expect("a few cores")));
     let parts: Vec<Counts> = std::thread::scope(|scope| {
         let of_core = &of_core;
         let all: Vec<_> = (0..cores).map(|core| scope.spawn(move || of_core(core))).collect();
         all.into_iter().map(|part| part.join().expect("every seed keeps what it owes")).collect()
     });
-    let mut judged = Counts::new();
+    let mut verdicts = Counts::new();
     for (claim, counts) in parts.into_iter().flatten() {
-        let sums = judged.entry(claim).or_default();
+        let sums = verdicts.entry(claim).or_default();
         (0..3).for_each(|at| sums[at] += counts[at]);
     }
     // The test is not vacuous: each property was often guaranteed and checked, and those that a weak setting can violate were
     // violated.
-    for (claim, [broken, owed, _]) in &judged {
-        assert!(*owed >= 20, "{claim} was owed and judged only {owed} times");
+    for (claim, [violated, guaranteed, _]) in &verdicts {
+        assert!(*guaranteed >= 20, "{claim} was owed and judged only {guaranteed} times");
         // Dots repeat only once a key is forgotten, hints are always accounted for, and nodes that gossip agree in the
         // end.
         let breakable = !["unique-dots", "hint-conservation", "ring-agreement"].contains(claim);
-        assert!(!breakable || *broken >= 20, "{claim} was seen broken only {broken} times");
+        assert!(!breakable || *violated >= 20, "{claim} was seen broken only {violated} times");
     }
-    assert_eq!(judged.len(), ringside_sim::Claim::ALL.len());
+    assert_eq!(verdicts.len(), ringside_sim::Claim::ALL.len());
 }
 
 #[test]
@@ -83,17 +83,17 @@ fn every_operation_ends_and_every_message_has_a_fate() {
         for message in &trace.messages {
             let held = message.travel.is_none();
             // Nodes go on gossiping and comparing what they hold when everything else is over.
-            let under_way = message.fate.is_none()
+            let in_flight = message.fate.is_none()
                 && matches!(message.envelope.message.kind(), Kind::Gossip | Kind::Merkle);
             // A held message may be dropped manually.
             let dropped = message.fate.is_some_and(|fate| fate.lost == Some(Loss::Dropped));
-            assert!(under_way || dropped || held != message.fate.is_some(), "seed {seed}: {message:?}");
+            assert!(in_flight || dropped || held != message.fate.is_some(), "seed {seed}: {message:?}");
         }
     }
 }
 
 #[test]
-fn every_data_centre_keeps_its_copies_while_members_come_and_go() {
+fn every_datacenter_keeps_its_replicas_while_members_come_and_go() {
     let (mut moves, mut lists) = (0, 0);
     for seed in 64..SEEDS {
         let scenario = draw::scenario(seed);
@@ -119,11 +119,12 @@ fn every_data_centre_keeps_its_copies_while_members_come_and_go() {
             // Nodes may follow different plans for a while, and each plan gives every datacenter its replicas.
             for ring in snapshot.nodes.iter().filter_map(|node| node.ring.as_ref()) {
                 let list = ring.preference(&Key::new("key0"), setup.config.n);
-                for centre in &setup.centres {
-                    let count =
-                        |nodes: &[NodeId]| nodes.iter().filter(|node| centre.nodes.contains(node)).count();
-                    let wanted = count(ring.members()).min(centre.copies as usize);
-                    assert_eq!(count(&list), wanted, "seed {seed}, {} at {}", centre.name, snapshot.at);
+                for datacenter in &setup.centres {
+                    let count = |nodes: &[NodeId]| {
+                        nodes.iter().filter(|node| datacenter.nodes.contains(node)).count()
+                    };
+                    let wanted = count(ring.members()).min(datacenter.copies as usize);
+                    assert_eq!(count(&list), wanted, "seed {seed}, {} at {}", datacenter.name, snapshot.at);
                     lists += 1;
                 }
             }

@@ -332,28 +332,28 @@ fn steps(run: &Recording) -> Vec<Caption> {
         let What::Act { step: Some(step), .. } = what else { return None };
         run.scenario().steps[*step as usize].say.clone()
     };
-    let told: Vec<(u64, String)> =
+    let found: Vec<(u64, String)> =
         (1..).zip(&run.trace().events).filter_map(|(at, event)| Some((at, said(&event.what)?))).collect();
-    let ends = told.iter().skip(1).map(|(at, _)| at - 1).chain([run.len()]);
-    told.iter().zip(ends).map(|((at, text), end)| (text.clone(), *at, end.max(*at))).collect()
+    let ends = found.iter().skip(1).map(|(at, _)| at - 1).chain([run.len()]);
+    found.iter().zip(ends).map(|((at, text), end)| (text.clone(), *at, end.max(*at))).collect()
 }
 
 /// The captions of the stops, with the answers to their questions and the results of their tasks.
 fn stops(bare: &Recording, walked: &Recording, stops: &[Stop]) -> Vec<(bool, Caption)> {
-    let anew =
+    let restarts =
         stops.iter().any(|stop| matches!(&stop.task, Some(task) if matches!(task.way, Way::Vnodes(_))));
-    let run = if anew { bare } else { walked };
+    let run = if restarts { bare } else { walked };
     let spots = run.scenario().lesson.as_ref().expect("it is a lesson").spots(run);
-    let mut told = Vec::new();
+    let mut found = Vec::new();
     for (number, stop) in stops.iter().enumerate() {
         let here = spots[number].expect("it is reached").position;
         let next = spots.get(number + 1).copied().flatten().map_or(run.len(), |spot| spot.position);
-        told.push((anew, (stop.say.clone(), here, here)));
-        told.extend(stop.question.iter().map(|question| (anew, (question.because.clone(), here, next))));
-        let next = if anew { walked.len() } else { next };
-        told.extend(stop.task.iter().map(|task| (false, (task.then.clone(), next, next))));
+        found.push((restarts, (stop.say.clone(), here, here)));
+        found.extend(stop.question.iter().map(|question| (restarts, (question.because.clone(), here, next))));
+        let next = if restarts { walked.len() } else { next };
+        found.extend(stop.task.iter().map(|task| (false, (task.then.clone(), next, next))));
     }
-    told
+    found
 }
 
 fn with_view<T>(run: &Recording, position: u64, look: impl FnOnce(&View<'_>) -> T) -> T {
@@ -384,16 +384,16 @@ fn no_caption_is_contradicted_by_its_run() {
     for (name, file) in builtins() {
         let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
         let (scenario, bare) = (file.scenario(), super::run(file.clone()));
-        let mut told = |run: &Recording, caption: &Caption| {
+        let mut found = |run: &Recording, caption: &Caption| {
             wrong.extend(check(run, caption, &mut counts).into_iter().map(|why| format!("{name}, {why}")));
         };
-        steps(&bare).iter().for_each(|caption| told(&bare, caption));
+        steps(&bare).iter().for_each(|caption| found(&bare, caption));
         let Some(lesson) = &scenario.lesson else { continue };
         // The words of a step stay true whatever a visitor does.
         let (_, walked) = walk_file(&file);
-        steps(&walked).iter().for_each(|caption| told(&walked, caption));
+        steps(&walked).iter().for_each(|caption| found(&walked, caption));
         for (of_bare, caption) in stops(&bare, &walked, &lesson.stops) {
-            told(if of_bare { &bare } else { &walked }, &caption);
+            found(if of_bare { &bare } else { &walked }, &caption);
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));

@@ -68,7 +68,7 @@ fn every_lesson_can_be_walked() {
 }
 
 #[test]
-fn no_title_tells_what_a_later_stop_reveals() {
+fn no_title_gives_away_what_a_later_stop_reveals() {
     let plain = |text: &str| -> Vec<String> {
         let words = text.split(|letter: char| !letter.is_alphanumeric()).map(str::to_lowercase);
         words.filter(|word| !matches!(word.as_str(), "" | "a" | "the" | "and" | "is" | "it")).collect()
@@ -109,7 +109,7 @@ fn a_lesson_that_cannot_be_walked_is_noticed() {
 }
 
 #[test]
-fn a_broken_expectation_is_noticed() {
+fn an_unmet_expectation_is_detected() {
     let text = "ringside = 1\n[[step]]\nat = \"1ms\"\nget = { id = \"r\", key = \"k\" }\n[[expect]]\nop = \"r\"\nvalues = [\"v\"]";
     let results = expect(&run(Scenario::parse(text).expect("it is right")));
     assert_eq!(results.iter().map(|result| result.holds).collect::<Vec<_>>(), [false]);

@@ -22,10 +22,10 @@ fn a_violation_that_is_not_guaranteed_against_has_its_reason() {
         ("tombstones/a-late-write-becomes-a-hint", Claim::NoResurrection, "a message sent at 127 ms, before"),
     ] {
         let recording = run(file);
-        let judged =
-            recording.judge(recording.len()).into_iter().find(|judged| judged.claim == claim).unwrap();
-        let told = judged.why.contains(&format!("It is not guaranteed here: {reason}"));
-        assert!(told && !judged.owed, "{file}: {}", judged.why);
+        let checked =
+            recording.judge(recording.len()).into_iter().find(|checked| checked.claim == claim).unwrap();
+        let explained = checked.why.contains(&format!("It is not guaranteed here: {reason}"));
+        assert!(explained && !checked.owed, "{file}: {}", checked.why);
     }
 }
 

@@ -45,7 +45,7 @@ pub(crate) fn write(tools: &Toolbox, roots: &[&str], target: &str, dist: &Path) 
     let toolchain = ask(Command::new("rustc").args(["--print", "sysroot"]))?;
     let of_rust = fs::read(Path::new(toolchain.trim()).join(OF_RUST.1)).ok();
     let mut text = introduction(of_rust.is_some());
-    text.push_str(&told(&packages, &sources, tools.root())?);
+    text.push_str(&notices_of(&packages, &sources, tools.root())?);
     save(&dist.join(FILE), text.as_bytes())?;
     of_rust.map_or(Ok(()), |notices| save(&dist.join(OF_RUST.0), &notices))
 }
@@ -94,7 +94,7 @@ fn introduction(with_rust: bool) -> String {
 }
 
 /// The list of packages, then the text of each licence file once, with the packages that have it.
-fn told(
+fn notices_of(
     packages: &[Package],
     sources: &BTreeMap<(String, String), Source>,
     root: &Path,
@@ -240,7 +240,7 @@ mod tests {
             ((name.to_owned(), "1.0.0".to_owned()), Source { folder: folder.0.join(name), authors })
         }));
         let packages = ["bare", "one", "two"].map(package);
-        let text = told(&packages, &sources, &folder.0).expect("all is there");
+        let text = notices_of(&packages, &sources, &folder.0).expect("all is there");
         assert!(text.contains("\none 1.0.0, two 1.0.0\n\nMay be\nused.\n"), "{text}");
         assert!(
             text.contains(
@@ -250,7 +250,7 @@ mod tests {
         );
         assert!(text.contains("\none 1.0.0\n\nOf the font.\n"), "{text}");
         assert!(!text.contains("No licence."), "{text}");
-        let failure = told(&[package("strange")], &sources, &folder.0).expect_err("nobody knows it");
+        let failure = notices_of(&[package("strange")], &sources, &folder.0).expect_err("nobody knows it");
         assert!(failure.message.starts_with("strange 1.0.0 is in the page"), "{}", failure.message);
     }
 }

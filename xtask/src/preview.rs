@@ -18,16 +18,16 @@ const RELATIVE: &str = "content=\"./";
 ///
 /// # Errors
 /// When `RINGSIDE_URL` is not an HTTP(S) URL, or the page cannot be read or written.
-pub(crate) fn address(dist: &Path) -> Result<(), Failure> {
+pub(crate) fn complete_urls(dist: &Path) -> Result<(), Failure> {
     let url = env::var(VARIABLE).unwrap_or_default();
     let page = dist.join("index.html");
     let failed = |error| Failure::at(&page, &error);
-    let html = addressed(&fs::read_to_string(&page).map_err(failed)?, &url)?;
+    let html = with_absolute_urls(&fs::read_to_string(&page).map_err(failed)?, &url)?;
     fs::write(&page, html).map_err(failed)
 }
 
 /// The page `html` as it is to be hosted at `url`, which may be empty.
-fn addressed(html: &str, url: &str) -> Result<String, Failure> {
+fn with_absolute_urls(html: &str, url: &str) -> Result<String, Failure> {
     if url.is_empty() {
         // The tags that describe the picture are left out with it.
         let needs_host = |line: &str| line.contains(RELATIVE) || line.contains("\"og:image:");
@@ -50,9 +50,9 @@ mod tests {
                         <meta property=\"og:image:width\" content=\"1200\">\n<body>\n";
 
     #[test]
-    fn previews_name_full_addresses() {
+    fn previews_have_absolute_urls() {
         for url in ["https://example.org/ring", "https://example.org/ring/"] {
-            let html = addressed(PAGE, url).expect("an address");
+            let html = with_absolute_urls(PAGE, url).expect("an address");
             assert!(
                 html.contains(
                     "<meta property=\"og:image\" content=\"https://example.org/ring/preview.png\">"
@@ -60,18 +60,18 @@ mod tests {
                 "{html}"
             );
         }
-        assert_eq!(addressed(PAGE, ""), Ok("<title>Ringside</title>\n<body>\n".to_owned()));
+        assert_eq!(with_absolute_urls(PAGE, ""), Ok("<title>Ringside</title>\n<body>\n".to_owned()));
     }
 
     #[test]
-    fn what_is_no_address_is_refused() {
+    fn an_invalid_url_is_refused() {
         for url in [
             "example.org",
             "ftp://example.org",
             "https://example.org/\"><script>",
             "https://example.org/#here",
         ] {
-            let failure = addressed(PAGE, url).expect_err("it is no address of a page");
+            let failure = with_absolute_urls(PAGE, url).expect_err("it is no address of a page");
             assert_eq!(failure.status, 2, "{url}");
         }
     }

@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn modules_in_folders_are_imported_by_relative_addresses() {
+    fn modules_in_folders_are_imported_by_relative_urls() {
         let from = |script: &str, module: &str| import(Path::new(script), Path::new(module));
         assert_eq!(from("ringside.js", "embed/files.js").as_deref(), Some("./embed/files.js"));
         assert_eq!(from("embed/live.js", "embed/files.js").as_deref(), Some("./files.js"));
@@ -141,9 +141,9 @@ mod tests {
     fn a_release_names_what_changes_its_name() {
         let page = "<link href=\"./time-3.css\"><link href=\"./style-2.css\">";
         let names = ["boot.js", "ringside-web-1.js", "ringside-web-1_bg.wasm", "style-2.css", "time-3.css"];
-        let told = "{\n  \"version\": \"7\",\n  \"glue\": \"ringside-web-1.js\",\n  \"wasm\": \"ringside-web-1_bg.wasm\",\n  \
+        let expected = "{\n  \"version\": \"7\",\n  \"glue\": \"ringside-web-1.js\",\n  \"wasm\": \"ringside-web-1_bg.wasm\",\n  \
                     \"styles\": [\"time-3.css\", \"style-2.css\"]\n}\n";
-        assert_eq!(release(page, &names, "7"), Ok(told.to_owned()));
+        assert_eq!(release(page, &names, "7"), Ok(expected.to_owned()));
         let with_player = release(page, &[&names[..], &["player.js"]].concat(), "7").expect("it is whole");
         assert!(with_player.contains("\"player\": \"player.js?v=7\""), "{with_player}");
         assert!(release(page, &names[..2], "7").is_err(), "a page without its wasm is none");

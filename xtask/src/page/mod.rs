@@ -79,7 +79,7 @@ fn assemble(tools: &Toolbox, profile: Profile, folder: &Path) -> Result<(), Fail
     release::stamp(folder)?;
     if profile == Profile::Release {
         licences::write(tools, &wasm::PACKAGES, WASM, folder)?;
-        preview::address(folder)?;
+        preview::complete_urls(folder)?;
     }
     Ok(())
 }

@@ -115,7 +115,7 @@ fn canvases_that_a_browser_gives_back_empty_are_painted_again() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_sandboxed_frame_has_the_styles_and_the_judges() {
+fn a_sandboxed_frame_has_the_styles_and_the_checkers() {
     let outer = "<!doctype html><title>Outer</title>
         <iframe sandbox='allow-scripts' width='1200' height='800' src='index.html#s=stale-read'></iframe>";
     let site = Site::start(&dist(), &[("outer.html", outer)]);
@@ -150,7 +150,7 @@ fn a_press_before_the_wasm_is_acknowledged_at_once_and_done_later() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_script_that_does_not_come_is_told_on_the_page_and_in_a_frame() {
+fn a_missing_script_is_reported_on_the_page_and_in_a_frame() {
     let site = Site::start(&dist(), &[]);
     let page = Browser::start();
     site.withhold("boot.js", usize::MAX);

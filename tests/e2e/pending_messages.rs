@@ -6,10 +6,10 @@ use ringside_tests::browser::keys;
 use std::sync::Arc;
 
 /// The page's run after these actions at `position`. Each delivery is a separate event.
-fn by_hand(name: &str, position: u64, deeds: &[(u32, Deed)]) -> Recording {
+fn with_actions(name: &str, position: u64, actions: &[(u32, Deed)]) -> Recording {
     let opened = native(name);
     let (mut after, mut acts) = (position, Vec::new());
-    for (message, deed) in deeds {
+    for (message, deed) in actions {
         let act = Act::ToMessage { message: MessageId(*message), deed: *deed };
         acts.push(Placed { after, at: opened.trace().time_of(position), act });
         after += if *deed == Deed::Deliver { 2 } else { 1 };
@@ -21,7 +21,7 @@ fn by_hand(name: &str, position: u64, deeds: &[(u32, Deed)]) -> Recording {
 
 /// A position at which two writes to one node are in flight, and the numbers of the earlier and the later one.
 fn racing(run: &Recording) -> (u64, u32, u32, String) {
-    let under_way = |position: u64, id: usize| {
+    let in_flight = |position: u64, id: usize| {
         let message = &run.trace().messages[id];
         message.envelope.message.kind().name() == "write"
             && message.way(position).is_some()
@@ -29,7 +29,7 @@ fn racing(run: &Recording) -> (u64, u32, u32, String) {
     };
     for position in 1..run.len() {
         let writes: Vec<usize> =
-            (0..run.trace().messages.len()).filter(|id| under_way(position, *id)).collect();
+            (0..run.trace().messages.len()).filter(|id| in_flight(position, *id)).collect();
         for (at, one) in writes.iter().enumerate() {
             let to = |id: usize| run.trace().messages[id].envelope.to;
             let due = |id: usize| run.trace().messages[id].way(position).map(|way| way.due);
@@ -37,8 +37,8 @@ fn racing(run: &Recording) -> (u64, u32, u32, String) {
                 writes[at + 1..].iter().find(|other| to(**other) == to(*one) && due(**other) > due(*one))
             {
                 let from = run.trace().messages[*other].envelope.from;
-                let told = format!("write {} → {}", run.setup().name(from), run.setup().name(to(*one)));
-                return (position, *one as u32, *other as u32, told);
+                let label = format!("write {} → {}", run.setup().name(from), run.setup().name(to(*one)));
+                return (position, *one as u32, *other as u32, label);
             }
         }
     }
@@ -49,20 +49,20 @@ fn racing(run: &Recording) -> (u64, u32, u32, String) {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_later_of_two_writes_is_delivered_first_in_one_click_each() {
     let name = "siblings";
-    let (position, earlier, later, told) = racing(&native(name));
+    let (position, earlier, later, label) = racing(&native(name));
     let visit = Visit::moving(&format!("#s={name}"));
     let page = &visit.page;
     visit.scrub(position);
     visit.wait_moment("there", |now| now.event == position);
     let list = visit.what_next();
-    list.get("button", &format!("Deliver {told}, message {later}")).click();
+    list.get("button", &format!("Deliver {label}, message {later}")).click();
     visit.wait_moment("the later one has arrived", |now| now.event == position + 2);
-    list.get("button", &format!("Deliver {told}, message {later}")).wait_gone();
+    list.get("button", &format!("Deliver {label}, message {later}")).wait_gone();
     let first = page.region("What can happen next").all("button").names();
     assert!(first.iter().any(|name| name.ends_with(&format!("message {earlier}"))), "{first:?}");
     visit.to_end();
-    visit.wait_judged();
-    let replay = by_hand(name, position, &[(later, Deed::Deliver)]);
+    visit.wait_checked();
+    let replay = with_actions(name, position, &[(later, Deed::Deliver)]);
     for judgement in replay.judge(replay.len()) {
         let shown = judgement.verdict.name().replace("broken", "violated");
         assert_eq!(visit.verdict(judgement.claim.name()), shown, "{:?}", judgement.claim);

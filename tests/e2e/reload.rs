@@ -14,7 +14,7 @@ fn loading_the_page_again_brings_the_run_back_with_what_was_chosen() {
     visit.ask("Put");
     visit.to_end();
     visit.select_node(node, "up");
-    visit.act_on_node("Crash", node, ["up", "down"]);
+    visit.crash_or_restart("Crash", node, ["up", "down"]);
     page.button("More").click();
     page.combobox("Theme").choose("dark");
     page.combobox("Palette").choose("tol");
@@ -58,11 +58,11 @@ fn a_lesson_goes_on_with_its_answers_and_steps() {
     page.status().wait_text("There is a question");
     page.execute("document.querySelector('.lesson .choice').click()", &[]);
     page.wait_until("it is answered", "document.querySelector('.lesson .choice[aria-pressed=true]')");
-    let (told, there) = (lesson.text(), visit.moment());
+    let (text, there) = (lesson.text(), visit.moment());
     page.reload();
     visit.wait_moment("the same step", |now| *now == there);
     lesson.wait_text("step 2 of");
-    assert_eq!(lesson.text(), told);
+    assert_eq!(lesson.text(), text);
     page.assert_no_errors();
 }
 

@@ -25,7 +25,7 @@ fn no_two_controls_have_the_same_name() {
                 page.all(role).names().into_iter().filter(|name| !seen.insert(name.clone())).collect();
             assert_eq!(twice, Vec::<String>::new(), "{role}, with B {before}");
         }
-        visit.act_on_node(does, "B", [before, after]);
+        visit.crash_or_restart(does, "B", [before, after]);
     }
     page.button("Resume node").wait();
     page.assert_no_errors();
@@ -91,7 +91,7 @@ fn messages_are_held_by_kind_and_set_free() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn limits_are_set_by_hand_and_rules_from_the_beginning() {
+fn limits_and_cluster_setup_are_set_manually() {
     let visit = Visit::unfolded("#s=sandbox");
     let page = &visit.page;
     for (name, value) in [
