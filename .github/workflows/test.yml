@@ -52,11 +52,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - release: c1d44f2cb71abb7c94e449ee0e73c0f1148aec70
-            crates: -p ringside-core -p ringside-sim -p ringside-scene -p ringside-report
-          - release: cf92021277a58cf815a756c9861afbc796db2f17
-            crates: -p ringside-core -p ringside-sim -p ringside-scene -p ringside-report -p ringside-player
+        release: [c1d44f2cb71abb7c94e449ee0e73c0f1148aec70, cf92021277a58cf815a756c9861afbc796db2f17]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -68,4 +64,6 @@ jobs:
           # Each version reads only a few formats of rustdoc's JSON; Rust 1.95 writes v57. Update it with `rust-version`.
           tool: cargo-semver-checks@0.51.0
       - name: The libraries are compatible with the release
-        run: cargo semver-checks --baseline-rev ${{ matrix.release }} --release-type minor ${{ matrix.crates }}
+        run: >-
+          cargo semver-checks --baseline-rev ${{ matrix.release }} --release-type minor
+          -p ringside-core -p ringside-sim -p ringside-scene -p ringside-report

@@ -48,10 +48,7 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
         assert_eq!(ring(), size, "the ring keeps its size, however much is told");
     }
     let asked = "Can her put succeed?";
-    assert!(
-        narrated.iter().any(|narrated| narrated.contains(asked) && narrated.contains("Answer")),
-        "{narrated:?}"
-    );
+    assert!(narrated.iter().any(|text| text.contains(asked) && text.contains("Answer")), "{narrated:?}");
     // The file's narration is shown, and the keys work wherever the focus is.
     page.button("Back").focus();
     for wanted in [1, 0] {

@@ -107,15 +107,15 @@ impl Dice {
     fn holds(&mut self, setup: &Setup, worst: Fault, properties: &[Claim], runs: u32) -> Vec<Claim> {
         let mut checked = Vec::new();
         for (scenario, verdicts) in (0..runs).filter_map(|_| self.run(setup, worst)) {
-            for checked in verdicts.iter().filter(|checked| properties.contains(&checked.claim)) {
+            for result in verdicts.iter().filter(|result| properties.contains(&result.claim)) {
                 assert_ne!(
-                    checked.verdict,
+                    result.verdict,
                     Verdict::Broken,
                     "up to {worst:?}: {}\n{}",
-                    checked.why,
+                    result.why,
                     scenario.to_toml()
                 );
-                checked.extend((checked.verdict == Verdict::Holds).then_some(checked.claim));
+                checked.extend((result.verdict == Verdict::Holds).then_some(result.claim));
             }
         }
         checked

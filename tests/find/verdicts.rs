@@ -13,7 +13,7 @@ fn check(cluster: &str, steps: &[&str], property: Claim) -> Judgement {
     let mut run = Recording::new(Scenario::parse(&text).expect("it is valid"));
     run.run_to_end();
     assert_eq!(ringside_sim::explore::audit(&run), None);
-    run.judge(run.len()).into_iter().find(|check| check.claim == property).expect("all are checked")
+    run.judge(run.len()).into_iter().find(|result| result.claim == property).expect("all are checked")
 }
 
 const STRICT: &str = "nodes = 3, quorum = 'strict'";

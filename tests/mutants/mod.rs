@@ -163,7 +163,7 @@ fn violated(scenario: &Scenario, properties: &[Claim]) -> Option<Claim> {
 
 fn with(scenario: &Scenario, mutant: Mutant) -> Scenario {
     let mut scenario = scenario.clone();
-    scenario.setup.config.health = Health::violated(mutant);
+    scenario.setup.config.health = Health::broken(mutant);
     scenario
 }
 
