@@ -19,7 +19,7 @@ fn run(seed: u64) -> Recording {
 type Counts = BTreeMap<&'static str, [u32; 3]>;
 
 /// Runs these seeds, and counts the verdicts.
-fn verdicts(seeds: impl Iterator<Item = u64>) -> Counts {
+fn count_verdicts(seeds: impl Iterator<Item = u64>) -> Counts {
     let mut verdicts = Counts::new();
     for seed in seeds {
         let (examined, _) = examine_file(&draw::file(seed), false);
@@ -39,11 +39,11 @@ fn verdicts(seeds: impl Iterator<Item = u64>) -> Counts {
 #[test]
 fn every_configuration_meets_its_guarantees() {
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
-    let of_core = |core| verdicts((core..SEEDS).step_by(usize::try_from(cores).expect("a few cores")));
+    let of_core = |core| count_verdicts((core..SEEDS).step_by(usize::try_from(cores).expect("a few cores")));
     let parts: Vec<Counts> = std::thread::scope(|scope| {
         let of_core = &of_core;
         let all: Vec<_> = (0..cores).map(|core| scope.spawn(move || of_core(core))).collect();
-        all.into_iter().map(|part| part.join().expect("every seed keeps what it owes")).collect()
+        all.into_iter().map(|part| part.join().expect("every seed meets its guarantees")).collect()
     });
     let mut verdicts = Counts::new();
     for (claim, counts) in parts.into_iter().flatten() {
@@ -53,11 +53,11 @@ fn every_configuration_meets_its_guarantees() {
     // The test is not vacuous: each property was often guaranteed and checked, and those that a weak setting can violate were
     // violated.
     for (claim, [violated, guaranteed, _]) in &verdicts {
-        assert!(*guaranteed >= 20, "{claim} was owed and judged only {guaranteed} times");
+        assert!(*guaranteed >= 20, "{claim} was guaranteed and checked only {guaranteed} times");
         // Dots repeat only once a key is forgotten, hints are always accounted for, and nodes that gossip agree in the
         // end.
         let breakable = !["unique-dots", "hint-conservation", "ring-agreement"].contains(claim);
-        assert!(!breakable || *violated >= 20, "{claim} was seen broken only {violated} times");
+        assert!(!breakable || *violated >= 20, "{claim} was violated only {violated} times");
     }
     assert_eq!(verdicts.len(), ringside_sim::Claim::ALL.len());
 }

@@ -384,16 +384,16 @@ fn no_caption_is_contradicted_by_its_run() {
     for (name, file) in builtins() {
         let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
         let (scenario, bare) = (file.scenario(), super::run(file.clone()));
-        let mut found = |run: &Recording, caption: &Caption| {
+        let mut verify = |run: &Recording, caption: &Caption| {
             wrong.extend(check(run, caption, &mut counts).into_iter().map(|why| format!("{name}, {why}")));
         };
-        steps(&bare).iter().for_each(|caption| found(&bare, caption));
+        steps(&bare).iter().for_each(|caption| verify(&bare, caption));
         let Some(lesson) = &scenario.lesson else { continue };
         // The words of a step stay true whatever a visitor does.
         let (_, walked) = walk_file(&file);
-        steps(&walked).iter().for_each(|caption| found(&walked, caption));
+        steps(&walked).iter().for_each(|caption| verify(&walked, caption));
         for (of_bare, caption) in stops(&bare, &walked, &lesson.stops) {
-            found(if of_bare { &bare } else { &walked }, &caption);
+            verify(if of_bare { &bare } else { &walked }, &caption);
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));

@@ -142,7 +142,7 @@ mod tests {
         let page = "<link href=\"./time-3.css\"><link href=\"./style-2.css\">";
         let names = ["boot.js", "ringside-web-1.js", "ringside-web-1_bg.wasm", "style-2.css", "time-3.css"];
         let expected = "{\n  \"version\": \"7\",\n  \"glue\": \"ringside-web-1.js\",\n  \"wasm\": \"ringside-web-1_bg.wasm\",\n  \
-                    \"styles\": [\"time-3.css\", \"style-2.css\"]\n}\n";
+                        \"styles\": [\"time-3.css\", \"style-2.css\"]\n}\n";
         assert_eq!(release(page, &names, "7"), Ok(expected.to_owned()));
         let with_player = release(page, &[&names[..], &["player.js"]].concat(), "7").expect("it is whole");
         assert!(with_player.contains("\"player\": \"player.js?v=7\""), "{with_player}");
