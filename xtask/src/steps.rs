@@ -107,7 +107,7 @@ pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure
     tests.run(tools)
 }
 
-/// Builds the page and takes pictures of every view in both themes and three sizes.
+/// Builds the page and takes pictures of every view in both themes and two sizes.
 ///
 /// # Errors
 /// When the page does not build, or the browser cannot show it.
