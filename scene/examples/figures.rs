@@ -4,7 +4,6 @@
 //! first visit into its `index.html`; `-- docs FOLDER` writes the pictures of README and manual. `cargo xtask` calls both.
 
 use ringside_core::{Span, Time};
-use ringside_scene::pictures::Picture;
 use ringside_scene::staleness::{Curve, Panel};
 use ringside_scene::{
     Point, Presentation, Selection, Size, StageView, Story, View, figure, narrate, staleness, svg,
@@ -102,10 +101,11 @@ fn docs(folder: &Path) -> Result<(), Box<dyn Error>> {
     let position = recording.position_at(now);
     let (snapshot, selection) = (recording.snapshot(position), Selection::default());
     let view = View { recording: &recording, snapshot: &snapshot, position, now, selection: &selection };
-    for picture in [Picture::Ring, Picture::Spacetime] {
-        let (marks, size) = picture.draw(&view, picture.size())?;
+    let story = Story::of(&recording);
+    for shown in [StageView::RING, StageView::SEQUENCE] {
+        let (marks, size) = story.show(&view, false, |scene| shown.draw(scene, shown.size()))?;
         let svg = svg::for_both_themes(&marks, size, &narrate::lately(&view).whole());
-        fs::write(folder.join(format!("{}.svg", picture.name())), svg)?;
+        fs::write(folder.join(format!("{}.svg", shown.name())), svg)?;
     }
     Ok(fs::write(folder.join("predict.svg"), prediction())?)
 }

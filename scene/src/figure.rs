@@ -15,7 +15,6 @@ use crate::board::Board;
 use crate::compare::Pair;
 use crate::draw::parts::transform;
 use crate::mark::{Mark, Point};
-use crate::pictures::Picture;
 use crate::svg::{self, Paint};
 use crate::{Palette, Scene, Selection, Size, StageView, Story, View, markdown, narrate};
 use ringside_sim::Recording;
@@ -32,25 +31,28 @@ const LAYOUTS: [(&str, Size); 2] = [
 /// The height of the labels in a player's upper corners.
 const PLAYER_LABELS: f64 = 20.0;
 
-/// The figure of a run at a moment, as a standalone file: 640 × 400 pixels unless it is shown in another size. It shows the
-/// data centres if `picture` is [`Picture::Cluster`], else the ring. `title`, without its Markdown, is its name for screen readers.
-///
-/// The root element also holds the text below the figure in a document: `data-lead` and `data-rest` are the narration,
-/// `data-setting` is N, R and W where the picture does not tell them itself, `data-at` the moment in ms, `data-view` the view, and
-/// `data-position` and `data-events` its place in the run.
+/// Like [`of_view`], for the datacenters if `picture` is `Picture::Cluster`, else for the ring.
+#[deprecated(note = "use `figure::of_view` with `StageView::RING` or `StageView::DATACENTERS`")]
+#[expect(deprecated, reason = "`Picture` is deprecated with it")]
 #[must_use]
-pub fn document(view: &View<'_>, picture: Picture, title: &str) -> String {
-    Story::of(view.recording)
-        .show(view, false, |scene| whole(scene, picture, title, Paint::Classes, &Board::ALL))
+pub fn document(view: &View<'_>, picture: crate::pictures::Picture, title: &str) -> String {
+    let shown = if picture.view() == StageView::DATACENTERS { picture.view() } else { StageView::RING };
+    standalone(view, shown, title)
 }
 
-/// The same figure for use inside a page, whose style sheet chooses board and colours. No page has so little room that
-/// it needs the smallest board.
+/// [`of_view`] for the ring or the datacenters, which are never empty.
+fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
+    Story::of(view.recording)
+        .show(view, false, |scene| on_boards(scene, shown, title, Paint::Classes, &Board::ALL))
+}
+
+/// The figure of the ring or the datacenters for use inside a page, whose style sheet chooses board and colours. It omits
+/// the smallest board, which no page needs.
 #[must_use]
 pub fn inline(view: &View<'_>, title: &str) -> String {
-    let (picture, boards) = (Picture::usual(view.setup()), &Board::ALL[..Board::ALL.len() - 1]);
+    let (shown, boards) = (StageView::home(view.setup()), &Board::ALL[..Board::ALL.len() - 1]);
     Story::of(view.recording)
-        .show(view, false, |scene| whole(scene, picture, title, Paint::Variables, boards))
+        .show(view, false, |scene| on_boards(scene, shown, title, Paint::Variables, boards))
 }
 
 /// The figure of a run at [`moment`], in the view that shows it best, with nothing selected.
@@ -62,20 +64,20 @@ pub fn of(recording: &mut Recording) -> String {
     let view = View { recording, snapshot: &snapshot, position, now: at, selection: &selection };
     let best = Story::of(recording).show(&view, false, |scene| scene.best_view());
     let title = &recording.scenario().title;
-    // The ring and the datacenters are never empty.
-    of_view(&view, best, title).unwrap_or_else(|_| document(&view, Picture::usual(view.setup()), title))
+    of_view(&view, best, title).unwrap_or_else(|_| standalone(&view, StageView::home(view.setup()), title))
 }
 
-fn whole(scene: &Scene<'_>, picture: Picture, title: &str, paint: Paint, boards: &[Board]) -> String {
-    let sites = picture == Picture::Cluster;
-    let (shown, class, default) = if sites {
-        (StageView::DATACENTERS, "figure sites", Board::for_sites(SIZE))
+/// The ring or the datacenters, drawn on each of `boards`.
+fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, paint: Paint, boards: &[Board]) -> String {
+    let is_datacenters = shown == StageView::DATACENTERS;
+    let (class, default) = if is_datacenters {
+        ("figure sites", Board::for_sites(SIZE))
     } else {
-        (StageView::RING, "figure", Board::for_room(SIZE))
+        ("figure", Board::for_room(SIZE))
     };
     let mut content =
         if paint == Paint::Classes { svg::backdrop(paint, &Board::css("@media")) } else { String::new() };
-    for board in boards.iter().chain(sites.then_some(&Board::WIDE)) {
+    for board in boards.iter().chain(is_datacenters.then_some(&Board::WIDE)) {
         let (marks, class) = (shown.marks(scene, board.size), format!("board {}", board.name));
         content.push_str(&svg::nested(&marks, board.size, &class, paint, board == default));
     }
@@ -119,8 +121,13 @@ pub fn setting(view: &View<'_>) -> String {
     format!("N {} · R {r} · W {w}", view.snapshot.replicas())
 }
 
-/// Any view of a moment as a standalone file for both themes. The ring and the datacenters are a [`document`]; the title of
-/// another view is its text alternative. All have the same `data-` attributes.
+/// Any view of a moment as a standalone file for both themes. The ring and the datacenters are 640 × 400 pixels unless shown
+/// in another size, and `title`, without its Markdown, is their name for screen readers. The name of any other view is its
+/// text alternative.
+///
+/// The root element also holds the text below the figure in a document: `data-lead` and `data-rest` are the narration,
+/// `data-setting` is N, R and W unless the picture shows them, `data-at` the moment in ms, `data-view` the view, and
+/// `data-position` and `data-events` its place in the run.
 ///
 /// # Errors
 /// Why there is nothing to draw at this moment.
@@ -133,10 +140,8 @@ pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String,
 /// # Errors
 /// Why there is nothing to draw at this moment.
 pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<String, String> {
-    if let Some(picture) =
-        [Picture::Ring, Picture::Cluster].into_iter().find(|picture| picture.view() == shown)
-    {
-        return Ok(whole(scene, picture, title, Paint::Classes, &Board::ALL));
+    if [StageView::RING, StageView::DATACENTERS].contains(&shown) {
+        return Ok(on_boards(scene, shown, title, Paint::Classes, &Board::ALL));
     }
     let (marks, size) = shown.draw(scene, shown.size())?;
     let mut content = svg::backdrop(Paint::Classes, "");

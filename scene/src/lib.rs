@@ -7,8 +7,11 @@
 
 pub mod compare;
 mod draw;
+mod facts;
 pub mod figure;
 pub mod inspect;
+#[cfg(test)]
+mod layers;
 mod narration;
 pub mod pictures;
 mod story;
@@ -18,22 +21,24 @@ mod views;
 
 pub use board::{Board, Fit};
 pub use draw::{board, hit, mark, palette, scale, svg};
+pub use facts::progress as quorum;
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
-pub use story::{Answer, Beat, Chapter, Path, Performed, Presentation, Scene, Story, Timeline, Waypoint};
+pub use story::{
+    Answer, Beat, Chapter, Experiment, Path, Performed, Presentation, Scene, Story, Timeline, Waypoint,
+};
+pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};
 pub use views::datacenters::sites;
 pub use views::gossip::rumour;
 pub use views::merkle::exchange;
 pub use views::ring::{
-    band, layers as ring, layout, legend, messages, overlap, part, quorum, reach, stretch, values, verdict,
-    walk,
+    band, layers as ring, layout, legend, messages, overlap, part, reach, stretch, values, verdict, walk,
 };
 pub use views::sequence::{spacetime, spells};
 pub use views::versions::history as versions;
-pub use views::{Experiment, StageView};
 
 use ringside_core::{Key, NodeId, RequestId, Span, Time};
 use ringside_sim::lesson::Spot;

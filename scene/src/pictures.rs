@@ -1,9 +1,12 @@
-//! Some of the views, as an enum. [`StageView`] lists all of them.
+//! Deprecated: an enum of some of the views. [`StageView`] has all of them.
+
+#![expect(deprecated, reason = "this module implements and tests the deprecated type")]
 
 use crate::{Mark, Size, StageView, Story, View};
 use ringside_sim::Setup;
 
 /// A view that can be drawn by itself.
+#[deprecated(note = "use `StageView`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Picture {
     /// The ring.
@@ -24,6 +27,7 @@ pub enum Picture {
 
 impl Picture {
     /// All of them, in the order in which they are offered.
+    #[deprecated(note = "use `StageView::ALL`")]
     pub const ALL: [Self; 7] = [
         Self::Ring,
         Self::Cluster,
@@ -36,24 +40,28 @@ impl Picture {
 
     /// Its name in links, attributes and options.
     #[must_use]
+    #[deprecated(note = "use `StageView::name`")]
     pub const fn name(self) -> &'static str {
         self.view().name()
     }
 
     /// The view of that name.
     #[must_use]
+    #[deprecated(note = "use `StageView::named`")]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|picture| picture.name() == name)
     }
 
     /// The view of the cluster that a scenario is first shown in: its data centres, if it has any, or the ring.
     #[must_use]
+    #[deprecated(note = "use `StageView::home`")]
     pub const fn usual(setup: &Setup) -> Self {
         if setup.centres.is_empty() { Self::Ring } else { Self::Cluster }
     }
 
     /// The default size.
     #[must_use]
+    #[deprecated(note = "use `StageView::size`")]
     pub const fn size(self) -> Size {
         self.view().size()
     }
@@ -62,6 +70,7 @@ impl Picture {
     ///
     /// # Errors
     /// Why there is nothing to see at this moment.
+    #[deprecated(note = "use `StageView::draw`")]
     pub fn draw(self, view: &View<'_>, size: Size) -> Result<(Vec<Mark>, Size), String> {
         Story::of(view.recording).show(view, false, |scene| self.view().draw(scene, size))
     }

@@ -281,7 +281,7 @@ fn spot(run: &Recording, position: u64) -> Spot {
 }
 
 fn action(run: &Recording, position: u64) -> Option<&Act> {
-    if let What::Act { act, .. } = &crate::story::event(run.trace(), position)?.what {
+    if let What::Act { act, .. } = &crate::facts::event(run.trace(), position)?.what {
         Some(act)
     } else {
         None

@@ -1,8 +1,9 @@
 //! Finds the moment that shows the point of a run, from its checkers and its story.
 
 use crate::story::violation::{self, Violation};
-use crate::story::{Subject, event};
-use crate::views::merkle::Exchange;
+use crate::facts::event;
+use crate::story::Subject;
+use crate::facts::exchange::Exchange;
 use crate::views::sequence;
 use crate::{Beat, Scene, Selection, StageView, Story, View};
 use ringside_core::Note;

@@ -1,7 +1,64 @@
 //! The experiments in a run. Each lies between two manual notes, so a link tells where they are.
 
-use crate::Experiment;
 use ringside_sim::{Act, Op, Placed, Recording};
+
+/// An action that gives a view something to show. The player carries it out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Experiment {
+    /// Writes the key.
+    Put,
+    /// Crashes a replica, waits until it is suspected, and writes.
+    Crash,
+    /// Restarts the nodes that are down, and waits for their hints.
+    Restart,
+    /// Partitions the replicas of the key, and writes on both sides.
+    Split,
+    /// Heals the network, and reads.
+    Heal,
+    /// Has a replica miss writes, and runs anti-entropy.
+    Repair,
+    /// Has a new node join.
+    AddNode,
+    /// Reads right after a write, with the worst timing.
+    Race,
+    /// Partitions the network so that a write and a read both count fallbacks, and miss each other.
+    Fallback,
+}
+
+impl Experiment {
+    /// The label of its button.
+    #[must_use]
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Put => "Put a value",
+            Self::Crash => "Crash a replica",
+            Self::Restart => "Restart",
+            Self::Split => "Split the network",
+            Self::Heal => "Heal",
+            Self::Repair => "Repair a stale replica",
+            Self::AddNode => "Add a node",
+            Self::Race => "Read right after a write",
+            Self::Fallback => "Show a fallback",
+        }
+    }
+
+    /// The mechanisms that it shows.
+    #[must_use]
+    pub const fn mechanisms(self) -> &'static str {
+        match self {
+            Self::Put => "replication",
+            Self::Crash => "gossip, hinted handoff",
+            Self::Restart => "hinted handoff",
+            Self::Split => "CAP, sloppy quorum",
+            Self::Heal => "vector clocks, siblings",
+            Self::Repair => "Merkle anti-entropy",
+            Self::AddNode => "consistent hashing",
+            Self::Race => "quorum overlap, read repair",
+            Self::Fallback => "sloppy quorum",
+        }
+    }
+}
 
 /// An experiment that was run to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,11 +4,10 @@
 //! agree with each other however a position was reached: by playing, scrubbing, a link or `ringside render`.
 
 pub(crate) mod answers;
-mod captions;
 pub(crate) mod chapters;
 mod experiment;
-mod path;
-mod points;
+pub(crate) mod path;
+pub(crate) mod points;
 mod presentation;
 mod reader;
 pub(crate) mod requests;
@@ -18,13 +17,17 @@ mod waypoints;
 
 pub use answers::Answer;
 pub use chapters::{Chapter, Timeline};
-pub use experiment::Performed;
+pub use experiment::{Experiment, Performed};
 pub use path::Path;
 pub use presentation::Presentation;
 pub use scene::Scene;
+pub(crate) use scene::stop_at;
 pub use waypoints::Waypoint;
 
-use crate::views::{merkle, quorum, rebalancing};
+use crate::facts::event;
+use crate::facts::exchange::{Replicas, exchange_of};
+use crate::facts::movement::{Movement, keys_in};
+use crate::facts::race::Case;
 use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, RequestId};
 use ringside_sim::availability::Share;
@@ -42,11 +45,11 @@ pub struct Story {
     /// Where reading resumes, and the number of beats before that. Later beats may depend on events that are not simulated yet.
     resume: (Reader, usize),
     /// What a counterexample shows. It is known once the run is over.
-    violation: Option<Violation>,
-    pub(crate) replicas: Memo<merkle::Replicas>,
-    pub(crate) movement: Memo<rebalancing::Movement>,
+    pub(crate) violation: Option<Violation>,
+    pub(crate) replicas: Memo<Replicas>,
+    pub(crate) movement: Memo<Movement>,
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
-    pub(crate) race: Memo<quorum::Case, (Config, Vec<NodeId>)>,
+    pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
 }
 
 /// An event at which the caption changes.
@@ -232,18 +235,11 @@ impl Subject {
                     || matches!(envelope.message, Message::HintAck { .. })
                         && (envelope.from, envelope.to) == (sent.to, sent.from)
             }
-            Self::Exchange(root) => merkle::exchange_of(trace, id) == merkle::exchange_of(trace, root),
-            Self::Rebalance(_) => {
-                envelope.message.kind() == Kind::Transfer && rebalancing::keys_in(&envelope.message) > 0
-            }
+            Self::Exchange(root) => exchange_of(trace, id) == exchange_of(trace, root),
+            Self::Rebalance(_) => envelope.message.kind() == Kind::Transfer && keys_in(&envelope.message) > 0,
             Self::Cluster | Self::Workload | Self::Suspicion(_) => false,
         }
     }
-}
-
-/// The event that leads to a position.
-pub(crate) fn event(trace: &Trace, position: u64) -> Option<&Event> {
-    trace.events.get(usize::try_from(position.checked_sub(1)?).ok()?)
 }
 
 /// The message that an event delivers, delays or loses.

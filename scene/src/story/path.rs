@@ -3,8 +3,8 @@
 use super::requests::repaired;
 use super::{Scene, Subject, answers, requests};
 use crate::View;
+use crate::facts::progress::Progress;
 use crate::narrate::Sentence;
-use crate::quorum::Progress;
 use crate::text::{self, few};
 use ringside_core::{Kind, NodeId, ReadRepair, Span};
 use ringside_sim::lesson::Spot;
@@ -160,7 +160,7 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
 }
 
 /// `None` where the story's own caption says it.
-pub(super) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence> {
+pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence> {
     let (node, replicas, _) = plan(view, op);
     let lead = format!("{}.", line(view, op, phase, true));
     Some(match phase {
@@ -202,7 +202,7 @@ pub(super) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
 }
 
 /// For the phases before the request begins, in place of its quorum.
-pub(super) fn headline(view: &View<'_>, op: &Op, phase: Phase) -> Option<[String; 2]> {
+pub(crate) fn headline(view: &View<'_>, op: &Op, phase: Phase) -> Option<[String; 2]> {
     match phase {
         Phase::Asks => Some([
             format!("{} asks {}", text::client_first(&op.client), view.label(op.via)),

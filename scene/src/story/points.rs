@@ -1,16 +1,16 @@
 //! The point on which an experiment ends, in the words of textbooks. Each is worked out from what happened in the run, and
 //! is left out if that does not show it.
 
-use super::experiment::Performed;
+use super::experiment::{Experiment, Performed};
 use super::{Scene, Subject, event, requests};
+use crate::View;
 use crate::narrate::Sentence;
 use crate::text::{self, few};
-use crate::{Experiment, View};
 use ringside_core::{Config, NodeId, Note, Quorum, Versions};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
 /// The point that takes the place of the caption `told`, from an experiment's last beat on.
-pub(super) fn caption(scene: &Scene<'_>, told: &Sentence) -> Option<Sentence> {
+pub(crate) fn caption(scene: &Scene<'_>, told: &Sentence) -> Option<Sentence> {
     let view = &scene.view;
     let experiment = Performed::latest(view.recording, view.position)?;
     let ops = experiment.ops(view.recording);

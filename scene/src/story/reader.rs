@@ -1,8 +1,8 @@
 //! Finds the beats of a run, one event at a time.
 
 use super::{Beat, Performed, Subject, event, message_of};
-use crate::views::merkle::Exchange;
-use crate::views::rebalancing;
+use crate::facts::exchange::Exchange;
+use crate::facts::movement::keys_in;
 use ringside_core::{Change, Kind, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
 use std::collections::BTreeSet;
@@ -202,8 +202,7 @@ impl Reader {
         }
         found.or_else(|| {
             let (subject @ Subject::Rebalance(begun), _) = self.change? else { return None };
-            let streams =
-                event.sent.iter().any(|id| rebalancing::keys_in(&trace.message(*id).envelope.message) > 0);
+            let streams = event.sent.iter().any(|id| keys_in(&trace.message(*id).envelope.message) > 0);
             let first =
                 self.last.position == begun || self.last.subject != subject && self.is_lull(trace, event);
             let complete = event.notes.iter().any(|note| matches!(note, Note::Complete { .. }));

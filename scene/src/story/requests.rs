@@ -1,14 +1,14 @@
 //! The caption of a request: how far it has come, and what it has left behind.
 
+use crate::facts::progress::{Progress, Slot};
 use crate::narrate::Sentence;
-use crate::quorum::{Progress, Slot};
 use crate::{View, text};
 use ringside_core::{Kind, Level, Message, NodeId, Note};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
 
-pub(super) fn caption(view: &View<'_>, op: &Op) -> Sentence {
+pub(crate) fn caption(view: &View<'_>, op: &Op) -> Sentence {
     let (kind, progress) = (op.kind.name(), Progress::outline(view, op));
     let Some(end) = op.end_by(view.position) else { return pending(view, op, progress.as_ref()) };
     let unit = if op.kind.is_write() { "acks" } else { "replies" };

@@ -2,12 +2,12 @@
 
 use super::path::Phase;
 use super::reader::request_of;
-use super::{Beat, Presentation, Story, Subject, Waypoint, event, message_of};
-use crate::versions::{Standing, Versions};
-use crate::views::merkle::Exchange;
-use crate::{Selection, StageView, View};
-use ringside_core::{Key, Kind, Message, RequestId, Time};
-use ringside_sim::lesson::{Spot, Stop, Way};
+use super::{Beat, Presentation, Story, Subject, Waypoint, message_of};
+use crate::facts::event;
+use crate::facts::exchange::Exchange;
+use crate::{Selection, View};
+use ringside_core::{Key, Kind, Message, RequestId};
+use ringside_sim::lesson::{Spot, Stop};
 use ringside_sim::{Act, Event, Op, What};
 
 /// A view of a run together with its subject. [`Story::show`] makes one.
@@ -19,7 +19,7 @@ pub struct Scene<'a> {
     /// Whether the caption is that of the last event, however small.
     pub(crate) exact: bool,
     /// The phase of a request that a step has led to.
-    pub(super) phase: Option<(RequestId, Phase)>,
+    pub(crate) phase: Option<(RequestId, Phase)>,
     pub(crate) presentation: Presentation,
 }
 
@@ -115,42 +115,6 @@ impl<'a> Scene<'a> {
         self.phase.map(|(_, phase)| phase as u8)
     }
 
-    /// The view that shows the subject best. At a stop of a lesson, it is the one that the stop asks for, or else the view
-    /// of what the step has led to.
-    #[must_use]
-    pub fn best_view(&self) -> StageView {
-        let view = &self.view;
-        if let Some(asked) = asked_view(view).filter(|asked| asked.empty(self).is_none()) {
-            return asked;
-        }
-        let lesson = view.recording.scenario().lesson.as_ref();
-        let asks =
-            |stop: &Stop, wanted: fn(&Way) -> bool| stop.task.as_ref().is_some_and(|task| wanted(&task.way));
-        if lesson.is_some_and(|lesson| {
-            lesson.stops.iter().any(|stop| asks(stop, |way| matches!(way, Way::Vnodes(_))))
-        }) {
-            return StageView::REBALANCING;
-        }
-        let (home, stop) = (StageView::home(view.setup()), stop_at(view));
-        match self.beat.subject {
-            _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
-            _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,
-            Subject::Exchange(_) => StageView::MERKLE,
-            Subject::Suspicion(_) => StageView::GOSSIP,
-            Subject::Rebalance(_) => StageView::REBALANCING,
-            Subject::Workload if stop.is_some() && changes_members(view) => StageView::REBALANCING,
-            Subject::Workload if stop.is_some() && measures(view) => StageView::CHARTS,
-            // The history of versions would answer an open question.
-            _ if view.selection.quiz => home,
-            Subject::Request(_) if view.op().is_some_and(|op| read_siblings(view, op)) => StageView::VERSIONS,
-            Subject::Request(_) if read_truncated(view) && has_conflict(view) => StageView::VERSIONS,
-            Subject::Request(_) if stop.is_some() && !view.snapshot.is_split() && has_conflict(view) => {
-                StageView::VERSIONS
-            }
-            Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Handoff(_) => home,
-        }
-    }
-
     /// The current subject, or else the latest earlier one, that `wanted` accepts.
     pub(crate) fn latest<T>(&self, wanted: impl Fn(Subject) -> Option<T>) -> Option<T> {
         let earlier = self.story.around(self.view.position).0;
@@ -191,49 +155,8 @@ fn hinted_key<'a>(view: &View<'a>, subject: Subject) -> Option<&'a Key> {
 }
 
 /// The stop of a lesson at exactly this moment.
-fn stop_at<'a>(view: &View<'a>) -> Option<&'a Stop> {
+pub(crate) fn stop_at<'a>(view: &View<'a>) -> Option<&'a Stop> {
     let lesson = view.recording.scenario().lesson.as_ref()?;
     let here = Some(Spot { position: view.position, at: view.now });
     lesson.stops.get(lesson.spots(view.recording).iter().rposition(|spot| *spot == here)?)
-}
-
-/// The view that a stop asks for. It holds while no time passes, so also after the reader has changed a setting there.
-/// A lesson begins in the view of its first stop.
-fn asked_view(view: &View<'_>) -> Option<StageView> {
-    if view.position == 0 && view.now == Time::ZERO {
-        return StageView::named(view.recording.file().view_at(0)?);
-    }
-    let spots = view.recording.scenario().lesson.as_ref()?.spots(view.recording);
-    let is_here = |spot: Spot| spot.at == view.now && spot.position <= view.position;
-    StageView::named(
-        view.recording.file().view_at(spots.iter().rposition(|spot| spot.is_some_and(is_here))?)?,
-    )
-}
-
-fn read_siblings(view: &View<'_>, op: &Op) -> bool {
-    let returned = op.end_by(view.position).and_then(|end| end.returned.as_ref());
-    !op.kind.is_write() && returned.is_some_and(|found| found.values().count() > 1)
-}
-
-/// Whether a get has returned under truncated version vectors. The ring does not show a write that they lose.
-fn read_truncated(view: &View<'_>) -> bool {
-    view.snapshot.config.clock_limit > 0
-        && view.op().is_some_and(|op| !op.kind.is_write() && op.end_by(view.position).is_some())
-}
-
-/// Whether the key has concurrent or lost versions.
-fn has_conflict(view: &View<'_>) -> bool {
-    let Some(versions) = view.key().map(|key| Versions::of(view, key)) else { return false };
-    let count = |standing| versions.shown.iter().filter(|version| version.standing == standing).count();
-    count(Standing::Tip) > 1 || count(Standing::Lost) > 0 || versions.err()
-}
-
-/// Whether the latest workload reads as well as writes. One that only writes merely fills the store.
-fn measures(view: &View<'_>) -> bool {
-    view.begun().iter().rev().take(64).any(|op| op.is_of_workload() && !op.kind.is_write())
-}
-
-/// Whether a node joins or leaves in the scenario. Its workload is then only the background.
-fn changes_members(view: &View<'_>) -> bool {
-    view.recording.scenario().steps.iter().any(|step| matches!(step.act, Act::Join(_) | Act::Leave(_)))
 }

@@ -1,12 +1,14 @@
 //! The views of a run: a folder for each, and one table that lists them for the page, embeds and `ringside render`.
 
+mod best;
+mod captions;
 pub(crate) mod charts;
 pub(crate) mod datacenters;
 pub(crate) mod gossip;
 mod members;
 pub(crate) mod merkle;
-pub(crate) mod quorum;
-pub(crate) mod rebalancing;
+mod quorum;
+mod rebalancing;
 pub(crate) mod ring;
 pub(crate) mod sequence;
 mod split;
@@ -19,37 +21,13 @@ use crate::draw::parts::is_narrow;
 use crate::mark::{Mark, Point};
 use crate::narrate::Sentence;
 use crate::ring::Layer;
-use crate::{Scene, Size, text};
+use crate::{Experiment, Scene, Size, text};
 use ringside_core::NodeId;
 use ringside_sim::Setup;
 
 /// A view that can fill the stage, an embed or a picture.
 #[derive(Clone, Copy, Debug)]
 pub struct StageView(&'static Row);
-
-/// An action that gives a view something to show. The player carries it out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Experiment {
-    /// Writes the key.
-    Put,
-    /// Crashes a replica, waits until it is suspected, and writes.
-    Crash,
-    /// Restarts the nodes that are down, and waits for their hints.
-    Restart,
-    /// Partitions the replicas of the key, and writes on both sides.
-    Split,
-    /// Heals the network, and reads.
-    Heal,
-    /// Has a replica miss writes, and runs anti-entropy.
-    Repair,
-    /// Has a new node join.
-    AddNode,
-    /// Reads right after a write, with the worst timing.
-    Race,
-    /// Partitions the network so that a write and a read both count fallbacks, and miss each other.
-    Fallback,
-}
 
 /// A node in a drawing: its centre and its radius.
 type Disc = (NodeId, Point, f64);
@@ -279,40 +257,6 @@ impl PartialEq for StageView {
 }
 
 impl Eq for StageView {}
-
-impl Experiment {
-    /// The label of its button.
-    #[must_use]
-    pub const fn label(self) -> &'static str {
-        match self {
-            Self::Put => "Put a value",
-            Self::Crash => "Crash a replica",
-            Self::Restart => "Restart",
-            Self::Split => "Split the network",
-            Self::Heal => "Heal",
-            Self::Repair => "Repair a stale replica",
-            Self::AddNode => "Add a node",
-            Self::Race => "Read right after a write",
-            Self::Fallback => "Show a fallback",
-        }
-    }
-
-    /// The mechanisms that it shows.
-    #[must_use]
-    pub const fn mechanisms(self) -> &'static str {
-        match self {
-            Self::Put => "replication",
-            Self::Crash => "gossip, hinted handoff",
-            Self::Restart => "hinted handoff",
-            Self::Split => "CAP, sloppy quorum",
-            Self::Heal => "vector clocks, siblings",
-            Self::Repair => "Merkle anti-entropy",
-            Self::AddNode => "consistent hashing",
-            Self::Race => "quorum overlap, read repair",
-            Self::Fallback => "sloppy quorum",
-        }
-    }
-}
 
 fn presented(scene: &Scene<'_>, layer: Layer) -> Layer {
     Layer { marks: scene.presentation.shown(layer.marks), ..layer }

@@ -106,11 +106,11 @@ impl Observer {
     }
 }
 
-pub(crate) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
+pub(super) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
     Some(Suspicion::of(scene)?.headline(&scene.view))
 }
 
-pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
+pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let (view, found) = (&scene.view, Suspicion::of(scene)?);
     let name = view.name(found.member);
     let (lead, rest) = match (found.suspects, view.runs(found.member)) {

@@ -1,13 +1,11 @@
 //! The Merkle trees view: one anti-entropy exchange, level by level.
 
 pub mod exchange;
-mod facts;
 mod trees;
 mod whole;
 
-pub(crate) use facts::{Exchange, Replicas, exchange_of};
-
 use super::{Experiment, Row, layer};
+use crate::facts::exchange::{Exchange, Replicas};
 use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::text::counted;
@@ -51,7 +49,7 @@ fn replicas(scene: &Scene<'_>, exchange: &Exchange) -> Rc<Replicas> {
     scene.story.replicas.get(key, || Replicas::of(scene.view.recording, exchange))
 }
 
-pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
+pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let (view, exchange) = (&scene.view, shown(scene)?);
     let [one, other] = exchange.between.map(|node| view.name(node));
     let sent = counted(exchange.sent.len(), "key");

@@ -1,6 +1,6 @@
 //! Two large Merkle trees side by side, and the parts that small ones share with them. Each opens one level further whenever hashes arrive, and only below those that differ.
 
-use super::facts::{Exchange, Replicas};
+use crate::facts::exchange::{Exchange, Replicas};
 use super::whole::{self, MOST_LEAVES};
 use crate::draw::parts::{arrow, bar, chip, chip_size, fitted, is_narrow, left};
 use crate::mark::{Ink, Lettering, Mark, Point};

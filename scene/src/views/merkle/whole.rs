@@ -3,7 +3,7 @@
 //! They stand side by side where their leaves have room. Otherwise the second is upside down below the first, and the keys
 //! are between them.
 
-use super::facts::{Exchange, Replicas};
+use crate::facts::exchange::{Exchange, Replicas};
 use super::trees::{self, Grid};
 use crate::draw::parts::{fitted, is_narrow};
 use crate::mark::{Ink, Lettering, Mark, Point};

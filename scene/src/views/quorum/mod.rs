@@ -4,6 +4,7 @@
 mod picture;
 
 use super::{Row, layer};
+use crate::facts::race::{Case, Outcome};
 use crate::narrate::Sentence;
 use crate::{Experiment, Scene, Size, View, text};
 use ringside_core::{Config, Key, Level, NodeId, Quorum};
@@ -22,26 +23,6 @@ pub(super) const ROW: Row = Row {
     ..Row::BLANK
 };
 
-/// What a race came to.
-#[derive(Debug)]
-pub(crate) struct Case {
-    /// The replicas, ordered so that each quorum is in one piece.
-    replicas: Vec<NodeId>,
-    /// The replicas that held the new value when the get began.
-    reached: Vec<NodeId>,
-    written: Vec<NodeId>,
-    read: Vec<NodeId>,
-    result: Outcome,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Outcome {
-    Fresh,
-    Stale,
-    /// R or W exceeds the replicas that there are.
-    Unavailable,
-}
-
 impl Case {
     fn of(scene: &Scene<'_>) -> Rc<Self> {
         let View { snapshot, .. } = scene.view;
@@ -52,34 +33,6 @@ impl Case {
             let race = Race::worst(scene.view.setup(), &snapshot.config, &replicas);
             Self::from(&race.expect("a ring keeps its last member"))
         })
-    }
-
-    fn from(race: &Race) -> Self {
-        let result = match (race.written(), race.read()) {
-            _ if race.is_stale() => Outcome::Stale,
-            (Some(_), Some(_)) => Outcome::Fresh,
-            _ => Outcome::Unavailable,
-        };
-        let (written, read) = (race.written().unwrap_or_default(), race.read().unwrap_or_default());
-        let overlaps = written.iter().any(|node| read.contains(node));
-        // Whether a replica is written, and whether it is read.
-        let places = if overlaps {
-            [(true, false), (true, true), (false, true), (false, false)]
-        } else {
-            [(true, false), (false, false), (false, true), (true, true)]
-        };
-        let at = |place| {
-            race.order()
-                .iter()
-                .filter(|node| (written.contains(node), read.contains(node)) == place)
-                .copied()
-                .collect::<Vec<_>>()
-        };
-        Self { replicas: places.map(at).concat(), reached: race.reached(), written, read, result }
-    }
-
-    fn in_both(&self) -> Vec<NodeId> {
-        self.written.iter().copied().filter(|node| self.read.contains(node)).collect()
     }
 
     const fn headline(&self) -> &'static str {

@@ -1,18 +1,15 @@
 //! The Rebalancing view: how keys are spread over the nodes, and which of them a membership change moves.
 
-mod movement;
 mod picture;
-
-pub(crate) use movement::Movement;
 
 use super::ring::places;
 use super::{Experiment, Row, layer};
+use crate::facts::movement::{Movement, NAMED, Phase};
 use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::text::{self, counted, few, grouped, labels};
 use crate::{Scene, View};
-use movement::{NAMED, Phase};
-use ringside_core::{Change, Message, NodeId, Transfer};
+use ringside_core::{Change, NodeId};
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -27,11 +24,6 @@ pub(super) const ROW: Row = Row {
     describe,
     ..Row::BLANK
 };
-
-/// How many keys a message streams to a new owner.
-pub(crate) const fn keys_in(message: &Message) -> usize {
-    if let Message::Transfer(Transfer::Batch { keys, .. }) = message { keys.len() } else { 0 }
-}
 
 /// The latest membership change.
 fn movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {
@@ -53,7 +45,7 @@ fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<(NodeId, usize, us
     view.snapshot.nodes.iter().filter_map(load).collect()
 }
 
-pub(crate) fn headline(scene: &Scene<'_>) -> [String; 2] {
+pub(super) fn headline(scene: &Scene<'_>) -> [String; 2] {
     summary(scene, |view, nodes| if nodes.len() > 4 { few(view, nodes) } else { labels(view, nodes) })
 }
 
@@ -87,7 +79,7 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
     }
 }
 
-pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
+pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let view = &scene.view;
     let Some(movement) = movement(scene) else {
         let loads = loads(view, None);

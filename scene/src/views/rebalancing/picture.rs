@@ -1,8 +1,8 @@
 //! Keys as dots around the ring, beside the keys per node and the share that moves.
 
-use super::movement::{DOTS, Movement, NAMED, Phase, holds};
-use super::{keys_in, loads};
+use super::loads;
 use crate::draw::parts::{bar, chip, headline, is_narrow, left};
+use crate::facts::movement::{DOTS, Movement, NAMED, Phase, holds, keys_in};
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead};
 use crate::messages::{Course, Stand};
 use crate::ring::Layer;

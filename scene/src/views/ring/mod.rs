@@ -13,7 +13,6 @@ pub(crate) mod node;
 pub mod overlap;
 pub mod part;
 pub(crate) mod places;
-pub mod quorum;
 pub mod reach;
 pub mod stretch;
 pub mod values;

@@ -1,10 +1,11 @@
 //! The arrows of a story, in episodes: a request, a handoff, an anti-entropy exchange or the transfers of a membership change.
 
 use crate::mark::Thing;
-use crate::story::{Subject, event, requests};
+use crate::facts::event;
+use crate::story::{Subject, requests};
 use crate::values::Holding;
-use crate::views::merkle::Exchange;
-use crate::views::rebalancing;
+use crate::facts::exchange::Exchange;
+use crate::facts::movement::keys_in;
 use crate::{Beat, View, text};
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::order::by_number;
@@ -350,7 +351,7 @@ fn message<'a>(view: &View<'a>, id: MessageId, newest: Option<&Siblings>) -> Arr
                 many => plain(&text::counted(many.len(), "value")),
             },
         },
-        Message::Transfer(_) => plain(&text::counted(rebalancing::keys_in(content), "key")),
+        Message::Transfer(_) => plain(&text::counted(keys_in(content), "key")),
         Message::WriteAck { .. }
         | Message::RepairAck { .. }
         | Message::HintAck { .. }

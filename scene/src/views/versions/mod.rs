@@ -45,7 +45,7 @@ fn versions(scene: &Scene<'_>) -> Option<Versions> {
 
 fn is_written(view: &crate::View<'_>) -> bool {
     let key = view.key();
-    history::writes(view).rev().any(|op| Some(&op.key) == key)
+    crate::facts::versions::writes(view).rev().any(|op| Some(&op.key) == key)
 }
 
 fn current(versions: &Versions) -> usize {

@@ -1,7 +1,8 @@
 //! The version vector of a version, in the notation of textbooks where that is true.
 
-use super::{MOST_VERSIONS, Version, writes};
+use super::{MOST_VERSIONS, Version};
 use crate::View;
+use crate::facts::versions::writes;
 use crate::mark::{Ink, Lettering, Mark, Point};
 use ringside_core::Dot;
 use ringside_sim::Op;

@@ -1,7 +1,7 @@
 //! What two nodes said and held in one anti-entropy exchange.
 
+use super::event;
 use crate::View;
-use crate::story::event;
 use ringside_core::merkle::{self, Shape, Tree};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::node::store::Store;
@@ -16,16 +16,16 @@ pub(crate) struct Exchange {
     /// Its first message.
     pub(crate) root: MessageId,
     /// The node that began it, and its peer. A *side* is an index into this.
-    pub(super) between: [NodeId; 2],
+    pub(crate) between: [NodeId; 2],
     pub(crate) messages: Vec<MessageId>,
-    pub(super) in_flight: Vec<MessageId>,
-    pub(super) lost: bool,
+    pub(crate) in_flight: Vec<MessageId>,
+    pub(crate) lost: bool,
     /// The position at which the roots were compared; until then, that at which the first was sent.
-    pub(super) compared_at: u64,
+    pub(crate) compared_at: u64,
     /// The levels compared so far, from the root down.
     pub(crate) levels: Vec<Level>,
     /// The keys that were sent, each with the side that sent it first and its versions.
-    pub(super) sent: BTreeMap<Key, (usize, Siblings)>,
+    pub(crate) sent: BTreeMap<Key, (usize, Siblings)>,
     /// The keys that changed, each with the side on which it did.
     pub(crate) repaired: Vec<(usize, Key)>,
     both_send: bool,
@@ -34,23 +34,23 @@ pub(crate) struct Exchange {
 /// The comparison of one level of the trees.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Level {
-    pub(super) compared: usize,
-    pub(super) different: usize,
+    pub(crate) compared: usize,
+    pub(crate) different: usize,
     /// The places of the hashes that differ, counted from the left of the whole level.
-    pub(super) places: BTreeSet<u32>,
+    pub(crate) places: BTreeSet<u32>,
 }
 
 /// The two replicas when their roots were compared.
 #[derive(Debug)]
 pub(crate) struct Replicas {
-    pub(super) shape: Shape,
-    pub(super) roots: [u128; 2],
-    pub(super) trees: [Tree; 2],
-    pub(super) stores: [Store; 2],
+    pub(crate) shape: Shape,
+    pub(crate) roots: [u128; 2],
+    pub(crate) trees: [Tree; 2],
+    pub(crate) stores: [Store; 2],
     /// How many of the shared keys each holds.
-    pub(super) keys: [usize; 2],
+    pub(crate) keys: [usize; 2],
     /// The keys that both own and at least one holds, each with its leaf, in the order of the ring.
-    pub(super) shared: Vec<(u32, Key)>,
+    pub(crate) shared: Vec<(u32, Key)>,
 }
 
 /// The exchange that a message belongs to.
@@ -126,7 +126,7 @@ impl Exchange {
     }
 
     /// The latest of the last `recent` messages that opens an exchange between the wanted nodes.
-    pub(super) fn last_root(
+    pub(crate) fn last_root(
         view: &View<'_>,
         recent: usize,
         wanted: impl Fn(&Envelope) -> bool,
@@ -146,12 +146,12 @@ impl Exchange {
     }
 
     /// The side that has sent keys, if exactly one has.
-    pub(super) fn sender(&self) -> Option<usize> {
+    pub(crate) fn sender(&self) -> Option<usize> {
         self.sent.values().next().map(|(side, _)| *side).filter(|_| !self.both_send)
     }
 
     /// Whether the hash at this place of a level has been found to differ.
-    pub(super) fn differs(&self, depth: u32, index: u32) -> bool {
+    pub(crate) fn differs(&self, depth: u32, index: u32) -> bool {
         self.levels.get(depth as usize).is_some_and(|level| level.places.contains(&index))
     }
 
@@ -193,13 +193,13 @@ impl Exchange {
 }
 
 impl Level {
-    pub(super) const fn verb(&self) -> &'static str {
+    pub(crate) const fn verb(&self) -> &'static str {
         if self.different == 1 { "differs" } else { "differ" }
     }
 }
 
 impl Replicas {
-    pub(super) fn of(recording: &Recording, exchange: &Exchange) -> Self {
+    pub(crate) fn of(recording: &Recording, exchange: &Exchange) -> Self {
         let snapshot = recording.snapshot(exchange.compared_at);
         let node = |side: usize| snapshot.nodes.get(exchange.between[side].index());
         let stores = [0, 1].map(|side| node(side).map(|node| node.store.clone()).unwrap_or_default());
@@ -234,21 +234,21 @@ impl Replicas {
     }
 
     /// A hash below the root, by its level and its place in that level.
-    pub(super) fn hash(&self, side: usize, depth: u32, index: u32) -> u128 {
+    pub(crate) fn hash(&self, side: usize, depth: u32, index: u32) -> u128 {
         let width = self.shape.width();
         self.shape.children(&self.trees[side], depth - 1, index / width)[(index % width) as usize]
     }
 
-    pub(super) fn keys_of(&self, leaf: u32) -> impl Iterator<Item = &Key> {
+    pub(crate) fn keys_of(&self, leaf: u32) -> impl Iterator<Item = &Key> {
         self.shared.iter().filter(move |(of, _)| *of == leaf).map(|(_, key)| key)
     }
 
-    pub(super) fn differs(&self, key: &Key) -> bool {
+    pub(crate) fn differs(&self, key: &Key) -> bool {
         self.stores[0].get(key) != self.stores[1].get(key)
     }
 
     /// How many keys lie below the hashes of a level that were found equal. The root is level 0.
-    pub(super) fn skipped(&self, exchange: &Exchange, depth: usize) -> usize {
+    pub(crate) fn skipped(&self, exchange: &Exchange, depth: usize) -> usize {
         let differs = |leaf: u32, depth: usize| {
             exchange.differs(depth as u32, leaf / self.shape.width().pow(self.shape.depth() - depth as u32))
         };

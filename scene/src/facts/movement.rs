@@ -1,54 +1,54 @@
 //! The keys that one membership change moves, counted when it begins.
 
+use super::event;
 use crate::View;
-use crate::story::event;
 use ringside_core::ring::Placement;
-use ringside_core::{Change, Key, Move, NodeId, Note, Ring};
+use ringside_core::{Change, Key, Message, Move, NodeId, Note, Ring, Transfer};
 use ringside_sim::Recording;
 use std::collections::BTreeSet;
 
 /// The most keys that are drawn as dots. Beyond that the dots are a sample.
-pub(super) const DOTS: usize = 340;
+pub(crate) const DOTS: usize = 340;
 /// The most keys that are named one by one.
-pub(super) const NAMED: usize = 12;
+pub(crate) const NAMED: usize = 12;
 
 #[derive(Debug, Default)]
 pub(crate) struct Movement {
     /// The position at which it begins.
-    pub(super) begun: u64,
-    pub(super) change: Option<Change>,
+    pub(crate) begun: u64,
+    pub(crate) change: Option<Change>,
     epoch: u32,
-    pub(super) ranges: Vec<Move>,
-    pub(super) receivers: Vec<NodeId>,
+    pub(crate) ranges: Vec<Move>,
+    pub(crate) receivers: Vec<NodeId>,
     /// The number of keys on each node.
-    pub(super) before: Vec<usize>,
+    pub(crate) before: Vec<usize>,
     /// Each copy that moves, with its new owner.
-    pub(super) copies: Vec<(Key, NodeId)>,
+    pub(crate) copies: Vec<(Key, NodeId)>,
     /// The number of all copies.
-    pub(super) total: usize,
+    pub(crate) total: usize,
     /// The copies that would move if a key lived on node `hash mod nodes` and the nodes after it.
     modulo: usize,
     /// The number of keys. Where nothing is stored, the placed keys count.
-    pub(super) keys: usize,
+    pub(crate) keys: usize,
     /// Whether any key is stored.
-    pub(super) has_data: bool,
+    pub(crate) has_data: bool,
     /// The moves of the placed keys, and of all others if they are few.
-    pub(super) named: Vec<(Key, Vec<Move>)>,
+    pub(crate) named: Vec<(Key, Vec<Move>)>,
     /// Whether the tokens are evenly spaced, and so all laid out again for the new number of members.
-    pub(super) respaces: bool,
+    pub(crate) respaces: bool,
     /// A sample of the keys: each with its first or previous owner and, if it moves, its new one.
-    pub(super) dots: Vec<(Key, NodeId, Option<NodeId>)>,
+    pub(crate) dots: Vec<(Key, NodeId, Option<NodeId>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Phase {
+pub(crate) enum Phase {
     Pending,
     Done,
     Aborted,
 }
 
 impl Movement {
-    pub(super) fn of(recording: &Recording, begun: u64) -> Self {
+    pub(crate) fn of(recording: &Recording, begun: u64) -> Self {
         let snapshot = recording.snapshot(begun);
         let mut movement = Self {
             begun,
@@ -90,7 +90,7 @@ impl Movement {
         movement
     }
 
-    pub(super) fn phase(&self, view: &View<'_>) -> Phase {
+    pub(crate) fn phase(&self, view: &View<'_>) -> Phase {
         let plan = &view.snapshot.plan;
         if plan.log().get(self.epoch.saturating_sub(1) as usize) == self.change.as_ref() {
             Phase::Done
@@ -102,29 +102,29 @@ impl Movement {
     }
 
     /// How many of the moving copies are at their new owners.
-    pub(super) fn arrived(&self, view: &View<'_>) -> usize {
+    pub(crate) fn arrived(&self, view: &View<'_>) -> usize {
         self.copies.iter().filter(|(key, to)| holds(view, *to, key)).count()
     }
 
     /// The keys of which a copy moves.
-    pub(super) fn moved(&self) -> Vec<&Key> {
+    pub(crate) fn moved(&self) -> Vec<&Key> {
         let mut keys: Vec<&Key> = self.copies.iter().map(|(key, _)| key).collect();
         keys.dedup();
         keys
     }
 
     /// How the tokens are chosen, in a reader's words.
-    pub(super) const fn method(&self) -> &'static str {
+    pub(crate) const fn method(&self) -> &'static str {
         if self.respaces { "even spacing" } else { "consistent hashing" }
     }
 
     /// The percentage of all copies that moves: on the ring, and with `hash mod nodes`.
-    pub(super) fn shares(&self) -> [usize; 2] {
+    pub(crate) fn shares(&self) -> [usize; 2] {
         [self.copies.len(), self.modulo].map(|moved| (moved * 100 + self.total / 2) / self.total.max(1))
     }
 }
 
-pub(super) fn holds(view: &View<'_>, node: NodeId, key: &Key) -> bool {
+pub(crate) fn holds(view: &View<'_>, node: NodeId, key: &Key) -> bool {
     view.snapshot.nodes.get(node.index()).is_some_and(|node| node.store.get(key).is_some())
 }
 
@@ -132,4 +132,9 @@ fn by_modulo(ring: &Ring, position: u64, n: u32) -> impl Iterator<Item = NodeId>
     let members = ring.members();
     let first = (ring.options().to_whole(position) % members.len().max(1) as u64) as usize;
     (0..members.len().min(n as usize)).map(move |next| members[(first + next) % members.len()])
+}
+
+/// How many keys a message streams to a new owner.
+pub(crate) const fn keys_in(message: &Message) -> usize {
+    if let Message::Transfer(Transfer::Batch { keys, .. }) = message { keys.len() } else { 0 }
 }

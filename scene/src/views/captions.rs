@@ -1,12 +1,13 @@
 //! The caption and the headline of a scene. Captions are short, since playback waits until each has been read.
 
-use super::path::{self, Phase};
-use super::violation::Violation;
-use super::{Scene, Subject, event, points, requests};
+use super::{gossip, merkle, rebalancing};
+use crate::facts::event;
 use crate::markdown::Styled;
 use crate::narrate::{self, Sentence};
-use crate::views::{gossip, merkle, rebalancing};
-use crate::{View, figure, text};
+use crate::story::path::{self, Phase};
+use crate::story::violation::Violation;
+use crate::story::{Subject, points, requests};
+use crate::{Scene, View, figure, text};
 use ringside_core::{Change, Message, Note};
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
 

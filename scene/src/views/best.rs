@@ -1,0 +1,88 @@
+//! Chooses the view that shows a scene's subject best.
+
+use crate::facts::versions::{Standing, Versions};
+use crate::story::path::Phase;
+use crate::story::{Subject, stop_at};
+use crate::{Scene, StageView, View};
+use ringside_core::Time;
+use ringside_sim::lesson::{Spot, Stop, Way};
+use ringside_sim::{Act, Op};
+
+impl Scene<'_> {
+    /// The view that shows the subject best. At a stop of a lesson, it is the one that the stop asks for, or else the view
+    /// of what the step has led to.
+    #[must_use]
+    pub fn best_view(&self) -> StageView {
+        let view = &self.view;
+        if let Some(asked) = asked_view(view).filter(|asked| asked.empty(self).is_none()) {
+            return asked;
+        }
+        let lesson = view.recording.scenario().lesson.as_ref();
+        let asks =
+            |stop: &Stop, wanted: fn(&Way) -> bool| stop.task.as_ref().is_some_and(|task| wanted(&task.way));
+        if lesson.is_some_and(|lesson| {
+            lesson.stops.iter().any(|stop| asks(stop, |way| matches!(way, Way::Vnodes(_))))
+        }) {
+            return StageView::REBALANCING;
+        }
+        let (home, stop) = (StageView::home(view.setup()), stop_at(view));
+        match self.beat.subject {
+            _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
+            _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,
+            Subject::Exchange(_) => StageView::MERKLE,
+            Subject::Suspicion(_) => StageView::GOSSIP,
+            Subject::Rebalance(_) => StageView::REBALANCING,
+            Subject::Workload if stop.is_some() && changes_members(view) => StageView::REBALANCING,
+            Subject::Workload if stop.is_some() && measures(view) => StageView::CHARTS,
+            // The history of versions would answer an open question.
+            _ if view.selection.quiz => home,
+            Subject::Request(_) if view.op().is_some_and(|op| read_siblings(view, op)) => StageView::VERSIONS,
+            Subject::Request(_) if read_truncated(view) && has_conflict(view) => StageView::VERSIONS,
+            Subject::Request(_) if stop.is_some() && !view.snapshot.is_split() && has_conflict(view) => {
+                StageView::VERSIONS
+            }
+            Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Handoff(_) => home,
+        }
+    }
+}
+
+/// The view that a stop asks for. It holds while no time passes, so also after the reader has changed a setting there.
+/// A lesson begins in the view of its first stop.
+fn asked_view(view: &View<'_>) -> Option<StageView> {
+    if view.position == 0 && view.now == Time::ZERO {
+        return StageView::named(view.recording.file().view_at(0)?);
+    }
+    let spots = view.recording.scenario().lesson.as_ref()?.spots(view.recording);
+    let is_here = |spot: Spot| spot.at == view.now && spot.position <= view.position;
+    StageView::named(
+        view.recording.file().view_at(spots.iter().rposition(|spot| spot.is_some_and(is_here))?)?,
+    )
+}
+
+fn read_siblings(view: &View<'_>, op: &Op) -> bool {
+    let returned = op.end_by(view.position).and_then(|end| end.returned.as_ref());
+    !op.kind.is_write() && returned.is_some_and(|found| found.values().count() > 1)
+}
+
+/// Whether a get has returned under truncated version vectors. The ring does not show a write that they lose.
+fn read_truncated(view: &View<'_>) -> bool {
+    view.snapshot.config.clock_limit > 0
+        && view.op().is_some_and(|op| !op.kind.is_write() && op.end_by(view.position).is_some())
+}
+
+/// Whether the key has concurrent or lost versions.
+fn has_conflict(view: &View<'_>) -> bool {
+    let Some(versions) = view.key().map(|key| Versions::of(view, key)) else { return false };
+    let count = |standing| versions.shown.iter().filter(|version| version.standing == standing).count();
+    count(Standing::Tip) > 1 || count(Standing::Lost) > 0 || versions.err()
+}
+
+/// Whether the latest workload reads as well as writes. One that only writes merely fills the store.
+fn measures(view: &View<'_>) -> bool {
+    view.begun().iter().rev().take(64).any(|op| op.is_of_workload() && !op.kind.is_write())
+}
+
+/// Whether a node joins or leaves in the scenario. Its workload is then only the background.
+fn changes_members(view: &View<'_>) -> bool {
+    view.recording.scenario().steps.iter().any(|step| matches!(step.act, Act::Join(_) | Act::Leave(_)))
+}
