@@ -82,7 +82,7 @@ fn first_visit(html: &str) -> Result<String, Box<dyn Error>> {
     ];
     let filled = known
         .iter()
-        .fold(html.to_owned(), |html, (name, told)| html.replace(&format!("{{{{{name}}}}}"), told));
+        .fold(html.to_owned(), |html, (name, words)| html.replace(&format!("{{{{{name}}}}}"), words));
     if let Some(at) = filled.find("{{") {
         return Err(format!(
             "index.html: nobody knows {}",

@@ -91,7 +91,7 @@ fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, paint: Paint, boa
 
 /// What a player shows around the figure before it has loaded the run.
 fn data_attributes(scene: &Scene<'_>, shown: StageView) -> String {
-    // Beside data centres stand the levels of their clients.
+    // The Datacenters view shows the consistency levels at its clients.
     let is_left_out = shown == StageView::DATACENTERS || scene.presentation.bare;
     let setting = if is_left_out { String::new() } else { setting(scene.view()) };
     attributes(scene.view(), shown, &shown.caption(scene), &setting)

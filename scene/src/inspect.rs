@@ -1,4 +1,4 @@
-//! The inspector's cards for a request, a node, a key and a message: rows of words, ready to be laid out.
+//! The inspector's cards for a request, a node, a key and a message, as rows of text without layout.
 
 mod beliefs;
 pub mod bitmap;
@@ -29,11 +29,11 @@ pub struct RequestCard {
     pub title: String,
     /// The client, and the node it asked.
     pub client: String,
-    /// How it ended; `None` while it is under way.
+    /// How it ended; `None` while it is pending.
     pub outcome: Option<OpOutcome>,
-    /// The outcome in words: `ok after 6 ms`, `under way`.
+    /// The outcome in words, such as `ok after 6 ms`.
     pub told: String,
-    /// The error that the client was told.
+    /// The error that the client received.
     pub error: Option<String>,
     /// A put or delete: the name of its version.
     pub version: Option<String>,
@@ -134,7 +134,7 @@ pub struct MessageCard {
     pub title: String,
     /// Its content in words.
     pub carries: Option<String>,
-    /// Where it is: `under way, arrives at 7.2 ms`.
+    /// Where it is: `in flight, arrives at 7.2 ms`.
     pub told: String,
     /// The request it belongs to.
     pub request: Option<RequestId>,

@@ -1,9 +1,8 @@
-//! What to draw of a Ringside run, and what to say of it: pure functions from a run, a position and a moment to
-//! [`Mark`]s and sentences. No browser, no clock, no state: the same view gives the same picture, on a canvas, in an
-//! SVG file and in a test.
+//! Pictures and narration of a Ringside run: pure functions from a run, a position and a moment to [`Mark`]s and sentences.
+//! They use no browser API, clock or state, so a view gives the same picture on a canvas, in an SVG file and in a test.
 //!
-//! Floats are allowed here, since nothing of it goes back into the run; trigonometry goes through `libm`, so that a
-//! figure is the same on every machine.
+//! Floats are allowed here, since no result feeds back into the run. Trigonometry uses `libm`, so that a figure is the same on
+//! every machine.
 
 pub mod compare;
 mod draw;
@@ -79,7 +78,7 @@ pub struct Selection {
     pub picked: Vec<NodeId>,
     /// Whether the visitor is still being asked where the key lives. If so, the key's walk shows only its start.
     pub asked: bool,
-    /// Whether a question about the run is open. If so, the picture shows the facts and judges nothing.
+    /// Whether a question about the run is open. If so, the picture shows the facts but no verdicts.
     pub quiz: bool,
 }
 
@@ -111,7 +110,7 @@ impl<'a> View<'a> {
         self.setup().name(node)
     }
 
-    /// The part of a node's name that tells it from the others.
+    /// The part of a node's name that distinguishes it from the others.
     pub(crate) fn label(&self, node: NodeId) -> &'a str {
         self.recording.labels().get(node)
     }
@@ -161,32 +160,32 @@ impl<'a> View<'a> {
         state.name()
     }
 
-    /// The selected request. If none is selected, or it has not begun, the latest one that has begun. A request that was
-    /// just made by hand takes precedence until its client is told, and any unanswered one does over those of a workload,
-    /// which come and go around it.
+    /// The selected request. If none is selected, or it has not begun, the latest one that has begun. A manual request that was
+    /// just made takes precedence until its client has the answer. Any pending request takes precedence over those of a
+    /// workload.
     #[must_use]
     pub fn op(&self) -> Option<&'a Op> {
         let selected = self.selection.request.and_then(|request| self.trace().op(request));
         let waits = |op: &&Op| op.end_by(self.position).is_none() && !op.is_of_workload();
-        selected.filter(|op| op.start_at <= self.position).or_else(|| self.just_made()).or_else(|| {
+        selected.filter(|op| op.start_at <= self.position).or_else(|| self.latest_manual()).or_else(|| {
             let last = self.begun().last()?;
-            let waiting = || self.begun().iter().rev().take(Self::AROUND).find(waits);
+            let waiting = || self.begun().iter().rev().take(Self::RECENT).find(waits);
             if last.is_of_workload() { waiting().or(Some(last)) } else { Some(last) }
         })
     }
 
-    /// The request that was the last act by hand, until its client is told.
-    fn just_made(&self) -> Option<&'a Op> {
+    /// The request of the last manual action, until its client has the answer.
+    fn latest_manual(&self) -> Option<&'a Op> {
         let Act::Operation(made) = &self.recording.acts().last()?.act else { return None };
-        let made = self.begun().iter().rev().take(Self::AROUND).find(|op| op.id == made.id)?;
+        let made = self.begun().iter().rev().take(Self::RECENT).find(|op| op.id == made.id)?;
         made.end.as_ref().is_none_or(|end| end.position >= self.position).then_some(made)
     }
 
-    /// How many recent requests are searched for an unanswered one: more are hardly under way at a time.
-    const AROUND: usize = 256;
+    /// How many recent requests are searched for a pending one. More are rarely in flight at once.
+    const RECENT: usize = 256;
 
-    /// How long after its start an operation is surely over: its client has given up, even if the time limit was a
-    /// little longer then.
+    /// How long after its start an operation is certainly over: its client has given up, even if the timeout was somewhat
+    /// longer then.
     #[must_use]
     pub fn patience(&self) -> Span {
         self.snapshot.config.timeout.times(4)
@@ -208,7 +207,7 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
-            None => self.taught().or_else(|| self.op().map(|op| &op.key)).or_else(|| self.only_placed()),
+            None => self.lesson_key().or_else(|| self.op().map(|op| &op.key)).or_else(|| self.only_placed()),
         }
     }
 
@@ -231,17 +230,17 @@ impl<'a> View<'a> {
             .unwrap_or_else(|| format!("{position:016x}"))
     }
 
-    /// The key that the lesson's present step names, if the request shown is about another one, as those of a workload
-    /// are. `None` once a visitor has chosen or made a request.
-    fn taught(&self) -> Option<&'a Key> {
+    /// The key that the lesson's current stop names, if the request shown is for another key, as those of a workload are.
+    /// `None` once the user has selected or made a request.
+    fn lesson_key(&self) -> Option<&'a Key> {
         let scenario = self.recording.scenario();
         let lesson = scenario.lesson.as_ref().filter(|_| self.selection.request.is_none())?;
-        let by_hand = |op: &Op| {
+        let is_manual = |op: &Op| {
             let mut acts = self.recording.acts().iter();
             acts.any(|placed| matches!(&placed.act, Act::Operation(operation) if operation.id == op.id))
         };
         let shown = self.op();
-        if shown.is_some_and(by_hand) {
+        if shown.is_some_and(is_manual) {
             return None;
         }
         let reached = |spot: &Option<Spot>| {
@@ -285,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_by_hand_is_shown_until_its_client_is_told() {
+    fn a_manual_request_is_shown_until_its_client_has_the_answer() {
         let file = scenario::builtin("one-put-three-copies").expect("it is built in");
         let recording = Recording::new(Scenario::parse(file).expect("it is right"));
         let (put, _) =
@@ -293,12 +292,12 @@ mod tests {
                 .expect("it is an act");
         let mut recording = recording.branch_all(0, ms(3), put).expect("it can be done");
         recording.run_to_end();
-        let told = recording.trace().ops[0].end.as_ref().expect("it is answered").position;
+        let answered_at = recording.trace().ops[0].end.as_ref().expect("it is answered").position;
         let run = Run { recording, selection: Selection::default() };
         let shown = |position| run.at(position, |view| view.op().map(|op| op.key.as_str().to_owned()));
-        assert!(run.recording.trace().ops[1].start_at < told, "another one begins meanwhile");
-        assert_eq!(shown(told).as_deref(), Some("basket"));
-        assert_eq!(shown(told + 1).as_deref(), Some("cart"));
+        assert!(run.recording.trace().ops[1].start_at < answered_at, "another one begins meanwhile");
+        assert_eq!(shown(answered_at).as_deref(), Some("basket"));
+        assert_eq!(shown(answered_at + 1).as_deref(), Some("cart"));
     }
 
     #[test]

@@ -11,7 +11,7 @@ use ringside_sim::Setup;
 pub enum Picture {
     /// The ring.
     Ring,
-    /// Data centres, racks and clients.
+    /// Datacenters, racks and clients.
     Cluster,
     /// The space-time diagram.
     Spacetime,
@@ -52,7 +52,7 @@ impl Picture {
         Self::ALL.into_iter().find(|picture| picture.name() == name)
     }
 
-    /// The view of the cluster that a scenario is first shown in: its data centres, if it has any, or the ring.
+    /// The view of the cluster that a scenario is first shown in: its datacenters, if it has any, or the ring.
     #[must_use]
     #[deprecated(note = "use `StageView::home`")]
     pub const fn usual(setup: &Setup) -> Self {

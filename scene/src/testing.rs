@@ -15,12 +15,12 @@ pub(crate) struct Run {
 }
 
 impl Run {
-    /// Runs these acts, each at its millisecond, on `setup`.
+    /// Runs these actions on `setup`, each at its millisecond.
     pub(crate) fn of(setup: Setup, acts: Vec<(u64, Act)>) -> Self {
         Self::until(None, setup, acts)
     }
 
-    /// The same, for so many milliseconds.
+    /// The same, for `millis` milliseconds.
     pub(crate) fn until(millis: Option<u64>, setup: Setup, acts: Vec<(u64, Act)>) -> Self {
         let step = |(at, act)| Step { when: When::At(ms(at)), act, say: None };
         let steps = acts.into_iter().map(step).collect();
@@ -47,8 +47,8 @@ impl Run {
     }
 }
 
-/// A stale read: with R = W = 1 and the writes lost, a put is only at its coordinator, and another node answers the
-/// get. Then come these acts.
+/// A stale read: with R = W = 1 and the writes lost, a put is only at its coordinator, and another node answers the get. The
+/// actions in `then` follow.
 pub(crate) fn stale_read(then: Vec<(u64, Act)>) -> Run {
     let walk = walk();
     let config = Config { r: 1, w: 1, ..Config::bare() };

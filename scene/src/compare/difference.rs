@@ -1,4 +1,5 @@
-//! The sentence that states how the sides of a comparison differ. It speaks of these two runs, and of no others.
+//! The sentence that states how the two sides of a comparison differ. It describes only these two runs, and does not
+//! generalise.
 
 use super::{Extent, Stop};
 use crate::narrate::Sentence;

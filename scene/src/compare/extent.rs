@@ -1,10 +1,10 @@
-//! Which part of a run is its latest story: an experiment, the manual actions since the last one, or else the scenario.
+//! Finds the latest story of a run: an experiment, the manual actions since the last experiment, or else the scenario.
 
 use crate::{Performed, Story, text};
 use ringside_core::Config;
 use ringside_sim::{Act, NodeState, Placed, Recording, What};
 
-/// The most events of a story, so that a comparison does not keep a visitor waiting.
+/// The maximum number of events in a story, so that a comparison is ready quickly.
 const MAX_EVENTS: u64 = 60_000;
 /// Events times nodes: an event costs more in a large cluster.
 const MAX_WORK: u64 = 2_000_000;
@@ -20,7 +20,7 @@ pub(super) struct Extent {
     pub(super) configs: Vec<Config>,
     /// Whether it consists of manual actions, and not of a scenario's steps.
     pub(super) is_manual: bool,
-    /// The settings that a visitor has chosen since, if they differ.
+    /// The settings that the user has chosen since, if they differ.
     pub(super) later_config: Option<Config>,
     /// Whether it ends on the violation that its scenario expects.
     pub(super) is_counterexample: bool,
@@ -55,10 +55,11 @@ impl Extent {
         let ops = run.trace().requests().iter().filter(|op| (begins..=last).contains(&op.start_at));
         let answered = ops.filter_map(|op| Some(op.end.as_ref()?.position)).fold(last, u64::max);
         let violation = story.violation().filter(|_| steps.is_empty());
-        let told =
+        let words =
             story.around(until).0.iter().map(crate::Beat::position).rfind(|position| !is_manual(*position));
         let is_experiment = Performed::latest(run, last).is_some_and(|experiment| experiment.ends == last);
-        let ends = violation.or(told.filter(|_| !is_experiment)).map_or(answered, |told| told.max(answered));
+        let ends =
+            violation.or(words.filter(|_| !is_experiment)).map_or(answered, |words| words.max(answered));
         let (config, later) = (run.snapshot(last).config, run.snapshot(run.len()).config);
         let later_config = Some(later).filter(|later| *later != config);
         let (configs, is_manual) = (configs(run, begins, last), !steps.is_empty());

@@ -1,4 +1,4 @@
-//! The changes that a comparison tries when none is asked for, the most instructive first.
+//! The settings that a comparison tries changing by default, the most instructive first.
 
 use super::extent::Extent;
 use ringside_core::{Config, Level, Quorum, Versions};

@@ -38,7 +38,7 @@ impl Board {
         Self::new("stamp", 280.0, 185.0),
     ];
 
-    /// One more for data centres, beside which there are clients: in a frame of 640 × 400 pixels it fills the room.
+    /// An extra board for datacenters with clients beside them. It fills a frame of 640 × 400 pixels.
     pub const WIDE: Self = Self::new("wide", 608.0, 280.0);
 
     const fn new(name: &'static str, width: f64, height: f64) -> Self {
@@ -61,7 +61,7 @@ impl Board {
         [desk, window, tall, frame, phone, card, stamp]
     }
 
-    /// The board for data centres in a room of this size.
+    /// The board for datacenters in a room of this size.
     #[must_use]
     pub fn for_sites(room: Size) -> &'static Self {
         let (board, least) = (Self::for_room(room), Self::WIDE.least());
@@ -79,7 +79,7 @@ impl Board {
     }
 
     /// The rules that make a style sheet choose the same board as [`Board::for_room`]. `query` is `@media` for a file
-    /// by itself and `@container` for a figure inside a document. Only a figure of data centres, whose class is `sites`, has
+    /// by itself and `@container` for a figure inside a document. Only a figure of datacenters, whose class is `sites`, has
     /// [`Board::WIDE`].
     #[must_use]
     pub fn css(query: &str) -> String {

@@ -1,4 +1,4 @@
-//! From a pointer to the thing it points at.
+//! Hit testing: finds the thing under the pointer.
 
 use crate::mark::{Area, Point, Thing};
 

@@ -1,4 +1,4 @@
-//! The drawing list: few shapes, coloured by meaning. A painter needs nothing else, on a canvas or in SVG.
+//! The drawing list: a few kinds of shape, with colours named by meaning. It is all that a canvas or SVG painter needs.
 
 use ringside_core::{Key, NodeId, RequestId};
 use ringside_sim::MessageId;
@@ -191,7 +191,7 @@ impl Point {
         Self::new(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
     }
 
-    /// The point moved by so many pixels.
+    /// The point moved by these offsets, in pixels.
     #[must_use]
     pub fn moved(self, right: f64, down: f64) -> Self {
         Self::new(self.x + right, self.y + down)

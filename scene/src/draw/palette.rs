@@ -16,7 +16,7 @@ pub enum Theme {
     Dark,
 }
 
-/// Which set of hues tells the nodes apart.
+/// The set of hues that identifies the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Hues {
     /// Okabe and Ito's, made known by Wong, without vermilion and black.
@@ -110,8 +110,8 @@ impl Rgb {
     }
 }
 
-/// The pattern over a node's fill: none for the first six nodes, then stripes, dots and a grid for six nodes each, then
-/// all over again. The letters always tell nodes apart.
+/// The pattern over a node's fill: none for the first six nodes, then stripes, dots and a grid for six nodes each, and then the
+/// cycle repeats. The letters always identify a node.
 #[must_use]
 pub const fn pattern(node: NodeId) -> Pattern {
     match node.0 / 6 % 4 {
@@ -210,8 +210,8 @@ mod tests {
                 for node in 0..count {
                     let (one, two) = (NodeId(node), NodeId((node + 1) % count));
                     let contrast = palette.rgb(Ink::Node(one)).contrast(palette.rgb(Ink::Node(two)));
-                    let told_apart = contrast >= 1.25 || pattern(one) != pattern(two);
-                    assert!(told_apart, "{palette:?}, {count} nodes, {one:?} and {two:?}: {contrast}");
+                    let distinct = contrast >= 1.25 || pattern(one) != pattern(two);
+                    assert!(distinct, "{palette:?}, {count} nodes, {one:?} and {two:?}: {contrast}");
                 }
             }
         }

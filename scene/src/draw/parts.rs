@@ -1,4 +1,4 @@
-//! Small figures that several views are made of.
+//! Small drawing elements that several views share.
 
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, arrowhead};
 use crate::{Size, text, values};

@@ -1,4 +1,4 @@
-//! Finds free places for labels around nodes whose positions are up to chance.
+//! Finds free places for labels around nodes at arbitrary positions.
 
 use super::gaps::{self, Extent, Line};
 use crate::Size;

@@ -1,4 +1,4 @@
-//! Time on paper: a window of simulated time over some pixels.
+//! The time scale: maps a window of simulated time to pixels.
 
 use ringside_core::{Span, Time};
 

@@ -1,4 +1,4 @@
-//! What two nodes said and held in one anti-entropy exchange.
+//! One anti-entropy exchange: the messages of its two nodes, and the data that they held.
 
 use super::event;
 use crate::View;
@@ -92,13 +92,13 @@ impl Exchange {
             next += 1;
             let message = trace.message(id);
             let side = usize::from(message.envelope.from != first.envelope.from);
-            exchange.said(side, &message.envelope.message);
+            exchange.record_message(side, &message.envelope.message);
             match message.fate.filter(|fate| fate.position <= position) {
                 None => exchange.in_flight.push(id),
                 Some(fate) if fate.lost.is_some() => exchange.lost = true,
                 Some(fate) => {
                     let Some(event) = event(trace, fate.position) else { continue };
-                    event.notes.iter().for_each(|note| exchange.noted(1 - side, note));
+                    event.notes.iter().for_each(|note| exchange.record_note(1 - side, note));
                     // A duplicate would count every hash below it twice.
                     let answers = |id: &&MessageId| {
                         exchange_of(trace, **id) == exchange_of(trace, root)
@@ -160,7 +160,7 @@ impl Exchange {
         &mut self.levels[depth as usize]
     }
 
-    fn said(&mut self, side: usize, message: &Message) {
+    fn record_message(&mut self, side: usize, message: &Message) {
         let Message::Merkle { comparison, .. } = message else { return };
         match comparison {
             Comparison::Root(_) => {}
@@ -181,7 +181,7 @@ impl Exchange {
         }
     }
 
-    fn noted(&mut self, side: usize, note: &Note) {
+    fn record_note(&mut self, side: usize, note: &Note) {
         if let Note::HashesCompared { level, equal, different, .. } = note {
             let level = self.level(*level);
             level.compared += (equal + different) as usize;

@@ -1,4 +1,4 @@
-//! How far a request has come: which replicas it asked, and whose answers have arrived.
+//! The progress of a request: which replicas were asked, and whose answers have arrived.
 
 use crate::View;
 use ringside_core::order::by_number;
@@ -44,7 +44,7 @@ pub enum Answered {
     Waiting,
     /// It counted. The number is its place among the counted answers, from 1; the time is its arrival.
     Counted(u32, Time),
-    /// It came when the client already had its answer, or when its data centre had answered often enough.
+    /// It arrived after the client had its answer, or after its datacenter had supplied enough answers.
     Late(Time),
     /// It did not come before the coordinator stopped collecting.
     Silent,

@@ -28,10 +28,9 @@ pub struct Version {
     pub value: Option<String>,
     /// Its name.
     pub dot: Dot,
-    /// The clock that its client carried, which tells what the client had seen: the highest counter of each node, in
-    /// the order of the nodes.
+    /// The context that its client sent, which shows what the client had seen: the highest counter of each node, in node order.
     pub clock: Vec<(NodeId, u64)>,
-    /// Which versions it overtook directly, by their place in [`Versions::shown`].
+    /// The versions that it directly superseded, as indices into [`Versions::shown`].
     pub parents: Vec<usize>,
     /// The longest way to a version without parents.
     pub generation: usize,
@@ -41,8 +40,8 @@ pub struct Version {
     pub hinted_by: Vec<NodeId>,
     /// What has become of it.
     pub standing: Standing,
-    /// Versions that its writer had seen, although the nodes that hold it cannot tell: their clock has been cut, or
-    /// says too little.
+    /// Versions that its writer had seen, but that the clocks of its holders do not record, because they are truncated or
+    /// imprecise.
     pub forgotten: Vec<(NodeId, u64)>,
     /// Whether a replica keeps it beside a later version whose writer had seen it.
     pub is_back: bool,
@@ -145,8 +144,8 @@ fn clock(op: &Op) -> Vec<(NodeId, u64)> {
     clock.into_iter().collect()
 }
 
-/// The versions that the writer of a version had seen, although the nodes that hold it cannot tell any more: they keep
-/// those beside it, or their clock does not cover them.
+/// The versions that a version's writer had seen, but that its holders no longer know to be superseded: they keep them as
+/// siblings, or their clocks do not cover them.
 fn forgotten(view: &View<'_>, key: &Key, op: &Op, write: WriteId) -> Vec<(NodeId, u64)> {
     let holds = |siblings: &&Siblings| {
         siblings.versions().iter().any(|version| view.trace().write_of(version) == Some(write))

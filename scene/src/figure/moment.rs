@@ -1,9 +1,9 @@
-//! Finds the moment that shows the point of a run, from its checkers and its story.
+//! Finds the moment that best shows what a run demonstrates, using its checkers and its story.
 
-use crate::story::violation::{self, Violation};
 use crate::facts::event;
-use crate::story::Subject;
 use crate::facts::exchange::Exchange;
+use crate::story::Subject;
+use crate::story::violation::{self, Violation};
 use crate::views::sequence;
 use crate::{Beat, Scene, Selection, StageView, Story, View};
 use ringside_core::Note;
@@ -288,8 +288,8 @@ mod tests {
             let mut recording = Recording::new(scenario(name));
             let spot = moment_for(&mut recording, view);
             assert_ne!(spot, moment(&mut recording), "{name}");
-            let told = Search::new(&mut recording).look(spot, |scene| view.caption(scene).whole());
-            assert!(told.contains(caption), "{name}: {told}");
+            let words = Search::new(&mut recording).look(spot, |scene| view.caption(scene).whole());
+            assert!(words.contains(caption), "{name}: {words}");
         }
     }
 

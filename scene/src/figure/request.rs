@@ -28,7 +28,7 @@ pub struct Request {
     /// Whether it has a single layout in any case, as a raster image needs.
     pub single: bool,
     pub(super) presentation: Presentation,
-    /// The marker that stands in for `at`, from 1.
+    /// The number of the marker to use instead of `at`, from 1.
     step: Option<usize>,
     seed: Option<u64>,
     /// Whether the player has only sliders, and so the Quorum view by default.

@@ -1,6 +1,5 @@
-//! Beliefs in clusters too large for a table: a picture of squares and a few sentences. A square stands for a group of
-//! believers, its row, and a group of nodes they judge, its column. The sentences name the nodes that are most often
-//! misjudged.
+//! The belief matrix of a cluster too large for a table, as a grid of squares and a few sentences. Each row is a group of
+//! observers, and each column a group of observed nodes. The sentences name the nodes about which most beliefs are wrong.
 
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::{Size, View};
@@ -12,7 +11,7 @@ pub const MOST_IN_TABLE: usize = 50;
 /// The most squares in a row.
 const SQUARES: usize = 64;
 /// How many nodes the sentences name.
-const TOLD: usize = 5;
+const MOST_NAMED: usize = 5;
 
 /// The beliefs of a cluster, added up.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,7 +77,7 @@ impl Bitmap {
         let mut most: Vec<(NodeId, u32)> =
             view.setup().nodes().zip(about).filter(|(_, wrong)| *wrong > 0).collect();
         by_number(&mut most, |(_, wrong)| u64::MAX - u64::from(*wrong));
-        most.truncate(TOLD);
+        most.truncate(MOST_NAMED);
         map.about = most;
         Some(map)
     }
@@ -86,7 +85,7 @@ impl Bitmap {
     /// Sentences: how many beliefs are wrong, and about which nodes.
     #[must_use]
     pub fn told(&self, view: &View<'_>) -> Vec<String> {
-        let mut told = vec![match self.differ {
+        let mut words = vec![match self.differ {
             0 => "All beliefs are correct.".to_owned(),
             1 => "One belief is wrong.".to_owned(),
             more => format!("{more} beliefs are wrong."),
@@ -95,9 +94,9 @@ impl Bitmap {
             let runs = view.snapshot.nodes.get(node.index()).is_some_and(ringside_sim::NodeSnapshot::runs);
             let (what, state) =
                 if runs { (" suspect it", "up") } else { (" consider it up", view.state(*node).name()) };
-            told.push(format!("{} is {state}; {wrong}{what}.", view.name(*node)));
+            words.push(format!("{} is {state}; {wrong}{what}.", view.name(*node)));
         }
-        told
+        words
     }
 
     /// The picture. A square is darker the more of its beliefs say that a node is down, and underlined if any of them
@@ -170,7 +169,7 @@ mod tests {
     use ringside_sim::{Act, Setup};
 
     #[test]
-    fn sixty_nodes_are_squares_and_who_is_down_unnoticed_is_told() {
+    fn sixty_nodes_are_squares_and_an_undetected_failure_is_named() {
         let names: Vec<String> = (0..60).map(ringside_sim::names::node_name).collect();
         let config = Config { gossip: Some(Span::from_secs(1)), ..Config::default() };
         let run = Run::of(Setup { names, config, ..setup() }, vec![(5, Act::Crash(NodeId(7)))]);

@@ -1,4 +1,4 @@
-//! Each node's beliefs about the others, beside the truth: a matrix of words.
+//! The matrix of each node's beliefs about the others, beside their true states.
 
 use crate::View;
 use ringside_core::NodeId;
@@ -13,7 +13,7 @@ pub const MOST_IN_MATRIX: usize = 24;
 /// Beliefs of members about members.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Matrix {
-    /// The columns: the nodes that are judged, with their true states.
+    /// The columns: the observed nodes, with their true states.
     pub truth: Vec<(NodeId, NodeState)>,
     /// The rows: the believers, each with a cell for every column. Nodes that are down believe nothing and have no row.
     pub rows: Vec<(NodeId, Vec<Cell>)>,
@@ -41,7 +41,7 @@ pub enum Word {
     Up,
     /// It is believed down.
     Suspected,
-    /// Nothing has been heard of it.
+    /// The observer has no information about it.
     Unknown,
 }
 
@@ -82,7 +82,7 @@ pub fn matrix(view: &View<'_>) -> Option<Matrix> {
     }
     let truth: Vec<_> =
         nodes.iter().filter(|node| shown.contains(&node.id)).map(|node| (node.id, node.state)).collect();
-    // A node that has heard nothing of another has no belief about it, so none that is wrong.
+    // A node without information about another has no belief about it, so it cannot be wrong.
     let unknown = Cell { belief: Word::Unknown, wrong: false };
     let row = |(believer, cells): &(NodeId, BTreeMap<NodeId, Cell>)| {
         (*believer, truth.iter().map(|(of, _)| cells.get(of).copied().unwrap_or(unknown)).collect())

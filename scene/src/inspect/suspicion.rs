@@ -1,4 +1,4 @@
-//! How sure one node was, over time, that another is down: phi as a line, with the limit for suspicion.
+//! One node's suspicion of another over time: a line chart of phi, with the threshold.
 
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::scale::Scale;
@@ -12,10 +12,10 @@ const EVENTS: u64 = 1_500;
 /// Points of the line.
 const POINTS: u32 = 120;
 
-/// The opinion of one node about another, over the last stretch of time.
+/// One node's recent suspicion of another.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Suspicion {
-    /// The node that has the opinion.
+    /// The observing node.
     pub believer: NodeId,
     /// The node it is about.
     pub of: NodeId,
@@ -26,7 +26,7 @@ pub struct Suspicion {
 }
 
 impl Suspicion {
-    /// The opinion of the node that suspects `of` most; `None` if no node has an opinion.
+    /// The suspicion of the node that suspects `of` most; `None` if no node monitors it.
     #[must_use]
     pub fn of(view: &View<'_>, of: NodeId) -> Option<Self> {
         let phi = |snapshot: &ringside_sim::Snapshot, believer: NodeId, now: Time| {

@@ -1,4 +1,4 @@
-//! The matrix of beliefs as a drawing: a row for each believer below a row with the truth.
+//! Draws the belief matrix: a row of true states, then a row for each observer.
 
 use super::Matrix;
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
@@ -17,9 +17,9 @@ pub fn marks(view: &View<'_>, matrix: &Matrix, width: f64) -> (Vec<Mark>, Size) 
     let (plain, bold) = (Lettering::plain(13.0), Lettering::plain(13.0).bold());
     let place =
         |column: usize, row: usize| Point::new(HEAD + step * (column as f64 + 0.5), ROW * (row as f64 + 0.6));
-    let head = |row: usize, told: &str| {
+    let head = |row: usize, words: &str| {
         let at = Point::new(8.0, place(0, row).y);
-        Mark::text(at, text::clipped(told, 11), bold.anchor(Anchor::Start), Ink::Text)
+        Mark::text(at, text::clipped(words, 11), bold.anchor(Anchor::Start), Ink::Text)
     };
     let mut marks = vec![head(1, "actual")];
     for (column, (node, state)) in matrix.truth.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! The cards say what the run did.
+//! Tests that the inspector's cards match the run.
 
 use super::*;
 use crate::testing::{Run, get, key as cart, ms, put, setup, walk};
@@ -77,8 +77,8 @@ fn node_and_key_show_what_is_stored_and_a_restart_primes_the_names() {
 fn a_message_card_says_where_it_is() {
     let run = run();
     run.at(2, |view| {
-        let told = message(view, MessageId(0)).unwrap();
-        assert!(told.told.starts_with("in flight, arrives at 5 ms"), "{told:?}");
+        let words = message(view, MessageId(0)).unwrap();
+        assert!(words.told.starts_with("in flight, arrives at 5 ms"), "{words:?}");
         assert_eq!(message(view, MessageId(90)), None);
     });
     run.at(run.end(), |view| assert_eq!(message(view, MessageId(0)).unwrap().told, "arrived at 5 ms"));

@@ -1,7 +1,7 @@
-//! How many keys a node is behind when it comes back, and when it has caught up.
+//! How many keys are stale on a node when it comes back, and when it has caught up.
 //!
-//! These are facts of the run: what the node stores, compared with the newest versions that any node has of its keys. No
-//! node knows them. Working them out looks at every key, so it is for moments at which the clock stands.
+//! This compares what the node stores with the newest versions of its keys on any node, which no node itself can do. It looks
+//! at every key, so use it only while playback is paused.
 
 use crate::values::newest;
 use crate::{View, narrate, spells, text};
@@ -17,15 +17,15 @@ pub struct Return {
     pub at: Time,
     /// Whether it ran all the time, and the network was healed.
     pub healed: bool,
-    /// How many keys it was behind then.
+    /// How many of its keys were stale then.
     pub missed: usize,
-    /// How many of these it is still behind.
+    /// How many of these are still stale.
     pub left: usize,
     /// When it had caught up; `None` while it has not.
     pub caught_up: Option<Time>,
 }
 
-/// The nodes that an act has brought back, with the versions that each lacked then.
+/// The nodes that an action has brought back, with the versions that each lacked then.
 #[derive(Clone, Debug)]
 pub struct Backlog {
     position: u64,
@@ -56,10 +56,10 @@ impl Backlog {
         let level =
             |snapshot: &Snapshot| self.missed.iter().all(|(node, keys)| has_all(snapshot, *node, keys));
         let end = recording.len();
-        level(&recording.snapshot(end)).then(|| first(recording, (self.position, end), level))
+        level(&recording.snapshot(end)).then(|| first_caught_up(recording, (self.position, end), level))
     }
 
-    /// Its size, as a sentence: `D came back 2 keys behind.`
+    /// Its size, as a sentence: `D came back stale on 2 keys.`
     #[must_use]
     pub fn words(&self, recording: &Recording) -> String {
         match &self.missed[..] {
@@ -71,22 +71,22 @@ impl Backlog {
     }
 }
 
-/// The first position after `behind`, up to `level`, at which nodes have caught up. They keep a key that they have caught
-/// up on, so a binary search finds it.
-fn first(
+/// The first position after `stale`, up to `fresh`, at which the nodes have caught up. A key that has caught up stays so, which
+/// allows a binary search.
+fn first_caught_up(
     recording: &Recording,
-    (mut behind, mut level): (u64, u64),
+    (mut stale, mut fresh): (u64, u64),
     caught_up: impl Fn(&Snapshot) -> bool,
 ) -> u64 {
-    while level - behind > 1 {
-        let middle = behind.midpoint(level);
+    while fresh - stale > 1 {
+        let middle = stale.midpoint(fresh);
         if caught_up(&recording.snapshot(middle)) {
-            level = middle;
+            fresh = middle;
         } else {
-            behind = middle;
+            stale = middle;
         }
     }
-    level
+    fresh
 }
 
 /// All nodes that lack something. Empty if there are too many keys to look at for each node.
@@ -148,7 +148,8 @@ pub fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
     let left = missed.iter().filter(|key| still_lacks(view.snapshot, now, key)).count();
     let trace = view.trace();
     let level = |snapshot: &Snapshot| has_all(snapshot, node, &missed);
-    let caught_up = (left == 0).then(|| trace.time_of(first(view.recording, (back, view.position), level)));
+    let caught_up =
+        (left == 0).then(|| trace.time_of(first_caught_up(view.recording, (back, view.position), level)));
     let healed = trace
         .acts()
         .any(|(position, event)| position == back && matches!(event.what, What::Act { act: Act::Heal, .. }));
@@ -194,8 +195,8 @@ pub fn words(view: &View<'_>, node: NodeId) -> Option<String> {
     })
 }
 
-/// A sentence about a node that was away: how far behind it comes back with the event at the view's position, or that it
-/// has caught up by it. Empty for any other event.
+/// A sentence about a node that was away: how many keys are stale if the event at the view's position brings it back, or that
+/// it has caught up with that event. Empty for any other event.
 #[must_use]
 pub fn news(view: &View<'_>) -> String {
     let before = view.position.checked_sub(1);
@@ -258,7 +259,7 @@ mod tests {
     use crate::testing::{Run, ms, put, setup, walk};
     use ringside_core::Span;
 
-    /// The third replica is away during two puts of one key, and hears of them when it is back.
+    /// The third replica is away during two puts of one key, and receives them when it is back.
     fn away(back: impl Fn(NodeId) -> Act) -> Run {
         let walk = walk();
         let mut setup = setup();
@@ -279,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_behind_while_it_is_away_and_until_it_has_what_it_missed() {
+    fn a_node_is_stale_while_it_is_away_and_until_it_has_what_it_missed() {
         let (run, node) = (away(Act::Restart), walk()[2]);
         assert_eq!(at(&run, 40, |view| words(view, node)), None);
         assert_eq!(

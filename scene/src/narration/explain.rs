@@ -1,5 +1,5 @@
-//! What the settings mean, in sentences under the sliders. Each is true of every run with these settings, and names
-//! what could break it.
+//! Explains the settings, in the sentences under the sliders. Each holds for every run with these settings, and names its
+//! exceptions.
 
 use ringside_core::{Config, Detector, Quorum, ReadRepair};
 
@@ -7,10 +7,10 @@ use ringside_core::{Config, Detector, Quorum, ReadRepair};
 /// completed put.
 #[must_use]
 pub fn quorum(config: &Config, members: u32) -> Vec<String> {
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     let replicas = config.n.min(members);
     if replicas < config.n {
-        told.push(format!(
+        sentences.push(format!(
             "There are only {}, so a key has {}.",
             amount(members, "node"),
             amount(replicas, "replica")
@@ -18,23 +18,23 @@ pub fn quorum(config: &Config, members: u32) -> Vec<String> {
     }
     let fallbacks = has_fallbacks(config, members);
     if fallbacks {
-        told.extend(sloppy(config, replicas));
+        sentences.extend(sloppy(config, replicas));
     } else {
-        told.extend(strict(config, replicas));
+        sentences.extend(strict(config, replicas));
     }
-    told.push(overlap(config, replicas, fallbacks));
-    told
+    sentences.push(overlap(config, replicas, fallbacks));
+    sentences
 }
 
 /// The same while N is being raised: requests use `in_use` replicas until the new copies are there.
 #[must_use]
 pub fn raised(config: &Config, in_use: u32, members: u32) -> Vec<String> {
-    let mut told = quorum(config, members);
+    let mut sentences = quorum(config, members);
     if in_use < config.n.min(members) {
         let copies = amount(in_use, "replica");
-        told.insert(0, format!("Until the new replicas are ready, requests use {copies}. Then:"));
+        sentences.insert(0, format!("Until the new replicas are ready, requests use {copies}. Then:"));
     }
-    told
+    sentences
 }
 
 /// Whether other nodes can stand in for a key's replicas. If every node is a replica, none is left to do so.
@@ -42,7 +42,7 @@ pub(crate) fn has_fallbacks(config: &Config, members: u32) -> bool {
     config.quorum == Quorum::Sloppy && members > config.n
 }
 
-/// Whether nodes notice that others are down, without which no fallback stands in for a get.
+/// Whether nodes detect failures. Otherwise a get uses no fallbacks.
 pub(crate) fn notices_failures(config: &Config) -> bool {
     config.gossip.is_some() && config.failure_detector != Detector::Off
 }
@@ -56,19 +56,19 @@ pub(crate) fn gets_need(repair: ReadRepair, r: u32, replicas: u32) -> u32 {
     }
 }
 
-/// The needs of a strict quorum. Only the replicas are promised to serve: any other node passes the request on, perhaps
-/// to a replica whose failure it has not noticed.
+/// The requirements of a strict quorum. Service is guaranteed only at the replicas: any other node forwards the request,
+/// perhaps to a replica whose failure it has not detected.
 fn strict(config: &Config, replicas: u32) -> Vec<String> {
     let need = gets_need(config.read_repair, config.r, replicas);
-    let told = |requests: &str, one: &str, need: u32| {
+    let sentences = |requests: &str, one: &str, need: u32| {
         replicas
             .checked_sub(need)
             .map_or_else(|| cannot(one, need, replicas), |spare| can_fail(replicas, spare, requests))
     };
     if need == config.w {
-        return vec![told("gets and puts", "request", need)];
+        return vec![sentences("gets and puts", "request", need)];
     }
-    vec![told("gets", "get", need), told("puts", "put", config.w)]
+    vec![sentences("gets", "get", need), sentences("puts", "put", config.w)]
 }
 
 /// Whether the replicas that a get asks must include one that acknowledged an earlier put.
@@ -87,8 +87,8 @@ fn overlap(config: &Config, replicas: u32, fallbacks: bool) -> String {
     format!("A get may miss the newest put: R + W = {} is not more than {replicas}.", (config.r + config.w))
 }
 
-/// The needs of a sloppy quorum: enough nodes, no matter which. For a get, a fallback stands in only once the
-/// coordinator believes the replica down.
+/// The requirements of a sloppy quorum: enough nodes, no matter which. A get uses a fallback only once the coordinator
+/// considers the replica down.
 fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
     if !notices_failures(config) {
         return vec![
@@ -110,11 +110,11 @@ fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
     } else {
         format!("{}, and {}", succeed("puts", puts), succeed("gets", gets).as_str())
     };
-    let mut told = vec![format!("Once failures are detected, {succeed}.")];
+    let mut sentences = vec![format!("Once failures are detected, {succeed}.")];
     if config.n > 1 {
-        told.push("With a fallback among them, a get may miss newer writes.".to_owned());
+        sentences.push("With a fallback among them, a get may miss newer writes.".to_owned());
     }
-    told
+    sentences
 }
 
 /// What the mode of read repair means.
@@ -262,8 +262,12 @@ mod tests {
             let gets = gets_need(read_repair, r, 3);
             for down in 0..5 {
                 let left = 5 - down as u32;
-                let told = succeed(&config, down, 57_000);
-                assert_eq!(told, [w <= left, gets <= left], "R {r}, W {w}, {read_repair:?}, {down} down");
+                let sentences = succeed(&config, down, 57_000);
+                assert_eq!(
+                    sentences,
+                    [w <= left, gets <= left],
+                    "R {r}, W {w}, {read_repair:?}, {down} down"
+                );
             }
         }
     }
@@ -295,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn it_never_promises_too_much() {
+    fn it_never_overstates_a_guarantee() {
         for n in 1..=5 {
             for r in 1..=n {
                 for w in 1..=n {
@@ -309,10 +313,13 @@ mod tests {
                             "{all}"
                         );
                         assert!(fallbacks || !all.contains("fallback"), "there is nobody to be one: {all}");
-                        let told = quorum(&config(n, r, w), nodes).join(" ");
-                        assert!(!told.contains("strong") && !told.contains("1 replicas"), "{told}");
-                        let promises = told.contains("Every get shares");
-                        assert_eq!(promises, r + w > n.min(nodes) && r.max(w) <= nodes, "{told}");
+                        let sentences = quorum(&config(n, r, w), nodes).join(" ");
+                        assert!(
+                            !sentences.contains("strong") && !sentences.contains("1 replicas"),
+                            "{sentences}"
+                        );
+                        let promises = sentences.contains("Every get shares");
+                        assert_eq!(promises, r + w > n.min(nodes) && r.max(w) <= nodes, "{sentences}");
                     }
                 }
             }

@@ -1,13 +1,12 @@
-//! The run in sentences: what just happened and why. Every sentence is made from the events of the run; none is
-//! written by hand.
+//! Narration of single events: what just happened, and why. Every sentence is generated from the events of the run.
 
-mod acts;
+mod actions;
+mod beliefs;
 mod exchanges;
 mod handoff;
 mod lists;
 mod members;
 mod messages;
-mod opinions;
 mod requests;
 mod settings;
 mod tombstones;
@@ -86,10 +85,10 @@ pub fn lately(view: &View<'_>) -> Sentence {
     /// How many events are searched.
     const MOST: u64 = 400;
     let first = view.position.saturating_sub(MOST).max(1);
-    let told = |position: &u64| {
+    let words = |position: &u64| {
         latest(&View { position: *position, ..*view }).is_some_and(|event| is_eventful(view, event))
     };
-    let position = (first..=view.position).rev().find(told).unwrap_or(view.position);
+    let position = (first..=view.position).rev().find(words).unwrap_or(view.position);
     sentence(&View { position, ..*view })
 }
 
@@ -107,8 +106,8 @@ fn elsewhere(view: &View<'_>, event: &Event) -> String {
     match (request.and_then(|request| view.trace().op(request)), view.op()) {
         (Some(op), Some(shown)) if op.request != shown.request && view.key() == Some(&shown.key) => {
             let whose = |op: &Op| format!("{}’s {}", text::client(&op.client), op.kind.name());
-            let alike = whose(op) == whose(shown);
-            let name = |op: &Op| if alike { op.id.clone() } else { whose(op) };
+            let same_client = whose(op) == whose(shown);
+            let name = |op: &Op| if same_client { op.id.clone() } else { whose(op) };
             format!("That was {}; the picture shows {}.", name(op), name(shown))
         }
         _ => String::new(),
@@ -138,30 +137,30 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
         What::Act {
             act: act @ (Act::Join(_) | Act::Leave(_) | Act::Abort(_) | Act::Replace { .. } | Act::Remove(_)),
             ..
-        } => members::act(view, event, act),
-        What::Act { act, .. } => acts::act(view, act),
+        } => members::action(view, event, act),
+        What::Act { act, .. } => actions::action(view, act),
         What::Asked(operation, request) => requests::asked(view, event, operation, Some(*request)),
         What::Delivered(id) => {
             let record = view.trace().message(*id);
-            let told = messages::delivered(view, event, record);
+            let words = messages::delivered(view, event, record);
             let to = record.envelope.to;
-            told.and(&handoff::more(view, event, to)).and(&opinions::changed(view, event, to))
+            words.and(&handoff::more(view, event, to)).and(&beliefs::changed(view, event, to))
         }
         What::Waits(id) => messages::waits(view, view.trace().message(*id)),
         What::Took(node, request) => requests::took(view, event, *node, *request),
         What::Lost(id, loss) => messages::lost(view, view.trace().message(*id), *loss),
         What::Woke(node, Wake::TimeLimit(request)) => {
-            let told = requests::time_limit(view, event, *node, *request)
+            let words = requests::timeout(view, event, *node, *request)
                 .and(&handoff::kept_by_coordinator(view, event, *node, *request));
-            told.and(&opinions::changed(view, event, *node))
+            words.and(&beliefs::changed(view, event, *node))
         }
         What::Woke(node, Wake::Gossip) => {
-            let told = opinions::round(view, event, *node);
-            told.and(&opinions::changed(view, event, *node))
+            let words = beliefs::round(view, event, *node);
+            words.and(&beliefs::changed(view, event, *node))
         }
         What::Woke(node, Wake::HalfTime(request)) => {
-            let told = handoff::half_time(view, event, *node, *request);
-            told.and(&opinions::changed(view, event, *node))
+            let words = handoff::half_timeout(view, event, *node, *request);
+            words.and(&beliefs::changed(view, event, *node))
         }
         What::Woke(node, Wake::Handoff(owner)) => handoff::sends(view, event, *node, *owner),
         What::Woke(node, Wake::HintExpiry) => handoff::expires(view, event, *node),
@@ -169,13 +168,13 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
             let lead = format!("{} retries streaming keys to their new owners.", view.name(*node));
             Sentence { lead, rest: "A reply has timed out.".to_owned() }
         }
-        What::Woke(node, Wake::Silence) => opinions::silence(view, event, *node),
-        What::Woke(node, Wake::Unanswered(by)) => opinions::unanswered(view, event, *node, *by),
+        What::Woke(node, Wake::Silence) => beliefs::silence(view, event, *node),
+        What::Woke(node, Wake::Unanswered(by)) => beliefs::unanswered(view, event, *node, *by),
         What::Woke(node, Wake::Collection) => {
-            tombstones::due(view, event, *node).and(&opinions::changed(view, event, *node))
+            tombstones::due(view, event, *node).and(&beliefs::changed(view, event, *node))
         }
         What::Woke(node, Wake::AntiEntropy) => {
-            exchanges::due(view, event, *node).and(&opinions::changed(view, event, *node))
+            exchanges::due(view, event, *node).and(&beliefs::changed(view, event, *node))
         }
         What::GaveUp(request) => requests::gave_up(view, *request),
     }

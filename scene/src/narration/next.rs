@@ -10,13 +10,13 @@ use ringside_sim::{MessageId, NodeState, What, When};
 /// Everything that can happen next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Next {
-    /// The messages that are held or under way: those that are held first, the others as they would arrive.
+    /// The messages that are held, then those in flight in the order of their arrival.
     pub messages: Vec<Carried>,
     /// Timers of nodes and steps of the scenario, by time. Each is sure to come unless something else happens first.
     pub sure: Vec<Sure>,
 }
 
-/// A message that is held or under way.
+/// A message that is held or in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Carried {
     /// Its number.
@@ -61,7 +61,7 @@ fn carried(view: &View<'_>, (id, stand): &(MessageId, Stand)) -> Option<Carried>
         Stand::Moving(_) => Some(message.way(view.position)?.due),
         Stand::Lost(..) | Stand::Absent => return None,
     };
-    // A message that waits at a paused node is no longer under way.
+    // A message that waits at a paused node is no longer in flight.
     let waits = view.state(envelope.to) == NodeState::Paused && due.is_some_and(|due| due <= view.now);
     let kind = text::kind(envelope.message.kind());
     let told = format!("{kind} {} → {}", view.name(envelope.from), view.name(envelope.to));
@@ -135,7 +135,7 @@ mod tests {
                 let next = view_at(&run, position, Next::of);
                 let event = &run.trace().events[position as usize];
                 let told = |sure: &Sure| sure.at == event.at;
-                let foretold = match event.what {
+                let predicted = match event.what {
                     What::Delivered(id) | What::Lost(id, _) | What::Waits(id) => {
                         let first = next.messages.iter().find(|message| message.due.is_some());
                         let there = next.messages.iter().any(|message| message.id == id);
@@ -144,7 +144,7 @@ mod tests {
                     What::Woke(..) => next.sure.iter().any(told),
                     What::Act { .. } | What::Asked(..) | What::Took(..) | What::GaveUp(_) => true,
                 };
-                assert!(foretold, "{name}, {position}: {event:?} was not in {next:?}");
+                assert!(predicted, "{name}, {position}: {event:?} was not in {next:?}");
             }
         }
     }

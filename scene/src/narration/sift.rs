@@ -1,4 +1,4 @@
-//! Which events are about a node, a key or a mechanism: the filter of the event log.
+//! The filter of the event log: selects the events about a node, a key or a mechanism.
 
 use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Transfer, Wake};
 use ringside_sim::{Act, Event, Trace, What};
@@ -178,7 +178,7 @@ fn carries(message: &Message, key: &Key) -> bool {
     )
 }
 
-/// Whether a note tells of the key.
+/// Whether a note mentions the key.
 fn names(note: &Note, key: &Key) -> bool {
     if let Note::HintDelivered { key: of, .. }
     | Note::HintExpired { key: of, .. }

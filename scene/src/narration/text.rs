@@ -1,4 +1,4 @@
-//! Small words that several views share: names of versions, lists, contents.
+//! Text formatting that several views share: names of versions, lists and values.
 
 use crate::View;
 use ringside_core::node::membership::{Fact, Known};
@@ -58,17 +58,17 @@ pub fn values(view: &View<'_>, siblings: &Siblings) -> String {
     if count > MOST {
         return format!("{count} versions");
     }
-    let told = siblings.versions().iter().map(|version| {
-        let mut told = match &version.content {
+    let sentences = siblings.versions().iter().map(|version| {
+        let mut sentences = match &version.content {
             Content::Value(value) => typed(value.as_str()),
             Content::Tombstone => "a tombstone".to_owned(),
         };
-        told.push_str(" (");
-        told.push_str(&dot(view, version.dot));
-        told.push(')');
-        told
+        sentences.push_str(" (");
+        sentences.push_str(&dot(view, version.dot));
+        sentences.push(')');
+        sentences
     });
-    list(told.collect())
+    list(sentences.collect())
 }
 
 /// Names of nodes, as in `A, B and C`.
@@ -106,7 +106,7 @@ pub fn client_first(name: &str) -> String {
     capital(client(name))
 }
 
-/// The name of a claim for readers: `fresh reads`, where files and JSON have `fresh-reads`.
+/// The display name of a property: `fresh reads`, where files and JSON have `fresh-reads`.
 #[must_use]
 pub fn property(claim: Claim) -> String {
     claim.name().replace('-', " ")
@@ -122,10 +122,10 @@ pub fn list(mut items: Vec<String>) -> String {
     if items.is_empty() {
         return last;
     }
-    let mut told = items.join(", ");
-    told.push_str(" and ");
-    told.push_str(&last);
-    told
+    let mut sentences = items.join(", ");
+    sentences.push_str(" and ");
+    sentences.push_str(&last);
+    sentences
 }
 
 /// A message's kind in a sentence, without an article: `write`, `ack`, `read`, `reply`, `forwarded request`, …
@@ -154,19 +154,19 @@ pub const fn kind(kind: Kind) -> &'static str {
 #[must_use]
 pub fn exchange(view: &View<'_>, exchange: &Exchange) -> String {
     let known = |lines: &[Known]| list_pulses(view, lines.iter().map(|line| (line.node, line.pulse)));
-    let told = |facts: &[Fact]| list_pulses(view, facts.iter().map(|fact| (fact.node, fact.pulse)));
+    let sentences = |facts: &[Fact]| list_pulses(view, facts.iter().map(|fact| (fact.node, fact.pulse)));
     match exchange {
         Exchange::Digest { lines, .. } => format!("known state: {}", known(lines)),
         Exchange::Answer { facts, lacks, .. } => {
-            format!("updates: {}; requests updates after {}", told(facts), known(lacks))
+            format!("updates: {}; requests updates after {}", sentences(facts), known(lacks))
         }
-        Exchange::Update { facts, .. } => format!("updates: {}", told(facts)),
+        Exchange::Update { facts, .. } => format!("updates: {}", sentences(facts)),
     }
 }
 
 fn list_pulses(view: &View<'_>, pulses: impl Iterator<Item = (NodeId, Pulse)>) -> String {
-    let told: Vec<String> = pulses.map(|(node, known)| pulse(view, node, known)).collect();
-    if told.is_empty() { "nothing".to_owned() } else { told.join(", ") }
+    let sentences: Vec<String> = pulses.map(|(node, known)| pulse(view, node, known)).collect();
+    if sentences.is_empty() { "nothing".to_owned() } else { sentences.join(", ") }
 }
 
 /// A heartbeat, named like the node's versions: `B:12`, after a restart `B′:3`.
@@ -205,8 +205,8 @@ pub(crate) fn takes(rule: &Delay) -> String {
     delay(rule)
 }
 
-/// A span in the largest unit that it fills, with one decimal at most: `3 s`, `22.5 ms`. A span too short for that is told
-/// exactly, `30 µs`, since it would round to nothing.
+/// A span in the largest unit that it fills, with one decimal at most: `3 s`, `22.5 ms`. A span that would round to zero is
+/// given exactly: `30 µs`.
 #[must_use]
 pub fn rounded(span: Span) -> String {
     let micros = span.as_micros();
@@ -295,9 +295,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_time_that_passes_is_told_as_none() {
-        let told = [0, 1, 49, 50, 22_460, 3_049_999].map(|micros| rounded(Span::from_micros(micros)));
-        assert_eq!(told, ["0 ms", "1 µs", "49 µs", "100 µs", "22.5 ms", "3 s"].map(str::to_owned));
+    fn a_short_span_is_not_rounded_to_zero() {
+        let sentences = [0, 1, 49, 50, 22_460, 3_049_999].map(|micros| rounded(Span::from_micros(micros)));
+        assert_eq!(sentences, ["0 ms", "1 µs", "49 µs", "100 µs", "22.5 ms", "3 s"].map(str::to_owned));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Why something happened, as sentences that read from the first cause to the outcome. There are never more than [`MOST`].
+//! Explains why something happened, in at most [`MOST`] sentences that lead from the first cause to the outcome.
 
 mod answer;
 mod chain;
@@ -24,7 +24,7 @@ pub fn event(view: &View<'_>) -> Vec<String> {
         }
         return shortened(causes, MOST);
     };
-    // The answer tells this event in more detail, unless it is the request itself.
+    // The explanation of the answer covers this event in more detail, unless it is the request itself.
     if op.start_at < view.position {
         causes.pop();
     }
@@ -42,18 +42,18 @@ pub fn answer(view: &View<'_>, op: &Op) -> Vec<String> {
 /// there is no room for all operations, the first ones are left out.
 #[must_use]
 pub fn property(view: &View<'_>, judgement: &Judgement) -> Vec<String> {
-    let mut told = vec![judgement.why.clone()];
+    let mut words = vec![judgement.why.clone()];
     for op in judgement.ops.iter().rev().filter_map(|id| view.trace().op_named(id)) {
         let mut why = answer::of(view, op, MOST - 1);
-        if told.len() + why.len() > MOST {
+        if words.len() + why.len() > MOST {
             break;
         }
         if let Some(first) = why.first_mut() {
             *first = format!("{}: {first}", op.id);
         }
-        told.splice(..0, why);
+        words.splice(..0, why);
     }
-    told
+    words
 }
 
 /// The first cause and the latest ones, `most` in all.
@@ -82,22 +82,21 @@ fn aside(view: &View<'_>, position: u64) -> String {
     format!(" (at {time}: {})", line.trim_end_matches('.'))
 }
 
-/// The position right after the latest act before `position` for which `is` holds.
-fn latest_act(view: &View<'_>, position: u64, is: impl Fn(&Act) -> bool) -> Option<u64> {
+/// The position right after the latest action before `position` for which `is` holds.
+fn latest_action(view: &View<'_>, position: u64, is: impl Fn(&Act) -> bool) -> Option<u64> {
     let before = usize::try_from(position).ok()?;
     let events = view.trace().events.get(..before)?;
     let found = events.iter().rposition(|event| matches!(&event.what, What::Act { act, .. } if is(act)))?;
     u64::try_from(found).ok().map(|found| found + 1)
 }
 
-/// The position since which a message is held, if an act says so: one for this message, or one that holds all that
-/// match.
+/// The position of the action that holds a message, if there is one: an action on this message, or on all that match.
 fn held_since(view: &View<'_>, record: &MessageRecord, position: u64) -> Option<u64> {
     let envelope = &record.envelope;
     let by_number =
         record.earlier.iter().rev().find(|(_, until)| *until <= position).map(|(_, until)| *until);
     by_number.or_else(|| {
-        latest_act(view, position, |act| {
+        latest_action(view, position, |act| {
             let Act::Hold(matcher) = act else { return false };
             matcher.matches(envelope.message.kind(), envelope.from, envelope.to)
         })

@@ -1,4 +1,4 @@
-//! What clients asked and what they were told, in a few words.
+//! Short descriptions of clients' requests and their results.
 
 use super::{Scene, requests};
 use crate::text;

@@ -1,4 +1,5 @@
-//! The timeline as chapters: one for each request, fault or mechanism, all equally long. In linear time a put would be a pixel.
+//! The timeline as chapters of equal length: one for each request, fault or mechanism. In linear time a put would be one pixel
+//! wide.
 
 use super::waypoints::Waypoint;
 use super::{Beat, Story, Subject, answers, event, requests};
@@ -25,7 +26,7 @@ pub struct Chapter {
 pub struct Timeline {
     /// The number of chapters.
     pub count: usize,
-    /// All of them; none if there are too many to tell apart.
+    /// All of them; none if there are too many to distinguish.
     pub chapters: Vec<Chapter>,
     /// From 0 to `count`: 1.5 is half of the second chapter.
     pub reached: f64,

@@ -1,4 +1,4 @@
-//! The experiments in a run. Each lies between two manual notes, so a link tells where they are.
+//! Experiments, and where they lie in a run. Two manual notes enclose each one, so they can be recovered from a link.
 
 use ringside_sim::{Act, Op, Placed, Recording};
 

@@ -5,9 +5,9 @@
 
 pub(crate) mod answers;
 pub(crate) mod chapters;
+pub(crate) mod conclusions;
 mod experiment;
 pub(crate) mod path;
-pub(crate) mod points;
 mod presentation;
 mod reader;
 pub(crate) mod requests;
@@ -118,7 +118,7 @@ impl Story {
         if self.violation.is_none()
             && let Some(violation) = Violation::of_counterexample(recording)
         {
-            (*reader, *certain) = (reader.again(recording.setup(), violation.position), 1);
+            (*reader, *certain) = (reader.restarted(recording.setup(), violation.position), 1);
             self.violation = Some(violation);
         }
         self.beats.truncate(*certain);

@@ -1,4 +1,4 @@
-//! The write path and the read path: the phases of one request, where each is seen best, and what is said of it.
+//! The write path and the read path: the phases of one request, each with its moment and its caption.
 
 use super::requests::repaired;
 use super::{Scene, Subject, answers, requests};

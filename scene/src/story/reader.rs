@@ -58,7 +58,7 @@ impl Reader {
     }
 
     /// A reader at the beginning that knows of a violation.
-    pub(super) fn again(&self, setup: &Setup, violation: u64) -> Self {
+    pub(super) fn restarted(&self, setup: &Setup, violation: u64) -> Self {
         Self { violation: Some(violation), ..Self::new(setup, self.scripted) }
     }
 

@@ -1,4 +1,4 @@
-//! The caption of a request: how far it has come, and what it has left behind.
+//! The caption of a request: its progress, and its effect on the replicas.
 
 use crate::facts::progress::{Progress, Slot};
 use crate::narrate::Sentence;
@@ -73,7 +73,7 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd) -> Sentence {
         return trouble;
     }
     let versions = |op: &Op| Some(op.end.as_ref()?.returned.as_ref()?.versions().len());
-    let mut earlier = view.begun().iter().rev().take(View::AROUND);
+    let mut earlier = view.begun().iter().rev().take(View::RECENT);
     let before = earlier.find(|other| other.key == op.key && other.end_by(op.start_at - 1).is_some());
     let saw_all = |before: &&Op| {
         let mut siblings = before.end.iter().flat_map(|end| &end.returned).flat_map(|found| found.versions());

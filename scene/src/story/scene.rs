@@ -109,7 +109,7 @@ impl<'a> Scene<'a> {
         self.beat
     }
 
-    /// A number that tells apart the steps along a request's path, if a step has led here.
+    /// A number that identifies the step along a request's path, if a step has led here.
     #[must_use]
     pub fn step(&self) -> Option<u8> {
         self.phase.map(|(_, phase)| phase as u8)

@@ -1,4 +1,4 @@
-//! Where a step through the story stops: at each phase of a request, and at every other beat.
+//! The stops when stepping through the story: each phase of a request, and every other beat.
 
 use super::path::{self, Phase};
 use super::{Beat, Story, Subject};

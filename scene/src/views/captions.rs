@@ -6,7 +6,7 @@ use crate::markdown::Styled;
 use crate::narrate::{self, Sentence};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
-use crate::story::{Subject, points, requests};
+use crate::story::{Subject, conclusions, requests};
 use crate::{Scene, View, figure, text};
 use ringside_core::{Change, Message, Note};
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
@@ -25,13 +25,13 @@ impl Scene<'_> {
         if let Some(caption) = stepped.and_then(|(op, phase)| path::caption(&self.view, op, phase)) {
             return caption;
         }
-        let told = self.told();
+        let usual = self.beat_caption();
         match self.violation() {
             Some(Violation { judgement, .. }) => Sentence::new(
                 format!("✕ Violated: {}.", text::property(judgement.claim)),
-                if self.is_read() { told.whole() } else { judgement.why.clone() },
+                if self.is_read() { usual.whole() } else { judgement.why.clone() },
             ),
-            None => points::caption(self, &told).unwrap_or(told),
+            None => conclusions::caption(self, &usual).unwrap_or(usual),
         }
     }
 
@@ -80,7 +80,7 @@ impl Scene<'_> {
     }
 
     /// The caption of the beat.
-    fn told(&self) -> Sentence {
+    fn beat_caption(&self) -> Sentence {
         if let Some(said) = self.beat_says() {
             let (said, has_strong) = (said.text(), said.has_strong());
             // A bold first sentence would hide what the author has made bold.

@@ -1,4 +1,4 @@
-//! An operator's cluster in every view: long names, uneven racks and links of their own.
+//! Tests every view on a realistic cluster: long names, uneven racks and custom links.
 
 use crate::testing::{Run, extent, ms, overlap};
 use crate::{Board, Mark, Selection, Size, StageView, Story};
@@ -34,7 +34,7 @@ fn six(pattern: &str) -> Run {
 }
 
 #[test]
-fn every_view_tells_nodes_with_long_names_apart() {
+fn every_view_distinguishes_nodes_with_long_names() {
     for pattern in ["192.168.D.10N", "2001:db8:D:0:0:0:0:aN", "cassandra-dcD-prod-0N.internal.example.com"] {
         let run = six(pattern);
         for shown in StageView::ALL.iter().copied().filter(|shown| *shown != StageView::CHARTS) {

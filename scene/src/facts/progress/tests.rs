@@ -1,4 +1,4 @@
-//! The progress of a request is what the run did.
+//! Tests that the progress of a request matches the run.
 
 use super::*;
 use crate::Selection;
@@ -14,7 +14,7 @@ fn answers(run: &Run, at: u64) -> Vec<Answered> {
 }
 
 #[test]
-fn answers_count_as_they_arrive_and_late_ones_are_told_apart() {
+fn answers_count_as_they_arrive_and_late_ones_are_marked() {
     let walk = walk();
     let run = Run::of(setup(), vec![(1, put("w1", walk[0], "milk"))]);
     let own = Answered::Counted(1, ms(1));

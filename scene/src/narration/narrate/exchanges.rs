@@ -1,4 +1,4 @@
-//! Sentences about anti-entropy: two nodes compare their hash trees and copy what differs.
+//! Sentences about anti-entropy: two nodes compare their Merkle trees and copy what differs.
 
 use super::{Sentence, count};
 use crate::{View, text};
@@ -100,11 +100,11 @@ fn keys(event: &Event, from: &str, to: &str) -> Sentence {
         Some(keys) => format!("It sends its versions of {keys}."),
         None => format!("It asks {from} for the versions."),
     };
-    let alike = match equal {
+    let matching = match equal {
         0 => String::new(),
         _ => format!("In the same buckets, {equal} more match."),
     };
-    Sentence { lead, rest }.and(&alike)
+    Sentence { lead, rest }.and(&matching)
 }
 
 /// The keys that are sent, as a list; `None` if no key is.

@@ -5,8 +5,8 @@ use crate::{View, text};
 use ringside_core::{Key, NodeId, Note, RequestId, Siblings};
 use ringside_sim::{Event, MessageRecord};
 
-/// A node was woken at half the time limit of a request.
-pub(super) fn half_time(view: &View<'_>, event: &Event, node: NodeId, request: RequestId) -> Sentence {
+/// A node was woken halfway through a request's timeout.
+pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, request: RequestId) -> Sentence {
     let name = view.name(node);
     let of = view.trace().op(request).map_or("the request".to_owned(), requests::named);
     let handed = event.notes.iter().filter_map(|note| {
@@ -99,19 +99,19 @@ pub(super) fn acknowledged(view: &View<'_>, event: &Event, record: &MessageRecor
 
 /// A node was woken to send hints: the whole sentence.
 pub(super) fn sends(view: &View<'_>, event: &Event, node: NodeId, owner: NodeId) -> Sentence {
-    let told = more(view, event, node);
-    if told.is_empty() {
+    let words = more(view, event, node);
+    if words.is_empty() {
         let lead = format!("{} checks its hints for {}.", view.name(node), view.name(owner));
         let rest = format!("{} is suspected, so they stay.", view.name(owner));
         return Sentence { lead, rest };
     }
-    Sentence { lead: told, rest: String::new() }
+    Sentence { lead: words, rest: String::new() }
 }
 
 /// The window of a hint ended: the whole sentence.
 pub(super) fn expires(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
-    let told = more(view, event, node);
-    if told.is_empty() {
+    let words = more(view, event, node);
+    if words.is_empty() {
         return Sentence::new(format!("{} finds no expired hints.", view.name(node)), "");
     }
     let expired = event.notes.iter().filter(|note| matches!(note, Note::HintExpired { .. })).count();
@@ -120,13 +120,13 @@ pub(super) fn expires(view: &View<'_>, event: &Event, node: NodeId) -> Sentence 
     } else {
         "The owners must learn of these writes in another way."
     };
-    Sentence { lead: told, rest: rest.to_owned() }
+    Sentence { lead: words, rest: rest.to_owned() }
 }
 
 /// What else happened to hints in this event, at `node`; empty if nothing did.
 pub(super) fn more(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let me = view.name(node);
-    let told = event.notes.iter().filter_map(|note| {
+    let words = event.notes.iter().filter_map(|note| {
         if let Note::HintsSent { owner, hints, failures } = note {
             let again = if *failures > 0 { " again" } else { "" };
             return Some(format!("{me} sends {} {}{again}.", view.name(*owner), count(*hints, "hint")));
@@ -144,7 +144,7 @@ pub(super) fn more(view: &View<'_>, event: &Event, node: NodeId) -> String {
         };
         Some(hint(view, me, *owner, key, what))
     });
-    told.collect::<Vec<String>>().join(" ")
+    words.collect::<Vec<String>>().join(" ")
 }
 
 fn hint(view: &View<'_>, me: &str, owner: NodeId, key: &Key, what: &str) -> String {

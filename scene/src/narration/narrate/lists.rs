@@ -1,4 +1,4 @@
-//! What the drawings show, as lists of sentences: for screen readers, and where there is no room for a drawing.
+//! Text alternatives of the drawings, as lists of sentences: for screen readers, and where there is no room for a drawing.
 
 use crate::messages::{Stand, under_way as moving};
 use crate::{View, text};
@@ -8,24 +8,24 @@ use ringside_sim::{MessageId, Op};
 /// One sentence for each node, in their order: its state, its keys, what it coordinates.
 #[must_use]
 pub fn nodes(view: &View<'_>) -> Vec<(NodeId, String)> {
-    let told = |node: &ringside_sim::NodeSnapshot| {
+    let sentences = |node: &ringside_sim::NodeSnapshot| {
         let keys = super::count(node.store.len() as u32, "key");
-        let mut told = format!("{} is {} and holds {keys}", node.name, view.condition(node.id));
+        let mut sentences = format!("{} is {} and holds {keys}", node.name, view.condition(node.id));
         let hints = node.hints.len() as u32;
         if hints > 0 {
-            told.push_str(", and keeps ");
-            told.push_str(&super::count(hints, "hint"));
-            told.push_str(" for others");
+            sentences.push_str(", and keeps ");
+            sentences.push_str(&super::count(hints, "hint"));
+            sentences.push_str(" for others");
         }
         let busy = node.coordinating.len() as u32;
         if busy > 0 && node.runs() {
-            told.push_str("; it coordinates ");
-            told.push_str(&super::count(busy, "request"));
+            sentences.push_str("; it coordinates ");
+            sentences.push_str(&super::count(busy, "request"));
         }
-        told.push('.');
-        (node.id, told)
+        sentences.push('.');
+        (node.id, sentences)
     };
-    view.snapshot.nodes.iter().map(told).collect()
+    view.snapshot.nodes.iter().map(sentences).collect()
 }
 
 /// One sentence for each operation that has begun, in the order of invocation.
@@ -35,7 +35,7 @@ pub fn requests(view: &View<'_>) -> Vec<String> {
 }
 
 fn request(view: &View<'_>, op: &Op) -> String {
-    let mut told = format!(
+    let mut sentences = format!(
         "{}: {} asked {} for {}",
         op.id,
         text::client(&op.client),
@@ -43,25 +43,25 @@ fn request(view: &View<'_>, op: &Op) -> String {
         super::requests::named(op)
     );
     match op.end_by(view.position) {
-        None => told.push_str(", in flight."),
+        None => sentences.push_str(", in flight."),
         Some(end) => {
-            told.push_str(", ");
-            told.push_str(end.outcome.name());
-            told.push_str(" after ");
-            told.push_str(&end.at.since(op.start).to_string());
-            told.push('.');
+            sentences.push_str(", ");
+            sentences.push_str(end.outcome.name());
+            sentences.push_str(" after ");
+            sentences.push_str(&end.at.since(op.start).to_string());
+            sentences.push('.');
         }
     }
-    told
+    sentences
 }
 
-/// One sentence for each message that is under way or held, at most `most` of them, in the order of sending; and
-/// how many there are in all.
+/// One sentence for each message that is in flight or held, at most `most` of them, in the order of sending; and their total
+/// number.
 #[must_use]
 pub fn under_way(view: &View<'_>, most: usize) -> (Vec<(MessageId, String)>, usize) {
     let moving: Vec<(MessageId, Stand)> =
         moving(view).into_iter().filter(|(_, stand)| !matches!(stand, Stand::Lost(..))).collect();
-    let told = |(id, stand): &(MessageId, Stand)| {
+    let sentences = |(id, stand): &(MessageId, Stand)| {
         let message = view.trace().message(*id);
         let (from, to) = (view.name(message.envelope.from), view.name(message.envelope.to));
         let kind = text::kind(message.envelope.message.kind());
@@ -74,5 +74,5 @@ pub fn under_way(view: &View<'_>, most: usize) -> (Vec<(MessageId, String)>, usi
         };
         (*id, format!("A {kind} from {from} to {to}{how}.").replacen("A ack", "An ack", 1))
     };
-    (moving.iter().take(most).map(told).collect(), moving.len())
+    (moving.iter().take(most).map(sentences).collect(), moving.len())
 }

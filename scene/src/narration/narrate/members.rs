@@ -1,4 +1,4 @@
-//! Sentences about members that come and go, and about ranges on the move.
+//! Sentences about membership changes and range transfers.
 
 use super::Sentence;
 use crate::{View, text};
@@ -9,7 +9,7 @@ use ringside_sim::{Act, Event, MessageRecord, NodeSnapshot};
 use std::collections::BTreeSet;
 
 /// An operator has asked for a change of the members.
-pub(super) fn act(view: &View<'_>, event: &Event, act: &Act) -> Sentence {
+pub(super) fn action(view: &View<'_>, event: &Event, act: &Act) -> Sentence {
     let refused =
         event.notes.iter().find_map(|note| if let Note::Refused { why } = note { Some(*why) } else { None });
     if let Some(why) = refused {
@@ -78,8 +78,8 @@ pub(super) fn transfer(view: &View<'_>, event: &Event, record: &MessageRecord) -
 /// News about the members that `node` has learnt while something else happened; empty if there is none.
 pub(super) fn news(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let me = view.name(node);
-    let told = |note: &Note| {
-        let told = if let Note::ChangeBegun { change, moves, .. } = note {
+    let wording = |note: &Note| {
+        let wording = if let Note::ChangeBegun { change, moves, .. } = note {
             format!("{me} adds to the plan: {}. {}", change_of(view, change), moving(view, moves))
         } else if let Note::ChangeHeard { change, .. } = note {
             format!("{me} learns that {}, and lets the ranges move.", change_of(view, change))
@@ -97,9 +97,9 @@ pub(super) fn news(view: &View<'_>, event: &Event, node: NodeId) -> String {
         } else {
             return None;
         };
-        Some(told)
+        Some(wording)
     };
-    event.notes.iter().filter_map(told).collect::<Vec<String>>().join(" ")
+    event.notes.iter().filter_map(wording).collect::<Vec<String>>().join(" ")
 }
 
 /// What a joining or leaving node waits for, as a sentence about "it". `None` if no such change is wanted.
@@ -146,8 +146,8 @@ mod tests {
     use crate::testing::{Run, put, setup, walk};
     use ringside_core::Span;
 
-    /// What that node is said to wait for at a moment, after these acts.
-    fn told(node: u32, at: u64, mut acts: Vec<(u64, Act)>) -> String {
+    /// The narration of what a node waits for at a moment, after these actions.
+    fn wording(node: u32, at: u64, mut acts: Vec<(u64, Act)>) -> String {
         let mut gossiping = setup();
         gossiping.config.gossip = Some(Span::from_millis(100));
         gossiping.welcome("F").unwrap();
@@ -162,20 +162,23 @@ mod tests {
         let later = 20_000;
         let decides = "It waits for A, which coordinates membership changes";
         let crashed = vec![(1_000, Act::Crash(a)), (2_000, Act::Leave(e))];
-        assert_eq!(told(4, later, crashed), format!("{decides} and is down."));
+        assert_eq!(wording(4, later, crashed), format!("{decides} and is down."));
         let paused = vec![(1_000, Act::Pause(a)), (2_000, Act::Join(f))];
-        assert_eq!(told(5, later, paused), format!("{decides} and is paused."));
+        assert_eq!(wording(5, later, paused), format!("{decides} and is paused."));
         let apart = vec![(1_000, Act::Partition(vec![vec![a, b]])), (2_000, Act::Leave(e))];
-        assert_eq!(told(4, later, apart), format!("{decides} and is cut off from E."));
-        let giver = vec![(1_000, Act::Crash(b)), (2_000, Act::Join(f)), (3_000, Act::Leave(e))];
-        assert_eq!(told(5, later, giver.clone()), "It waits for B, which has a range for F and is down.");
+        assert_eq!(wording(4, later, apart), format!("{decides} and is cut off from E."));
+        let previous_owner_down = vec![(1_000, Act::Crash(b)), (2_000, Act::Join(f)), (3_000, Act::Leave(e))];
         assert_eq!(
-            told(4, later, giver),
+            wording(5, later, previous_owner_down.clone()),
+            "It waits for B, which has a range for F and is down."
+        );
+        assert_eq!(
+            wording(4, later, previous_owner_down),
             "It waits for its turn, after the join of F, which waits for B, which has a range for F and is down."
         );
-        assert_eq!(told(5, later, vec![(1_000, Act::Join(f))]), "", "it has joined");
+        assert_eq!(wording(5, later, vec![(1_000, Act::Join(f))]), "", "it has joined");
         assert_eq!(
-            told(5, 1_001, vec![(1_000, Act::Join(f))]),
+            wording(5, 1_001, vec![(1_000, Act::Join(f))]),
             format!("{decides}, to add this to the plan.")
         );
     }

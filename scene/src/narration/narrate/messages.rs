@@ -1,6 +1,6 @@
-//! Sentences about messages: what arrives, what it does there, what gets lost.
+//! Sentences about messages: their delivery, their effect and their loss.
 
-use super::requests::{heard, named, repairs, taken};
+use super::requests::{client_result, named, repairs, taken};
 use super::{Sentence, count, handoff};
 use crate::quorum::{Progress, Slot};
 use crate::{View, text};
@@ -52,11 +52,11 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
         Message::Merkle { exchange, comparison } => {
             super::exchanges::delivered(view, event, (envelope.from, envelope.to), *exchange, comparison)
         }
-        Message::Gossip(exchange) => super::opinions::gossip(view, event, (from, to), exchange)
+        Message::Gossip(exchange) => super::beliefs::gossip(view, event, (from, to), exchange)
             .and(&super::members::news(view, event, envelope.to)),
         Message::RepairAck { .. } => {
-            let told = op.and_then(|op| heard(view, event, op)).unwrap_or_default();
-            Sentence::new(format!("{to} knows that {from} is repaired."), "").and(&told)
+            let words = op.and_then(|op| client_result(view, event, op)).unwrap_or_default();
+            Sentence::new(format!("{to} knows that {from} is repaired."), "").and(&words)
         }
     }
 }
@@ -115,11 +115,11 @@ fn answer(view: &View<'_>, event: &Event, record: &MessageRecord, op: Option<&Op
         Some((*have, *need))
     });
     let arrives = format!("{from}’s {what} reaches {to}{brings}.");
-    let told = op.and_then(|op| heard(view, event, op));
-    let sentence = match (counted, told) {
-        (Some((have, need)), Some(told)) => {
+    let words = op.and_then(|op| client_result(view, event, op));
+    let sentence = match (counted, words) {
+        (Some((have, need)), Some(words)) => {
             let number = format!("{have} of {need}");
-            Sentence { lead: told, rest: format!("The {what} from {from} is number {number}{brings}.") }
+            Sentence { lead: words, rest: format!("The {what} from {from} is number {number}{brings}.") }
         }
         (Some((have, need)), None) => {
             let more = need.saturating_sub(have);
@@ -130,9 +130,9 @@ fn answer(view: &View<'_>, event: &Event, record: &MessageRecord, op: Option<&Op
             };
             Sentence { lead: arrives, rest }
         }
-        (None, told) => {
+        (None, words) => {
             Sentence { lead: arrives, rest: not_counted(event).unwrap_or_else(|| late(view, op)) }
-                .and(&told.unwrap_or_default())
+                .and(&words.unwrap_or_default())
         }
     };
     sentence.and(&finished(view, event, op)).and(&repairs(view, event))

@@ -1,4 +1,4 @@
-//! Sentences about requests: how they begin, who coordinates them, what clients hear.
+//! Sentences about requests: how they begin, which node coordinates them, and what clients receive.
 
 use super::{Sentence, count, having};
 use crate::{View, text};
@@ -57,25 +57,25 @@ pub(super) fn took(view: &View<'_>, event: &Event, node: NodeId, request: Reques
 
 /// What a node does with a request that has just reached it, in sentences.
 pub(super) fn taken(view: &View<'_>, event: &Event, node: NodeId, op: &Op) -> String {
-    let mut told = String::new();
+    let mut sentences = String::new();
     let name = view.name(node);
     for note in &event.notes {
         if let Note::Forwards { to, .. } = note {
             let key = &text::typed(op.key.as_str());
-            told = format!(
+            sentences = format!(
                 "{name} is not a replica of {key}, so it forwards the request to {}.",
                 view.name(*to)
             );
         }
         if let Note::Coordinates { preference, need, .. } = note {
-            told = begins(view, event, node, op, preference, *need);
+            sentences = begins(view, event, node, op, preference, *need);
         }
     }
-    if let Some(heard) = heard(view, event, op) {
-        told.push(' ');
-        told.push_str(&heard);
+    if let Some(client_result) = client_result(view, event, op) {
+        sentences.push(' ');
+        sentences.push_str(&client_result);
     }
-    told
+    sentences
 }
 
 fn begins(view: &View<'_>, event: &Event, node: NodeId, op: &Op, preference: &[NodeId], need: u32) -> String {
@@ -87,40 +87,40 @@ fn begins(view: &View<'_>, event: &Event, node: NodeId, op: &Op, preference: &[N
     others.dedup();
     let list = text::nodes(view, preference);
     let key = &text::typed(op.key.as_str());
-    let mut told = if preference.len() == 1 {
+    let mut sentences = if preference.len() == 1 {
         format!("{name} coordinates, as the only replica of {key}.")
     } else {
         format!("{name} coordinates: the replicas of {key} are {list}.")
     };
     if refused_at_once(event) {
-        return told;
+        return sentences;
     }
-    told.push_str(&stand_ins(view, event, node));
+    sentences.push_str(&fallbacks(view, event, node));
     let dot = op.dot.filter(|(_, since)| *since <= view.position);
     match (&op.kind, dot) {
         (OpKind::Get, _) => {
-            told.push_str(" Its own copy is ");
-            told.push_str(&first_of(need, "answer"));
-            told.push_str(&and_asks(view, &others, "; it asks "));
+            sentences.push_str(" Its own copy is ");
+            sentences.push_str(&first_of(need, "answer"));
+            sentences.push_str(&and_asks(view, &others, "; it asks "));
         }
         (_, Some((dot, _))) => {
             let older = |note: &Note| matches!(note, Note::Stored { changed: false, .. });
             if event.notes.iter().any(older) {
-                told.push_str(" Its own version has a later timestamp, so it drops this write, ");
-                told.push_str(&text::dot(view, dot));
-                told.push_str(". It still counts as ");
+                sentences.push_str(" Its own version has a later timestamp, so it drops this write, ");
+                sentences.push_str(&text::dot(view, dot));
+                sentences.push_str(". It still counts as ");
             } else {
-                told.push_str(" It stores the write as ");
-                told.push_str(&text::dot(view, dot));
-                told.push_str(", which is ");
+                sentences.push_str(" It stores the write as ");
+                sentences.push_str(&text::dot(view, dot));
+                sentences.push_str(", which is ");
             }
-            told.push_str(&first_of(need, "ack"));
-            told.push_str(&and_asks(view, &others, ", and sends it to "));
+            sentences.push_str(&first_of(need, "ack"));
+            sentences.push_str(&and_asks(view, &others, ", and sends it to "));
         }
-        (_, None) => return told,
+        (_, None) => return sentences,
     }
     let hints = super::handoff::kept_by_coordinator(view, event, node, op.request);
-    format!("{told}. {hints}").trim_end().to_owned()
+    format!("{sentences}. {hints}").trim_end().to_owned()
 }
 
 fn refused_at_once(event: &Event) -> bool {
@@ -128,16 +128,16 @@ fn refused_at_once(event: &Event) -> bool {
     event.notes.iter().any(refused)
 }
 
-/// The fallbacks and whom they stand in for, as ` E stands in for D, which A believes down.`
-fn stand_ins(view: &View<'_>, event: &Event, node: NodeId) -> String {
-    let mut told = String::new();
+/// The fallbacks and the replicas that they replace, as ` E stands in for D, which A believes down.`
+fn fallbacks(view: &View<'_>, event: &Event, node: NodeId) -> String {
+    let mut sentences = String::new();
     for note in &event.notes {
         let Note::StandsIn { fallback, owner, counts, .. } = note else { continue };
         let (fallback, owner) = (view.name(*fallback), view.name(*owner));
         let how = if *counts { " stands in for " } else { " keeps the write for " };
-        told.push_str(&format!(" {fallback}{how}{owner}, which {} suspects.", view.name(node)));
+        sentences.push_str(&format!(" {fallback}{how}{owner}, which {} suspects.", view.name(node)));
     }
-    told
+    sentences
 }
 
 /// `the first of 2 acks it needs`, `the only ack it needs`.
@@ -153,8 +153,8 @@ fn and_asks(view: &View<'_>, others: &[NodeId], words: &str) -> String {
     if others.is_empty() { String::new() } else { format!("{words}{}", text::nodes(view, others)) }
 }
 
-/// What the client hears in this event, if anything: a whole sentence.
-pub(super) fn heard(view: &View<'_>, event: &Event, op: &Op) -> Option<String> {
+/// What the client receives in this event, if anything, as a whole sentence.
+pub(super) fn client_result(view: &View<'_>, event: &Event, op: &Op) -> Option<String> {
     let outcome = event.notes.iter().find_map(|note| {
         let Note::Answered { request, outcome } = note else { return None };
         (*request == op.request).then_some(outcome)
@@ -216,7 +216,7 @@ fn timed_out(op: &Op, have: u32, need: u32) -> String {
     }
 }
 
-pub(super) fn time_limit(view: &View<'_>, event: &Event, node: NodeId, request: RequestId) -> Sentence {
+pub(super) fn timeout(view: &View<'_>, event: &Event, node: NodeId, request: RequestId) -> Sentence {
     let name = view.name(node);
     let Some(op) = view.trace().op(request) else {
         return Sentence::new(format!("{name} stops waiting."), "");
@@ -231,8 +231,8 @@ pub(super) fn time_limit(view: &View<'_>, event: &Event, node: NodeId, request: 
     } else {
         format!("The timeout has expired, and {} not answered.", having(view, silent))
     };
-    let lead = match heard(view, event, op) {
-        Some(heard) => heard,
+    let lead = match client_result(view, event, op) {
+        Some(client_result) => client_result,
         None => format!("{name} stops collecting answers to {}.", named(op)),
     };
     Sentence { lead, rest: why }.and(&repairs(view, event))
@@ -276,10 +276,14 @@ mod tests {
         let via = ringside_core::NodeId(0);
         let acts = vec![(1, put("w1", via, "milk")), (2, get("r1", via))];
         let run = Run::of(Setup { config, names, ..setup() }, acts);
-        let told = |position| run.at(position, |view| sentence(view).whole());
-        assert!(told(0).contains("Every key has 2 replicas"), "{}", told(0));
-        assert!(told(1).ends_with("2 nodes cannot give 3 answers, and nothing was stored."), "{}", told(1));
-        assert!(told(2).ends_with("2 nodes cannot give 3 answers."), "{}", told(2));
+        let sentences = |position| run.at(position, |view| sentence(view).whole());
+        assert!(sentences(0).contains("Every key has 2 replicas"), "{}", sentences(0));
+        assert!(
+            sentences(1).ends_with("2 nodes cannot give 3 answers, and nothing was stored."),
+            "{}",
+            sentences(1)
+        );
+        assert!(sentences(2).ends_with("2 nodes cannot give 3 answers."), "{}", sentences(2));
     }
 
     #[test]
@@ -289,9 +293,9 @@ mod tests {
             *key = Key::new(" ");
         }
         let run = Run::of(setup(), vec![(1, act)]);
-        let told = run.at(1, |view| line(view, 1));
-        assert!(told.ends_with(" to put “ ” = “”."), "{told}");
+        let sentences = run.at(1, |view| line(view, 1));
+        assert!(sentences.ends_with(" to put “ ” = “”."), "{sentences}");
         let acks = (1..=run.end()).map(|position| run.at(position, |view| line(view, position)));
-        assert!(acks.into_iter().any(|told| told.contains(" stores “ ” = “” (")));
+        assert!(acks.into_iter().any(|sentences| sentences.contains(" stores “ ” = “” (")));
     }
 }

@@ -21,10 +21,11 @@ mod tests {
     #[test]
     fn every_setting_that_may_change_is_named() {
         let all = ConfigChange::to(&Config::default());
-        let mut told: Vec<String> = SETTINGS.iter().map(|setting| set(&setting.only(&all)).lead).collect();
-        assert!(told.iter().all(|lead| lead.len() > "The settings change: .".len()), "{told:#?}");
-        ringside_core::order::sort(&mut told);
-        told.dedup();
-        assert_eq!(told.len(), SETTINGS.len(), "each in its own words");
+        let mut sentences: Vec<String> =
+            SETTINGS.iter().map(|setting| set(&setting.only(&all)).lead).collect();
+        assert!(sentences.iter().all(|lead| lead.len() > "The settings change: .".len()), "{sentences:#?}");
+        ringside_core::order::sort(&mut sentences);
+        sentences.dedup();
+        assert_eq!(sentences.len(), SETTINGS.len(), "each in its own words");
     }
 }

@@ -1,4 +1,4 @@
-//! Every kind of event is told, in whole sentences.
+//! Tests that every kind of event is narrated in whole sentences.
 
 use super::*;
 use crate::testing::{Run, any, builtin, delete, get, ms, put, setup, walk};
@@ -136,19 +136,19 @@ fn kind_of(event: &Event) -> String {
 }
 
 #[test]
-fn every_event_is_told_in_whole_sentences() {
+fn every_event_is_narrated_in_whole_sentences() {
     let (mut kinds, mut notes) = (BTreeSet::new(), BTreeSet::new());
     for run in runs() {
         for position in 0..=run.end() {
-            let told = run.at(position, sentence);
-            for text in [&told.lead, &told.rest] {
+            let words = run.at(position, sentence);
+            for text in [&words.lead, &words.rest] {
                 let ends = text.is_empty() || text.ends_with(['.', '”', '!']);
                 assert!(ends, "{text:?} at {position} is no whole sentence");
                 for wrong in ["  ", " .", "..", " ,", "nothing (", "1 acks", "1 answers", "strong"] {
                     assert!(!text.contains(wrong), "{wrong:?} in {text:?}");
                 }
             }
-            assert!(!told.lead.is_empty() && told.lead.ends_with('.'), "{told:?}");
+            assert!(!words.lead.is_empty() && words.lead.ends_with('.'), "{words:?}");
             if let Some(event) = run.at(position, |view| latest(view).cloned()) {
                 kinds.insert(kind_of(&event));
                 notes.extend(event.notes.iter().map(|note: &Note| {
@@ -203,7 +203,7 @@ fn every_event_is_told_in_whole_sentences() {
 }
 
 #[test]
-fn a_put_is_told_from_its_beginning_to_its_end() {
+fn a_put_is_narrated_from_beginning_to_end() {
     let [a, b, c, ..] = walk()[..] else { panic!("five nodes") };
     let run = Run::of(setup(), vec![(1, put("w1", a, "milk"))]);
     let leads: Vec<String> = (0..=run.end()).map(|position| run.at(position, sentence).whole()).collect();
@@ -227,19 +227,19 @@ fn a_put_is_told_from_its_beginning_to_its_end() {
 }
 
 #[test]
-fn a_hint_is_not_told_to_be_a_copy_of_the_replica() {
+fn a_hint_is_not_described_as_a_replica() {
     let walk = walk();
     let config = Config { quorum: Quorum::Sloppy, hinted_handoff: true, w: 3, ..Config::bare() };
     let run =
         Run::of(Setup { config, ..setup() }, vec![(0, Act::Crash(walk[1])), (1, put("w1", walk[0], "milk"))]);
-    let told: Vec<String> = (0..=run.end()).map(|position| run.at(position, sentence).whole()).collect();
+    let words: Vec<String> = (0..=run.end()).map(|position| run.at(position, sentence).whole()).collect();
     let names = [0, 1, 2, 3].map(|at| run.recording.setup().name(walk[at]));
     let last = format!(
         "That was the last answer: {} and {} hold it, and {} keeps a hint for {}.",
         names[0], names[2], names[3], names[1]
     );
-    assert!(told.iter().any(|told| told.ends_with(&last)), "{told:#?}");
-    assert!(!told.iter().any(|told| told.contains("have the write")), "{told:#?}");
+    assert!(words.iter().any(|words| words.ends_with(&last)), "{words:#?}");
+    assert!(!words.iter().any(|words| words.contains("have the write")), "{words:#?}");
 }
 
 #[test]
@@ -247,15 +247,15 @@ fn what_is_of_another_request_than_the_one_that_is_drawn_is_named() {
     let walk = walk();
     let acts = vec![(1, put("w1", walk[0], "milk")), (3, get("r1", walk[1]))];
     let run = Run::of(setup(), acts);
-    let told = |position| run.at(position, |view| sentence(view).whole());
-    let all: Vec<String> = (0..=run.end()).map(told).collect();
+    let words = |position| run.at(position, |view| sentence(view).whole());
+    let all: Vec<String> = (0..=run.end()).map(words).collect();
     assert!(
-        all.iter().any(|told| told.ends_with("That was alice’s put; the picture shows bob’s get.")),
+        all.iter().any(|words| words.ends_with("That was alice’s put; the picture shows bob’s get.")),
         "{all:?}"
     );
     let begun = run.recording.trace().op_named("r1").expect("it is asked").start_at;
     let before = &all[..usize::try_from(begun).expect("few")];
-    assert!(before.iter().all(|told| !told.contains("the picture shows")), "{before:?}");
+    assert!(before.iter().all(|words| !words.contains("the picture shows")), "{before:?}");
 }
 
 #[test]
@@ -269,9 +269,9 @@ fn lists_name_what_the_drawing_shows() {
         assert_eq!(requests(view).len(), 1);
     });
     run.at(run.end(), |view| {
-        let told: Vec<String> = nodes(view).into_iter().map(|(_, told)| told).collect();
+        let words: Vec<String> = nodes(view).into_iter().map(|(_, words)| words).collect();
         let name = view.name(b);
-        assert!(told.contains(&format!("{name} is down and holds 1 key.")), "{told:?}");
+        assert!(words.contains(&format!("{name} is down and holds 1 key.")), "{words:?}");
         assert!(requests(view)[0].ends_with("ok after 6 ms."), "{:?}", requests(view));
     });
 }
@@ -281,11 +281,11 @@ fn with_blocking_repair_nobody_is_said_to_have_an_answer_before_it_comes() {
     for run in runs() {
         for position in 0..=run.end() {
             run.at(position, |view| {
-                let told = sentence(view).whole();
+                let words = sentence(view).whole();
                 for op in view.begun().iter().filter(|op| op.end_by(position).is_none()) {
                     let others = view.begun().iter().filter(|other| other.client == op.client).count();
                     let early = format!("{} already has", op.client.as_str());
-                    assert!(others > 1 || !told.contains(&early), "{told}");
+                    assert!(others > 1 || !words.contains(&early), "{words}");
                 }
             });
         }
@@ -293,13 +293,13 @@ fn with_blocking_repair_nobody_is_said_to_have_an_answer_before_it_comes() {
 }
 
 #[test]
-fn gossip_and_opinions_are_told() {
+fn gossip_and_beliefs_are_narrated() {
     let mut gossiping = setup();
     gossiping.config.gossip = Some(Span::from_millis(100));
     gossiping.config.failure_detector = ringside_core::Detector::Phi { thousandths: 2_000 };
     let acts = vec![(1_000, Act::Crash(NodeId(1))), (3_000, Act::Restart(NodeId(1))), (5_000, Act::Note)];
     let run = Run::of(gossiping, acts);
-    let told: Vec<String> =
+    let words: Vec<String> =
         (1..=run.end()).map(|position| run.at(position, |view| sentence(view).whole())).collect();
     for part in [
         " gossips with ",
@@ -310,12 +310,12 @@ fn gossip_and_opinions_are_told() {
         ": phi has reached the threshold of 2. Suspicion is local: it is not gossiped.",
         "A learns of a restart and marks B up again.",
     ] {
-        assert!(told.iter().any(|sentence| sentence.contains(part)), "{part}");
+        assert!(words.iter().any(|sentence| sentence.contains(part)), "{part}");
     }
 }
 
 #[test]
-fn an_exchange_is_told_level_by_level() {
+fn an_exchange_is_narrated_level_by_level() {
     let [a, b, ..] = walk()[..] else { panic!("five nodes") };
     let config = Config { r: 1, w: 1, read_repair: ReadRepair::Off, ..Config::bare() };
     let acts = vec![
@@ -326,7 +326,7 @@ fn an_exchange_is_told_level_by_level() {
         (500, Act::Repair(a)),
     ];
     let run = Run::of(Setup { config, ..setup() }, acts);
-    let told: Vec<String> = (0..=run.end()).map(|position| run.at(position, sentence).whole()).collect();
+    let words: Vec<String> = (0..=run.end()).map(|position| run.at(position, sentence).whole()).collect();
     let name = |node| run.recording.setup().name(node);
     let (a, b) = (name(a), name(b));
     let expected = [
@@ -346,14 +346,14 @@ fn an_exchange_is_told_level_by_level() {
         format!("{b} merges {a}’s versions of cart. That ends the comparison."),
     ];
     for sentence in expected {
-        assert!(told.contains(&sentence), "{sentence}\n{told:#?}");
+        assert!(words.contains(&sentence), "{sentence}\n{words:#?}");
     }
 }
 
 #[test]
-fn a_collection_is_told_from_the_question_to_the_end() {
+fn a_tombstone_collection_is_narrated_from_beginning_to_end() {
     let run = forgetting();
-    let told: Vec<String> = (0..=run.end()).map(|position| run.at(position, sentence).whole()).collect();
+    let words: Vec<String> = (0..=run.end()).map(|position| run.at(position, sentence).whole()).collect();
     for part in [
         " asks all members whether the tombstone of cart can be collected. That requires every owner",
         " refuses to collect the tombstone of cart. It has another version of the key, a hint, or a request in flight.",
@@ -364,7 +364,7 @@ fn a_collection_is_told_from_the_question_to_the_end() {
         " has learned that the tombstone of cart can be collected.",
         " purges cart and its tombstone. It is due, by the node’s own clock.",
     ] {
-        assert!(told.iter().any(|sentence| sentence.contains(part)), "{part}\n{told:#?}");
+        assert!(words.iter().any(|sentence| sentence.contains(part)), "{part}\n{words:#?}");
     }
 }
 
@@ -374,8 +374,8 @@ fn every_sentence_is_short_enough_for_the_room_that_the_page_has() {
     const ROOM: usize = 250;
     for (name, run) in builtin() {
         for position in 0..=run.end() {
-            let told = run.at(position, |view| sentence(view).whole());
-            assert!(told.chars().count() <= ROOM, "{name}, {position}: {told}");
+            let words = run.at(position, |view| sentence(view).whole());
+            assert!(words.chars().count() <= ROOM, "{name}, {position}: {words}");
         }
     }
 }
@@ -390,8 +390,8 @@ fn an_act_without_effect_says_so() {
         (4, Act::Release(Matcher::default())),
     ];
     let run = Run::of(setup(), acts);
-    let told = |position| run.at(run.end(), |view| line(view, position));
-    assert_eq!(told(1), "A is already up.");
-    assert!(told(3).starts_with("A restarts"));
-    assert_eq!(told(4), "No held messages were left.");
+    let words = |position| run.at(run.end(), |view| line(view, position));
+    assert_eq!(words(1), "A is already up.");
+    assert!(words(3).starts_with("A restarts"));
+    assert_eq!(words(4), "No held messages were left.");
 }

@@ -37,7 +37,7 @@ pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
     } else if op.kind.is_write() {
         outcome.extend(not_waited_for(&then, &progress));
     }
-    causes.extend(stand_ins(&then, op));
+    causes.extend(fallback_causes(&then, op));
     outcome.truncate(most);
     causes.truncate(most - outcome.len());
     [causes, outcome].concat()
@@ -70,7 +70,7 @@ fn answers(op: &Op, number: u32) -> String {
 }
 
 /// The names of the nodes that answered; the coordinator's is followed by `itself`.
-fn heard(view: &View<'_>, progress: &Progress) -> String {
+fn responders(view: &View<'_>, progress: &Progress) -> String {
     let name = |node: NodeId| {
         let own = if node == progress.coordinator { " itself" } else { "" };
         format!("{}{own}", view.name(node))
@@ -80,9 +80,9 @@ fn heard(view: &View<'_>, progress: &Progress) -> String {
 
 fn enough(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     let name = view.name(progress.coordinator);
-    let (needs, heard) = (answers(op, progress.need), heard(view, progress));
+    let (needs, responders) = (answers(op, progress.need), responders(view, progress));
     let had = if progress.need == 1 { ", and had it from " } else { ", and had them from " };
-    let needed = format!("{name} decided, as the coordinator. It needed {needs}{had}{heard}.");
+    let needed = format!("{name} decided, as the coordinator. It needed {needs}{had}{responders}.");
     format!("{}: {needed}", setting(view, op, progress.need))
 }
 
@@ -103,18 +103,18 @@ fn believed_down(view: &View<'_>, progress: &Progress, end: &OpEnd) -> Option<St
     (!down.is_empty()).then(|| format!("{} {were} suspected.", text::nodes(view, &down)))
 }
 
-/// The data centres from which a request that waited for each of them got too little.
+/// The datacenters that supplied too few answers to a request that needed answers from each.
 fn missing(view: &View<'_>, op: &Op, progress: &Progress) -> Vec<String> {
     let level = view.trace().level(view.setup(), op);
     let centres =
         view.setup().centres.iter().filter(|centre| centre.copies > 0 && level == Level::EachQuorum);
-    let told = centres.filter_map(|centre| {
+    let sentences = centres.filter_map(|centre| {
         let came = progress.counted().into_iter().filter(|node| centre.nodes.contains(node)).count();
         let needs = level.of(centre.copies);
         let one = if op.kind.is_write() { "acks" } else { "answers" };
         ((came as u32) < needs).then(|| format!("Only {came} of {needs} {one} came from {}.", centre.name))
     });
-    told.collect()
+    sentences.collect()
 }
 
 /// Too few answers came.
@@ -126,24 +126,24 @@ fn short(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec<Stri
         let setting = setting(view, op, progress.need);
         return vec![format!("{setting}: {name} refused it at once, since it could count on {there}.")];
     }
-    let mut told = vec![if progress.crashed {
+    let mut sentences = vec![if progress.crashed {
         format!("{name} coordinated the request, and crashed before it could answer.")
     } else {
         let so_many = format!("{}: {name} needed {needs}, and had {have}", setting(view, op, progress.need));
         format!("{so_many} when its timeout of {limit} expired.")
     }];
-    told.extend(missing(view, op, progress));
+    sentences.extend(missing(view, op, progress));
     if end.outcome == OpOutcome::Unknown {
         let stored: Vec<NodeId> =
             progress.slots.iter().filter(|slot| came(slot)).map(Slot::answerer).collect();
-        told.push(if stored.is_empty() {
+        sentences.push(if stored.is_empty() {
             "The outcome is unknown, not failed: an unacknowledged write may still have landed.".to_owned()
         } else {
             let stored = text::nodes(view, &stored);
             format!("The outcome is unknown, not failed: the write is on {stored}, and is not rolled back.")
         });
     }
-    told
+    sentences
 }
 
 /// The result of a get, and the nodes whose answers it is made of.
@@ -162,7 +162,7 @@ fn chosen(view: &View<'_>, progress: &Progress, returned: &Siblings) -> String {
 }
 
 /// The newest acknowledged write that the answer does not show, the nodes that had it, and why that did not help.
-fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, told: &mut Vec<String>) {
+fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, sentences: &mut Vec<String>) {
     let Some((write, end)) = newest_missed(view, op, returned) else { return };
     let Some((dot, _)) = write.dot else { return };
     let began = view.recording.snapshot(op.start_at);
@@ -171,7 +171,7 @@ fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, to
     let holders: Vec<NodeId> = began.nodes.iter().filter(holds).map(|node| node.id).collect();
     let what = format!("{} ({})", write.id, text::dot(view, dot).as_str());
     let acknowledged = end.at.to_string();
-    told.push(if holders.is_empty() {
+    sentences.push(if holders.is_empty() {
         format!("{what} was acknowledged at {acknowledged}, but when the get began no node held it.")
     } else {
         let only = if holders.len() == 1 { "only on " } else { "on " };
@@ -183,7 +183,7 @@ fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, to
     });
     let lacking = progress.slots.iter().filter(|slot| counted(slot)).map(Slot::answerer);
     let lacking = lacking.filter(|node| !holders.contains(node));
-    told.extend(lacking.filter_map(|node| lacked(view, write, dot, node, op.start_at)));
+    sentences.extend(lacking.filter_map(|node| lacked(view, write, dot, node, op.start_at)));
     let held = !holders.is_empty();
     let others: Vec<NodeId> = holders.into_iter().filter(|node| !progress.counted().contains(node)).collect();
     let moving = |node: &NodeId| on_its_way(view, op, (progress.coordinator, *node));
@@ -191,15 +191,15 @@ fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, to
     if !moving.is_empty() {
         let (who, enough) = (text::nodes(view, &moving), answers(op, progress.need));
         let verb = if moving.len() == 1 { " was asked, too, but " } else { " were asked, too, but " };
-        told.push(format!("{who}{verb}{enough} came sooner, and that was enough."));
+        sentences.push(format!("{who}{verb}{enough} came sooner, and that was enough."));
     }
-    told.extend(others.iter().take(2).map(|node| absent(view, op, progress, *node)));
+    sentences.extend(others.iter().take(2).map(|node| absent(view, op, progress, *node)));
     let (config, need) = (&began.config, progress.need);
     let acks = progress_of(view, write, end).map_or(config.w, |write| write.need);
     let replicas = progress.slots.len() as u32;
     if need + acks <= replicas && held && !write.is_preloaded() {
         let sum = format!("{need} + {acks}");
-        told.push(format!(
+        sentences.push(format!(
             "R + W = {sum} is not more than N = {replicas}: a get may miss every node that has it."
         ));
     }
@@ -252,19 +252,19 @@ fn newest_missed<'a>(view: &View<'a>, op: &Op, returned: &Siblings) -> Option<(&
         let (dot, _) = write.dot?;
         // A write that began after this one had ended supersedes it, even if the clocks do not say so.
         let after = returned.versions().iter().filter_map(|version| view.trace().op(version.request));
-        let overtaken = after.into_iter().any(|other| other.start_at >= end.position);
-        (!returned.clock().covers(dot) && !overtaken).then_some((write, end))
+        let superseded = after.into_iter().any(|other| other.start_at >= end.position);
+        (!returned.clock().covers(dot) && !superseded).then_some((write, end))
     });
     acknowledged.max_by_key(|(_, end)| end.position)
 }
 
 /// The fallbacks, the replicas they stood in for, and why.
-fn stand_ins(view: &View<'_>, op: &Op) -> Vec<String> {
+fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
     let until = usize::try_from(view.position).unwrap_or(usize::MAX).min(view.trace().events.len());
     let from = op.coordinator.map_or(op.start_at, |(_, since)| since).saturating_sub(1);
     let events = usize::try_from(from).ok().and_then(|from| view.trace().events.get(from..until));
     let notes = events.into_iter().flatten().flat_map(|event| &event.notes);
-    let told = notes.filter_map(|note| {
+    let sentences = notes.filter_map(|note| {
         let Note::StandsIn { request, fallback, owner, believed_up, .. } = note else { return None };
         let (fallback, owner) = (view.name(*fallback), view.name(*owner));
         let why = if *believed_up {
@@ -274,7 +274,7 @@ fn stand_ins(view: &View<'_>, op: &Op) -> Vec<String> {
         };
         (*request == op.request).then(|| format!("{fallback} stood in for {owner}: {why}"))
     });
-    told.collect()
+    sentences.collect()
 }
 
 fn not_waited_for(view: &View<'_>, progress: &Progress) -> Option<String> {
@@ -351,8 +351,8 @@ fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> String {
     match record.fate.filter(|fate| fate.position <= position) {
         Some(fate) => match fate.lost {
             Some(loss) => {
-                let told = chain::lost(view, record, loss, fate.position);
-                format!("the{}", told.strip_prefix("The").unwrap_or(&told))
+                let sentences = chain::lost(view, record, loss, fate.position);
+                format!("the{}", sentences.strip_prefix("The").unwrap_or(&sentences))
             }
             None => format!("{what} had arrived"),
         },
@@ -368,7 +368,7 @@ fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> String {
 /// No coordinator ever took charge of the request.
 fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
     let via = view.name(op.via);
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     let mut forwards = view.trace().messages.iter().filter(|record| record.sent_at <= view.position);
     let forward = forwards.rfind(|record| {
         record.envelope.message.kind() == Kind::Forward
@@ -377,31 +377,31 @@ fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
     match forward {
         Some(record) => {
             let state = state(view, record, view.position);
-            told.push(format!("{via} forwarded the request, but {state}."));
+            sentences.push(format!("{via} forwarded the request, but {state}."));
         }
         None => {
             let latest = |position, starts: bool| {
-                super::latest_act(view, position, |act| {
+                super::latest_action(view, position, |act| {
                     (if starts { act.starts() } else { act.stops() }) == Some(op.via)
                 })
             };
             let crash = latest(op.start_at, false).filter(|crash| Some(*crash) >= latest(op.start_at, true));
             match crash {
                 Some(crash) => {
-                    told.push(at(view, crash));
-                    told.push(format!("{via} was down, so the request had no coordinator."));
+                    sentences.push(at(view, crash));
+                    sentences.push(format!("{via} was down, so the request had no coordinator."));
                 }
                 None if view.state(op.via) == NodeState::Paused => {
-                    told.push(format!("{via} is paused, so the request waits."));
+                    sentences.push(format!("{via} is paused, so the request waits."));
                 }
                 None => {
-                    told.push(format!("The request that reached {via} has no coordinator."));
+                    sentences.push(format!("The request that reached {via} has no coordinator."));
                 }
             }
         }
     }
     if let Some(error) = end.and_then(|end| end.error.as_ref()) {
-        told.push(format!("{} received an error: {error}.", text::client_first(&op.client)));
+        sentences.push(format!("{} received an error: {error}.", text::client_first(&op.client)));
     }
-    told
+    sentences
 }

@@ -1,28 +1,28 @@
-//! The chain of causes of an event: a message and its sender, the request or the timer behind that, down to an act of a
-//! client, the scenario or the visitor.
+//! The causal chain of an event: a message, its sender, and the request or timer that caused it, back to an action of a client,
+//! the scenario or the user.
 
-use super::{aside, at, happened, held_since, latest_act};
+use super::{aside, at, happened, held_since, latest_action};
 use crate::{View, text};
 use ringside_core::{NodeId, RequestId, Wake};
 use ringside_sim::{Act, Loss, MessageId, MessageRecord, What};
 
-/// The most links of the chain that are told; earlier ones are left out.
+/// The maximum number of links that are narrated; earlier ones are left out.
 const LINKS: usize = 6;
 
 /// The causes of the event that leads to `position`, from the first one to that event itself.
 pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     let mut next = Some(position);
     for _ in 0..=LINKS {
         let Some((here, event)) = next.and_then(|here| Some((here, happened(view, here)?))) else { break };
-        told.push(format!("{}{}", at(view, here), origin(&event.what)));
-        next = link(view, here, &mut told);
+        sentences.push(format!("{}{}", at(view, here), origin(&event.what)));
+        next = link(view, here, &mut sentences);
     }
-    told.reverse();
-    told
+    sentences.reverse();
+    sentences
 }
 
-/// Who began a chain. A step of the scenario needs no remark: the visitor may never have seen its file.
+/// Who began a chain. A step of the scenario gets no remark, since the user may never have seen its file.
 const fn origin(what: &What) -> &'static str {
     if matches!(what, What::Act { step: None, .. }) {
         " It was a manual action."
@@ -33,29 +33,29 @@ const fn origin(what: &What) -> &'static str {
     }
 }
 
-/// Tells what led to an event, and gives the position of the event behind it, if there is one.
-fn link(view: &View<'_>, position: u64, told: &mut Vec<String>) -> Option<u64> {
+/// Narrates what led to an event, and returns the position of the event that caused it, if there is one.
+fn link(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Option<u64> {
     let event = happened(view, position)?;
     match &event.what {
         What::Delivered(id) | What::Waits(id) => {
-            told.extend(delay(view, *id, position));
+            sentences.extend(delay(view, *id, position));
             Some(view.trace().message(*id).sent_at)
         }
         What::Lost(id, loss) => {
             let record = view.trace().message(*id);
-            told.push(format!("{}.", lost(view, record, *loss, position)));
+            sentences.push(format!("{}.", lost(view, record, *loss, position)));
             Some(record.sent_at)
         }
         What::Took(node, request) => {
-            told.push(format!("The request had waited while {} was paused.", view.name(*node)));
+            sentences.push(format!("The request had waited while {} was paused.", view.name(*node)));
             started(view, *request)
         }
         What::GaveUp(request) => {
             let limit = view.snapshot.config.timeout.to_string();
-            told.push(format!("A client waits at most twice the timeout of {limit}."));
+            sentences.push(format!("A client waits at most twice the timeout of {limit}."));
             started(view, *request)
         }
-        What::Woke(node, wake) => woke(view, *node, *wake, told),
+        What::Woke(node, wake) => woke(view, *node, *wake, sentences),
         What::Act { .. } | What::Asked(..) => None,
     }
 }
@@ -64,7 +64,7 @@ fn started(view: &View<'_>, request: RequestId) -> Option<u64> {
     view.trace().op(request).map(|op| op.start_at)
 }
 
-fn woke(view: &View<'_>, node: NodeId, wake: Wake, told: &mut Vec<String>) -> Option<u64> {
+fn woke(view: &View<'_>, node: NodeId, wake: Wake, sentences: &mut Vec<String>) -> Option<u64> {
     let (config, name) = (&view.snapshot.config, view.name(node));
     let every = |what: &str, interval: Option<ringside_core::Span>| {
         let often = interval.map_or_else(String::new, |interval| format!(" every {interval}"));
@@ -96,7 +96,7 @@ fn woke(view: &View<'_>, node: NodeId, wake: Wake, told: &mut Vec<String>) -> Op
         Wake::Collection => ("A tombstone is checked when it may be due for collection.".to_owned(), None),
         Wake::Transfer => ("Unacknowledged messages are resent after the timeout.".to_owned(), None),
     };
-    told.push(said);
+    sentences.push(said);
     before
 }
 
@@ -105,12 +105,12 @@ fn coordinated(view: &View<'_>, request: RequestId) -> Option<u64> {
     op.coordinator.map(|(_, since)| since)
 }
 
-/// An act that delayed a message, or hurried it.
+/// An action that delayed a message, or delivered it early.
 fn delay(view: &View<'_>, id: MessageId, position: u64) -> Option<String> {
     let record = view.trace().message(id);
-    let by_hand =
-        latest_act(view, position, |act| matches!(act, Act::ToMessage { message, .. } if *message == id));
-    if let Some(act) = by_hand {
+    let manual =
+        latest_action(view, position, |act| matches!(act, Act::ToMessage { message, .. } if *message == id));
+    if let Some(act) = manual {
         return Some(at(view, act));
     }
     let travel = record.travel?;
@@ -126,17 +126,17 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
     let (from, to) = (record.envelope.from, record.envelope.to);
     let act = match loss {
         Loss::Chance => None,
-        Loss::Cut => latest_act(view, position, |act| {
+        Loss::Cut => latest_action(view, position, |act| {
             if let Act::Link(change) = act {
                 return change.cut == Some(true) && (change.from, change.to) == (from, to);
             }
             matches!(act, Act::Partition(_))
         }),
-        Loss::Down => latest_act(view, position, |act| act.stops() == Some(to)),
-        Loss::Dropped => latest_act(view, position, |act| {
+        Loss::Down => latest_action(view, position, |act| act.stops() == Some(to)),
+        Loss::Dropped => latest_action(view, position, |act| {
             matches!(act, Act::Drop { .. } | Act::ToMessage { deed: ringside_sim::Deed::Drop, .. })
         }),
-        Loss::Corrupted => latest_act(view, position, |act| matches!(act, Act::Corrupt { .. })),
+        Loss::Corrupted => latest_action(view, position, |act| matches!(act, Act::Corrupt { .. })),
     };
     let (kind, from, to) = (text::kind(record.envelope.message.kind()), view.name(from), view.name(to));
     let why = match (loss, act) {

@@ -22,9 +22,9 @@ fn why(name: &str, op: &str) -> Vec<String> {
 
 #[test]
 fn a_stale_read_names_the_newer_write_who_had_it_and_the_settings() {
-    let told = why("stale-read", "r1");
+    let words = why("stale-read", "r1");
     assert_eq!(
-        told,
+        words,
         [
             "w2 (D:2), a newer write, was acknowledged at 18 ms, but was on B and D when the get began.",
             "C did not have it: the write from D to C was held back (at 15 ms: From now on writes to C are held back).",
@@ -39,15 +39,18 @@ fn a_stale_read_names_the_newer_write_who_had_it_and_the_settings() {
 
 #[test]
 fn an_unknown_put_says_where_it_is_and_who_was_cut_off() {
-    let told = why("unknown", "w1").join(" ");
+    let words = why("unknown", "w1").join(" ");
     assert!(
-        told.starts_with(
+        words.starts_with(
             "The write from D to B was lost (at 2 ms: The link from D to B is cut), so B could not answer."
         ),
-        "{told}"
+        "{words}"
     );
-    assert!(told.contains("W = 2: D needed 2 acks, and had 1 when its timeout of 250 ms expired."), "{told}");
-    assert!(told.ends_with("the write is on D, and is not rolled back."), "{told}");
+    assert!(
+        words.contains("W = 2: D needed 2 acks, and had 1 when its timeout of 250 ms expired."),
+        "{words}"
+    );
+    assert!(words.ends_with("the write is on D, and is not rolled back."), "{words}");
 }
 
 /// Why the last get found nothing or something old, in a cluster with these settings.
@@ -64,27 +67,27 @@ fn why_not(more: &str, steps: &str) -> String {
 }
 
 #[test]
-fn who_had_a_write_and_lost_it_is_told_with_what_removed_it() {
+fn a_node_that_lost_a_write_is_named_with_the_cause() {
     let act = |at: &str, act: &str| format!("[[step]]\nat = \"{at}\"\n{act}\n");
     let wiped = ["A", "B", "C"].map(|node| act("5s", &format!("wipe = \"{node}\""))).concat();
-    let told = why_not("", &wiped);
+    let words = why_not("", &wiped);
     assert!(
-        told.contains("but when the get began no node held it. B did not have it any more (at 5 s: B restarts with an empty disk)."),
-        "{told}"
+        words.contains("but when the get began no node held it. B did not have it any more (at 5 s: B restarts with an empty disk)."),
+        "{words}"
     );
-    assert!(!told.contains("had arrived") && !told.contains("every node that has it"), "{told}");
+    assert!(!words.contains("had arrived") && !words.contains("every node that has it"), "{words}");
 
     let crashed = [act("100ms", "crash = \"B\""), act("5s", "restart = \"B\"")].concat();
-    let told = why_not("sync = \"1s\"", &crashed);
-    assert!(told.contains("B did not have it any more (at 100 ms: B crashes"), "{told}");
+    let words = why_not("sync = \"1s\"", &crashed);
+    assert!(words.contains("B did not have it any more (at 100 ms: B crashes"), "{words}");
 
     let delete = act("1s", "delete = { id = \"d1\", key = \"cart\", via = \"A\" }");
-    let told = why_not("tombstones = \"5s\"", &delete);
+    let words = why_not("tombstones = \"5s\"", &delete);
     assert!(
-        told.contains("d1 (A:2) was acknowledged")
-            && told.contains("B did not have it any more (at 6")
-            && told.contains("B purges cart"),
-        "{told}"
+        words.contains("d1 (A:2) was acknowledged")
+            && words.contains("B did not have it any more (at 6")
+            && words.contains("B purges cart"),
+        "{words}"
     );
 
     let ahead = [
@@ -92,24 +95,24 @@ fn who_had_a_write_and_lost_it_is_told_with_what_removed_it() {
         act("2s", "put = { id = \"w2\", key = \"cart\", value = \"eggs\", via = \"C\" }"),
         act("3s", "put = { id = \"w3\", key = \"cart\", value = \"tea\", via = \"A\" }"),
     ];
-    let told = why_not("versions = \"last-write-wins\"", &ahead.concat());
+    let words = why_not("versions = \"last-write-wins\"", &ahead.concat());
     assert!(
-        told.contains("B did not have it: its own version had a later timestamp, so it dropped this write."),
-        "{told}"
+        words.contains("B did not have it: its own version had a later timestamp, so it dropped this write."),
+        "{words}"
     );
 }
 
 #[test]
 fn who_stood_in_and_who_was_down_is_said() {
-    let told = why("hinted-handoff", "w1").join(" ");
-    assert!(told.contains("E stood in for C: C had been silent for half the timeout."), "{told}");
-    let told = why("a-replica-is-down", "w2").join(" ");
-    assert!(told.contains("to C was lost (at 2 ms: C crashes), so C could not answer."), "{told}");
-    let told = why("both-sides-say-ok", "r1").join(" ");
-    assert!(told.contains("but was on A, D and E when the get began"), "{told}");
-    assert!(told.contains("D was not asked."), "{told}");
-    let told = why("siblings", "r1").join(" ");
-    assert!(told.contains("their puts were concurrent"), "{told}");
+    let words = why("hinted-handoff", "w1").join(" ");
+    assert!(words.contains("E stood in for C: C had been silent for half the timeout."), "{words}");
+    let words = why("a-replica-is-down", "w2").join(" ");
+    assert!(words.contains("to C was lost (at 2 ms: C crashes), so C could not answer."), "{words}");
+    let words = why("both-sides-say-ok", "r1").join(" ");
+    assert!(words.contains("but was on A, D and E when the get began"), "{words}");
+    assert!(words.contains("D was not asked."), "{words}");
+    let words = why("siblings", "r1").join(" ");
+    assert!(words.contains("their puts were concurrent"), "{words}");
 }
 
 #[test]
@@ -119,40 +122,44 @@ fn a_request_that_nobody_takes_says_who_is_down() {
     let node = ringside_core::NodeId(2);
     let mut asked = run.branch(down, crate::testing::ms(3), crate::testing::get("g", node)).unwrap();
     asked.run_to_end();
-    let told = look(&asked, asked.len(), |view| answer(view, asked.trace().op_named("g").unwrap())).join(" ");
-    assert!(told.starts_with("At 2 ms: C crashes. C was down, so the request had no coordinator."), "{told}");
+    let words =
+        look(&asked, asked.len(), |view| answer(view, asked.trace().op_named("g").unwrap())).join(" ");
+    assert!(
+        words.starts_with("At 2 ms: C crashes. C was down, so the request had no coordinator."),
+        "{words}"
+    );
     let gave_up = asked.trace().op_named("g").and_then(|op| op.end.as_ref()).unwrap().position;
-    let told = look(&asked, gave_up, event);
-    assert!(told[0].ends_with("It was a manual action."), "{told:?}");
-    assert_eq!(told.last().unwrap(), "Bob received an error: unavailable: node C is down.");
+    let words = look(&asked, gave_up, event);
+    assert!(words[0].ends_with("It was a manual action."), "{words:?}");
+    assert_eq!(words.last().unwrap(), "Bob received an error: unavailable: node C is down.");
 }
 
 #[test]
 fn the_causes_of_an_event_lead_from_who_began_it_to_the_event() {
     let run = run("one-put-three-copies");
-    let told = look(&run, 7, event);
+    let words = look(&run, 7, event);
     let expected = [
         "At 4 ms: Alice asks D to put cart = milk.",
         "At 7.412 ms: C stores cart = milk (D:1).",
         "At 10.994 ms: C’s ack reaches D.",
     ];
-    assert_eq!(told, expected);
+    assert_eq!(words, expected);
     assert_eq!(look(&run, 0, event), ["Nothing has happened yet."]);
 
     let act = Act::ToMessage { message: ringside_sim::MessageId(0), deed: ringside_sim::Deed::Deliver };
-    let mut by_hand = run.branch(2, crate::testing::ms(4), act).unwrap();
-    by_hand.run_to_end();
-    let told = look(&by_hand, 4, event).join(" ");
-    assert!(told.contains("is next."), "what was done by hand is the first cause: {told}");
+    let mut manual = run.branch(2, crate::testing::ms(4), act).unwrap();
+    manual.run_to_end();
+    let words = look(&manual, 4, event).join(" ");
+    assert!(words.contains("is next."), "what was done by hand is the first cause: {words}");
 }
 
 #[test]
 fn the_playground_explains_its_put_without_naming_its_file() {
     let run = run("playground");
     let put = run.trace().op_named("w2").unwrap();
-    let told = look(&run, put.end.as_ref().unwrap().position, event);
-    assert!(told[0].starts_with("At 20 s: ") && told[0].ends_with("to put cart = eggs."), "{told:?}");
-    assert!(told.ends_with(&why("playground", "w2")) && !told.concat().contains("scenario"), "{told:?}");
+    let words = look(&run, put.end.as_ref().unwrap().position, event);
+    assert!(words[0].starts_with("At 20 s: ") && words[0].ends_with("to put cart = eggs."), "{words:?}");
+    assert!(words.ends_with(&why("playground", "w2")) && !words.concat().contains("scenario"), "{words:?}");
 }
 
 #[test]
@@ -163,12 +170,12 @@ fn a_long_chain_keeps_its_first_cause_and_its_outcome() {
 #[test]
 fn a_violated_property_explains_its_witness_and_ends_with_the_checker() {
     let run = run("stale-read");
-    let judged = run.judge(run.len());
-    let broken = judged.iter().find(|one| one.claim == Claim::FreshReads).unwrap();
-    assert_eq!(broken.verdict, Verdict::Broken);
-    let told = look(&run, run.len(), |view| property(view, broken));
-    assert!(told[0].starts_with("r1: w2 (D:2), a newer write"), "{told:?}");
-    assert_eq!(told[told.len() - 2..], ["C held milk (D:1): that is the answer.", &broken.why]);
+    let results = run.judge(run.len());
+    let violated = results.iter().find(|one| one.claim == Claim::FreshReads).unwrap();
+    assert_eq!(violated.verdict, Verdict::Broken);
+    let words = look(&run, run.len(), |view| property(view, violated));
+    assert!(words[0].starts_with("r1: w2 (D:2), a newer write"), "{words:?}");
+    assert_eq!(words[words.len() - 2..], ["C held milk (D:1): that is the answer.", &violated.why]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! How long requests take and how fresh gets are: measured over the run so far, beside what the WARS model predicts.
+//! Latency and staleness: measured over the run so far, beside the predictions of the WARS model.
 
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::scale::Scale;
@@ -8,7 +8,7 @@ use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
 use ringside_sim::{Act, Delays, Op, OpOutcome, Scenario, Setup, What};
 use std::cell::RefCell;
 
-/// The percentiles that are told, in thousandths.
+/// The percentiles that are reported, in thousandths.
 pub const PERCENTILES: [u32; 4] = [500, 900, 990, 999];
 /// Upper bounds of the groups of gets, in µs: the time from the last acknowledged put of the key to the start of the
 /// get.
@@ -157,7 +157,7 @@ impl Predicted {
         Self { puts, gets, waits }
     }
 
-    /// Reads the judges' answer: three lists of equal length, one after another.
+    /// Reads the prediction worker's reply: three lists of equal length, one after another.
     #[must_use]
     pub fn from_numbers(numbers: &[f64]) -> Self {
         let mut lists = numbers.chunks((numbers.len() / 3).max(1)).map(<[f64]>::to_vec);

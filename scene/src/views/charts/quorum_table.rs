@@ -1,5 +1,5 @@
-//! The words and signs of the table of all R and W for the present N: what each waits for, how many nodes may be down,
-//! and how often a get misses the put before it.
+//! The text of the table of all R and W for the current N: what each pair waits for, how many nodes may be down, and how often
+//! a get misses the preceding put.
 
 use crate::explain::{gets_need, has_fallbacks, notices_failures};
 use crate::text;
@@ -27,8 +27,8 @@ pub struct QuorumTable<'a> {
 }
 
 impl Figures {
-    /// Reads the judges' answer for `n` replicas: medians of puts, medians of gets, shares of gets. `None` if it is no
-    /// such answer.
+    /// Reads the prediction worker's reply for `n` replicas: medians of puts, medians of gets, shares of gets. `None` if it is
+    /// malformed.
     #[must_use]
     pub fn from_numbers(n: u32, numbers: &[f64]) -> Option<Self> {
         let n = n as usize;
@@ -85,7 +85,7 @@ impl<'a> QuorumTable<'a> {
             return format!("{} of {} may fail", self.members.saturating_sub(need), self.members);
         }
         match replicas.saturating_sub(need) {
-            // Nobody stands in for a replica whose failure nobody notices.
+            // No fallback replaces a replica whose failure is not detected.
             spare if spare > 0 && !fallbacks => format!("{spare} may be down"),
             _ if replicas == 1 => "must be up".to_owned(),
             _ => "all must be up".to_owned(),
@@ -122,12 +122,12 @@ impl<'a> QuorumTable<'a> {
     /// The full name of a cell.
     #[must_use]
     pub fn name(&self, r: u32, w: u32) -> String {
-        let told = match self.missed(r, w) {
+        let words = match self.missed(r, w) {
             _ if !self.may_miss(r, w) => "gets are never stale".to_owned(),
             None => "a get may be stale".to_owned(),
             Some(_) => format!("{} of gets are stale", self.misses(r, w)),
         };
-        format!("R = {r}, W = {w}: {told}")
+        format!("R = {r}, W = {w}: {words}")
     }
 
     /// For each replica of a key, whether it acked the put and whether it answered the get, if they share as few
@@ -173,9 +173,9 @@ pub fn question(delays: Delays) -> Scenario {
 #[must_use]
 pub fn conditions(delays: &Delays) -> String {
     let delay = delays.write;
-    let alike = Delays { other: delay, ..*delays } == Delays::all(delay);
+    let uniform = Delays { other: delay, ..*delays } == Delays::all(delay);
     let hops = match delay {
-        _ if !alike => "with the delay of each kind of message".to_owned(),
+        _ if !uniform => "with the delay of each kind of message".to_owned(),
         Delay::Preset(preset) => format!("with delays as measured for “{}”", preset.name()),
         Delay::Fixed(_) | Delay::Uniform { .. } | Delay::Exponential { .. } | Delay::Pareto { .. } => {
             format!("at {} a hop", text::delay(&delay))
@@ -191,12 +191,12 @@ fn unknown() -> String {
     "…".to_owned()
 }
 
-/// The median for a request that needs so many answers.
+/// The median for a request that needs `need` answers.
 fn takes(medians: &[f64], need: u32) -> String {
     match medians.get((need as usize).wrapping_sub(1)) {
         None => unknown(),
         Some(micros) if !micros.is_finite() => "more than 1 h".to_owned(),
-        // Less than what `rounded` tells apart from nothing.
+        // Too short for `rounded` to distinguish from zero.
         Some(micros) if *micros < 50.0 => AT_ONCE.to_owned(),
         Some(micros) => text::rounded(Span::from_micros(*micros as u64)),
     }
@@ -233,7 +233,7 @@ mod tests {
     fn the_table_reads_as_the_page_shows_it() {
         let (config, figures) = (config(3, 1, 2), figures());
         let table = QuorumTable::new(&config, 5, Some(&figures));
-        let each = |told: &dyn Fn(u32) -> String| [1, 2, 3].map(told);
+        let each = |words: &dyn Fn(u32) -> String| [1, 2, 3].map(words);
         assert_eq!(each(&|r| table.get_takes(r)), ["at once", "4.3 ms", "5.7 ms"]);
         assert_eq!(each(&|w| table.put_takes(w)), each(&|r| table.get_takes(r)));
         assert_eq!(each(&|r| table.get_spares(r)), ["2 may be down", "1 may be down", "all must be up"]);
@@ -278,13 +278,16 @@ mod tests {
             for read_repair in [ReadRepair::Async, ReadRepair::Blocking] {
                 let config = Config { read_repair, ..config(n, need, need) };
                 let table = QuorumTable::new(&config, 6, None);
-                let told = explain::quorum(&config, 6).join(" ");
+                let words = explain::quorum(&config, 6).join(" ");
                 for spares in [table.get_spares(need), table.put_spares(need)] {
                     let said = match spares.strip_suffix(" may be down") {
                         Some(spare) => format!("Any {spare} of a key’s {n} replicas can fail"),
                         None => "must be up".to_owned(),
                     };
-                    assert!(told.contains(&said), "N {n}, {need} needed, {read_repair:?}: {spares}; {told}");
+                    assert!(
+                        words.contains(&said),
+                        "N {n}, {need} needed, {read_repair:?}: {spares}; {words}"
+                    );
                 }
             }
         }
@@ -292,7 +295,7 @@ mod tests {
 
     #[test]
     fn fallbacks_stand_in_for_failures_that_are_noticed() {
-        // The tests of `explain` run this: puts and gets succeed as long as so many nodes are left.
+        // The tests of `explain` run this: puts and gets succeed as long as this many nodes are left.
         let noticed = sloppy(3, 2, 2);
         assert_eq!(QuorumTable::new(&noticed, 5, None).get_spares(2), "3 of 5 may fail");
         assert_eq!(QuorumTable::new(&noticed, 3, None).get_spares(2), "1 may be down", "nobody is left");

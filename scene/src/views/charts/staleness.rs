@@ -78,8 +78,8 @@ impl Plot {
         for percent in (panel.from_percent.div_ceil(10) * 10..=100).step_by(10) {
             let y = self.y(f64::from(percent) / 100.0);
             marks.push(Mark::line(Point::new(left, y), Point::new(right, y)).line_of(Ink::Hair, 1.0));
-            let told = format!("{percent} %");
-            marks.push(Mark::text(Point::new(left - 6.0, y), told, letters.anchor(Anchor::End), Ink::Muted));
+            let words = format!("{percent} %");
+            marks.push(Mark::text(Point::new(left - 6.0, y), words, letters.anchor(Anchor::End), Ink::Muted));
         }
         for moment in self.scale.ticks(60.0) {
             let x = self.scale.x(moment);

@@ -1,5 +1,5 @@
-//! The cluster as operators know it: data centres as boxes, racks in them, nodes with what they hold, the messages between
-//! them, and the clients at the edge.
+//! Draws the cluster's topology: datacenters as boxes, their racks, the nodes with their data, the messages, and the clients at
+//! the edge.
 
 mod clients;
 mod floor;
@@ -28,7 +28,7 @@ pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
     [still(view, &floor), moving(view, &floor)].into_iter().flat_map(|layer| layer.marks).collect()
 }
 
-/// Data centres, racks, nodes with what they hold, and clients: changes with position and selection.
+/// Datacenters, racks, nodes with their data, and clients. This layer changes with the position and the selection.
 #[must_use]
 pub fn still(view: &View<'_>, floor: &Floor<'_>) -> Layer {
     with_ownership(view, floor, &[])
@@ -39,7 +39,7 @@ pub(super) fn with_ownership(view: &View<'_>, floor: &Floor<'_>, ownership: &[(N
     let mut layer = Layer::default();
     let Layer { marks, areas } = &mut layer;
     for site in &floor.sites {
-        draw_site(view, floor, site, marks);
+        draw_datacenter(view, floor, site, marks);
     }
     if view.snapshot.is_split() {
         draw_walls(view, floor, marks);
@@ -72,7 +72,7 @@ pub(super) fn with_ownership(view: &View<'_>, floor: &Floor<'_>, ownership: &[(N
     layer
 }
 
-/// The messages under way: changes with every moment.
+/// The messages in flight. This layer changes with every moment.
 #[must_use]
 pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
     let (mut layer, mut lines) = (Layer::default(), Vec::new());
@@ -113,9 +113,9 @@ pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
     layer
 }
 
-fn draw_site(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, marks: &mut Vec<Mark>) {
+fn draw_datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, marks: &mut Vec<Mark>) {
     let down = site.is_down(view);
-    // A data centre that is down has lost its fill.
+    // A datacenter that is down has lost its fill.
     let plate = plate(&site.frame);
     marks.push(if down { plate.stroke(Stroke::dashed(Ink::Muted, 1.4)) } else { plate.fill(Ink::Shade) });
     let (small, left) = (floor.small, site.frame.left + 8.0);
@@ -168,7 +168,7 @@ fn clipped_among<'a>(name: &str, mut all: impl Iterator<Item = &'a str>, letters
     if ambiguous { text::clipped_before(name, letters) } else { beginning }
 }
 
-/// Says between two data centres how long messages take from one to the other, where there is room for it.
+/// Writes the one-way delay between two datacenters, where there is room for it.
 fn draw_distance(
     floor: &Floor<'_>,
     pair: &[Site<'_>],
@@ -180,23 +180,23 @@ fn draw_distance(
     if floor.edge == 0.0 || bottom - top < floor.small {
         return;
     }
-    let Some(mut told) = delays.next() else { return };
+    let Some(mut wording) = delays.next() else { return };
     marks.push(Mark::line(Point::new(x, top), Point::new(x, bottom)).line_of(Ink::Muted, 1.0));
     for y in [top, bottom] {
         marks.push(Mark::line(Point::new(x - 4.0, y), Point::new(x + 4.0, y)).line_of(Ink::Muted, 1.0));
     }
     let lettering = Lettering::plain(floor.small).anchor(Anchor::Start).halo();
     for further in delays {
-        let longer = format!("{told} · {further}");
+        let longer = format!("{wording} · {further}");
         if x + 8.0 + lettering.width(&longer) > pair[0].frame.right {
             break;
         }
-        told = longer;
+        wording = longer;
     }
-    marks.push(Mark::text(Point::new(x + 8.0, top.midpoint(bottom)), told, lettering, Ink::Muted));
+    marks.push(Mark::text(Point::new(x + 8.0, top.midpoint(bottom)), wording, lettering, Ink::Muted));
 }
 
-/// Draws the walls of a partition: between data centres that it parts, and between neighbours in one.
+/// Draws the walls of a partition: between datacenters that it separates, and between neighbours within one.
 fn draw_walls(view: &View<'_>, floor: &Floor<'_>, marks: &mut Vec<Mark>) {
     let side = |node: &NodeId| view.snapshot.side(*node);
     let wall = |from: Point, to: Point| Mark::line(from, to).stroke(Stroke::dashed(Ink::Text, 2.5));
@@ -263,10 +263,10 @@ fn draw_node(
     let tall = floor.small * 0.7;
     // The chip overlaps the rim a little, as if it were pinned to the disc.
     let mut left = at.x - whole / 2.0;
-    for (told, newest, width) in chips {
+    for (wording, newest, width) in chips {
         let middle = Point::new(left + width / 2.0, at.y + site.away * (floor.disc + tall - 2.0));
         let hint = !holding.hint_for.is_empty();
-        values::chip(middle, (width / 2.0, tall), (&told, newest, hint), lettering, marks);
+        values::chip(middle, (width / 2.0, tall), (&wording, newest, hint), lettering, marks);
         left += width + 3.0;
     }
 }
@@ -312,7 +312,7 @@ fn plate(frame: &Frame) -> Mark {
 fn course(floor: &Floor<'_>, (from, start): (NodeId, Point), (to, end): (NodeId, Point)) -> Course {
     let away = |node: NodeId| floor.site(node).map_or(-1.0, |site| site.away);
     let same = floor.site(from) == floor.site(to);
-    // Between data centres a line takes the shortest way, past a chip if need be; within one it keeps to the other side.
+    // Between datacenters a line takes the shortest way, past a chip if necessary. Within one it uses the side without chips.
     let rim = |at: Point, node: NodeId, other: Point| {
         let side = if same { -away(node) } else { (other.y - at.y).signum() };
         let chip = if side == away(node) { floor.small * 1.4 } else { 0.0 };

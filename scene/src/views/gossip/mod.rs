@@ -100,7 +100,7 @@ impl Observer {
         self.phi.map(|phi| format!("{}.{}", phi / 1_000, phi % 1_000 / 100))
     }
 
-    fn heard(&self) -> Option<String> {
+    fn last_heartbeat(&self) -> Option<String> {
         let tenths = self.silence?.0.as_micros() / 100_000;
         Some(format!("last heartbeat {}.{} s ago", tenths / 10, tenths % 10))
     }
@@ -143,7 +143,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
             if observer.up { "up" } else { "down" }
         );
         let facts: Vec<String> =
-            [Some(belief), observer.phi().map(|phi| format!("phi {phi}")), observer.heard()]
+            [Some(belief), observer.phi().map(|phi| format!("phi {phi}")), observer.last_heartbeat()]
                 .into_iter()
                 .flatten()
                 .collect();

@@ -120,7 +120,7 @@ fn bars(view: &View<'_>, found: &Suspicion, panel: &Panel, narrow: bool, marks: 
         );
         marks.extend(
             observer
-                .heard()
+                .last_heartbeat()
                 .filter(|_| step >= 42.0)
                 .map(|heard| Mark::text(from.moved(0.0, 21.0), heard, left(12.0), Ink::Muted).commentary()),
         );

@@ -1,4 +1,4 @@
-//! How one piece of news spreads: a heartbeat of a member, and the nodes that have heard of it, one after the other.
+//! Tracks how gossip spreads one heartbeat of a member: which nodes have received it, and when.
 
 use crate::{View, text};
 use ringside_core::order::by_number;
@@ -13,15 +13,15 @@ pub struct Rumour {
     pub of: NodeId,
     /// Which of its heartbeats.
     pub pulse: Pulse,
-    /// The message by which it was first told.
+    /// The first message that carried it.
     first: MessageId,
 }
 
-/// How many messages after the first are searched for a rumour: even in the largest clusters every node has heard by
+/// How many messages after the first are searched for a rumour. Even in the largest clusters, every node has received it by
 /// then.
 const MOST: usize = 50_000;
 
-/// A node that has heard the news.
+/// A node that has received the heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Heard {
     /// The node.
@@ -33,19 +33,19 @@ pub struct Heard {
 }
 
 impl Rumour {
-    /// The latest heartbeat that a member has told another node; `None` if it has told none.
+    /// The latest heartbeat that a member has sent to another node; `None` if it has sent none.
     #[must_use]
     pub fn newest(view: &View<'_>, of: NodeId) -> Option<Self> {
-        let mut told = sent(view).iter().enumerate().rev().filter_map(|(number, message)| {
+        let mut wording = sent(view).iter().enumerate().rev().filter_map(|(number, message)| {
             let own = (message.envelope.from == of).then(|| pulse(message, of, true));
             Some((own??, MessageId(u32::try_from(number).ok()?)))
         });
-        let (pulse, last) = told.next()?;
-        let same = told.take_while(|(earlier, _)| *earlier == pulse);
+        let (pulse, last) = wording.next()?;
+        let same = wording.take_while(|(earlier, _)| *earlier == pulse);
         Some(Self { of, pulse, first: same.last().map_or(last, |(_, first)| first) })
     }
 
-    /// The nodes that have heard of it by the view's position, the earliest first, without the member itself.
+    /// The nodes that have received it by the view's position, the earliest first, without the member itself.
     #[must_use]
     pub fn heard(&self, view: &View<'_>) -> Vec<Heard> {
         let mut heard: Vec<Heard> = Vec::new();
@@ -69,7 +69,7 @@ impl Rumour {
         heard
     }
 
-    /// When each node heard of it, as words to write beside the node.
+    /// When each node received it, as a label for the node.
     #[must_use]
     pub fn beside(&self, view: &View<'_>) -> Vec<(NodeId, String)> {
         let Some(began) = self.began(view) else { return Vec::new() };
@@ -77,7 +77,7 @@ impl Rumour {
         self.heard(view).into_iter().map(words).collect()
     }
 
-    /// When the member first told it; `None` if it has not done so at this position, or in this run.
+    /// When the member first sent it; `None` if it has not done so at this position, or in this run.
     fn began(&self, view: &View<'_>) -> Option<Time> {
         let message = sent(view).get(usize::try_from(self.first.0).ok()?)?;
         let first = message.envelope.from == self.of && pulse(message, self.of, true) == Some(self.pulse);
@@ -92,20 +92,20 @@ impl Rumour {
         let Some(began) = self.began(view) else {
             return vec![format!("{name} has not gossiped its heartbeat {number} yet in this run.")];
         };
-        let mut told = vec![format!("Heartbeat {number} of {name}, sent at {began}.")];
+        let mut wording = vec![format!("Heartbeat {number} of {name}, sent at {began}.")];
         let after = |heard: &Heard| format!("{} after {}", view.name(heard.node), heard.at.since(began));
         if !heard.is_empty() {
-            told.push(format!("Received by {}.", text::list(heard.iter().map(after).collect())));
+            wording.push(format!("Received by {}.", text::list(heard.iter().map(after).collect())));
         }
         let has = |node: &NodeId| heard.iter().any(|heard| heard.node == *node);
         let without = |node: &NodeId| *node != self.of && view.is_up(*node) && !has(node);
         let lacking: Vec<NodeId> = view.setup().nodes().filter(without).collect();
-        told.push(match lacking.len() {
+        wording.push(match lacking.len() {
             0 => "All live nodes have received it.".to_owned(),
             1 => format!("{} has not received it yet.", text::nodes(view, &lacking)),
             _ => format!("{} have not received it yet.", text::nodes(view, &lacking)),
         });
-        told
+        wording
     }
 }
 
@@ -142,13 +142,13 @@ mod tests {
     }
 
     #[test]
-    fn news_reaches_everybody_one_after_the_other_and_never_comes_sooner_than_it_was_told() {
+    fn a_heartbeat_reaches_every_node_in_turn_and_never_before_it_was_sent() {
         let run = gossiping(vec![(3_000, Act::Note)]);
         let of = NodeId(2);
         let begun = run.recording.position_at(ms(1_000));
         let rumour = run.at(begun, |view| Rumour::newest(view, of)).expect("it has gossiped");
-        let told = |at: u64| run.at(run.recording.position_at(ms(at)), |view| rumour.told(view));
-        assert!(told(0)[0].starts_with("C has not gossiped"), "{:?}", told(0));
+        let wording = |at: u64| run.at(run.recording.position_at(ms(at)), |view| rumour.told(view));
+        assert!(wording(0)[0].starts_with("C has not gossiped"), "{:?}", wording(0));
         let mut before = 0;
         for at in (0..3_000).step_by(20) {
             let heard = run.at(run.recording.position_at(ms(at)), |view| rumour.heard(view));
@@ -156,14 +156,14 @@ mod tests {
             before = heard.len();
         }
         assert_eq!(before, 4, "all others have heard");
-        let end = told(2_900);
+        let end = wording(2_900);
         assert!(end[0].starts_with(&format!("Heartbeat {} of C, sent at ", rumour.pulse.heartbeat)));
         assert_eq!(end[2], "All live nodes have received it.");
         run.at(run.recording.position_at(ms(2_900)), |view| {
             let (heard, beside) = (rumour.heard(view), rumour.beside(view));
             assert!(beside.iter().map(|(node, _)| node).eq(heard.iter().map(|one| &one.node)));
             assert!(beside.iter().all(|(_, words)| words.starts_with("received after ")), "{beside:?}");
-            // The nodes' own notes say the same: who has heard has learnt of C in that event.
+            // The nodes' own notes agree: each receiver learnt of C in that event.
             for one in &heard {
                 let event = &view.trace().events[usize::try_from(one.position).unwrap() - 1];
                 let of_c =

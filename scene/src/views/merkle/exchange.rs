@@ -130,12 +130,12 @@ impl Compared {
     #[must_use]
     pub fn told(&self, view: &View<'_>) -> Vec<String> {
         let [one, other] = self.between.map(|node| view.name(node));
-        let mut told = vec![format!("{one} compares what it holds with {other}.")];
+        let mut words = vec![format!("{one} compares what it holds with {other}.")];
         let count = |number: u64, what: &str| {
             format!("{} {what}{}", number.to_string().as_str(), if number == 1 { "" } else { "s" })
         };
         let hashes = self.hashes;
-        told.push(match (self.ended, self.sent.len() as u64) {
+        words.push(match (self.ended, self.sent.len() as u64) {
             (true, 0) if self.hashes <= 1 => {
                 "The roots are equal, so everything below is: one hash was enough.".to_owned()
             }
@@ -148,7 +148,7 @@ impl Compared {
                 count(self.shared as u64, "key")
             ),
         });
-        told
+        words
     }
 }
 
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_trees_are_told_by_one_hash() {
+    fn equal_trees_need_only_the_root_hash() {
         let run = run(0);
         run.at(run.end(), |view| {
             let compared = Compared::of(view).unwrap();

@@ -1,8 +1,8 @@
 //! The Merkle trees view: one anti-entropy exchange, level by level.
 
 pub mod exchange;
+mod small_trees;
 mod trees;
-mod whole;
 
 use super::{Experiment, Row, layer};
 use crate::facts::exchange::{Exchange, Replicas};
@@ -112,7 +112,9 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
             level.verb()
         ));
     }
-    for leaf in (0..replicas.shape.leaves()).take_while(|_| replicas.shape.leaves() <= whole::MOST_LEAVES) {
+    for leaf in
+        (0..replicas.shape.leaves()).take_while(|_| replicas.shape.leaves() <= small_trees::MOST_LEAVES)
+    {
         let keys: Vec<String> = replicas.keys_of(leaf).map(|key| text::brief(key.as_str())).collect();
         let keys = if (1..=8).contains(&keys.len()) { text::list(keys) } else { counted(keys.len(), "key") };
         lines.push(format!("Leaf {} has {keys}.", leaf + 1));

@@ -1,8 +1,9 @@
-//! Two large Merkle trees side by side, and the parts that small ones share with them. Each opens one level further whenever hashes arrive, and only below those that differ.
+//! Draws two large Merkle trees side by side, and the parts shared with the drawing of small trees. Whenever hashes arrive,
+//! each tree expands one more level below the hashes that differ.
 
-use crate::facts::exchange::{Exchange, Replicas};
-use super::whole::{self, MOST_LEAVES};
+use super::small_trees::{self, MOST_LEAVES};
 use crate::draw::parts::{arrow, bar, chip, chip_size, fitted, is_narrow, left};
+use crate::facts::exchange::{Exchange, Replicas};
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::messages::Stand;
 use crate::text::counted;
@@ -95,7 +96,7 @@ pub(super) fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
 pub(super) fn still(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, size: Size) -> Vec<Mark> {
     let facts = (exchange, replicas);
     if replicas.shape.leaves() <= MOST_LEAVES {
-        return whole::still(view, facts, size);
+        return small_trees::still(view, facts, size);
     }
     let (grid, mut marks) = (Grid::new(size, replicas.shape), Vec::new());
     for side in [0, 1] {
@@ -337,7 +338,7 @@ pub(super) fn moving(view: &View<'_>, exchange: &Exchange, size: Size) -> Vec<Ma
     };
     let from = usize::from(message.envelope.from != exchange.between[0]);
     if let Some(at) =
-        (shape.leaves() <= MOST_LEAVES).then(|| whole::Places::new(size, shape).message(from)).flatten()
+        (shape.leaves() <= MOST_LEAVES).then(|| small_trees::Places::new(size, shape).message(from)).flatten()
     {
         let to = text::clipped(view.label(exchange.between[1 - from]), 3);
         chip(at.moved(-14.0, 0.0), &format!("{words} → {to}"), grid.letters - 1.0, true, &mut marks);

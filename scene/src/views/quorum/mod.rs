@@ -196,16 +196,16 @@ mod tests {
         recording.run_to_end();
         let run = Run { recording, selection: Selection::default() };
         let story = Story::of(&run.recording);
-        let told = |position| {
+        let wording = |position| {
             run.at(position, |view| {
                 story.show(view, false, |scene| StageView::QUORUM.describe(scene).remove(0))
             })
         };
-        assert!(told(0).starts_with("A read can be stale: 2 + 2 is not more than 4"), "{}", told(0));
+        assert!(wording(0).starts_with("A read can be stale: 2 + 2 is not more than 4"), "{}", wording(0));
         assert!(
-            told(run.end()).starts_with("The read is fresh: 2 + 2 is more than 3"),
+            wording(run.end()).starts_with("The read is fresh: 2 + 2 is more than 3"),
             "{}",
-            told(run.end())
+            wording(run.end())
         );
     }
 }

@@ -87,7 +87,7 @@ pub fn marks(plan: &Plan, _setup: &Setup, layout: &Layout) -> Vec<Mark> {
     marks
 }
 
-/// A thin line between adjacent ranges of one node, as long as tokens can be told apart.
+/// A thin line between adjacent ranges of one node, as long as tokens are distinguishable.
 fn divisions(ring: &Ring, layout: &Layout, marks: &mut Vec<Mark>) {
     /// The least room per token, in pixels.
     const APART: f64 = 12.0;

@@ -1,4 +1,4 @@
-//! The clients of the request in question. Each stands outside the ring, with an arrow to or from the node that it asks.
+//! The clients of the current request. Each is outside the ring, with an arrow to or from the node that it asks.
 
 use super::dial::Dial;
 use super::labels::{Form, Label, Row, Topic};
@@ -21,7 +21,7 @@ pub(super) fn labels(view: &View<'_>, dial: &Dial) -> Vec<Label> {
     let label = |op: &Op| {
         let later = View { position: op.end.as_ref().map_or(view.position, |end| end.position), ..*view };
         let form = |detail| form(view, dial, op, detail).with_room_for(&form(&later, dial, op, detail));
-        let (answered, ink) = (op.end_by(view.position).is_some(), told(view, op).1);
+        let (answered, ink) = (op.end_by(view.position).is_some(), marked_answer(view, op).1);
         let topic = Topic::Client { request: op.request, answered, ink };
         Label {
             node: op.via,
@@ -89,7 +89,7 @@ pub(crate) fn asked(op: &Op) -> String {
 }
 
 /// The answer with its verdict: `ok`, `milk`, `milk ✕ stale`, `✕ failed`. Empty while the request is pending.
-pub(crate) fn told(view: &View<'_>, op: &Op) -> (String, Ink) {
+pub(crate) fn marked_answer(view: &View<'_>, op: &Op) -> (String, Ink) {
     match verdict::flaw(view, op) {
         None => (answer(view, op), Ink::Text),
         Some(flaw @ (Flaw::Failed | Flaw::TimedOut)) => (flaw.marked().to_owned(), Ink::Alarm),
@@ -123,7 +123,7 @@ pub(super) fn values(versions: &Siblings, none: &str) -> String {
 pub(crate) fn shown<'a>(view: &View<'a>) -> Vec<&'a Op> {
     let Some(part) = Part::of(view) else { return Vec::new() };
     let failed = part.get.and_then(|get| {
-        let mut earlier = view.begun().iter().rev().take(View::AROUND);
+        let mut earlier = view.begun().iter().rev().take(View::RECENT);
         let last =
             earlier.find(|op| op.kind.is_write() && op.key == get.key && op.start_at < get.start_at)?;
         last.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok).then_some(last)

@@ -1,4 +1,4 @@
-//! A ring as one scene lays it out: its geometry, where its nodes sit, and the headline in its middle.
+//! The layout of the ring for one scene: its geometry, the places of its nodes, and the headline in its middle.
 
 use super::places;
 use crate::draw::placer::Placer;

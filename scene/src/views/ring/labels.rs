@@ -91,7 +91,7 @@ impl Form {
 }
 
 impl Label {
-    /// A free place for a client: outside the ring if possible. To `insist` lets its arrow pass behind other things.
+    /// A free place for a client, outside the ring if possible. With `insist`, its arrow may pass behind other things.
     fn at_a_distance(&self, dial: &Dial, placer: &Placer, half: (f64, f64), insist: bool) -> Option<Point> {
         let hub = dial.node(self.node);
         // Most drawings have more room at the sides.
@@ -142,7 +142,7 @@ impl Label {
         let apart = |at: Point, disc: Point| {
             libm::hypot(((disc.x - at.x).abs() - half.0).max(0.0), ((disc.y - at.y).abs() - half.1).max(0.0))
         };
-        // Seated nodes may touch each other, so there only the nearest edge of a label can tell whose it is.
+        // Seated nodes may touch each other, so only a label's nearest edge shows which node it belongs to.
         let is_nearer = |at: Point, other: Point| {
             apart(at, hub) <= apart(at, other) + 4.0
                 && (dial.is_seated() || !is_role || at.distance(hub) * 1.35 < at.distance(other))

@@ -160,7 +160,7 @@ fn parties(view: &View<'_>) -> Vec<NodeId> {
     slots.chain(coordinator).chain([op.via]).collect()
 }
 
-/// The messages under way: changes with every moment.
+/// The messages in flight. This layer changes with every moment.
 #[must_use]
 pub fn moving(view: &View<'_>, layout: &Layout) -> Layer {
     moving_on(view, &Dial::even(*layout))

@@ -1,5 +1,5 @@
-//! Where things lie on the ring's drawing. The nodes stand evenly round the circle, whatever their tokens: the band
-//! outside shows who owns what.
+//! The geometry of the ring's drawing. Nodes are spaced evenly round the circle, whatever their tokens; the outer band shows
+//! ownership.
 
 use crate::Size;
 use crate::mark::Point;

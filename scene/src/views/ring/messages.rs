@@ -1,5 +1,5 @@
-//! Messages under way. Each is a dot on a curve, (now − sent) / (due − sent) of the way along, so that scrubbing and
-//! playing show the same. The dot's form tells the kind.
+//! Messages in flight. Each is a dot on a curve, at (now − sent) / (due − sent) of its length, so that scrubbing and playing
+//! give the same picture. The dot's shape shows the kind of message.
 
 mod bundle;
 mod form;
@@ -21,7 +21,7 @@ use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Key, Kind, Message, NodeId, Siblings, Time, Transfer};
 use ringside_sim::{MessageId, MessageRecord};
 
-/// More messages under way than this are bundled by link.
+/// With more messages in flight than this, they are bundled by link.
 pub const MOST: usize = 200;
 
 /// A message's curve.
@@ -170,7 +170,7 @@ pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
     found
 }
 
-/// Draws what is under way.
+/// Draws the messages in flight.
 pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas: &mut Vec<Area>) {
     let moving = under_way(view);
     if moving.is_empty() {
@@ -266,7 +266,7 @@ fn one(
                 .chain(&marks[..dot])
                 .any(|mark| is_text(mark) && mark.reaches_into(at, size, size))
             {
-                // It passes behind them.
+                // The dot fades where it would cover a text.
                 marks[dot..].iter_mut().for_each(|mark| mark.opacity = 0.2);
             } else if strong {
                 label(layout, placer, at, &caption(message), marks);
@@ -320,10 +320,10 @@ fn versions<'m>(message: &'m Message, key: &Key) -> Option<&'m Siblings> {
 
 /// The value that a message brings, where there is room for it on the line.
 fn carried(view: &View<'_>, layout: &Dial, message: &MessageRecord) -> Option<String> {
-    let told = clients::values(versions(&message.envelope.message, view.key()?)?, "delete");
+    let words = clients::values(versions(&message.envelope.message, view.key()?)?, "delete");
     (layout.is_seated()
         || layout.around && layout.band_outer >= Layout::ROOMY && layout.nodes <= Layout::WITH_VALUES)
-        .then_some(told)
+        .then_some(words)
 }
 
 /// The caption of a dot: the kind, and for a reply also its value.
@@ -334,9 +334,9 @@ fn caption(message: &MessageRecord) -> String {
 }
 
 /// Writes a caption beside a dot, if there is room for it inside the ring.
-fn label(layout: &Dial, placer: &Placer, at: Point, told: &str, marks: &mut Vec<Mark>) {
+fn label(layout: &Dial, placer: &Placer, at: Point, words: &str, marks: &mut Vec<Mark>) {
     let lettering = Lettering::plain(layout.small - 0.5).halo();
-    let (half, tall) = (lettering.width(told) / 2.0, lettering.size / 2.0);
+    let (half, tall) = (lettering.width(words) / 2.0, lettering.size / 2.0);
     let beside = half + 12.0;
     let (near, far) = ([(1.0, 0.0), (0.0, 18.0), (0.0, -18.0)], [(1.0, 14.0), (1.0, -14.0), (1.0, 22.0)]);
     let places = near.into_iter().chain(far).flat_map(|(x, y)| [(x * beside, y), (-x * beside, y)]);
@@ -346,7 +346,7 @@ fn label(layout: &Dial, placer: &Placer, at: Point, told: &str, marks: &mut Vec<
             && !marks.iter().any(|mark| mark.reaches_into(*place, half + 4.0, tall + 3.0))
     };
     let place = places.map(|(x, y)| at.moved(x, y)).find(free);
-    marks.extend(place.map(|place| Mark::text(place, told, lettering, Ink::Text)));
+    marks.extend(place.map(|place| Mark::text(place, words, lettering, Ink::Text)));
 }
 
 /// The direction of travel, in radians clockwise from twelve o'clock.

@@ -71,7 +71,7 @@ fn places(dial: &Dial) -> impl Iterator<Item = Point> {
     [dial.centre].into_iter().chain([0.1, 0.2, 0.3, 0.42].into_iter().flat_map(around))
 }
 
-/// A text in two lines, broken at the space nearest to its middle.
+/// A text in two lines, split at the space nearest to its middle.
 fn halves(words: &str) -> Option<[&str; 2]> {
     let (at, _) = words.match_indices(' ').min_by_key(|(at, _)| at.abs_diff(words.len() / 2))?;
     Some([&words[..at], &words[at + 1..]])

@@ -52,7 +52,7 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
             lines.extend(verdict.heading.first().map(|heading| format!("{heading}{cause}.")));
         }
         for op in clients::shown(view) {
-            let answer = Some(clients::told(view, op).0).filter(|answer| !answer.is_empty());
+            let answer = Some(clients::marked_answer(view, op).0).filter(|answer| !answer.is_empty());
             lines.push(format!(
                 "{}, {}: {}.",
                 text::client_first(&op.client),

@@ -1,4 +1,4 @@
-//! A node on the ring: its disc, its versions of the key in question, and a few words about it.
+//! A node on the ring: its disc, its versions of the current key, and a short label.
 
 use super::labels::{Form, Label, Row, Topic};
 use crate::draw::parts::fitted;
@@ -237,7 +237,7 @@ fn words(view: &View<'_>, layout: &Dial, node: NodeId, named: bool) -> Vec<Strin
     words.extend(hints(view, node));
 
     if state == NodeState::Up {
-        words.extend(ails(view, node));
+        words.extend(faults_of(view, node));
     }
     words
 }
@@ -254,18 +254,18 @@ fn hints(view: &View<'_>, node: NodeId) -> Option<String> {
 }
 
 /// The faults of a node that is up: slow links, or a wrong clock.
-fn ails(view: &View<'_>, node: NodeId) -> Option<String> {
-    /// Clocks are never quite alike: less than this is no fault, in µs.
-    const ALIKE: u64 = 10_000;
+fn faults_of(view: &View<'_>, node: NodeId) -> Option<String> {
+    /// Clocks always differ slightly. A skew below this, in µs, is not shown as a fault.
+    const MIN_SKEW: u64 = 10_000;
     let snapshot = view.snapshot.nodes.get(node.index())?;
     let (wall, at): (Time, Time) = (snapshot.wall(view.snapshot.at), view.snapshot.at);
     let slow = (snapshot.slow > 1).then(|| "slow".to_owned());
     let off = |span: ringside_core::Span, sign: &str| {
-        (span.as_micros() >= ALIKE).then(|| format!("clock {sign}{}", text::rounded(span)))
+        (span.as_micros() >= MIN_SKEW).then(|| format!("clock {sign}{}", text::rounded(span)))
     };
-    let told: Vec<String> =
+    let wording: Vec<String> =
         slow.into_iter().chain(off(wall.since(at), "+")).chain(off(at.since(wall), "−")).collect();
-    (!told.is_empty()).then(|| told.join(" · "))
+    (!wording.is_empty()).then(|| wording.join(" · "))
 }
 
 /// The pattern of a node that shares its hue with another. It has the colour of the label, so it is faint and keeps away

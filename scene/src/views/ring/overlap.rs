@@ -41,7 +41,7 @@ impl<'a> Overlap<'a> {
         let selected = view.op().filter(|op| !op.kind.is_write() && op.key == *key);
         let get = selected
             .or_else(|| view.begun().iter().rev().find(|op| !op.kind.is_write() && op.key == *key))?;
-        let put = missed(view, get).or_else(|| put_under_way(view, get)).or_else(|| last_put(view, get))?;
+        let put = missed(view, get).or_else(|| pending_put(view, get)).or_else(|| last_put(view, get))?;
         let progress = Progress::outline(view, get)?;
         // Acks that came too late to count are included: those nodes had the write when the get began.
         let then = View { position: get.start_at, ..*view };
@@ -101,8 +101,8 @@ pub(super) fn missed<'a>(view: &View<'a>, get: &'a Op) -> Option<&'a Op> {
     view.recording.missed_write(get).map(|first| last.unwrap_or(first))
 }
 
-/// The write that was still under way when the get began, and whose value it returned.
-fn put_under_way<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
+/// The write that was still pending when the get began, and whose value the get returned.
+fn pending_put<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
     let found = get.end_by(view.position)?.returned.as_ref()?;
     let returned = |op: &&Op| {
         let dots = found.versions().iter().map(|version| version.dot);
@@ -146,9 +146,9 @@ pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
     let (top, bottom) = (size.height * 0.27, size.height * 0.73);
     let names = [(&overlap.put.id, " acked", top), (&overlap.get.id, " answered", bottom)];
     for (id, word, y) in names {
-        let told = format!("{}{word}", crate::text::clipped_before(id, 6).as_str());
+        let words = format!("{}{word}", crate::text::clipped_before(id, 6).as_str());
         let lettering = Lettering::plain(12.0).anchor(Anchor::Start);
-        marks.push(Mark::text(Point::new(2.0, y), told, lettering, Ink::Muted));
+        marks.push(Mark::text(Point::new(2.0, y), words, lettering, Ink::Muted));
     }
     for (at, part) in overlap.cells.iter().enumerate() {
         let x = left + step * (at as f64 + 0.5);
@@ -200,14 +200,14 @@ mod tests {
     }
 
     #[test]
-    fn a_get_that_returns_a_put_under_way_is_shown_with_that_put() {
+    fn a_get_that_returns_a_pending_put_is_shown_with_that_put() {
         let (_, run) = builtin().find(|(name, _)| *name == "not-linearizable").expect("it is built in");
-        let told = |id: &str| {
+        let words = |id: &str| {
             let get = run.recording.trace().op_named(id).expect("it is in the scenario");
             let end = get.end.as_ref().expect("it has ended").position;
             run.at(end, |view| Overlap::of(view).map(|overlap| overlap.put.id.clone()))
         };
-        assert_eq!((told("r1").as_deref(), told("r2").as_deref()), (Some("w2"), Some("w1")));
+        assert_eq!((words("r1").as_deref(), words("r2").as_deref()), (Some("w2"), Some("w1")));
     }
 
     #[test]

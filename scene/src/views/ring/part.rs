@@ -1,4 +1,4 @@
-//! The nodes that took part in a request, and the words that say so at each of them.
+//! The nodes that took part in a request, and the label for each one's role.
 
 use crate::overlap::Overlap;
 use crate::quorum::{Answered, Progress, Slot};
@@ -19,7 +19,7 @@ pub struct Part<'a> {
     pub answered: Vec<NodeId>,
     /// The nodes whose acks came later than that, and those whose answers came too late to count.
     pub late: (Vec<NodeId>, Vec<NodeId>),
-    /// The replicas of the view's request. A fallback takes the place of the replica it stands in for.
+    /// The replicas of the view's request. A fallback takes the place of the replica that it replaces.
     pub asked: Vec<NodeId>,
 }
 

@@ -1,4 +1,4 @@
-//! The positions on a ring that an author has placed: numbers at the tokens, and a label for each key.
+//! Tokens and keys that an author has placed on the ring: a number at each token, and a label for each key.
 
 use super::dial::Dial;
 use super::labels::{Form, Row};

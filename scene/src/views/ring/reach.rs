@@ -10,7 +10,7 @@ use ringside_core::NodeId;
 use ringside_sim::{LinkState, Loss, MessageRecord, NodeSnapshot};
 use std::f64::consts::TAU;
 
-/// The most walls or links that are drawn. More would be unreadable, so only sentences tell of them.
+/// The maximum number of walls or links that are drawn. More would be unreadable, so they are only described in text.
 const MOST: usize = 48;
 
 /// Draws what stands between nodes.

@@ -1,5 +1,5 @@
-//! Chips at the nodes with what each holds of the key in question: the newest version is filled, an older one hollow
-//! and dashed, a hint hatched.
+//! Chips that show each node's versions of the current key: the newest version is filled, an older one hollow and dashed, a
+//! hint hatched.
 
 use super::labels::Row;
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke};
@@ -50,7 +50,7 @@ impl Values {
         let is_newest = |dot| self.newest.versions().iter().any(|version| version.dot == dot);
         let versions = kept.versions().iter();
         let versions: Vec<(String, bool)> =
-            versions.map(|version| (told(&version.content), is_newest(version.dot))).collect();
+            versions.map(|version| (content_text(&version.content), is_newest(version.dot))).collect();
         let has = |dot| kept.versions().iter().any(|version| version.dot == dot);
         let behind = self.newest.versions().iter().any(|version| !has(version.dot));
         Some(Holding { versions, hint_for, behind })
@@ -72,7 +72,7 @@ impl Holding {
     /// In words, for screen readers: `holds milk`, `holds milk, stale`, `keeps milk for C`.
     #[must_use]
     pub fn words(&self, view: &View<'_>) -> String {
-        let values = text::list(self.versions.iter().map(|(told, _)| text::typed(told)).collect());
+        let values = text::list(self.versions.iter().map(|(wording, _)| text::typed(wording)).collect());
         if !self.hint_for.is_empty() {
             return format!("keeps {values} for {}", text::nodes(view, &self.hint_for));
         }
@@ -124,14 +124,14 @@ pub(super) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) ->
     let chips = fitting(holding, &lettering, widest);
     let whole = chips.iter().map(|(_, _, width)| width + 3.0).sum::<f64>() - 3.0;
     let (mut marks, mut left) = (Vec::new(), -whole / 2.0);
-    for (told, newest, width) in chips {
+    for (wording, newest, width) in chips {
         let (at, hint) = (Point::new(left + width / 2.0, 0.0), !holding.hint_for.is_empty());
         if view.selection.quiz && !newest && !hint {
             // A dashed rim would say that the node is stale.
             marks.push(Mark::plaque(at, width / 2.0, tall).fill(Ink::Ground).line_of(Ink::Text, 1.2));
-            marks.push(Mark::text(at, told, lettering, Ink::Text));
+            marks.push(Mark::text(at, wording, lettering, Ink::Text));
         } else {
-            chip(at, (width / 2.0, tall), (&told, newest, hint), lettering, &mut marks);
+            chip(at, (width / 2.0, tall), (&wording, newest, hint), lettering, &mut marks);
         }
         left += width + 3.0;
     }
@@ -139,9 +139,9 @@ pub(super) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) ->
 }
 
 /// The first `most` cells of a text, on one line.
-fn clipped(told: &str, most: usize) -> String {
+fn clipped(wording: &str, most: usize) -> String {
     let (mut line, mut room) = (String::new(), most);
-    for letter in told.chars().map(|letter| if letter.is_control() { ' ' } else { letter }) {
+    for letter in wording.chars().map(|letter| if letter.is_control() { ' ' } else { letter }) {
         let wide = text::cells(letter.encode_utf8(&mut [0; 4]));
         if wide > room {
             // The last one makes room for the sign that there is more.
@@ -156,7 +156,7 @@ fn clipped(told: &str, most: usize) -> String {
 }
 
 /// The content of a version; only the beginning of a long value.
-fn told(content: &Content) -> String {
+fn content_text(content: &Content) -> String {
     /// The most letters that have room anywhere.
     const MOST: usize = 60;
     match content {
@@ -182,21 +182,25 @@ pub(crate) fn fitting(holding: &Holding, lettering: &Lettering, widest: f64) -> 
     let letters = ((each - PAD) / letter).max(1.0) as usize;
     if count > 1 && (count > MOST || letters < 4) {
         let words = format!("{count} siblings");
-        let told = if words.len() as f64 * letter + PAD <= widest { words } else { format!("{count}×") };
-        let width = told.chars().count() as f64 * letter + PAD;
-        return vec![(told, !holding.behind, width)];
+        let wording = if words.len() as f64 * letter + PAD <= widest { words } else { format!("{count}×") };
+        let width = wording.chars().count() as f64 * letter + PAD;
+        return vec![(wording, !holding.behind, width)];
     }
     // A short sibling leaves its room to a longer one.
-    let cells: usize = holding.versions.iter().map(|(told, _)| text::cells(told)).sum();
+    let cells: usize = holding.versions.iter().map(|(wording, _)| text::cells(wording)).sum();
     let whole = cells as f64 * letter + count as f64 * (PAD + 3.0) - 3.0 <= widest;
     let letters = if whole { cells } else { letters };
-    // Siblings that begin alike are told apart by their ends.
-    let alike = matches!(&holding.versions[..], [one, other] if clipped(&one.0, letters) == clipped(&other.0, letters));
-    let reversed = |told: &str| told.chars().rev().collect::<String>();
-    let chip = |(told, newest): &(String, bool)| {
-        let told = if alike { reversed(&clipped(&reversed(told), letters)) } else { clipped(told, letters) };
-        let width = text::cells(&told) as f64 * letter + PAD;
-        (told, *newest, width)
+    // Siblings with the same beginning show their ends instead.
+    let same_start = matches!(&holding.versions[..], [one, other] if clipped(&one.0, letters) == clipped(&other.0, letters));
+    let reversed = |wording: &str| wording.chars().rev().collect::<String>();
+    let chip = |(wording, newest): &(String, bool)| {
+        let wording = if same_start {
+            reversed(&clipped(&reversed(wording), letters))
+        } else {
+            clipped(wording, letters)
+        };
+        let width = text::cells(&wording) as f64 * letter + PAD;
+        (wording, *newest, width)
     };
     holding.versions.iter().map(chip).collect()
 }
@@ -205,7 +209,7 @@ pub(crate) fn fitting(holding: &Holding, lettering: &Lettering, widest: f64) -> 
 pub(crate) fn chip(
     at: Point,
     (half, tall): (f64, f64),
-    (told, newest, hint): (&str, bool, bool),
+    (wording, newest, hint): (&str, bool, bool),
     lettering: Lettering,
     marks: &mut Vec<Mark>,
 ) {
@@ -235,7 +239,7 @@ pub(crate) fn chip(
             Ink::Muted
         }
     };
-    marks.push(Mark::text(at, told, lettering, ink));
+    marks.push(Mark::text(at, wording, lettering, ink));
 }
 
 #[cfg(test)]
@@ -251,14 +255,14 @@ mod tests {
     }
 
     #[test]
-    fn siblings_that_begin_alike_show_their_ends() {
+    fn siblings_with_the_same_beginning_show_their_ends() {
         let versions = ["load1-17", "load1-20"].map(|value| (value.to_owned(), true)).into();
         let chips = fitting(&Holding { versions, ..Holding::default() }, &Lettering::plain(10.0), 84.0);
         assert_eq!([chips[0].0.as_str(), chips[1].0.as_str()], ["…1-17", "…1-20"]);
     }
 
     #[test]
-    fn a_node_is_behind_until_the_write_lands() {
+    fn a_node_is_stale_until_the_write_lands() {
         let walk = walk();
         let run = Run::of(setup(), vec![(1, put("w1", walk[0], "milk")), (500, put("w2", walk[0], "tea"))]);
         assert_eq!(words(&run, 0, walk[0]), None);
@@ -275,7 +279,10 @@ mod tests {
         assert_eq!(clipped("oat milk", 5), "oat …");
         assert_eq!(clipped("牛乳とパン", 6), "牛乳…");
         assert_eq!(clipped("a\nb", 3), "a b");
-        assert_eq!(told(&Content::Value(ringside_core::Value::new(&"x".repeat(60_000)))).chars().count(), 60);
+        assert_eq!(
+            content_text(&Content::Value(ringside_core::Value::new(&"x".repeat(60_000)))).chars().count(),
+            60
+        );
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The words in the middle of the ring: how far the request in question has come, then its outcome and the cause of that.
+//! The text in the middle of the ring: the progress of the current request, then its outcome and the cause.
 
 use crate::overlap::{last_put, missed};
 use crate::part::Part;
@@ -60,13 +60,13 @@ impl Verdict {
             1..=4 => text::labels(view, nodes),
             more => format!("{more} nodes"),
         };
-        let told = |op: Option<&Op>, nodes: &[NodeId], did: &str| {
+        let words = |op: Option<&Op>, nodes: &[NodeId], did: &str| {
             op.map(|op| format!("{} {did} the {}", names(nodes), op.kind.name())).unwrap_or_default()
         };
         let (heading, failed) =
             (heading(view, op, &part), matches!(flaw(view, op), Some(Flaw::Failed | Flaw::TimedOut)));
         let (acked, answered) =
-            (told(part.put, &part.acked, "acked"), told(part.get, &part.answered, "answered"));
+            (words(part.put, &part.acked, "acked"), words(part.get, &part.answered, "answered"));
         Some(Self { heading, failed, acked, answered })
     }
 }
@@ -84,7 +84,7 @@ pub(crate) fn flaw<'a>(view: &View<'a>, op: &'a Op) -> Option<Flaw> {
 }
 
 fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
-    let said = |told: &[&str]| told.iter().map(|told| (*told).to_owned()).collect::<Vec<_>>();
+    let said = |words: &[&str]| words.iter().map(|words| (*words).to_owned()).collect::<Vec<_>>();
     if view.selection.quiz {
         let config = &view.snapshot.config;
         let (n, r, w) = (view.snapshot.replicas(), level_name(config.reads()), level_name(config.writes()));
@@ -116,7 +116,7 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
 
 /// Why the view's request ended as it did, in a few words; empty if there is nothing to say.
 pub(crate) fn cause(view: &View<'_>) -> String {
-    let told = || {
+    let words = || {
         let (op, part) = (view.op().filter(|_| !view.selection.quiz)?, Part::of(view)?);
         let end = op.end_by(view.position)?;
         match flaw(view, op) {
@@ -130,7 +130,7 @@ pub(crate) fn cause(view: &View<'_>) -> String {
             None => why_fresh(view, part.put.filter(|put| !put.is_preloaded())?, (part.get?, end)),
         }
     };
-    told().unwrap_or_default()
+    words().unwrap_or_default()
 }
 
 fn why_stale(view: &View<'_>, part: &Part<'_>) -> Option<String> {
@@ -165,7 +165,7 @@ fn why_fresh(view: &View<'_>, put: &Op, (get, end): (&Op, &OpEnd)) -> Option<Str
             && op.start_at < end.position
             && op.end_by(get.start_at).is_none()
     };
-    if let Some(newer) = view.begun().iter().rev().take(View::AROUND).find(concurrent) {
+    if let Some(newer) = view.begun().iter().rev().take(View::RECENT).find(concurrent) {
         return Some(format!("a newer {} was still in flight", newer.kind.name()));
     }
     let both: Vec<NodeId> = end.replies.iter().copied().filter(|node| acks.replies.contains(node)).collect();
@@ -176,7 +176,7 @@ fn why_fresh(view: &View<'_>, put: &Op, (get, end): (&Op, &OpEnd)) -> Option<Str
 fn goes_back(view: &View<'_>, get: &Op, end: &OpEnd) -> bool {
     let since = last_put(view, get).map_or(0, |put| put.start_at);
     let recent =
-        view.begun().iter().rev().take(View::AROUND).filter(|op| op.key == get.key && op.start_at > since);
+        view.begun().iter().rev().take(View::RECENT).filter(|op| op.key == get.key && op.start_at > since);
     let previous = recent.clone().filter(|op| !op.kind.is_write()).find_map(|op| op.end_by(get.start_at - 1));
     let mut newer = recent.filter(|op| op.kind.is_write());
     previous.is_some_and(|previous| newer.any(|newer| saw(view, newer, previous) && !saw(view, newer, end)))
@@ -192,7 +192,7 @@ pub(crate) fn saw(view: &View<'_>, put: &Op, end: &OpEnd) -> bool {
         OpKind::Delete => true,
         OpKind::Put(_) | OpKind::Get => found.clock().covers(dot) && view.begun().iter().any(later),
     };
-    // Truncated version vectors and timestamps tell less than the true history, which the checkers use.
+    // Truncated version vectors and timestamps carry less information than the true history, which the checkers use.
     let by_time = view.snapshot.config.versions == Versions::LastWriteWins;
     let supersedes = |writer: &Op| {
         writer.request == put.request

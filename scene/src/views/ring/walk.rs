@@ -1,4 +1,4 @@
-//! The key's walk: from its position clockwise to its Nth distinct node, the deciding tokens badged 1 … N.
+//! The key's walk: clockwise from its position to its Nth distinct node. The tokens that select replicas are numbered 1 … N.
 
 use super::dial::Dial;
 use crate::View;

@@ -1,5 +1,5 @@
-//! The horizontal axis. Events keep their order, but not their distances: each arrow gets the room that its label needs,
-//! what is left is shared out by elapsed time, and idle time is cut out.
+//! The horizontal axis. Events keep their order but not their distances: each arrow gets the room that its label needs, the
+//! remaining room is divided by elapsed time, and idle time is cut out.
 
 use super::episodes::{Arrow, Role, Tick};
 use super::labels::Style;

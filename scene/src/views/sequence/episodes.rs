@@ -1,11 +1,11 @@
 //! The arrows of a story, in episodes: a request, a handoff, an anti-entropy exchange or the transfers of a membership change.
 
-use crate::mark::Thing;
 use crate::facts::event;
-use crate::story::{Subject, requests};
-use crate::values::Holding;
 use crate::facts::exchange::Exchange;
 use crate::facts::movement::keys_in;
+use crate::mark::Thing;
+use crate::story::{Subject, requests};
+use crate::values::Holding;
 use crate::{Beat, View, text};
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::order::by_number;
@@ -248,7 +248,7 @@ fn answer<'a>(view: &View<'a>, op: &'a Op) -> Option<Arrow<'a>> {
         OpOutcome::Ok | OpOutcome::Failed => end.outcome.name(),
         OpOutcome::Unknown => "timeout",
     };
-    // A client that gives up, or whose node is down, hears from nobody.
+    // A client that gives up, or whose node is down, receives no answer.
     let heard = event(view.trace(), end.position)?.answers.iter().any(|(request, _)| *request == op.request);
     let from = if heard { Party::Node(op.coordinator.map_or(op.via, |(node, _)| node)) } else { client(op) };
     let at = Tick::ending(end.position, op.start_at);

@@ -1,4 +1,4 @@
-//! The lanes: the nodes in the order of the cluster, between clients that take turns above and below them.
+//! The lanes: the nodes in cluster order, with clients alternately above and below them.
 
 use super::episodes::{Arrow, Party, Role};
 use super::labels::Style;

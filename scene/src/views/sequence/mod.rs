@@ -79,7 +79,7 @@ fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
     let content = content.join(", ");
     match arrow.role {
         Role::Request => format!("{from} to {to}: {content}."),
-        Role::Answer(op) => format!("{from} to {to}: {}.", clients::told(view, op).0),
+        Role::Answer(op) => format!("{from} to {to}: {}.", clients::marked_answer(view, op).0),
         Role::Local => format!("At {from}: {content}."),
         Role::Message(message) => {
             let fate = match message.fate.filter(|fate| fate.position <= view.position) {

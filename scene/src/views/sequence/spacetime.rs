@@ -57,7 +57,7 @@ pub fn window(view: &View<'_>) -> (Time, Time) {
     (op.start - room, last + room)
 }
 
-/// Events per page when no request is selected. With more, the lines could not be told apart.
+/// Events per page when no request is selected. With more, the lines would be indistinguishable.
 const PAGE: u64 = 120;
 
 /// The page of events that contains the view's position. So the diagram stands still until the page turns.

@@ -1,4 +1,4 @@
-//! How long faults last: from the act that begins one to the act that ends it.
+//! The durations of faults: from the action that begins one to the action that ends it.
 
 use crate::{View, text};
 use ringside_core::order::by_number;
@@ -73,7 +73,7 @@ pub fn of_nodes(trace: &Trace) -> Vec<Spell> {
         let What::Act { act, .. } = &event.what else { continue };
         let Some((node, becomes)) = condition(act) else { continue };
         let now = lasting.iter().position(|spell| spell.node == node);
-        // A crashed node cannot be paused, nor a paused one restarted. An act that changes nothing starts no new spell.
+        // A crashed node cannot be paused, nor a paused one restarted. An action that changes nothing starts no new spell.
         match (now.map(|at| lasting[at].what), becomes, act) {
             (None, None, _) | (Some("down"), Some(_), _) | (Some("paused"), Some("paused"), _) => continue,
             (Some("down"), None, Act::Resume(_)) | (Some("paused"), None, Act::Restart(_)) => continue,
@@ -96,8 +96,8 @@ pub fn any(trace: &Trace) -> bool {
     trace.acts().any(|(_, event)| matches!(&event.what, What::Act { act, .. } if breaks(act)))
 }
 
-/// The stretches of positions in which something was broken: a node down or paused, the network parted, or a link
-/// changed. Stretches that touch are joined; the last may have no end.
+/// The ranges of positions with a fault: a node down or paused, a partition, or a changed link. Adjacent ranges are merged; the
+/// last may have no end.
 #[must_use]
 pub fn of_all(trace: &Trace) -> Vec<(u64, Option<u64>)> {
     let spans = of_nodes(trace).into_iter().map(|spell| (spell.from.0, spell.to.map(|to| to.0)));
@@ -127,7 +127,7 @@ pub fn of_all(trace: &Trace) -> Vec<(u64, Option<u64>)> {
     joined
 }
 
-/// The condition in which an act puts a node: `down`, `paused`, or neither.
+/// The condition in which an action puts a node: `down`, `paused`, or neither.
 const fn condition(act: &Act) -> Option<(NodeId, Option<&'static str>)> {
     if let Act::Crash(node) = act {
         Some((*node, Some("down")))

@@ -1,4 +1,4 @@
-//! What the diagram shows, read from its marks.
+//! Tests of the Sequence view, which inspect its marks.
 
 use super::episodes::{Arrow, Role};
 use crate::draw::gaps::Line;
@@ -143,9 +143,9 @@ fn playback_only_adds_labels_and_moves_none() {
 #[test]
 fn a_stale_answer_is_red_except_during_a_question() {
     let mut run = stale_read(Vec::new());
-    let judged = marks(&run, run.end(), FENCE);
-    assert_eq!(inks(&judged, "✕ stale"), [Ink::Alarm]);
-    assert_shows(&judged, &["not found", "stale copy", "500 ms later"]);
+    let checked = marks(&run, run.end(), FENCE);
+    assert_eq!(inks(&checked, "✕ stale"), [Ink::Alarm]);
+    assert_shows(&checked, &["not found", "stale copy", "500 ms later"]);
     run.selection.quiz = true;
     let asked = marks(&run, run.end(), FENCE);
     assert_shows(&asked, &["not found", "milk"]);

@@ -1,10 +1,8 @@
-//! The versions of a key as a graph: which write had seen which, which nodes hold each version, and which versions are
-//! lost.
+//! The versions of a key as a graph: which write had seen which, which nodes hold each version, and which versions are lost.
 //!
-//! A line leads from a version down to each version whose writer had seen it, unless it had seen it only through one in
-//! between. A version that nothing has overtaken is an open end; several open ends are siblings. The simulator's own
-//! record tells what each writer had seen, so the graph is right even where the nodes' clocks err (last-write-wins, cut
-//! clocks).
+//! A line leads from a version down to each version that directly superseded it. A version that nothing has superseded is a
+//! tip; several tips are siblings. The graph uses the simulator's causal history, so it is right even where the nodes' clocks
+//! are not (last-write-wins, truncated clocks).
 
 pub(super) mod graph;
 mod vector;
@@ -29,7 +27,7 @@ impl Versions {
                 Standing::Collected => "collected",
             };
             let mut said =
-                format!("{} ({}), by {}", version.told(), text::dot(view, version.dot), version.op);
+                format!("{} ({}), by {}", version.value_text(), text::dot(view, version.dot), version.op);
             if !version.parents.is_empty() {
                 let parents = version.parents.iter().map(|parent| text::dot(view, self.shown[*parent].dot));
                 said.push_str(", after ");
@@ -50,7 +48,7 @@ impl Version {
         self.standing == Standing::Tip || self.is_back
     }
 
-    fn told(&self) -> &str {
+    fn value_text(&self) -> &str {
         self.value.as_deref().unwrap_or("deleted")
     }
 

@@ -32,9 +32,9 @@ pub(super) const ROW: Row = Row {
         Some(Sentence::new(format!("The key {heading}."), format!("{}.", text::capital(&below))))
     },
     describe: |scene| {
-        let told =
+        let wording =
             |versions: Versions| versions.sentences(&scene.view).chain(counter(scene, &versions)).collect();
-        versions(scene).map(told).unwrap_or_default()
+        versions(scene).map(wording).unwrap_or_default()
     },
     ..Row::BLANK
 };

@@ -1,4 +1,4 @@
-//! What the graph shows, read from its marks.
+//! Tests of the Versions view, which inspect its marks.
 
 use crate::figure::moment_for;
 use crate::mark::{Mark, Shape};

@@ -1,9 +1,9 @@
-//! The clients at the edge of the picture: those of the request in question, and one for every other data centre. Beside a
-//! request stand the nodes whose answers counted, up to a bar at the quorum.
+//! The clients at the edge of the picture: those of the current request, and one for every other datacenter. Beside a request
+//! are the nodes whose answers counted, with a bar at the quorum.
 
 use super::floor::{CHIPPED, Floor, Frame, Site};
 use crate::View;
-use crate::clients::{asked, shown, told};
+use crate::clients::{asked, marked_answer, shown};
 use crate::draw::gaps;
 use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
 
@@ -23,7 +23,7 @@ pub(super) struct Client<'a> {
     at: Point,
     /// The width of that row.
     room: f64,
-    /// The right end of the longest name beside a data centre.
+    /// The right end of the longest name beside a datacenter.
     after_names: f64,
     /// The height of its place.
     tall: f64,
@@ -34,7 +34,7 @@ pub(super) struct Client<'a> {
 /// The name of the client that asks where nobody has asked yet.
 const USUAL: [&str; 4] = ["client", "client 2", "client 3", "client 4"];
 
-/// The clients of the view's request and, if that is a get, of the put before it; and one for each other data centre.
+/// The clients of the view's request and, if that is a get, of the put before it; and one for each other datacenter.
 pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>) -> Vec<Client<'a>> {
     let ops: Vec<&Op> = shown(view).into_iter().rev().collect();
     let mut all: Vec<Client<'a>> = Vec::new();
@@ -46,7 +46,7 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>) -> Vec<Client<'a>> {
         }
         let count = theirs.len().max(1) as f64;
         for (at, op) in theirs.into_iter().enumerate() {
-            let name = op.map_or_else(|| resident(view, site, number), |op| &op.client);
+            let name = op.map_or_else(|| idle_client(view, site, number), |op| &op.client);
             let first = !all.iter().any(|other| other.name == name && other.nodes == site.nodes);
             let Frame { left, top, bottom, .. } = site.frame;
             let (place, room, tall) = if floor.edge > 0.0 {
@@ -76,8 +76,8 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>) -> Vec<Client<'a>> {
     all
 }
 
-/// The client of a data centre that has no request in question: the last that asked there, or the first that will.
-fn resident<'a>(view: &View<'a>, site: &Site<'a>, number: usize) -> &'a str {
+/// The client of a datacenter without a current request: the last that made a request there, or else the first that will.
+fn idle_client<'a>(view: &View<'a>, site: &Site<'a>, number: usize) -> &'a str {
     let theirs = |act: &'a Act| {
         let Act::Operation(operation) = act else { return None };
         site.nodes.contains(&operation.via).then_some(operation.client.as_str())
@@ -96,9 +96,9 @@ pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, marks: &mut Vec<Mark>, ar
     for client in all(view, floor) {
         let room = if floor.edge > 0.0 { client.room - floor.buttons() } else { client.room };
         let name = name(floor);
-        let told = text::clipped(client.name, (room / name.width("n")).max(3.0) as usize);
-        let wide = name.width(&told);
-        marks.push(Mark::text(client.at, told, name, Ink::Text));
+        let wording = text::clipped(client.name, (room / name.width("n")).max(3.0) as usize);
+        let wide = name.width(&wording);
+        marks.push(Mark::text(client.at, wording, name, Ink::Text));
         if let Some(op) = client.op {
             if floor.edge > 0.0 {
                 beside(view, floor, op, &client, marks, areas);
@@ -109,7 +109,7 @@ pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, marks: &mut Vec<Mark>, ar
     }
 }
 
-/// Where the buttons of a client lie: behind its name or, on a narrow picture, at the right end of its row.
+/// The places of a client's buttons: after its name or, on a narrow picture, at the right end of its row.
 pub(super) fn buttons(floor: &Floor<'_>, client: &Client<'_>) -> [Frame; 2] {
     let half = floor.button / 2.0;
     let wide = (floor.buttons() - 6.0) / 2.0;
@@ -135,13 +135,13 @@ fn after(
     areas: &mut Vec<Area>,
 ) {
     let small = Lettering::plain(floor.small).anchor(Anchor::Start);
-    let (told, ink) = told(view, op);
+    let (wording, ink) = marked_answer(view, op);
     let letters = ((room - 10.0) / small.width("n")).max(2.0) as usize;
-    let said = if told.is_empty() { asked(op) } else { format!("{}: {told}", asked(op)) };
+    let said = if wording.is_empty() { asked(op) } else { format!("{}: {wording}", asked(op)) };
     // Red text is cut before its ✕, so that the sign and its word stay.
-    let said = match told.find('✕') {
+    let said = match wording.find('✕') {
         Some(sign) if text::cells(&said) > letters => {
-            told[if text::cells(&told) > letters { sign } else { 0 }..].to_owned()
+            wording[if text::cells(&wording) > letters { sign } else { 0 }..].to_owned()
         }
         _ => text::clipped(&said, letters),
     };
@@ -160,21 +160,21 @@ fn beside(
     marks: &mut Vec<Mark>,
     areas: &mut Vec<Area>,
 ) {
-    let (told, ink) = told(view, op);
+    let (wording, ink) = marked_answer(view, op);
     let small = Lettering::plain(floor.small).anchor(Anchor::Start);
     let row = floor.small * 1.6;
-    // Where two clients share a low data centre, there is room for one row less.
+    // Where two clients share a low datacenter, there is room for one row less.
     let roomy = client.tall > row * 4.0;
     if roomy {
         let asked = text::clipped(&wanted(view, op), (client.room / small.width("n")) as usize);
         marks.push(Mark::text(client.at.moved(0.0, row), asked, small, Ink::Muted));
     }
-    // The cells stand level with the node that was asked, if they have the data centre to themselves.
+    // The cells stand level with the node that was asked, if they have the datacenter to themselves.
     let below = client.at.y + if roomy { row * 2.1 } else { row * 1.2 };
     let alone =
         floor.site(op.via).is_some_and(|site| client.tall > (site.frame.bottom - site.frame.top) * 0.9);
     let level = floor.node(op.via).filter(|_| alone).map_or(below, |node| node.y.max(below));
-    // In a low data centre its button is as near: the answer passes above it.
+    // In a low datacenter the button is at the same height, so the answer passes above it.
     let button = floor.site(op.via).map_or(f64::INFINITY, |site| site.frame.bottom - floor.button - 5.0);
     let level = level.min(button - floor.small * 0.7);
     let at = Point::new(client.at.x, level);
@@ -197,12 +197,12 @@ fn beside(
         return;
     }
     // The answer stands in a gap of the line, which is too short for a value and its verdict.
-    let (told, verdict) =
-        told.split_at(told.rfind(" ✕ ").filter(|_| ink == Ink::Alarm).unwrap_or(told.len()));
+    let (wording, verdict) =
+        wording.split_at(wording.rfind(" ✕ ").filter(|_| ink == Ink::Alarm).unwrap_or(wording.len()));
     let lettering = Lettering::plain(floor.small).bold();
-    let (long, half) = (client.distance(next).max(1.0), lettering.width(told) * 0.46 + 3.0);
+    let (long, half) = (client.distance(next).max(1.0), lettering.width(wording) * 0.46 + 3.0);
     let middle = client.towards(next, (0.5_f64).max((half + 12.0) / long).min(1.0));
-    let words = Mark::text(middle, told, lettering, ink);
+    let words = Mark::text(middle, wording, lettering, ink);
     let pieces = line.windows(2).map(|ends| Mark::line(ends[0], ends[1]).line_of(ink, 1.6)).collect();
     marks.extend(gaps::around(gaps::extent(&words).as_slice(), pieces));
     marks.extend([arrowhead(next, client, 8.0, ink), words]);

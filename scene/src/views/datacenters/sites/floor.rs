@@ -1,4 +1,4 @@
-//! Where data centres, racks, nodes and clients lie in the picture of the cluster.
+//! The layout of the Datacenters view: the places of datacenters, racks, nodes and clients.
 
 use crate::mark::{Lettering, Point};
 use crate::{Size, View};
@@ -19,7 +19,7 @@ pub struct Frame {
     pub bottom: f64,
 }
 
-/// A data centre. A cluster without any is one, without a name.
+/// A datacenter. A cluster without datacenters is drawn as a single unnamed one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Site<'a> {
     /// Its name.
@@ -30,11 +30,11 @@ pub struct Site<'a> {
     pub frame: Frame,
     /// Its racks, by name; nodes without one are the last.
     pub racks: Vec<Rack<'a>>,
-    /// The direction of chips from their discs: -1 is up, 1 is down. Between two data centres messages have room.
+    /// The direction of chips from their discs: -1 is up, 1 is down. Between two datacenters messages have room.
     pub away: f64,
 }
 
-/// A rack: the nodes of a zone in a data centre.
+/// A rack: the nodes of a zone in a datacenter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rack<'a> {
     /// Its name.
@@ -52,9 +52,9 @@ pub struct Rack<'a> {
 pub struct Floor<'a> {
     /// The room there is.
     pub size: Size,
-    /// Room for clients to the left of the data centres. On a narrow picture they stand above them, and this is 0.
+    /// Room for clients to the left of the datacenters. On a narrow picture they stand above them, and this is 0.
     pub edge: f64,
-    /// Room for clients above each data centre, where `edge` is 0.
+    /// Room for clients above each datacenter, where `edge` is 0.
     pub above: f64,
     /// The height of a button.
     pub button: f64,
@@ -62,7 +62,7 @@ pub struct Floor<'a> {
     pub disc: f64,
     /// The size of small text.
     pub small: f64,
-    /// The data centres, from the top down.
+    /// The datacenters, from the top down.
     pub sites: Vec<Site<'a>>,
     places: BTreeMap<NodeId, Point>,
 }
@@ -73,9 +73,9 @@ pub(crate) const MOST: usize = 50;
 pub(super) const CHIPPED: f64 = 9.0;
 /// The picture's margin.
 const MARGIN: f64 = 8.0;
-/// From this width on, clients stand beside the data centres.
+/// From this width on, clients stand beside the datacenters.
 const WIDE: f64 = 480.0;
-/// With this height for each data centre, clients above them have buttons.
+/// With this height for each datacenter, clients above them have buttons.
 const ROOMY: f64 = 110.0;
 
 impl Frame {
@@ -107,7 +107,7 @@ impl<'a> Floor<'a> {
         let wide = size.width >= WIDE;
         let edge = if wide { (size.width * 0.26).clamp(130.0, 210.0) } else { 0.0 };
         let small = (size.width * 0.006 + 9.0).clamp(11.0, 14.0);
-        let mut sites = sites(setup);
+        let mut sites = datacenters(setup);
         let count = sites.len() as f64;
         // A finger needs higher buttons. On a low picture clients have none.
         let button = if wide { small * 1.65 } else { 24.0 };
@@ -116,7 +116,7 @@ impl<'a> Floor<'a> {
             (false, true) => button + 4.0,
             (false, false) => small * 1.8,
         };
-        // Between data centres messages need room; on a low picture less.
+        // Between datacenters messages need room; on a low picture less.
         let between = size.height
             * match (count < 3.0, wide) {
                 (true, _) if !setup.zones.is_empty() => 0.14,
@@ -133,7 +133,7 @@ impl<'a> Floor<'a> {
             let top = MARGIN + f64::from(at) * (tall + gap + above) + above;
             site.frame = Frame { left: MARGIN + edge, top, right: size.width - MARGIN, bottom: top + tall };
             site.away = if at > 0 && f64::from(at + 1) >= count { 1.0 } else { -1.0 };
-            discs = discs.min(furnish(site, small, name_width, &matter));
+            discs = discs.min(place_racks(site, small, name_width, &matter));
         }
         // A shortened name needs a larger disc than a letter.
         let labels = view.recording.labels();
@@ -165,7 +165,7 @@ impl<'a> Floor<'a> {
         self.places.get(&node).copied()
     }
 
-    /// The data centre of a node.
+    /// The datacenter of a node.
     #[must_use]
     pub fn site(&self, node: NodeId) -> Option<&Site<'a>> {
         self.sites.iter().find(|site| site.nodes.contains(&node))
@@ -187,8 +187,8 @@ impl<'a> Floor<'a> {
     }
 }
 
-/// The data centres with their racks, without places.
-fn sites(setup: &Setup) -> Vec<Site<'_>> {
+/// The datacenters with their racks, without places.
+fn datacenters(setup: &Setup) -> Vec<Site<'_>> {
     let nowhere = Frame { left: 0.0, top: 0.0, right: 0.0, bottom: 0.0 };
     let site = |name, nodes: Vec<NodeId>| {
         let mut racks: BTreeMap<(bool, Option<&str>), Vec<NodeId>> = BTreeMap::new();
@@ -216,8 +216,8 @@ fn matter(view: &View<'_>) -> BTreeSet<NodeId> {
     owners.into_iter().chain(asked).chain(coordinator).chain(view.selection.node).collect()
 }
 
-/// Places the racks of a data centre side by side. Returns the largest radius for which its discs have room.
-fn furnish(site: &mut Site<'_>, small: f64, name_width: f64, matter: &BTreeSet<NodeId>) -> f64 {
+/// Places the racks of a datacenter side by side. Returns the largest radius for which its discs have room.
+fn place_racks(site: &mut Site<'_>, small: f64, name_width: f64, matter: &BTreeSet<NodeId>) -> f64 {
     let needed = (name_width + 13.0).min(site.frame.width() * 0.27);
     let named =
         if site.name.is_some() { (site.frame.width() * 0.14).clamp(54.0, 96.0).max(needed) } else { 6.0 };

@@ -1,4 +1,4 @@
-//! The buttons in the picture of the cluster: racks and data centres go down and come back, and clients ask.
+//! The buttons of the Datacenters view: they crash and restart racks and datacenters, and send clients' requests.
 
 use super::clients;
 use super::floor::{Floor, Frame, Rack};
@@ -10,7 +10,7 @@ use ringside_sim::NodeState;
 /// A button in the picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Handle {
-    /// Its act.
+    /// Its action.
     pub does: Does,
     /// The thing acted on, or the client: `west`, `rack 1 of west`, `alice`.
     pub of: String,
@@ -20,7 +20,7 @@ pub struct Handle {
     pub has_word: bool,
 }
 
-/// The act of a button.
+/// The action of a button.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Does {
     /// Crashes these nodes.
@@ -53,7 +53,7 @@ impl Handle {
     }
 }
 
-/// The buttons of all data centres, racks and clients.
+/// The buttons of all datacenters, racks and clients.
 #[must_use]
 pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
     let mut handles = Vec::new();
@@ -61,7 +61,7 @@ pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
         if let Some(name) = site.name {
             let (left, bottom) = (site.frame.left + 5.0, site.frame.bottom - 5.0);
             let right = site.racks.first().map_or(left + 54.0, |rack| rack.frame.left - 4.0).min(left + 60.0);
-            // In a low data centre a word would cover the name.
+            // In a low datacenter a word would cover the name.
             let has_word = bottom - floor.button >= site.frame.top + floor.small * 1.7;
             let top = if has_word { bottom - floor.button } else { site.frame.top + 2.0 };
             let frame = Frame { left, top, right, bottom };

@@ -3,7 +3,7 @@ use crate::testing::{Run, extent, get, overlap, put, setup};
 use ringside_core::Config;
 use ringside_sim::{Act, Centre, Setup};
 
-/// Two data centres of three racks, and a node in each.
+/// Two datacenters of three racks, and a node in each.
 fn six() -> Setup {
     let name = |at: u32| format!("{}{}", if at < 3 { "e" } else { "w" }, at % 3 + 1);
     let centre = |name: &str, nodes: [u32; 3]| Centre {
@@ -37,7 +37,7 @@ const SIZES: [(f64, f64); 5] =
     [(960.0, 560.0), (640.0, 300.0), (440.0, 280.0), (350.0, 350.0), (280.0, 200.0)];
 
 #[test]
-fn nodes_lie_in_their_racks_and_racks_in_their_data_centres() {
+fn nodes_lie_in_their_racks_and_racks_in_their_datacenters() {
     let run = run(six());
     for (width, height) in SIZES {
         run.at(run.end(), |view| {
@@ -57,7 +57,7 @@ fn nodes_lie_in_their_racks_and_racks_in_their_data_centres() {
     }
 }
 
-/// Two data centres of three racks, and 25 nodes in each.
+/// Two datacenters of three racks, and 25 nodes in each.
 fn fifty() -> Setup {
     let nodes = |from: u32| (from..from + 25).map(NodeId).collect();
     let centre = |name: &str, from| Centre { name: name.to_owned(), nodes: nodes(from), copies: 3 };
@@ -81,9 +81,9 @@ fn legible(run: &Run, sizes: &[(f64, f64)]) {
             run.at(position, |view| {
                 let marks = marks(view, Size { width, height });
                 let words: Vec<_> = marks.iter().filter_map(extent).collect();
-                for (at, (told, one)) in words.iter().enumerate() {
+                for (at, (wording, one)) in words.iter().enumerate() {
                     let other = words[at + 1..].iter().find(|(_, other)| overlap(one, other));
-                    assert!(other.is_none(), "{width} at {position}: {told} and {other:?}");
+                    assert!(other.is_none(), "{width} at {position}: {wording} and {other:?}");
                 }
             });
         }
@@ -128,7 +128,7 @@ fn buttons_cover_no_words_nodes_or_other_buttons() {
 }
 
 #[test]
-fn each_client_asks_beside_its_data_centre() {
+fn each_client_asks_beside_its_datacenter() {
     let run = run(six());
     run.at(run.end(), |view| {
         let handles = handles(view, &Floor::new(view, Size { width: 640.0, height: 300.0 }));
@@ -143,12 +143,12 @@ fn each_client_asks_beside_its_data_centre() {
 }
 
 #[test]
-fn a_data_centre_that_is_down_says_so() {
+fn a_datacenter_that_is_down_says_so() {
     let run = run(six());
     let said = |position| {
         run.at(position, |view| {
             let marks = marks(view, Size { width: 640.0, height: 300.0 });
-            marks.iter().filter_map(extent).filter(|(told, _)| *told == "down").count()
+            marks.iter().filter_map(extent).filter(|(wording, _)| *wording == "down").count()
         })
     };
     assert_eq!((said(1), said(run.end())), (0, 1));
@@ -164,7 +164,7 @@ fn a_large_cluster_is_summed_up_by_rack() {
         let drawn: usize = floor.sites[0].racks.iter().map(|rack| rack.drawn.len()).sum();
         assert!((3..=6).contains(&drawn), "the replicas and the node that was asked: {drawn}");
         let marks = still(view, &floor).marks;
-        let said = |told: &str| marks.iter().filter_map(extent).any(|(text, _)| text.starts_with(told));
+        let said = |wording: &str| marks.iter().filter_map(extent).any(|(text, _)| text.starts_with(wording));
         assert!(said("15 nodes"));
     });
 }

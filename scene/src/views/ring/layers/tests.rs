@@ -1,4 +1,4 @@
-//! The drawing is legible on every board, whatever happens on it.
+//! Tests that the drawing is legible on every board, whatever the run does.
 
 use super::*;
 use crate::Board;
@@ -25,8 +25,8 @@ fn no_words_lie_on_one_another_or_outside_of_any_board() {
                         }
                         let over = words[..at].iter().find(|(_, two)| overlap(one, two));
                         if let Some((other, _)) = over {
-                            let told = format!("{position}: {text:?} lies on {other:?}");
-                            faults.entry((name, board.name)).or_insert(told);
+                            let wording = format!("{position}: {text:?} lies on {other:?}");
+                            faults.entry((name, board.name)).or_insert(wording);
                         }
                     }
                 }

@@ -1,4 +1,4 @@
-//! Messages under way that are too many to be drawn one by one.
+//! Bundles the messages in flight by link, when there are too many to draw individually.
 
 use super::{Course, Stand};
 use crate::View;
@@ -21,10 +21,10 @@ pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand
         let width = libm::sqrt(f64::from(*count)).min(7.0);
         marks.push(course.mark().line_of(Ink::Muted, width).faded(if links.len() <= 40 { 0.4 } else { 0.2 }));
     }
-    let told = format!("{} messages in flight,", moving.len());
+    let words = format!("{} messages in flight,", moving.len());
     let at = layout.centre.moved(0.0, layout.orbit * 0.5);
     let lettering = Lettering::plain(layout.small).halo();
-    marks.push(Mark::text(at, told, lettering, Ink::Text).commentary());
+    marks.push(Mark::text(at, words, lettering, Ink::Text).commentary());
     marks.push(
         Mark::text(at.moved(0.0, layout.small + 3.0), "bundled by link", lettering, Ink::Text).commentary(),
     );
@@ -36,13 +36,13 @@ pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand
     for ((from, to), count) in links {
         let at = Course::on(layout, from, to, None).at(0.5);
         let lettering = Lettering::plain(13.0).bold().halo();
-        let told = count.to_string();
-        let (wide, high) = (lettering.width(&told) / 2.0 + 2.0, 8.0);
+        let words = count.to_string();
+        let (wide, high) = (lettering.width(&words) / 2.0 + 2.0, 8.0);
         let free = |(other, far, tall): &(Point, f64, f64)| {
             (other.x - at.x).abs() > far + wide || (other.y - at.y).abs() > tall + high
         };
         if taken.iter().all(free) {
-            marks.push(Mark::text(at, told, lettering, Ink::Text));
+            marks.push(Mark::text(at, words, lettering, Ink::Text));
             taken.push((at, wide, high));
         }
     }

@@ -1,4 +1,4 @@
-//! The forms of the dots, by which kinds of messages are told apart.
+//! The shape of the dot for each kind of message.
 
 use crate::mark::{Ink, Mark, Point};
 use ringside_core::Kind;

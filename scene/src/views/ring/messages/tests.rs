@@ -1,4 +1,4 @@
-//! A dot is where the run says, at every moment.
+//! Tests that each dot is where its message is, at every moment.
 
 use super::*;
 use crate::testing::{Run, any, builtin, ms, put, setup, walk};
@@ -85,7 +85,7 @@ fn a_crowd_is_bundled_and_counted() {
 
 /// [`under_way`] finds the same messages as a search through all of them.
 #[test]
-fn nothing_under_way_is_overlooked() {
+fn no_message_in_flight_is_overlooked() {
     for name in ["stale-read", "hinted-handoff", "unknown", "both-sides-say-ok", "adding-nodes"] {
         let scenario = ringside_sim::scenario::builtin(name).unwrap();
         let mut recording = ringside_sim::Recording::new(ringside_sim::Scenario::parse(scenario).unwrap());

@@ -1,4 +1,4 @@
-//! The lines of the scene's subject: the ways that its messages take, and what they leave behind.
+//! The lines of the scene's subject: the routes of its messages, and the trails that remain after them.
 
 use super::{Course, part};
 use crate::mark::{Ink, Mark, arrowhead, cross};

@@ -1,4 +1,4 @@
-//! Verdicts and their causes are true of the run, and only flaws are red.
+//! Tests that verdicts and their causes match the run, and that only flaws are red.
 
 use super::*;
 use crate::testing::{Run, builtin, extent, get, ms, put, setup, stale_read, walk};
@@ -28,8 +28,8 @@ fn acks_are_counted_and_a_get_says_whether_it_saw_the_put() {
 #[test]
 fn a_value_that_an_older_tombstone_killed_was_not_seen() {
     let (_, run) = builtin().find(|(name, _)| *name == "stale-tombstone").expect("it is built in");
-    let told = run.at(run.end(), |view| Verdict::of(view).expect("something was asked").heading);
-    assert_eq!(told[0], "Stale read");
+    let wording = run.at(run.end(), |view| Verdict::of(view).expect("something was asked").heading);
+    assert_eq!(wording[0], "Stale read");
 }
 
 #[test]
@@ -49,10 +49,10 @@ fn a_failure_and_a_timeout_look_like_failures() {
         let config = Config { quorum: Quorum::Strict, ..config };
         Run::of(Setup { config, ..setup() }, all)
     };
-    let (told, failed) = headings(&down(vec![(1, get("r1", walk[0]))]), 900);
-    assert_eq!((told.as_str(), failed), ("The get failed", true));
-    let (told, failed) = headings(&down(vec![(1, put("w1", walk[0], "milk"))]), 900);
-    assert_eq!((told.as_str(), failed), ("The put timed out", true), "one copy is stored");
+    let (wording, failed) = headings(&down(vec![(1, get("r1", walk[0]))]), 900);
+    assert_eq!((wording.as_str(), failed), ("The get failed", true));
+    let (wording, failed) = headings(&down(vec![(1, put("w1", walk[0], "milk"))]), 900);
+    assert_eq!((wording.as_str(), failed), ("The put timed out", true), "one copy is stored");
 }
 
 /// The text alternative of a view when a request ends, its texts, and whether anything in it is red.

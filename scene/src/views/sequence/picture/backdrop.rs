@@ -1,4 +1,4 @@
-//! What lies behind the arrows: bands for faults, cuts in the axis, and times.
+//! The background of the diagram: bands for faults, cuts in the axis, and times.
 
 use super::{ARROW, Picture};
 use crate::draw::gaps::Extent;

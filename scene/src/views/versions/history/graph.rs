@@ -66,7 +66,7 @@ impl Card {
             if shortened || view.recording.labels().longest_name() > 12 { text::labels } else { text::nodes };
         let card = |(version, vector): (&Version, Vector)| {
             let (value, holders) =
-                (text::typed(&text::clipped(version.told(), 22)), version.below(view, names));
+                (text::typed(&text::clipped(version.value_text(), 22)), version.below(view, names));
             let caption = holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders));
             Self {
                 widths: [VALUE.width(&value), VECTOR.width(&vector.text()), caption],

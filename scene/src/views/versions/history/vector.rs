@@ -1,4 +1,4 @@
-//! The version vector of a version, in the notation of textbooks where that is true.
+//! The version vector of a version, in textbook notation wherever that notation is accurate.
 
 use super::{MOST_VERSIONS, Version};
 use crate::View;

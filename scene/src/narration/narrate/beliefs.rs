@@ -1,4 +1,4 @@
-//! Sentences about opinions: which nodes believe which others down, or up again.
+//! Sentences about gossip and failure detection: which nodes consider which others down, or up again.
 
 use super::Sentence;
 use crate::{View, text};
@@ -24,7 +24,7 @@ pub(super) fn silence(view: &View<'_>, event: &Event, node: NodeId) -> Sentence 
     Sentence::new(&lead, format!("{} {own}", why.as_deref().unwrap_or_default()))
 }
 
-/// Another node has not reacted to a request, for half the time limit or for all of it.
+/// Another node has not responded to a request within half the timeout, or within all of it.
 pub(super) fn unanswered(view: &View<'_>, event: &Event, node: NodeId, by: NodeId) -> Sentence {
     let avoided = changed(view, event, node);
     if avoided.is_empty() {
@@ -59,7 +59,7 @@ pub(super) fn gossip(
     let learned = event.notes.iter().find_map(|note| {
         if let Note::Learned { advanced, members } = note { Some((advanced, members)) } else { None }
     });
-    let mut told = match learned {
+    let mut sentences = match learned {
         None => format!("{to} learns nothing new from {from}."),
         Some((advanced, members)) if members.is_empty() => {
             format!("{to} learns newer heartbeats of {} from {from}.", text::nodes(view, advanced))
@@ -70,32 +70,33 @@ pub(super) fn gossip(
     };
     let rest = match exchange {
         Exchange::Digest { .. } => {
-            told = format!("{to} compares gossip state with {from}.");
+            sentences = format!("{to} compares gossip state with {from}.");
             "It replies with the updates the peer lacks, and requests those it lacks itself."
         }
         Exchange::Answer { .. } if !event.sent.is_empty() => "It sends back the updates the peer lacks.",
         Exchange::Answer { .. } | Exchange::Update { .. } => "Both are now in sync.",
     };
-    Sentence { lead: told, rest: rest.to_owned() }
+    Sentence { lead: sentences, rest: rest.to_owned() }
 }
 
-/// Which opinions changed while something else happened at `node`; empty if none did.
+/// The beliefs that changed during another event at `node`; empty if none did.
 pub(super) fn changed(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let me = view.name(node);
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     let suspects: Vec<NodeId> = event.notes.iter().filter_map(suspected).collect();
     if !suspects.is_empty() {
-        told.push(format!("{me} now suspects {}.", text::nodes(view, &suspects)));
+        sentences.push(format!("{me} now suspects {}.", text::nodes(view, &suspects)));
     }
     let named = |of: fn(&Note) -> Option<NodeId>| event.notes.iter().filter_map(of).collect::<Vec<NodeId>>();
     let avoided = named(|note| if let Note::Avoids { member, .. } = note { Some(*member) } else { None });
     if !avoided.is_empty() {
         let who = text::nodes(view, &avoided);
-        told.push(format!("{me} gets no answer from {who} and uses other nodes until it responds."));
+        sentences.push(format!("{me} gets no answer from {who} and uses other nodes until it responds."));
     }
-    let heard = named(|note| if let Note::HeardAgain { member, .. } = note { Some(*member) } else { None });
-    if !heard.is_empty() {
-        told.push(format!("{me} gets a response from {} again.", text::nodes(view, &heard)));
+    let client_result =
+        named(|note| if let Note::HeardAgain { member, .. } = note { Some(*member) } else { None });
+    if !client_result.is_empty() {
+        sentences.push(format!("{me} gets a response from {} again.", text::nodes(view, &client_result)));
     }
     let trusted = |wanted: bool| {
         let member = |note: &Note| {
@@ -104,16 +105,16 @@ pub(super) fn changed(view: &View<'_>, event: &Event, node: NodeId) -> String {
         };
         event.notes.iter().filter_map(member).collect::<Vec<NodeId>>()
     };
-    let (back, anew) = (trusted(false), trusted(true));
+    let (back, restarted) = (trusted(false), trusted(true));
     if !back.is_empty() {
         let who = text::nodes(view, &back);
-        told.push(format!("{me} receives a new heartbeat and marks {who} up again."));
+        sentences.push(format!("{me} receives a new heartbeat and marks {who} up again."));
     }
-    if !anew.is_empty() {
-        let who = text::nodes(view, &anew);
-        told.push(format!("{me} learns of a restart and marks {who} up again."));
+    if !restarted.is_empty() {
+        let who = text::nodes(view, &restarted);
+        sentences.push(format!("{me} learns of a restart and marks {who} up again."));
     }
-    told.join(" ")
+    sentences.join(" ")
 }
 
 const fn suspected(note: &Note) -> Option<NodeId> {

@@ -1,4 +1,4 @@
-//! Sentences about acts that are not requests.
+//! Sentences about actions other than requests.
 
 use super::{Sentence, settings};
 use crate::{View, text};
@@ -10,7 +10,7 @@ use ringside_sim::{
 /// What depends on wall clocks.
 const CLOCK: &str = "Only last-write-wins looks at wall clocks; timeouts do not.";
 
-pub(super) fn act(view: &View<'_>, act: &Act) -> Sentence {
+pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
     match act {
         Act::Operation(operation) => Sentence::new(
             format!("{} asks {}.", text::client_first(&operation.client), view.name(operation.via)),
@@ -71,7 +71,7 @@ pub(super) fn act(view: &View<'_>, act: &Act) -> Sentence {
         Act::Drift { node, millionths } => drift(view, *node, *millionths),
         Act::Set(change) => settings::set(change),
         Act::Repair(node) => repair(view, *node),
-        // These are told by their results: see `members`.
+        // These are narrated by their results: see `members`.
         Act::Join(_) | Act::Leave(_) | Act::Abort(_) | Act::Replace { .. } | Act::Remove(_) => {
             Sentence::default()
         }
@@ -80,7 +80,7 @@ pub(super) fn act(view: &View<'_>, act: &Act) -> Sentence {
     }
 }
 
-/// Whether the node was down before this act.
+/// Whether the node was down before this action.
 fn is_down(view: &View<'_>, node: NodeId) -> bool {
     let before = view.trace().acts().take_while(|(position, _)| *position < view.position);
     let state = before.filter_map(|(_, event)| {
@@ -92,7 +92,7 @@ fn is_down(view: &View<'_>, node: NodeId) -> bool {
     state.last().unwrap_or(false)
 }
 
-/// Whether this act has sent any message on its way.
+/// Whether this action has released any message.
 fn releases(view: &View<'_>) -> bool {
     let here = |record: &MessageRecord| {
         let ways = record.earlier.iter().map(|(travel, _)| travel).chain(&record.travel);
@@ -217,7 +217,7 @@ fn repair(view: &View<'_>, node: NodeId) -> Sentence {
     )
 }
 
-/// Something was done to one message by its number. One that was not under way was left alone.
+/// An action on one message, by its number. It has no effect on a message that is not in flight.
 fn one_message(view: &View<'_>, id: MessageId, deed: Deed) -> Sentence {
     let records = &view.trace().messages;
     let there = |record: &&MessageRecord| {
@@ -322,16 +322,16 @@ fn link(view: &View<'_>, change: &LinkChange) -> Sentence {
 /// `write from A to C`, or `writes` for more than one.
 fn matching(view: &View<'_>, matcher: &Matcher, count: u32) -> String {
     let one = matcher.kind.map_or("message", text::kind);
-    let mut told = match (count, one.strip_suffix('y')) {
+    let mut words = match (count, one.strip_suffix('y')) {
         (1, _) => one.to_owned(),
         (_, Some(stem)) => format!("{stem}ies"),
         (_, None) => format!("{one}s"),
     };
     for (word, node) in [(" from ", matcher.from), (" to ", matcher.to)] {
         if let Some(node) = node {
-            told.push_str(word);
-            told.push_str(view.name(node));
+            words.push_str(word);
+            words.push_str(view.name(node));
         }
     }
-    told
+    words
 }

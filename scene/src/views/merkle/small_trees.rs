@@ -3,9 +3,9 @@
 //! They stand side by side where their leaves have room. Otherwise the second is upside down below the first, and the keys
 //! are between them.
 
-use crate::facts::exchange::{Exchange, Replicas};
 use super::trees::{self, Grid};
 use crate::draw::parts::{fitted, is_narrow};
+use crate::facts::exchange::{Exchange, Replicas};
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::{Size, View};
 use ringside_core::Key;

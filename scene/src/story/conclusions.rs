@@ -1,5 +1,4 @@
-//! The point on which an experiment ends, in the words of textbooks. Each is worked out from what happened in the run, and
-//! is left out if that does not show it.
+//! The conclusion of an experiment, in textbook terms. It is derived from the run, and omitted if the run does not support it.
 
 use super::experiment::{Experiment, Performed};
 use super::{Scene, Subject, event, requests};
@@ -9,8 +8,8 @@ use crate::text::{self, few};
 use ringside_core::{Config, NodeId, Note, Quorum, Versions};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
-/// The point that takes the place of the caption `told`, from an experiment's last beat on.
-pub(crate) fn caption(scene: &Scene<'_>, told: &Sentence) -> Option<Sentence> {
+/// The conclusion that replaces the `usual` caption, from an experiment's last beat on.
+pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
     let view = &scene.view;
     let experiment = Performed::latest(view.recording, view.position)?;
     let ops = experiment.ops(view.recording);
@@ -26,10 +25,10 @@ pub(crate) fn caption(scene: &Scene<'_>, told: &Sentence) -> Option<Sentence> {
             Some(_) | None => None,
         };
     }
-    let leading = |lead: &str| Some(Sentence::new(lead, told.whole()));
+    let leading = |lead: &str| Some(Sentence::new(lead, usual.whole()));
     match (experiment.kind, &ops[..], scene.beat.subject) {
         _ if !is_over => None,
-        (Experiment::Crash, [put], _) => crashed(view, put, told),
+        (Experiment::Crash, [put], _) => crashed(view, put, usual),
         (Experiment::Restart, ..) => restarted(view, experiment),
         (Experiment::Split, [one, other], _) => split(view, [one, other]),
         (Experiment::Heal, [.., get], _) => healed(view, get),
@@ -64,14 +63,14 @@ fn stale(view: &View<'_>, put: &Op, get: &Op, kind: Experiment) -> Sentence {
     let (writer, reader) = (text::client(&put.client), text::client(&get.client));
     let found =
         if get.end.iter().any(|end| requests::returned(end).is_empty()) { "nothing" } else { "an old value" };
-    let stand_ins = [fallbacks(view, put), fallbacks(view, get)].concat();
-    if kind == Experiment::Fallback && !stand_ins.is_empty() {
+    let used_fallbacks = [fallbacks(view, put), fallbacks(view, get)].concat();
+    if kind == Experiment::Fallback && !used_fallbacks.is_empty() {
         let although = if overlaps(view) == Some(true) { ", although R + W > N" } else { "" };
         return Sentence::new(
             format!("Sloppy quorum: {reader} read {found}{although}."),
             format!(
                 "{} counted in place of a replica, so the quorums did not overlap.",
-                few(view, &stand_ins)
+                few(view, &used_fallbacks)
             ),
         );
     }
@@ -121,21 +120,21 @@ fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
     Sentence::new(format!("Quorum overlap: {reader} read {writer}’s put from {}.", few(view, &both)), rule)
 }
 
-fn crashed(view: &View<'_>, put: &Op, told: &Sentence) -> Option<Sentence> {
-    let stand_ins = fallbacks(view, put);
+fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
+    let used_fallbacks = fallbacks(view, put);
     Some(match put.end_by(view.position)?.outcome {
-        OpOutcome::Ok if stand_ins.is_empty() => {
-            Sentence::new("Fault tolerance: the other replicas met W.", told.whole())
+        OpOutcome::Ok if used_fallbacks.is_empty() => {
+            Sentence::new("Fault tolerance: the other replicas met W.", usual.whole())
         }
         OpOutcome::Ok => Sentence::new(
-            format!("Sloppy quorum: the put met W only with the fallback {}.", few(view, &stand_ins)),
-            &told.rest,
+            format!("Sloppy quorum: the put met W only with the fallback {}.", few(view, &used_fallbacks)),
+            &usual.rest,
         ),
         OpOutcome::Failed | OpOutcome::Unknown if view.snapshot.config.quorum == Quorum::Strict => {
-            Sentence::new("Strict quorum: no fallback counts, so writes are unavailable.", told.whole())
+            Sentence::new("Strict quorum: no fallback counts, so writes are unavailable.", usual.whole())
         }
         OpOutcome::Failed | OpOutcome::Unknown => {
-            Sentence::new("Too few nodes are left to meet W.", told.whole())
+            Sentence::new("Too few nodes are left to meet W.", usual.whole())
         }
     })
 }
