@@ -1,19 +1,21 @@
 //! The playback engine of Ringside, for the page and for embeds. A [`Session`] is a run with its branches, a position in it,
 //! and a clock. It uses no browser API: its host reports each frame, and draws the scene that it hands out.
 
-mod acts;
+mod actions;
 mod animation;
-mod by_hand;
+mod answers;
+mod branches;
+mod client_groups;
 pub mod clock;
 mod compared;
+mod compound_actions;
 mod destination;
 mod experiments;
-mod judged;
-mod kept;
 mod lecture;
 mod lesson;
+mod lesson_step;
+mod message_actions;
 mod outcome;
-mod places;
 mod play;
 mod playback;
 mod rescale;
@@ -21,7 +23,6 @@ mod run;
 mod scripted;
 mod sender;
 mod settings;
-mod single;
 pub mod sites;
 mod stage;
 mod status;
@@ -29,16 +30,18 @@ mod steps;
 mod stop_comparison;
 mod task;
 pub mod units;
+mod verdicts;
 
 pub use animation::{Animation, Frame};
-pub use judged::{Moment, Question};
+pub use answers::{Answer, Answers};
+pub use lesson_step::{LessonStep, TaskState};
 pub use run::{Branch, Fork, label};
 pub use sender::Via;
 pub use settings::Quorum;
+pub use verdicts::{Moment, Question};
 
 use clock::Speed;
 use compared::Compared;
-use judged::Verdicts;
 use playback::Playback;
 use ringside_core::{Key, NodeId, RequestId, Time};
 use ringside_scene::{Selection, Thing};
@@ -50,6 +53,7 @@ use run::Run;
 use status::Status;
 use std::rc::Rc;
 use stop_comparison::StopComparison;
+use verdicts::Verdicts;
 
 /// The run on the page, and everything that can be done with it. Each part keeps its state to itself; the session only
 /// coordinates them.

@@ -3,7 +3,7 @@
 //! Each data centre has a client of its own. Without data centres, each side of a partition has: a client that has seen the
 //! write of one side would supersede it on the other, and no conflict would show.
 
-use super::places::Places;
+use super::client_groups::Places;
 use super::{Asked, Session};
 use ringside_core::{Key, NodeId};
 use ringside_scene::text;

@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::{rescale, sites};
-use ringside_core::{Config, NodeId};
+use ringside_core::{Config, Level, NodeId};
 use ringside_scene::compare::Comparison;
 use ringside_scene::text;
 use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
@@ -20,6 +20,42 @@ pub enum Quorum {
 }
 
 impl Quorum {
+    /// All three, in the order of their sliders.
+    pub const ALL: [Self; 3] = [Self::N, Self::R, Self::W];
+
+    /// Its letter.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::N => "N",
+            Self::R => "R",
+            Self::W => "W",
+        }
+    }
+
+    /// Its value in a configuration, and the end of its slider.
+    pub fn slider(self, config: &Config, setup: &Setup) -> [u32; 2] {
+        let (value, max) = match self {
+            Self::N => (config.n, Config::MAX_N.min(setup.names.len() as u32)),
+            Self::R => (config.r, config.n),
+            Self::W => (config.w, config.n),
+        };
+        [value, max.max(value)]
+    }
+
+    /// Whether a change of settings sets it.
+    pub const fn is_set_by(self, change: &ConfigChange) -> bool {
+        match self {
+            Self::N => change.n.is_some(),
+            Self::R => change.r.is_some(),
+            Self::W => change.w.is_some(),
+        }
+    }
+
+    /// Whether R + W > N. `None` at the level `any`, where only a hint may hold a write and the sum says nothing.
+    pub fn overlap(config: &Config) -> Option<bool> {
+        (config.writes() != Level::Any).then_some(config.r + config.w > config.n)
+    }
+
     /// The change that sets it. R and W never exceed N.
     fn change(self, now: &Config, to: u32) -> ConfigChange {
         let (n, count) = (to.clamp(1, Config::MAX_N), Some(to.clamp(1, now.n)));

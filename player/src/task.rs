@@ -18,7 +18,7 @@ impl Session {
 
     /// Whether the clock stands at the time of a stop whose task only changes settings, beside the Quorum view. That view
     /// shows the result at once, so the reader stays at the stop.
-    pub fn tunes_quorums(&self) -> bool {
+    pub(super) fn tunes_quorums(&self) -> bool {
         let is_setting = |deed: &Deed| matches!(deed.act, Act::Set(_)) && deed.plus == Span::ZERO;
         self.stop().is_some_and(|(number, stop)| {
             self.recording().file().view_at(number) == Some(StageView::QUORUM.name())

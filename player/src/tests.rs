@@ -1,5 +1,5 @@
-mod judged;
 mod standstill;
+mod verdicts;
 
 use super::units::Unit;
 use super::{Asked, Quorum, Session};

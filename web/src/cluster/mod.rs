@@ -13,10 +13,11 @@ mod reader;
 mod tests;
 
 use crate::scenarios;
-use crate::state::{Given, share};
+use crate::state::share;
 use given::Opened;
 use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId};
+use ringside_player::Answers;
 use ringside_player::Session;
 use ringside_player::units::Unit;
 use ringside_report::{Claimed, Operation};
@@ -49,7 +50,7 @@ pub(crate) struct Cluster {
     /// The generation and position at which a reader has moved a slider. There the Quorum view answers.
     tuned: Option<(u64, u64)>,
     presentation: Presentation,
-    answers: Given,
+    answers: Answers,
     /// The search for violations, and the generation that it belongs to.
     violations: RefCell<(u64, BreachSearch)>,
 }
@@ -83,7 +84,7 @@ impl Cluster {
             pinned: false,
             tuned: None,
             presentation: Presentation::default(),
-            answers: Given::default(),
+            answers: Answers::default(),
             violations: RefCell::default(),
         };
         versus.map_or(Ok(()), |versus| cluster.compare(&versus)).map(|()| cluster)

@@ -2,50 +2,49 @@
 
 use super::Cluster;
 use super::look::{board, has_boards};
-use crate::state::lesson::MOST_VNODES;
+use ringside_core::NodeId;
 use ringside_core::order::inserted;
-use ringside_core::{Config, Level, NodeId};
 use ringside_player::Quorum;
 use ringside_scene::{Size, ring, text};
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Act, NodeState};
 use serde_json::{Map, Value as Json, json};
 
-/// The slider that only a lesson's task has.
-pub(super) const VNODES: &str = "Virtual nodes";
-
 impl Cluster {
     /// `Controls` of `static/embed/types.d.ts`.
     pub(crate) fn controls(&mut self) -> Json {
         let config = self.session.shown_config();
-        let rule = match config.r + config.w > config.n {
-            // The sum says nothing of local levels, or of a write that only a hint holds.
-            _ if !self.session.recording().setup().centres.is_empty() || config.writes() == Level::Any => "",
-            true => "R + W > N",
-            false => "R + W ≤ N",
+        let rule = match Quorum::overlap(&config) {
+            // The sum says nothing of local levels.
+            _ if !self.session.recording().setup().centres.is_empty() => "",
+            Some(true) => "R + W > N",
+            Some(false) => "R + W ≤ N",
+            None => "",
         };
-        let sliders = ["N", "R", "W"].map(|name| self.slider(name));
+        let sliders = Quorum::ALL.map(|which| self.slider(which));
         json!({ "sliders": sliders, "rule": rule, "lesson": self.lesson(), "key": self.session.first_key() })
     }
 
-    pub(super) fn slider(&self, name: &str) -> Json {
+    pub(super) fn slider(&self, which: Quorum) -> Json {
         let (config, setup) = (self.session.shown_config(), self.session.recording().setup());
-        let (value, max, level) = match name {
-            "N" => (config.n, Config::MAX_N.min(setup.names.len() as u32), None),
-            "R" => (config.r, config.n, config.read_level),
-            "W" => (config.w, config.n, config.write_level),
-            _ => (setup.vnodes, MOST_VNODES, None),
+        let [value, max] = which.slider(&config, setup);
+        let level = match which {
+            Quorum::R => config.read_level,
+            Quorum::W => config.write_level,
+            Quorum::N | _ => None,
         };
-        let fixed = (name == "N" && !setup.centres.is_empty())
+        let fixed = (which == Quorum::N && !setup.centres.is_empty())
             .then_some("The scenario sets the replicas per datacenter");
         let text = level.map_or_else(|| value.to_string(), level_name);
-        json!({ "name": name, "value": value, "max": max.max(value), "text": text, "fixed": fixed })
+        json!({ "name": which.name(), "value": value, "max": max, "text": text, "fixed": fixed })
     }
 
     /// The nodes that a reader can click, each with its disc in a room of this size if the view has one.
     pub(crate) fn nodes(&self, mut room: Size, asked: Option<&str>) -> Result<Vec<Json>, String> {
         let (shown, selects) = (self.shown(asked)?, self.session.lesson().is_some());
-        if selects && self.to_select().is_none() || self.session.comparison().is_some() {
+        if selects && self.session.nodes_to_select(&self.answers).is_none()
+            || self.session.comparison().is_some()
+        {
             return Ok(Vec::new());
         }
         if asked == Some("both") {
@@ -146,8 +145,5 @@ impl Cluster {
 }
 
 fn quorum(name: &str) -> Option<Quorum> {
-    [("N", Quorum::N), ("R", Quorum::R), ("W", Quorum::W)]
-        .into_iter()
-        .find(|(known, _)| *known == name)
-        .map(|(_, which)| which)
+    Quorum::ALL.into_iter().find(|which| which.name() == name)
 }

@@ -3,7 +3,7 @@
 use crate::handle::{Handle, Revisions};
 use crate::paint::Stage;
 use crate::scenarios;
-use crate::state::{Depth, Mode, Ui, UiAction, lesson};
+use crate::state::{Depth, Mode, Ui, UiAction};
 use ringside_player::Session;
 use ringside_scene::{Palette, Scene, Selection, StageView, Thing, View};
 
@@ -141,7 +141,7 @@ impl Page {
     /// selecting nodes is about.
     pub(crate) fn selection(&self) -> Selection {
         let session = self.session();
-        lesson::selection(&session, &self.ui.given, session.existing(&self.ui.selection), &self.key())
+        session.complete_selection(session.existing(&self.ui.selection), &self.ui.answers, &self.key())
     }
 
     /// The key of the next request: the typed one, or else the first that the scenario asks for. Spaces around a typed

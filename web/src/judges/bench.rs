@@ -60,9 +60,8 @@ impl Case {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::Given;
-    use crate::state::lesson::is_done;
     use ringside_core::NodeId;
+    use ringside_player::Answers;
     use ringside_player::Session;
     use ringside_sim::Act;
     use ringside_sim::Scenario;
@@ -98,7 +97,9 @@ mod tests {
     fn without_manual_actions_the_page_marks_the_tasks_that_the_command_line_does() {
         for (name, text) in BUILTIN {
             let recording = run(text);
-            let Some(lesson) = &recording.scenario().lesson else { continue };
+            if recording.scenario().lesson.is_none() {
+                continue;
+            }
             let mut session = Session::new(recording.scenario().clone());
             session.run_to_end();
             session.go_to(recording.len());
@@ -107,7 +108,7 @@ mod tests {
             session.answer(asked.moment, Ok(answer.unwrap()));
             for (number, done) in check::lesson::done(&recording, recording.len()).into_iter().enumerate() {
                 assert_eq!(session.task_done(number), done, "{name}, stop {number}");
-                let marked = is_done(&session, &Given::default(), number, &lesson.stops[number]);
+                let marked = session.is_task_done(number, &Answers::default());
                 assert_eq!(marked == Some(true), done == Some(true), "{name}, stop {number}");
             }
         }

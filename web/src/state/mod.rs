@@ -2,8 +2,6 @@
 
 pub(crate) mod embed;
 pub(crate) mod file_name;
-mod given;
-pub(crate) mod lesson;
 mod mode;
 mod panel;
 pub(crate) mod progress;
@@ -13,7 +11,6 @@ mod tabs;
 mod ui;
 pub(crate) mod visit;
 
-pub(crate) use given::{Given, Giving};
 pub(crate) use mode::{Mode, Screen};
 pub(crate) use panel::Panel;
 pub(crate) use tabs::{ClusterTab, Tab};

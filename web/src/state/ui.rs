@@ -1,9 +1,9 @@
 //! The reducer of the page's own state.
 
-use super::{ClusterTab, Given, Giving, Panel, Screen, Tab};
+use super::{ClusterTab, Panel, Screen, Tab};
 use ringside_core::{Key, Level, NodeId};
-use ringside_player::Via;
 use ringside_player::units::Unit;
+use ringside_player::{Answer, Answers, Via};
 use ringside_scene::rumour::Rumour;
 use ringside_scene::sift::Filter;
 use ringside_scene::{Hues, Selection, StageView, Thing};
@@ -106,7 +106,7 @@ pub(crate) struct Ui {
     /// The built-in scenario that is open; `None` for a file of the visitor.
     pub(crate) scenario: Option<String>,
     /// The visitor's answers in its lesson.
-    pub(crate) given: Given,
+    pub(crate) answers: Answers,
 }
 
 /// A change of the page's own state.
@@ -171,7 +171,7 @@ pub(crate) enum UiAction {
     /// A client was chosen.
     Client(Option<String>),
     /// Something was answered in a lesson.
-    Give(Giving),
+    Answer(Answer),
     /// Sets whether writes carry no context, or all that the client has seen.
     Blind(bool),
     /// A coordinator was chosen.
@@ -215,7 +215,7 @@ impl Default for Ui {
             guarantees: false,
             letters: true,
             scenario: None,
-            given: Given::default(),
+            answers: Answers::default(),
         }
     }
 }
@@ -301,7 +301,7 @@ impl Reducible for Ui {
             }
             UiAction::Value(value) => next.value = value,
             UiAction::Client(client) => next.client = client,
-            UiAction::Give(giving) => next.given.take(giving),
+            UiAction::Answer(answer) => next.answers.take(answer),
             UiAction::Blind(blind) => next.blind = blind,
             UiAction::Via(via) => next.via = via,
             UiAction::Level(level) => next.level = level,

@@ -2,10 +2,11 @@
 //! brings them back.
 
 use super::route::Look;
-use super::{ClusterTab, Given, Giving, Panel, Tab, ThemeChoice, Ui, share};
+use super::{ClusterTab, Panel, Tab, ThemeChoice, Ui, share};
 use ringside_core::{Key, NodeId, RequestId};
 use ringside_player::clock::Speed;
 use ringside_player::units::Unit;
+use ringside_player::{Answer, Answers};
 use ringside_player::{Session, Via};
 use ringside_scene::{Hues, StageView};
 use ringside_sim::MessageId;
@@ -92,11 +93,11 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
             line(name, &value);
         }
     }
-    for giving in ui.given.all() {
-        match giving {
-            Giving::Answer(stop, choice) => line("answer", &format!("{stop} {choice}")),
-            Giving::Pick(stop, node, count) => line("pick", &format!("{stop} {} {count}", node.0)),
-            Giving::Anew => {}
+    for answer in ui.answers.all() {
+        match answer {
+            Answer::Choice(stop, choice) => line("answer", &format!("{stop} {choice}")),
+            Answer::Pick(stop, node, count) => line("pick", &format!("{stop} {} {count}", node.0)),
+            Answer::Reset | _ => {}
         }
     }
     text
@@ -138,18 +139,18 @@ fn choose(ui: &mut Ui, name: &str, value: &str) -> Option<()> {
         "selected-request" => ui.selection.request = Some(RequestId(value.parse().ok()?)),
         "selected-message" => ui.selection.message = Some(MessageId(value.parse().ok()?)),
         "selected-key" => ui.selection.key = Some(Key::new(value)),
-        "answer" | "pick" => give(&mut ui.given, value)?,
+        "answer" | "pick" => read_answer(&mut ui.answers, value)?,
         _ => return None,
     }
     Some(())
 }
 
 /// Gives an answer in a lesson again: a stop and a choice, or a stop, a node and how many nodes the stop asks for.
-fn give(given: &mut Given, value: &str) -> Option<()> {
+fn read_answer(answers: &mut Answers, value: &str) -> Option<()> {
     let numbers: Vec<u32> = value.split(' ').map_while(|number| number.parse().ok()).collect();
-    given.take(match numbers[..] {
-        [stop, choice] => Giving::Answer(stop as usize, choice),
-        [stop, node, count] => Giving::Pick(stop as usize, NodeId(node), count as usize),
+    answers.take(match numbers[..] {
+        [stop, choice] => Answer::Choice(stop as usize, choice),
+        [stop, node, count] => Answer::Pick(stop as usize, NodeId(node), count as usize),
         _ => return None,
     });
     Some(())
@@ -195,9 +196,9 @@ mod tests {
             UiAction::Select(Thing::Message(MessageId(3))),
             UiAction::Select(Thing::Request(RequestId(1))),
             UiAction::Select(Thing::Node(NodeId(4))),
-            UiAction::Give(Giving::Answer(1, 2)),
-            UiAction::Give(Giving::Pick(2, NodeId(0), 2)),
-            UiAction::Give(Giving::Pick(2, NodeId(3), 2)),
+            UiAction::Answer(Answer::Choice(1, 2)),
+            UiAction::Answer(Answer::Pick(2, NodeId(0), 2)),
+            UiAction::Answer(Answer::Pick(2, NodeId(3), 2)),
         ]);
         let named = Ui { scenario: Some("stale-read".into()), depth: Depth::Story, ..seen.clone() };
         let visit = Visit::read(&write(&session, &named, "#s=stale-read"));

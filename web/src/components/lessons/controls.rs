@@ -5,16 +5,14 @@ use crate::components::workbench::levels;
 use crate::components::workbench::mechanisms;
 use crate::hooks::{Page, use_page};
 use crate::state::UiAction;
-use crate::state::lesson::{MOST_VNODES, describe};
 use ringside_core::Span;
-use ringside_player::{Quorum, Session};
-use ringside_scene::text;
+use ringside_player::{LessonStep, Quorum, Session};
 use ringside_sim::lesson::{Deed, Way};
 use ringside_sim::{Act, ConfigChange};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct ByHandProps {
+pub(crate) struct TaskControlsProps {
     /// The number of the lesson's stop.
     pub(crate) number: usize,
     /// What is to be done.
@@ -22,7 +20,7 @@ pub(crate) struct ByHandProps {
 }
 
 #[function_component]
-pub(crate) fn ByHand(props: &ByHandProps) -> Html {
+pub(crate) fn TaskControls(props: &TaskControlsProps) -> Html {
     let page = use_page();
     let acts: Vec<&Act> = match &props.way {
         Way::Deeds(deeds) => deeds.iter().map(|deed| &deed.act).collect(),
@@ -37,7 +35,7 @@ pub(crate) fn ByHand(props: &ByHandProps) -> Html {
 
 /// The button that performs one action of the task.
 fn button(page: &Page, act: &Act) -> Html {
-    let label = text::capital(&describe(page.session().recording(), act));
+    let label = page.session().task_button(act);
     let deed = Deed { plus: Span::ZERO, act: act.clone() };
     let onclick = page.does(move |session| session.act(deed.act(session.recording())));
     html! { <button type="button" class="primary" {onclick}>{ label }</button> }
@@ -46,23 +44,18 @@ fn button(page: &Page, act: &Act) -> Html {
 /// The controls for the settings in this change.
 fn setting(page: &Page, change: &ConfigChange) -> Html {
     let config = page.session().snapshot().config.clone();
-    let nodes = page.session().recording().setup().names.len() as u32;
-    let numbers = [
-        ("N", Quorum::N, change.n, config.n, ringside_core::Config::MAX_N.min(nodes)),
-        ("R", Quorum::R, change.r, config.r, config.n),
-        ("W", Quorum::W, change.w, config.w, config.n),
-    ];
-    let slider = |(name, which, _, value, max): (&'static str, Quorum, Option<u32>, u32, u32)| {
-        let handle = page.handle.clone();
+    let slider = |which: Quorum| {
+        let (handle, [value, max]) =
+            (page.handle.clone(), which.slider(&config, page.session().recording().setup()));
         let commit =
             Callback::from(move |to: i32| handle.act(move |session| session.set_quorum(which, number(to))));
-        html! { <Slider {name} min=1 max={max as i32} value={value as i32} {commit}/> }
+        html! { <Slider name={which.name()} min=1 max={max as i32} value={value as i32} {commit}/> }
     };
     html! {
         <>
             if change.read_level.is_some() { { levels::list(page, true) } }
             if change.write_level.is_some() { { levels::list(page, false) } }
-            { for numbers.into_iter().filter(|number| number.2.is_some()).map(slider) }
+            { for Quorum::ALL.into_iter().filter(|which| which.is_set_by(change)).map(slider) }
             { mechanisms::lists_for(page, change) }
         </>
     }
@@ -80,7 +73,7 @@ fn vnodes(page: &Page, stop: usize) -> Html {
             page.handle.change_busily("Busy: laying out a ring …", Box::new(change));
         })
     };
-    html! { <Slider name="Virtual nodes" patient=true min=1 max={value.max(MOST_VNODES as i32)} {value} {commit}/> }
+    html! { <Slider name="Virtual nodes" patient=true min=1 max={value.max(LessonStep::MOST_VNODES as i32)} {value} {commit}/> }
 }
 
 /// A slider's value; no slider goes below one.

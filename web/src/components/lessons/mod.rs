@@ -2,5 +2,6 @@
 
 pub(super) mod controls;
 pub(super) mod index;
+pub(super) mod marks;
 pub(super) mod step;
 mod store;

@@ -1,6 +1,6 @@
 //! The current step of a lesson: its text, its question and its task, and the way to the next step.
 
-use super::controls::ByHand;
+use super::controls::TaskControls;
 use super::store;
 use crate::components::opening;
 use crate::components::widgets::about::About;
@@ -10,20 +10,15 @@ use crate::handle::Handle;
 use crate::hooks::{Page, STILL, use_media, use_page, use_window_keys};
 use crate::paint::after_layout;
 use crate::scenarios;
-use crate::state::lesson::{is_done, is_over, takeaways, verdict};
 use crate::state::progress::Reached;
-use crate::state::{Depth, Giving, Screen, UiAction};
+use crate::state::{Depth, Screen, UiAction};
 
-use ringside_player::Session;
+use ringside_player::{Answer, LessonStep, Session, TaskState};
 use ringside_scene::Thing;
 use ringside_scene::markdown::plain;
-use ringside_sim::lesson::{Lesson as Told, Question, Stop, Task, Way};
+use ringside_sim::lesson::{self, Question, Task, Way};
 
 use yew::prelude::*;
-
-fn done(page: &Page, number: usize, stop: &Stop) -> Option<bool> {
-    is_done(&page.session(), &page.ui.given, number, stop)
-}
 
 /// The panel of a lesson; empty where the scenario is none.
 #[function_component]
@@ -33,9 +28,9 @@ pub(crate) fn Lesson() -> Html {
     let step = page.session().lesson_step();
     {
         let page = page.clone();
-        use_effect_with(step == 0, move |begun_anew| {
-            if *begun_anew {
-                page.dispatch(UiAction::Give(Giving::Anew));
+        use_effect_with(step == 0, move |is_at_start| {
+            if *is_at_start {
+                page.dispatch(UiAction::Answer(Answer::Reset));
             }
         });
     }
@@ -46,7 +41,8 @@ pub(crate) fn Lesson() -> Html {
         Some(Task { way: Way::Select(nodes), .. }) => Some((number, nodes.len())),
         _ => None,
     });
-    let finished = here.and_then(|(number, stop)| Some((number, done(&page, number, stop)?)));
+    let finished =
+        here.and_then(|(number, _)| Some((number, session.is_task_done(number, &page.ui.answers)?)));
     let right = matches!(finished, Some((_, true)));
     {
         // A node that was selected before the step began is no answer to it.
@@ -64,7 +60,7 @@ pub(crate) fn Lesson() -> Html {
                 && last.1 != Some(node)
                 && !right
             {
-                page.dispatch(UiAction::Give(Giving::Pick(number, node, count)));
+                page.dispatch(UiAction::Answer(Answer::Pick(number, node, count)));
             }
         });
     }
@@ -112,8 +108,8 @@ pub(crate) fn Lesson() -> Html {
         0 => format!(", {count} steps"),
         step => format!(", step {step} of {count}"),
     });
-    let body = match here {
-        Some((number, stop)) => at_stop(&page, lesson, number, stop),
+    let body = match session.current_step(&page.ui.answers) {
+        Some(current) => at_stop(&page, &current, step == count),
         None => beginning(&page),
     };
     let next = {
@@ -156,36 +152,28 @@ fn beginning(page: &Page) -> Html {
 }
 
 /// The step's text, its question and its task.
-fn at_stop(page: &Page, lesson: &Told, number: usize, stop: &Stop) -> Html {
-    // The result of the previous step's task, which may not have been shown yet.
-    let before = number.checked_sub(1).map(|before| (before, &lesson.stops[before]));
-    let seen = before.filter(|(before, stop)| done(page, *before, stop) == Some(true));
-    let seen = seen.and_then(|(_, stop)| stop.task.as_ref()).filter(|task| !task.then.is_empty());
-    // The text is true only of this moment. Once the clock has moved on, the caption narrates instead.
-    let here = page.session().stop_here().is_some() || page.session().tunes_quorums();
+fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
     html! {
         <>
             <div class="lesson-told">
-                <h2>{ markdown(&stop.name) }</h2>
-                if here {
-                    if let Some(task) = seen { <p class="lesson-seen">{ markdown(&task.then) }</p> }
-                    if !stop.say.is_empty() { <p>{ markdown(&stop.say) }</p> }
-                }
+                <h2>{ markdown(&step.stop.name) }</h2>
+                if let Some(result) = step.previous_result { <p class="lesson-seen">{ markdown(result) }</p> }
+                if let Some(say) = step.say { <p>{ markdown(say) }</p> }
             </div>
-            if let Some(question) = &stop.question { { asked(page, number, question) } }
-            if let Some(task) = &stop.task { { wanted(page, number, stop, task) } }
-            if number + 1 == lesson.stops.len() { { ending(page) } }
+            if let Some(question) = &step.stop.question { { self::question(page, step.number, question) } }
+            if let Some(task) = &step.task { { self::task(page, step.number, task) } }
+            if is_last { { ending(page, step.takeaways) } }
         </>
     }
 }
 
-fn asked(page: &Page, number: usize, question: &Question) -> Html {
-    let chosen = page.ui.given.answer(number);
+fn question(page: &Page, number: usize, question: &Question) -> Html {
+    let chosen = page.ui.answers.answer(number);
     let choices = (1..).zip(&question.choices).map(|(choice, text): (u32, &String)| {
         let (page, is_right) = (page.clone(), choice == question.answer);
-        let said = plain(&verdict(question, choice));
+        let said = plain(&LessonStep::verdict(question, choice));
         let onclick = Callback::from(move |_: MouseEvent| {
-            page.dispatch(UiAction::Give(Giving::Answer(number, choice)));
+            page.dispatch(UiAction::Answer(Answer::Choice(number, choice)));
             page.handle.change(|session| session.say(said.clone()));
         });
         let class = classes!("choice", (chosen.is_some() && is_right).then_some("right"));
@@ -197,7 +185,7 @@ fn asked(page: &Page, number: usize, question: &Question) -> Html {
             <h3 id="lesson-question">{ markdown(&question.ask) }</h3>
             <div class="choices" role="group" aria-labelledby="lesson-question">{ for choices }</div>
             if let Some(chosen) = chosen {
-                <Because verdict={verdict(question, chosen)} because={question.because.clone()}/>
+                <Because verdict={LessonStep::verdict(question, chosen)} because={question.because.clone()}/>
             }
         </div>
     }
@@ -222,8 +210,7 @@ fn Because(props: &BecauseProps) -> Html {
     html! { <p ref={told} class="lesson-because"><b>{ markdown(&props.verdict) }{ " " }</b>{ markdown(&props.because) }</p> }
 }
 
-fn wanted(page: &Page, number: usize, stop: &Stop, task: &Task) -> Html {
-    let done = done(page, number, stop) == Some(true);
+fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
     let onclick = {
         let (page, way) = (page.clone(), task.way.clone());
         Callback::from(move |_: MouseEvent| {
@@ -231,7 +218,7 @@ fn wanted(page: &Page, number: usize, stop: &Stop, task: &Task) -> Html {
                 Way::Select(nodes) => {
                     for node in nodes {
                         page.dispatch(UiAction::Select(Thing::Node(*node)));
-                        page.dispatch(UiAction::Give(Giving::Pick(number, *node, nodes.len())));
+                        page.dispatch(UiAction::Answer(Answer::Pick(number, *node, nodes.len())));
                     }
                 }
                 Way::Vnodes(_) => page.dispatch(UiAction::NewRun),
@@ -240,44 +227,23 @@ fn wanted(page: &Page, number: usize, stop: &Stop, task: &Task) -> Html {
             page.handle.do_task(number);
         })
     };
-    let picked: Vec<String> = {
-        let session = page.session();
-        let setup = session.recording().setup();
-        page.ui.given.picked(number).iter().map(|node| setup.name(*node).to_owned()).collect()
-    };
-    let is_full = matches!(&task.way, Way::Select(nodes) if nodes.len() == picked.len());
-    // Other values of a slider are worth trying too.
-    let has_controls = !done || matches!(task.way, Way::Vnodes(_)) || page.session().tunes_quorums();
-    let (lead, text) = match done {
-        false => ("Your turn: ", &task.ask),
-        true => ("Done. ", if task.then.is_empty() { &task.ask } else { &task.then }),
-    };
+    let [lead, text] = task.text;
     html! {
         <div class="lesson-task">
-            <p class={done.then_some("lesson-seen")}><b>{ lead }</b>{ markdown(text) }</p>
-            if has_controls && page.ui.depth == Depth::Story { <ByHand {number} way={task.way.clone()}/> }
-            if !done {
-                <button type="button" {onclick}>{ "Do it for me" }</button>
-                if !page.session().playing() && page.session().has_tried(number) {
-                    <p class="lesson-seen">{ "Done. Press Next to see the result." }</p>
-                }
-                if !picked.is_empty() {
-                    <p class="quiet">
-                        { "Selected: " }{ picked.join(", ") }{ "." }
-                        if is_full { { " Not quite: select again." } }
-                    </p>
-                }
-            }
+            <p class={task.is_done.then_some("lesson-seen")}><b>{ lead }{ " " }</b>{ markdown(text) }</p>
+            if task.has_controls && page.ui.depth == Depth::Story { <TaskControls {number} way={task.way.clone()}/> }
+            if !task.is_done { <button type="button" {onclick}>{ "Do it for me" }</button> }
+            if let Some(note) = &task.note { <p class="quiet">{ note }</p> }
         </div>
     }
 }
 
 /// A button for each step, which goes to where the step begins.
-fn steps(page: &Page, lesson: &Told, step: usize) -> Html {
+fn steps(page: &Page, lesson: &lesson::Lesson, step: usize) -> Html {
     let count = lesson.stops.len();
     let known = page.session().spots();
     let steps = lesson.stops.iter().enumerate().map(|(number, stop)| {
-        let done = done(page, number, stop);
+        let done = page.session().is_task_done(number, &page.ui.answers);
         let state = if done == Some(true) { ", done" } else { "" };
         let name = format!("Step {} of {count}: {}{state}", number + 1, plain(&stop.name));
         let current = (number + 1 == step).then_some("step");
@@ -300,49 +266,6 @@ fn steps(page: &Page, lesson: &Told, step: usize) -> Html {
     html! { <ol class="lesson-steps" aria-label="Steps">{ for steps }</ol> }
 }
 
-/// Up to this many events, the marks of stops are far enough apart.
-const FEW: u64 = 100;
-
-/// Moves overlapping marks of stops apart, earlier ones to the left. Places are in hundredths of the timeline.
-fn spread(places: &mut [Option<f64>]) {
-    const APART: f64 = 1.1;
-    let mut free = 100.0_f64;
-    for place in places.iter_mut().rev().flatten() {
-        *place = free.min(*place).max(0.0);
-        free = *place - APART;
-    }
-}
-
-/// The stops, above the timeline.
-#[function_component]
-pub(crate) fn StopMarks() -> Html {
-    let page = use_page();
-    let session = page.session();
-    let Some(lesson) = session.lesson() else { return Html::default() };
-    let (len, step) = (session.recording().len().max(1), session.lesson_step());
-    let mut places: Vec<Option<f64>> = session
-        .spots()
-        .iter()
-        .map(|spot| Some(spot.as_ref()?.position as f64 * 100.0 / len as f64))
-        .collect();
-    if len > FEW {
-        spread(&mut places);
-    }
-    let marks = lesson.stops.iter().zip(places).enumerate().filter_map(|(number, (stop, place))| {
-        let at = format!("{}%", place?);
-        let handle = page.handle.clone();
-        let onclick = Callback::from(move |_: MouseEvent| handle.go_to_stop(number));
-        let is_here = number + 1 == step;
-        let class = is_here.then_some("here");
-        let mark = html! { <circle key={number} {class} cx={at} cy="4" r="3.5" {onclick}><title>{ plain(&stop.name) }</title></circle> };
-        Some((is_here, mark))
-    });
-    // The current stop is drawn last, above its neighbours.
-    let (here, others): (Vec<_>, Vec<_>) = marks.partition(|(here, _)| *here);
-    let marks = others.into_iter().chain(here).map(|(_, mark)| mark);
-    html! { <svg class="stop-marks" aria-hidden="true">{ for marks }</svg> }
-}
-
 /// Where the forward button leads at the end of a lesson.
 #[derive(Clone, Copy, PartialEq)]
 enum Onward {
@@ -357,7 +280,8 @@ impl Onward {
     fn of(page: &Page) -> Option<Self> {
         let session = page.session();
         let after = |name: &str| scenarios::lesson_after(name).map_or(Self::Index, Self::Lesson);
-        (!session.playing() && is_over(&session, &page.ui.given))
+        session
+            .is_lesson_over(&page.ui.answers)
             .then(|| page.ui.scenario.as_deref().map_or(Self::Beginning, after))
     }
 
@@ -381,9 +305,7 @@ fn go_on(handle: &Handle, onward: Option<Onward>, depth: Depth, still: bool) {
 }
 
 /// What to remember of the lesson, and what comes after it.
-fn ending(page: &Page) -> Html {
-    let session = page.session();
-    let takeaways = takeaways(&session, &page.ui.given);
+fn ending(page: &Page, takeaways: &[String]) -> Html {
     let name = page.ui.scenario.as_deref();
     let ends_course = name == scenarios::ESSENTIALS.last().copied();
     html! {

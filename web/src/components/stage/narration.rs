@@ -25,7 +25,7 @@ pub(crate) fn Narration() -> Html {
     let compares = compared.is_some();
     let mut sentence = compared.unwrap_or_else(|| page.with_scene(|scene| view.caption(scene)));
     // The rest of the sentence may answer the question that is asked here.
-    let open = |number| page.ui.given.answer(number).is_none();
+    let open = |number| page.ui.answers.answer(number).is_none();
     let asks = session.stop().is_some_and(|(number, stop)| stop.question.is_some() && open(number));
     if at_stop && asks {
         sentence.rest.clear();
@@ -55,9 +55,10 @@ pub(crate) fn Narration() -> Html {
         (false, false) => "said",
     };
     // One narrator at a time: at a stop, and before the first, that is the lesson.
-    let is_told = session.stop_here().is_some_and(|stop| !stop.say.is_empty() || stop.question.is_some());
-    let yields =
-        mode == Mode::Lesson && !playing && (is_told || session.tunes_quorums() || session.position() == 0);
+    let step = session.current_step(&page.ui.answers);
+    let is_told =
+        step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
+    let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
     let class = if yields { "narration yields" } else { "narration" };
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {

@@ -1,6 +1,6 @@
 //! The whole run as one slider: its value is the position, and it says the time.
 
-use crate::components::lessons::step::StopMarks;
+use crate::components::lessons::marks::StopMarks;
 use crate::hooks::use_page;
 use ringside_player::{Branch, Session};
 use ringside_scene::spells;

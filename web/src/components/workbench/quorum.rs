@@ -8,7 +8,7 @@ use crate::components::widgets::controls::Slider;
 use crate::hooks::{Page, use_media, use_page};
 use crate::state::{Mode, UiAction};
 
-use ringside_core::{Config, Level, Versions};
+use ringside_core::{Config, Versions};
 use ringside_player::Quorum;
 use ringside_scene::StageView;
 use ringside_scene::survival::survive;
@@ -39,7 +39,7 @@ pub(crate) fn QuorumControls() -> Html {
             <h2>{ if page.compares() { "Quorum of the right side" } else { "Quorum" } }</h2>
             <div class={if levels { "levels" } else { "quorum" }}>
                 if setup.centres.is_empty() {
-                    { slider(&page, Quorum::N, ["N", "replicas"], Config::MAX_N.min(setup.names.len() as u32), config.n) }
+                    { slider(&page, Quorum::N, "replicas", config) }
                 } else {
                     <Copies/>
                 }
@@ -47,8 +47,8 @@ pub(crate) fn QuorumControls() -> Html {
                     { levels::list(&page, true) }
                     { levels::list(&page, false) }
                 } else {
-                    { slider(&page, Quorum::R, ["R", "read quorum"], config.n, config.r) }
-                    { slider(&page, Quorum::W, ["W", "write quorum"], config.n, config.w) }
+                    { slider(&page, Quorum::R, "read quorum", config) }
+                    { slider(&page, Quorum::W, "write quorum", config) }
                 }
             </div>
             // The workbench has it among its mechanisms.
@@ -59,7 +59,8 @@ pub(crate) fn QuorumControls() -> Html {
     }
 }
 
-fn slider(page: &Page, which: Quorum, [name, hint]: [&'static str; 2], max: u32, value: u32) -> Html {
+fn slider(page: &Page, which: Quorum, hint: &'static str, config: &Config) -> Html {
+    let (name, [value, max]) = (which.name(), which.slider(config, page.session().recording().setup()));
     let (handle, page) = (page.handle.clone(), page.clone());
     let commit = Callback::from(move |to: i32| {
         handle.tune(move |session| session.set_quorum(which, to.unsigned_abs()));
@@ -69,7 +70,7 @@ fn slider(page: &Page, which: Quorum, [name, hint]: [&'static str; 2], max: u32,
             page.handle.change(|session| session.preview_quorum(to.map(|to| (which, to.unsigned_abs()))));
         }
     });
-    html! { <Slider {name} {hint} min=1 max={max.max(value) as i32} value={value as i32} {commit} {preview} described_by={MEANING}/> }
+    html! { <Slider {name} {hint} min=1 max={max as i32} value={value as i32} {commit} {preview} described_by={MEANING}/> }
 }
 
 fn sloppy(page: &Page, config: &Config) -> Html {
@@ -98,21 +99,17 @@ pub(super) fn answers(page: &Page) -> bool {
 }
 
 fn briefly(config: &Config) -> Html {
-    let (rule, consequence) = match config.n {
-        _ if config.writes() == Level::Any => {
-            ("W is any.", "A hint can acknowledge a write that no read sees yet.")
-        }
-        1 => ("R + W > N.", "Each key has one copy, so no node may fail."),
-        n if config.r + config.w > n && config.versions != Versions::Dotted => {
+    let (rule, consequence) = match Quorum::overlap(config) {
+        None => ("W is any.", "A hint can acknowledge a write that no read sees yet."),
+        Some(false) => ("R + W ≤ N.", "A read can miss the latest write, even without faults."),
+        Some(true) if config.n == 1 => ("R + W > N.", "Each key has one copy, so no node may fail."),
+        Some(true) if config.versions != Versions::Dotted => {
             ("R + W > N.", "Quorums overlap, but these version rules can lose writes.")
         }
-        n if config.r + config.w > n && config.quorum == ringside_core::Quorum::Strict => {
+        Some(true) if config.quorum == ringside_core::Quorum::Strict => {
             ("R + W > N.", "Reads see writes made at this W, unless a disk loses them.")
         }
-        n if config.r + config.w > n => {
-            ("R + W > N.", "Reads see the latest write unless nodes fail or lag.")
-        }
-        _ => ("R + W ≤ N.", "A read can miss the latest write, even without faults."),
+        Some(true) => ("R + W > N.", "Reads see the latest write unless nodes fail or lag."),
     };
     html! { <><b>{ rule }</b>{ " " }{ consequence }</> }
 }

@@ -1,10 +1,10 @@
-//! A visitor's answers and selected nodes in a lesson.
+//! A reader's answers and selected nodes in a lesson.
 
 use ringside_core::NodeId;
 
 /// The answers and selected nodes since the lesson began. They are stored nowhere else.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Given {
+pub struct Answers {
     /// The last choice at each stop: the stop's index, and the choice, from 1.
     answers: Vec<(usize, u32)>,
     /// The nodes selected at each stop since the last whole answer, at most as many as it asks for.
@@ -13,24 +13,25 @@ pub(crate) struct Given {
 
 /// An answer at a stop, whose index comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Giving {
+#[non_exhaustive]
+pub enum Answer {
     /// The stop, and the choice, from 1.
-    Answer(usize, u32),
+    Choice(usize, u32),
     /// The stop, a selected node, and how many nodes the stop asks for.
     Pick(usize, NodeId, usize),
     /// The lesson starts again.
-    Anew,
+    Reset,
 }
 
-impl Given {
-    /// Takes an answer.
-    pub(crate) fn take(&mut self, giving: Giving) {
-        match giving {
-            Giving::Answer(stop, choice) => {
+impl Answers {
+    /// Records an answer.
+    pub fn take(&mut self, answer: Answer) {
+        match answer {
+            Answer::Choice(stop, choice) => {
                 self.answers.retain(|(known, _)| *known != stop);
                 self.answers.push((stop, choice));
             }
-            Giving::Pick(stop, node, wanted) => {
+            Answer::Pick(stop, node, wanted) => {
                 let mut nodes = self.picked(stop).to_vec();
                 if nodes.last() == Some(&node) {
                     return;
@@ -44,33 +45,33 @@ impl Given {
                 }
                 self.select(stop, &nodes);
             }
-            Giving::Anew => *self = Self::default(),
+            Answer::Reset => *self = Self::default(),
         }
     }
 
     /// Replaces the nodes selected at a stop.
-    pub(crate) fn select(&mut self, stop: usize, nodes: &[NodeId]) {
+    pub fn select(&mut self, stop: usize, nodes: &[NodeId]) {
         self.picks.retain(|(known, _)| *known != stop);
         self.picks.push((stop, nodes.to_vec()));
     }
 
-    /// Everything that was given, to be taken again.
-    pub(super) fn all(&self) -> impl Iterator<Item = Giving> {
-        let answers = self.answers.iter().map(|(stop, choice)| Giving::Answer(*stop, *choice));
+    /// All answers, from which [`Answers::take`] can restore them.
+    pub fn all(&self) -> impl Iterator<Item = Answer> {
+        let answers = self.answers.iter().map(|(stop, choice)| Answer::Choice(*stop, *choice));
         let picks = self
             .picks
             .iter()
-            .flat_map(|(stop, nodes)| nodes.iter().map(|node| Giving::Pick(*stop, *node, nodes.len())));
+            .flat_map(|(stop, nodes)| nodes.iter().map(|node| Answer::Pick(*stop, *node, nodes.len())));
         answers.chain(picks)
     }
 
     /// The choice at a stop, from 1.
-    pub(crate) fn answer(&self, stop: usize) -> Option<u32> {
+    pub fn answer(&self, stop: usize) -> Option<u32> {
         self.answers.iter().find(|(known, _)| *known == stop).map(|(_, choice)| *choice)
     }
 
     /// The nodes selected at a stop.
-    pub(crate) fn picked(&self, stop: usize) -> &[NodeId] {
+    pub fn picked(&self, stop: usize) -> &[NodeId] {
         self.picks.iter().find(|(known, _)| *known == stop).map_or(&[], |(_, nodes)| nodes)
     }
 
@@ -89,9 +90,9 @@ mod tests {
     fn a_wrong_node_among_the_picked_ones_makes_the_answer_wrong() {
         let wanted = [4, 2, 0].map(NodeId);
         let after = |picks: &[u32]| {
-            let mut given = Given::default();
-            picks.iter().for_each(|node| given.take(Giving::Pick(2, NodeId(*node), wanted.len())));
-            (given.has_picked(2, &wanted), given.picked(2).len())
+            let mut answers = Answers::default();
+            picks.iter().for_each(|node| answers.take(Answer::Pick(2, NodeId(*node), wanted.len())));
+            (answers.has_picked(2, &wanted), answers.picked(2).len())
         };
         assert_eq!(after(&[0, 4, 2]), (true, 3), "the order does not matter");
         assert_eq!(after(&[0, 4, 2, 2]), (true, 3), "a node that is selected already is no new answer");

@@ -1,0 +1,193 @@
+//! What a step of a lesson shows, given the reader's answers. The page and embeds only lay it out.
+
+use super::{Answers, Session};
+use ringside_core::{Key, NodeId};
+use ringside_scene::{Selection, text};
+use ringside_sim::lesson::{Question, Stop, Task, Way};
+use ringside_sim::vocabulary::SETTINGS;
+use ringside_sim::{Act, Operation, Recording};
+
+/// The current step of a lesson.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct LessonStep<'a> {
+    /// The index of its stop.
+    pub number: usize,
+    /// The stop.
+    pub stop: &'a Stop,
+    /// The result of the previous step's task, which may not have been shown yet.
+    pub previous_result: Option<&'a str>,
+    /// The stop's text. Like the result, it is true only of the stop's moment, and absent once the clock has moved on.
+    pub say: Option<&'a str>,
+    /// Whether the clock still stands at the stop.
+    pub is_here: bool,
+    /// Its task.
+    pub task: Option<TaskState<'a>>,
+    /// The lesson's takeaways, at its last step and once they cannot give away an answer.
+    pub takeaways: &'a [String],
+}
+
+/// A task, as far as the reader has done it.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct TaskState<'a> {
+    /// How it is done.
+    pub way: &'a Way,
+    /// Whether it is done.
+    pub is_done: bool,
+    /// "Your turn:" and what to do, or "Done." and the result.
+    pub text: [&'a str; 2],
+    /// Whether its controls are shown. Sliders stay once it is done, since other values are worth trying.
+    pub has_controls: bool,
+    /// The response to an attempt that has not completed it.
+    pub note: Option<String>,
+}
+
+impl LessonStep<'_> {
+    /// The end of a task's slider for virtual nodes.
+    pub const MOST_VNODES: u32 = 128;
+
+    /// The response to a choice, from 1.
+    pub fn verdict(question: &Question, chosen: u32) -> String {
+        let right = &question.choices[question.answer as usize - 1];
+        if chosen == question.answer {
+            "Right.".to_owned()
+        } else {
+            format!("Not quite. The answer is “{right}”.")
+        }
+    }
+}
+
+impl Session {
+    /// The step that the clock has reached; `None` before the first stop, or without a lesson.
+    pub fn current_step(&self, answers: &Answers) -> Option<LessonStep<'_>> {
+        let ((number, stop), stops) = (self.stop()?, &self.lesson()?.stops);
+        let is_here = self.stop_here().is_some() || self.tunes_quorums();
+        let previous =
+            number.checked_sub(1).filter(|before| self.is_task_done(*before, answers) == Some(true));
+        let previous_result = previous.and_then(|before| Some(stops[before].task.as_ref()?.then.as_str()));
+        let is_shown = |text: &&str| is_here && !text.is_empty();
+        let concludes = number + 1 == stops.len() && !is_open(number, stop, answers);
+        Some(LessonStep {
+            number,
+            stop,
+            previous_result: previous_result.filter(is_shown),
+            say: Some(stop.say.as_str()).filter(is_shown),
+            is_here,
+            task: stop.task.as_ref().map(|task| self.task_state(number, task, answers)),
+            takeaways: if concludes { self.recording().file().takeaways() } else { &[] },
+        })
+    }
+
+    /// Whether the task of a stop is done; `None` if it has no task.
+    pub fn is_task_done(&self, number: usize, answers: &Answers) -> Option<bool> {
+        let Task { way, done, .. } = self.lesson()?.stops.get(number)?.task.as_ref()?;
+        Some(match (way, done) {
+            (Way::Select(wanted), None) => answers.has_picked(number, wanted),
+            _ => self.task_done(number) == Some(true),
+        })
+    }
+
+    /// Whether the lesson is paused at its last step, and nothing that the reader did there has still to play out.
+    pub fn is_lesson_over(&self, answers: &Answers) -> bool {
+        let Some((number, _)) = self.stop().filter(|_| !self.playing()) else { return false };
+        let pending = self.has_tried(number) && self.is_task_done(number, answers) == Some(false);
+        self.at_end() || !pending && self.lesson().is_some_and(|lesson| lesson.stops.len() == number + 1)
+    }
+
+    /// The nodes that the current task asks for, until the reader has selected them.
+    pub fn nodes_to_select(&self, answers: &Answers) -> Option<&[NodeId]> {
+        let (number, stop) = self.stop()?;
+        wanted_nodes(stop).filter(|nodes| !answers.has_picked(number, nodes))
+    }
+
+    /// The label of the button for one action of a task.
+    pub fn task_button(&self, act: &Act) -> String {
+        text::capital(&describe(self.recording(), act))
+    }
+
+    /// Completes a selection with the key in question, and with what the picture must not give away yet. `typed` is the key
+    /// to show before the first request.
+    pub fn complete_selection(&self, mut selection: Selection, answers: &Answers, typed: &str) -> Selection {
+        let begun =
+            self.recording().trace().requests().first().is_some_and(|op| op.start_at <= self.position());
+        if selection.key.is_none() && begun {
+            selection.key = self.key_ahead();
+        } else if selection.key.is_none() {
+            let fits = !typed.is_empty() && typed.len() <= Key::MAX_BYTES;
+            selection.key = fits.then(|| Key::new(typed));
+        }
+        selection.quiz = self.stop_here().is_some()
+            && self.stop().is_some_and(|(number, stop)| is_open(number, stop, answers));
+        // Only in a lesson with a task of selecting nodes could the ring give away the answer.
+        let lesson =
+            self.lesson().filter(|lesson| lesson.stops.iter().any(|stop| wanted_nodes(stop).is_some()));
+        if let Some((number, stop)) =
+            lesson.and_then(|lesson| self.stop().or(Some((0, lesson.stops.first()?))))
+        {
+            let wanted = wanted_nodes(stop);
+            selection.picked = wanted.map(|_| answers.picked(number).to_vec()).unwrap_or_default();
+            let asks = is_open(number, stop, answers)
+                || wanted.is_some_and(|nodes| !answers.has_picked(number, nodes));
+            // A request for the key has shown its replicas already.
+            let mut begun =
+                self.recording().trace().requests().iter().take_while(|op| op.start_at <= self.position());
+            selection.asked =
+                asks && selection.key.as_ref().is_some_and(|key| begun.all(|op| op.key != *key));
+        }
+        selection
+    }
+
+    fn task_state<'a>(&self, number: usize, task: &'a Task, answers: &Answers) -> TaskState<'a> {
+        let is_done = self.is_task_done(number, answers) == Some(true);
+        let picked: Vec<&str> =
+            answers.picked(number).iter().map(|node| self.recording().setup().name(*node)).collect();
+        let note = match &task.way {
+            _ if is_done => None,
+            Way::Select(wanted) if !picked.is_empty() => {
+                let again = if wanted.len() == picked.len() { " Not quite: select again." } else { "" };
+                Some(format!("Selected: {}.{again}", picked.join(", ")))
+            }
+            Way::Deeds(_) | Way::Select(_) | Way::Vnodes(_) => (!self.playing() && self.has_tried(number))
+                .then(|| "Press Next to see the result.".to_owned()),
+        };
+        let text = match is_done {
+            false => ["Your turn:", &task.ask],
+            true => ["Done.", if task.then.is_empty() { &task.ask } else { &task.then }],
+        };
+        let has_controls = !is_done || matches!(task.way, Way::Vnodes(_)) || self.tunes_quorums();
+        TaskState { way: &task.way, is_done, text, has_controls, note }
+    }
+}
+
+/// Whether the stop has a question that is not answered yet.
+fn is_open(number: usize, stop: &Stop, answers: &Answers) -> bool {
+    stop.question.is_some() && answers.answer(number).is_none()
+}
+
+fn wanted_nodes(stop: &Stop) -> Option<&[NodeId]> {
+    if let Way::Select(nodes) = &stop.task.as_ref()?.way { Some(nodes) } else { None }
+}
+
+/// An action of a task in words, in lower case.
+fn describe(recording: &Recording, act: &Act) -> String {
+    let setup = recording.setup();
+    if let Act::Operation(Operation { via, key, kind, client, .. }) = act {
+        let value =
+            kind.value().map(|value| format!(" = {}", text::clipped(value.as_str(), 24))).unwrap_or_default();
+        return format!("{} {key}{value} as {client} via {}", kind.name(), setup.name(*via));
+    }
+    if let Act::Set(change) = act {
+        return format!(
+            "switch to {}",
+            text::list(SETTINGS.iter().filter_map(|setting| setting.said(change)).collect())
+        );
+    }
+    let label = crate::label(recording, act);
+    let (Act::Hold(matcher) | Act::Release(matcher) | Act::Drop { matcher, .. }) = act else { return label };
+    let end = |word, node: Option<NodeId>| {
+        node.map(|node| format!(" {word} {}", setup.name(node))).unwrap_or_default()
+    };
+    let kind = matcher.kind.map(|kind| format!(" {}", text::kind(kind))).unwrap_or_default();
+    format!("{label}{kind} messages{}{}", end("from", matcher.from), end("to", matcher.to))
+}
