@@ -1,5 +1,5 @@
 // Runs before anything is painted. The first picture in the document is for a first visit. A link opens something else,
-// and so does a page that brings back what the tab has kept (web/src/hooks/use_keeping.rs). The picture is hidden then.
+// and so does a page that brings back what the tab has kept (web/src/hooks/use_saved_visit.rs). The picture is hidden then.
 let kept = false;
 try {
   kept = parent === window && "ringside-visit" in sessionStorage;

@@ -1,10 +1,10 @@
-//! The places that have a client each: the data centres or, without them, the sides of a partition.
+//! The groups of nodes that each have their own client: the datacenters or, without any, the sides of a partition.
 
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
 use ringside_sim::{NodeSnapshot, Setup, Snapshot};
 
-pub(super) struct Places {
+pub(super) struct ClientGroups {
     /// The place of each node; empty where all nodes are in one.
     of: Vec<u32>,
     /// The places in the order of their clients.
@@ -13,7 +13,7 @@ pub(super) struct Places {
     home: Option<u32>,
 }
 
-impl Places {
+impl ClientGroups {
     pub(super) fn new(setup: &Setup, snapshot: &Snapshot) -> Self {
         let centre = |node: &NodeSnapshot| {
             let at = setup.centres.iter().position(|centre| centre.nodes.binary_search(&node.id).is_ok());
@@ -43,7 +43,7 @@ impl Places {
         }
         let up: Vec<u32> = running.into_iter().map(|(place, _)| place).collect();
         let home = up.first().copied();
-        // The client of a data centre keeps its name while no node runs there.
+        // The client of a datacenter keeps its name while no node runs there.
         let order = if split { up } else { (0..setup.centres.len() as u32).collect() };
         Self { of, order, home }
     }
@@ -59,7 +59,7 @@ impl Places {
         self.of(node).map_or(0, at)
     }
 
-    /// Whether requests go to this node's place unless another node is chosen.
+    /// Whether requests go to this node's group unless another node is chosen.
     pub(super) fn is_home(&self, node: NodeId) -> bool {
         self.home.is_none() || self.of(node) == self.home
     }

@@ -78,7 +78,7 @@ pub(super) struct Advanced {
     pub at_end: bool,
 }
 
-/// Whether a gap of so many simulated µs is skipped through, faster than the speed setting.
+/// Whether a gap of this many simulated µs is skipped, regardless of the speed setting.
 fn shortens(speed: Speed, micros: f64) -> bool {
     micros / LONGEST_GAP_MS > 1_000.0 / speed.slower()
 }

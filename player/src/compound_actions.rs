@@ -1,4 +1,4 @@
-//! Acts by hand that are more than a single act: several at one moment, and nodes with new names.
+//! Manual actions that take more than one `Act`: several at the same moment, or adding a node with a new name.
 
 use super::{Session, label};
 use ringside_core::NodeId;
@@ -11,7 +11,7 @@ const NOTICED: u64 = 2_000;
 const NOTICED_COPIES: u64 = 40_000;
 
 impl Session {
-    /// Whether an act by hand takes noticeably long where the clock stands.
+    /// Whether a manual action takes noticeably long where the clock stands.
     pub fn acts_slowly(&self) -> bool {
         let position = self.position();
         position > NOTICED_COPIES || self.recording().run_again(position) > NOTICED
@@ -22,7 +22,7 @@ impl Session {
         self.position() > NOTICED
     }
 
-    /// Does several acts at one moment; one Undo takes them all back. `label` describes them together.
+    /// Does several actions at one moment; one Undo takes them all back. `label` describes them together.
     pub fn act_all(&mut self, acts: Vec<Act>, label: &str) {
         let (position, at) = self.run.here();
         let done = acts.len() as u64;

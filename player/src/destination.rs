@@ -36,7 +36,7 @@ impl Session {
     pub(super) fn head_for(&mut self, to: To) {
         // A program simulates in slices of its own.
         for _ in 0..if self.run.is_scripted() { 0 } else { SLICES } {
-            if self.knows(to) || !self.run_towards(Some(to), AT_ONCE) {
+            if self.is_simulated(to) || !self.run_towards(Some(to), AT_ONCE) {
                 break;
             }
         }
@@ -57,7 +57,7 @@ impl Session {
 
     /// Simulates at most `events` more events of the story. Only a time or an event that was asked for leads past its end.
     pub(super) fn run_towards(&mut self, to: Option<To>, events: u64) -> bool {
-        let passes = to.is_some_and(|to| matches!(to, To::Time(_) | To::Event(_)) && !self.knows(to));
+        let passes = to.is_some_and(|to| matches!(to, To::Time(_) | To::Event(_)) && !self.is_simulated(to));
         if !(passes && self.is_complete()) {
             return self.run.run_on(events);
         }
@@ -89,7 +89,7 @@ impl Session {
         self.say(format!("Nothing happens after {end}: this is the end of the run."));
     }
 
-    pub(super) fn knows(&self, to: To) -> bool {
+    pub(super) fn is_simulated(&self, to: To) -> bool {
         let recording = self.recording();
         recording.finished()
             || match to {
@@ -102,7 +102,7 @@ impl Session {
     }
 
     fn go_towards(&mut self, to: To) {
-        let there = self.knows(to);
+        let there = self.is_simulated(to);
         let mut to = to;
         match &mut to {
             To::Event(position) => self.go_to(*position),

@@ -1,4 +1,4 @@
-//! The controls of a lesson: its stops, and the ways between them.
+//! Moving between the stops of a lesson.
 
 use super::Session;
 use super::run::AT_ONCE;
@@ -34,7 +34,7 @@ impl Session {
     }
 
     /// Plays on to the next stop. It jumps there if it plays already, or if `still` says that nothing may move. While it
-    /// plays to the outcome of an act by hand, it jumps to that.
+    /// plays to the outcome of a manual action, it jumps to that.
     pub fn next_stop(&mut self, still: bool) {
         if self.playing() && self.playback.aim().is_some() {
             return self.arrive();
@@ -114,7 +114,7 @@ impl Session {
         let name = markdown::plain(&stop.name);
         let stands = if name.ends_with(['?', '!', '.']) { "" } else { "." };
         self.say(format!("Step {} of {}: {name}{stands}{what}", number + 1, lesson.stops.len()));
-        // The clock was on its way to the outcome of an act, whose status is still to be said.
+        // The clock was on its way to the outcome of an action, whose status is still to be said.
         if let Some(aim) = self.playback.take_aim() {
             self.say(format!("{} {}", self.status(), aim.said).trim_end().to_owned());
         }
@@ -188,7 +188,7 @@ mod tests {
             });
             let mut session = Session::new(scenario);
             for (number, spot) in spots.iter().enumerate() {
-                // A stop that waits for an act by hand is not reached without it.
+                // A stop that waits for a manual action is not reached without it.
                 let Some(spot) = spot else { continue };
                 play(&mut session);
                 assert_eq!((session.position(), session.time()), (spot.position, spot.at), "{name}");

@@ -99,7 +99,7 @@ impl Session {
         Self::with_acts(scenario, Vec::new())
     }
 
-    /// Opens a scenario at its beginning, with these acts by hand.
+    /// Opens a scenario at its beginning, with these manual actions.
     pub fn with_acts(scenario: Scenario, acts: Vec<Placed>) -> Self {
         Self::open(scenario.into(), acts)
     }
@@ -243,7 +243,7 @@ impl Session {
         selection
     }
 
-    /// Whether anything was done by hand.
+    /// Whether the run has any manual action.
     pub fn is_touched(&self) -> bool {
         self.branches().len() > 1 || !self.recording().acts().is_empty()
     }

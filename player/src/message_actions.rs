@@ -1,4 +1,4 @@
-//! Acts by hand on a single message.
+//! Manual actions on a single message.
 
 use super::Session;
 use ringside_sim::{Act, Deed, MessageId};
@@ -9,7 +9,7 @@ impl Session {
         self.act(Act::ToMessage { message, deed });
     }
 
-    /// The act that this message allows: to hold it while it is under way, to release it while it is held; `None` for any
+    /// The action that this message allows: to hold it while it is in flight, to release it while it is held; `None` for any
     /// other.
     pub fn hold_or_release(&self, message: MessageId) -> Option<Deed> {
         let record = self.recording().trace().messages.get(message.0 as usize)?;

@@ -1,4 +1,4 @@
-//! The outcome of an act by hand: the clock plays until it is seen, and pauses there.
+//! The outcome of a manual action: the clock plays until it is seen, and pauses there.
 
 use super::Session;
 use super::playback::Aim;
@@ -9,21 +9,21 @@ use ringside_scene::{Performed, text};
 use ringside_sim::lesson::Deed;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
-/// A workload is played until so many of its requests have ended, or all of them if it has fewer.
+/// A workload is played until this many of its requests have ended, or all of them if it has fewer.
 const MOST: u64 = 1_000;
 
-/// The sign that an act by hand has had its effect.
+/// The event that shows that a manual action has had its effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
-    /// The client of this request is told how it ended.
-    Told(RequestId),
+    /// The client of this request has its answer.
+    Answered(RequestId),
     /// The same, and late replies and repairs have arrived, too: in a lesson they are part of the story.
     Settled(RequestId),
-    /// The messages that the act sent or released have arrived, or are lost. No messages: it shows at once.
+    /// The messages that the action sent or released have arrived, or are lost. No messages: it shows at once.
     Arrived(Vec<MessageId>),
-    /// Since position `from`, so many requests of workloads have ended.
+    /// Since position `from`, this many requests of workloads have ended.
     Served {
-        /// The position that the act leads to.
+        /// The position that the action leads to.
         from: u64,
         /// How many requests.
         requests: usize,
@@ -34,22 +34,22 @@ pub(super) enum Outcome {
     Rebalanced(u64),
     /// An experiment ends at this position.
     Reached(u64),
-    /// It is time for the next act of a task.
+    /// It is time for the next action of a task.
     Due(Time),
 }
 
 impl Outcome {
-    /// The outcome of the act that leads to `position`. A crash shows at once: what the other nodes
+    /// The outcome of the action that leads to `position`. A crash shows at once: what the other nodes
     /// notice of it may be seconds away.
     pub(super) fn of(recording: &Recording, position: u64) -> Self {
         let trace = recording.trace();
         let event = usize::try_from(position).ok().and_then(|at| trace.events.get(at.checked_sub(1)?));
         match event.map(|event| &event.what) {
-            Some(What::Act { request: Some(request), .. }) => Self::Told(*request),
+            Some(What::Act { request: Some(request), .. }) => Self::Answered(*request),
             Some(What::Act { act: Act::Workload(load), .. }) => {
                 Self::Served { from: position, requests: load.operations().min(MOST) as usize }
             }
-            // Only these acts are about messages. After others, traffic goes on for as long as the cluster works.
+            // Only these actions are about messages. After others, traffic goes on for as long as the cluster works.
             Some(What::Act {
                 act:
                     Act::Release(_)
@@ -72,7 +72,7 @@ impl Outcome {
     pub(super) fn position(&self, recording: &Recording) -> Option<u64> {
         let trace = recording.trace();
         let shows = match self {
-            Self::Told(request) => trace.op(*request).and_then(|op| Some(op.end.as_ref()?.position)),
+            Self::Answered(request) => trace.op(*request).and_then(|op| Some(op.end.as_ref()?.position)),
             Self::Settled(request) => trace.op(*request).and_then(|op| settled(recording, op)),
             Self::Arrived(messages) => {
                 messages.iter().try_fold(0, |last: u64, id| Some(last.max(arrived(recording, *id)?)))
@@ -98,7 +98,7 @@ impl Outcome {
     /// The status while the clock plays to it.
     const fn awaited(&self) -> &'static str {
         match self {
-            Self::Told(_) | Self::Settled(_) => "Playing until the client has its answer.",
+            Self::Answered(_) | Self::Settled(_) => "Playing until the client has its answer.",
             Self::Arrived(_) => "Playing until the messages have arrived.",
             Self::Served { .. } => "Playing: the workload begins.",
             Self::CaughtUp { .. } => "Playing until the replicas have caught up.",
@@ -108,7 +108,7 @@ impl Outcome {
     }
 }
 
-/// The position at which a request is answered and its messages have arrived; `None` while it is under way. Messages that
+/// The position at which a request is answered and its messages have arrived; `None` while it is pending. Messages that
 /// take much longer than the answer are left out.
 pub(super) fn settled(recording: &Recording, op: &Op) -> Option<u64> {
     let end = op.end.as_ref()?;
@@ -118,7 +118,7 @@ pub(super) fn settled(recording: &Recording, op: &Op) -> Option<u64> {
     near.chain([end.position]).max()
 }
 
-/// The position at which a message is no longer under way; `None` if that is not simulated yet.
+/// The position at which a message is no longer in flight; `None` if that is not simulated yet.
 fn arrived(recording: &Recording, id: MessageId) -> Option<u64> {
     let message = recording.trace().message(id);
     match (message.fate, message.travel) {
@@ -137,7 +137,7 @@ fn arrived(recording: &Recording, id: MessageId) -> Option<u64> {
 }
 
 impl Session {
-    /// Does something by hand, then plays to its outcome and pauses there. If `still` says that nothing may move, it
+    /// Performs a manual action, then plays to its outcome and pauses there. If `still` says that nothing may move, it
     /// jumps there. A clock that runs already simply goes on.
     pub fn by_hand(&mut self, still: bool, act: impl FnOnce(&mut Self)) {
         self.run.take_acted();
@@ -184,7 +184,7 @@ impl Session {
             self.catching_up(position)
         };
         let mut outcome = awaited.unwrap_or_else(|| Outcome::of(self.recording(), position));
-        if let Outcome::Told(request) = outcome
+        if let Outcome::Answered(request) = outcome
             && settles
             // Read repair would hide the cause of a stale answer.
             && self.recording().trace().op(request).is_some_and(|op| self.recording().missed_write(op).is_none())
@@ -207,8 +207,8 @@ impl Session {
         undisturbed.filter(|(_, event)| event.notes.iter().any(ends)).last().map(|(position, _)| position)
     }
 
-    /// The outcome of an act that brings back nodes which have missed writes. `None` if they do not catch up soon, and in
-    /// a lesson, whose own steps tell of it.
+    /// The outcome of an action that brings back nodes which have missed writes. `None` if they do not catch up soon, and in
+    /// a lesson, whose own steps narrate that.
     fn catching_up(&mut self, from: u64) -> Option<Outcome> {
         if self.lesson().is_some() {
             return None;
@@ -222,7 +222,7 @@ impl Session {
         Some(Outcome::CaughtUp { from, to })
     }
 
-    /// Plays to an outcome, pauses there, and then does these acts of a task. The clock pauses at once if the
+    /// Plays to an outcome, pauses there, and then does these actions of a task. The clock pauses at once if the
     /// outcome is visible already.
     pub(super) fn play_to(&mut self, outcome: Outcome, then: Vec<Deed>) {
         let said = self.status.take();
@@ -265,8 +265,8 @@ impl Session {
         }
     }
 
-    /// Jumps to the awaited outcome, since another control was pressed. A workload goes on, so the next act falls
-    /// into the middle of it. While nodes catch up, the clock pauses where it is: a get can still find them behind.
+    /// Jumps to the awaited outcome, since another control was pressed. A workload goes on, so the next action falls
+    /// into the middle of it. While nodes catch up, the clock pauses where it is: a get can still find them stale.
     ///
     /// It also ends a comparison, and completes a race, whose slow links would otherwise stay.
     pub fn finish(&mut self) {
@@ -288,11 +288,11 @@ impl Session {
         }
     }
 
-    /// How an outcome came about at position `to`, as a sentence, if it is more than the narration tells.
+    /// How an outcome came about at position `to`, as a sentence, if it is more than the narration says.
     fn ended_as(&self, outcome: &Outcome, to: u64) -> Option<String> {
         let trace = self.recording().trace();
         match outcome {
-            Outcome::Told(request) | Outcome::Settled(request) => how_it_ended(trace.op(*request)?),
+            Outcome::Answered(request) | Outcome::Settled(request) => how_it_ended(trace.op(*request)?),
             Outcome::Served { from, .. } => {
                 let asked = trace.ops.iter().filter(|op| op.start_at > *from && op.is_of_workload());
                 let ended = asked.filter(|op| op.end_by(to).is_some()).count();
@@ -307,7 +307,7 @@ impl Session {
     }
 }
 
-/// How a request ended, as a sentence; `None` while it is under way.
+/// How a request ended, as a sentence; `None` while it is pending.
 pub(super) fn how_it_ended(op: &Op) -> Option<String> {
     let end = op.end.as_ref()?;
     let took = end.at.since(op.start);

@@ -1,4 +1,4 @@
-//! The transport: play, pause, step both ways, jump, scrub.
+//! Playback controls: play, pause, step both ways, jump, scrub.
 
 use super::Session;
 use super::clock;
@@ -49,7 +49,7 @@ impl Session {
         self.playback.skipping()
     }
 
-    /// Moves the clock on by a frame, if it runs. Tells whether anything changed.
+    /// Moves the clock on by a frame, if it runs. Returns whether anything changed.
     pub fn frame(&mut self, frame_ms: f64) -> bool {
         if !self.playing() {
             return false;
@@ -75,7 +75,7 @@ impl Session {
             self.say(said);
         }
         if let Some((number, spot)) = stop {
-            // A property may have broken on the way without having been reported yet.
+            // A property may have been violated on the way without having been reported yet.
             let last = number.checked_sub(1).and_then(|last| self.spots()[last]);
             let broken = self.breach_between(last.map_or(0, |last| last.position), spot.position);
             self.pause_at(number, spot);
@@ -95,7 +95,7 @@ impl Session {
         true
     }
 
-    /// Stops where the outcome of an act by hand shows, and reports a property that broke on the way.
+    /// Stops where the outcome of a manual action shows, and reports a property that was violated on the way.
     fn stop_at_outcome(&mut self) -> bool {
         let before = self.position();
         self.arrive();
@@ -150,7 +150,7 @@ impl Session {
         self.head_for(To::End);
     }
 
-    /// Stops at the end of the run, or where the run waits for a visitor's act.
+    /// Stops at the end of the run, or where the run waits for a visitor's action.
     pub(super) fn stop_at_end(&mut self) {
         self.go_to(self.recording().len());
         let over = if self.position() == 0 {

@@ -1,4 +1,4 @@
-//! A scenario on another number of nodes.
+//! Adapts a scenario to another number of nodes.
 
 use super::sites::{Layout, fit};
 use ringside_core::NodeId;

@@ -1,9 +1,9 @@
 //! The client that sends a visitor's request, and the node that it asks.
 //!
-//! Each data centre has a client of its own. Without data centres, each side of a partition has: a client that has seen the
+//! Each datacenter has a client of its own. Without datacenters, each side of a partition has: a client that has seen the
 //! write of one side would supersede it on the other, and no conflict would show.
 
-use super::client_groups::Places;
+use super::client_groups::ClientGroups;
 use super::{Asked, Session};
 use ringside_core::{Key, NodeId};
 use ringside_scene::text;
@@ -32,7 +32,7 @@ impl Session {
         match via {
             // The choice may come from another run, on a larger ring.
             Via::Node(node) if node.index() < self.recording().setup().names.len() => Some(node),
-            Via::Replica | Via::Node(_) => self.of_the_task(key).or_else(|| self.offered(key)),
+            Via::Replica | Via::Node(_) => self.node_of_task(key).or_else(|| self.offered(key)),
             Via::Any => {
                 let snapshot = self.snapshot();
                 let places = self.places(&snapshot);
@@ -63,7 +63,7 @@ impl Session {
     }
 
     /// The node that the lesson's task asks for this key, if it asks only one and that runs.
-    fn of_the_task(&self, key: &Key) -> Option<NodeId> {
+    fn node_of_task(&self, key: &Key) -> Option<NodeId> {
         let mut nodes = self.stop()?.1.deeds().filter_map(|deed| {
             let Act::Operation(operation) = &deed.act else { return None };
             (operation.key == *key).then_some(operation.via)
@@ -121,8 +121,8 @@ impl Session {
         })
     }
 
-    fn places(&self, snapshot: &Snapshot) -> Places {
-        Places::new(self.recording().setup(), snapshot)
+    fn places(&self, snapshot: &Snapshot) -> ClientGroups {
+        ClientGroups::new(self.recording().setup(), snapshot)
     }
 
     /// The context of a write by the client of this place. The first one that a client writes there carries what the
@@ -132,7 +132,7 @@ impl Session {
         let acts = || trace.acts().take_while(|(position, _)| *position <= here);
         let parts = |event: &What| matches!(event, What::Act { act: Act::Partition(_), .. });
         let split = acts().filter(|(_, event)| parts(&event.what)).last().map_or(0, |(position, _)| position);
-        // Without data centres the partition made this client, so it has seen nothing before. What the usual client has seen
+        // Without datacenters the partition made this client, so it has seen nothing before. What the usual client has seen
         // since then is out of reach.
         let since = if self.recording().setup().centres.is_empty() { split } else { 0 };
         let shared = if self.snapshot().is_split() { split } else { here };
@@ -227,7 +227,7 @@ mod tests {
         ask(&mut session, None, None);
         assert_eq!(last(&session).3, ["oat milk"], "so has the other");
         session.act(Act::Heal);
-        // Until the nodes have heard from each other, a get may still miss one of the values.
+        // Until the nodes have gossiped, a get may still miss one of the values.
         to_end(&mut session);
         ask(&mut session, None, None);
         assert_eq!(last(&session).3, ["eggs", "oat milk"]);

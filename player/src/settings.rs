@@ -1,4 +1,4 @@
-//! N, R, W, the nodes and their tokens: what the sliders change.
+//! Changing N, R, W, the number of nodes and their tokens.
 
 use super::Session;
 use super::{rescale, sites};
@@ -7,7 +7,7 @@ use ringside_scene::compare::Comparison;
 use ringside_scene::text;
 use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
 
-/// One of the three numbers that act from the next request on.
+/// One of the three numbers that apply from the next request on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Quorum {
@@ -72,9 +72,9 @@ impl Quorum {
 
 impl Session {
     /// Sets N, R or W where the clock stands, for the requests that follow. R and W never exceed N: a lower N lowers
-    /// them in the same act, and higher values are cut to N.
+    /// them in the same action, and higher values are cut to N.
     ///
-    /// In a comparison, this and the other changes of settings act on the right side.
+    /// In a comparison, this and the other changes of settings apply to the right side.
     pub fn set_quorum(&mut self, which: Quorum, to: u32) {
         let now = self.tuned_config();
         let change = which.change(&now, to);
@@ -145,7 +145,7 @@ impl Session {
             .then(|| format!("Requests use {in_use}: the new replicas count once {until}."))
     }
 
-    /// Sets R and W where the clock stands, in one act. Neither exceeds N.
+    /// Sets R and W where the clock stands, in one action. Neither exceeds N.
     pub fn set_r_and_w(&mut self, r: u32, w: u32) {
         let now = self.tuned_config();
         let changed = |to: u32, from: u32| Some(to.clamp(1, now.n)).filter(|to| *to != from);
@@ -155,7 +155,7 @@ impl Session {
         self.set(change, r.into_iter().chain(w).collect());
     }
 
-    /// Changes settings where the clock stands, and reports it. A change without effect is no act.
+    /// Changes settings where the clock stands, and reports it. A change without effect is not recorded.
     fn set(&mut self, change: ConfigChange, mut said: Vec<String>) {
         let now = self.tuned_config();
         if change.apply(&now) == now || self.change_right_side(&change) {
@@ -184,7 +184,7 @@ impl Session {
         self.set(change, said);
     }
 
-    /// Starts the run again on a ring of so many nodes, and keeps the old run.
+    /// Starts the run again on a ring of this many nodes, and keeps the old run.
     pub fn set_nodes(&mut self, nodes: u32) {
         let setup = self.recording().setup();
         // With fixed partitions, each node needs at least one.
@@ -212,7 +212,7 @@ impl Session {
         self.say(said);
     }
 
-    /// Starts the run again with so many tokens per node, and keeps the old run. They replace fixed partitions and placed
+    /// Starts the run again with this many tokens per node, and keeps the old run. They replace fixed partitions and placed
     /// tokens.
     pub fn set_vnodes(&mut self, vnodes: u32) {
         let vnodes = vnodes.clamp(1, Setup::MAX_VNODES);

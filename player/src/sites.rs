@@ -1,16 +1,16 @@
-//! Data centres and racks, as the page lays them out for a new run.
+//! Datacenters and racks, as the page lays them out for a new run.
 
 use ringside_core::{Config, Level, NodeId, Span};
 use ringside_sim::setup::Centre;
 use ringside_sim::{ConfigChange, Delay, Setup};
 
-/// The names of data centres.
+/// The names of datacenters.
 const NAMES: [&str; 3] = ["east", "west", "north"];
 /// The delay between them, until another one is chosen.
 const BETWEEN: Delay = Delay::Fixed(Span::from_millis(40));
 
-/// Divides the nodes among so many data centres, each with as many copies as a key had. Requests then wait for a quorum of
-/// their own data centre, as operators have it. In a single one they wait for a majority.
+/// Divides the nodes among this many datacenters, each with as many replicas as a key had. Requests then wait for a quorum of
+/// their own datacenter, as is usual in production. In a single one they wait for a majority.
 pub fn centres(setup: &mut Setup, count: usize) {
     let founders = setup.founding().count();
     let count = count.min(founders);
@@ -37,19 +37,19 @@ pub fn centres(setup: &mut Setup, count: usize) {
     }
 }
 
-/// Gives each data centre so many copies of a key, as far as it has nodes and N has room.
+/// Gives each datacenter this many replicas of a key, as far as it has nodes and N has room.
 pub fn copies(setup: &mut Setup, each: u32) {
     let each = each.min(most_copies(setup));
     setup.centres.iter_mut().for_each(|centre| centre.copies = each);
     fit(setup);
 }
 
-/// The number of copies that each data centre may have.
+/// The number of copies that each datacenter may have.
 pub fn most_copies(setup: &Setup) -> u32 {
     Config::MAX_N / u32::try_from(setup.centres.len().max(1)).unwrap_or(Config::MAX_N)
 }
 
-/// Puts the nodes of each data centre into so many racks, in turn; none for a single one.
+/// Puts the nodes of each datacenter into this many racks, in turn; none for a single one.
 pub fn racks(setup: &mut Setup, count: usize) {
     setup.zones.clear();
     if count == 1 {
@@ -63,7 +63,7 @@ pub fn racks(setup: &mut Setup, count: usize) {
     }
 }
 
-/// Makes copies, N, R and W fit the nodes that there are: no data centre has more copies than nodes.
+/// Makes copies, N, R and W fit the nodes that there are: no datacenter has more copies than nodes.
 pub(super) fn fit(setup: &mut Setup) {
     let founders = u32::try_from(setup.founding().count()).unwrap_or(Config::MAX_N);
     for centre in &mut setup.centres {

@@ -55,7 +55,7 @@ impl Session {
         }
     }
 
-    /// Does these acts one after the other, and plays on for as long as the task says between two of them. Then it plays
+    /// Does these actions one after the other, and plays on for as long as the task says between two of them. Then it plays
     /// to where the last request is settled or, if they are no requests, to the next stop.
     pub(super) fn perform(&mut self, mut deeds: Vec<Deed>) {
         self.run.take_acted();
@@ -68,7 +68,7 @@ impl Session {
             self.act(act);
         }
         match self.run.take_acted().map(|position| Outcome::of(self.recording(), position)) {
-            Some(Outcome::Told(request)) => self.play_to(Outcome::Settled(request), deeds),
+            Some(Outcome::Answered(request)) => self.play_to(Outcome::Settled(request), deeds),
             Some(_) | None => {
                 // As with Next, the clock hurries if the next stop or, after the last one, the end of the run is far.
                 if self.spots().iter().skip(self.lesson_step()).all(Option::is_none) {
@@ -80,7 +80,7 @@ impl Session {
         }
     }
 
-    /// Whether every act that a stop asks for was done by hand, whatever its effect.
+    /// Whether every action that a stop asks for was performed manually, whatever its effect.
     pub fn has_tried(&self, number: usize) -> bool {
         let stop = self.lesson().and_then(|lesson| lesson.stops.get(number));
         let (Some(stop), Some(Some(spot))) = (stop, self.spots().get(number).copied()) else { return false };
@@ -88,7 +88,7 @@ impl Session {
         stop.deeds().next().is_some() && stop.undone(since.map(|done| &done.act)).is_none()
     }
 
-    /// Restarts the run with so many tokens per node, and goes to the same stop.
+    /// Restarts the run with this many tokens per node, and goes to the same stop.
     pub fn set_vnodes_at(&mut self, number: usize, vnodes: u32) {
         self.set_vnodes(vnodes);
         let said = self.status.take();
@@ -99,7 +99,7 @@ impl Session {
     /// Goes to where these requests are answered, or stops before the next stop if that comes first.
     fn see_answers(&mut self, asked: Range<usize>) {
         if asked.is_empty() {
-            // Without a request, the effect of the acts shows just before the next stop, or at the end.
+            // Without a request, the effect of the actions shows just before the next stop, or at the end.
             let step = self.lesson_step();
             self.run.run_until(|run| run.spots().get(step).is_none_or(Option::is_some));
             let next = self.spots().iter().skip(step).find_map(|spot| *spot);
@@ -130,7 +130,7 @@ impl Session {
         }
     }
 
-    /// Whether the task of a stop is done, according to the judges. `None` if it has no task, or one that they do not
+    /// Whether the task of a stop is done, according to the checkers. `None` if it has no task, or one that they do not
     /// check.
     pub fn task_done(&self, number: usize) -> Option<bool> {
         self.verdicts.task_done(self.generation(), number)

@@ -258,7 +258,7 @@ fn past_the_end_nodes_go_on_for_as_long_as_the_clock_runs() {
     }
     assert!(session.playing() && session.position() > end + 20, "it goes on: {}", session.position());
     assert_eq!(session.recording().digest_at(end), digest, "what was before is as it was");
-    // An act past the end can be shared in a link, and undone.
+    // An action past the end can be shared in a link, and undone.
     session.pause();
     session.act(Act::Crash(NodeId(1)));
     let recording = session.recording();

@@ -1,4 +1,4 @@
-//! Steps of the transport: where the next event, message, request or gossip round is.
+//! The units of a step: finds the next event, message, request or gossip round.
 
 use ringside_core::Wake;
 use ringside_sim::{Trace, What};
@@ -14,7 +14,7 @@ pub enum Unit {
     Message,
     /// To where a client has its answer or gives up.
     Request,
-    /// To where a node has told others what it knows.
+    /// To the next gossip round.
     Round,
 }
 

@@ -1,4 +1,4 @@
-//! The judges' verdicts on the run on the page. The judges run in a worker and answer later, so the session keeps their
+//! The checkers' verdicts on the run on the page. The checkers run in a worker and answer later, so the session keeps their
 //! last answer and knows what to ask next.
 
 use super::Session;
@@ -10,7 +10,7 @@ use ringside_sim::{Breach, Judged, Judgement, share};
 pub struct Moment {
     generation: u64,
     length: u64,
-    /// The number of requests that have ended. While playing, one judgement for each answer is enough, so `position`
+    /// The number of requests that have ended. While playing, one check for each answer is enough, so `position`
     /// stays 0.
     ended: usize,
     position: u64,
@@ -18,7 +18,7 @@ pub struct Moment {
     over: bool,
 }
 
-/// A question for the judges: see `judges`.
+/// A request to the checkers, which the host runs.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Question {
@@ -26,7 +26,7 @@ pub struct Question {
     pub moment: Moment,
     /// The scenario, as bytes.
     pub scenario: Vec<u8>,
-    /// The acts by hand, as bytes.
+    /// The manual actions, as bytes.
     pub acts: Vec<u8>,
     /// Events of the run that are simulated.
     pub length: u64,
@@ -68,12 +68,12 @@ impl Session {
         }
     }
 
-    /// Whether the judges have answered for this moment.
+    /// Whether the checkers have answered for this moment.
     pub fn is_judged(&self) -> bool {
         self.verdicts.moment == Some(self.moment())
     }
 
-    /// The question for this moment; `None` if the judges have answered it.
+    /// The question for this moment; `None` if the checkers have answered it.
     pub fn question(&self) -> Option<Question> {
         let recording = self.recording();
         (!self.is_judged()).then(|| Question {
@@ -85,7 +85,7 @@ impl Session {
         })
     }
 
-    /// Takes the judges' answer for a moment, or the error that came instead. An answer about a run that is no longer
+    /// Takes the checkers' answer for a moment, or the error that came instead. An answer about a run that is no longer
     /// on the page is ignored.
     pub fn answer(&mut self, moment: Moment, answer: Result<Judged, String>) {
         if moment.generation == self.generation() {
@@ -107,12 +107,12 @@ impl Session {
         self.verdicts = Verdicts::default();
     }
 
-    /// The judges' last verdicts, and whether the run was over then.
+    /// The checkers' last verdicts, and whether the run was over then.
     pub fn judgements(&self) -> (&[Judgement], bool) {
         (&self.verdicts.judged.judgements, self.verdicts.moment.is_some_and(|moment| moment.over))
     }
 
-    /// Whether any property has broken.
+    /// Whether any property has been violated.
     pub const fn is_breached(&self) -> bool {
         !self.verdicts.judged.breaches.is_empty()
     }

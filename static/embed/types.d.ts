@@ -58,7 +58,7 @@ export interface Controls {
   lesson: Lesson | null;
 }
 
-/** What a reader can do: see web/src/cluster/reader.rs. */
+/** What a reader can do: see web/src/cluster/controls.rs. */
 export type Gesture =
   | ["put", key: string, value: string]
   | ["get" | "delete" | "node" | "button" | "action", name: string]

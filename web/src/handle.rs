@@ -13,14 +13,14 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
 
-/// While playing, the page is updated at most once in so many milliseconds.
+/// While playing, the page is updated at most once in this many milliseconds.
 const PUBLISH_MS: f64 = 200.0;
 /// Events that are simulated between two checks of the time.
 const BATCH: u64 = 4;
-/// While the clock runs, the panels are updated in so many turns, one per frame: all at once would take longer than
+/// While the clock runs, the panels are updated in this many turns, one per frame: all at once would take longer than
 /// a frame.
 pub(crate) const TURNS: usize = 6;
-/// The panels of the last turn show what hardly changes while the clock runs. They are updated once in so many
+/// The panels of the last turn show what hardly changes while the clock runs. They are updated once in this many
 /// milliseconds.
 const SELDOM_MS: f64 = 1_000.0;
 
@@ -51,7 +51,7 @@ struct Shared {
     listener: RefCell<Option<Listener>>,
     /// The name of the open scenario; `None` if it is not built in.
     name: RefCell<Option<String>>,
-    /// The latest sessions that were left for another scenario after something was done in them by hand, with the
+    /// The latest sessions that were left for another scenario after a manual action, with the
     /// scenario's name.
     left: RefCell<Vec<(String, Session)>>,
     /// The visitor's own session and its name, while a counterexample is on the stage.
@@ -84,7 +84,7 @@ fn is_big(setup: &Setup) -> bool {
 }
 
 impl Handle {
-    /// Opens a scenario with these acts by hand.
+    /// Opens a scenario with these manual actions.
     pub(crate) fn with_acts(name: Option<String>, scenario: ScenarioFile, acts: Vec<Placed>) -> Self {
         Self(Rc::new(Shared {
             name: RefCell::new(name),
@@ -117,7 +117,7 @@ impl Handle {
 
     /// As [`Handle::change`], for a change that nobody waits for: while the clock runs, it shows at the next regular
     /// update.
-    pub(crate) fn change_by_and_by(&self, change: impl FnOnce(&mut Session)) {
+    pub(crate) fn change_lazily(&self, change: impl FnOnce(&mut Session)) {
         if self.read().playing() {
             change(&mut self.0.session.borrow_mut());
             self.0.stale.set(true);
@@ -128,7 +128,7 @@ impl Handle {
 
     /// Shows the status `said`, waits until it is painted, and only then changes the session. This is for changes that
     /// take longer than a frame.
-    pub(crate) fn change_busily(&self, said: &str, change: Change) {
+    pub(crate) fn change_after_notice(&self, said: &str, change: Change) {
         self.0.session.borrow_mut().say(said);
         // The first frame paints the status; the second begins after that.
         self.0.waiting.borrow_mut().push_back((self.0.frames.get() + 2, change));
@@ -140,29 +140,33 @@ impl Handle {
         self.0.still.set(still);
     }
 
-    /// Does something by hand where the clock stands, and plays to its outcome. If the clock still plays to an earlier
+    /// Performs a manual action where the clock stands, and plays to its outcome. If the clock still plays to an earlier
     /// one, it goes there first. If all this takes long, the page first says that it is busy.
     pub(crate) fn act(&self, act: impl FnOnce(&mut Session) + 'static) {
-        self.do_by_hand(|session| {
+        self.perform(|session| {
             session.finish();
             act(session);
         });
     }
 
-    /// Does something to one message. It is under way only now, so the clock does not go anywhere first.
-    pub(crate) fn deed(&self, message: MessageId, deed: Deed) {
-        self.do_by_hand(move |session| {
+    /// Does something to one message. It is in flight only now, so the clock does not go anywhere first.
+    pub(crate) fn act_on_message(&self, message: MessageId, deed: Deed) {
+        self.perform(move |session| {
             // A running clock would go on to an earlier action's outcome, and this one would not be narrated.
             session.pause();
             session.deed(message, deed);
         });
     }
 
-    fn do_by_hand(&self, act: impl FnOnce(&mut Session) + 'static) {
+    fn perform(&self, act: impl FnOnce(&mut Session) + 'static) {
         let (slowly, still) = (self.read().acts_slowly(), self.0.still.get());
         let perform = if self.0.plays_out.get() { Session::play_out } else { Session::by_hand };
         let act: Change = Box::new(act);
-        self.change_noticed(slowly, Self::REPLAYING, Box::new(move |session| perform(session, still, act)));
+        self.change_maybe_slowly(
+            slowly,
+            Self::REPLAYING,
+            Box::new(move |session| perform(session, still, act)),
+        );
     }
 
     /// Sets whether actions are played out.
@@ -179,43 +183,51 @@ impl Handle {
                 session.warn(&why);
             }
         };
-        self.change_noticed(slowly, Self::REPLAYING, Box::new(run));
+        self.change_maybe_slowly(slowly, Self::REPLAYING, Box::new(run));
     }
 
     /// As [`Handle::act`], for changes that restart the run and replay it up to here.
-    pub(crate) fn act_anew(&self, act: impl FnOnce(&mut Session) + 'static) {
+    pub(crate) fn act_and_replay(&self, act: impl FnOnce(&mut Session) + 'static) {
         let slowly = self.read().returns_slowly() || is_big(self.read().recording().setup());
         let act = |session: &mut Session| {
             session.finish();
             act(session);
         };
-        self.change_noticed(slowly, "Busy: restarting the run and replaying it up to here …", Box::new(act));
+        self.change_maybe_slowly(
+            slowly,
+            "Busy: restarting the run and replaying it up to here …",
+            Box::new(act),
+        );
     }
 
     /// Does the task of a lesson's stop for the visitor.
     pub(crate) fn do_task(&self, number: usize) {
         let (slowly, still) = (self.read().acts_slowly(), self.0.still.get());
-        self.change_noticed(slowly, Self::REPLAYING, Box::new(move |session| session.do_task(number, still)));
+        self.change_maybe_slowly(
+            slowly,
+            Self::REPLAYING,
+            Box::new(move |session| session.do_task(number, still)),
+        );
     }
 
     /// Goes to the next stop of a lesson; if there is none, towards the end of the run.
     pub(crate) fn next_stop(&self, still: bool) {
         let jumps = still || self.read().playing();
         let far = jumps && self.read().is_far(None);
-        self.change_noticed(far, Self::ON_THE_WAY, Box::new(move |session| session.next_stop(still)));
+        self.change_maybe_slowly(far, Self::ON_THE_WAY, Box::new(move |session| session.next_stop(still)));
     }
 
     /// Goes to a stop of a lesson.
     pub(crate) fn go_to_stop(&self, number: usize) {
         let far = self.read().is_far(Some(number));
-        self.change_noticed(far, Self::ON_THE_WAY, Box::new(move |session| session.go_to_stop(number)));
+        self.change_maybe_slowly(far, Self::ON_THE_WAY, Box::new(move |session| session.go_to_stop(number)));
     }
 
     /// Goes to the end of the run, simulating it first if necessary.
     pub(crate) fn go_to_end(&self) {
         let far = !self.read().recording().finished();
         let said = "Busy: simulating up to the end …";
-        self.change_noticed(
+        self.change_maybe_slowly(
             far,
             said,
             Box::new(|session| {
@@ -228,10 +240,10 @@ impl Handle {
     const REPLAYING: &str = "Busy: replaying the run up to here …";
     const ON_THE_WAY: &str = "Busy: simulating up to that step …";
 
-    fn change_noticed(&self, slowly: bool, said: &str, change: Change) {
+    fn change_maybe_slowly(&self, slowly: bool, said: &str, change: Change) {
         // Changes that already wait come first.
         if slowly || self.busy() {
-            self.change_busily(said, change);
+            self.change_after_notice(said, change);
         } else {
             self.change(change);
         }
@@ -257,7 +269,7 @@ impl Handle {
         self.open_with(None, scenario, Vec::new(), Box::new(|_| {}));
     }
 
-    /// Opens a scenario with its acts by hand, then calls `then`. The session before it is kept by its scenario's name
+    /// Opens a scenario with its manual actions, then calls `then`. The session before it is kept by its scenario's name
     /// if anything was done in it.
     pub(crate) fn open_with(
         &self,
@@ -273,13 +285,13 @@ impl Handle {
             let next = handle.begun(name.as_deref(), scenario, acts);
             handle.replace(session, name, next);
             if session.status().is_empty() {
-                // Most scenarios begin with the same sentence; the title tells them apart.
+                // Most scenarios begin with the same sentence; the title distinguishes them.
                 let title = plain(&session.recording().scenario().title);
                 session.say(title);
             }
             then(session);
         };
-        self.change_noticed(big, LAID_OUT, Box::new(open));
+        self.change_maybe_slowly(big, LAID_OUT, Box::new(open));
     }
 
     /// A session at the beginning of a scenario. If one of the same scenario was kept, it is continued, with its
@@ -315,16 +327,16 @@ impl Handle {
     }
 
     /// Makes a change that restarts the run, which includes laying out its ring.
-    pub(crate) fn begin_anew(&self, change: impl FnOnce(&mut Session) + 'static) {
+    pub(crate) fn change_and_restart(&self, change: impl FnOnce(&mut Session) + 'static) {
         let big = is_big(self.read().recording().setup());
-        self.change_noticed(big, LAID_OUT, Box::new(change));
+        self.change_maybe_slowly(big, LAID_OUT, Box::new(change));
     }
 
     /// A ring of more tokens than this takes longer than a frame to lay out.
     pub(crate) const BIG: u64 = 4_096;
 
     /// Whether panels are updated in the frame at `now_ms`, which costs a part of that frame.
-    pub(crate) fn tells(&self, now_ms: f64) -> bool {
+    pub(crate) fn updates_panels(&self, now_ms: f64) -> bool {
         self.0.turn.get() + 1 < TURNS || self.0.stale.get() && now_ms - self.0.published.get() >= PUBLISH_MS
     }
 
@@ -405,7 +417,7 @@ mod tests {
             handle.frame(0.0, 16.0, || true);
             (handle.busy(), handle.read().status().to_owned())
         };
-        handle.change_busily("Busy.", Box::new(|session| session.say("Done.")));
+        handle.change_after_notice("Busy.", Box::new(|session| session.say("Done.")));
         assert_eq!(frame(), (true, "Busy.".to_owned()));
         assert_eq!(frame(), (false, "Done.".to_owned()));
     }

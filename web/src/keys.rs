@@ -1,4 +1,4 @@
-//! Keys that act while the focus is in the ring or in the space-time diagram, and nowhere else.
+//! Keys that work while the focus is in the ring or in the sequence diagram, and nowhere else.
 
 use crate::components::shortcuts;
 use crate::hooks::Page;
@@ -63,14 +63,14 @@ fn to_message(page: &Page, drop: bool) {
     let chosen = page.selection().message;
     let there = chosen.and_then(|id| Some((id, page.session().hold_or_release(id)?)));
     match there {
-        Some((id, hold)) => page.handle.deed(id, if drop { Deed::Drop } else { hold }),
+        Some((id, hold)) => page.handle.act_on_message(id, if drop { Deed::Drop } else { hold }),
         None => page.handle.change(|session| {
             session.say("Select a message that is in flight first: D drops it, H holds or releases it.");
         }),
     }
 }
 
-/// Selects the next or the previous message under way, and wraps around.
+/// Selects the next or the previous message in flight, and wraps around.
 fn select_message(page: &Page, next: bool) {
     let chosen = page.with_view(|view| {
         let under_way = messages::under_way(view);

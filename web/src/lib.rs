@@ -1,7 +1,7 @@
 //! The page of Ringside: a session that owns the run, a frame loop that paints it, and Yew components around both.
 //!
 //! `handle` shares the session of `ringside-player` with the page. `paint` draws the marks of `ringside-scene` on
-//! canvases. `components` has one visible panel per file. `state` is the page's own state. `judges` check the run in a
+//! canvases. `components` has one visible panel per file. `state` is the page's own state. `judges` checks the run in a
 //! worker.
 //!
 //! The wasm does nothing by itself: its host calls what it exports.

@@ -2,7 +2,7 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "`map_err` hands its error over")]
 
-use crate::cluster::given;
+use crate::cluster::source;
 use js_sys::Array;
 use ringside_player::Animation;
 use ringside_scene::figure::Request;
@@ -33,7 +33,7 @@ impl ScenarioFile {
     #[wasm_bindgen(js_name = isLink)]
     #[must_use]
     pub fn is_link(text: &str) -> bool {
-        given::fragment(text).is_some()
+        source::fragment(text).is_some()
     }
 
     /// Runs the scenario, and says where it ended if it has reached the memory limit.

@@ -1,4 +1,4 @@
-//! A copy of the run in which an experiment acts and waits.
+//! A copy of the run, on which an experiment is simulated before it is played.
 
 use crate::outcome::settled;
 use ringside_core::{Key, NodeId, RequestId, Span, Time, Value};

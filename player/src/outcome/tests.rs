@@ -1,4 +1,4 @@
-//! Acts by hand, played to their outcome.
+//! Manual actions, played to their outcome.
 
 use super::super::Asked;
 use super::*;

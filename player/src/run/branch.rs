@@ -1,4 +1,4 @@
-//! A run that the session keeps, and the short labels of acts by hand.
+//! A run that the session keeps, and the short labels of manual actions.
 
 use ringside_core::Time;
 use ringside_scene::text;
@@ -39,7 +39,7 @@ pub(super) struct Parent {
     pub(super) id: u32,
     pub(super) position: u64,
     pub(super) now: f64,
-    /// The number of acts by hand in the branch when it began. Undoing the last of them removes the branch.
+    /// The number of manual actions in the branch when it began. Undoing the last of them removes the branch.
     pub(super) acts: usize,
     /// The other branch's `changes` at the fork. Once they differ, Undo cannot go back to it.
     pub(super) changes: u32,
@@ -65,7 +65,7 @@ impl Branch {
     }
 }
 
-/// A short label for an act by hand.
+/// A short label for a manual action.
 pub fn label(recording: &Recording, act: &Act) -> String {
     let setup = recording.setup();
     match act {
@@ -105,7 +105,7 @@ pub fn label(recording: &Recording, act: &Act) -> String {
     }
 }
 
-/// A short label for an act on one message.
+/// A short label for an action on one message.
 fn to_message(recording: &Recording, id: MessageId, deed: Deed) -> String {
     let Some(message) = recording.trace().messages.get(id.0 as usize) else {
         return format!("{} message {}", deed.name(), id.0);

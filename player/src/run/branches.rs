@@ -53,7 +53,7 @@ impl Run {
         }
         self.move_to(after, self.recording().trace().time_of(after).max(at).as_micros() as f64);
         self.acted = Some(after);
-        self.renew();
+        self.next_generation();
         if forks { "The earlier run is kept." } else { "" }
     }
 
@@ -61,7 +61,7 @@ impl Run {
     pub(crate) fn restart(&mut self, name: String, recording: Recording) -> &'static str {
         let kept = if self.branch().is_empty() { "" } else { "; the old run is kept" };
         self.fork(name, recording);
-        self.renew();
+        self.next_generation();
         kept
     }
 
@@ -93,7 +93,7 @@ impl Run {
         let said = format!("Undone: {name}.");
         self.change(recording);
         self.move_to(last.after, last.at.as_micros() as f64);
-        self.renew();
+        self.next_generation();
         self.move_to(last.after.min(self.recording().len()), self.now());
         said
     }
@@ -109,14 +109,14 @@ impl Run {
             let name = if before == 0 { OVER.to_owned() } else { format!("{OVER}, {}", before + 1) };
             self.add(name, Recording::open(self.file.clone(), Vec::new()));
         }
-        self.renew();
+        self.next_generation();
         self.move_to(0, 0.0);
     }
 
     /// `None` if there is no such branch.
     pub(crate) fn choose(&mut self, id: u32) -> Option<String> {
         self.current = self.index(id)?;
-        self.renew();
+        self.next_generation();
         Some(format!("On branch “{}”.", self.branch().name))
     }
 

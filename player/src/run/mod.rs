@@ -82,7 +82,7 @@ impl Run {
     /// From now on it behaves as on the page.
     pub(crate) fn unscript(&mut self) {
         self.scripted = false;
-        self.renew();
+        self.next_generation();
     }
 
     pub(crate) fn branch(&self) -> &Branch {
@@ -176,8 +176,8 @@ impl Run {
         }
     }
 
-    /// Another recording is on the page.
-    fn renew(&mut self) {
+    /// Starts a new generation, since the recording has been replaced.
+    fn next_generation(&mut self) {
         self.generation += 1;
         self.begin();
     }

@@ -1,8 +1,8 @@
-//! What the page does with the judges' answers.
+//! What the page does with the checkers' answers.
 
 use super::*;
 
-/// Answers the session's question as the judges would.
+/// Answers the session's question as the checkers would.
 fn judge(session: &mut Session) {
     let question = session.question().expect("there is something to judge");
     let recording = session.recording();
@@ -69,7 +69,7 @@ fn what_the_judges_say_of_a_run_that_is_gone_is_left_out() {
     session.answer(question.moment, Ok(Judged::default()));
     assert!(!session.is_judged());
     judge(&mut session);
-    // Without an answer from the judges there is no verdict, and the same question is not asked again.
+    // Without an answer from the checkers there is no verdict, and the same question is not asked again.
     session.go_to_start();
     let question = session.question().expect("another moment");
     session.answer(question.moment, Ok(Judged::default()));

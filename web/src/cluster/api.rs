@@ -82,7 +82,7 @@ impl Class {
     pub fn apply(&mut self, step: JsValue) -> Thrown<Option<String>> {
         let step = match step.as_string() {
             Some(text) => text,
-            None => super::given::fields(&object(&step)?),
+            None => super::source::fields(&object(&step)?),
         };
         self.0.apply(&step).map_err(thrown)
     }
@@ -111,7 +111,7 @@ impl Class {
         self.0.back(count(&n)?, word(&unit)?.as_deref().unwrap_or("event")).map_err(thrown)
     }
 
-    /// Goes to a moment, `"120ms"` or `"end"`, or to where so many events have happened, `18`.
+    /// Goes to a moment, `"120ms"` or `"end"`, or to a number of events, `18`.
     ///
     /// # Errors
     /// The argument is neither.
@@ -159,7 +159,7 @@ impl Class {
         given(&self.0.ops())
     }
 
-    /// Every claim, judged at this moment.
+    /// The verdict on every property at this moment.
     #[must_use]
     pub fn claims(&self) -> JsValue {
         given(&self.0.claims())
@@ -191,7 +191,7 @@ impl Class {
         self.0.link()
     }
 
-    /// The fingerprint of what has happened: 16 hex digits.
+    /// The digest of the run so far: 16 hex digits.
     #[must_use]
     pub fn digest(&self) -> String {
         self.0.digest()
@@ -223,7 +223,7 @@ impl Class {
         self.0.session.pause();
     }
 
-    /// Moves the clock on by so many real milliseconds.
+    /// Moves the clock on by this many real milliseconds.
     pub fn frame(&mut self, ms: f64) {
         self.0.frame(ms);
     }
@@ -330,7 +330,7 @@ impl Class {
         self.0.perform(&words, still).map_err(thrown)
     }
 
-    /// The picture for a room of so many CSS pixels, as an SVG element: `both`, the name of a view or, without a
+    /// The picture for a room of this many CSS pixels, as an SVG element: `both`, the name of a view or, without a
     /// name, the view of what is being narrated; in the hues `wong` or `tol`.
     ///
     /// # Errors
@@ -378,7 +378,7 @@ impl Class {
     #[must_use]
     #[expect(clippy::unused_self, reason = "a player's parts have the cluster, and not the module")]
     pub fn styled(&self, markdown: JsValue) -> JsValue {
-        given(&super::look::spans(&Styled::parse(&markdown.as_string().unwrap_or_default())))
+        given(&super::picture::spans(&Styled::parse(&markdown.as_string().unwrap_or_default())))
     }
 
     /// Moments worth a look: `[{ position, at_ms, text }]`.
@@ -387,7 +387,7 @@ impl Class {
         given(&self.0.markers())
     }
 
-    /// The claims that the run breaks: `[{ position, claim, owed, why }]`.
+    /// The properties that the run violates: `[{ position, claim, owed, why }]`.
     #[must_use]
     pub fn violations(&self) -> JsValue {
         given(&self.0.violations())

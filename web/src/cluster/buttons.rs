@@ -1,4 +1,4 @@
-//! The buttons on the picture of data centres: nodes, racks and data centres go down and come back, and clients ask.
+//! The buttons on an embed's Datacenters view: they crash or restart nodes, racks and datacenters, and send requests.
 
 use super::Cluster;
 use ringside_core::order::inserted;

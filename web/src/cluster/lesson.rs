@@ -103,7 +103,7 @@ impl Cluster {
     }
 
     /// Performs a gesture that belongs to the lesson. Returns whether it was one.
-    pub(super) fn study(&mut self, gesture: &[&str], still: bool) -> bool {
+    pub(super) fn perform_in_lesson(&mut self, gesture: &[&str], still: bool) -> bool {
         let (number, wanted) = (
             self.session.lesson_step().saturating_sub(1),
             self.session.nodes_to_select(&self.answers).unwrap_or_default().to_vec(),

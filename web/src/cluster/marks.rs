@@ -45,7 +45,7 @@ impl Cluster {
         search.1.advance(recording, recording.len())
     }
 
-    /// The claims that break in the simulated part of the run, in order of time: `{ position, claim, owed, why }`.
+    /// The properties that are violated in the simulated part of the run, in order of time: `{ position, claim, owed, why }`.
     pub(crate) fn violations(&self) -> Vec<Json> {
         let mut breaches = loop {
             if let Some(found) = self.check_ahead() {

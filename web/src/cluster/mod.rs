@@ -1,20 +1,19 @@
-//! A cluster for scripts: a run that goes forwards and back, and what can be done with it by hand. It needs no page.
+//! The scripting API: a run that can be stepped in both directions and changed by manual actions. It needs no page.
 //!
-//! The player does the work. Here its arguments are read and its results named; `api` gives them to JavaScript as the class `Cluster`.
+//! The player does the work. This module parses arguments and shapes results; `api` exports them to JavaScript as the class `Cluster`.
 
 mod api;
 mod buttons;
-pub(crate) mod given;
+mod controls;
 mod lesson;
-mod look;
 mod marks;
-mod reader;
+mod picture;
+pub(crate) mod source;
 #[cfg(test)]
 mod tests;
 
 use crate::scenarios;
 use crate::state::share;
-use given::Opened;
 use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId};
 use ringside_player::Answers;
@@ -27,6 +26,7 @@ use ringside_sim::scenario::span;
 use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Act, Scenario, Setup};
 use serde_json::{Map, Value as Json, json};
+use source::Opened;
 use std::cell::RefCell;
 
 /// A run, and the clock's place in it.
@@ -65,7 +65,7 @@ impl Cluster {
     /// # Errors
     /// What is wrong with it, in the words of the command line.
     pub(crate) fn open(given: &str, seed: Option<&str>) -> Result<Self, String> {
-        let Opened { name, mut scenario, acts, place, versus } = given::open(given)?;
+        let Opened { name, mut scenario, acts, place, versus } = source::open(given)?;
         if let Some(seed) = seed {
             let number = seed.parse().ok().filter(|seed| *seed <= i64::MAX.unsigned_abs());
             let seed = number.ok_or_else(|| {
@@ -131,13 +131,13 @@ impl Cluster {
         Ok(())
     }
 
-    /// Goes so many events, messages, requests or gossip rounds on.
+    /// Goes this many events, messages, requests or gossip rounds on.
     pub(crate) fn step(&mut self, count: u32, unit: &str) -> Result<(), String> {
         self.session.step_by(count, unit_of(unit)?);
         Ok(())
     }
 
-    /// Goes so many events, messages, requests or gossip rounds back.
+    /// Goes this many events, messages, requests or gossip rounds back.
     pub(crate) fn back(&mut self, count: u32, unit: &str) -> Result<(), String> {
         let unit = unit_of(unit)?;
         self.session.pause();
@@ -224,7 +224,7 @@ impl Cluster {
         self.session.play();
     }
 
-    /// Moves the clock on by so many real milliseconds, if it runs.
+    /// Moves the clock on by this many real milliseconds, if it runs.
     pub(crate) fn frame(&mut self, frame_ms: f64) {
         if self.session.playing() {
             // A lesson's next stop may lie in a stretch where the run only waits.
@@ -249,7 +249,7 @@ impl Cluster {
         if let Some(via) = self.first_up(key).filter(|_| !options.contains_key("via")) {
             options.insert("via".to_owned(), json!(self.session.recording().setup().name(via)));
         }
-        let id = self.apply(&given::fields(&alone(kind, options)))?;
+        let id = self.apply(&source::fields(&alone(kind, options)))?;
         Ok(id.expect("a request is an operation"))
     }
 
@@ -266,7 +266,7 @@ impl Cluster {
         self.carry_out(acts, Some(setup))
     }
 
-    /// Carries out these acts here and now. A setup other than the run's has one more machine.
+    /// Carries out these actions here and now. A setup other than the run's has one more machine.
     fn carry_out(&mut self, acts: Vec<Act>, setup: Option<Setup>) -> Result<Option<String>, String> {
         let id = if let [Act::Operation(operation)] = &acts[..] { Some(operation.id.clone()) } else { None };
         self.still_comparing(|cluster| cluster.session.apply(acts, setup)).map(|()| id)
@@ -284,7 +284,7 @@ impl Cluster {
         if config.is_empty() {
             return Ok(());
         }
-        self.apply(&given::fields(&alone("set", config))).map(drop)
+        self.apply(&source::fields(&alone("set", config))).map(drop)
     }
 
     /// The operations that have begun, as far as they have come.
@@ -302,7 +302,7 @@ impl Cluster {
         })
     }
 
-    /// Every claim, judged here.
+    /// The verdict on every property at this position.
     pub(crate) fn claims(&self) -> Vec<Claimed> {
         ringside_report::claims(self.session.recording(), self.session.position())
     }
@@ -313,7 +313,7 @@ impl Cluster {
         link.to_text() + &share::versus(&self.session)
     }
 
-    /// The fingerprint of what has happened: 16 hex digits, at the end of a run those of `ringside digest`.
+    /// The digest of the run so far: 16 hex digits, at the end of a run those of `ringside digest`.
     pub(crate) fn digest(&self) -> String {
         format!("{:016x}", self.session.recording().digest_at(self.session.position()))
     }

@@ -1,4 +1,4 @@
-mod reader;
+mod controls;
 
 use super::*;
 use ringside_scene::{Hues, Palette, Size};

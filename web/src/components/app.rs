@@ -1,4 +1,4 @@
-//! The whole page: it holds the session, and lays out the stage with what stands around it.
+//! The root component: it holds the session, and lays out the stage and its panels.
 
 use super::dialogs::{
     drop_target::DropTarget, embed::Embed, help::Help, paste::Paste, picture::SavePicture, share::Share,
@@ -8,12 +8,12 @@ use super::header::{bar::Header, lecture::Lecture};
 use super::lessons::{index::Index, step::Lesson};
 use super::opening;
 use super::playground::Playground;
-use super::stage::{narration::Narration, theatre::Theatre};
+use super::stage::{narration::Narration, views::StageViews};
 use super::transport::bar::Transport;
 use super::widgets::staggered::Staggered;
 use super::workbench;
 use crate::handle::Revisions;
-use crate::hooks::{Page, STILL, kept_visit, use_judges, use_keeping, use_media, use_palette};
+use crate::hooks::{Page, STILL, saved_visit, use_checks, use_media, use_palette, use_saved_visit};
 use crate::paint::{Frames, Stage};
 use crate::state::route::Look;
 use crate::state::{Mode, Panel, Screen, share};
@@ -25,7 +25,7 @@ use yew::prelude::*;
 pub(crate) fn App() -> Html {
     let revisions = use_state(Revisions::default);
     let first = use_memo((), |()| {
-        let (handle, ui) = opening::first(kept_visit());
+        let (handle, ui) = opening::first(saved_visit());
         // Effects run only after the first click may have come.
         let revisions = revisions.setter();
         handle.listen(Some(Box::new(move |numbers| revisions.set(numbers))));
@@ -56,9 +56,9 @@ pub(crate) fn App() -> Html {
             opening::remember(*look, name.as_deref());
         }
     });
-    use_keeping(&page);
+    use_saved_visit(&page);
     page.handle.play_out(page.mode() == Mode::Playground);
-    page.stage.dress(&page.selection(), palette, still, forced);
+    page.stage.set_appearance(&page.selection(), palette, still, forced);
     page.stage.pick(page.ui.view);
     html! { <ContextProvider<Page> context={page.clone()}>{ layout(&page) }</ContextProvider<Page>> }
 }
@@ -90,7 +90,7 @@ fn layout(page: &Page) -> Html {
                     <Narration/>
                     if !lecture { <Lesson/> }
                 </Staggered>
-                <Staggered turn=1><Theatre/></Staggered>
+                <Staggered turn=1><StageViews/></Staggered>
                 if !lecture { <Staggered turn=0><Transport/></Staggered> }
                 { beside }
             </main>
@@ -110,6 +110,6 @@ fn layout(page: &Page) -> Html {
 #[function_component]
 fn Checks() -> Html {
     let page = crate::hooks::use_page();
-    use_judges(&page.handle, page.revisions[0]);
+    use_checks(&page.handle, page.revisions[0]);
     Html::default()
 }

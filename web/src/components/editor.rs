@@ -1,4 +1,4 @@
-//! The place of the Editor. `static/editor/` fills it.
+//! The container of the Editor. `static/editor/` fills it.
 
 use crate::editor::Mounted;
 use crate::hooks::use_page;

@@ -1,4 +1,4 @@
-//! The components of the page: a folder for each place, a file for each panel.
+//! The components of the page: a folder for each area, a file for each panel.
 
 mod app;
 mod dialogs;
@@ -16,10 +16,10 @@ mod workbench;
 
 pub(crate) use app::App;
 
-/// Acts that single keys trigger, too.
+/// Actions that single keys trigger, too.
 pub(crate) mod shortcuts {
     pub(crate) use super::transport::bar::to_start;
-    pub(crate) use crate::components::workbench::acts::crash_or_restart;
+    pub(crate) use crate::components::workbench::node_actions::crash_or_restart;
     pub(crate) use crate::components::workbench::partition::begin as partition;
     pub(crate) use crate::components::workbench::request::ask_by_key;
 }

@@ -104,7 +104,7 @@ fn fragment() -> String {
     web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-/// What the page's address asks for.
+/// What the page's URL asks for.
 struct Opening {
     /// The built-in scenario's name; `None` where the link carries a scenario of its own.
     name: Option<String>,
@@ -174,7 +174,7 @@ impl Opening {
     }
 
     /// The run of a kept visit. Where this release cannot open it, such as one from before a scenario was changed, the page
-    /// opens what its address asks for.
+    /// opens what its URL asks for.
     fn again(visit: &Visit) -> Self {
         let kept = Self::asked(&visit.run);
         if kept.notice.is_none() {
@@ -203,7 +203,7 @@ impl Opening {
 
     /// Once its scenario is open, goes to the moment that the link asks for and shows the notice.
     fn finish(&self, session: &mut Session) {
-        entitle(&plain(&session.recording().scenario().title));
+        set_window_title(&plain(&session.recording().scenario().title));
         let go = |session: &mut Session| match self.place {
             Some(Place::Moment(at)) => session.go_to_time(at),
             Some(Place::Event(position)) => session.go_to_event(position),
@@ -228,7 +228,7 @@ impl Opening {
 }
 
 /// Puts the scenario into the window's title.
-fn entitle(about: &str) {
+fn set_window_title(about: &str) {
     if let Some(document) = web_sys::window().and_then(|window| window.document()) {
         let about = if about.is_empty() { "a seat at the ring" } else { about };
         document.set_title(&format!("Ringside: {about}"));

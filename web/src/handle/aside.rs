@@ -17,7 +17,7 @@ impl Handle {
             self.0.aside.replace(Some((self.0.name.take(), own)));
         });
         let (long, still) = (!self.read().recording().finished(), self.0.still.get());
-        self.change_noticed(
+        self.change_maybe_slowly(
             long,
             "Busy: simulating the run …",
             Box::new(move |session| {
@@ -35,7 +35,7 @@ impl Handle {
     }
 
     /// Brings that session back as it was left, if there is one, and returns its name.
-    pub(crate) fn come_back(&self) -> Option<Option<String>> {
+    pub(crate) fn restore_own_session(&self) -> Option<Option<String>> {
         let name = self.set_aside().as_ref()?.0.clone();
         self.change(|session| self.restore(session));
         Some(name)

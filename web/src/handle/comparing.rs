@@ -1,4 +1,4 @@
-//! Comparing, and the settings, which act on the right side of a comparison while there is one.
+//! Comparing, and the settings, which apply to the right side of a comparison while there is one.
 
 use super::Handle;
 use ringside_player::Session;
@@ -9,7 +9,11 @@ impl Handle {
     /// Compares the latest story from position `origin` on with the change that teaches most.
     pub(crate) fn compare(&self, origin: u64) {
         let slowly = self.read().returns_slowly() || !self.read().recording().finished();
-        self.change_noticed(slowly, BUSY, Box::new(move |session| Self::compare_now(session, origin, None)));
+        self.change_maybe_slowly(
+            slowly,
+            BUSY,
+            Box::new(move |session| Self::compare_now(session, origin, None)),
+        );
     }
 
     /// Compares, or says why that is not possible.
@@ -25,6 +29,6 @@ impl Handle {
             return self.act(change);
         }
         let slowly = self.read().returns_slowly();
-        self.change_noticed(slowly, BUSY, Box::new(change));
+        self.change_maybe_slowly(slowly, BUSY, Box::new(change));
     }
 }

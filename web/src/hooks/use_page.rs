@@ -52,7 +52,7 @@ impl Page {
         Callback::from(move |_| handle.change(&change))
     }
 
-    /// A callback that does something by hand.
+    /// A callback that performs a manual action.
     pub(crate) fn does<E: 'static>(&self, act: impl Fn(&mut Session) + 'static) -> Callback<E> {
         let (handle, act) = (self.handle.clone(), Rc::new(act));
         Callback::from(move |_| {
@@ -130,7 +130,7 @@ impl Page {
         self.dispatch(UiAction::Select(thing));
     }
 
-    /// Whether the cluster has data centres or zones.
+    /// Whether the cluster has datacenters or racks.
     pub(crate) fn has_racks(&self) -> bool {
         let session = self.session();
         let setup = session.recording().setup();

@@ -1,4 +1,4 @@
-//! Keys that act wherever the focus is.
+//! Keys that work wherever the focus is.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;

@@ -1,7 +1,7 @@
-//! The bench of the judges: the run that they were last asked about.
+//! The worker's cache of the run that it checked last.
 //!
 //! A page asks about the same run again and again, further on each time. So the run is kept and continued; it starts
-//! anew when the scenario or the acts by hand have changed.
+//! again when the scenario or the manual actions have changed.
 
 use ringside_sim::check::{self, Breach, Judged};
 use ringside_sim::{Recording, ScenarioFile, share};
@@ -12,7 +12,7 @@ pub(crate) struct Bench(Option<Case>);
 
 #[derive(Debug)]
 struct Case {
-    /// The scenario and the acts as they were given, to compare with those of the next question.
+    /// The scenario and the actions as they were given, to compare with those of the next question.
     scenario: Vec<u8>,
     acts: Vec<u8>,
     recording: Recording,
@@ -21,11 +21,11 @@ struct Case {
 }
 
 impl Bench {
-    /// Judges a run: every claim at `position`, and everything that breaks within the first `length` events. The run is
+    /// Checks a run: every property at `position`, and all violations within the first `length` events. The run is
     /// given as bytes of `ScenarioFile::to_bytes` and `share::acts_to_bytes`.
     ///
     /// # Errors
-    /// The bytes are no scenario or no acts on it.
+    /// The bytes are not a valid scenario with actions on it.
     pub(crate) fn judge(
         &mut self,
         scenario: &[u8],
@@ -51,8 +51,8 @@ impl Bench {
 impl Case {
     fn new(scenario: &[u8], acts: &[u8]) -> Result<Self, share::Damaged> {
         let read = ScenarioFile::from_encoded(scenario)?;
-        let by_hand = share::acts_from_bytes(acts, read.scenario())?;
-        let recording = Recording::open(read, by_hand);
+        let manual = share::acts_from_bytes(acts, read.scenario())?;
+        let recording = Recording::open(read, manual);
         Ok(Self { scenario: scenario.to_vec(), acts: acts.to_vec(), recording, breaches: None })
     }
 }

@@ -2,11 +2,11 @@
 
 use ringside_sim::{ScenarioFile, share};
 
-/// The text of a scenario file, as `ringside unlink` prints it: the scenario, with the acts by hand as steps. Both are
+/// The text of a scenario file, as `ringside unlink` prints it: the scenario, with the manual actions as steps. Both are
 /// given as bytes of `ScenarioFile::to_bytes` and `share::acts_to_bytes`.
 ///
 /// # Errors
-/// The bytes are no scenario or no acts on it.
+/// The bytes are not a valid scenario with actions on it.
 pub(crate) fn write(scenario: &[u8], acts: &[u8]) -> Result<String, share::Damaged> {
     let scenario = ScenarioFile::from_encoded(scenario)?;
     let acts = share::acts_from_bytes(acts, scenario.scenario())?;

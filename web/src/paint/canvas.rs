@@ -31,7 +31,7 @@ thread_local! {
     /// as long as painting it.
     static TEXTS: RefCell<BTreeMap<String, JsString>> = RefCell::default();
 }
-/// At most so many are kept.
+/// The most that are cached.
 const MOST: usize = 500;
 
 /// A text as a JavaScript string.
@@ -211,7 +211,7 @@ impl Painter<'_> {
     }
 }
 
-/// The system's colours, where it forces them. Letters and patterns then tell the nodes apart.
+/// The system's colours, where it forces them. Letters and patterns then distinguish the nodes.
 const fn system(ink: Ink) -> &'static str {
     match ink {
         Ink::Ground | Ink::Shade | Ink::Node(_) | Ink::OnAnswer(_) => "Canvas",

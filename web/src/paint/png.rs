@@ -7,7 +7,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 /// Pixels of the PNG to one of the drawing: sharp on a slide that fills a screen.
 const SCALE: f64 = 3.0;
 
-/// A drawing as a `data:` address; `None` where the browser gives no canvas of that size.
+/// A drawing as a `data:` URL; `None` where the browser gives no canvas of that size.
 pub(crate) fn png(marks: &[Mark], size: Size, palette: &Palette) -> Option<String> {
     let canvas = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
@@ -18,6 +18,6 @@ pub(crate) fn png(marks: &[Mark], size: Size, palette: &Palette) -> Option<Strin
     context.set_fill_style_str(&palette.rgb(Ink::Ground).css());
     context.fill_rect(0.0, 0.0, size.width, size.height);
     super::canvas::paint(&context, marks, palette, false);
-    // A canvas that is too large gives an address without any data.
+    // A canvas that is too large gives a URL without any data.
     canvas.to_data_url().ok().filter(|address| address.starts_with("data:image/png"))
 }

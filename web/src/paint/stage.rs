@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// The longest that the loop simulates ahead in a frame, in milliseconds: while nothing moves; while the clock moves
 /// and soon needs more events; while it moves and has enough.
 const SLICES_MS: [f64; 3] = [6.0, 2.0, 0.5];
-/// So many simulated events ahead of the clock are enough for a while.
+/// With this many events simulated ahead of the clock, a frame spends little time on more.
 const ENOUGH: u64 = 2_000;
 /// A step over more events than this is a jump without a glide: nobody could follow it.
 const GLIDES_OVER: u64 = 8;
@@ -55,7 +55,7 @@ pub(crate) struct Stage {
     forced: Cell<bool>,
     /// Counts changes of the selection. `dressed` counts those of the palette, `still` and `forced`.
     selected: Cell<u64>,
-    dressed: Cell<u64>,
+    appearance: Cell<u64>,
     pictures: RefCell<Vec<Rc<Shown>>>,
     glide: Cell<Glide>,
     at: Cell<u64>,
@@ -78,7 +78,7 @@ struct Drawn {
     position: u64,
     now: u64,
     selected: u64,
-    dressed: u64,
+    appearance: u64,
     previewed: Option<(ringside_player::Quorum, u32)>,
     /// In a comparison: its revision, and the shape, position and time of its right side.
     compared: Option<[u64; 4]>,
@@ -150,7 +150,7 @@ impl Stage {
             still: Cell::new(false),
             forced: Cell::new(false),
             selected: Cell::new(0),
-            dressed: Cell::new(0),
+            appearance: Cell::new(0),
             pictures: RefCell::default(),
             glide: Cell::default(),
             at: Cell::new(0),
@@ -168,7 +168,7 @@ impl Stage {
 
     /// Sets the selection and the colours. With `still`, nothing moves between events; with `forced`, the visitor's
     /// system has its own colours.
-    pub(crate) fn dress(&self, selection: &Selection, palette: Palette, still: bool, forced: bool) {
+    pub(crate) fn set_appearance(&self, selection: &Selection, palette: Palette, still: bool, forced: bool) {
         if *self.selection.borrow() != *selection {
             self.selection.replace(selection.clone());
             self.selected.set(self.selected.get() + 1);
@@ -176,7 +176,7 @@ impl Stage {
         self.handle.keep_still(still);
         let before = (self.palette.replace(palette), self.still.replace(still), self.forced.replace(forced));
         if before != (palette, still, forced) {
-            self.dressed.set(self.dressed.get() + 1);
+            self.appearance.set(self.appearance.get() + 1);
         }
     }
 
@@ -189,7 +189,7 @@ impl Stage {
     pub(crate) fn frame(&self, now_ms: f64) {
         let frame_ms = self.last_frame.replace(Some(now_ms)).map_or(0.0, |last| now_ms - last);
         let began = milliseconds();
-        let tells = self.handle.tells(now_ms);
+        let updates_panels = self.handle.updates_panels(now_ms);
         let slice = {
             let session = self.handle.read();
             let ahead = session.recording().len().saturating_sub(session.position());
@@ -197,7 +197,7 @@ impl Stage {
             match (moves, ahead > ENOUGH) {
                 (false, _) => SLICES_MS[0],
                 (true, false) => SLICES_MS[1],
-                (true, true) if tells => 0.0,
+                (true, true) if updates_panels => 0.0,
                 (true, true) => SLICES_MS[2],
             }
         };
@@ -219,11 +219,11 @@ impl Stage {
                 now: now.to_bits(),
                 // A lesson may speak of another key from a moment on, without an event.
                 selected: self.selected.get().wrapping_add(scene.view().key().map_or(0, hash::position)),
-                dressed: self.dressed.get(),
+                appearance: self.appearance.get(),
                 previewed: session.previewed(),
                 compared: None,
             };
-            let turn = if hurries { self.turn(&self.pictures.borrow(), tells) } else { None };
+            let turn = if hurries { self.turn(&self.pictures.borrow(), updates_panels) } else { None };
             let compared = session.pair(|pair| {
                 let [left, right] = pair.scenes().each_ref().map(Scene::view);
                 let revision = session.comparison_revision().unwrap_or(0);
@@ -269,8 +269,8 @@ impl Stage {
     /// The picture whose turn it is while several events go by in a frame. Painting every picture that changes with
     /// each event would take half of the frame, so one per frame is painted: nobody sees that the others are a little
     /// behind. None is painted in a frame that has panels to render.
-    fn turn(&self, pictures: &[Rc<Shown>], tells: bool) -> Option<usize> {
-        if tells {
+    fn turn(&self, pictures: &[Rc<Shown>], updates_panels: bool) -> Option<usize> {
+        if updates_panels {
             return Some(usize::MAX);
         }
         let of_position = |(at, shown): (usize, &Rc<Shown>)| (shown.layer == Layer::Position).then_some(at);

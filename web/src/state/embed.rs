@@ -6,7 +6,7 @@ use ringside_player::Session;
 /// A run to be embedded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Embedded {
-    /// The address of the folder in which the page is hosted, with a slash at its end.
+    /// The URL of the folder in which the page is hosted, with a slash at its end.
     pub(crate) base: String,
     /// The fragment that opens the run: `#s=stale-read&at=23ms` or `#v1.…`.
     pub(crate) fragment: String,
@@ -21,7 +21,7 @@ pub(crate) struct Embedded {
 }
 
 impl Embedded {
-    /// The folder of a page with this address.
+    /// The folder of a page with this URL.
     pub(crate) fn base(address: &str) -> String {
         let page = address.split(['#', '?']).next().unwrap_or_default();
         page[..page.rfind('/').map_or(0, |slash| slash + 1)].to_owned()
@@ -73,7 +73,7 @@ impl Embedded {
         format!("[![{title}]({})]({}{})", self.figure(), self.base, self.fragment)
     }
 
-    /// The address of the figure. The page hosts one for each built-in scenario; for any other run, moment or view it is a
+    /// The URL of the figure. The page hosts one for each built-in scenario; for any other run, moment or view it is a
     /// file to be saved beside the document.
     pub(crate) fn figure(&self) -> String {
         match self.named() {
@@ -112,7 +112,7 @@ pub(crate) struct PlayerLine {
 impl PlayerLine {
     /// The moment and the comparison of a session.
     pub(crate) fn of(session: &Session) -> Self {
-        // As a step, each act by hand may come a microsecond later.
+        // As a step, each manual action may come a microsecond later.
         let late = Span::from_micros(session.recording().acts().len() as u64);
         let versus = session.comparison().map(|comparison| comparison.versus().to_string());
         Self { at: Some(session.time() + late), versus, ..Self::default() }

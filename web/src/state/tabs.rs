@@ -34,7 +34,7 @@ impl Tab {
 pub(crate) enum ClusterTab {
     /// What each node believes of the others.
     Members,
-    /// The claims, and what the judges say of them.
+    /// The properties and their verdicts.
     #[default]
     Claims,
     /// How long requests take and how fresh gets are.

@@ -85,7 +85,7 @@ pub(crate) struct Ui {
     pub(crate) view: Option<StageView>,
     /// Whether the Guarantees view covers the stage.
     pub(crate) guarantees: bool,
-    /// Which hues tell nodes apart.
+    /// Which hues distinguish nodes.
     pub(crate) hues: Hues,
     /// How far a step goes.
     pub(crate) unit: Unit,
@@ -101,7 +101,7 @@ pub(crate) struct Ui {
     pub(crate) client: Option<String>,
     /// Whether writes carry no context, which makes them concurrent with everything.
     pub(crate) blind: bool,
-    /// Whether single letters act as shortcuts in the ring and in the space-time diagram.
+    /// Whether single letters act as shortcuts in the ring and in the sequence diagram.
     pub(crate) letters: bool,
     /// The built-in scenario that is open; `None` for a file of the visitor.
     pub(crate) scenario: Option<String>,

@@ -1,4 +1,4 @@
-//! A visit as text, as a tab keeps it: the run as a link, and the visitor's choices, one per line. Loading the page again
+//! The saved form of a visit: the run as a link, and the visitor's choices, one per line. A reload
 //! brings them back.
 
 use super::route::Look;
@@ -18,13 +18,13 @@ const ANY: &str = "any";
 /// A kept visit.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Visit {
-    /// The fragment that the page's address had.
+    /// The fragment that the page's URL had.
     pub(crate) address: String,
     /// The fragment that opens the run.
     pub(crate) run: String,
     /// The manual speed; `None` for the automatic pace.
     pub(crate) speed: Option<Speed>,
-    /// The visitor's choices, texts and selections. The run tells the scenario and the stage.
+    /// The visitor's choices, texts and selections. The run determines the scenario and the stage.
     pub(crate) ui: Ui,
 }
 
@@ -43,14 +43,14 @@ impl Visit {
         visit
     }
 
-    /// Whether a page at this address goes on with the visit. `again` tells that the page was only loaded again; else an
-    /// address that asks for something gets that.
+    /// Whether a page at this URL goes on with the visit. `again` means that the page was only reloaded; else a
+    /// URL that asks for something gets that.
     pub(crate) fn goes_on(&self, address: &str, again: bool) -> bool {
         !self.run.is_empty() && (address.len() <= 1 || again && address == self.address)
     }
 }
 
-/// The visit as text. `address` is the fragment of the page's address.
+/// The visit as text. `address` is the fragment of the page's URL.
 pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
     let mut text = String::new();
     let mut line = |name: &str, value: &str| {

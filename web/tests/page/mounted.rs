@@ -20,7 +20,7 @@ impl Mounted {
     /// The sandbox, once it is there.
     pub(crate) async fn sandbox() -> Self {
         let window = web_sys::window().expect("a browser");
-        // Replaced, not set: no event of it may come later and open the sandbox anew in the middle of a test.
+        // Replaced, not set: no event of it may come later and open the sandbox again in the middle of a test.
         let history = window.history().expect("a history");
         history
             .replace_state_with_url(&JsValue::NULL, "", Some("#s=sandbox"))

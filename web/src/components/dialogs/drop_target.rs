@@ -9,7 +9,7 @@ use web_sys::{DataTransfer, DragEvent};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Browsers disagree about when a dragged file has left the page. But all tell of one that is over it at least once in so
+/// Browsers disagree about when a dragged file has left the page. But all report one that is over it at least once in this
 /// many milliseconds.
 const GONE: u32 = 600;
 

@@ -130,7 +130,7 @@ fn figure_file(page: &Page, run: &Embedded, view: &str) -> Html {
     }
 }
 
-/// The address of the preview frame.
+/// The URL of the preview frame.
 fn preview(run: &Embedded) -> String {
     let options = [("view", run.view), ("controls", run.controls)];
     let options = options.into_iter().filter_map(|(name, value)| Some(format!("&{name}={}", value?)));

@@ -5,7 +5,7 @@ mod card;
 mod table;
 
 use super::widgets::controls::List;
-use super::widgets::tabs::bring;
+use super::widgets::tabs::scroll_into_view;
 use super::workbench::mechanisms;
 use super::workbench::request::sentence;
 use crate::hooks::{Page, use_page};
@@ -138,7 +138,7 @@ fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
 /// Shows the table for the visitor's own run. If a counterexample is on the stage, that run is restored first.
 pub(super) fn open(page: &Page) {
     page.handle.change(ringside_player::Session::end_comparison);
-    if let Some(name) = page.handle.come_back() {
+    if let Some(name) = page.handle.restore_own_session() {
         page.dispatch(UiAction::Opened(name));
     }
     page.dispatch(UiAction::Guarantees);
@@ -174,7 +174,7 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
     let choose = updating(memory, &render, move |memory, cell| {
         memory.chosen = Some(cell);
         let below = below.clone();
-        after_layout(move || bring(&below));
+        after_layout(move || scroll_into_view(&below));
     });
     let toggle = updating(memory, &render, |memory, _: MouseEvent| memory.cancelled = !memory.cancelled);
     let fold = updating(memory, &render, |memory, _: MouseEvent| memory.unfolded = !memory.unfolded);

@@ -1,4 +1,4 @@
-//! The top line: what Ringside is, the way to its places, and the menu.
+//! The header: the tagline, navigation and the menu.
 
 use super::menu::Menu;
 use super::open_file::open_file;

@@ -1,4 +1,4 @@
-//! The fingerprint of the run on the page, as `ringside run` and `ringside digest` print it.
+//! The digest of the run on the page, as `ringside run` and `ringside digest` print it.
 
 use crate::components::widgets::clipboard::copied;
 use crate::hooks::use_page;

@@ -21,7 +21,7 @@ fn go_on(handle: &Handle, still: bool) {
     }
 }
 
-/// Replaces the header during a lecture. Its keys act wherever the focus is.
+/// Replaces the header during a lecture. Its keys work wherever the focus is.
 #[function_component]
 pub(crate) fn Lecture() -> Html {
     let page = use_page();

@@ -125,7 +125,7 @@ fn seed(page: &Page) -> Html {
     let new_seed = {
         let handle = page.handle.clone();
         Callback::from(move |_: MouseEvent| match random() {
-            Some(seed) => handle.begin_anew(move |session| session.set_seed(seed)),
+            Some(seed) => handle.change_and_restart(move |session| session.set_seed(seed)),
             None => handle
                 .change(|session| session.say("This browser gives no random numbers, so the seed stays.")),
         })

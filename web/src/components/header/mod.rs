@@ -1,4 +1,4 @@
-//! The top line: navigation and the menu.
+//! The header and its menu.
 
 pub(super) mod bar;
 pub(super) mod digest;

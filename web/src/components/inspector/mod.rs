@@ -1,4 +1,4 @@
-//! The selected thing, in tabs, and the cluster as a whole, in tabs of its own.
+//! The inspector: tabs for the selected request, node, key or message, and for the whole cluster.
 
 pub(super) mod charts;
 mod key;

@@ -16,7 +16,7 @@ const SOON: usize = 5;
 /// With more running nodes than this, there are no buttons to crash them.
 const NODES: usize = 12;
 
-/// The acts on a message: name, icon and deed.
+/// The actions on a message, each with its name and icon.
 const fn deeds(held: bool) -> [(&'static str, &'static str, Deed); 4] {
     let hold =
         if held { ("Release", icons::PLAY, Deed::Release) } else { ("Hold", icons::PAUSE, Deed::Hold) };
@@ -138,7 +138,7 @@ fn row(page: &Page, message: &Carried, stop: &'static str) -> Html {
 pub(crate) fn buttons(page: &Page, id: MessageId, held: bool, listed: Option<&str>) -> Html {
     let button = |(name, path, deed): (&'static str, &'static str, Deed)| {
         let handle = page.handle.clone();
-        let onclick = Callback::from(move |_: MouseEvent| handle.deed(id, deed));
+        let onclick = Callback::from(move |_: MouseEvent| handle.act_on_message(id, deed));
         let Some(told) = listed else {
             return html! { <button key={name} type="button" {onclick}>{ name }</button> };
         };

@@ -70,7 +70,7 @@ fn vnodes(page: &Page, stop: usize) -> Html {
             page.dispatch(UiAction::NewRun);
             // On the new ring the lesson goes on where it was.
             let change = move |session: &mut Session| session.set_vnodes_at(stop, number(to));
-            page.handle.change_busily("Busy: laying out a ring …", Box::new(change));
+            page.handle.change_after_notice("Busy: laying out a ring …", Box::new(change));
         })
     };
     html! { <Slider name="Virtual nodes" patient=true min=1 max={value.max(LessonStep::MOST_VNODES as i32)} {value} {commit}/> }

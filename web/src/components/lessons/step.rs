@@ -5,7 +5,7 @@ use super::store;
 use crate::components::opening;
 use crate::components::widgets::about::About;
 use crate::components::widgets::markdown::markdown;
-use crate::components::widgets::tabs::bring;
+use crate::components::widgets::tabs::scroll_into_view;
 use crate::handle::Handle;
 use crate::hooks::{Page, STILL, use_media, use_page, use_window_keys};
 use crate::paint::after_layout;
@@ -73,7 +73,7 @@ pub(crate) fn Lesson() -> Html {
             if let (Some((was_at, false)), Some((number, true))) = (last, *finished)
                 && was_at == number
             {
-                page.handle.change_by_and_by(|session| session.say("Done."));
+                page.handle.change_lazily(|session| session.say("Done."));
             }
         });
     }
@@ -204,7 +204,7 @@ fn Because(props: &BecauseProps) -> Html {
     {
         let told = told.clone();
         use_effect_with((), move |()| {
-            after_layout(move || bring(&told));
+            after_layout(move || scroll_into_view(&told));
         });
     }
     html! { <p ref={told} class="lesson-because"><b>{ markdown(&props.verdict) }{ " " }</b>{ markdown(&props.because) }</p> }

@@ -3,8 +3,8 @@
 pub(super) mod experiments;
 
 use super::opening;
-use super::stage::theatre::{ROOM_BESIDE, has_trail};
-use super::stage::trail::Trail;
+use super::stage::request_path::RequestPath;
+use super::stage::views::{ROOM_BESIDE, has_request_path};
 use super::widgets::about::About;
 use super::workbench::quorum::QuorumControls;
 use super::workbench::request::RequestForm;
@@ -49,7 +49,7 @@ pub(super) fn Playground() -> Html {
                 { "Running Cassandra? " }
                 <button type="button" class="link" aria-haspopup="dialog" onclick={paste}>{ "Paste a cluster" }</button>
             </p>
-            if !wide && has_trail(&page) { <Trail/> }
+            if !wide && has_request_path(&page) { <RequestPath/> }
         </div>
     }
 }

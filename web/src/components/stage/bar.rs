@@ -2,7 +2,7 @@
 
 use crate::components::playground::experiments;
 use crate::components::widgets::controls::Slider;
-use crate::components::workbench::acts::Acts;
+use crate::components::workbench::node_actions::NodeActions;
 use crate::components::workbench::request::ask_near;
 use crate::components::workbench::settings::VNODES;
 use crate::hooks::Page;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
     match (page.mode(), page.selection().node) {
-        (Mode::Workbench, _) => html! { <Acts/> },
+        (Mode::Workbench, _) => html! { <NodeActions/> },
         (Mode::Lesson | Mode::Lecture, _) => Html::default(),
         _ if empty => Html::default(),
         _ if view == StageView::QUORUM => watch(page),
@@ -59,7 +59,7 @@ fn vnodes(page: &Page) -> Html {
     let commit = Callback::from(move |to: i32| {
         page.dispatch(UiAction::NewRun);
         page.dispatch(UiAction::View(Some(StageView::REBALANCING)));
-        page.handle.act_anew(move |session| session.repeat_with_vnodes(to.unsigned_abs()));
+        page.handle.act_and_replay(move |session| session.repeat_with_vnodes(to.unsigned_abs()));
     });
     html! { <Slider name="Virtual nodes" patient=true min=1 max={VNODES.max(value) as i32} value={value as i32} {commit}/> }
 }

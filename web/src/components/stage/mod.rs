@@ -2,13 +2,13 @@
 
 mod availability;
 mod bar;
+pub(super) mod datacenters;
 pub(super) mod legend;
 pub(super) mod narration;
 pub(super) mod nodes;
 pub(super) mod pointer;
-pub(super) mod sites;
-pub(super) mod theatre;
-pub(super) mod trail;
+pub(super) mod request_path;
+pub(super) mod views;
 pub(super) mod why;
 
 /// Scrolls to the picture in a window that is too low to show it beside the controls (static/sizes.css).

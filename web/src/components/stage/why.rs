@@ -1,4 +1,4 @@
-//! Why? A button, and next to it an ordered list, from the first cause to the outcome.
+//! The *Why?* button, and its list of causes from the first one to the outcome.
 
 use crate::hooks::use_page;
 use ringside_core::RequestId;
@@ -15,7 +15,7 @@ pub(crate) enum Of {
     Event,
     /// The answer to a request.
     Answer(RequestId),
-    /// A broken property.
+    /// A violated property.
     Property(Claim),
     /// Results that Cassandra or Riak would not have.
     Differences,

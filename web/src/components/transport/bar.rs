@@ -1,4 +1,4 @@
-//! Play, pause, step both ways, jump, undo; how fast, how far, which branch.
+//! The playback bar: play, pause, step, jump and undo, with the speed, the step size and the branch.
 
 use super::branches::Branches;
 use super::chapters::Chapters;
@@ -99,7 +99,7 @@ fn compare(page: &Page) -> Html {
 fn history(page: &Page) -> Html {
     let (handle, preloaded) = (page.handle.clone(), page.is_preloaded());
     let start_over = Callback::from(move |_: MouseEvent| {
-        handle.begin_anew(move |session| {
+        handle.change_and_restart(move |session| {
             session.start_over();
             if preloaded {
                 session.play_last_step(true);

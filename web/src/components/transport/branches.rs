@@ -1,4 +1,4 @@
-//! The runs that are kept: a list to choose the shown one, and below the timeline all of them, to rename or remove.
+//! Branches: a list to choose one, and a panel below the timeline to rename or remove them.
 
 use crate::components::widgets::controls::List;
 use crate::components::widgets::popover::Popover;

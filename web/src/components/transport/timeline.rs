@@ -1,4 +1,4 @@
-//! The whole run as one slider: its value is the position, and it says the time.
+//! The timeline: a slider over the whole run, whose value is the position and whose label is the time.
 
 use crate::components::lessons::marks::StopMarks;
 use crate::hooks::use_page;
@@ -64,7 +64,7 @@ pub(crate) fn Timeline() -> Html {
                 if spells::any(session.recording().trace()) { { faults(&session, &scale) } }
                 <path d={landmarks} vector-effect="non-scaling-stroke"/>
                 { for forks }
-                if session.is_breached() { { broken(&session, &scale) } }
+                if session.is_breached() { { violations(&session, &scale) } }
             </svg>
             <StopMarks/>
             <input ref={input} type="range" aria-label="Timeline" aria-valuetext={words}
@@ -81,7 +81,7 @@ pub(super) fn moment(session: &Session) -> [String; 2] {
     [format!("event {} of {}", session.position(), session.recording().len()), session.time().to_string()]
 }
 
-/// Bands where something was broken, up to the clock's position.
+/// Bands where a fault was in force, up to the clock's position.
 fn faults(session: &Session, place: &dyn Fn(u64) -> u64) -> Html {
     let reached = session.position();
     let bands = spells::of_all(session.recording().trace()).into_iter().filter(|(from, _)| *from <= reached);
@@ -93,8 +93,8 @@ fn faults(session: &Session, place: &dyn Fn(u64) -> u64) -> Html {
     html! { { for bands.map(band) } }
 }
 
-/// Lines where properties broke, up to the clock's position.
-fn broken(session: &Session, place: &dyn Fn(u64) -> u64) -> Html {
+/// Lines where properties were violated, up to the clock's position.
+fn violations(session: &Session, place: &dyn Fn(u64) -> u64) -> Html {
     let mark = |at: u64| {
         let x = place(at).to_string();
         html! { <line key={format!("broken {at}")} class="broken" x1={x.clone()} x2={x} y1="0" y2="10"/> }
@@ -109,7 +109,7 @@ fn forks(session: &Session) -> Vec<u64> {
     shown.fork().into_iter().chain(others).map(|fork| fork.position).collect()
 }
 
-/// The positions of acts and of answers to requests: what a visitor looks for in a long run.
+/// The positions of actions and of answers to requests: what a visitor looks for in a long run.
 fn landmarks(session: &Session) -> Vec<u64> {
     let trace = session.recording().trace();
     let ends = trace

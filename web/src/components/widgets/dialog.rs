@@ -49,7 +49,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
             }
         })
     };
-    // Keys must not act on the page behind.
+    // Keys must not reach the page behind the dialog.
     let onkeydown = Callback::from(|event: KeyboardEvent| event.stop_propagation());
     html! {
         <dialog ref={dialog} class={classes!("editor", props.class)} aria-label={props.name}

@@ -1,4 +1,4 @@
-//! Controls and helpers that several places of the page share.
+//! Controls and helpers that several areas of the page share.
 
 pub(super) mod about;
 pub(super) mod clipboard;

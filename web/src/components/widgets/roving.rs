@@ -5,7 +5,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Left and right go from button to button, up and down from row to row: rows begin at the buttons with `data-row`. In a
-/// list with `data-columns`, all rows have so many buttons, and up and down stay in the column.
+/// list with `data-columns`, all rows have this many buttons, and up and down stay in the column.
 pub(crate) fn rove(list: &NodeRef, event: &KeyboardEvent) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let buttons = list.get_elements_by_tag_name("button");

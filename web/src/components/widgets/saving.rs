@@ -1,4 +1,4 @@
-//! Handing a text to the visitor as a file.
+//! Downloading a text as a file.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlAnchorElement;
@@ -9,7 +9,7 @@ pub(crate) fn save(text: &str, kind: &str, name: &str) {
     save_data(&format!("data:{kind};charset=utf-8,{encoded}"), name);
 }
 
-/// Has the browser save what a `data:` address holds.
+/// Has the browser save what a `data:` URL holds.
 pub(crate) fn save_data(address: &str, name: &str) {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
     let link = document.create_element("a").ok().and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok());

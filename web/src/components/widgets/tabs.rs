@@ -24,7 +24,7 @@ pub(crate) struct TabsProps {
 }
 
 /// Scrolls a panel into view, as little as that takes.
-pub(crate) fn bring(panel: &NodeRef) {
+pub(crate) fn scroll_into_view(panel: &NodeRef) {
     if let Some(panel) = panel.cast::<HtmlElement>() {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
@@ -44,9 +44,9 @@ pub(crate) fn Tabs(props: &TabsProps) -> Html {
         use_effect_with(open, move |_| {
             after_layout(move || centre(&list, open));
             if asked.replace(false) {
-                bring(&shown);
+                scroll_into_view(&shown);
                 // Drawings measure their room before they get their height, so scroll again after that.
-                after_a_frame(move || after_a_frame(move || bring(&shown)));
+                after_a_frame(move || after_a_frame(move || scroll_into_view(&shown)));
             }
         });
     }
@@ -55,7 +55,7 @@ pub(crate) fn Tabs(props: &TabsProps) -> Html {
         Callback::from(move |to: usize| {
             *asked.borrow_mut() = to != open;
             if to == open {
-                bring(&shown);
+                scroll_into_view(&shown);
             }
             choose.emit(to);
         })

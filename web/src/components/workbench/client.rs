@@ -53,7 +53,7 @@ pub(crate) fn Client() -> Html {
     };
     let context = if page.ui.blind { "none" } else { "seen" };
     let has_centres = !session.recording().setup().centres.is_empty();
-    // A level of its own suits gets and puts alike here, so `any` is not among them.
+    // A level of its own applies to both gets and puts here, so `any` is not among them.
     let offered = LEVELS.iter().filter(|(_, level)| {
         *level != Level::Any && (has_centres || !level.is_local() && *level != Level::EachQuorum)
     });

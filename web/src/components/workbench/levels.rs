@@ -1,4 +1,4 @@
-//! N, R and W where a cluster has data centres or names its levels: copies in each data centre, and a list of levels.
+//! N, R and W where a cluster has datacenters or names its levels: replicas per datacenter, and a list of levels.
 
 use crate::components::widgets::controls::{Slider, choices};
 use crate::hooks::{Page, use_page};
@@ -11,7 +11,7 @@ use ringside_sim::{ConfigChange, Setup};
 use yew::prelude::*;
 
 /// Whether gets and puts wait for more than a number of answers, wherever these come from.
-pub(crate) fn matter(page: &Page) -> bool {
+pub(crate) fn are_in_use(page: &Page) -> bool {
     let session = page.session();
     let config = session.tuned_config();
     !session.recording().setup().centres.is_empty()
@@ -52,7 +52,7 @@ pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
     )
 }
 
-/// The copies of a key in each data centre. A change of them begins a new run.
+/// The replicas of a key in each datacenter. A change of them begins a new run.
 #[function_component]
 pub(crate) fn Copies() -> Html {
     let page = use_page();
@@ -67,7 +67,7 @@ pub(crate) fn Copies() -> Html {
     let commit = Callback::from(move |to: i32| {
         let to = u32::try_from(to).unwrap_or(1);
         page.dispatch(UiAction::NewRun);
-        page.handle.begin_anew(move |session| {
+        page.handle.change_and_restart(move |session| {
             let word = format!("{to} in each datacenter");
             session.begin_with("N", &word, |setup: &mut Setup| sites::copies(setup, to));
         });

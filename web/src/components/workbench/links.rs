@@ -1,4 +1,4 @@
-//! Acts on the links between the selected node and another one.
+//! Actions on the links between the selected node and another one.
 
 use crate::components::widgets::controls::List;
 use crate::hooks::use_page;
@@ -6,7 +6,7 @@ use ringside_core::{NodeId, Span};
 use ringside_sim::{Act, Delay, LinkChange, Ratio};
 use yew::prelude::*;
 
-/// The delay on a slowed link: a good part of the usual time limit.
+/// The delay on a slowed link: a good part of the usual timeout.
 const SLOW: Span = Span::from_millis(100);
 
 #[derive(Properties, PartialEq)]

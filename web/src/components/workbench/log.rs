@@ -1,7 +1,7 @@
 //! The event log, one line per event. It shows only lines near the position, so that a long run costs no more than a
 //! short one.
 
-use super::sifting::{Sifting, in_force};
+use super::log_filter::{LogFilter, in_force};
 use crate::components::widgets::roving::rove;
 use crate::hooks::{Page, use_media, use_page, use_size};
 use crate::paint::after_layout;
@@ -68,7 +68,7 @@ pub(crate) fn EventLog() -> Html {
             })
             .collect::<Html>()
     };
-    // One listener for all lines: forty would be made anew with each event.
+    // One listener for all lines: forty would be rebuilt with each event.
     let go = {
         let (handle, events) = (page.handle.clone(), shown.events.clone());
         Callback::from(move |event: MouseEvent| {
@@ -83,7 +83,7 @@ pub(crate) fn EventLog() -> Html {
         <section class={classes!("log", folded.then_some("folded"))} aria-label="Event log">
             { head(&page, small, folded) }
             if !folded {
-                if page.ui.filter.is_some() { <Sifting/> }
+                if page.ui.filter.is_some() { <LogFilter/> }
                 <div class="log-lines" tabindex="0" ref={pane.clone()}
                     onkeydown={Callback::from(move |event| rove(&pane, &event))}>
                     if before > 0 { <p class="quiet">{ counted(before, "earlier") }</p> }

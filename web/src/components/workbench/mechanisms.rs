@@ -1,4 +1,4 @@
-//! Lists that switch mechanisms and set how often they act. Each choice is an act where the clock stands.
+//! Lists that switch mechanisms and set how often they run. Each choice is an action where the clock stands.
 
 use crate::components::widgets::controls;
 use crate::hooks::{Page, use_page};
@@ -10,7 +10,7 @@ use yew::prelude::*;
 pub(crate) fn Mechanisms() -> Html {
     let page = use_page();
     let config = page.session().tuned_config();
-    // Made anew only when the configuration changes.
+    // Rebuilt only when the configuration changes.
     let lists = use_memo(config, |_| html! { { for SETTINGS.iter().map(|setting| list(&page, setting)) } });
     (*lists).clone()
 }

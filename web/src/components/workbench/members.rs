@@ -26,7 +26,7 @@ pub(crate) fn Join() -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let (typed, refused, name) = (typed.clone(), refused.clone(), name.clone());
-            page.handle.act_anew(move |session| match session.welcome(name.trim(), None) {
+            page.handle.act_and_replay(move |session| match session.welcome(name.trim(), None) {
                 Ok(()) => {
                     typed.set(None);
                     refused.set(None);
@@ -59,7 +59,7 @@ pub(crate) fn Replace(props: &ReplaceProps) -> Html {
     let welcomed = name.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let name = welcomed.clone();
-        handle.act_anew(move |session| {
+        handle.act_and_replay(move |session| {
             if let Err(why) = session.welcome(&name, Some(dead)) {
                 session.say(sentence(&why));
             }

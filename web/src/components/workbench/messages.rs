@@ -1,4 +1,4 @@
-//! Acts on messages that match a kind and two nodes: hold, release, drop, double, damage, send again. Acts on a single
+//! Actions on messages that match a kind and two nodes: hold, release, drop, duplicate, corrupt, replay. Actions on a single
 //! message are in the list of what can happen next.
 
 use crate::components::widgets::controls::List;
@@ -12,10 +12,10 @@ const ANY: &str = "";
 /// How many earlier messages one press sends again.
 const AGAIN: u32 = 1;
 
-/// A button's label, and the act for the messages that match.
-type Trick = (&'static str, fn(Matcher) -> Act);
+/// A button's label, and the action for the messages that match.
+type MessageAction = (&'static str, fn(Matcher) -> Act);
 
-const TRICKS: [Trick; 6] = [
+const ACTIONS: [MessageAction; 6] = [
     ("Hold messages", Act::Hold),
     ("Release messages", Act::Release),
     ("Drop next message", |matcher| Act::Drop { matcher, count: 1 }),
@@ -51,7 +51,7 @@ pub(crate) fn Messages() -> Html {
     let nodes = || setup.nodes().map(|id| (id.0.to_string(), setup.name(id).to_owned())).collect();
     let number = |node: Option<NodeId>| node.map(|id| id.0.to_string()).unwrap_or_default();
 
-    let button = |(name, act): &Trick| {
+    let button = |(name, act): &MessageAction| {
         let act = act(matcher);
         let onclick = page.does(move |session| session.act(act.clone()));
         html! { <button key={*name} type="button" {onclick}>{ *name }</button> }
@@ -71,7 +71,7 @@ pub(crate) fn Messages() -> Html {
                 |chosen, value| Matcher { from: value.parse().ok().map(NodeId), ..chosen }) }
             { list("To node", "any", nodes(), number(matcher.to),
                 |chosen, value| Matcher { to: value.parse().ok().map(NodeId), ..chosen }) }
-            <div class="buttons">{ for TRICKS.iter().map(button) }</div>
+            <div class="buttons">{ for ACTIONS.iter().map(button) }</div>
             { held }
         </div>
     }

@@ -1,23 +1,23 @@
 //! The workbench: every control, the sequence strip and the event log.
 
-pub(super) mod acts;
 pub(super) mod client;
 pub(super) mod levels;
 pub(super) mod links;
 pub(super) mod log;
+pub(super) mod log_filter;
 pub(super) mod mechanisms;
 pub(super) mod members;
 pub(super) mod messages;
 pub(super) mod network;
+pub(super) mod node_actions;
 pub(super) mod panels;
 pub(super) mod partition;
 pub(super) mod quorum;
 pub(super) mod quorum_table;
 pub(super) mod request;
+pub(super) mod sequence;
 pub(super) mod settings;
 pub(super) mod setup;
-pub(super) mod sifting;
-pub(super) mod spacetime;
 pub(super) mod workload;
 
 use super::inspector::Inspector;
@@ -38,7 +38,7 @@ pub(super) fn panels() -> Html {
             <div class="details">
                 <Staggered turn=3><Inspector/></Staggered>
                 <Staggered turn=2>
-                    <spacetime::SpaceTime/>
+                    <sequence::SequenceStrip/>
                     <log::EventLog/>
                 </Staggered>
             </div>

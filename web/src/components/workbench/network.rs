@@ -1,4 +1,4 @@
-//! Lists that set delay, loss and duplicates for all messages. Each choice is an act where the clock stands.
+//! Lists that set delay, loss and duplicates for all messages. Each choice is an action where the clock stands.
 
 use crate::components::widgets::controls::choices;
 use crate::hooks::use_page;

@@ -1,5 +1,5 @@
-//! A partition in two clicks: `Partition` opens a choice of the nodes of one side, with a good guess made already, and
-//! `Cut` parts them from the rest. While it is open, nodes are chosen in the ring, too.
+//! A partition in two clicks: `Partition` opens a choice of the nodes of one side, with a likely one preselected, and
+//! `Cut` separates them from the rest. While it is open, nodes are chosen in the ring, too.
 
 use crate::hooks::{Page, use_page};
 use crate::state::UiAction;
@@ -146,14 +146,14 @@ fn cut(page: &Page, chosen: &[NodeId]) -> bool {
     done
 }
 
-/// The number of data centres or, without any, of zones. Nodes without a zone count as one more.
+/// The number of datacenters or, without any, of racks. Nodes without a rack count as one more.
 fn zones_of(setup: &Setup) -> usize {
     let groups = zones(setup);
     let listed: usize = groups.iter().map(Vec::len).sum();
     groups.len() + usize::from(listed < setup.names.len())
 }
 
-/// The nodes of each data centre or, without any, of each zone that has a name.
+/// The nodes of each datacenter or, without any, of each rack that has a name.
 fn zones(setup: &Setup) -> Vec<Vec<NodeId>> {
     if !setup.centres.is_empty() {
         return setup.centres.iter().map(|centre| centre.nodes.clone()).collect();

@@ -3,7 +3,7 @@
 use super::levels::{self, Copies};
 use super::quorum_table::TradeOffs;
 use crate::components::dialogs::help;
-use crate::components::stage::theatre::ROOM_BESIDE;
+use crate::components::stage::views::ROOM_BESIDE;
 use crate::components::widgets::controls::Slider;
 use crate::hooks::{Page, use_media, use_page};
 use crate::state::{Mode, UiAction};
@@ -24,7 +24,7 @@ pub(crate) fn QuorumControls() -> Html {
     let (snapshot, setup) = (session.snapshot(), session.recording().setup());
     let (config, shown) = (&session.tuned_config(), session.shown_config());
     // The sliders are about numbers of answers, wherever they come from.
-    let levels = levels::matter(&page);
+    let levels = levels::are_in_use(&page);
     let meaning = if levels && !setup.centres.is_empty() {
         let is_degraded = snapshot.nodes.iter().any(|node| node.state == NodeState::Down);
         let condition = if is_degraded { "If no node were down: " } else { "" };
@@ -32,7 +32,7 @@ pub(crate) fn QuorumControls() -> Html {
     } else if let Some(why) = session.awaited_replicas() {
         html! { <><b>{ "N is rising." }</b>{ " " }{ why }</> }
     } else {
-        briefly(&shown)
+        overlap_summary(&shown)
     };
     html! {
         <>
@@ -98,7 +98,7 @@ pub(super) fn answers(page: &Page) -> bool {
     turns || page.ui.view == Some(StageView::QUORUM)
 }
 
-fn briefly(config: &Config) -> Html {
+fn overlap_summary(config: &Config) -> Html {
     let (rule, consequence) = match Quorum::overlap(config) {
         None => ("W is any.", "A hint can acknowledge a write that no read sees yet."),
         Some(false) => ("R + W ≤ N.", "A read can miss the latest write, even without faults."),

@@ -27,7 +27,7 @@ const CONDITIONS: &str = "quorum-table-conditions";
 pub(crate) fn TradeOffs() -> Html {
     let page = use_page();
     // The model knows neither levels nor datacenters.
-    if levels::matter(&page) {
+    if levels::are_in_use(&page) {
         return Html::default();
     }
     let (snapshot, config) = (page.session().snapshot(), page.session().shown_config());

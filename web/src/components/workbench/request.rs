@@ -188,7 +188,7 @@ fn Coordinator() -> Html {
     let silent = |node: &&NodeSnapshot| matches!(node.state, NodeState::Down | NodeState::Paused);
     let silent: Vec<(NodeId, NodeState)> =
         snapshot.nodes.iter().filter(silent).map(|node| (node.id, node.state)).collect();
-    // The list may have a thousand nodes, so it is made anew only when it changes.
+    // The list may have a thousand nodes, so it is rebuilt only when it changes.
     let given = (session.generation(), first, any, chosen, silent);
     let list = use_memo(given, |(_, first, any, chosen, silent)| {
         let first = first.clone().unwrap_or_else(|| "First replica".to_owned());

@@ -1,11 +1,11 @@
-//! The settings of the workbench: the quorum and the ring in sight, and the rest in groups that open.
+//! The settings of the workbench. The quorum and the ring are always visible; the rest is in collapsible groups.
 
 use super::mechanisms::Mechanisms;
 use super::members::Join;
 use super::messages::Messages;
 use super::network::Network;
 use super::quorum::QuorumControls;
-use super::setup::FromTheBeginning;
+use super::setup::ClusterSetup;
 use super::workload::WorkloadForm;
 use crate::components::playground::experiments::Experiments;
 use crate::components::widgets::controls::Slider;
@@ -42,7 +42,7 @@ pub(crate) fn Settings() -> Html {
             };
             // An upper bound on the tokens of the new ring.
             if u64::from(to) * u64::from(nodes.max(vnodes)) > Handle::BIG {
-                page.handle.change_busily("Busy: laying out a large ring …", Box::new(change));
+                page.handle.change_after_notice("Busy: laying out a large ring …", Box::new(change));
             } else {
                 page.handle.change(change);
             }
@@ -60,7 +60,7 @@ pub(crate) fn Settings() -> Html {
             { slider("Nodes", [nodes, NODES, Setup::MAX_NODES], Session::set_nodes) }
             { slider("Virtual nodes", [vnodes, VNODES, Setup::MAX_VNODES], Session::set_vnodes) }
             <Staggered turn=5>
-                <Disclosure title="Cluster setup" class="mechanisms"><FromTheBeginning/></Disclosure>
+                <Disclosure title="Cluster setup" class="mechanisms"><ClusterSetup/></Disclosure>
                 <Disclosure title="Mechanisms" class="mechanisms"><Mechanisms/></Disclosure>
                 <Disclosure title="Network" class="mechanisms"><Network/></Disclosure>
                 <Disclosure title="Messages" class="mechanisms"><Messages/></Disclosure>

@@ -17,7 +17,7 @@ type Choice = (String, fn(&mut Setup));
 type Setting = (&'static str, Vec<Choice>, &'static str);
 
 #[function_component]
-pub(crate) fn FromTheBeginning() -> Html {
+pub(crate) fn ClusterSetup() -> Html {
     let page = use_page();
     let session = page.session();
     let setup = session.recording().setup();
@@ -39,7 +39,7 @@ pub(crate) fn FromTheBeginning() -> Html {
             };
             page.dispatch(UiAction::NewRun);
             let (word, change) = (word.clone(), *change);
-            page.handle.begin_anew(move |session| session.begin_with(name, &word, change));
+            page.handle.change_and_restart(move |session| session.begin_with(name, &word, change));
         });
         html! {
             <label class="setting">

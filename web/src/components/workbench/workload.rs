@@ -16,7 +16,7 @@ struct Typed {
     keys: String,
     /// Percent.
     reads: String,
-    /// The exponent of Zipf's law in thousandths; nothing where all keys are alike.
+    /// The exponent of Zipf's law in thousandths; absent for a uniform distribution.
     zipf: String,
     /// Seconds.
     lasts: String,

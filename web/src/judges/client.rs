@@ -1,4 +1,4 @@
-//! The page's questions to the judges, and how it reads their answers.
+//! The page's calls to the worker, and the decoding of its replies.
 
 use js_sys::{Error, Float64Array, Promise, Uint8Array};
 use ringside_player::Question;
@@ -19,7 +19,7 @@ extern "C" {
     fn call_write(name: &str, scenario: &Uint8Array, acts: &Uint8Array) -> Result<Promise, JsValue>;
 
     #[wasm_bindgen(js_name = ringsideJudges, catch)]
-    fn call_judge(
+    fn call_check(
         name: &str,
         scenario: &Uint8Array,
         acts: &Uint8Array,
@@ -37,7 +37,7 @@ extern "C" {
 /// The WARS model's prediction for a scenario, in the form that `ringside_scene::charts::Predicted` reads.
 ///
 /// # Errors
-/// The judges cannot be reached, or a number is out of range.
+/// The worker cannot be reached, or a number is out of range.
 pub(crate) async fn predict(scenario: &[u8], n: u32, r: u32, w: u32) -> Result<Vec<f64>, String> {
     let numbers = answer(call_predict("predict", &Uint8Array::from(scenario), n, r, w)).await?;
     Ok(Float64Array::new(&numbers).to_vec())
@@ -46,7 +46,7 @@ pub(crate) async fn predict(scenario: &[u8], n: u32, r: u32, w: u32) -> Result<V
 /// The model's predictions for all R and W of `n` replicas.
 ///
 /// # Errors
-/// The judges cannot be reached, or `n` is out of range.
+/// The worker cannot be reached, or `n` is out of range.
 pub(crate) async fn predict_grid(scenario: &[u8], n: u32) -> Result<Option<Figures>, String> {
     let numbers = answer(call_predict_grid("predictGrid", &Uint8Array::from(scenario), n)).await?;
     Ok(Figures::from_numbers(n, &Float64Array::new(&numbers).to_vec()))
@@ -55,28 +55,28 @@ pub(crate) async fn predict_grid(scenario: &[u8], n: u32) -> Result<Option<Figur
 /// The scenario in a file.
 ///
 /// # Errors
-/// The error in the file and its place; or that the judges cannot be reached.
+/// The error in the file and its place; or that the worker cannot be reached.
 pub(crate) async fn read(file: &Uint8Array) -> Result<ScenarioFile, String> {
     let read = bytes(call_read("read", file)).await?;
     ScenarioFile::from_encoded(&read).map_err(told)
 }
 
-/// The judges' verdicts on a run.
+/// The checkers' verdicts on a run.
 ///
 /// # Errors
-/// The judges cannot be reached.
-pub(crate) async fn judge(question: &Question) -> Result<Judged, String> {
+/// The worker cannot be reached.
+pub(crate) async fn check(question: &Question) -> Result<Judged, String> {
     // Copies, since posting a view would copy the whole memory of the wasm to the worker.
     let (scenario, acts) = (Uint8Array::from(&*question.scenario), Uint8Array::from(&*question.acts));
     let (length, position) = (question.length as f64, question.position as f64);
-    let judged = bytes(call_judge("judge", &scenario, &acts, length, position)).await?;
+    let judged = bytes(call_check("judge", &scenario, &acts, length, position)).await?;
     Judged::from_bytes(&judged).map_err(told)
 }
 
-/// The text of a scenario file: the scenario of a run, with the acts by hand as steps.
+/// The text of a scenario file: the scenario of a run, with the manual actions as steps.
 ///
 /// # Errors
-/// The judges cannot be reached.
+/// The worker cannot be reached.
 pub(crate) fn write(run: &Recording) -> impl Future<Output = Result<String, String>> + use<> {
     let (scenario, acts) = (run.file().to_bytes(), acts_to_bytes(run.acts()));
     let called = call_write("write", &Uint8Array::from(&*scenario), &Uint8Array::from(&*acts));

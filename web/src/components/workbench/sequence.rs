@@ -1,4 +1,4 @@
-//! The Sequence view in small, which stays in sight whatever is on the stage.
+//! A small Sequence view, which stays visible whatever is on the stage.
 
 use crate::components::stage::pointer::Pointer;
 use crate::hooks::{use_page, use_picture, use_size};
@@ -8,7 +8,7 @@ use ringside_scene::StageView;
 use yew::prelude::*;
 
 #[function_component]
-pub(crate) fn SpaceTime() -> Html {
+pub(crate) fn SequenceStrip() -> Html {
     let (page, stage, view) = (use_page(), use_node_ref(), StageView::SEQUENCE);
     let size = use_size(&stage);
     let still = use_picture(Layer::Position, Some(view));

@@ -1,4 +1,4 @@
-//! Asks the judges about the run on the page, one question at a time.
+//! Asks the checkers about the run on the page, one question at a time.
 
 use crate::handle::Handle;
 use crate::judges;
@@ -8,15 +8,15 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Before each question the judges rest, for a millisecond per so many events of the run. They go through the whole
+/// Before each check there is a pause of a millisecond per this many events of the run. Checkers go through the whole
 /// run, on a machine that also has a page to draw.
 const EVENTS_A_MS: u64 = 50;
 /// The longest rest, in milliseconds.
 const LONGEST_MS: u64 = 1_000;
 
-/// Asks the judges whenever a revision of the session has something to judge.
+/// Asks the checkers whenever a revision of the session has something to check.
 #[hook]
-pub(crate) fn use_judges(handle: &Handle, revision: u64) {
+pub(crate) fn use_checks(handle: &Handle, revision: u64) {
     let asking = use_memo((), |()| Rc::new(Cell::new(false)));
     let handle = handle.clone();
     use_effect_with(revision, move |_| {
@@ -26,8 +26,8 @@ pub(crate) fn use_judges(handle: &Handle, revision: u64) {
     });
 }
 
-/// Asks the judges until no question is left. `before` is the generation and the position at which their rest began. If
-/// the clock was moved by hand since, they rest again: the question would soon be another one.
+/// Asks the checkers until no question is left. `before` is the generation and the position at which the pause began. If
+/// the visitor has moved the clock since, it pauses again: the question would soon be another one.
 fn ask(handle: Handle, asking: Rc<Cell<bool>>, before: Option<(u64, u64)>) {
     let Some(question) = handle.read().question() else {
         asking.set(false);
@@ -38,9 +38,9 @@ fn ask(handle: Handle, asking: Rc<Cell<bool>>, before: Option<(u64, u64)>) {
     let rested = before.is_some_and(|before| before == here || handle.read().playing());
     if rest == 0 || rested {
         spawn_local(async move {
-            let judged = judges::judge(&question).await;
-            // Without judges the page works, but shows no verdicts. It asks again at the next moment.
-            handle.change_by_and_by(|session| session.answer(question.moment, judged));
+            let judged = judges::check(&question).await;
+            // Without checkers the page works, but shows no verdicts. It asks again at the next moment.
+            handle.change_lazily(|session| session.answer(question.moment, judged));
             ask(handle, asking, None);
         });
     } else {
@@ -48,7 +48,7 @@ fn ask(handle: Handle, asking: Rc<Cell<bool>>, before: Option<(u64, u64)>) {
     }
 }
 
-/// Calls `act` after so many milliseconds.
+/// Calls `act` after this many milliseconds.
 fn later(millis: u32, act: impl FnOnce() + 'static) {
     Timeout::new(millis, act).forget();
 }

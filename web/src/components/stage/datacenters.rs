@@ -9,7 +9,7 @@ use ringside_scene::sites::{self, Does, Floor, Frame, Handle};
 use ringside_sim::Act;
 use yew::prelude::*;
 
-/// The buttons of racks, data centres and clients.
+/// The buttons of racks, datacenters and clients.
 pub(super) fn buttons(page: &Page, board: Size) -> Html {
     let handles = page.with_view(|view| sites::handles(view, &Floor::new(view, board)));
     let button = |(index, handle): (usize, Handle)| {

@@ -1,11 +1,12 @@
-//! The stage and its tabs: three canvases by how often they change, real elements over the nodes, and a text alternative.
+//! The stage and its tabs. A view has three canvases, which are repainted at different rates, buttons over its nodes, and a text
+//! alternative.
 
 use super::availability::Survival;
 use super::legend::Legend;
 use super::nodes::Nodes;
 use super::pointer::Pointer;
-use super::trail::Trail;
-use super::{bar, sites};
+use super::request_path::RequestPath;
+use super::{bar, datacenters};
 use crate::components::guarantees::{self, Guarantees, Memory};
 use crate::components::inspector::charts::ChartsTab;
 use crate::components::widgets::tabs::Tabs;
@@ -18,13 +19,13 @@ use crate::state::{Mode, UiAction};
 use ringside_scene::{Size, StageView, View, narrate, text};
 use yew::prelude::*;
 
-/// The most messages that are told one by one; a last line counts the others.
-const TOLD: usize = 50;
+/// The most messages that are listed one by one; a last line counts the others.
+const MOST_LISTED: usize = 50;
 /// The windows with room for a panel beside the picture.
 pub(crate) const ROOM_BESIDE: &str = "(min-width: 1200px)";
 
 #[function_component]
-pub(crate) fn Theatre() -> Html {
+pub(crate) fn StageViews() -> Html {
     let page = use_page();
     let memory = use_mut_ref(Memory::default);
     let stage = if page.session().pair(|_| ()).is_some() {
@@ -89,10 +90,10 @@ fn Stage() -> Html {
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
             if beside && view == StageView::QUORUM { <TradeOffs/> }
-            if beside && has_trail(&page) { <Trail/> }
+            if beside && has_request_path(&page) { <RequestPath/> }
             if !playing {
                 { alternative(lines) }
-                { page.with_view(under_way) }
+                { page.with_view(in_flight) }
             }
             <div class="stage-bar">
                 <Nodes {size} beside=true/>
@@ -105,7 +106,7 @@ fn Stage() -> Html {
 }
 
 /// Whether the request's path belongs to the view on the stage.
-pub(crate) fn has_trail(page: &Page) -> bool {
+pub(crate) fn has_request_path(page: &Page) -> bool {
     let home = StageView::home(page.session().recording().setup());
     page.mode() == Mode::Playground && !page.compares() && !page.ui.guarantees && page.view() == home
 }
@@ -154,14 +155,14 @@ fn Canvases(props: &CanvasesProps) -> Html {
             <canvas ref={still} aria-hidden="true"/>
             <canvas ref={moving} aria-hidden="true" {onclick} {onmousemove} {onmouseleave}/>
             <Nodes size={props.size}/>
-            if view == StageView::DATACENTERS { { sites::buttons(&page, size) } }
+            if view == StageView::DATACENTERS { { datacenters::buttons(&page, size) } }
         </>
     }
 }
 
-/// The messages under way as sentences, for screen readers.
-fn under_way(view: &View<'_>) -> Html {
-    let (messages, all) = narrate::under_way(view, TOLD);
+/// The messages in flight as sentences, for screen readers.
+fn in_flight(view: &View<'_>) -> Html {
+    let (messages, all) = narrate::under_way(view, MOST_LISTED);
     let rest = all.saturating_sub(messages.len());
     html! {
         <ul class="off-screen" aria-label="Messages in flight">

@@ -1,7 +1,7 @@
 //! The controls of an embed: what they show, and what a reader's gestures do.
 
 use super::Cluster;
-use super::look::{board, has_boards};
+use super::picture::{board, has_boards};
 use ringside_core::NodeId;
 use ringside_core::order::inserted;
 use ringside_player::Quorum;
@@ -101,7 +101,7 @@ impl Cluster {
             self.session.pause();
             self.session.preview_quorum(quorum(name).zip(to.parse().ok()));
             self.tuned = Some((before, self.session.position()));
-        } else if !self.study(gesture, still) {
+        } else if !self.perform_in_lesson(gesture, still) {
             self.session.finish();
             self.act(gesture)?;
             if self.session.generation() != before {
@@ -114,7 +114,7 @@ impl Cluster {
         Ok(self.session.generation() != before)
     }
 
-    /// Sliders act on the right side of a comparison, and other gestures on the story of both.
+    /// Sliders apply to the right side of a comparison, and other gestures to the story of both.
     fn perform_compared(&mut self, gesture: &[&str]) -> Result<bool, String> {
         match *gesture {
             ["drag", name, to] => self.session.preview_quorum(quorum(name).zip(to.parse().ok())),

@@ -1,4 +1,4 @@
-//! Buttons that act on the selected node, below the stage.
+//! Buttons for actions on the selected node, below the stage.
 
 use super::links::Links;
 use super::members::Replace;
@@ -17,7 +17,7 @@ const AHEAD: i64 = 10_000_000;
 const FAST: i32 = 10_000;
 
 #[function_component]
-pub(crate) fn Acts() -> Html {
+pub(crate) fn NodeActions() -> Html {
     let page = use_page();
 
     let session = page.session();
@@ -56,7 +56,7 @@ fn acts(page: &Page, snapshot: &Snapshot, node: Option<&NodeSnapshot>) -> Html {
                     if snapshot.plan.has(node.id) {
                         <Replace dead={node.id}/>
                     }
-                    { for of_the_dead(snapshot, node.id).map(button) }
+                    { for membership_action(snapshot, node.id).map(button) }
                 }
             </>
         }
@@ -74,10 +74,10 @@ fn acts(page: &Page, snapshot: &Snapshot, node: Option<&NodeSnapshot>) -> Html {
     }
 }
 
-/// An act on a node: the word on its button, and the act itself.
+/// An action on a node: the word on its button, and the action itself.
 type NodeButton = (&'static str, fn(NodeId) -> Act);
 
-/// The acts for a node in this state. The first is also what the key K does.
+/// The actions for a node in this state. The first is also what the key K does.
 const fn deeds(state: NodeState) -> &'static [NodeButton] {
     match state {
         NodeState::Up => &[("Crash", Act::Crash), ("Pause node", Act::Pause), ("Leave", Act::Leave)],
@@ -92,8 +92,8 @@ const fn deeds(state: NodeState) -> &'static [NodeButton] {
     }
 }
 
-/// The act on a dead node's membership, besides replacing it: removing it, or aborting a pending change.
-fn of_the_dead(snapshot: &Snapshot, dead: NodeId) -> Option<(&'static str, Act)> {
+/// The action on a dead node's membership, besides replacing it: removing it, or aborting a pending change.
+fn membership_action(snapshot: &Snapshot, dead: NodeId) -> Option<(&'static str, Act)> {
     let wish = snapshot.nodes.iter().find_map(|node| node.members.wish(dead));
     match (snapshot.plan.has(dead), wish) {
         (true, Some(Want::Remove)) => Some(("Keep", Act::Abort(dead))),
@@ -103,7 +103,7 @@ fn of_the_dead(snapshot: &Snapshot, dead: NodeId) -> Option<(&'static str, Act)>
     }
 }
 
-/// Further acts for a running node: on its links, its clock, its replicas.
+/// Further actions for a running node: on its links, its clock, its replicas.
 fn more(snapshot: &Snapshot, node: &NodeSnapshot) -> Vec<(&'static str, Act)> {
     let id = node.id;
     if node.state != NodeState::Up {

@@ -9,7 +9,7 @@ const ANSWERS: usize = 5;
 const SEEN: &str = "What clients saw";
 
 #[function_component]
-pub(crate) fn Trail() -> Html {
+pub(crate) fn RequestPath() -> Html {
     let (path, answers) = use_page().with_scene(|scene| (scene.path(), scene.answers(ANSWERS)));
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">

@@ -12,7 +12,7 @@ use yew::prelude::*;
 const MOST: usize = 500;
 
 #[function_component]
-pub(crate) fn Sifting() -> Html {
+pub(crate) fn LogFilter() -> Html {
     let page = use_page();
     let session = page.session();
     let (setup, filter) = (session.recording().setup(), in_force(&page));

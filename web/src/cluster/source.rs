@@ -12,7 +12,7 @@ pub(super) struct Opened {
     /// Its name, where it is a built-in one.
     pub(super) name: Option<String>,
     pub(super) scenario: ScenarioFile,
-    /// The acts by hand in it.
+    /// The manual actions in it.
     pub(super) acts: Vec<Placed>,
     /// The place in the run to begin at.
     pub(super) place: Option<Place>,
@@ -36,11 +36,13 @@ pub(super) fn open(given: &str) -> Result<Opened, String> {
         let settings = serde_json::from_str(given).map_err(|error| format!("this is not JSON: {error}"))?;
         // The text is generated, so its line and column numbers would mean nothing to the caller.
         let scenario = ScenarioFile::parse(&document(settings)).map_err(|error| error.message)?;
-        return Ok(by_itself(scenario));
+        return Ok(without_actions(scenario));
     }
     match fragment(given) {
         Some(fragment) => linked(fragment),
-        None => ScenarioFile::from_bytes(text.as_bytes()).map(by_itself).map_err(|error| error.to_string()),
+        None => {
+            ScenarioFile::from_bytes(text.as_bytes()).map(without_actions).map_err(|error| error.to_string())
+        }
     }
 }
 
@@ -53,7 +55,7 @@ pub(crate) fn fragment(text: &str) -> Option<&str> {
     (!is_setting && !is_player_line && !text.trim().contains(['\n', '\r', '"'])).then_some(fragment)
 }
 
-fn by_itself(scenario: ScenarioFile) -> Opened {
+fn without_actions(scenario: ScenarioFile) -> Opened {
     Opened { name: None, scenario, acts: Vec::new(), place: None, versus: None }
 }
 

@@ -1,5 +1,5 @@
-//! Keeping the visit for as long as the tab is open, so that loading the page again brings it back. Tabs have stores of
-//! their own. A store may be missing or full: then nothing is kept.
+//! Saves the visit in session storage, so that a reload restores it. Each tab has a store of
+//! its own. If that is missing or full, nothing is saved.
 
 use super::Page;
 use crate::state::Ui;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// The name in the store, where static/first.js looks, too, and the mark of an entry in the tab's history.
 const NAME: &str = "ringside-visit";
-/// An act is kept when no other has followed it for so many milliseconds.
+/// An action is kept when no other has followed it for this many milliseconds.
 const SOON: u32 = 500;
 
 /// The window and its store. There is none for a page in a frame: that would share the store of the page around it.
@@ -35,14 +35,14 @@ fn mark(window: &Window) {
     if !is_marked(window)
         && let Ok(history) = window.history()
     {
-        // Without the mark only an address that asks for nothing goes on with the visit.
+        // Without the mark only a URL that asks for nothing goes on with the visit.
         let _ = history.replace_state(&NAME.into(), "");
     }
 }
 
 /// The kept visit, if the page is to go on with it. It is taken out of the store, so that a run that crashes the page does
 /// so only once.
-pub(crate) fn kept_visit() -> Option<Visit> {
+pub(crate) fn saved_visit() -> Option<Visit> {
     let (window, store) = place()?;
     let visit = Visit::read(&store.get_item(NAME).ok()??);
     // The store that has just given it does not refuse this.
@@ -74,9 +74,9 @@ fn keep(page: &Page) {
     }
 }
 
-/// Keeps the visit after each act, and when the page is hidden or left.
+/// Keeps the visit after each action, and when the page is hidden or left.
 #[hook]
-pub(crate) fn use_keeping(page: &Page) {
+pub(crate) fn use_saved_visit(page: &Page) {
     let latest = use_mut_ref(|| page.clone());
     latest.replace(page.clone());
     {

@@ -104,7 +104,7 @@ impl Cluster {
         let shown = self.shown(view).ok().filter(|_| view.is_some() || self.is_tuned());
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
-        let rest = match self.said_in_still().filter(|_| shown != Some(StageView::QUORUM)) {
+        let rest = match self.still_caption().filter(|_| shown != Some(StageView::QUORUM)) {
             Some(said) if !format!("{lead} {rest}").contains(&said) => format!("{rest} {said}"),
             _ => rest,
         };
@@ -112,7 +112,7 @@ impl Cluster {
     }
 
     /// The text of the latest step, while an author's own scenario shows its first picture. That may be all that a reader sees.
-    fn said_in_still(&self) -> Option<String> {
+    fn still_caption(&self) -> Option<String> {
         let here = (self.session.generation(), self.session.position());
         let is_first = self.name.is_none() && [self.still, self.begun].contains(&Some(here));
         is_first.then(|| self.scene(|scene| scene.said())).flatten()
