@@ -64,7 +64,7 @@ fn progress_outlasts_the_page_until_it_is_reset() {
     page.get("link", "Take the lesson").click();
     page.region("Lesson").get("heading", TITLES[3]).wait();
     (1..=2).for_each(|step| next(&visit, step));
-    visit.anew("#lessons");
+    visit.reload_at("#lessons");
     assert_eq!(cards(&visit)[3], "Quorum overlap step 2 of 5");
     page.get("link", "Continue: Quorum overlap").click();
     page.region("Lesson").wait_text("step 2 of 5");
@@ -79,7 +79,7 @@ fn progress_outlasts_the_page_until_it_is_reset() {
     page.get("link", "Continue: The read path and read repair").wait();
     page.button("Reset progress").click();
     page.get("link", "Start: Consistent hashing").wait();
-    visit.anew("#lessons");
+    visit.reload_at("#lessons");
     assert_eq!(cards(&visit)[3], "Quorum overlap 5 steps");
     page.assert_no_errors();
 }

@@ -46,7 +46,7 @@ fn the_stage_of_a_phone_stays_in_place_while_controls_are_used() {
     assert_eq!(place(page), before, "with a picked view and the panel scrolled");
     assert_in_sight(&page.region("Ring"));
 
-    visit.anew("#s=sandbox");
+    visit.reload_at("#s=sandbox");
     visit.unfold();
     let before = place(page);
     page.get("form", "New node").get("button", "Join").click();
@@ -115,7 +115,7 @@ fn captions_cover_no_controls_in_lessons_four_and_five() {
         }
     };
     for name in ["stale-read", "overlap"] {
-        visit.anew(&format!("#s={name}&stage=story"));
+        visit.reload_at(&format!("#s={name}&stage=story"));
         for (step, stop) in (1..).zip(&native(name).scenario().lesson.as_ref().expect("it is a lesson").stops)
         {
             page.button("Next").click();
@@ -152,7 +152,7 @@ fn node_buttons_and_tabs_cover_nothing_of_the_picture() {
     visit.select_node("C", "up");
     page.button("Crash C").wait();
     is_free("the playground");
-    visit.anew("#s=sandbox");
+    visit.reload_at("#s=sandbox");
     visit.select_node("C", "up");
     is_free("the workbench");
     visit.unfold();

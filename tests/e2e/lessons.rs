@@ -52,7 +52,7 @@ fn every_lesson_can_be_walked_by_keyboard_alone() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
     for (name, scenario, lesson) in lessons() {
-        visit.anew(&format!("#s={name}&stage=story"));
+        visit.reload_at(&format!("#s={name}&stage=story"));
         let panel = page.region("Lesson");
         let count = lesson.stops.len();
         panel.wait_text(&format!("{count} steps"));
@@ -143,7 +143,7 @@ fn playing_pauses_at_stops_and_page_keys_turn_anywhere() {
     visit.to_end();
     panel.wait_text("step 4 of 4");
     page.button("Next lesson").wait();
-    visit.anew("#s=sandbox");
+    visit.reload_at("#s=sandbox");
     assert!(!page.region("Lesson").exists());
     page.slider("N").press(keys::PAGE_DOWN);
     page.slider("N").wait_value("2");

@@ -60,7 +60,7 @@ fn a_link_that_cannot_be_opened_leaves_a_page_that_works() {
     }
     // … and loaded with the page.
     for fragment in ["#s=%00", "#v1.x.y", fragments.last().expect("there are some").as_str()] {
-        visit.anew(fragment);
+        visit.reload_at(fragment);
         is_usable(&visit, &fragment.chars().take(40).collect::<String>());
     }
     let missing: Vec<_> = visit.site.asked().into_iter().filter(|path| path.starts_with("missing")).collect();
@@ -75,7 +75,7 @@ fn a_link_opens_at_its_moment() {
     let whole = visit.moment().of;
     // Past the end is the end, and no time is too great.
     for at in ["1h", "99999999999999999999h"] {
-        visit.anew(&format!("#s=not-linearizable&at={at}"));
+        visit.reload_at(&format!("#s=not-linearizable&at={at}"));
         let now = visit.moment();
         assert_eq!((now.event, now.of), (whole, whole), "{at}");
     }

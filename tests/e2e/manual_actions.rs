@@ -37,7 +37,7 @@ fn the_page_says_the_digest_that_the_command_line_says_and_copies_it() {
     let visit = Visit::to("#s=stale-read");
     let page = &visit.page;
     for name in ["stale-read", "sandbox", "hinted-handoff"] {
-        visit.anew(&format!("#s={name}"));
+        visit.reload_at(&format!("#s={name}"));
         visit.to_end();
         page.button("More").click();
         let digest = format!("{:016x}", native(name).digest());

@@ -37,11 +37,11 @@ fn loading_the_page_again_brings_the_run_back_with_what_was_chosen() {
     is_back();
     assert!(page.url().ends_with("#s=sandbox"), "the address is as it was: {}", page.url());
     // A URL without a fragment also restores it; a link opens what it names.
-    visit.anew("");
+    visit.reload_at("");
     is_back();
-    visit.anew("#s=sandbox");
+    visit.reload_at("#s=sandbox");
     visit.wait_moment("the empty sandbox", |now| now.of == 0);
-    visit.anew("#s=stale-read&at=23ms");
+    visit.reload_at("#s=stale-read&at=23ms");
     assert_eq!(visit.moment().time, "23 ms");
     page.assert_no_errors();
 }

@@ -13,7 +13,7 @@ fn every_scenario_opens_by_its_link_and_is_the_run_of_the_command_line() {
         // The playground would open without the inspector.
         let is_playground = [PLAYGROUND, "playground"].contains(&name);
         let more = if is_playground { "&stage=explore" } else { "" };
-        visit.anew(&format!("#s={name}{more}"));
+        visit.reload_at(&format!("#s={name}{more}"));
         let recording = native(name);
         page.combobox("Scenario").wait_value(name);
         let start = visit.wait_moment(name, |now| now.of == recording.len());
@@ -70,7 +70,7 @@ fn every_scenario_opens_from_the_list() {
 fn overlapping_quorums_are_not_linearizability() {
     let visit = Visit::to("#s=not-linearizable");
     for (name, verdict) in [("not-linearizable", "broken"), ("not-linearizable-blocking", "holds")] {
-        visit.anew(&format!("#s={name}"));
+        visit.reload_at(&format!("#s={name}"));
         assert_eq!(visit.verdict("linearizable"), "not violated so far", "the run is not over");
         visit.to_end();
         let recording = native(name);

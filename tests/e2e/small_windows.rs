@@ -101,7 +101,7 @@ fn the_sentence_is_seen_whole() {
           return cut;
         })().then(done, (error) => done(String(error)));";
     for stage in ["", "&stage=story"] {
-        visit.anew(&format!("#s=late-clock{stage}"));
+        visit.reload_at(&format!("#s=late-clock{stage}"));
         for (width, height) in [(1024, 768), (1440, 900)] {
             page.resize(width, height);
             let last = visit.to_end().of;

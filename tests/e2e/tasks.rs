@@ -53,7 +53,7 @@ fn every_task_can_be_done_with_its_own_controls() {
     let panel = page.region("Lesson");
     for (name, scenario, lesson) in lessons() {
         let mut settings = SETTINGS.iter().filter(|setting| setting[0] == name);
-        visit.anew(&format!("#s={name}&stage=story"));
+        visit.reload_at(&format!("#s={name}&stage=story"));
         for (step, stop) in (1..).zip(&lesson.stops) {
             let place = format!("step {step} of ");
             // A task may have played up to this step.

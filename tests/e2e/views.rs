@@ -32,7 +32,7 @@ fn the_stage_follows_the_story_until_a_view_is_picked() {
     page.button("Follow").click();
     visit.picture("Ring").wait_text("holds rye");
     assert!(!page.button("Follow").exists() && !page.url().contains("view="));
-    visit.anew("#s=playground&view=nothing");
+    visit.reload_at("#s=playground&view=nothing");
     page.status().wait_text("There is no view “nothing”. The views are: ring, ");
     page.assert_no_errors();
 }
@@ -45,7 +45,7 @@ fn an_empty_view_offers_the_action_that_fills_it() {
     page.region("Merkle trees").wait_text("No Merkle trees have been compared yet.");
     visit.ask("Try it: repair a stale replica");
     visit.picture("Merkle trees").wait_text("sent cart.");
-    visit.anew("#s=sandbox&view=versions");
+    visit.reload_at("#s=sandbox&view=versions");
     visit.ask("Try it: put a value");
     visit.picture("Versions").wait_text("current");
     page.assert_no_errors();

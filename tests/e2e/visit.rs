@@ -113,7 +113,7 @@ impl Visit {
 
     /// Reloads the page at another fragment. Changing only the fragment would not reload it.
     #[track_caller]
-    pub(crate) fn anew(&self, fragment: &str) {
+    pub(crate) fn reload_at(&self, fragment: &str) {
         self.page.open_raw("about:blank");
         self.page.open(&self.site.url(fragment));
     }

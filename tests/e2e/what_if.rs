@@ -49,7 +49,7 @@ fn a_slider_leads_to_a_stale_read_in_one_click_and_to_its_fresh_twin_in_another(
     page.button("Play").click();
     page.status().wait_text("Read repair updated");
 
-    visit.anew(&link[link.find('#').expect("a link has a fragment")..]);
+    visit.reload_at(&link[link.find('#').expect("a link has a fragment")..]);
     page.status().wait_text("with R = 3 and W = 1, it returns tea.");
     page.assert_no_errors();
 }
@@ -118,10 +118,10 @@ fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_viola
 fn a_comparison_that_is_not_possible_says_why() {
     let visit = Visit::to("#s=stale-read&versus=r=9");
     visit.page.status().wait_text("There is no comparison: versus: r = 9 is more than n = 3");
-    visit.anew("#s=sandbox");
+    visit.reload_at("#s=sandbox");
     visit.page.button("Compare").click();
     visit.page.status().wait_text("nothing has happened yet");
-    visit.anew("#s=stale-read&versus=r=2%20w=2");
+    visit.reload_at("#s=stale-read&versus=r=2%20w=2");
     visit.picture("Comparison").wait_text("R = 2 and W = 2: Fresh read");
     visit.page.assert_no_errors();
 }

@@ -18,7 +18,7 @@ usage: cargo xtask COMMAND
                                 small, large, seeks, wasm, peers; all by default
   hosts [NAME]...               the player inside docusaurus, mdbook, mkdocs, reveal, sphinx, vitepress, react, vue; all by default
   figures                       the pictures of README and docs, into docs/
-  gallery                       every view of the page in both themes and three sizes, into target/gallery
+  gallery                       every view of the page in both themes and two sizes, into target/gallery
   tools                         install the tools and say where they are
 
 Environment: RINGSIDE_TOOLS (folder of the cache; default ~/.cache/ringside), CHROME and CHROMEDRIVER (paths of

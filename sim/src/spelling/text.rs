@@ -48,9 +48,9 @@ pub(crate) fn meant<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Opt
         let shorter = length.min(candidate.chars().count());
         distance == 0 || (distance < shorter && distance <= (length / 3).max(1))
     };
-    let lower = word.to_lowercase();
+    let lower = word.to_ascii_lowercase();
     known
-        .map(|candidate| (distance(&lower, &candidate.to_lowercase()), candidate))
+        .map(|candidate| (distance(&lower, &candidate.to_ascii_lowercase()), candidate))
         .filter(likely)
         .min_by_key(|&(distance, _)| distance)
         .map(|(_, candidate)| candidate)

@@ -2,7 +2,7 @@
 //! `judge(scenario, acts, length, position)`, `predict(scenario, n, r, w)`, `predictGrid(scenario, n)`, `digestOf(toml)`
 //! and `run(toml)`.
 
-use super::bench::Bench;
+use super::run_cache::RunCache;
 use super::text;
 use js_sys::Error;
 use ringside_scene::charts::{self, Predicted, TRIALS, micros};
@@ -16,15 +16,15 @@ use wasm_bindgen::prelude::*;
 
 /// The result of `run`.
 #[derive(Debug, Serialize)]
-struct Ran<'a> {
+struct RunSummary<'a> {
     digest: String,
     events: f64,
-    ops: Vec<RanOp<'a>>,
+    ops: Vec<OpSummary<'a>>,
 }
 
 /// One operation, in the words of `ringside run --json`.
 #[derive(Debug, Serialize)]
-struct RanOp<'a> {
+struct OpSummary<'a> {
     id: &'a str,
     client: &'a str,
     kind: &'static str,
@@ -42,36 +42,36 @@ struct RanOp<'a> {
 /// Reads a scenario file, and gives it back in the form of `ScenarioFile::from_encoded`.
 ///
 /// # Errors
-/// A JavaScript `Error` with `line:column: message` where the scenario is not right.
+/// A JavaScript `Error` with `line:column: message` where the scenario is invalid.
 #[wasm_bindgen]
 pub fn read(bytes: &[u8]) -> Result<Vec<u8>, JsValue> {
     let read = ScenarioFile::from_bytes(bytes).map(|scenario| scenario.to_bytes());
     read.map_err(thrown)
 }
 
-/// The text of a scenario file: the scenario, with the acts by hand as its last steps. Both are given as for [`judge`].
+/// The text of a scenario file: the scenario, with the manual actions as its last steps. Both are given as for [`judge`].
 ///
 /// # Errors
-/// A JavaScript `Error` where the bytes are no scenario or no acts on it.
+/// A JavaScript `Error` where the bytes are not a valid scenario with actions on it.
 #[wasm_bindgen]
 pub fn write(scenario: &[u8], acts: &[u8]) -> Result<String, JsValue> {
     text::write(scenario, acts).map_err(thrown)
 }
 
 thread_local! {
-    /// The bench of this instance of the wasm.
-    static BENCH: RefCell<Bench> = RefCell::default();
+    /// The cache of this instance of the wasm.
+    static RUN_CACHE: RefCell<RunCache> = RefCell::default();
 }
 
-/// Judges a run: every claim after `position` events, and everything that breaks within `length` events. The run is
+/// Checks a run: every property after `position` events, and all violations within `length` events. The run is
 /// given as bytes of `ScenarioFile::to_bytes` and `share::acts_to_bytes`. Returns bytes for `Judged::from_bytes`.
 ///
 /// # Errors
-/// A JavaScript `Error` where the bytes are no scenario or no acts on it.
+/// A JavaScript `Error` where the bytes are not a valid scenario with actions on it.
 #[wasm_bindgen]
 pub fn judge(scenario: &[u8], acts: &[u8], length: f64, position: f64) -> Result<Vec<u8>, JsValue> {
-    BENCH.with_borrow_mut(|bench| {
-        let judged = bench.judge(scenario, acts, length as u64, position as u64);
+    RUN_CACHE.with_borrow_mut(|cache| {
+        let judged = cache.check(scenario, acts, length as u64, position as u64);
         judged.map(|judged| judged.to_bytes()).map_err(thrown)
     })
 }
@@ -108,42 +108,42 @@ fn model(scenario: &[u8], n: u32, r: u32, w: u32) -> Result<Model, JsValue> {
     charts::model(delays, n, r, w).map_err(thrown)
 }
 
-/// The fingerprint of a scenario's whole run, as 16 hex digits: the same as `ringside digest` prints.
+/// The digest of a scenario's whole run, as 16 hex digits: the same as `ringside digest` prints.
 ///
 /// # Errors
-/// A JavaScript `Error` with `line:column: message` where the scenario is not right.
+/// A JavaScript `Error` with `line:column: message` where the scenario is invalid.
 #[wasm_bindgen(js_name = digestOf)]
 pub fn digest_of(toml: &str) -> Result<String, JsValue> {
-    ran(toml).map(|recording| format!("{:016x}", recording.digest()))
+    run_to_end(toml).map(|recording| format!("{:016x}", recording.digest()))
 }
 
 /// Runs a scenario to its end: `{ digest, events, ops }`.
 ///
 /// # Errors
-/// A JavaScript `Error` with `line:column: message` where the scenario is not right.
+/// A JavaScript `Error` with `line:column: message` where the scenario is invalid.
 #[wasm_bindgen]
 pub fn run(toml: &str) -> Result<JsValue, JsValue> {
-    let recording = ran(toml)?;
-    let ran = Ran {
+    let recording = run_to_end(toml)?;
+    let summary = RunSummary {
         digest: format!("{:016x}", recording.digest()),
         events: recording.len() as f64,
-        ops: recording.trace().requests().iter().map(|op| told(&recording, op)).collect(),
+        ops: recording.trace().requests().iter().map(|op| summarise(&recording, op)).collect(),
     };
-    serde_wasm_bindgen::to_value(&ran).map_err(JsValue::from)
+    serde_wasm_bindgen::to_value(&summary).map_err(JsValue::from)
 }
 
 fn thrown(error: impl Display) -> JsValue {
     Error::new(&error.to_string()).into()
 }
 
-fn ran(toml: &str) -> Result<Recording, JsValue> {
+fn run_to_end(toml: &str) -> Result<Recording, JsValue> {
     let scenario = ScenarioFile::from_bytes(toml.as_bytes()).map_err(thrown)?;
     let mut recording = Recording::open(scenario, Vec::new());
     recording.run_to_end();
     Ok(recording)
 }
 
-fn told<'a>(recording: &'a Recording, op: &'a Op) -> RanOp<'a> {
+fn summarise<'a>(recording: &'a Recording, op: &'a Op) -> OpSummary<'a> {
     let setup = recording.setup();
     let millis = |time: ringside_core::Time| time.as_micros() as f64 / 1_000.0;
     let end = op.end.as_ref();
@@ -151,7 +151,7 @@ fn told<'a>(recording: &'a Recording, op: &'a Op) -> RanOp<'a> {
     let mut values: Vec<&str> =
         returned.map(|found| found.values().map(ringside_core::Value::as_str).collect()).unwrap_or_default();
     values.sort_unstable();
-    RanOp {
+    OpSummary {
         id: &op.id,
         client: &op.client,
         kind: op.kind.name(),

@@ -4,8 +4,8 @@
 //! them through `client`. That uses `ringsideJudges(name, …)` of `static/boot.js`, which calls what [`api`] exports.
 
 pub mod api;
-mod bench;
 mod client;
+mod run_cache;
 mod text;
 
 pub(crate) use client::{check, predict, predict_grid, read, write};

@@ -13,11 +13,20 @@ fn scenario(name: Option<&str>, title: &str) -> String {
         return name.to_owned();
     }
     let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    let words: Vec<String> = words.map(str::to_lowercase).collect();
+    let words: Vec<String> = words.map(lower_case).collect();
     let short: String = words.join("-").chars().take(LONGEST).collect();
     match short.trim_end_matches('-') {
         "" => "ringside".to_owned(),
         short => short.to_owned(),
+    }
+}
+
+/// The browser has Unicode's case tables already; Rust's would add to the wasm.
+fn lower_case(word: &str) -> String {
+    if cfg!(target_arch = "wasm32") {
+        js_sys::JsString::from(word).to_lower_case().into()
+    } else {
+        word.to_lowercase()
     }
 }
 

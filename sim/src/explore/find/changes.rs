@@ -100,7 +100,10 @@ impl Change {
         let words = match (store, self) {
             (Store::Cassandra, Self::Reads(level) | Self::Writes(level)) => {
                 let verb = if matches!(self, Self::Reads(_)) { "read" } else { "write" };
-                return Some(format!("{verb} at {}", level_name(level).to_uppercase().replace('-', "_")));
+                return Some(format!(
+                    "{verb} at {}",
+                    level_name(level).to_ascii_uppercase().replace('-', "_")
+                ));
             }
             (_, Self::Reads(level) | Self::Writes(level)) => {
                 return (!level.is_local() && level != Level::EachQuorum)

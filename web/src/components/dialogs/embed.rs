@@ -172,7 +172,7 @@ fn Snippet(props: &SnippetProps) -> Html {
             <div class="snippet-head">
                 <span><b>{ props.name }</b>{ " " }<span class="quiet">{ props.about }</span></span>
                 <span role="status">{ *said }</span>
-                <button type="button" aria-label={format!("Copy {}", props.name.to_lowercase())} onclick={copy}>{ "Copy" }</button>
+                <button type="button" aria-label={format!("Copy {}", props.name.to_ascii_lowercase())} onclick={copy}>{ "Copy" }</button>
             </div>
             <textarea ref={field} readonly=true spellcheck="false" aria-label={props.name} {rows} value={props.text.clone()}/>
         </div>

@@ -43,7 +43,7 @@ fn counterexample(found: &Counterexample, column: usize, watch: &Callback<Watche
         let (link, remedy) = (found.link.clone(), remedy.map(|remedy| remedy.setting.clone()));
         watch.reform(move |_: MouseEvent| Watched { link: link.clone(), remedy: remedy.clone(), compares })
     };
-    let class = Fault::ALL[column].title().to_lowercase();
+    let class = Fault::ALL[column].title().to_ascii_lowercase();
     let effect = found.remedy.effect(&format!("with faults up to “{class}”"));
     html! {
         <>

@@ -101,7 +101,7 @@ fn faults(columns: &RangeInclusive<usize>) -> String {
     let name = |column: usize| {
         let fault = Fault::ALL[column];
         let article = if matches!(fault, Fault::Partition | Fault::Crash) { "a " } else { "" };
-        format!("{article}{}", fault.title().to_lowercase())
+        format!("{article}{}", fault.title().to_ascii_lowercase())
     };
     match (*columns.start(), *columns.end()) {
         (first, last) if first == last => format!("with {}", name(first)),

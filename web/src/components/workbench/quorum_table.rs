@@ -96,7 +96,7 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
     }
 }
 
-/// The model's figures for these delays and so many replicas; `None` until the judges have answered.
+/// The model's figures for these delays and this many replicas; `None` until the worker has answered.
 #[hook]
 fn use_figures(delays: Delays, replicas: u32) -> Option<Figures> {
     let known = use_state_eq(|| None);
@@ -105,7 +105,7 @@ fn use_figures(delays: Delays, replicas: u32) -> Option<Figures> {
         use_effect_with((delays, replicas), move |asked| {
             let asked = *asked;
             spawn_local(async move {
-                // Without judges, the table stands without figures.
+                // Without the worker, the table has no figures.
                 let figures = judges::predict_grid(&question(asked.0).to_bytes(), asked.1).await;
                 known.set(figures.ok().flatten().map(|figures| (asked, figures)));
             });
@@ -155,7 +155,7 @@ fn cell(handle: &Handle, config: &Config, table: &Table<'_>, (r, w): (u32, u32))
 fn show_choice(pane: &NodeRef) {
     let Some(pane) = pane.cast::<HtmlElement>() else { return };
     let find = |selector: &str| pane.query_selector(selector).ok()??.dyn_into::<HtmlElement>().ok();
-    // The headings stay where they are, so the first cell tells how much they cover.
+    // The headings stay where they are, so the first cell shows how much they cover.
     let (Some(first), Some(chosen)) = (find("td"), find("td.chosen")) else { return };
     let left = (first.offset_left(), chosen.offset_left(), chosen.offset_width());
     let top = (first.offset_top(), chosen.offset_top(), chosen.offset_height());

@@ -8,10 +8,10 @@ use ringside_sim::{Recording, ScenarioFile, share};
 
 /// Keeps one run.
 #[derive(Debug, Default)]
-pub(crate) struct Bench(Option<Case>);
+pub(crate) struct RunCache(Option<CachedRun>);
 
 #[derive(Debug)]
-struct Case {
+struct CachedRun {
     /// The scenario and the actions as they were given, to compare with those of the next question.
     scenario: Vec<u8>,
     acts: Vec<u8>,
@@ -20,35 +20,35 @@ struct Case {
     breaches: Option<(u64, Vec<Breach>)>,
 }
 
-impl Bench {
+impl RunCache {
     /// Checks a run: every property at `position`, and all violations within the first `length` events. The run is
     /// given as bytes of `ScenarioFile::to_bytes` and `share::acts_to_bytes`.
     ///
     /// # Errors
     /// The bytes are not a valid scenario with actions on it.
-    pub(crate) fn judge(
+    pub(crate) fn check(
         &mut self,
         scenario: &[u8],
         acts: &[u8],
         length: u64,
         position: u64,
     ) -> Result<Judged, share::Damaged> {
-        let kept = self.0.take().filter(|case| case.scenario == scenario && case.acts == acts);
-        let case = self.0.insert(match kept {
-            Some(case) => case,
-            None => Case::new(scenario, acts)?,
+        let kept = self.0.take().filter(|run| run.scenario == scenario && run.acts == acts);
+        let run = self.0.insert(match kept {
+            Some(run) => run,
+            None => CachedRun::new(scenario, acts)?,
         });
-        let recording = &mut case.recording;
+        let recording = &mut run.recording;
         recording.run_on(length.saturating_sub(recording.len()));
-        let breaches = case.breaches.take().filter(|(of, _)| *of == length);
+        let breaches = run.breaches.take().filter(|(of, _)| *of == length);
         let (_, breaches) =
-            case.breaches.insert(breaches.unwrap_or_else(|| (length, check::breaches(recording, length))));
+            run.breaches.insert(breaches.unwrap_or_else(|| (length, check::breaches(recording, length))));
         let tasks = check::lesson::done(recording, position);
         Ok(Judged { judgements: recording.judge(position), breaches: breaches.clone(), tasks })
     }
 }
 
-impl Case {
+impl CachedRun {
     fn new(scenario: &[u8], acts: &[u8]) -> Result<Self, share::Damaged> {
         let read = ScenarioFile::from_encoded(scenario)?;
         let manual = share::acts_from_bytes(acts, read.scenario())?;
@@ -73,19 +73,19 @@ mod tests {
         recording
     }
 
-    fn judged(bench: &mut Bench, of: &Recording, position: u64) -> Judged {
+    fn judged(cache: &mut RunCache, of: &Recording, position: u64) -> Judged {
         let (scenario, acts) = (of.scenario().to_bytes(), share::acts_to_bytes(of.acts()));
-        bench.judge(&scenario, &acts, of.len(), position).unwrap()
+        cache.check(&scenario, &acts, of.len(), position).unwrap()
     }
 
     #[test]
     fn the_bench_says_what_the_recording_says_wherever_one_looks() {
-        let mut bench = Bench::default();
+        let mut cache = RunCache::default();
         for (name, text) in BUILTIN {
             let recording = run(text);
             let some = usize::try_from(recording.len() / 12 + 1).unwrap();
             for position in (0..=recording.len()).rev().step_by(some) {
-                let judged = judged(&mut bench, &recording, position);
+                let judged = judged(&mut cache, &recording, position);
                 assert_eq!(judged.judgements, recording.judge(position), "{name} at {position}");
                 assert_eq!(judged.breaches, check::breaches(&recording, recording.len()), "{name}");
                 assert_eq!(judged.tasks, check::lesson::done(&recording, position), "{name} at {position}");
@@ -104,7 +104,8 @@ mod tests {
             session.run_to_end();
             session.go_to(recording.len());
             let asked = session.question().expect("nothing is checked yet");
-            let answer = Bench::default().judge(&asked.scenario, &asked.acts, asked.length, asked.position);
+            let answer =
+                RunCache::default().check(&asked.scenario, &asked.acts, asked.length, asked.position);
             session.answer(asked.moment, Ok(answer.unwrap()));
             for (number, done) in check::lesson::done(&recording, recording.len()).into_iter().enumerate() {
                 assert_eq!(session.task_done(number), done, "{name}, stop {number}");
@@ -117,21 +118,21 @@ mod tests {
     #[test]
     fn what_was_done_by_hand_is_judged_too() {
         let first = run(builtin("not-linearizable").unwrap());
-        let mut bench = Bench::default();
-        let before = judged(&mut bench, &first, first.len());
+        let mut cache = RunCache::default();
+        let before = judged(&mut cache, &first, first.len());
         let at = first.trace().time_of(3);
         let mut branch = first.branch(3, at, Act::Crash(NodeId(0))).unwrap();
         branch.run_to_end();
-        assert_eq!(judged(&mut bench, &branch, branch.len()).judgements, branch.judge(branch.len()));
-        assert_eq!(judged(&mut bench, &first, first.len()), before, "and the first run is as it was");
+        assert_eq!(judged(&mut cache, &branch, branch.len()).judgements, branch.judge(branch.len()));
+        assert_eq!(judged(&mut cache, &first, first.len()), before, "and the first run is as it was");
     }
 
     #[test]
     fn a_run_that_goes_on_is_judged_as_far_as_it_is_known() {
         let mut known = Recording::new(Scenario::parse(builtin("not-linearizable").unwrap()).unwrap());
-        let mut bench = Bench::default();
+        let mut cache = RunCache::default();
         while !known.run(5) {
-            assert_eq!(judged(&mut bench, &known, known.len()).judgements, known.judge(known.len()));
+            assert_eq!(judged(&mut cache, &known, known.len()).judgements, known.judge(known.len()));
         }
     }
 
@@ -140,7 +141,7 @@ mod tests {
         let held = "ringside = 1\n[[step]]\nat = \"0s\"\nhold = {}\n\
                     [[step]]\nat = \"1ms\"\nput = { key = \"cart\", value = \"milk\" }\n";
         let recording = run(held);
-        let judged = judged(&mut Bench::default(), &recording, recording.len());
+        let judged = judged(&mut RunCache::default(), &recording, recording.len());
         assert_eq!(judged.judgements, recording.judge(recording.len()));
         let of = |claim| judged.judgements.iter().find(|judged| judged.claim == claim).unwrap();
         assert_eq!(of(check::Claim::Convergence).verdict, check::Verdict::Broken);
@@ -149,9 +150,9 @@ mod tests {
     #[test]
     fn other_bytes_are_refused_and_do_no_harm() {
         let recording = run(builtin("sandbox").unwrap());
-        let mut bench = Bench::default();
-        assert!(bench.judge(&[1, 2, 3], &[0], 10, 10).is_err());
-        assert!(bench.judge(&recording.scenario().to_bytes(), &[9], 10, 10).is_err());
-        assert_eq!(judged(&mut bench, &recording, 0).judgements, recording.judge(0));
+        let mut cache = RunCache::default();
+        assert!(cache.check(&[1, 2, 3], &[0], 10, 10).is_err());
+        assert!(cache.check(&recording.scenario().to_bytes(), &[9], 10, 10).is_err());
+        assert_eq!(judged(&mut cache, &recording, 0).judgements, recording.judge(0));
     }
 }
