@@ -6,9 +6,8 @@
 //! curl -i http://127.0.0.1:7002/cart
 //! ```
 //!
-//! Each node has a thread of its own, [`run`], which is all that a program needs around a [`Node`]. Clients and the other
-//! nodes reach it by HTTP, one request per connection: see [`respond`]. A node believes whoever sends it messages, so keep
-//! to addresses of this machine.
+//! Each node runs [`run`] on its own thread. That loop is all that a host needs around a [`Node`]. Clients and peers connect
+//! over HTTP, one request per connection: see [`respond`]. Messages are not authenticated, so listen on loopback only.
 
 use ringside_core::*;
 use std::collections::BTreeMap;
@@ -23,15 +22,15 @@ use std::{env, fs, thread};
 
 type Fallible<T> = Result<T, Box<dyn Error>>;
 
-/// A message to a node, or a request of a client.
+/// An item in a node's inbox.
 enum Mail {
-    /// A message of another node.
+    /// A message from another node.
     Message(Envelope),
-    /// A client's request, and the way back to it.
+    /// A client request, with the channel for its response.
     Asked(Key, Ask, Sender<Answer>),
 }
 
-/// A clock that never goes back, and goes on over restarts, as hints on a disk need it.
+/// A monotonic clock that continues across restarts, because hints on disk store timestamps.
 #[derive(Clone, Copy)]
 struct Clock {
     /// The time since 1970 at `begun`.
@@ -39,7 +38,7 @@ struct Clock {
     begun: Instant,
 }
 
-/// The longest request, in bytes.
+/// The maximum request size, in bytes.
 const MOST: u64 = 1 << 24;
 
 fn main() -> Fallible<()> {
@@ -65,7 +64,7 @@ pub(crate) fn start(listeners: Vec<TcpListener>, folder: &Path) -> Fallible<()> 
     for ((id, name), listener) in cluster.nodes().zip(listeners) {
         let file = folder.join(format!("{name}.json"));
         let disk = load(&file).map_err(|error| format!("{}: {error}", file.display()))?;
-        // A boot number must never come again, not even if the disk is lost. Seconds do not.
+        // A boot number must never repeat, even if the disk is lost, so use the seconds since 1970.
         let boot = u32::try_from(clock.before.as_secs())?;
         let node = cluster.start(Start { id, boot, seed: boot.into(), at: clock.now() }, disk)?;
         let (sender, mail) = mpsc::channel();
@@ -84,7 +83,7 @@ pub(crate) fn start(listeners: Vec<TcpListener>, folder: &Path) -> Fallible<()> 
     Ok(())
 }
 
-/// Hands a node what reaches it, stores its disk, and carries what it sends.
+/// The run loop: passes inputs to the node, persists its disk, and sends its output.
 fn run(
     mut node: Node,
     clock: Clock,
@@ -98,7 +97,7 @@ fn run(
         let input = match mail.recv_timeout(node.next_wake().map_or(Duration::MAX, until)) {
             Ok(Mail::Message(envelope)) => Input::Delivered(envelope),
             Ok(Mail::Asked(key, ask, client)) => {
-                // The number is the only one in the cluster, since a turn takes longer than 1 µs.
+                // The id is unique across the cluster, because handling one input takes longer than 1 µs.
                 let id = RequestId(clock.now().as_micros() * 3 + u64::from(node.id().0));
                 clients.insert(id, client);
                 Input::Asked(Request { id, key, ask })
@@ -107,11 +106,11 @@ fn run(
             Err(RecvTimeoutError::Disconnected) => return Err(ErrorKind::BrokenPipe.into()),
         };
         node.handle(Now::at(clock.now()), input, &mut out);
-        // First the disk: what others hear of must outlast a crash.
+        // Persist first: any state that others learn of must survive a crash.
         store(file, node.disk())?;
         for item in out.drain() {
             match item {
-                // A message that does not get through is lost. Nodes send again what matters.
+                // Send errors are ignored: the protocol tolerates lost messages.
                 Out::Send(envelope) => drop(send(addresses, &envelope)),
                 Out::Reply(request, answer) => {
                     if let Some(client) = clients.remove(&request) {
@@ -140,7 +139,7 @@ fn load(file: &Path) -> Fallible<Disk> {
     }
 }
 
-/// Replaces a disk as a whole, so that a crash of this program leaves either the old one or the new one.
+/// Replaces the disk file atomically, so that a crash of this program leaves either the old or the new contents.
 fn store(file: &Path, disk: &Disk) -> io::Result<()> {
     let new = file.with_extension("new");
     fs::write(&new, serde_json::to_vec(disk)?)?;
@@ -149,14 +148,14 @@ fn store(file: &Path, disk: &Disk) -> io::Result<()> {
 
 /// Sends a message to another node.
 fn send(addresses: &[SocketAddr], envelope: &Envelope) -> io::Result<()> {
-    // A message from a node that is not there cannot be answered.
+    // This may be a reply to a sender that does not exist.
     let Some(to) = addresses.get(envelope.to.index()) else { return Ok(()) };
     let body = serde_json::to_string(envelope)?;
     let request = format!("POST / HTTP/1.1\r\nHost: {to}\r\nContent-Length: {}\r\n\r\n{body}", body.len());
     TcpStream::connect(to)?.write_all(request.as_bytes())
 }
 
-/// Answers one request. If the client has gone, that fails unnoticed.
+/// Serves one request. Write errors are ignored, since the client may have disconnected.
 fn serve(mut stream: &TcpStream, node: &Sender<Mail>) {
     let (head, body) =
         respond(stream, node).unwrap_or_else(|error| ("400 Bad Request".to_owned(), format!("{error}\n")));
@@ -167,9 +166,9 @@ fn serve(mut stream: &TcpStream, node: &Sender<Mail>) {
     drop(stream.write_all(answer.as_bytes()));
 }
 
-/// Does what a request asks, and returns the head and the body of the answer. The path is the key. `GET`, `PUT` and
-/// `DELETE` are a client's; the answer has a `Context`, and a put that brings it back replaces what was seen. `POST`
-/// brings a message of another node.
+/// Executes a request and returns the response head and body. The path is the key. `GET`, `PUT` and `DELETE` are client
+/// requests. Their response has a `Context` header, and a put that sends it back supersedes the versions returned. `POST`
+/// carries a message from another node.
 fn respond(stream: &TcpStream, node: &Sender<Mail>) -> Fallible<(String, String)> {
     stream.set_read_timeout(Some(Duration::from_secs(5)))?;
     let mut reader = BufReader::new(stream.take(MOST));

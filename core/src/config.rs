@@ -1,4 +1,4 @@
-//! The settings of a cluster. Each field states its unit, its default and what it changes.
+//! Cluster settings.
 
 pub(crate) mod level;
 #[cfg(feature = "serde")]
@@ -10,100 +10,101 @@ use crate::mutant::Health;
 use crate::time::Span;
 use core::fmt;
 
-/// Settings that every node of a cluster shares. All but `versions` and `counters` may change while it runs.
+/// The settings shared by all nodes of a cluster. All except `versions` and `counters` can be changed at runtime, with
+/// [`Input::Configured`](crate::Input::Configured).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(remote = "Self"))]
 pub struct Config {
-    /// Replicas of a key, 1 to [`Config::MAX_N`]. Default 3 (Dynamo §4.3).
+    /// The replication factor, 1 to [`Config::MAX_N`]. Default 3 (Dynamo §4.3).
     pub n: u32,
     /// Replies a get waits for, 1 to N. Default 2.
     pub r: u32,
     /// Acknowledgements a put waits for, 1 to N. Default 2.
     pub w: u32,
-    /// The level of gets. Default none: R counts.
+    /// The consistency level of gets. Default `None`, which uses `r`.
     #[cfg_attr(feature = "serde", serde(default))]
     pub read_level: Option<Level>,
-    /// The level of puts and deletes. Default none: W counts.
+    /// The consistency level of puts and deletes. Default `None`, which uses `w`.
     #[cfg_attr(feature = "serde", serde(default))]
     pub write_level: Option<Level>,
-    /// Which nodes' answers count. Default [`Quorum::Sloppy`].
+    /// Whether fallback nodes count towards R and W. Default [`Quorum::Sloppy`].
     pub quorum: Quorum,
     /// How versions are compared. Default [`Versions::Dotted`].
     pub versions: Versions,
-    /// Entries kept in a version vector; 0, the default, keeps all (Dynamo §4.4, "clock truncation").
+    /// The maximum number of entries in a version vector (Dynamo §4.4, "clock truncation"). Default 0, which means no limit.
     pub clock_limit: u32,
-    /// What a dot's counter counts. Default [`Counters::PerActor`].
+    /// Whether write counters are per actor or per key. Default [`Counters::PerActor`].
     pub counters: Counters,
-    /// What a get does about replicas that lag behind its answer. Default [`ReadRepair::Async`].
+    /// How a get repairs stale replicas. Default [`ReadRepair::Async`].
     pub read_repair: ReadRepair,
-    /// Whether another node keeps a hint of a write for a replica that is believed down (Dynamo §4.6). Default yes.
+    /// Whether another node stores a hint for a replica that is believed down (Dynamo §4.6). Default `true`.
     pub hinted_handoff: bool,
     /// How long a hint is kept before it expires. Default 3 h.
     pub hint_window: Span,
-    /// How often a node compares its replicas with those of a peer (Dynamo §4.7); none: never. Default 10 s.
+    /// How often a node compares Merkle trees with a peer (Dynamo §4.7); `None` turns this off. Default 10 s.
     pub anti_entropy: Option<Span>,
-    /// How often a node gossips (Dynamo §4.8); none: never. Default 1 s.
+    /// How often a node gossips (Dynamo §4.8); `None` turns gossip off. Default 1 s.
     pub gossip: Option<Span>,
-    /// Members believed up that a node gossips with each time, 1 to [`Config::MAX_FANOUT`]. Default 1.
+    /// How many live members a node gossips with per round, 1 to [`Config::MAX_FANOUT`]. Default 1.
     pub gossip_fanout: u32,
-    /// When a node believes another one down. Default a phi of 8.
+    /// The failure detector. Default phi accrual with a threshold of 8.
     pub failure_detector: Detector,
     /// When tombstones are collected. Default [`Tombstones::Keep`].
     pub tombstones: Tombstones,
-    /// What the acknowledgement of a node counts for while it still receives its range. Default [`PendingAcks::Extra`].
+    /// Whether acknowledgements from pending owners count towards W. Default [`PendingAcks::Extra`].
     pub pending_acks: PendingAcks,
-    /// Which replica a range on the move is copied from. Default [`StreamFrom::Giver`].
+    /// Which replica a new owner streams a range from. Default [`StreamFrom::Giver`].
     pub stream_from: StreamFrom,
-    /// How long a coordinator collects answers before it gives up. Default 250 ms.
+    /// The request timeout: how long a coordinator waits for responses. Default 250 ms.
     pub timeout: Span,
-    /// Sound, except in tests that break nodes on purpose. It is never serialised.
+    /// [`Health::SOUND`], except in tests that inject bugs. Never serialised.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub health: Health,
 }
 
-/// Which nodes' answers count towards R and W.
+/// Which nodes' responses count towards R and W.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Quorum {
-    /// Only those of the preference list.
+    /// Only the nodes on the preference list.
     Strict,
-    /// Those of the first N nodes on the walk that are believed up (Dynamo §4.6).
+    /// The first N nodes on the [ring walk](crate::Ring::walk) that are believed up, including fallbacks (Dynamo §4.6).
     Sloppy,
 }
 
-/// How the versions of a key are told apart.
+/// How the versions of a key are tracked and conflicts are detected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Versions {
-    /// Each sibling with its own dot (Preguiça, Baquero and others, 2012).
+    /// Dotted version vector sets: each sibling has its own [`Dot`](crate::Dot) (Preguiça, Baquero and others, 2012).
     Dotted,
-    /// One version vector for all siblings, as Dynamo §4.4 has it: it cannot tell them apart.
+    /// One version vector for all siblings, as in Dynamo §4.4. It cannot distinguish siblings, so obsolete ones accumulate.
     Plain,
-    /// Only the version with the highest wall-clock time of its coordinator stays; ties go by actor.
+    /// Keeps only the version with the highest timestamp, taken from its coordinator's wall clock. Ties are broken by actor.
     LastWriteWins,
 }
 
-/// What the counter of a dot counts.
+/// The scope of the counter in a [`Dot`](crate::Dot).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Counters {
-    /// All writes of an actor: a dot is never minted twice.
+    /// One counter per actor, across all keys. No dot is issued twice.
     PerActor,
-    /// The actor's writes of one key. Unsafe: once the key's tombstone is collected, the count starts again.
+    /// One counter per actor and key. Unsafe: the counter restarts once the key's tombstone is collected.
     PerKey,
 }
 
-/// When a node believes another one down. Each node judges for itself, by heartbeats.
+/// When a node marks a peer down. Each node decides independently, from gossiped heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Detector {
-    /// Phi accrual (Hayashibara and others, 2004), exponential model: down once phi exceeds this many thousandths.
+    /// Phi accrual (Hayashibara and others, 2004) with an exponential model: a peer is down once phi reaches the threshold.
     Phi {
-        /// The limit, in thousandths: 8,000 stands for phi 8.
+        /// The threshold, in thousandths: 8,000 means phi 8.
         thousandths: u32,
     },
-    /// No heartbeat for this long.
+    /// A peer is down after this long without a heartbeat.
     Timeout(Span),
     /// Never: every member counts as up.
     Off,
@@ -115,41 +116,42 @@ pub enum Detector {
 pub enum Tombstones {
     /// Never.
     Keep,
-    /// After this time, on each node by itself: a replica that was away for longer brings the old value back.
+    /// After this grace period, on each node independently, like Cassandra's `gc_grace_seconds`. A replica that was down for
+    /// longer can resurrect the deleted value.
     Grace(Span),
     /// Once every owner has confirmed it and no member holds a hint for the key.
     AllReplicas,
 }
 
-/// What the acknowledgement of a node counts for while it still receives its range.
+/// Whether the acknowledgement of a pending owner, a node that is still receiving the key's range, counts towards W.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum PendingAcks {
-    /// Nothing: it does not count towards W.
+    /// It does not count: W acknowledgements must come from other nodes.
     Extra,
-    /// One of the W. Unsafe: fewer than W of the present owners may have the write.
+    /// It counts. Unsafe: fewer than W of the current owners may have the write.
     Count,
 }
 
-/// Which replica a range on the move is copied from.
+/// Which replica a new owner streams a range from during a membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum StreamFrom {
-    /// The one that gives it up.
+    /// The previous owner, which loses the range.
     Giver,
-    /// Any. Unsafe: it may lack writes that the giver has acknowledged.
+    /// Any replica. Unsafe: it may lack writes that the previous owner acknowledged.
     Any,
 }
 
-/// What a get does about replicas that lag behind what it returns (Dynamo §5, "read repair").
+/// How a get repairs the stale replicas that it finds (Dynamo §5, "read repair").
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReadRepair {
-    /// Repair them after the client has its answer.
+    /// Repair them after responding to the client.
     Async,
-    /// Answer once N − R + 1 replicas hold what is returned, so that no later get can miss it.
+    /// Respond only once N − R + 1 replicas hold the result, so that no later get can miss it.
     Blocking,
-    /// Leave them.
+    /// Do not repair them.
     Off,
 }
 
@@ -160,32 +162,32 @@ pub enum ConfigError {
     N(u32),
     /// R is zero or above N.
     R {
-        /// The refused R.
+        /// The rejected R.
         r: u32,
         /// The N it must not exceed.
         n: u32,
     },
     /// W is zero or above N.
     W {
-        /// The refused W.
+        /// The rejected W.
         w: u32,
         /// The N it must not exceed.
         n: u32,
     },
-    /// A sloppy quorum without hinted handoff.
+    /// A sloppy quorum is configured without hinted handoff, which it requires.
     Handoff,
-    /// A time limit of zero would fail every request at once.
+    /// The timeout is zero, which would fail every request immediately.
     Timeout,
 }
 
 impl Config {
-    /// The most replicas a key can have.
+    /// The maximum replication factor.
     pub const MAX_N: u32 = 16;
-    /// The most members that a node gossips with at a time.
+    /// The maximum [`Config::gossip_fanout`].
     pub const MAX_FANOUT: u32 = 16;
 
-    /// The defaults without what acts in the background: strict quorums, no hints, no anti-entropy, no gossip, no
-    /// failure detector. Nothing happens but what requests cause.
+    /// The defaults with strict quorums and no background activity: no hints, anti-entropy, gossip or failure detector. Only
+    /// client requests cause messages.
     #[must_use]
     pub fn bare() -> Self {
         Self {
@@ -198,22 +200,22 @@ impl Config {
         }
     }
 
-    /// The level at which a get is answered.
+    /// The consistency level of gets: `read_level` if set, otherwise `r`.
     #[must_use]
     pub const fn reads(&self) -> Level {
         if let Some(level) = self.read_level { level } else { Level::Count(self.r) }
     }
 
-    /// The level at which a put or delete is acknowledged.
+    /// The consistency level of puts and deletes: `write_level` if set, otherwise `w`.
     #[must_use]
     pub const fn writes(&self) -> Level {
         if let Some(level) = self.write_level { level } else { Level::Count(self.w) }
     }
 
-    /// Checks N, R, W, hinted handoff and the time limit. A [`Cluster`](crate::Cluster) checks all other settings, too.
+    /// Checks N, R, W, hinted handoff and the timeout. A [`Cluster`](crate::Cluster) checks all other settings, too.
     ///
     /// # Errors
-    /// The first setting that is out of bounds, in the order N, R, W, hinted handoff, time limit.
+    /// The first setting that is out of bounds, in the order N, R, W, hinted handoff, timeout.
     pub fn validate(&self) -> Result<(), ConfigError> {
         let Self { n, r, w, .. } = *self;
         if n == 0 || n > Self::MAX_N {

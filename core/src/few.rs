@@ -1,11 +1,11 @@
-//! A map for few entries, or for small ones that are copied often.
+//! A map backed by a sorted `Vec`, for few entries or for small entries that are cloned often.
 //!
-//! It is a list sorted by key. So maps with equal entries are equal, hash alike and iterate alike, whatever the order
-//! of insertion. Copying one copies a single block of memory, where a tree copies node by node.
+//! Maps with equal entries compare, hash and iterate identically, whatever the insertion order. Cloning takes one allocation,
+//! whereas a tree takes one per node.
 
 use alloc::vec::Vec;
 
-/// Entries in the order of their keys, each key once. Insertion takes time in proportion to the number of entries.
+/// A map stored as a `Vec` sorted by key. Lookup is O(log n) and insertion O(n).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Few<K, V>(Vec<(K, V)>);
 
@@ -16,7 +16,7 @@ impl<K, V> Default for Few<K, V> {
 }
 
 impl<K: Ord, V> FromIterator<(K, V)> for Few<K, V> {
-    /// The first of several values for one key counts. Takes least time if the keys come in order.
+    /// Keeps the first value for a duplicate key. Fastest if the keys are already sorted.
     fn from_iter<T: IntoIterator<Item = (K, V)>>(entries: T) -> Self {
         let mut all: Vec<(K, V)> = entries.into_iter().collect();
         if !all.is_sorted_by(|(one, _), (other, _)| one <= other) {
@@ -38,7 +38,7 @@ impl<K: Ord, V> Few<K, V> {
         self.place(key).ok().map(|place| &self.0[place].1)
     }
 
-    /// The value of the key, to change it.
+    /// A mutable reference to the value of the key.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         self.place(key).ok().map(|place| &mut self.0[place].1)
     }
@@ -48,7 +48,7 @@ impl<K: Ord, V> Few<K, V> {
         self.entry_with(key, || value)
     }
 
-    /// The value of the key, after inserting what `value` makes if there was none.
+    /// The value of the key, after inserting the result of `value` if there was none.
     pub fn entry_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
         let place = self.place(&key).unwrap_or_else(|place| {
             self.0.insert(place, (key, value()));
@@ -71,7 +71,7 @@ impl<K: Ord, V> Few<K, V> {
         later.iter().chain(earlier)
     }
 
-    /// Removes the key, and gives its value back.
+    /// Removes the key and returns its value.
     pub fn remove(&mut self, key: &K) -> Option<V> {
         self.place(key).ok().map(|place| self.0.remove(place).1)
     }

@@ -1,13 +1,13 @@
-//! The one hash that places keys and tokens on the ring, and that fingerprints traces.
+//! The hash function for placing keys and tokens on the ring, and for trace digests.
 //!
-//! XXH3 with 64 bits: a fixed public specification, so a key's position is the same on every machine for ever.
-//! The test vectors below hold it in place.
+//! It is 64-bit XXH3, which has a fixed public specification, so a key's position is the same on every platform and in every
+//! release. Test vectors enforce this.
 
 use crate::id::Key;
 use core::hash::Hasher;
 use xxhash_rust::xxh3::{Xxh3, xxh3_64, xxh3_64_with_seed};
 
-/// Where a key is hashed to on the 64-bit ring: XXH3-64 of its bytes, seed 0. A ring may place it elsewhere, so ask
+/// The default position of a key on the 64-bit ring: XXH3-64 of its bytes, with seed 0. Ring options can override it, so prefer
 /// [`Ring::position`](crate::Ring::position).
 ///
 /// ```
@@ -19,8 +19,8 @@ pub fn position(key: &Key) -> u64 {
     xxh3_64(key.as_str().as_bytes())
 }
 
-/// Where token `index` of the node called `name` lies: XXH3-64 of the name's bytes, with the seed made of salt and
-/// index (XXH3-64 of `salt` and `index` as little-endian 64-bit words), so no two nodes share a token by accident.
+/// The position of token `index` of the node called `name`: XXH3-64 of the name's bytes. The seed is XXH3-64 of `salt` and
+/// `index` as little-endian 64-bit words, so that different nodes do not share tokens by accident.
 #[must_use]
 pub fn token(name: &str, index: u32, salt: u64) -> u64 {
     let mut seed = [0; 16];
@@ -29,14 +29,14 @@ pub fn token(name: &str, index: u32, salt: u64) -> u64 {
     xxh3_64_with_seed(name.as_bytes(), xxh3_64(&seed))
 }
 
-/// A running 64-bit fingerprint that is the same on every machine.
+/// A [`Hasher`] that computes the same 64-bit digest on every platform.
 ///
 /// It widens `usize` and `isize` to 64 little-endian bits. An ordinary [`Hasher`] takes their native width, so 32-bit
 /// wasm and a 64-bit machine would disagree.
 #[derive(Clone)]
 pub struct Fingerprint {
     hash: Xxh3,
-    /// Bytes that `hash` has not taken yet: most pieces are a few bytes, and cost less together.
+    /// Buffered input for `hash`. Most writes are a few bytes, and hashing them together is faster.
     pending: [u8; 128],
     count: usize,
 }
@@ -105,7 +105,7 @@ mod tests {
         assert_eq!(wide.finish(), narrow.finish());
     }
 
-    /// Made with the reference implementation (libxxhash 0.8), so that an update of ours cannot move a key.
+    /// The vectors come from the reference implementation (libxxhash 0.8), so that a dependency update cannot move a key.
     #[test]
     fn positions_and_tokens_are_the_same_for_ever() {
         let long = "k".repeat(Key::MAX_BYTES);

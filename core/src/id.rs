@@ -1,28 +1,29 @@
-//! Names of things: every identifier is a type of its own, so that two of them cannot be exchanged by mistake.
+//! Identifiers, keys and values. Each is a distinct type, so that they cannot be mixed up.
 
 use alloc::sync::Arc;
 use core::fmt;
 
-/// A node, by its place in the cluster's list of names. The name itself belongs to the world outside the protocol.
+/// Identifies a node by its index in the cluster's list of names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct NodeId(pub u32);
 
-/// One request of a client; the world never uses a number twice.
+/// Identifies a client request. The host assigns ids and must never reuse one within a cluster. Ids should increase over time:
+/// see [`Forwarded`](crate::node::forwarded::Forwarded).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct RequestId(pub u64);
 
-/// The minter of dots: a node between one start and the next.
+/// One incarnation of a node, from one start to the next. Version vectors have one entry per actor.
 ///
-/// The world never repeats a boot number, so neither a lost disk nor an old one can make a node mint a dot that
-/// already exists.
+/// The host never reuses a boot number, so a node cannot reissue an existing [`Dot`](crate::Dot) even after its disk is lost or
+/// restored from an old snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Actor {
     /// The node.
     pub node: NodeId,
-    /// How many times it had started before.
+    /// Its boot number: see [`Start::boot`](crate::Start::boot).
     pub boot: u32,
 }
 
@@ -41,10 +42,10 @@ pub struct Value(
 );
 
 impl Key {
-    /// The longest key, in bytes.
+    /// The maximum length, in bytes.
     pub const MAX_BYTES: usize = 256;
 
-    /// Takes the text as a key. Callers that face people check [`Key::MAX_BYTES`] first, to say where it went wrong.
+    /// Creates a key without checking its length. Validate user input against [`Key::MAX_BYTES`] first.
     #[must_use]
     pub fn new(text: &str) -> Self {
         Self(Arc::from(text))
@@ -58,10 +59,10 @@ impl Key {
 }
 
 impl Value {
-    /// The longest value, in bytes.
+    /// The maximum length, in bytes.
     pub const MAX_BYTES: usize = 65_536;
 
-    /// Takes the text as a value.
+    /// Creates a value without checking its length. Validate user input against [`Value::MAX_BYTES`] first.
     #[must_use]
     pub fn new(text: &str) -> Self {
         Self(Arc::from(text))
@@ -75,7 +76,7 @@ impl Value {
 }
 
 impl NodeId {
-    /// Its place in the list of names.
+    /// The id as an index into the list of names.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
@@ -94,7 +95,7 @@ impl fmt::Display for Value {
     }
 }
 
-/// Reads the text of a key or a value, which has `MOST` bytes at most.
+/// Deserialises the text of a key or value of at most `MOST` bytes.
 #[cfg(feature = "serde")]
 fn text<'de, const MOST: usize, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Arc<str>, D::Error> {
     let text: Arc<str> = serde::Deserialize::deserialize(deserializer)?;

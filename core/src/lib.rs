@@ -1,8 +1,9 @@
 //! The protocol of a Dynamo-style key-value store as a set of pure state machines.
 //!
-//! This crate uses no clock, socket, thread or source of randomness: `no_std` makes that a compile error. The host
-//! provides them. It hands a [`Node`] requests, messages and time, stores its disk, and carries what it sends. Here one program
-//! runs three nodes, and time jumps to whatever comes next:
+//! This crate uses no clock, socket, thread or source of randomness: `no_std` makes that a compile error. Your program, the
+//! *host*, provides them. It passes requests, messages and the current time to a [`Node`], persists the node's [`Disk`], and
+//! delivers the messages in its [`Outbox`]. This host runs three nodes in one loop, and skips ahead to the next timer when
+//! idle:
 //!
 //! ```
 //! use ringside_core::*;
@@ -26,12 +27,12 @@
 //!     });
 //!     let node = &mut nodes[id.index()];
 //!     node.handle(Now::at(now), input, &mut out);
-//!     disks[id.index()] = node.disk().clone(); // before anybody hears of it
+//!     disks[id.index()] = node.disk().clone(); // persist before sending
 //!     for item in out.drain() {
 //!         match item {
 //!             Out::Send(envelope) => arrived.push_back((envelope.to, Input::Delivered(envelope))),
 //!             Out::Reply(_, answer) => break 'run answer,
-//!             Out::Note(_) => {} // a fact for viewers
+//!             Out::Note(_) => {} // an event for observers
 //!         }
 //!     }
 //! };
@@ -41,8 +42,27 @@
 //!
 //! The example `three_nodes` does the same over TCP, with the feature `serde`.
 //!
-//! Reading order: [`time`], [`id`], [`hash`], [`config`] are the vocabulary; [`version`] and [`ring`] the data
-//! structures; [`node`] the protocol, one mechanism per file.
+//! Start with [`Cluster`], [`Config`] and [`Node`]. [`ring`] and [`version`] hold the data structures, and [`node`] the
+//! protocol, with one module per mechanism.
+//!
+//! # Terms
+//!
+//! "Dynamo §4.6" refers to a section of the Dynamo paper (DeCandia and others, 2007).
+//!
+//! | term | meaning |
+//! |---|---|
+//! | put, get, delete | a client's request; *writes* and *reads* are the messages to replicas |
+//! | owner | a node on a key's preference list |
+//! | fallback | a node that stands in for an unavailable owner, and stores a hint for it |
+//! | `centre`, `zone`, `copies` | datacenter, rack, replication factor of a datacenter |
+//! | [`Actor`], boot | one incarnation of a node, and its number |
+//! | [`Dot`], mint | the unique id of a write; to issue one |
+//! | clock | the [`VersionVector`] of a key |
+//! | turn | one call of [`Node::handle`] |
+//! | [`Plan`], epoch | the log of membership changes; the number of completed changes |
+//! | wish, [`Want`] | an operator's request that a node join, leave, replace another or be removed |
+//! | `Giver`, `Owed` | the previous owner of a range; keys that a node has yet to hand over |
+//! | [`Note`] | an event for observers, like a structured log entry |
 #![no_std]
 #![deny(
     clippy::float_arithmetic,

@@ -1,14 +1,15 @@
-//! A hash tree over versions by key (Merkle, 1987; Dynamo §4.7): comparing two of them sends nothing that is equal.
+//! A Merkle tree over the versions of keys (Merkle, 1987; Dynamo §4.7), which lets two replicas find their differences without
+//! sending the data they agree on.
 //!
-//! State: 65,536 buckets, and above them four levels of inner nodes with 16 children each. A key's bucket comes from a
-//! hash of its own, since the ranges that two nodes share would lie in clusters by ring position. A bucket's hash is
-//! the sum, modulo 2^128, of its [`entry`] hashes: one addition updates it, and the order of changes does not matter.
-//! An inner node's hash is a hash of its children's. Empty buckets and nodes have the hash 0 and take no room.
-//! A smaller [`Shape`] uses a corner of this tree.
-//! Invariant: a tree always equals one built from scratch from the same entries.
+//! The tree has 65,536 buckets as leaves, below four levels of inner nodes with 16 children each. A key's bucket comes from a
+//! separate hash, because the keys that two nodes share are clustered by ring position. A smaller [`Shape`] uses a subtree.
 //!
-//! Two different sets of versions have equal hashes with a chance of about 2^-128 per comparison, unless somebody
-//! chooses keys to that end: XXH3 is fast, but not cryptographic.
+//! A bucket's hash is the sum of its [`entry`] hashes modulo 2^128, so an update takes one addition and the order of updates
+//! does not matter. An inner node hashes its children's hashes. Empty buckets and nodes have the hash 0 and use no memory.
+//! Invariant: an updated tree always equals one built from scratch from the same entries.
+//!
+//! Two different sets of versions collide with a probability of about 2^-128 per comparison, unless an adversary chooses the
+//! keys: XXH3 is fast, but not cryptographic.
 
 use crate::id::Key;
 use crate::version::{Dot, Siblings};
@@ -18,17 +19,17 @@ use core::array;
 use smallvec::SmallVec;
 use xxhash_rust::xxh3::{xxh3_64_with_seed, xxh3_128, xxh3_128_with_seed};
 
-/// Keeps a key's bucket independent of its place on the ring, which is the same hash with seed 0.
+/// Makes a key's bucket independent of its ring position, which uses the same hash with seed 0.
 const BUCKET_SEED: u64 = 0x6275_636b_6574_7300;
 /// The seed of the entry hashes, which buckets add up.
 const ENTRY_SEED: u64 = 0x656e_7472_6965_7300;
-/// From this many entries on, `Tree::build` first adds up the buckets in a flat table.
+/// With at least this many entries, `Tree::build` first sums the buckets in a flat table.
 const MANY: usize = 2_048;
 
 /// The hashes of the children of one inner node; 0 stands for an empty one.
 pub type Children = [u128; Tree::WIDTH as usize];
 
-/// A hash tree. Copies share their equal parts, so copying is cheap.
+/// A Merkle tree. Clones share unchanged subtrees, so cloning is cheap.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tree {
     root: Option<Arc<Inner>>,
@@ -42,7 +43,7 @@ struct Inner {
     parts: [Option<Arc<Self>>; Tree::WIDTH as usize],
 }
 
-/// How wide and how deep the trees are that nodes compare. The default is the whole [`Tree`].
+/// The width and depth of the Merkle trees that nodes compare. The default is the full [`Tree`].
 ///
 /// A smaller tree is stored in the first children of a [`Tree`]'s lowest levels. In messages, the unused children have the hash 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -59,13 +60,13 @@ impl Shape {
             .then_some(Self { width, depth })
     }
 
-    /// The children of an inner node.
+    /// The number of children of an inner node.
     #[must_use]
     pub const fn width(self) -> u32 {
         self.width
     }
 
-    /// The levels below the root. The lowest one has the leaves.
+    /// The number of levels below the root. The lowest one holds the leaves.
     #[must_use]
     pub const fn depth(self) -> u32 {
         self.depth
@@ -83,13 +84,13 @@ impl Shape {
         u16::try_from(self.spread(leaf.into())).expect("four digits of four bits")
     }
 
-    /// As [`Tree::children`], with `level` and `index` counted in this shape.
+    /// Like [`Tree::children`], with `level` and `index` counted in this shape.
     #[must_use]
     pub fn children(self, tree: &Tree, level: u32, index: u32) -> Children {
         tree.children(level.saturating_add(Tree::DEPTH - self.depth), self.spread(index))
     }
 
-    /// Reads the digits of `index` to the base of the width as hexadecimal ones.
+    /// Reinterprets the base-`width` digits of `index` as hexadecimal digits.
     fn spread(self, index: u32) -> u32 {
         (0..self.depth).map(|digit| (index / self.width.pow(digit) % self.width) << (4 * digit)).sum()
     }
@@ -101,16 +102,16 @@ impl Default for Shape {
     }
 }
 
-/// The bucket of a key in the default tree: 16 bits of XXH3-64 of its bytes, with a seed of its own.
+/// The bucket of a key in the default tree: the top 16 bits of XXH3-64 of its bytes, with a dedicated seed.
 #[must_use]
 pub fn bucket(key: &Key) -> u16 {
     let hash = xxh3_64_with_seed(key.as_str().as_bytes(), BUCKET_SEED);
     u16::try_from(hash >> 48).expect("48 of 64 bits are gone")
 }
 
-/// What a key adds to its bucket: a seeded 128-bit hash of the key and its logical version, that is the clock and the
-/// dots of the concurrent versions. Values are left out: a dot names one write, and so its value. The layout in memory
-/// has no influence.
+/// A key's contribution to its bucket: a seeded 128-bit hash of the key and its *logical version*, which is its clock and the
+/// dots of its siblings. Values are omitted, because a dot identifies one write and therefore its value. The hash does not
+/// depend on memory layout.
 #[must_use]
 pub fn entry(key: &Key, versions: &Siblings) -> u128 {
     let mut bytes: SmallVec<[u8; 256]> = SmallVec::new();
@@ -129,11 +130,11 @@ pub fn entry(key: &Key, versions: &Siblings) -> u128 {
 }
 
 impl Tree {
-    /// Children of an inner node.
+    /// The number of children of an inner node.
     pub const WIDTH: u32 = 16;
-    /// Levels below the root; the lowest one is the buckets.
+    /// The number of levels below the root. The lowest one holds the buckets.
     pub const DEPTH: u32 = 4;
-    /// Buckets.
+    /// The number of buckets.
     pub const BUCKETS: u32 = Self::WIDTH.pow(Self::DEPTH);
 
     /// An empty tree.
@@ -142,7 +143,7 @@ impl Tree {
         Self { root: None }
     }
 
-    /// The tree of these entries: a bucket and an [`entry`] hash each, in any order.
+    /// Builds a tree from pairs of bucket and [`entry`] hash, in any order.
     #[must_use]
     pub fn build(entries: impl Iterator<Item = (u16, u128)>) -> Self {
         if entries.size_hint().0 < MANY {
@@ -202,7 +203,7 @@ impl Inner {
         xxh3_128(&bytes)
     }
 
-    /// The inner node above these buckets; how many there are decides its level.
+    /// Builds the inner node above these buckets. Their number determines its level.
     fn of(sums: &[u128]) -> Option<Self> {
         let below = sums.len() / Tree::WIDTH as usize;
         let parts: [Option<Arc<Self>>; Tree::WIDTH as usize] = array::from_fn(|at| {
@@ -229,7 +230,7 @@ impl Inner {
     }
 }
 
-/// Which child leads to place `index`, where the place lies `above` levels below that child.
+/// The child that leads to node `index`, which lies `above` levels below that child.
 const fn nibble(index: u32, above: u32) -> usize {
     ((index >> (4 * above)) % Tree::WIDTH) as usize
 }
@@ -327,7 +328,7 @@ mod tests {
         let keys = (0..40_000).map(|number| Key::new(&format!("key {number}"))).filter(near);
         let mut met = [0_u32; 16];
         keys.for_each(|key| met[usize::from(bucket(&key) >> 12)] += 1);
-        // About 625 keys, so 39 each with a standard deviation of 6.1. The bounds allow five of them.
+        // About 625 keys, so 39 each with a standard deviation of 6.1. The bounds allow five standard deviations.
         assert!(met.iter().all(|count| (9..=70).contains(count)), "{met:?}");
     }
 }

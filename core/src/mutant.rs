@@ -1,10 +1,9 @@
-//! Nodes that are broken on purpose, to prove that the judges of claims find something. For each of them there is a run
-//! in which the right claim fails, while the same run with sound nodes keeps it.
+//! Deliberate bugs, for testing the property checkers. For each mutant there is a run that violates the expected property,
+//! while the same run with correct nodes does not.
 //!
-//! Only the feature `mutants` can break a node. Without it `Health::is` is always false, and the compiler removes the
-//! checks.
+//! Only the feature `mutants` can enable a bug. Without it `Health::is` is always false, and the compiler removes the checks.
 
-/// One way in which a node is broken.
+/// A bug that can be injected into a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mutant {
     /// A replica acknowledges a write without storing it.
@@ -23,11 +22,11 @@ pub enum Mutant {
     DoesNotWaitForRepair,
     /// An acknowledgement or a reply that comes twice counts twice.
     CountsAnswersTwice,
-    /// A coordinator settles for one answer fewer than R or W.
+    /// A coordinator responds after one response fewer than R or W.
     AnswersEarly,
     /// A strict quorum counts the answers of fallbacks.
     CountsFallbacks,
-    /// A restarted node keeps its actor, but counts its writes from the beginning.
+    /// A restarted node keeps its actor, but resets its write counter.
     StartsAsTheSameActor,
     /// A restarted node loses the hints on its disk.
     ForgetsHints,
@@ -35,33 +34,33 @@ pub enum Mutant {
     TakesForwardsAgain,
     /// A node ignores a restarted member until its heartbeat exceeds the one from before the restart.
     IgnoresBoots,
-    /// A replica overwrites its versions with those of an exchange instead of merging them.
+    /// Anti-entropy overwrites a replica's versions instead of merging them.
     ExchangesOverwrite,
-    /// Hash trees do not follow writes.
+    /// Merkle trees are not updated on writes.
     TreesFallBehind,
-    /// Hash trees depend on the order in which keys came.
+    /// Merkle trees depend on the order in which keys arrived.
     HashesInOrderOfArrival,
     /// A holder deletes hints when it sends them, without waiting for an acknowledgement.
     DeletesHintsUnacknowledged,
-    /// Under `Tombstones::AllReplicas` the first owner has a tombstone dropped without asking anybody for confirmation.
+    /// Under `Tombstones::AllReplicas` the first owner collects a tombstone without asking for confirmation.
     CollectsUnconfirmed,
-    /// A member confirms that a tombstone may go while it still holds a hint for the key.
+    /// A member agrees to collect a tombstone while it still holds a hint for the key.
     CollectsDespiteHints,
     /// The acknowledgement of a node that is still receiving its range counts.
     CountsPendingOwners,
-    /// A new owner copies its range from any replica, not from the one that gives it up.
+    /// A new owner streams its range from any replica instead of the previous owner.
     StreamsFromAny,
-    /// The node that gives up a range does not forward what it merges meanwhile.
+    /// The previous owner of a range does not forward the writes that it receives during the transfer.
     DoesNotForward,
     /// A former owner drops a range before the new owner has acknowledged the keys still to be handed over.
     DropsBeforeAcknowledged,
-    /// A local level counts the answers of other data centres.
+    /// A local level counts the answers of other datacenters.
     CountsRemoteAcks,
-    /// The copies of a data centre are placed as if all its nodes stood in one rack.
+    /// Replicas are placed as if all nodes of a datacenter were in one rack.
     IgnoresRacks,
 }
 
-/// Whether a node is sound, and if not, how it is broken.
+/// The [`Mutant`] injected into a node, if any.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Health {
     #[cfg(feature = "mutants")]
@@ -69,26 +68,26 @@ pub struct Health {
 }
 
 impl Health {
-    /// Not broken.
+    /// A correct node.
     pub const SOUND: Self = Self {
         #[cfg(feature = "mutants")]
         broken: None,
     };
 
-    /// Broken in this way.
+    /// A node with this bug.
     #[cfg(feature = "mutants")]
     #[must_use]
     pub const fn broken(mutant: Mutant) -> Self {
         Self { broken: Some(mutant) }
     }
 
-    /// Whether placement ignores racks: for those who make a ring, which is done before there is any node.
+    /// Whether placement ignores racks. Public because the host builds the ring before any node exists.
     #[must_use]
     pub const fn ignores_racks(self) -> bool {
         self.is(Mutant::IgnoresRacks)
     }
 
-    /// Whether it is broken in this way.
+    /// Whether this bug is injected.
     #[must_use]
     pub(crate) const fn is(self, mutant: Mutant) -> bool {
         #[cfg(feature = "mutants")]

@@ -1,12 +1,12 @@
-//! Sorting and collecting with little code.
+//! Sorting and collecting helpers that keep the binary small.
 //!
-//! The standard library compiles its sort again for each type and comparison, and for each type of map or set that is
-//! collected. In the page's wasm, every copy costs about half a kilobyte after compression.
+//! The standard library's sort is monomorphised for each element type and comparison, and for each type of map or set that is
+//! collected. In WebAssembly, every instance costs about half a kilobyte after compression.
 
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-/// Sorts `items` by `number`; those with equal numbers keep their order. All calls share one copy of the sort.
+/// Sorts `items` stably by `number`. All calls share one instance of the sort.
 #[expect(clippy::ptr_arg, reason = "its callers may name the type")]
 pub fn by_number<T>(items: &mut Vec<T>, number: impl Fn(&T) -> u64) {
     let numbers: Vec<u64> = items.iter().map(number).collect();
@@ -18,7 +18,7 @@ pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
-/// As [`sort`], in the order of `compare`.
+/// Like [`sort`], in the order of `compare`.
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     let order = order_by(items.len(), &|one, other| compare(&items[one], &items[other]));
     swap_into_order(order, &mut |one, other| items.swap(one, other));

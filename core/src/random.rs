@@ -1,4 +1,4 @@
-//! A node's own randomness: which peer to gossip with, and when. Equal seeds draw equal numbers.
+//! A node's seeded random number generator, for choosing peers and timer offsets.
 
 /// A stream of random numbers (SplitMix64; Steele, Lea and Flood, 2014).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -7,7 +7,7 @@ pub struct Random {
 }
 
 impl Random {
-    /// The stream of a seed.
+    /// Creates a generator. Equal seeds produce equal streams.
     #[must_use]
     pub const fn new(seed: u64) -> Self {
         Self { state: seed }
@@ -22,7 +22,7 @@ impl Random {
         z ^ (z >> 31)
     }
 
-    /// A whole number from 0 to `bound` − 1, each equally likely; 0 when `bound` is 0.
+    /// A uniform integer from 0 to `bound` − 1; 0 when `bound` is 0.
     ///
     /// One draw, by multiplication: the bias is below `bound` / 2^64.
     pub const fn below(&mut self, bound: u64) -> u64 {

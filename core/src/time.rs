@@ -1,44 +1,44 @@
-//! Time in whole microseconds. Floats never reach protocol state: two machines would disagree on the last bit.
+//! Time in whole microseconds. Protocol state contains no floats, because their results can differ between platforms.
 
 use core::fmt;
 use core::ops::{Add, AddAssign, Sub};
 
-/// A moment, in microseconds since the run began.
+/// An instant, in microseconds since an origin that the host chooses, such as the start of a simulation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Time(u64);
 
-/// A length of time, in microseconds.
+/// A duration, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Span(u64);
 
-/// The two clocks a node reads. They differ once the world skews the wall clock of a node.
+/// The current time on a node's two clocks. They differ if the wall clock is skewed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Now {
-    /// Never goes back; timers use it.
+    /// The monotonic clock, used for timers. Must never go backwards.
     pub mono: Time,
-    /// What the node's wall clock shows; only last-write-wins may trust it.
+    /// The wall clock, used only to timestamp writes for last-write-wins and clock truncation.
     pub wall: Time,
 }
 
 impl Time {
-    /// The moment a run begins.
+    /// The origin.
     pub const ZERO: Self = Self(0);
 
-    /// The moment `micros` µs after the run began.
+    /// The instant `micros` µs after the origin.
     #[must_use]
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros)
     }
 
-    /// µs since the run began.
+    /// Microseconds since the origin.
     #[must_use]
     pub const fn as_micros(self) -> u64 {
         self.0
     }
 
-    /// How long after `earlier` this is; zero if it is not after it.
+    /// The time elapsed since `earlier`; zero if `earlier` is later.
     #[must_use]
     pub const fn since(self, earlier: Self) -> Span {
         Span(self.0.saturating_sub(earlier.0))
@@ -54,7 +54,7 @@ impl Now {
 }
 
 impl Span {
-    /// No time at all.
+    /// The zero duration.
     pub const ZERO: Self = Self(0);
 
     /// `micros` µs.
@@ -63,13 +63,13 @@ impl Span {
         Self(micros)
     }
 
-    /// `millis` ms; the longest span there is when that overflows.
+    /// `millis` ms, saturating on overflow.
     #[must_use]
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis.saturating_mul(1_000))
     }
 
-    /// `secs` s; the longest span there is when that overflows.
+    /// `secs` s, saturating on overflow.
     #[must_use]
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs.saturating_mul(1_000_000))
@@ -81,7 +81,7 @@ impl Span {
         self.0
     }
 
-    /// This length `times` times; the longest span there is when that overflows.
+    /// This duration multiplied by `times`, saturating on overflow.
     #[must_use]
     pub const fn times(self, times: u64) -> Self {
         Self(self.0.saturating_mul(times))
@@ -115,7 +115,7 @@ impl Add for Span {
     }
 }
 
-/// Written the way scenario files write it: the largest unit that gives at most three decimals.
+/// Formats as scenario files do: in the largest unit that fits, with at most three decimals.
 fn write_micros(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let (unit, name) = match micros {
         0 => return f.write_str("0 ms"),

@@ -1,5 +1,5 @@
-//! Nodes that are in different processes: in this run every message, request, answer and disk is serialised and read
-//! again. Spoiled messages are refused, or do no harm.
+//! Runs a cluster as if its nodes were separate processes: every message, request, response and disk is serialised and
+//! deserialised. Corrupted messages must be rejected or harmless.
 
 use ringside_core::ring::Member;
 use ringside_core::*;
@@ -85,7 +85,7 @@ impl Run {
         {
             spoiled(&text).for_each(|envelope| take(node.clone(), self.now, envelope));
         }
-        // Some writes are lost, so that reads and hash trees have something to repair.
+        // Some writes are lost, so that reads and Merkle trees have something to repair.
         if kind != Kind::Write || !count.is_multiple_of(4) {
             self.handle(envelope.to, Input::Delivered(crossed(envelope)));
         }
@@ -106,7 +106,7 @@ impl Run {
         self.now = end;
     }
 
-    /// Asks each node that is up for something, with the context of what its client has seen last.
+    /// Sends a request to each live node, with its client's latest context.
     fn ask(&mut self, ask: impl Fn(Option<Context>) -> Ask) {
         for node in self.nodes.keys().copied().collect::<Vec<_>>() {
             let client = u64::from(node.0);
@@ -122,7 +122,7 @@ fn key(client: u64) -> Key {
     Key::new(&format!("key {client}"))
 }
 
-/// Writes a value in two formats, one with the names of fields and a compact one, and reads it again.
+/// Round-trips a value through two formats, one self-describing and one compact.
 fn crossed<T: Serialize + DeserializeOwned + PartialEq>(sent: &T) -> T {
     let text = serde_json::to_string(sent).expect("it can be written");
     let bytes = postcard::to_allocvec(sent).expect("it can be written");
@@ -132,7 +132,7 @@ fn crossed<T: Serialize + DeserializeOwned + PartialEq>(sent: &T) -> T {
     read
 }
 
-/// The same message with each of its numbers in turn replaced by some others, as far as that can be read.
+/// Variants of the message with each number in turn replaced by other values, keeping those that still deserialise.
 fn spoiled(text: &str) -> impl Iterator<Item = Envelope> {
     let is_number = |at: &usize| {
         let digit = |at: usize| text.as_bytes()[at].is_ascii_digit();
@@ -148,7 +148,7 @@ fn spoiled(text: &str) -> impl Iterator<Item = Envelope> {
     numbers.into_iter().flat_map(spoil).flatten()
 }
 
-/// Hands a node a message, lets it go on for a while, and has it write the keys that the message has changed.
+/// Delivers a message, runs the node for a while, and has it write the keys that the message changed.
 fn take(mut node: Node, now: Time, envelope: Envelope) {
     let before = node.store().clone();
     let mut out = Outbox::new();
@@ -187,7 +187,7 @@ fn a_cluster_works_over_a_wire() {
             run.pass(second);
         }
         let plan = crossed(run.plan());
-        // `==` leaves out what follows from the change under way.
+        // `==` ignores the data derived from the pending change.
         assert_eq!((plan.moves(), plan.next_ring()), (run.plan().moves(), run.plan().next_ring()));
         run.ask(put);
         run.pass(second.times(20));

@@ -1,52 +1,52 @@
-//! Consistency levels: how many answers a request waits for, and from which data centres.
+//! Consistency levels: how many responses a request waits for, and from which datacenters.
 
 use crate::id::NodeId;
 use crate::ring::Ring;
 use smallvec::{SmallVec, smallvec};
 
-/// How many replicas must answer a request.
+/// A consistency level, as in Cassandra: how many replicas must respond to a request.
 ///
-/// A quorum is more than half of the copies. *Local* is the data centre of the coordinator; a request with a local level is
-/// never forwarded to another one. Without data centres the whole cluster counts as one.
+/// A quorum is more than half of the replicas. *Local* means the coordinator's datacenter; a request at a local level is never
+/// forwarded to another one. A cluster without datacenters counts as a single datacenter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Level {
-    /// This many, wherever they are.
+    /// This many replicas, in any datacenter.
     Count(u32),
-    /// One.
+    /// One replica, in any datacenter.
     One,
-    /// A quorum of all copies, wherever they are.
+    /// A quorum of all replicas, across datacenters.
     Quorum,
-    /// All copies.
+    /// All replicas.
     All,
-    /// One of the local data centre.
+    /// One replica in the local datacenter.
     LocalOne,
-    /// A quorum of the copies in the local data centre.
+    /// A quorum of the replicas in the local datacenter.
     LocalQuorum,
-    /// A quorum in each data centre that has copies.
+    /// A quorum in each datacenter that has replicas.
     EachQuorum,
-    /// For a put or delete, one node, which may be a fallback that keeps a hint, even under a strict quorum. For a get it
-    /// is as [`Level::One`].
+    /// For a put or delete, any one node, including a fallback that stores a hint, even under a strict quorum. For a get, the
+    /// same as [`Level::One`].
     Any,
 }
 
-/// A number of answers that a request needs.
+/// A number of responses that a request needs, optionally from one datacenter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Share {
-    /// The data centre they must come from, if it matters.
+    /// The datacenter they must come from; `None` for any.
     pub(crate) centre: Option<u32>,
     /// How many.
     pub(crate) count: u32,
 }
 
 impl Level {
-    /// Whether only answers from the coordinator's data centre count.
+    /// Whether only answers from the coordinator's datacenter count.
     #[must_use]
     pub const fn is_local(self) -> bool {
         matches!(self, Self::LocalOne | Self::LocalQuorum)
     }
 
-    /// How many of `n` copies it takes, all in one data centre.
+    /// The number of responses required from `n` replicas in a single datacenter.
     #[must_use]
     pub const fn of(self, n: u32) -> u32 {
         match self {
@@ -57,7 +57,7 @@ impl Level {
         }
     }
 
-    /// The answers that it takes on this ring, where a key has `n` copies and the coordinator is in the data centre `home`.
+    /// The responses required on this ring, for replication factor `n` and a coordinator in datacenter `home`.
     pub(crate) fn shares(self, ring: &Ring, n: u32, home: Option<u32>) -> SmallVec<[Share; 2]> {
         let centres = (0..).zip(ring.centres());
         let share = |(at, copies)| Share { centre: Some(at), count: self.of(copies) };
@@ -81,7 +81,7 @@ impl Level {
 }
 
 impl Share {
-    /// Whether an answer of this node may count towards it.
+    /// Whether a response from `node` can count towards this quota.
     pub(crate) fn takes(self, ring: &Ring, node: NodeId) -> bool {
         self.centre.is_none() || self.centre == ring.centre(node)
     }
@@ -94,7 +94,7 @@ mod tests {
     use alloc::vec;
     use alloc::vec::Vec;
 
-    /// The answers that a level takes, as pairs of data centre and number.
+    /// The responses that a level requires, as pairs of datacenter and count.
     fn takes(level: Level, copies: &[u32], home: u32) -> Vec<(Option<u32>, u32)> {
         let members: Vec<Member<'_>> =
             (0..12).map(|at| Member { node: NodeId(at), name: "A", zone: at % 3 }).collect();

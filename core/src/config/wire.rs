@@ -1,5 +1,5 @@
-//! Settings are checked when they are deserialised. The derived functions, which do not check, have the same names as
-//! those of the traits.
+//! Validates settings on deserialisation. The calls below go to the derived inherent functions, which do not validate and have
+//! the same names as the trait methods.
 
 use super::Config;
 use crate::node::cluster::check_settings;

@@ -1,13 +1,14 @@
-//! Anti-entropy: two replicas compare what they share, and copy only what differs (Dynamo §4.7).
+//! Anti-entropy: two replicas compare Merkle trees and copy only the keys that differ (Dynamo §4.7).
 //!
-//! State: one hash tree for each peer, over the keys that both hold, and when the next exchange begins. In an exchange
-//! the two nodes take turns to compare their trees: first the roots, then level by level the children of nodes that
-//! differ, then the keys of buckets that differ. Last they send the versions of keys that differ, in the direction in
-//! which they are missing, or in both. Each message stands on its own: the receiver compares it with what it holds by
-//! then. So a lost message ends an exchange early, and one that comes twice, late or out of order does no harm.
+//! A node keeps one tree per peer, over the keys that both own. In an *exchange*, the two nodes take turns comparing: first the
+//! roots, then the children of differing nodes level by level, then the keys of differing buckets. Finally they send the
+//! versions of differing keys to whichever side lacks them, possibly both.
 //!
-//! Trees are kept while anti-entropy is on. Otherwise they are built for the first exchange that somebody asks for, and
-//! kept from then on.
+//! Exchanges are stateless: the receiver compares each message with its current data. A lost message ends the exchange early,
+//! and duplicated, delayed or reordered messages are harmless.
+//!
+//! Trees are maintained while periodic anti-entropy is on. Otherwise they are built when the first exchange is requested, and
+//! maintained from then on.
 
 mod exchange;
 mod kept;
@@ -32,7 +33,7 @@ use alloc::vec::Vec;
 use exchange::With;
 use kept::{Kept, Trees};
 
-/// The exchange that a message belongs to. It is for observers: no decision depends on it.
+/// Identifies an anti-entropy exchange for observers. The protocol does not depend on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ExchangeId {
@@ -40,7 +41,7 @@ pub struct ExchangeId {
     pub by: Actor,
     /// Its number among the exchanges that this actor has begun, from 1 on.
     pub number: u64,
-    /// Whether an operator asked for it.
+    /// Whether an operator requested it, with [`Input::Repair`](crate::Input::Repair).
     pub asked: bool,
 }
 
@@ -48,46 +49,46 @@ pub struct ExchangeId {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Comparison {
-    /// The root of the sender's tree for these two nodes.
+    /// The root hash of the sender's tree for the receiver.
     Root(u128),
-    /// The children of inner nodes that differ, at most [`MAX_NODES`] of these.
+    /// The children of at most [`MAX_NODES`] inner nodes that differ.
     Children {
         /// The level of the inner nodes, 0 for the root.
         level: u32,
-        /// Each inner node's place in its level, and the hashes of its children.
+        /// Each inner node's index within its level, and the hashes of its children.
         nodes: Vec<(u32, Children)>,
     },
     /// The keys in buckets that differ.
     Keys {
         /// The buckets; `keys` has all of their keys.
         buckets: Vec<u16>,
-        /// A key, the hash of its logical version, and its clock, which mostly tells who lags.
+        /// Each key, with its [`entry`](crate::merkle::entry) hash and its clock. The clock usually shows which side is stale.
         keys: Vec<(Key, u128, VersionVector)>,
     },
     /// Versions of keys that differ, to be merged.
     Versions {
-        /// At most [`MAX_KEYS_SENT`] keys, of about [`MAX_VALUE_BYTES`] of values.
+        /// At most [`MAX_KEYS_SENT`] keys, with values of up to about [`MAX_VALUE_BYTES`] in total.
         versions: Vec<(Key, Siblings)>,
-        /// Keys whose versions are asked for.
+        /// The keys that the sender requests in return.
         wanted: Vec<Key>,
-        /// Whether this is the answer to such a message. It is not answered again.
+        /// Whether this replies to another `Versions` message. A reply ends the exchange.
         back: bool,
     },
 }
 
-/// Inner nodes in one message, 256 bytes each.
+/// The maximum number of inner nodes in one message. Each takes 256 bytes.
 pub const MAX_NODES: usize = 64;
-/// Keys in one message that compares keys, unless a single bucket has more.
+/// The maximum number of keys in a [`Comparison::Keys`], unless a single bucket has more.
 pub const MAX_KEYS: usize = 256;
-/// Keys whose versions are in one message.
+/// The maximum number of keys in a [`Comparison::Versions`].
 pub const MAX_KEYS_SENT: usize = 64;
-/// Bytes of values after which a message takes no more keys.
+/// No more keys are added to a message once its values reach this many bytes.
 pub const MAX_VALUE_BYTES: usize = 65_536;
 
-/// One exchange in so many picks its peer regardless of who is believed up.
+/// One in this many exchanges picks its peer without regard to the failure detector.
 const ASK_DEAD: u64 = 10;
 
-/// Anti-entropy as one node does it.
+/// A node's anti-entropy state: its Merkle trees, and the time of its next exchange.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AntiEntropy {
     next: Option<Time>,
@@ -95,7 +96,7 @@ pub struct AntiEntropy {
     kept: Option<Kept>,
 }
 
-/// What a step of an exchange needs besides the turn.
+/// The node state that a step of an exchange needs, besides the turn.
 pub(super) struct Sides<'a> {
     pub(super) place: Ownership<'a>,
     pub(super) store: &'a mut Store,
@@ -116,13 +117,13 @@ impl AntiEntropy {
         new
     }
 
-    /// The trees by peer; one that is missing is empty. `None` while no trees are kept.
+    /// The Merkle tree for each peer; a missing entry means an empty tree. `None` while no trees are maintained.
     #[must_use]
     pub fn trees(&self) -> Option<&BTreeMap<NodeId, Tree>> {
         self.kept.as_ref().map(|kept| &kept.trees().by_peer)
     }
 
-    /// When it next begins an exchange by itself.
+    /// The time of the next periodic exchange; `None` if they are off.
     #[must_use]
     pub const fn next(&self) -> Option<Time> {
         self.next
@@ -132,8 +133,8 @@ impl AntiEntropy {
         self.next.map(|at| (at, Wake::AntiEntropy))
     }
 
-    /// The settings have changed; `before` is `None` at a start. The first exchange comes at a random moment of the first
-    /// interval, so that nodes are out of step.
+    /// Applies new settings; `before` is `None` at startup. The first exchange is at a random time within the first interval,
+    /// to stagger the nodes.
     pub(super) fn configure(
         &mut self,
         now: Time,
@@ -156,15 +157,15 @@ impl AntiEntropy {
         }
     }
 
-    /// Follows a change of these keys of the store, and perhaps of the ranges that the node owns.
+    /// Updates the trees after a change to these keys, or to the ranges that the node owns.
     pub(super) fn follow(&mut self, place: Ownership<'_>, store: &Store, changed: &[Key], health: Health) {
         if let Some(kept) = &mut self.kept {
             kept.follow(place, store, changed, health);
         }
     }
 
-    /// Begins an exchange, if one is due, with a random peer that is believed up. Opinions may be wrong for long: one
-    /// time in [`ASK_DEAD`], and whenever no peer is believed up, any peer will do.
+    /// Starts an exchange, if one is due, with a random peer that is believed up. The failure detector can be wrong for a long
+    /// time, so one time in [`ASK_DEAD`], and whenever no peer is believed up, all peers are candidates.
     pub(super) fn on_woke(&mut self, turn: &mut Turn<'_>, sides: &Sides<'_>, random: &mut Random) {
         let (Some(due), Some(interval)) = (self.next, turn.config.anti_entropy) else { return };
         let now = turn.now.mono;
@@ -181,7 +182,7 @@ impl AntiEntropy {
         }
     }
 
-    /// An operator asks for an exchange with every peer, now.
+    /// Starts an exchange with every peer, at an operator's request.
     pub(super) fn on_repair(&mut self, turn: &mut Turn<'_>, sides: &Sides<'_>) {
         for peer in self.peers(sides.place).into_owned() {
             self.begin(turn, sides, peer, true);
@@ -215,7 +216,7 @@ impl AntiEntropy {
     ) {
         let with = With { peer, exchange };
         if !self.peers(sides.place).contains(&peer) {
-            // One of the two follows an older plan: by this node's plan they share no key.
+            // One of the two has an outdated plan: according to this node's, they share no key.
             let why = Ignored::NotAnOwner;
             return turn.out.note(Note::Ignored { kind: Kind::Merkle, from: peer, request: None, why });
         }

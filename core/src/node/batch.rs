@@ -1,8 +1,8 @@
-//! Batches of keys that are sent to a node until it acknowledges them, with longer and longer waits between attempts.
-//! Hinted handoff and transfers of ranges send them. The collection of tombstones uses only the waits.
+//! Sends batches of keys until they are acknowledged, with exponential backoff. Used by hinted handoff and range transfers.
+//! Tombstone collection uses only the backoff.
 //!
-//! Invariant: a batch number stands for one content, even across restarts, since it includes the sender's boot. So a
-//! late acknowledgement counts only for what was in its batch.
+//! Invariant: a batch number always identifies the same content, even across restarts, because it includes the sender's boot
+//! number. So a late acknowledgement applies only to the content of its own batch.
 
 use super::Turn;
 use crate::id::{Actor, Key, NodeId};
@@ -11,14 +11,14 @@ use crate::version::Siblings;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// The most keys in one batch.
+/// The maximum number of keys in a batch.
 pub const MAX_BATCH: usize = 64;
-/// A batch takes no further key once its values have this many bytes.
+/// No more keys are added to a batch once its values reach this many bytes.
 const BATCH_BYTES: usize = 65_536;
-/// The longest wait between two attempts, in time limits of a coordinator.
+/// The maximum backoff between attempts, as a multiple of [`Config::timeout`](crate::Config::timeout).
 pub const LONGEST_WAIT: u64 = 32;
 
-/// The batches on their way to other nodes, one at a time to each.
+/// The batches in flight, at most one per receiver.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Deliveries {
     to: BTreeMap<NodeId, Delivery>,
@@ -43,7 +43,7 @@ pub(super) struct Attempt {
 }
 
 impl Deliveries {
-    /// When the next attempt to reach a node is made. Until the first attempt it is due now.
+    /// When the next attempt to reach a node is due. The first attempt is due immediately.
     pub(super) fn due(&self, to: NodeId) -> Option<Time> {
         self.to.get(&to).map_or(Some(Time::ZERO), |delivery| delivery.next)
     }
@@ -52,7 +52,7 @@ impl Deliveries {
         self.to.is_empty()
     }
 
-    /// When the next attempt is made.
+    /// The time of the earliest scheduled attempt.
     pub(super) fn next_due(&self) -> Option<Time> {
         self.to.values().filter_map(|delivery| delivery.next).min()
     }
@@ -62,14 +62,14 @@ impl Deliveries {
         self.to.retain(|to, _| wanted(*to));
     }
 
-    /// Forgets the batch under way to a node if it holds this key: a later acknowledgement then counts for nothing.
+    /// Forgets the batch in flight to a node if it contains this key, so that a later acknowledgement is ignored.
     pub(super) fn forget(&mut self, to: NodeId, key: &Key) {
         if let Some(delivery) = self.to.get_mut(&to) {
             delivery.under_way.take_if(|(_, sent)| sent.iter().any(|(of, _)| of == key));
         }
     }
 
-    /// The next batch of `keys` for a node, if it is believed up and its time has come.
+    /// The next batch of `keys` for a node, if the node is believed up and an attempt is due.
     pub(super) fn attempt<'a>(
         &mut self,
         turn: &Turn<'_>,
@@ -79,7 +79,7 @@ impl Deliveries {
     ) -> Option<Attempt> {
         let delivery = self.to.entry(to).or_default();
         if !turn.up(to) {
-            // The batch under way may still be acknowledged.
+            // The batch in flight may still be acknowledged.
             (delivery.next, delivery.failures) = (None, 0);
             return None;
         }
@@ -103,8 +103,8 @@ impl Deliveries {
         Some(Attempt { batch, keys, failures: delivery.failures })
     }
 
-    /// The content of a batch that a node acknowledges; `None` if another batch or none is under way to it. The next batch
-    /// is due now, or, if the node has not taken `all` of this one, after a wait.
+    /// Handles an acknowledgement and returns the batch's content; `None` if that batch is not in flight. The next batch is due
+    /// immediately if the node accepted `all` of this one, otherwise after a backoff.
     pub(super) fn acknowledged(
         &mut self,
         turn: &Turn<'_>,
@@ -124,7 +124,7 @@ impl Deliveries {
     }
 }
 
-/// The first of these keys that fit into one batch.
+/// The longest prefix of `keys` that fits into one batch.
 pub(super) fn of<'a>(keys: impl Iterator<Item = (&'a Key, &'a Siblings)>) -> Vec<(Key, Siblings)> {
     let mut bytes = 0;
     let fits = |(_, versions): &(&Key, &Siblings)| {
@@ -135,12 +135,12 @@ pub(super) fn of<'a>(keys: impl Iterator<Item = (&'a Key, &'a Siblings)>) -> Vec
     keys.take(MAX_BATCH).take_while(fits).map(|(key, versions)| (key.clone(), versions.clone())).collect()
 }
 
-/// How many bytes the values of these versions have.
+/// The total size of the values, in bytes.
 pub(super) fn value_bytes(versions: &Siblings) -> usize {
     versions.versions().iter().map(|version| version.content.bytes()).sum()
 }
 
-/// How long to wait for an answer after so many failures: one time limit, doubled by each, up to `LONGEST_WAIT`.
+/// The backoff after `failures` failures: one timeout, doubled per failure, up to `LONGEST_WAIT` timeouts.
 pub(super) fn wait(timeout: Span, failures: u32) -> Span {
     timeout.times(1_u64.checked_shl(failures).unwrap_or(LONGEST_WAIT).min(LONGEST_WAIT))
 }

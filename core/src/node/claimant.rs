@@ -1,14 +1,15 @@
-//! The claimant: the one member that decides which change of the members comes next (as in Riak).
+//! The claimant: the single member that orders membership changes, as in Riak.
 //!
-//! It is the longest-standing member by the plan, whether or not it is believed up: while it is down, changes wait, so
-//! that no two members decide at once. Only if an operator declares it dead, to be replaced or removed, does the next
-//! member decide.
+//! The claimant is the longest-standing member in the [`Plan`], whether or not it is up. While it is down, changes wait, so
+//! that two members never decide at once. The next member takes over only if an operator declares the claimant dead, to be
+//! replaced or removed.
 //!
-//! State: none. Changes take effect one at a time. The claimant goes through the wishes in the order of node ids, and
-//! puts one into the plan. Once every node that gets ranges by it reports that it has them all, the change takes
-//! effect, with the next epoch; if its wish is withdrawn before, it is aborted. Replacing a dead node comes first, then
-//! removing dead ones: a change that waits for a dead node is aborted for that, and begins again afterwards if it is
-//! still wished.
+//! Changes take effect one at a time. The claimant goes through the operators' requests ([`Want`]) in node id order, and makes
+//! one the plan's pending change. Once every new owner reports that it has received its ranges, the change takes effect and the
+//! epoch advances. If the request is withdrawn first, the change is aborted.
+//!
+//! Replacing a dead node has the highest priority, followed by removing dead nodes. A change that is waiting for a dead node is
+//! aborted in their favour, and restarted afterwards if it is still requested. This module has no state.
 
 use super::Turn;
 use super::membership::{Members, Membership, Want};
@@ -18,7 +19,7 @@ use crate::id::{Actor, NodeId};
 use crate::ring::Ring;
 use alloc::vec::Vec;
 
-/// The claimant, as far as `members` tells; `None` if the cluster has no member.
+/// The claimant according to `members`; `None` if the cluster has no members.
 #[must_use]
 pub fn claimant(members: &Members) -> Option<NodeId> {
     let plan = members.plan()?;
@@ -28,7 +29,7 @@ pub fn claimant(members: &Members) -> Option<NodeId> {
     living.next().or(plan.members().first()).copied()
 }
 
-/// The next plan, if this node is the claimant and has something to decide. `n`: N as the settings say.
+/// The next plan, if this node is the claimant and has something to decide. `n` is the configured N.
 pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members, n: u32) -> Option<Plan> {
     if claimant(members) != Some(turn.me) || !knows(turn, membership) {
         return None;
@@ -60,13 +61,13 @@ pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members
         Change::Remove(removed) => !removed.contains(dead) || is_replaced(members, *dead),
         Change::Join(_) | Change::Leave(_) | Change::Replicas(_) => true,
     };
-    // A wish that cannot be granted comes before nothing: the change would be aborted and begun for ever.
+    // An infeasible request must not preempt the change, which would otherwise be aborted and restarted forever.
     let granted = |by: NodeId| wanted(members, by).is_some_and(|change| fits(plan, &change));
     let mut first = dead(members).filter(|(dead, by)| comes_first(dead) && needs(*dead) && granted(*by));
     first.next().map(|_| plan.abort(by))
 }
 
-/// The members that an operator has declared dead, to be replaced or removed, each with the node whose wish says so.
+/// The members declared dead, to be replaced or removed, each with the node whose entry holds that request.
 fn dead(members: &Members) -> impl Iterator<Item = (NodeId, NodeId)> {
     members.wishes().filter_map(|(node, want)| match want {
         Want::Replace { dead } => Some((dead, node)),
@@ -79,13 +80,13 @@ fn is_replaced(members: &Members, dead: NodeId) -> bool {
     members.wishes().any(|(_, want)| want == Want::Replace { dead })
 }
 
-/// The latest boot of `node` that this node has heard of.
+/// The latest known boot number of `node`.
 pub(super) fn last_boot(membership: &Membership, members: &Members, node: NodeId) -> u32 {
     members.get(node).map_or(0, |member| member.stamp.boot).max(membership.pulse(node).boot)
 }
 
-/// Whether this node may rely on its plan. After a restart it may have lost or missed plans, even its own. So it
-/// decides only after all members that it believes up have told it that they know no newer one.
+/// Whether this node can trust its plan to be current. After a restart it may have lost or missed plans, even its own. So it
+/// decides only after every member that it believes up has reported no newer plan.
 fn knows(turn: &Turn<'_>, membership: &Membership) -> bool {
     let mut others = membership.plan().members().iter().filter(|member| **member != turn.me).peekable();
     if membership.boot() == 0 || others.peek().is_none() {
@@ -95,7 +96,7 @@ fn knows(turn: &Turn<'_>, membership: &Membership) -> bool {
     !heard.is_empty() && others.all(|member| heard.contains(member) || !turn.up(*member))
 }
 
-/// The change that comes next: the first wish that can be granted, or else a larger N.
+/// The next change: the first feasible request, or else an increase of N.
 fn next(members: &Members, plan: &Plan, n: u32) -> Option<Change> {
     // Replacing a dead node comes first, then removing dead ones: other changes may have to wait for them.
     let turn = |want: Want| match want {
@@ -109,7 +110,7 @@ fn next(members: &Members, plan: &Plan, n: u32) -> Option<Change> {
     wished.or_else(|| (n > plan.replicas()).then_some(Change::Replicas(n)))
 }
 
-/// Whether the change is possible with the present members. A wish for an impossible one waits until they change.
+/// Whether the change is feasible with the current members. An infeasible request waits until they change.
 fn fits(plan: &Plan, change: &Change) -> bool {
     let ring = plan.ring();
     match change {
@@ -121,20 +122,20 @@ fn fits(plan: &Plan, change: &Change) -> bool {
     }
 }
 
-/// Whether there is still a member whose data centre has copies once these have gone, and one in the zone `new` has come.
+/// Whether a member remains in a datacenter with replicas, after `gone` have left and a node in zone `new` has joined.
 fn leaves_owners(ring: &Ring, gone: &[NodeId], new: Option<u32>) -> bool {
     let stay = ring.members().iter().filter(|node| !gone.contains(node)).map(|node| ring.centre(*node));
     stay.chain(new.map(|zone| ring.centre_of_zone(zone))).any(|centre| ring.has_copies(centre))
 }
 
-/// Whether this node has a wish that could be granted with the present members.
+/// Whether `node` has an outstanding membership request that is feasible with the current members.
 #[must_use]
 pub fn grantable(members: &Members, node: NodeId) -> bool {
     let fits = |change: &Change| members.plan().is_none_or(|plan| fits(plan, change));
     wanted(members, node).as_ref().is_some_and(fits)
 }
 
-/// The change that is wished of a node.
+/// The change requested for a node.
 fn wanted(members: &Members, node: NodeId) -> Option<Change> {
     let member = members.get(node)?;
     let peer = || Peer { node, name: member.name.clone(), zone: member.zone };
@@ -161,7 +162,7 @@ fn still_wished(members: &Members, plan: &Plan, change: &Change, n: u32) -> bool
     }
 }
 
-/// Notes what a plan says that the one before it did not.
+/// Emits notes for the differences between two successive plans.
 pub(super) fn tell(turn: &mut Turn<'_>, before: &Plan, plan: &Plan) {
     let mut news = plan.log()[before.log().len().min(plan.log().len())..].iter().peekable();
     if news.peek().is_none()

@@ -1,7 +1,7 @@
-//! A checked start: settings, names and ring are told once, and every node starts from them.
+//! Validates a cluster's settings, node names and ring once, and starts nodes from them.
 //!
-//! State: what all nodes share. Invariant: a node starts only with settings within their bounds, as a node that the
-//! cluster knows, and as an actor that its disk has not seen.
+//! Invariant: a node starts only with valid settings, an id that the cluster knows, and a boot number higher than the last one
+//! on its disk.
 
 use super::disk::Disk;
 use super::membership::Founders;
@@ -15,7 +15,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// The settings, names and ring that all nodes of a cluster agree on.
+/// The validated settings, node names and initial ring of a cluster. Every host builds the same `Cluster`, and calls
+/// [`Cluster::start`] to get its [`Node`].
 ///
 /// ```
 /// use ringside_core::{Cluster, Config, Disk, Start};
@@ -44,20 +45,20 @@ pub struct Layout {
     pub placement: Placement,
     /// Tokens per node, 1 to [`Placement::MAX_VNODES`]; unused with fixed partitions. Default 8.
     pub vnodes: u32,
-    /// Another number gives other places to random tokens. Default 0.
+    /// Varies the positions of random tokens. Default 0.
     pub salt: u64,
 }
 
-/// Why there is no such cluster.
+/// Why a cluster definition is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterError {
     /// A setting is out of bounds.
     Config(ConfigError),
-    /// The named setting is an interval of zero, which would keep a node busy for ever.
+    /// The named setting is an interval of zero, which would keep a node busy forever.
     Interval(&'static str),
     /// `gossip_fanout` is zero or above [`Config::MAX_FANOUT`].
     GossipFanout(u32),
-    /// No node founds the cluster.
+    /// The cluster has no initial members.
     NoNodes,
     /// More nodes than [`Cluster::MAX_NODES`].
     Nodes(usize),
@@ -69,49 +70,49 @@ pub enum ClusterError {
     Vnodes(u32),
     /// There are fewer fixed partitions than nodes, or more than [`Placement::MAX_PARTITIONS`].
     Partitions {
-        /// The refused number of partitions.
+        /// The rejected number of partitions.
         partitions: u32,
-        /// The number of nodes, those that may join included.
+        /// The number of nodes, including those that may join later.
         nodes: usize,
     },
 }
 
-/// Why a node does not start.
+/// Why a node cannot start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StartError {
     /// The cluster has no such node.
     Unknown(NodeId),
-    /// The disk is that of another node.
+    /// The disk belongs to another node.
     DiskOf {
-        /// The node that was to start.
+        /// The node being started.
         node: NodeId,
         /// The node that the disk belongs to.
         owner: NodeId,
     },
-    /// The node has started with this boot number before, or with a higher one. Its writes could not be told apart.
+    /// The node has already started with this boot number or a higher one. Reusing it could give two writes the same dot.
     BootUsed {
-        /// The refused boot number.
+        /// The rejected boot number.
         boot: u32,
-        /// The last start on the disk.
+        /// The last start recorded on the disk.
         last: Actor,
     },
 }
 
 impl Cluster {
-    /// The most nodes, those that may join included.
+    /// The maximum number of nodes, including those that may join later.
     pub const MAX_NODES: usize = 1_024;
 
-    /// The cluster of the nodes with these names, numbered from 0, in one zone and with the default [`Layout`].
+    /// Creates a cluster of the named nodes, with ids from 0, a single zone and the default [`Layout`].
     ///
     /// # Errors
-    /// Settings out of bounds, no name at all, too many, or one that is given twice.
+    /// A setting is out of bounds, or `names` is empty, too long or contains a duplicate.
     pub fn new(config: Config, names: &[&str]) -> Result<Self, ClusterError> {
         let founders = (0..).map(NodeId).zip(names).map(|(node, name)| Member { node, name, zone: 0 });
         Self::founded(config, Layout::default(), &founders.collect::<Vec<_>>(), &[])
     }
 
-    /// The cluster of these `founders`. The nodes in `later` are known, too, and may join once they are told to: see
-    /// [`Admin::Wish`](crate::Admin::Wish).
+    /// Creates a cluster with `founders` as its initial members. The nodes in `later` can be started too, and join when an
+    /// operator requests it: see [`Admin::Wish`](crate::Admin::Wish).
     ///
     /// ```
     /// use ringside_core::{Cluster, Config, Layout, NodeId, ring::Member};
@@ -125,7 +126,7 @@ impl Cluster {
     /// ```
     ///
     /// # Errors
-    /// Settings or a layout out of bounds, no founder, too many nodes, or a name or an id that is given twice.
+    /// A setting or the layout is out of bounds, there are no founders or too many nodes, or a name or id is duplicated.
     pub fn founded(
         config: Config,
         layout: Layout,
@@ -155,10 +156,10 @@ impl Cluster {
         Ok(Self { config, founders, names })
     }
 
-    /// The same cluster on a ring with these options. All of its nodes must use the same ones.
+    /// Applies these options to the cluster's ring. All nodes must use the same options.
     ///
     /// # Errors
-    /// They choose tokens for a node that the cluster does not know, or under another placement than [`Placement::Random`].
+    /// The options set tokens for an unknown node, or for a placement other than [`Placement::Random`].
     pub fn with_ring(self, options: &RingOptions) -> Result<Self, OptionError> {
         let layout = self.ring().layout();
         if let Some(unknown) = options.nodes().find(|name| self.id(name).is_none()) {
@@ -175,14 +176,14 @@ impl Cluster {
         Ok(Self { founders, ..self })
     }
 
-    /// Starts a node with the contents of its disk: an empty one at its first start, later what [`Node::disk`] gave.
+    /// Starts a node from its disk: `Disk::default()` the first time, and later the last saved [`Node::disk`].
     ///
-    /// The start leaves its boot number on the disk. So save [`Node::disk`] before you carry anything that the node
-    /// sends: otherwise the next start cannot tell that the number was used. A lost disk tells nothing, either. Where
-    /// disks may be lost, take boot numbers from elsewhere, such as the seconds since 1970.
+    /// This records the boot number on the disk. Save [`Node::disk`] before sending any of the node's messages, or the next
+    /// start cannot detect a reused number. Nor can it after a disk is lost. If that can happen, take boot numbers from another
+    /// source, such as the seconds since 1970.
     ///
     /// # Errors
-    /// A node that the cluster does not know, the disk of another node, or a boot number that was used before.
+    /// The node is unknown, the disk belongs to another node, or the boot number is not higher than the last one.
     pub fn start(&self, start: Start, mut disk: Disk) -> Result<Node, StartError> {
         let Start { id: node, boot, .. } = start;
         if !self.names.contains_key(&node) {
@@ -202,7 +203,7 @@ impl Cluster {
         self.nodes().find(|(_, known)| *known == name).map(|(node, _)| node)
     }
 
-    /// All nodes with their names, in the order of their ids, those that may join included.
+    /// All nodes with their names, ordered by id, including those that may join later.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &str)> {
         self.names.iter().map(|(node, (name, _))| (*node, name.as_ref()))
     }
@@ -213,7 +214,7 @@ impl Cluster {
         &self.config
     }
 
-    /// The ring of the founders.
+    /// The initial ring. For the current one, see [`Node::ring`].
     #[must_use]
     pub fn ring(&self) -> &Arc<Ring> {
         self.founders.ring()

@@ -1,8 +1,8 @@
-//! Coordinating a request: fan out to the slots of its key, count answers, tell the client at W or R, go on collecting
-//! until all have answered or the time limit passes (Dynamo §4.5). The reading half is in `gets`.
+//! Request coordination (Dynamo §4.5). The coordinator sends a request to the key's replicas, responds to the client after R or
+//! W responses, and keeps collecting until all replicas have responded or the timeout expires.
 //!
-//! State: an entry for each request under way, and when each must be looked at. Invariant: a slot counts once, and
-//! answers to other requests do not count. Nothing is ever rolled back: a put that did not reach W may still land.
+//! Invariant: each [slot](super::sloppy_quorum::Slot) counts once, and responses to other requests do not count. Nothing is
+//! rolled back: a put that did not reach W may still take effect.
 
 mod gets;
 
@@ -25,27 +25,26 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use smallvec::SmallVec;
 
-/// The requests that a node coordinates at the moment.
+/// The requests that a node is currently coordinating.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Coordinator {
     /// Shared with copies of the node until they change.
     pending: BTreeMap<RequestId, Arc<Pending>>,
-    /// When each request must be looked at, and why.
+    /// The timers of all requests, earliest first.
     wakes: BTreeSet<(Time, RequestId, Due)>,
-    /// What this node has written since it started and does not hold as a replica: as a fallback, or of keys that
-    /// others own now. A version vector covers all earlier dots of an actor on the same key. So a node that mints a dot
-    /// must still know its own earlier ones, even after their hints were delivered; otherwise the new write would seem
-    /// to have seen and dropped them. They are forgotten once a tombstone that is being collected covers them: deleted
-    /// values must not come back.
+    /// The versions that this actor has written but does not hold as a replica: as a fallback, or for keys that have since
+    /// moved. A version vector covers all earlier dots of an actor on the same key. So a node that mints a dot must still have
+    /// its own earlier writes, even after their hints were delivered; otherwise the new write would appear to supersede them.
+    /// They are forgotten once a tombstone being collected covers them, so that deleted values are not resurrected.
     written_for_others: Store,
 }
 
-/// What comes due for a request.
+/// The kind of a request's timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Due {
-    /// Half the time limit.
+    /// Half the timeout.
     HalfTime,
-    /// The full time limit.
+    /// The full timeout.
     TimeLimit,
 }
 
@@ -54,7 +53,7 @@ impl Coordinator {
         Self::default()
     }
 
-    /// A key is dropped from the disk. If this actor has written it, its versions are remembered.
+    /// Retains the versions of a key that is dropped from the disk, if this actor has written it.
     pub(super) fn remember(&mut self, rules: Rules, actor: Actor, key: &Key, versions: &Siblings) {
         if versions.clock().get(actor) > 0 {
             self.written_for_others.merge(rules, key, versions);
@@ -62,18 +61,17 @@ impl Coordinator {
         }
     }
 
-    /// What this actor has written of keys that it does not hold, and the requests under way: the collection of
-    /// tombstones needs both.
+    /// This actor's writes to keys that it does not hold, and the requests in flight. Tombstone collection needs both.
     pub(super) const fn written(&mut self) -> (&mut Store, &BTreeMap<RequestId, Arc<Pending>>) {
         (&mut self.written_for_others, &self.pending)
     }
 
-    /// The requests under way, in the order of their numbers.
+    /// The requests in flight, ordered by id.
     pub fn pending(&self) -> impl Iterator<Item = (RequestId, &Pending)> {
         self.pending.iter().map(|(request, pending)| (*request, pending.as_ref()))
     }
 
-    /// Whether this request is under way here.
+    /// Whether this request is in flight here.
     pub(super) fn coordinates(&self, request: RequestId) -> bool {
         self.pending.contains_key(&request)
     }
@@ -241,7 +239,7 @@ impl Coordinator {
         }
     }
 
-    /// Does what has come due.
+    /// Handles expired timers.
     pub(super) fn on_woke(&mut self, turn: &mut Turn<'_>, disk: &mut Disk) {
         while let Some(&(at, request, due)) = self.wakes.first()
             && at <= turn.now.mono
@@ -254,7 +252,7 @@ impl Coordinator {
         }
     }
 
-    /// Half the time limit has passed: the silent slots of a put go to fallbacks.
+    /// At half the timeout, sends a put to fallbacks for the slots that have not responded.
     fn hand_on(&mut self, turn: &mut Turn<'_>, request: RequestId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         let Work::Put(versions) = &pending.work else { return };
@@ -301,15 +299,15 @@ fn keeps_hints(config: &Config) -> bool {
     config.hinted_handoff || config.quorum == Quorum::Sloppy
 }
 
-/// What the client has seen, if its context can be believed: it belongs to the key and claims no write that this
-/// actor has not made.
+/// Validates the client's context and returns its vector. It must belong to the key, and cover no write that this actor has yet
+/// to make.
 fn seen_by(context: Option<Context>, key: &Key, actor: Actor, minted: u64) -> Result<VersionVector, Refusal> {
     let Some(context) = context else { return Ok(VersionVector::new()) };
     if context.key() != key {
         return Err(Refusal::ContextOfAnotherKey);
     }
     let vector = context.vector();
-    // A client may also invent a start that this node has not had yet.
+    // A forged context can also name a future boot of this node.
     let later_boot = |dot: Dot| dot.actor.node == actor.node && dot.actor.boot > actor.boot;
     if vector.claims_future_writes((actor, minted)) || vector.iter().any(later_boot) {
         return Err(Refusal::ContextFromNowhere);

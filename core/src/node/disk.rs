@@ -1,4 +1,4 @@
-//! What a node keeps when it stops: the one thing that outlives it.
+//! A node's durable state.
 
 use super::forwarded::Forwarded;
 use super::hints::Hints;
@@ -9,7 +9,8 @@ use super::transfer::Owed;
 use crate::id::{Actor, Key};
 use crate::version::{Rules, Siblings};
 
-/// A node's disk. Copying one costs nothing to speak of: its tables are shared until they change.
+/// Everything that must survive a node's restart. The host persists it after each [`Node::handle`](crate::Node::handle), before
+/// sending the output. Cloning is cheap, because the tables are shared until modified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Disk {
@@ -17,20 +18,20 @@ pub struct Disk {
     pub keys: Store,
     /// Forwarded puts and deletes that this node has accepted.
     pub forwarded: Forwarded,
-    /// The members of the cluster, as far as this node has heard of them.
+    /// This node's view of the cluster's membership.
     pub members: Members,
-    /// Versions that it keeps for others.
+    /// The hints that it stores for other nodes.
     pub hints: Hints,
     /// Keys that it must still send to their owners.
     pub owed: Owed,
-    /// N, R and W in force while a larger N waits; `None` where the settings are in force.
+    /// The effective N, R and W while an increase of N is pending; `None` if the configured values apply.
     pub quorums: Option<Quorums>,
-    /// The last start by a [`Cluster`](crate::Cluster) on this disk. [`Node::new`](crate::Node::new) leaves none.
+    /// The last start recorded by [`Cluster::start`](crate::Cluster::start). [`Node::new`](crate::Node::new) does not set it.
     pub started: Option<Actor>,
 }
 
 impl Disk {
-    /// All that it holds for `key`: as a replica, and as a holder of hints, merged by these rules.
+    /// All versions of `key` on this disk: the replica's own data merged with any hints, under `rules`.
     #[must_use]
     pub fn held(&self, rules: Rules, key: &Key) -> Siblings {
         let mut held = self.keys.get(key).cloned().unwrap_or_default();

@@ -1,18 +1,20 @@
-//! Failure detection: which members this node believes up, by how their heartbeats advance, whatever path they come by.
+//! Failure detection: a node believes a member up while its heartbeat keeps advancing, whichever peer gossips it.
 //!
-//! State: an opinion of each member. Invariant: opinions are local and never sent. They are updated at the beginning of
-//! every turn. `next_wake` names the moment of the next suspicion, so its note has exactly that time, and no node wakes
-//! in vain.
+//! Invariant: suspicion is local and never gossiped. It is updated at the start of every turn. The node asks to be woken
+//! exactly when the next suspicion is due, so its note has that exact time and no polling is needed.
 //!
-//! *Phi accrual* (Hayashibara and others, 2004), with gaps assumed to be exponentially distributed: a silence of t has
-//! phi = t ÷ (mean gap · ln 10), so phi X is reached after X · ln 10 · mean gap: for phi 8, 18.42 mean gaps. The mean
-//! is that of the last 64 to 127 gaps. Until there are any, it is the gap that gossip leads to: one interval in
-//! clusters whose digests name all members. The first gap counts as that, too, since it began before this node
-//! listened. A gap that ended a suspicion was an outage, not a rhythm, and does not count. After a newer boot the gaps
-//! are counted afresh. A node that judges more than an interval late was paused itself: it suspects nobody, and listens
-//! anew (as in CASSANDRA-9183).
+//! The default is *phi accrual* (Hayashibara and others, 2004), assuming exponentially distributed gaps between heartbeats. A
+//! silence of t has phi = t ÷ (mean gap · ln 10), so phi X is reached after X · ln 10 · mean gap: 18.42 mean gaps for phi 8.
 //!
-//! A member that leaves a request unanswered is avoided at once: see `unanswered`.
+//! - The mean covers the last 64 to 127 gaps, and is reset when the member restarts.
+//! - Until there are samples, the mean is the gap expected from gossip: one interval if digests list all members. The first gap
+//!   is also recorded as that value, because it began before this node was listening.
+//! - A gap that ends a suspicion was an outage, and is not sampled.
+//! - A check that runs more than an interval late indicates a local pause. The detector then resets its timers and marks no
+//!   peer down (as in CASSANDRA-9183).
+//!
+//! Separately, a member that leaves a request unanswered is avoided without waiting for suspicion: see
+//! [`FailureDetector::avoids`].
 
 mod opinion;
 mod opinions;
@@ -29,21 +31,21 @@ use opinion::{BILLION, Gaps, LN_10, Opinion};
 use opinions::Opinions;
 use unanswered::Unanswered;
 
-/// What a node believes of the others.
+/// A node's local view of which members are up.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FailureDetector {
     /// The gap that is assumed before one is measured. `None` without gossip or without a detector; every member then
     /// counts as up.
     interval: Option<Span>,
     opinions: Opinions,
-    /// The first moment at which an opinion changes by time alone.
+    /// The earliest time at which a member will be suspected, unless a heartbeat arrives.
     next: Option<Time>,
     unanswered: Unanswered,
 }
 
 impl FailureDetector {
-    /// Begins to listen at `now`, and believes everybody up. `rhythm` is the gap between two heartbeats that is assumed
-    /// before one is measured; `None` without gossip.
+    /// Starts monitoring at `now`, with every member up. `rhythm` is the expected gap between heartbeats, used until one is
+    /// measured; `None` without gossip.
     pub(super) fn new(
         now: Time,
         config: &Config,
@@ -60,7 +62,7 @@ impl FailureDetector {
         detector
     }
 
-    /// Whether this member is believed up, as of the beginning of the turn. A member that is not watched counts as up.
+    /// Whether this member is believed up, as of the start of the last turn. An unmonitored member counts as up.
     #[must_use]
     pub fn up(&self, member: NodeId) -> bool {
         self.opinions.get(member).is_none_or(|opinion| opinion.up)
@@ -71,54 +73,54 @@ impl FailureDetector {
         self.opinions.down()
     }
 
-    /// Whether it has left a request unanswered, and been silent since. Other nodes are then asked in its place.
+    /// Whether this member let a request time out and has sent nothing since. Requests are then routed to other nodes, even if
+    /// it is still believed up.
     #[must_use]
     pub fn avoids(&self, member: NodeId) -> bool {
         self.unanswered.avoids(member)
     }
 
-    /// The members that it avoids, ordered by id.
+    /// The members that it [avoids](Self::avoids), ordered by id.
     pub fn avoided(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.unanswered.avoided()
     }
 
-    /// A request leaves for this member.
+    /// Records that a request was sent to this member.
     pub(super) fn on_sent(&mut self, now: Time, config: &Config, member: NodeId) {
         if self.opinions.get(member).is_some_and(|opinion| opinion.up) {
             self.unanswered.on_sent(now, member, config.timeout);
         }
     }
 
-    /// A message has come from this member, whatever it says.
+    /// Records that a message of any kind arrived from this member.
     pub(super) fn on_message(&mut self, now: Time, member: NodeId, out: &mut Outbox) {
         self.unanswered.on_heard(now, member, out);
     }
 
-    /// The members to ping now, because a request to them has gone unanswered for half the time limit.
+    /// The members to ping now, because a request to them has gone unanswered for half the timeout.
     pub(super) fn take_pings(&mut self, now: Time) -> Vec<NodeId> {
         self.unanswered.take_pings(now)
     }
 
-    /// Whether this member is believed up at `now`, if nothing has been heard since the last turn.
+    /// Whether this member would be believed up at `now`, assuming no heartbeat has arrived since the last turn.
     #[must_use]
     pub fn believes_up(&self, now: Time, member: NodeId) -> bool {
         self.opinions.get(member).is_none_or(|opinion| opinion.up && now.since(opinion.heard) < opinion.limit)
     }
 
-    /// The members that it does not believe up at `now`, ordered by id.
+    /// The members suspected to be down at `now`, ordered by id.
     pub fn suspected(&self, now: Time) -> impl Iterator<Item = NodeId> + '_ {
         let suspected = move |opinion: &Opinion| !opinion.up || now.since(opinion.heard) >= opinion.limit;
         self.opinions.iter().filter(move |(_, opinion)| suspected(opinion)).map(|(member, _)| member)
     }
 
-    /// When the heartbeat of this member last advanced here, or when this node began to listen. `None` where everybody
-    /// counts as up.
+    /// When this member's heartbeat last advanced here, or when monitoring began. `None` if it is not monitored.
     #[must_use]
     pub fn heard(&self, member: NodeId) -> Option<Time> {
         self.opinions.get(member).map(|opinion| opinion.heard)
     }
 
-    /// The silence after which this member is suspected at present. `None` where everybody counts as up.
+    /// How long this member can currently be silent before it is suspected. `None` if it is not monitored.
     #[must_use]
     pub fn limit(&self, member: NodeId) -> Option<Span> {
         self.opinions.get(member).map(|opinion| opinion.limit)
@@ -131,8 +133,7 @@ impl FailureDetector {
         Some(Span::from_micros(sum.as_micros() / u64::from(count)))
     }
 
-    /// Phi of the silence of this member at `now`, in thousandths, whatever kind of detector decides. `None` where
-    /// everybody counts as up.
+    /// This member's phi at `now`, in thousandths, even if the detector uses a fixed timeout. `None` if it is not monitored.
     #[must_use]
     pub fn phi_thousandths(&self, now: Time, member: NodeId) -> Option<u64> {
         let opinion = self.opinions.get(member)?;
@@ -148,8 +149,7 @@ impl FailureDetector {
         self.next.map(|at| (at, Wake::Silence)).into_iter().chain(unanswered).min()
     }
 
-    /// The settings may have changed: opinions follow the new limits, and where there was nothing to judge by before,
-    /// listening begins now.
+    /// Applies new settings: recomputes the limits, or starts monitoring if it was off.
     pub(super) fn configure(
         &mut self,
         now: Time,
@@ -170,7 +170,7 @@ impl FailureDetector {
         self.plan();
     }
 
-    /// The members have changed, and with them perhaps the gap that is assumed between two heartbeats.
+    /// Handles a change of the member map, which can change the expected gap between heartbeats.
     pub(super) fn on_members(
         &mut self,
         now: Time,
@@ -183,14 +183,14 @@ impl FailureDetector {
         }
     }
 
-    /// Keeps an opinion about this member from now on, if there is none yet.
+    /// Starts monitoring this member, unless it is monitored already.
     pub(super) fn watch(&mut self, now: Time, config: &Config, member: NodeId) {
         let Some(interval) = self.interval else { return };
         self.opinions.entry_with(member, || Opinion::new(now, config.failure_detector, interval));
         self.plan();
     }
 
-    /// The heartbeats of these members advanced; with each, whether it has a newer boot.
+    /// Records that these members' heartbeats advanced. The flag says whether the member has restarted.
     pub(super) fn hear(&mut self, now: Time, config: &Config, news: &[(NodeId, bool)], out: &mut Outbox) {
         let Some(interval) = self.interval.filter(|_| !news.is_empty()) else { return };
         for &(member, restarted) in news {

@@ -1,27 +1,27 @@
-//! The forwarded puts and deletes that this node has accepted, so that none is coordinated a second time. The network
-//! may deliver a `forward` twice, and a put that is done twice would bring back what has been overwritten since.
+//! Deduplicates forwarded puts and deletes. The network may deliver a `forward` twice, and repeating a put would resurrect a
+//! value that has since been overwritten.
 //!
-//! State: the highest [`Forwarded::MOST`] request numbers, on the disk. Invariant: no request is admitted twice, as
-//! long as the disk is there. Numbers grow with time, so the oldest are forgotten. A forward that comes after
-//! [`Forwarded::MOST`] later ones is refused, known or not. Its client hears nothing.
+//! The highest [`Forwarded::MOST`] request ids are stored on disk. Invariant: no request is accepted twice, as long as the disk
+//! survives. Ids increase over time, so the oldest are evicted. A forward that arrives after [`Forwarded::MOST`] later ones is
+//! dropped even if it is new, and its client gets no response.
 
 use crate::id::RequestId;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The forwarded puts and deletes that a node has accepted. A copy costs nothing.
+/// The ids of the forwarded puts and deletes that a node has accepted. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Forwarded {
-    /// In rising order.
+    /// In ascending order.
     taken: Arc<Vec<RequestId>>,
 }
 
 impl Forwarded {
-    /// How many are remembered: 8 KiB.
+    /// How many ids are remembered. They take 8 KiB.
     pub const MOST: u32 = 1_024;
 
-    /// Accepts a request. Returns false if that was done before, or may have been so long ago that it is forgotten.
+    /// Accepts a request. Returns false if it was accepted before, or is too old to tell.
     pub(super) fn admit(&mut self, request: RequestId) -> bool {
         let Err(at) = self.taken.binary_search(&request) else { return false };
         let full = self.taken.len() >= Self::MOST as usize;

@@ -1,19 +1,18 @@
-//! Gossip: every so often a node tells its heartbeat and what it knows of the members, and hears what others know
-//! (Dynamo §4.8; Demers and others, 1987: anti-entropy by push and pull).
+//! Gossip: nodes periodically exchange heartbeats and membership state by push and pull (Dynamo §4.8; Demers and others, 1987).
 //!
-//! State: when the next round comes, and which members there is news of. Invariant: only the exchanges go on for ever,
-//! nothing else does; a lost message costs its own round, and no more.
+//! Invariant: only the periodic rounds repeat forever. A lost message affects only its own round.
 //!
-//! A round increments this node's heartbeat and begins an exchange with one random member that is believed up. One
-//! round in ten also asks a member that is believed down, so that the end of a partition is noticed; a node that
-//! believes nobody up does so in every round. An exchange is three messages: a *digest* of what is known; an *answer*
-//! with what the digest lacks, and a list of what the answerer lacks; and an *update* with that.
+//! In each round, a node increments its heartbeat and starts an exchange with [`Config::gossip_fanout`] random members that are
+//! believed up. One round in ten also contacts a member that is believed down, to detect that a partition has healed. A node
+//! that believes no peer up does so in every round.
 //!
-//! A digest has at most [`MAX_LINES`] lines. If there are no more members than that, it names all of them. Otherwise it
-//! names this node, up to [`MAX_NEWS`] members with news (a new boot, or an operator's act; told for some rounds after
-//! it came), and the others in turn, so that each is compared about once in members ÷ 64 rounds. An answer then also
-//! tells news that the digest does not name. So news spreads as fast as in a small cluster. Heartbeats come more
-//! rarely, and phi, which knows their rhythm, waits longer.
+//! An [`Exchange`] has three messages, like Cassandra's SYN, ACK and ACK2: a *digest* of the sender's state, an *answer* with
+//! newer state and a list of what the responder lacks, and an *update* with that state.
+//!
+//! A digest lists all members if there are at most [`MAX_LINES`]. Otherwise it lists this node, up to [`MAX_NEWS`] members with
+//! *news* (a restart or an admin action in the last few rounds), and the others in rotation, so that each is compared about
+//! once every members ÷ 64 rounds. The answer then also includes news about unlisted members, so news spreads as fast as in a
+//! small cluster. Heartbeats arrive less often, and the phi accrual detector waits correspondingly longer.
 
 use super::membership::{Fact, Known, Learnt, Member, Members, Membership};
 use super::message::Message;
@@ -29,70 +28,70 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The most lines of a digest.
+/// The maximum number of members listed in a digest.
 pub const MAX_LINES: usize = 64;
-/// The most lines of a digest that are spent on news.
+/// The maximum number of digest entries used for recently changed members.
 pub const MAX_NEWS: usize = 32;
-/// One round in so many also asks a member that is believed down.
+/// One in this many rounds also contacts a member that is believed down.
 const ASK_DEAD: u64 = 10;
 
-/// One of the three messages of an exchange.
+/// One of the three messages of a gossip exchange.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Exchange {
-    /// How much the sender knows.
+    /// The first message: a summary of the initiator's state.
     Digest {
-        /// A line for each member that it names.
+        /// One entry per listed member.
         lines: Vec<Known>,
-        /// The plan that the sender follows.
+        /// The rank of the initiator's plan.
         rank: Rank,
     },
-    /// What the digest lacks, and how much the answerer knows where the digest is ahead.
+    /// The second message: state that the initiator lacks, and a request for state that the responder lacks.
     Answer {
-        /// What the digest lacks.
+        /// The state that is newer at the responder.
         facts: Vec<Fact>,
-        /// Where the digest is ahead.
+        /// The responder's own digest entries for members where the initiator is ahead.
         lacks: Vec<Known>,
-        /// The plan that the answerer follows.
+        /// The rank of the responder's plan.
         rank: Rank,
-        /// That plan itself, if it is newer than that of the digest.
+        /// The responder's plan, if it is newer than the initiator's.
         plan: Option<Arc<Plan>>,
     },
-    /// What the answerer lacked.
+    /// The third message: the state that the responder lacks.
     Update {
-        /// What it lacked of the members.
+        /// The requested member state.
         facts: Vec<Fact>,
-        /// The plan that the sender follows, if it is newer.
+        /// The initiator's plan, if it is newer than the responder's.
         plan: Option<Arc<Plan>>,
     },
 }
 
-/// The rounds of a node.
+/// A node's gossip state: when the next round is due, and which members its digest will list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Gossip {
     /// When the next round comes; `None` without gossip.
     next: Option<Time>,
-    /// The member at which the last digest ended that could not name all of them.
+    /// The last member listed by the previous partial digest.
     cursor: NodeId,
-    /// The members with news, and for how many more rounds it is told.
+    /// The recently changed members, and for how many more rounds each is prioritised.
     news: BTreeMap<NodeId, u32>,
 }
 
-/// The member map, on disk and off it.
+/// The in-memory and on-disk parts of the member map.
 pub(super) struct View<'a> {
     pub(super) membership: &'a mut Membership,
     pub(super) members: &'a mut Members,
 }
 
 impl Gossip {
-    /// The first round comes at a random moment of the first interval, so that nodes are out of step.
+    /// Schedules the first round at a random time within the first interval, to stagger the nodes.
     pub(super) fn new(now: Time, config: &Config, random: &mut Random) -> Self {
         let mut gossip = Self::default();
         gossip.configure(now, config, random);
         gossip
     }
 
-    /// The interval has changed: the next round comes at a random moment of the new one.
+    /// Reschedules the next round at a random time within the new interval.
     pub(super) fn configure(&mut self, now: Time, config: &Config, random: &mut Random) {
         self.next = config.gossip.map(|interval| {
             let offset = random.below(interval.as_micros()) + 1;
@@ -118,8 +117,8 @@ impl Gossip {
         }
         self.next = Some(turn.now.mono + interval);
         view.membership.beat(turn.me);
-        // A node that has left is asked as rarely as one that is believed down: on an empty disk it may take itself for
-        // a member.
+        // Nodes that have left are contacted as rarely as those believed down, but not never: one that lost its disk may think
+        // it is still a member.
         let mut down = view.members.gone();
         down.extend(turn.detector.silent().filter(|member| view.members.get(*member).is_some()));
         down.sort_unstable();
@@ -129,7 +128,7 @@ impl Gossip {
         up.retain(|member| *member != turn.me && down.binary_search(member).is_err());
         let also_down = random.below(ASK_DEAD) == 0;
         let peers = [any(&up, random), any(&down, random).filter(|_| also_down || up.is_empty())];
-        // A member that is avoided is asked in every round, so that a healed network is noticed soon.
+        // Avoided members are contacted in every round, so that a healed network is detected quickly.
         let mut peers: BTreeSet<NodeId> =
             peers.into_iter().flatten().chain(turn.detector.avoided()).collect();
         for _ in 1..turn.config.gossip_fanout {
@@ -151,7 +150,7 @@ impl Gossip {
         turn.out.send(turn.me, to, Message::Gossip(Exchange::Digest { lines, rank }));
     }
 
-    /// The next message of an exchange has come. Tells what was new in it.
+    /// Handles a gossip message, and returns what was new in it.
     pub(super) fn on_message(
         &mut self,
         turn: &mut Turn<'_>,
@@ -206,8 +205,8 @@ impl Gossip {
         learnt.plan = plan.and_then(|plan| view.membership.adopt(view.members, &plan));
         let restarted = learnt.advanced.iter().filter(|(_, restarted)| *restarted).map(|(member, _)| *member);
         let news = restarted.chain(learnt.members.iter().copied());
-        // News has reached all members after about log n rounds. Twice as many make that almost certain, and the
-        // digests, which name all members in turn, do the rest.
+        // News reaches all members after about log n rounds. Twice as many make that almost certain, and the digest's rotation
+        // through all members covers the rest.
         let rounds = 2 * view.members.len().ilog2() + 4;
         self.news.extend(news.map(|member| (member, rounds)));
         if !learnt.advanced.is_empty() || !learnt.members.is_empty() {
@@ -252,7 +251,7 @@ impl Gossip {
         let unnamed = |node: &NodeId| named.binary_search(node).is_err();
         let tell = |node: NodeId| membership.beyond(view.members, &Known { node, ..Known::default() });
         if lines.len() < MAX_LINES {
-            // The digest names every member that its sender knows.
+            // The digest lists every member that its sender knows.
             facts.extend(view.members.ids().filter(unnamed).filter_map(tell));
         } else {
             let news = self.news.keys().copied().take(MAX_NEWS).filter(|node| *node != me);
@@ -267,13 +266,13 @@ fn newer(view: &View<'_>, theirs: Rank) -> Option<Arc<Plan>> {
     Some(view.membership.plan()).filter(|plan| plan.rank() > theirs).map(Arc::clone)
 }
 
-/// The expected gap between the heartbeats of a member: as many intervals as digests need to name all members. `None`
+/// The expected gap between a member's heartbeats: the interval times the number of digests needed to list all members. `None`
 /// without gossip.
 pub(super) fn rhythm(config: &Config, members: &Members) -> Option<Span> {
     config.gossip.map(|interval| interval.times(members.len().div_ceil(MAX_LINES) as u64))
 }
 
-/// One of them at random, each equally likely; `None` if there are none. Draws exactly once.
+/// A uniformly random member; `None` if there are none. Always draws exactly one number.
 fn any(members: &[NodeId], random: &mut Random) -> Option<NodeId> {
     let at = random.below(members.len() as u64);
     usize::try_from(at).ok().and_then(|at| members.get(at)).copied()

@@ -1,21 +1,21 @@
 //! Hinted handoff: delivering hints to their owners (Dynamo §4.6).
 //!
-//! As soon as the holder believes an owner up, it sends the owner's hints, one batch at a time. It deletes a hint only
+//! As soon as a holder believes an owner up, it replays that owner's hints, one batch at a time. It deletes a hint only
 //! **after** the owner's acknowledgement, and only if the hint has not changed since it was sent. A batch that is not
-//! acknowledged within the coordinators' time limit is sent again. The wait doubles each time, up to
-//! [`LONGEST_WAIT`](super::batch::LONGEST_WAIT) time limits. The hints lie on the disk ([`Hints`](super::hints::Hints)) and
-//! survive a crash; the batches under way do not.
+//! acknowledged within the request timeout is resent. The wait doubles each time, up to
+//! [`LONGEST_WAIT`](super::batch::LONGEST_WAIT) timeouts. [`Hints`](super::hints::Hints) are on disk and survive a crash; the
+//! record of batches in flight does not.
 //!
-//! A hint expires [`crate::Config::hint_window`] after it was stored or last changed, by the holder's monotonic clock.
-//! The clock runs on while the holder is down: a hint whose time runs out meanwhile expires at the next start.
+//! A hint expires [`crate::Config::hint_window`] after it was stored or last changed, by the holder's monotonic clock. That
+//! clock keeps running while the holder is down, so hints can expire at startup.
 //!
-//! If the owner has left the ring, the holder passes the hint on: it keeps hints for the present owners of the key
-//! instead. If it owns the key itself, it merges the versions.
+//! If the owner has left the ring, the holder replaces the hint with hints for the key's current owners. If it is one of them,
+//! it merges the versions into its own store.
 //!
-//! A hint is held, delivered, superseded, expired or lost with its disk. A further write for the same owner and key
-//! supersedes it, and so does passing it on.
+//! A hint is held until it is delivered, superseded, expired or lost with its disk. It is superseded by a further write for the
+//! same owner and key, or by such a replacement.
 //!
-//! State: for each owner, the batch under way.
+//! At most one batch per owner is in flight.
 
 use super::batch::{Attempt, Deliveries};
 use super::disk::Disk;
@@ -28,7 +28,7 @@ use crate::time::{Span, Time};
 use crate::version::Siblings;
 use alloc::vec::Vec;
 
-/// The batches of hints that a holder has under way.
+/// The state of hint replay: the batch in flight to each owner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct HintedHandoff {
     under_way: Deliveries,

@@ -1,4 +1,4 @@
-//! The hints on a node's disk: writes that it keeps for others until they can be handed over (Dynamo §4.6).
+//! Hint storage: writes that a node keeps on disk for other nodes until it can deliver them (Dynamo §4.6).
 //!
 //! They are kept apart from the node's own data, by intended owner and key, so they never mix with what the node stores
 //! as a replica. Invariant: there is at most one hint for an owner and a key; a further write merges into it.
@@ -25,24 +25,24 @@ pub struct Hints {
     by_age: RedBlackTreeSetSync<(Time, NodeId, Key)>,
 }
 
-/// What is kept for an owner of a key.
+/// A write stored on behalf of one of the key's owners.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Hint {
     /// The versions that the owner is to merge.
     pub versions: Siblings,
-    /// When it was stored or last changed, on the holder's monotonic clock. The window counts from here.
+    /// When it was stored or last changed, on the holder's monotonic clock. The hint window starts here.
     pub stored: Time,
 }
 
-/// What became of a write that was kept as a hint.
+/// The result of storing a hint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Kept {
-    /// The hint that was there already holds all of it.
+    /// The existing hint already covers the write.
     Already,
-    /// There was none.
+    /// There was no existing hint.
     New,
-    /// It merged with the one that was there, which it supersedes.
+    /// The write was merged into the existing hint, superseding it.
     Superseding,
 }
 
@@ -56,7 +56,7 @@ impl Hints {
         self.hints.get(&(owner, key.clone())).map(Arc::as_ref)
     }
 
-    /// Everything, by owner and then by key.
+    /// All hints, ordered by owner and then by key.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &Key, &Hint)> {
         self.hints.iter().map(|((owner, key), hint)| (*owner, key, hint.as_ref()))
     }
@@ -77,7 +77,7 @@ impl Hints {
         self.owners.keys().copied()
     }
 
-    /// How many there are.
+    /// The number of hints.
     #[must_use]
     pub fn len(&self) -> usize {
         self.hints.size()
@@ -89,7 +89,7 @@ impl Hints {
         self.hints.is_empty()
     }
 
-    /// Keeps `versions` for `owner`, and notes it.
+    /// Stores `versions` as a hint for `owner`, and emits a note.
     pub(super) fn keep(
         &mut self,
         turn: &mut Turn<'_>,
@@ -106,7 +106,7 @@ impl Hints {
         turn.out.note(Note::HintStored { request, owner, key: key.clone(), superseded });
     }
 
-    /// Keeps `versions` for `owner`, merged with what is kept for it already; the window then counts from `now`.
+    /// Merges `versions` into the hint for `owner`. If the hint changes, its window restarts at `now`.
     fn merge(&mut self, rules: Rules, owner: NodeId, key: &Key, versions: &Siblings, now: Time) -> Kept {
         let place = (owner, key.clone());
         let (versions, kept) = match self.hints.get(&place) {
@@ -122,7 +122,7 @@ impl Hints {
         kept
     }
 
-    /// Keeps exactly `versions` for `owner`, whatever was there, as stored at `now`.
+    /// Stores `versions` as the hint for `owner` and `key` with the timestamp `now`, replacing any existing hint.
     pub fn put(&mut self, owner: NodeId, key: &Key, versions: Siblings, now: Time) {
         self.remove(owner, key);
         self.hints.insert_mut((owner, key.clone()), Arc::new(Hint { versions, stored: now }));
@@ -149,7 +149,7 @@ impl Hints {
         self.by_age.first().map(|(oldest, ..)| *oldest + window)
     }
 
-    /// Takes out the hints that have been kept for the whole window.
+    /// Removes and returns the expired hints.
     pub(super) fn expire(&mut self, now: Time, window: Span) -> Vec<(NodeId, Key)> {
         if self.next_expiry(window).is_none_or(|at| at > now) {
             return Vec::new();

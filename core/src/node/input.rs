@@ -1,4 +1,4 @@
-//! The inputs of a node, and what a mechanism sees while it handles one.
+//! The inputs of a node.
 
 use super::failure_detector::FailureDetector;
 use super::membership::Want;
@@ -11,76 +11,76 @@ use crate::ring::Ring;
 use crate::time::{Now, Time};
 use crate::version::Rules;
 
-/// One start of one node.
+/// The parameters for starting a node; see [`Cluster::start`](crate::Cluster::start).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Start {
     /// The node.
     pub id: NodeId,
-    /// How many times it had started before: higher than at every earlier start of this node.
+    /// The boot number, such as a count of earlier starts. Must be higher than at every earlier start of this node.
     pub boot: u32,
-    /// The seed of its randomness; another one at every start.
+    /// The seed for its random number generator. Use a different one at every start.
     pub seed: u64,
     /// When it starts, on the monotonic clock.
     pub at: Time,
 }
 
-/// Everything that can happen to a node.
+/// An input to [`Node::handle`](crate::Node::handle).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
-    /// A message arrived.
+    /// A message arrived from another node.
     Delivered(Envelope),
-    /// A client asks for something.
+    /// A client request arrived.
     Asked(Request),
-    /// Time has passed; harmless when nothing is due.
+    /// The time from [`Node::next_wake`](crate::Node::next_wake) has come. An early or repeated wake-up is harmless.
     Woke,
-    /// An operator changed the settings. Requests under way keep those they began with. The node does not check the
-    /// settings: take them from a [`Cluster`](crate::Cluster), which does.
+    /// An operator changed the settings. Requests in flight keep the settings they started with. The node does not validate
+    /// them, so take them from a [`Cluster`](crate::Cluster), which does.
     Configured(Config),
-    /// An operator wants its replicas compared with those of every peer now.
+    /// An operator requests anti-entropy with every peer now, like `nodetool repair`.
     Repair,
-    /// An operator tells this node what part it is to have in the cluster.
+    /// An operator requests a membership change.
     Admin(Admin),
 }
 
-/// What an operator tells a node.
+/// An operator's membership command to a node. Changes take effect only while gossip is on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Admin {
-    /// What it is to do: join, leave, or replace a dead member.
+    /// Asks this node to join, leave, or replace a dead member.
     Wish(Want),
-    /// Its wish is withdrawn: a change under way for it is given up.
+    /// Withdraws this node's request, and aborts its change if that is pending.
     Abort,
-    /// Told to the claimant: this node is down, and its wish is void.
+    /// Cancels the request of the given node, which is down. Must be sent to the [claimant](super::claimant).
     GiveUp(NodeId),
-    /// Told to any other member: this member is dead, and is to be removed.
+    /// Declares the given member dead and requests its removal. Can be sent to any other member.
     Remove(NodeId),
 }
 
-/// Why a node wants to be woken.
+/// The timer that is due next; see [`Node::next_wake`](crate::Node::next_wake).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Wake {
-    /// Half the time limit of a put or delete that this node coordinates.
+    /// Half the timeout of a put or delete that this node coordinates. Fallbacks are then tried for silent replicas.
     HalfTime(RequestId),
-    /// The time limit of a request that this node coordinates.
+    /// The timeout of a request that this node coordinates.
     TimeLimit(RequestId),
     /// The next round of gossip.
     Gossip,
-    /// Another node has been silent for so long that it is no longer believed up.
+    /// The failure detector is due to suspect a silent member.
     Silence,
-    /// This node has not reacted to a request: it is pinged after half the time limit, and avoided after all of it.
+    /// The given node has not responded to a request. It is pinged after half the timeout, and avoided after the full timeout.
     Unanswered(NodeId),
-    /// It is time to send this owner its hints.
+    /// Hints are due to be sent to this owner.
     Handoff(NodeId),
-    /// The window of a hint ends.
+    /// A hint expires.
     HintExpiry,
-    /// The next comparison of its replicas with those of a peer.
+    /// The next anti-entropy exchange.
     AntiEntropy,
-    /// A tombstone may be collected, or members must be asked about one again.
+    /// A tombstone is due for collection, or a collection round is retried.
     Collection,
-    /// Keys on their way to another owner are asked for, or sent, once more.
+    /// A request or batch of a range transfer is retried.
     Transfer,
 }
 
-/// What a mechanism may look at and push into while it handles one input.
+/// The context that mechanisms borrow while the node handles one input.
 pub(crate) struct Turn<'a> {
     pub(crate) me: NodeId,
     pub(crate) now: Now,
@@ -102,7 +102,7 @@ impl Turn<'_> {
         self.up(node) && !self.detector.avoids(node)
     }
 
-    /// How versions are made, merged and compared at the moment.
+    /// The current versioning rules.
     pub(crate) const fn rules(&self) -> Rules {
         Rules::of(self.config)
     }

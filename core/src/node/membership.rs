@@ -1,9 +1,11 @@
 //! The member map: what a node knows of every member of the cluster, itself included (Dynamo §4.8).
 //!
-//! State: [`Members`], on the disk, has what each member says of itself, and the [plan](Plan). [`Membership`], in
-//! memory, has the heartbeats. Invariant: both only grow, and of two entries the greater one in a fixed total order
-//! wins. So merging is associative, commutative and idempotent: reordered, repeated or lost gossip makes no difference
-//! in the end. Equal plans make equal rings.
+//! [`Members`] is stored on disk, and holds each member's own entry and the [plan](Plan). [`Membership`] is in memory, and
+//! holds the heartbeats.
+//!
+//! Invariant: both only grow, and of two entries the greater in a fixed total order wins. Merging is therefore associative,
+//! commutative and idempotent, and nodes converge despite reordered, duplicated or lost gossip. Equal plans produce equal
+//! rings.
 
 mod members;
 
@@ -18,151 +20,152 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What a member says of itself. The entry with the later stamp wins; a node never uses a stamp twice.
+/// The state that a member gossips about itself. The entry with the later stamp wins; a node never reuses a stamp.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Member {
-    /// When it said so.
+    /// The version of this entry.
     pub stamp: Stamp,
-    /// The epoch of the plan that it follows.
+    /// The epoch of the member's plan.
     pub epoch: u32,
-    /// The plan for whose change under way it has received all of its new ranges.
+    /// The rank of the plan for whose pending change it has received all its new ranges.
     pub complete: Option<Rank>,
-    /// What its operator wants of it.
+    /// The membership change that an operator requested for it.
     pub wish: Option<Wish>,
-    /// How many tokens it has. Where they lie follows from its name.
+    /// Its number of tokens.
     pub tokens: u32,
-    /// Its zone.
+    /// Its zone (rack).
     pub zone: u32,
     /// Its name.
     pub name: Arc<str>,
 }
 
-/// When a member said something of itself: the later boot counts, then the higher number.
+/// The version of a [`Member`] entry, ordered by boot number and then by count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Stamp {
-    /// How many times it had started before.
+    /// The member's boot number.
     pub boot: u32,
-    /// How many times it had changed what it says of itself since.
+    /// A counter that increases with each change of the entry during this boot.
     pub count: u32,
 }
 
-/// What an operator told a node.
+/// An operator's request to change a node's membership, as it is gossiped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Wish {
-    /// The boot of the node when it was told. The removal of a node voids its wishes up to its boot at that time.
+    /// The node's boot number at the time of the request. Removing a node cancels its requests up to its boot number at
+    /// removal.
     pub boot: u32,
-    /// The wish itself.
+    /// The requested change.
     pub want: Want,
 }
 
-/// What an operator wants of a node.
+/// A membership change that an operator can request for a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Want {
-    /// To become a member.
+    /// Join the ring (bootstrap).
     Join,
-    /// To be a member no more.
+    /// Hand over its ranges and leave the ring (decommission).
     Leave,
-    /// To take the place of a member that is dead.
+    /// Replace a dead member and take over its tokens.
     Replace {
         /// The dead member.
         dead: NodeId,
     },
-    /// To be removed, since it is dead. Another member records this for it; the wish is void if the node starts again.
+    /// Be removed because it is dead. Another member records this on its behalf, and it is cancelled if the node restarts.
     Remove,
 }
 
-/// A member's part in the cluster. Whether it is believed up is separate, and not gossiped.
+/// A node's membership status. This is independent of failure detection, which is local and not gossiped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Status {
-    /// It has its ranges of the ring.
+    /// A regular member that owns its ranges. It is not necessarily reachable.
     Up,
-    /// It is to become a member.
+    /// Not yet a member, but requested to join.
     Joining,
-    /// It is still a member, but is to leave or to be removed.
+    /// Still a member, but requested to leave or to be removed.
     Leaving,
-    /// It is no member.
+    /// Not a member.
     Left,
 }
 
-/// A sign of life: the higher boot is the later one, then the higher heartbeat.
+/// A member's heartbeat state, ordered by boot number and then by heartbeat, like Cassandra's generation and version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Pulse {
-    /// How many times it had started before.
+    /// The member's boot number.
     pub boot: u32,
     /// How many rounds it has gossiped since it started.
     pub heartbeat: u32,
 }
 
-/// What every node knows when it starts on an empty disk: the founders of the cluster, the ring that they form, and its
-/// own name. All nodes share one copy.
+/// The bootstrap state for a node with an empty disk: the initial members, their ring, and the names of nodes that may join
+/// later. Clones share their data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Founders {
     members: Members,
-    /// The nodes that are no founders, and may join.
+    /// The nodes that are not founders but may join.
     others: Arc<BTreeMap<NodeId, Arc<Member>>>,
     plan: Arc<Plan>,
 }
 
-/// What a node knows of the members besides what is on its disk.
+/// The in-memory part of a node's membership state, mainly heartbeats. [`Members`] is the durable part.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Membership {
     plan: Arc<Plan>,
-    /// Copied as a whole whenever a checkpoint shares it, so it is one block.
+    /// Stored contiguously, because it is copied whole on the first change after each checkpoint.
     pulses: Arc<Few<NodeId, Pulse>>,
-    /// The number of this start of the node.
+    /// This node's boot number.
     boot: u32,
-    /// Whether it has lost its disk: it started on an empty one, and not for the first time.
+    /// Whether this node has lost its disk: it restarted with an empty one.
     forgetful: bool,
-    /// The nodes that have told it since it started that they know no newer plan than its own.
+    /// The nodes that have reported, since this node started, that they have no newer plan.
     heard: BTreeSet<NodeId>,
-    /// Whether any node has a wish; `None` if that must be looked up again.
+    /// Caches whether any node has a membership request; `None` if it must be recomputed.
     wished: Option<bool>,
     /// The latest epoch whose plan this node has asked others for.
     chased: u32,
 }
 
-/// How much a node knows of one member: a line of a digest. By default nothing at all.
+/// An entry of a gossip digest: the latest versions that a node has for one member. The default means that nothing is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Known {
     /// The member.
     pub node: NodeId,
-    /// Its last sign of life.
+    /// Its latest known heartbeat.
     pub pulse: Pulse,
     /// The stamp of the latest entry known of it; `None` if no entry is known.
     pub version: Option<Stamp>,
 }
 
-/// What one node tells another one of a member.
+/// Gossiped state about one member.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Fact {
     /// The member.
     pub node: NodeId,
-    /// Its last sign of life.
+    /// Its latest known heartbeat.
     pub pulse: Pulse,
-    /// What it says of itself, if the other node does not have the latest.
+    /// Its entry, if the receiver does not have the latest one.
     pub member: Option<Arc<Member>>,
 }
 
-/// What was new in some facts.
+/// What a gossip message changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Learnt {
     /// The members whose pulse advanced, each with whether it has a newer boot.
     pub(super) advanced: Vec<(NodeId, bool)>,
     /// The members with a newer entry, in the order of the facts.
     pub(super) members: Vec<NodeId>,
-    /// The plan that was followed before, if there is a newer one.
+    /// The previous plan, if a newer one was adopted.
     pub(super) plan: Option<Arc<Plan>>,
 }
 
 impl Founders {
-    /// As [`Founders::new`], with all nodes in one zone and the default N.
+    /// Like [`Founders::new`], with all nodes in one zone and the default N.
     #[must_use]
     pub fn named(ring: Arc<Ring>, names: &[(NodeId, &str)]) -> Self {
         let founder = |&(node, name): &(NodeId, _)| ring::Member { node, name, zone: 0 };
@@ -170,8 +173,8 @@ impl Founders {
         Self::new(ring, &founders, Config::default().n)
     }
 
-    /// The founders of a cluster are the members of `ring`; the other `nodes` may join them. A key has `replicas`
-    /// replicas.
+    /// Creates the bootstrap state with the members of `ring` as founders and replication factor `replicas`. `nodes` lists the
+    /// founders and any nodes that may join later.
     #[must_use]
     pub fn new(ring: Arc<Ring>, nodes: &[ring::Member<'_>], replicas: u32) -> Self {
         let entry = |node: &ring::Member<'_>| {
@@ -188,13 +191,13 @@ impl Founders {
         Self { members, others: Arc::new(others), plan }
     }
 
-    /// The ring that they form.
+    /// The initial ring.
     #[must_use]
     pub fn ring(&self) -> &Arc<Ring> {
         self.plan.ring()
     }
 
-    /// The founders as members.
+    /// The initial member map.
     #[must_use]
     pub const fn members(&self) -> &Members {
         &self.members
@@ -228,44 +231,44 @@ impl Membership {
         &self.plan
     }
 
-    /// The last sign of life of a member that has reached this node; boot 0 and heartbeat 0 where none has.
+    /// The latest heartbeat received for a member; boot 0 and heartbeat 0 if there is none.
     #[must_use]
     pub fn pulse(&self, node: NodeId) -> Pulse {
         self.pulses.get(&node).copied().unwrap_or_default()
     }
 
-    /// The number of members of which a sign of life has reached it, itself included.
+    /// The number of members with a known heartbeat, including this node.
     #[must_use]
     pub fn heard_of(&self) -> usize {
         self.pulses.len()
     }
 
-    /// Counts one of this node's own rounds of gossip.
+    /// Increments this node's heartbeat.
     pub(super) fn beat(&mut self, me: NodeId) {
         let pulse = Arc::make_mut(&mut self.pulses).entry(me, Pulse::default());
         pulse.heartbeat = pulse.heartbeat.saturating_add(1);
     }
 
-    /// How much is known of a member.
+    /// The digest entry for a member.
     pub(super) fn known(&self, members: &Members, node: NodeId) -> Known {
         let version = members.get(node).map(|member| member.stamp);
         Known { node, pulse: self.pulse(node), version }
     }
 
-    /// What this node knows of a member and the other one does not; `None` if there is nothing.
+    /// The state of a member that is newer here than in `theirs`, if any.
     pub(super) fn beyond(&self, members: &Members, theirs: &Known) -> Option<Fact> {
         Self::more(members, self.known(members, theirs.node), theirs)
     }
 
-    /// The same, where it is known how much this node knows.
+    /// Like [`Self::beyond`], given this node's own digest entry.
     pub(super) fn more(members: &Members, mine: Known, theirs: &Known) -> Option<Fact> {
         let newer = mine.version > theirs.version;
         let member = if newer { members.map.get(&mine.node).cloned() } else { None };
         (newer || mine.pulse > theirs.pulse).then_some(Fact { node: mine.node, pulse: mine.pulse, member })
     }
 
-    /// Takes in what is newer. A node itself knows best its boot, its heartbeat and what it says of itself. But if its
-    /// disk was lost, it takes over a wish that others remember.
+    /// Merges newer facts. A node is the authority on its own boot number, heartbeat and entry. But if it lost its disk, it
+    /// adopts a membership request that others remember.
     pub(super) fn learn(&mut self, me: NodeId, members: &mut Members, facts: &[Fact]) -> Learnt {
         let mut learnt = Learnt::default();
         for fact in facts {
@@ -299,17 +302,17 @@ impl Membership {
         Some(core::mem::replace(&mut self.plan, Arc::clone(plan)))
     }
 
-    /// Looks up whether any node has a wish, if that may have changed.
+    /// Recomputes, if necessary, whether any node has a membership request.
     pub(super) fn look_for_wishes(&mut self, members: &Members) {
         self.wished.get_or_insert_with(|| members.has_wishes());
     }
 
-    /// Whether any node may have a wish.
+    /// Whether any node may have a membership request.
     pub(super) fn wished(&self) -> bool {
         self.wished != Some(false)
     }
 
-    /// Whether this epoch is later than all that have been asked for. It then counts as asked for.
+    /// Marks this epoch's plan as requested. Returns whether it is later than all epochs requested before.
     pub(super) fn chases(&mut self, epoch: u32) -> bool {
         let later = epoch > self.chased;
         self.chased = self.chased.max(epoch);
@@ -321,17 +324,17 @@ impl Membership {
         self.heard.insert(node);
     }
 
-    /// The nodes that have told it since it started that they know no newer plan.
+    /// The nodes that have reported, since this node started, that they have no newer plan.
     pub(super) const fn heard(&self) -> &BTreeSet<NodeId> {
         &self.heard
     }
 
-    /// The number of this start of the node.
+    /// This node's boot number.
     pub(super) const fn boot(&self) -> u32 {
         self.boot
     }
 
-    /// Changes what this node says of itself.
+    /// Updates this node's own entry.
     pub(super) fn say(&mut self, me: NodeId, members: &mut Members, change: impl FnOnce(&mut Member)) {
         let Some(known) = members.map.get(&me) else { return };
         let mut own = Member::clone(known);
@@ -343,7 +346,8 @@ impl Membership {
         }
     }
 
-    /// Sets the wish of a node that is down. It outranks anything that the node may have said last without being heard.
+    /// Sets the membership request of a node that is down. The stamp jumps ahead, to outrank any updates that the node made but
+    /// never gossiped.
     pub(super) fn say_for(&mut self, node: NodeId, members: &mut Members, want: Option<Want>) {
         const MORE_THAN_UNHEARD: u32 = 1 << 16;
         let Some(known) = members.map.get(&node) else { return };
@@ -355,13 +359,13 @@ impl Membership {
         self.wished = None;
     }
 
-    /// Others know a later entry of this node than it does itself: its disk was lost, or is an old one. Makes a still
-    /// later one.
+    /// Handles a newer entry for this node than its own, which means that its disk was lost or rolled back. Issues an even
+    /// newer entry.
     fn correct(&mut self, me: NodeId, members: &mut Members, fact: &Fact) {
         let (Some(theirs), Some(known)) = (&fact.member, members.map.get(&me)) else { return };
         if theirs.stamp > known.stamp {
             let mut own = Member::clone(known);
-            // A wish to remove it as dead is wrong, since it runs.
+            // A request to remove this node as dead is obsolete, since it is running.
             let theirs_wish = theirs.wish.filter(|wish| wish.want != Want::Remove);
             own.wish = if self.forgetful { own.wish.or(theirs_wish) } else { own.wish };
             own.stamp = theirs.stamp.next(self.boot);

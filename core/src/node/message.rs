@@ -1,4 +1,4 @@
-//! What nodes say to each other.
+//! The messages between nodes.
 
 use super::anti_entropy::{Comparison, ExchangeId};
 use super::gossip::Exchange;
@@ -9,7 +9,7 @@ use crate::id::{Key, NodeId, RequestId};
 use crate::version::Siblings;
 use alloc::vec::Vec;
 
-/// A message with its addresses.
+/// A message with its sender and receiver. The host delivers it to `to` as [`Input::Delivered`](crate::Input::Delivered).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Envelope {
@@ -17,14 +17,14 @@ pub struct Envelope {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The epoch of the plan that the sender follows.
+    /// The epoch of the sender's [`Plan`](crate::Plan).
     pub epoch: u32,
-    /// What it says.
+    /// The payload.
     pub message: Message,
 }
 
-/// What a message says. Replica messages carry **resulting versions**, never a bare value: replicas merge, they
-/// never overwrite.
+/// A message between nodes. Data is always sent as **resulting versions**, never as a bare value, so replicas merge and never
+/// overwrite.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Message {
@@ -44,28 +44,28 @@ pub enum Message {
         /// The put or delete it belongs to.
         request: RequestId,
     },
-    /// Coordinator to replica: what do you hold?
+    /// Coordinator to replica: return the versions of this key.
     Read {
         /// The get it belongs to.
         request: RequestId,
         /// The key.
         key: Key,
     },
-    /// Replica to coordinator: what it holds. Nothing at all is an answer, too.
+    /// Replica to coordinator: the versions that it holds. An empty set also counts as a reply.
     ReadReply {
         /// The get it belongs to.
         request: RequestId,
         /// What the replica holds.
         versions: Siblings,
     },
-    /// A node that is no replica of the key passes the whole request on, once.
+    /// A node that cannot coordinate a request forwards it to one that can. A request is forwarded at most once.
     Forward {
         /// The request as the client made it.
         request: Request,
     },
-    /// Coordinator to a replica that lags behind what a get found: merge these versions.
+    /// Coordinator to a stale replica: merge these versions (read repair).
     Repair {
-        /// The get that found out.
+        /// The get that found the replica stale.
         request: RequestId,
         /// The key.
         key: Key,
@@ -77,7 +77,7 @@ pub enum Message {
         /// The get it belongs to.
         request: RequestId,
     },
-    /// Holder to owner: these are yours, merge them and acknowledge.
+    /// Hint holder to owner: merge these hints and acknowledge.
     Hint {
         /// The number of the batch. The holder never uses it for other hints, even after a restart.
         batch: u64,
@@ -91,56 +91,57 @@ pub enum Message {
         /// The keys of the hints that the owner refused.
         refused: Vec<Key>,
     },
-    /// One of the three messages of an exchange of gossip.
+    /// One of the three messages of a gossip exchange.
     Gossip(Exchange),
-    /// Between two replicas that compare what they share: one step of it.
+    /// Between two replicas: one step of an anti-entropy exchange.
     Merkle {
-        /// Which comparison it belongs to.
+        /// The exchange it belongs to.
         exchange: ExchangeId,
         /// The step.
         comparison: Comparison,
     },
-    /// First owner of a deleted key to a member: confirm that its tombstone may go, or drop it.
+    /// First owner of a deleted key to a member: confirm that the tombstone can be collected, or drop it.
     Collect {
         /// Which tombstone.
         tombstone: Tombstone,
     },
-    /// Member to first owner: confirmed, or not.
+    /// Member to first owner: the response to [`Message::Collect`].
     CollectAck {
-        /// What was asked.
+        /// The request being answered.
         tombstone: Tombstone,
-        /// Whether it may go, as far as this member knows.
+        /// Whether this member agrees to the collection.
         confirmed: bool,
     },
-    /// Replica to coordinator, in place of an answer that would count: this node does not answer for the key.
+    /// Replica to coordinator, instead of a reply or acknowledgement: this node does not serve the key. Does not count towards
+    /// R or W.
     NotServed {
         /// The request.
         request: RequestId,
-        /// Whether it was a read. If it was a write, the replica has merged it all the same.
+        /// Whether it was a read. If it was a write, the replica has still merged it.
         read: bool,
         /// Why.
         why: Unserved,
     },
-    /// Keys on their way to another owner.
+    /// One step of a range transfer.
     Transfer(Transfer),
-    /// New owner to the node that owed it keys: merged.
+    /// The acknowledgement of a [`Transfer::Owed`] batch.
     TransferAck {
         /// The number of the batch.
         batch: u64,
     },
 }
 
-/// Why a replica does not answer for a key.
+/// Why a replica does not serve a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Unserved {
-    /// It is going to own the key, but does not have all of it yet.
+    /// It is becoming an owner of the key, but does not have all the data yet.
     NotReady,
     /// It no longer owns the key.
     Moved,
 }
 
-/// The kind of a message, by the name that scenarios and metrics use.
+/// The kind of a [`Message`], without its payload. Each variant shows its [name](Kind::name).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     /// `write`
@@ -157,7 +158,7 @@ pub enum Kind {
     Repair,
     /// `repair-ack`
     RepairAck,
-    /// `hint`: the delivery to its owner; storing one is a `write`.
+    /// `hint`: replay to the owner. The message that stores a hint is a `write`.
     Hint,
     /// `hint-ack`
     HintAck,
@@ -176,7 +177,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Every kind there is.
+    /// All kinds.
     pub const ALL: [Self; 15] = [
         Self::Write,
         Self::WriteAck,
@@ -243,7 +244,7 @@ impl Message {
         }
     }
 
-    /// The request it belongs to; `None` if it belongs to no request of a client.
+    /// The client request that it belongs to; `None` for background traffic.
     #[must_use]
     pub const fn request(&self) -> Option<RequestId> {
         match self {

@@ -1,5 +1,7 @@
-//! A node only routes between its mechanisms. Each mechanism has its own file, owns its own state and never holds
-//! another one; what one needs of another is passed in or comes back as a return value.
+//! [`Node`], the state machine of one server, and its mechanisms.
+//!
+//! The node only routes inputs. Each mechanism has its own module, owns its state and never references another mechanism: data
+//! passes between them as arguments and return values.
 
 pub mod anti_entropy;
 pub mod batch;
@@ -56,7 +58,10 @@ use sloppy_quorum::Slots;
 use tombstones::Collection;
 use transfer::{Roles, Transfers};
 
-/// One node of the cluster, between one start and the next crash.
+/// One running node, from its start until it stops or crashes.
+///
+/// Create it with [`Cluster::start`](crate::Cluster::start), and drive it with [`Node::handle`] and [`Node::next_wake`]. The
+/// [crate documentation](crate) shows the whole loop.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
     actor: Actor,
@@ -72,12 +77,13 @@ pub struct Node {
     anti_entropy: AntiEntropy,
     collection: Collection,
     transfers: Transfers,
-    /// N, R and W as the settings say. A larger N takes effect only once the plan of the members has it.
+    /// The configured N, R and W. A larger N takes effect only once the plan has it.
     wanted: Quorums,
 }
 
 impl Node {
-    /// Starts a node with the contents of its disk.
+    /// Starts a node from its disk, without validating the settings or the boot number. Prefer
+    /// [`Cluster::start`](crate::Cluster::start), which does.
     ///
     /// ```
     /// use ringside_core::{Ask, Config, Input, Key, Node, NodeId, Now, Outbox, Request, RequestId, Ring, Value};
@@ -91,9 +97,9 @@ impl Node {
     /// let mut out = Outbox::new();
     /// let ask = Ask::Put { value: Value::new("milk"), context: None };
     /// node.handle(Now::default(), Input::Asked(Request { id: RequestId(1), key: Key::new("cart"), ask }), &mut out);
-    /// let told = out.items().iter().any(|item| matches!(item,
+    /// let stored = out.items().iter().any(|item| matches!(item,
     ///     Out::Reply(RequestId(1), answer) if matches!(answer.outcome, Outcome::Stored(_))));
-    /// assert!(told, "one replica, one acknowledgement: the client hears at once");
+    /// assert!(stored, "with W = 1 the response is immediate");
     /// ```
     #[must_use]
     pub fn new(start: Start, config: Config, founders: Founders, mut disk: Disk) -> Self {
@@ -135,14 +141,18 @@ impl Node {
         node
     }
 
-    /// Handles one input: the only way to change a node. Its messages, replies and notes go to `out`, in order.
+    /// Handles one input. This is the only way to change a node.
+    ///
+    /// Messages, client responses and notes are appended to `out`, in order. Afterwards, persist [`Node::disk`] before
+    /// delivering them, and call [`Node::next_wake`] again.
     pub fn handle(&mut self, now: Now, input: Input, out: &mut Outbox) {
         self.detector.settle(now.mono, out);
         if let Input::Delivered(Envelope { from, .. }) = &input {
             self.detector.on_message(now.mono, *from, out);
         }
         let before = out.items().len();
-        // An operator's act on all nodes at once is one event. No key is collected then: its node would be unknown.
+        // An admin action on all nodes is a single trace event, which could not attribute a collected key to a node. So skip
+        // collection then.
         let alone = !matches!(input, Input::Configured(_) | Input::Repair);
         out.set_epoch(self.membership.plan().epoch());
         match input {
@@ -174,14 +184,15 @@ impl Node {
         }
     }
 
-    /// The latest moment at which the node needs [`Input::Woke`], and why.
+    /// When the node next needs [`Input::Woke`], on the monotonic clock, and why; `None` if no timer is set. Any input can
+    /// change this.
     #[must_use]
     pub fn next_wake(&self) -> Option<(Time, Wake)> {
         let handoff = self.handoff.next_wake(&self.disk, self.config.hint_window);
         // Without gossip no range moves: see `settle_members`.
         let transfers = self.transfers.next_wake().filter(|_| self.config.gossip.is_some());
         let mut next = self.coordinator.next_wake();
-        // Asked at every event, and a chain of iterators takes twice as long.
+        // This runs on every event, and an iterator chain takes twice as long.
         let mut consider = |wake: Option<(Time, Wake)>| {
             if next.is_none_or(|next| wake.is_some_and(|wake| wake < next)) {
                 next = wake;
@@ -233,7 +244,7 @@ impl Node {
         self.receive_otherwise(now, &before, out);
     }
 
-    /// Handles a message of gossip: tells the failure detector what is new in it, and follows a newer plan.
+    /// Handles a gossip message: passes new heartbeats to the failure detector, and applies a newer plan.
     fn on_gossip(&mut self, now: Now, from: NodeId, exchange: Exchange, out: &mut Outbox) {
         let Self { actor, config, disk, membership, gossip, detector, .. } = self;
         let ring = Arc::clone(membership.ring());
@@ -353,8 +364,8 @@ impl Node {
         }
     }
 
-    /// Coordinates the request if this node has one of its slots. Otherwise forwards it, once, to the first node of the
-    /// walk that is believed up and has one: in its own data centre if it can, and nowhere else at a local level.
+    /// Coordinates the request if this node has one of its slots. Otherwise forwards it, once, to the first live node of the
+    /// walk that has one. It prefers its own datacenter, and never leaves it at a local consistency level.
     fn on_request(&mut self, now: Now, request: Request, via: Option<NodeId>, out: &mut Outbox) {
         let Self { actor, minted, config, disk, membership, detector, coordinator, .. } = self;
         let (me, ring) = (actor.node, membership.ring());
@@ -365,7 +376,7 @@ impl Node {
             slots.add_extra(&turn, moving.iter().map(|moved| moved.to));
         }
         let level = request.ask.level_in(config);
-        // A node that is not on the ring is in a data centre all the same.
+        // A node that is not on the ring still belongs to a datacenter.
         let home = disk.members.get(me).and_then(|own| ring.centre_of_zone(own.zone));
         let need = Need::new(&turn, level, home, &slots);
         let near = || slots.first(|owner| ring.centre(owner) == home);

@@ -1,4 +1,4 @@
-//! The part of a node's routing that handles changes of the members: wishes, plans, and ranges on the move.
+//! The node's routing for membership changes: admin requests, plans and range transfers.
 
 use super::claimant;
 use super::gossip::View;
@@ -31,7 +31,7 @@ macro_rules! parts {
 }
 
 impl Node {
-    /// Resumes, after a start, what the disk says was under way.
+    /// Resumes the transfers recorded on disk, after a start.
     pub(super) fn take_up(&mut self, at: Time) {
         self.limit_replicas();
         self.membership.look_for_wishes(&self.disk.members);
@@ -41,8 +41,8 @@ impl Node {
         self.transfers.begin(turn, roles);
     }
 
-    /// Puts N, R and W in force. An N above the plan's waits until the plan has it. Without gossip no newer plan can
-    /// come, so it acts at once.
+    /// Sets the effective N, R and W. An N above the plan's waits until the plan has it. Without gossip the plan cannot change,
+    /// so it applies immediately.
     pub(super) fn limit_replicas(&mut self) {
         let planned = self.membership.plan().replicas();
         if self.wanted.n <= planned || self.config.gossip.is_none() {
@@ -55,7 +55,7 @@ impl Node {
         }
     }
 
-    /// Handles an operator's act.
+    /// Handles an operator's membership command.
     pub(super) fn on_admin(&mut self, now: Now, admin: Admin, out: &mut Outbox) {
         let me = self.actor.node;
         let plan = self.membership.plan();
@@ -91,8 +91,8 @@ impl Node {
         self.membership.say(me, &mut self.disk.members, |own| own.wish = wish);
     }
 
-    /// Whether the cluster would have no member without this node, as far as it knows. Members that are to leave count
-    /// as gone, nodes that are to join as members.
+    /// Whether the cluster would have no members without this node, as far as it knows. Leaving members count as gone, and
+    /// joining nodes as members.
     fn is_last(&self) -> bool {
         let me = self.actor.node;
         let members = &self.disk.members;
@@ -105,7 +105,7 @@ impl Node {
         others.into_iter().all(|member| leaves(*member)) && !joins()
     }
 
-    /// Withdraws this node's wish to leave if all others have left meanwhile.
+    /// Withdraws this node's request to leave if all others have left meanwhile.
     fn stay_as_last(&mut self, out: &mut Outbox) {
         let me = self.actor.node;
         if self.disk.members.wish(me) == Some(Want::Leave) && self.is_last() {
@@ -114,7 +114,7 @@ impl Node {
         }
     }
 
-    /// Ends the wish of a node that is down. Only the claimant may do so.
+    /// Cancels the membership request of a node that is down. Only the claimant may do so.
     fn give_up(&mut self, now: Now, node: NodeId, out: &mut Outbox) {
         if self.disk.members.wish(node).is_none()
             || claimant::claimant(&self.disk.members) != Some(self.actor.node)
@@ -129,7 +129,7 @@ impl Node {
         self.adopt(now, plan, out);
     }
 
-    /// Follows a newer plan, which this node has adopted in place of `before`.
+    /// Applies a newer plan, which this node has adopted in place of `before`.
     pub(super) fn follow(&mut self, now: Now, before: &Plan, out: &mut Outbox) {
         let plan = Arc::clone(self.membership.plan());
         let me = self.actor.node;
@@ -140,8 +140,8 @@ impl Node {
         claimant::tell(turn, before, &plan);
         self.transfers.on_plan(turn, &mut self.disk, before, roles);
         if plan.pending().and_then(Change::node) == Some(me) && !plan.has(me) {
-            // While this node was no member, tombstones may have been collected without asking it. Keys that an earlier
-            // attempt brought could revive deleted values, so they are dropped.
+            // While this node was not a member, tombstones may have been collected without asking it. Keys from an earlier
+            // attempt to join could resurrect deleted values, so they are dropped.
             for (key, versions) in self.transfers.drop_handed_over(turn, &mut self.disk, &plan) {
                 self.coordinator.remember(turn.rules(), self.actor, &key, &versions);
             }
@@ -158,7 +158,7 @@ impl Node {
         }
     }
 
-    /// The settings have changed, and with them perhaps the sources of a range and how many of them must answer.
+    /// Applies new settings to transfers. They can change a range's sources, and how many of them must finish.
     pub(super) fn receive_otherwise(&mut self, now: Now, before: &Config, out: &mut Outbox) {
         parts!(self, now, out => turn, roles);
         if self.config.stream_from != before.stream_from {
@@ -217,7 +217,7 @@ impl Node {
         }
     }
 
-    /// Brings the members, the transfers and the hash trees up to date at the end of a turn.
+    /// Brings the members, the transfers and the Merkle trees up to date at the end of a turn.
     pub(super) fn settle_members(&mut self, now: Now, out: &mut Outbox) {
         self.follow_store(now, out);
         if self.config.gossip.is_none() {
@@ -242,11 +242,11 @@ impl Node {
         for (key, versions) in self.transfers.settle_debts(turn, &mut self.disk, self.actor, roles) {
             self.coordinator.remember(turn.rules(), self.actor, &key, &versions);
         }
-        // The hash trees follow the ring of a new plan and the keys that were dropped.
+        // Update the Merkle trees for the new plan's ring and the dropped keys.
         self.follow_store(now, out);
     }
 
-    /// The versions of these keys have changed: records which other nodes must get them.
+    /// Records which other nodes must be sent these changed keys.
     pub(super) fn owe(&mut self, now: Now, changed: &[Key], out: &mut Outbox) {
         if changed.is_empty() {
             return;
@@ -269,8 +269,8 @@ impl Node {
     }
 }
 
-/// Why this node does not answer a request of that epoch for the key; `None` if it does. A node that is asked for a key
-/// it does not own, in its own epoch, is a fallback, and answers.
+/// Why this node does not serve the key for a request of that epoch; `None` if it does. A node that is asked in its own epoch
+/// for a key that it does not own is a fallback, and serves it.
 pub(super) fn unserved(
     turn: &Turn<'_>,
     roles: Roles<'_>,

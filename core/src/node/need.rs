@@ -1,7 +1,7 @@
-//! Counts answers towards R or W: the number that a request needs, and the number that has come.
+//! Counts responses towards R or W.
 //!
-//! State: for each [share](Share) of the level how many answers have counted. Invariant: an answer from another data
-//! centre never counts towards a share that is tied to one.
+//! Keeps one tally for each [quota](Share) of the consistency level. Invariant: a quota tied to a datacenter never counts a
+//! response from another.
 
 use super::Turn;
 use super::outbox::Refusal;
@@ -22,14 +22,14 @@ pub(super) struct Need {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Tally {
     share: Share,
-    /// How many slots there are for it.
+    /// The number of slots that can satisfy the quota.
     slots: u32,
     /// How many answers have counted.
     have: u32,
 }
 
 impl Need {
-    /// The answers that a request at this level needs, where its coordinator is in the data centre `home`.
+    /// The answers that a request at this level needs, where its coordinator is in the datacenter `home`.
     pub(super) fn new(turn: &Turn<'_>, level: Level, home: Option<u32>, slots: &Slots) -> Self {
         let shares = level.shares(turn.ring, turn.config.n, home);
         let part = |share: Share| {
@@ -39,12 +39,12 @@ impl Need {
         Self { parts: shares.into_iter().map(part).collect() }
     }
 
-    /// The number of answers needed, over all data centres.
+    /// The number of answers needed, over all datacenters.
     pub(super) fn total(&self) -> u32 {
         self.parts.iter().map(|part| part.share.count).sum()
     }
 
-    /// How many of them have come.
+    /// The number of responses counted.
     pub(super) fn have(&self) -> u32 {
         self.parts.iter().map(|part| part.have).sum()
     }
@@ -53,7 +53,7 @@ impl Need {
         self.parts.iter().all(|part| part.have >= part.share.count)
     }
 
-    /// Takes in an answer. Returns whether it counts: another one from its data centre may not be needed.
+    /// Records a response. Returns whether it counts, which it does not if no more are needed from its datacenter.
     pub(super) fn take(&mut self, turn: &Turn<'_>, from: NodeId) -> bool {
         let anywhere = turn.config.health.is(Mutant::CountsRemoteAcks);
         let open = |part: &&mut Tally| {
@@ -63,7 +63,7 @@ impl Need {
         part.map(|part| part.have += 1).is_some()
     }
 
-    /// The refusal if there are too few candidates for it.
+    /// The refusal to return if too few nodes are available.
     pub(super) fn refusal(&self, ring: &Ring, slots: &Slots) -> Option<Refusal> {
         self.parts.iter().find_map(|Tally { share, .. }| {
             let (have, need) = (slots.candidates(|owner| share.takes(ring, owner)), share.count);
@@ -75,8 +75,8 @@ impl Need {
         })
     }
 
-    /// How many nodes hold what a get found, and how many must: R slots of a later get out of N always include one of
-    /// N − R + 1. The same holds in each data centre whose answers the level asks for.
+    /// How many nodes hold a get's result, and how many must: any R of the N slots overlap any N − R + 1. The same applies
+    /// within each datacenter that the level requires.
     pub(super) fn holders(
         &self,
         ring: &Ring,
@@ -89,7 +89,7 @@ impl Need {
         parts.fold((0, 0), |sum, part| (sum.0 + part.0, sum.1 + part.1))
     }
 
-    /// One answer fewer, but at least one.
+    /// Requires one response fewer, but at least one. Used only by a mutant.
     pub(super) fn lower(&mut self) {
         if let Some(Tally { share, .. }) = self.parts.first_mut() {
             share.count = share.count.saturating_sub(1).max(1);

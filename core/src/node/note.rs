@@ -1,4 +1,4 @@
-//! Notes: typed facts about what a node did, for viewers and judges. The protocol never reads them.
+//! Notes: structured events that report what a node did, for logs, visualisation and checkers. The protocol never reads them.
 
 mod refusal;
 
@@ -14,25 +14,26 @@ use crate::time::Span;
 use crate::version::{Dot, Siblings};
 use alloc::vec::Vec;
 
-/// One fact. Its place in the trace tells the node and the time.
+/// An event that a node reports to observers. Hosts can ignore notes. A note does not include the node or the time, since the
+/// host knows both.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// This node takes charge of a request.
+    /// This node starts coordinating a request.
     Coordinates {
         /// The request.
         request: RequestId,
         /// The key.
         key: Key,
-        /// The preference list of the key, in ring order: position i of the gauge is `preference[i]`.
+        /// The preference list of the key, in order.
         preference: Vec<NodeId>,
-        /// Answers needed.
+        /// The number of responses required.
         need: u32,
     },
-    /// This node is no replica of the key and passes the request on.
+    /// This node cannot coordinate the request, and forwards it.
     Forwards {
         /// The request.
         request: RequestId,
-        /// To the first replica of the key that is up.
+        /// The node that will coordinate it: the first live replica, or else a fallback.
         to: NodeId,
     },
     /// A dot was minted for a put or delete.
@@ -50,10 +51,10 @@ pub enum Note {
         request: RequestId,
         /// The key.
         key: Key,
-        /// Whether that changed anything. Under last-write-wins, a write whose time is not the latest does not.
+        /// Whether the store changed. Under last-write-wins, a write with an older timestamp changes nothing.
         changed: bool,
     },
-    /// An answer was counted; the coordinator's own store counts as one.
+    /// A response counted towards R or W. The coordinator's own store counts as one.
     Counted {
         /// The request.
         request: RequestId,
@@ -61,30 +62,30 @@ pub enum Note {
         from: NodeId,
         /// Counted so far, this one included.
         have: u32,
-        /// Needed.
+        /// The number of responses required.
         need: u32,
     },
-    /// The client was answered.
+    /// The coordinator responded to the client.
     Answered {
         /// The request.
         request: RequestId,
-        /// What it was told.
+        /// The result.
         outcome: Outcome,
     },
-    /// An answer came after the client had its own; it still tells what its sender holds.
+    /// A response arrived after the consistency level was met. It still shows what its sender holds.
     CountedLate {
         /// The request.
         request: RequestId,
         /// The node that answered.
         from: NodeId,
     },
-    /// A replica lags behind what a get found, and is sent the merge.
+    /// Read repair: a stale replica is sent the merged versions.
     Repairs {
         /// The get.
         request: RequestId,
         /// The key.
         key: Key,
-        /// The replica that lags.
+        /// The stale replica.
         to: NodeId,
         /// Whether the client waits for it.
         blocking: bool,
@@ -104,13 +105,13 @@ pub enum Note {
         fallback: NodeId,
         /// The owner that it stands in for.
         owner: NodeId,
-        /// Whether the owner is believed up. If so, it has been silent for half the time limit.
+        /// Whether the owner is believed up and not avoided. If so, it has been silent for half the timeout.
         believed_up: bool,
         /// Whether the fallback's answer counts.
         counts: bool,
     },
-    /// An answer came that does not count: its slot has counted already, it is from a fallback under a strict quorum, or
-    /// its data centre does not matter for the level. It still tells what its sender holds.
+    /// A response did not count: its slot has already counted, it came from a fallback under a strict quorum, or the level
+    /// needs no more from its datacenter. It still shows what its sender holds.
     NotCounted {
         /// The request.
         request: RequestId,
@@ -119,14 +120,14 @@ pub enum Note {
         /// The owner of the slot.
         owner: NodeId,
     },
-    /// A node that is going to own the key acknowledged a write. The write does not need that acknowledgement.
+    /// A pending owner acknowledged a write. This does not count towards W.
     ExtraAck {
         /// The request.
         request: RequestId,
         /// The node that answered.
         from: NodeId,
     },
-    /// This node keeps a hint.
+    /// This node stored a hint.
     HintStored {
         /// The put or delete it belongs to; `None` if it replaces a hint for an owner that no longer owns the key.
         request: Option<RequestId>,
@@ -141,7 +142,7 @@ pub enum Note {
     HintsSent {
         /// The owner.
         owner: NodeId,
-        /// How many.
+        /// The number of hints.
         hints: u32,
         /// How many attempts in a row have failed.
         failures: u32,
@@ -153,7 +154,7 @@ pub enum Note {
         /// The key.
         key: Key,
     },
-    /// A hint was not delivered within the window, and is gone.
+    /// A hint was not delivered within the hint window, and was deleted.
     HintExpired {
         /// Its owner.
         owner: NodeId,
@@ -167,14 +168,14 @@ pub enum Note {
         /// The key.
         key: Key,
     },
-    /// A hint was lost with its disk. No node knows; the world does.
+    /// A hint was lost with its disk. Emitted by the simulator, since no node can know this.
     HintLost {
         /// Its owner.
         owner: NodeId,
         /// The key.
         key: Key,
     },
-    /// A hint lies on an old disk that was put back. No node knows; the world does.
+    /// A hint reappeared when an old snapshot of a disk was restored. Emitted by the simulator, since no node can know this.
     HintReturned {
         /// Its owner.
         owner: NodeId,
@@ -197,34 +198,34 @@ pub enum Note {
         /// The owners of slots without an answer that counted, in ring order.
         silent: Vec<NodeId>,
     },
-    /// Gossip told something new.
+    /// Gossip brought new information.
     Learned {
         /// The members whose heartbeat advanced, or that have restarted.
         advanced: Vec<NodeId>,
-        /// The members that say something new of themselves.
+        /// The members with a newer entry.
         members: Vec<NodeId>,
     },
-    /// Another node is no longer believed up.
+    /// The failure detector marked a member down.
     Suspects {
         /// The member.
         member: NodeId,
-        /// For how long it has been silent.
+        /// How long it has been silent.
         elapsed: Span,
         /// The silence after which it is suspected.
         limit: Span,
     },
-    /// A node that was believed down is believed up again.
+    /// The failure detector marked a member up again.
     Trusts {
         /// The member.
         member: NodeId,
-        /// For how long it was silent.
+        /// How long it was silent.
         elapsed: Span,
         /// The silence after which it was suspected.
         limit: Span,
         /// Whether it has restarted.
         restarted: bool,
     },
-    /// This node begins to compare with a peer what the two share.
+    /// This node starts an anti-entropy exchange with a peer.
     ExchangeBegins {
         /// The exchange.
         exchange: ExchangeId,
@@ -241,21 +242,21 @@ pub enum Note {
         level: u32,
         /// How many were equal.
         equal: u32,
-        /// How many were not.
+        /// How many differed.
         different: u32,
     },
-    /// A request went unanswered for the time limit, and nothing else came from this member: others are asked in its place.
+    /// A request to this member timed out with no message from it. Requests now go to other nodes instead.
     Avoids {
         /// The member.
         member: NodeId,
-        /// For how long nothing had come.
+        /// How long it has been silent.
         elapsed: Span,
     },
-    /// Something came from a member that was avoided: it is asked again.
+    /// A message arrived from an avoided member, so it receives requests again.
     HeardAgain {
         /// The member.
         member: NodeId,
-        /// For how long nothing had come.
+        /// How long it was silent.
         elapsed: Span,
     },
     /// The keys in buckets that differ were compared, by their logical versions.
@@ -264,9 +265,9 @@ pub enum Note {
         exchange: ExchangeId,
         /// The peer.
         with: NodeId,
-        /// How many are alike in both.
+        /// How many are equal on both nodes.
         equal: u32,
-        /// How many are not, or only one of the two has them.
+        /// How many differ or exist on only one node.
         different: u32,
     },
     /// Versions of keys that differ are sent to the peer.
@@ -289,21 +290,21 @@ pub enum Note {
         /// Whether the merge changed anything.
         changed: bool,
     },
-    /// This node has nothing more to say in an exchange. A large one is split, and ends once for each part.
+    /// An anti-entropy exchange ended at this node. A large exchange is split, and ends once for each part.
     ExchangeEnded {
         /// The exchange.
         exchange: ExchangeId,
         /// The peer.
         with: NodeId,
-        /// Whether everything that was compared last was alike already.
+        /// Whether the last comparison found no differences.
         alike: bool,
     },
-    /// The first owner of a deleted key asks all members whether its tombstone may go.
+    /// The first owner of a deleted key asks all members to confirm that its tombstone can be collected.
     CollectionBegins {
         /// The key.
         key: Key,
     },
-    /// A member does not confirm that a tombstone may go; it will be asked again later.
+    /// A member refused the collection of a tombstone. It will be retried later.
     CollectionRefused {
         /// The key.
         key: Key,
@@ -314,20 +315,20 @@ pub enum Note {
     Collected {
         /// The key.
         key: Key,
-        /// All that was kept of it.
+        /// The versions that were removed.
         versions: Siblings,
     },
-    /// An operator has set or withdrawn the wish of this node.
+    /// An operator made or withdrew a membership request for this node.
     Wished {
-        /// The wish; `None` if it was withdrawn.
+        /// The request; `None` if it was withdrawn.
         want: Option<Want>,
     },
-    /// An operator's act makes no sense here.
+    /// An admin action was rejected.
     Refused {
         /// Why.
         why: Unwilling,
     },
-    /// The claimant begins a change of the members.
+    /// The claimant starts a membership change.
     ChangeBegun {
         /// The epoch that it leads to.
         epoch: u32,
@@ -336,42 +337,42 @@ pub enum Note {
         /// The ranges that move, each with its new owner.
         moves: Vec<Move>,
     },
-    /// Gossip tells of a change under way.
+    /// This node learned of a pending membership change through gossip.
     ChangeHeard {
         /// The epoch that it leads to.
         epoch: u32,
         /// The change.
         change: Change,
     },
-    /// The change that was under way is given up.
+    /// The pending membership change was aborted.
     ChangeAborted {
         /// The change.
         change: Change,
     },
-    /// A change has taken effect: from now on this node uses the ring after it.
+    /// A membership change took effect: this node now uses the new ring.
     Switched {
         /// The epoch that it leads to.
         epoch: u32,
         /// The change.
         change: Change,
     },
-    /// Keys of a range that this node is to own have come.
+    /// A batch of a range that this node will own has arrived.
     BatchReceived {
         /// The source.
         from: NodeId,
-        /// How many.
+        /// The number of keys in the batch.
         keys: u32,
-        /// How many have come from there in all.
+        /// The total number of keys received from this source.
         so_far: u32,
-        /// How many are still to come from there.
+        /// The number of keys remaining at this source.
         left: u32,
     },
-    /// This node has received everything that it gets by the change under way.
+    /// This node has received all its new ranges for the pending change.
     Complete {
         /// The epoch that the change leads to.
         epoch: u32,
     },
-    /// This node sends keys that it owes to a present or future owner.
+    /// This node hands keys over to a current or future owner; see [`Owed`](super::transfer::Owed).
     OwedSent {
         /// The owner.
         to: NodeId,
@@ -380,21 +381,21 @@ pub enum Note {
         /// How many attempts in a row have failed.
         failures: u32,
     },
-    /// This node merged keys that another one owed it.
+    /// This node merged keys that another node handed over.
     OwedReceived {
         /// The sender.
         from: NodeId,
         /// How many keys.
         keys: u32,
     },
-    /// Keys that this node does not own any more are gone from its disk.
+    /// This node deleted keys that it no longer owns.
     RangeDropped {
         /// The epoch that this node follows.
         epoch: u32,
         /// The keys.
         keys: Vec<Key>,
     },
-    /// Something was received and had no effect.
+    /// A message was ignored.
     Ignored {
         /// What kind of message.
         kind: Kind,

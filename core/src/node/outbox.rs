@@ -1,4 +1,4 @@
-//! What a node wants from the world, and what it says to clients.
+//! Client requests and responses, and the outbox that collects a node's output.
 
 use super::message::{Envelope, Message};
 use super::note::Note;
@@ -11,48 +11,48 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Request {
-    /// Its number; a client that tries again uses a new one.
+    /// Its id. A retry must use a new one.
     pub id: RequestId,
     /// The key.
     pub key: Key,
-    /// What is asked.
+    /// The operation.
     pub ask: Ask,
 }
 
-/// What a client asks of a key.
+/// A client operation on a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Ask {
-    /// What is there?
+    /// Read the key's versions.
     Get,
     /// Store this value.
     Put {
         /// The value.
         value: Value,
-        /// What the client has seen of the key; `None` makes the write concurrent with everything.
+        /// The causal context from an earlier response. With `None`, the write is concurrent with all existing versions.
         context: Option<Context>,
     },
     /// Store a tombstone.
     Delete {
-        /// What the client has seen of the key.
+        /// The causal context. The delete supersedes only the versions that it covers.
         context: Option<Context>,
     },
-    /// As [`Ask::Get`], at a level of its own.
+    /// Like [`Ask::Get`], with an explicit consistency level.
     GetAt(Level),
-    /// As [`Ask::Put`], at a level of its own.
+    /// Like [`Ask::Put`], with an explicit consistency level.
     PutAt {
         /// The level.
         level: Level,
         /// The value.
         value: Value,
-        /// What the client has seen of the key.
+        /// The causal context from an earlier response.
         context: Option<Context>,
     },
-    /// As [`Ask::Delete`], at a level of its own.
+    /// Like [`Ask::Delete`], with an explicit consistency level.
     DeleteAt {
         /// The level.
         level: Level,
-        /// What the client has seen of the key.
+        /// The causal context from an earlier response.
         context: Option<Context>,
     },
 }
@@ -64,7 +64,7 @@ impl Ask {
         !matches!(self, Self::Get | Self::GetAt(_))
     }
 
-    /// The same at this level, whatever the settings say.
+    /// The same operation at this consistency level, overriding the configured one.
     ///
     /// ```
     /// use ringside_core::{Ask, Level};
@@ -81,7 +81,7 @@ impl Ask {
         }
     }
 
-    /// The level that counts for it under these settings.
+    /// The effective consistency level under these settings.
     pub(crate) const fn level_in(&self, config: &Config) -> Level {
         match self.level() {
             Some(level) => level,
@@ -90,7 +90,7 @@ impl Ask {
         }
     }
 
-    /// Its own level; none if that of the settings counts.
+    /// Its explicit consistency level; `None` if the configured one applies.
     #[must_use]
     pub const fn level(&self) -> Option<Level> {
         match self {
@@ -100,38 +100,38 @@ impl Ask {
     }
 }
 
-/// What a client is told. A failure is a value, too.
+/// The response to a client request, whether it succeeded or failed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Answer {
-    /// How it went.
+    /// The result.
     pub outcome: Outcome,
-    /// The nodes whose answers counted, in the order they came.
+    /// The nodes whose responses counted, in arrival order.
     pub replies: Vec<NodeId>,
 }
 
-/// How a request went.
+/// The result of a client request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Outcome {
-    /// A put or delete has its W acknowledgements; these are the resulting versions.
+    /// A put or delete received W acknowledgements. Holds the resulting versions.
     Stored(Siblings),
-    /// A get has its R replies; these are all of them merged.
+    /// A get received R replies. Holds their merged versions, which are empty if the key was not found.
     Found(Siblings),
-    /// Refused before anything was stored.
+    /// The request was rejected before anything was stored.
     Refused(Refusal),
-    /// The time limit passed. A put or delete may still land; a get has no answer.
+    /// The request timed out. A put or delete may still take effect.
     TimedOut {
-        /// Answers that counted.
+        /// The number of responses that counted.
         have: u32,
-        /// Answers that were needed.
+        /// The number of responses required.
         need: u32,
     },
-    /// With blocking read repair: the time limit passed before enough replicas held what the get found.
+    /// Blocking read repair timed out before enough replicas held the get's result.
     NotRepaired {
-        /// Replicas that hold it.
+        /// The number of replicas known to hold it.
         have: u32,
-        /// Replicas that must: N − R + 1.
+        /// The number required: N − R + 1.
         need: u32,
     },
 }
@@ -140,70 +140,70 @@ pub enum Outcome {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Refusal {
-    /// Fewer candidates than answers needed.
+    /// Too few nodes are available to meet the consistency level, like Cassandra's `Unavailable` error.
     TooFewNodes {
-        /// Candidates.
+        /// The number of available nodes whose responses would count.
         have: u32,
-        /// Answers that were needed.
+        /// The number of responses required.
         need: u32,
     },
     /// The context belongs to another key.
     ContextOfAnotherKey,
-    /// The context claims writes that this coordinator never made.
+    /// The context covers writes that this coordinator never made.
     ContextFromNowhere,
-    /// Fewer candidates in a data centre than answers needed from there.
+    /// Too few nodes are available in one datacenter to meet the consistency level.
     TooFewThere {
-        /// The data centre, as its place in [`Ring::centres`](crate::Ring::centres).
+        /// The datacenter, as an index into [`Ring::centres`](crate::Ring::centres).
         centre: u32,
-        /// Candidates.
+        /// The number of available nodes there whose responses would count.
         have: u32,
-        /// Answers that were needed.
+        /// The number of responses required from there.
         need: u32,
     },
 }
 
-/// What one call of [`crate::Node::handle`] produces. Order matters: a note stands before the send it explains.
+/// Collects the output of [`crate::Node::handle`], in order. A note precedes the message that it explains.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outbox {
     items: Vec<Out>,
     epoch: u32,
 }
 
-/// One thing a node produces.
+/// One output of a node, for the host to process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Out {
-    /// Carry this message.
+    /// Deliver this message to another node.
     Send(Envelope),
-    /// Tell the client.
+    /// Send this response to the client that made the request.
     Reply(RequestId, Answer),
-    /// A fact for viewers and judges.
+    /// An event for observers. It can be ignored.
     Note(Note),
 }
 
 impl Outbox {
-    /// An empty one.
+    /// An empty outbox.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Sets the epoch that the messages from now on carry.
+    /// Sets the epoch of subsequent messages.
     pub(crate) const fn set_epoch(&mut self, epoch: u32) {
         self.epoch = epoch;
     }
 
-    /// Asks the world to carry a message.
+    /// Appends a message for the host to deliver.
     pub fn send(&mut self, from: NodeId, to: NodeId, message: Message) {
         let epoch = self.epoch;
         self.items.push(Out::Send(Envelope { from, to, epoch, message }));
     }
 
-    /// Tells the client how its request went.
+    /// Appends a response to a client.
     pub fn reply(&mut self, request: RequestId, answer: Answer) {
         self.items.push(Out::Reply(request, answer));
     }
 
-    /// States a fact.
+    /// Appends a note.
     pub fn note(&mut self, note: Note) {
         self.items.push(Out::Note(note));
     }
@@ -214,7 +214,7 @@ impl Outbox {
         &self.items
     }
 
-    /// Empties it, in order.
+    /// Removes and returns all items, in order.
     pub fn drain(&mut self) -> impl Iterator<Item = Out> + '_ {
         self.items.drain(..)
     }

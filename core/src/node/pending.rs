@@ -1,4 +1,4 @@
-//! One request under way at its coordinator: which answers have come, and whether they are enough.
+//! The coordinator's state for one request: which responses have arrived, and whether they are enough.
 
 use super::Turn;
 use super::need::Need;
@@ -13,7 +13,7 @@ use crate::time::Time;
 use crate::version::Siblings;
 use smallvec::SmallVec;
 
-/// One request under way.
+/// A request in flight at its coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pending {
     pub(super) key: Key,
@@ -24,9 +24,9 @@ pub struct Pending {
     pub(super) deadline: Time,
     pub(super) answered: bool,
     pub(super) read_repair: ReadRepair,
-    /// The nodes whose answers counted before the client was told.
+    /// The nodes whose responses counted before the client got its response.
     pub(super) counted: SmallVec<[NodeId; 4]>,
-    /// All nodes whose answers have come.
+    /// All nodes that have responded.
     pub(super) heard: SmallVec<[NodeId; 4]>,
     pub(super) work: Work,
 }
@@ -51,37 +51,37 @@ impl Pending {
         &self.slots
     }
 
-    /// Answers needed.
+    /// The number of responses required.
     #[must_use]
     pub fn need(&self) -> u32 {
         self.need.total()
     }
 
-    /// The nodes whose answers have come, in the order they came.
+    /// The nodes that have responded, in arrival order.
     #[must_use]
     pub fn heard(&self) -> &[NodeId] {
         &self.heard
     }
 
-    /// When the coordinator gives up.
+    /// When the request times out.
     #[must_use]
     pub const fn deadline(&self) -> Time {
         self.deadline
     }
 
-    /// Whether it is a write for whose silent replicas hints will be kept.
+    /// Whether this is a write that stores hints for unresponsive replicas.
     #[must_use]
     pub const fn keeps_hints(&self) -> bool {
         self.half_time.is_some()
     }
 
-    /// Whether the client has been told.
+    /// Whether the client has been sent its response.
     #[must_use]
     pub const fn answered(&self) -> bool {
         self.answered
     }
 
-    /// What a replica answered to a get.
+    /// The versions that `node` returned; `None` if it has not replied or this is not a get.
     #[must_use]
     pub fn reply_of(&self, node: NodeId) -> Option<&Siblings> {
         match &self.work {
@@ -90,7 +90,7 @@ impl Pending {
         }
     }
 
-    /// Takes in an answer, early or late. Returns false if it was not awaited.
+    /// Records a response, early or late. Returns false if it was unexpected.
     pub(super) fn count(&mut self, turn: &mut Turn<'_>, request: RequestId, from: NodeId) -> bool {
         let mut worth = self.slots.take_in(from);
         let fallback = matches!(worth, Worth::Nothing { .. });
@@ -110,7 +110,7 @@ impl Pending {
                 self.counted.push(from);
                 turn.out.note(Note::Counted { request, from, have: self.need.have(), need: self.need() });
             }
-            // Its data centre has answered often enough, or does not matter.
+            // The level needs no more responses from its datacenter.
             Worth::Counts => turn.out.note(Note::NotCounted { request, from, owner: from }),
         }
         self.heard.push(from);

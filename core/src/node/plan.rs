@@ -1,11 +1,10 @@
-//! The plan: which changes of the members have taken effect, in which order, and which one is under way.
+//! The membership plan: the ordered log of completed membership changes, and at most one pending change.
 //!
-//! Only one member at a time writes plans, the *claimant* (as in Riak): see `claimant`. All others adopt the plan of
-//! the highest [`Rank`] that gossip brings. State: none; a plan is a value. Invariant: ownership is a pure function of
-//! the founders and the log, so equal plans give equal owners, both before and after the change under way.
+//! Only one member at a time writes plans, the [claimant](super::claimant). All others adopt the plan with the highest [`Rank`]
+//! that they receive through gossip. Plans are immutable values. Invariant: ownership is a pure function of the initial members
+//! and the log, so equal plans give equal owners, both before and after the pending change.
 //!
-//! The claimant computes the rings of a plan and the ranges that move, once, and they travel with it: every node would
-//! compute the same.
+//! A plan caches its rings and moving ranges, which every node would compute identically.
 
 mod moves;
 #[cfg(feature = "serde")]
@@ -19,65 +18,65 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 use moves::moves;
 
-/// The order of plans: of two plans, the newer one has the greater rank, compared field by field.
+/// The version of a plan. The newer of two plans has the greater rank, compared field by field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Rank {
-    /// One higher than that of the plan before it.
+    /// One higher than the previous plan's.
     pub version: u32,
-    /// The actor that wrote the plan; `None` for the plan of the founders.
+    /// The actor that wrote the plan; `None` for the initial plan.
     pub by: Option<Actor>,
 }
 
-/// A node that joins, with all that the ring needs to know of it.
+/// A joining node, with the details needed to place it on the ring.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Peer {
     /// Its id.
     pub node: NodeId,
-    /// Its name, from which random tokens are made.
+    /// Its name, which is hashed to generate random tokens.
     pub name: Arc<str>,
-    /// Its zone.
+    /// Its zone (rack).
     pub zone: u32,
 }
 
-/// A change of the owners of keys.
+/// A change of key ownership: a membership change, or an increase of N.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Change {
     /// A node becomes a member.
     Join(Peer),
-    /// A member leaves, and hands over what it has.
+    /// A member hands over its data and leaves.
     Leave(NodeId),
-    /// A node takes the place of a member that is dead.
+    /// A node replaces a dead member.
     Replace {
         /// The dead member.
         dead: NodeId,
         /// The node that takes its place.
         new: Peer,
     },
-    /// N is raised to this many replicas of a key.
+    /// The replication factor N is raised to this value.
     Replicas(u32),
-    /// Dead members are removed, all of them at once, since none can take over what another one had.
+    /// Dead members are removed. They are removed together, since none could take over another's ranges.
     Remove(Vec<NodeId>),
 }
 
-/// A range that a change brings to a new owner.
+/// A range that moves to a new owner in a pending change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Move {
-    /// The positions, as [`Range`] has them: after `start` up to and including `end`.
+    /// The exclusive start of the range, as in [`Range`].
     pub start: u64,
-    /// The last position.
+    /// The inclusive end of the range.
     pub end: u64,
     /// The new owner.
     pub to: NodeId,
-    /// The owner that gives it up; `None` if there is no such owner, or if it is dead.
+    /// The previous owner that loses the range; `None` if no owner loses it, or if that owner is dead.
     pub from: Option<NodeId>,
     /// Its owners before the change, in the order of the walk, without dead ones.
     pub owners: Vec<NodeId>,
 }
 
-/// What has been decided about the members.
+/// The cluster's membership: its members, its ring, the log of completed changes, and at most one pending change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(try_from = "wire::Fields", into = "wire::Fields"))]
@@ -85,20 +84,20 @@ pub struct Plan {
     rank: Rank,
     /// How many changes have taken effect.
     epoch: u32,
-    /// Replicas of a key; the settings may say fewer.
+    /// The replication factor. The configured one may be lower.
     n: u32,
     /// The changes that have taken effect, in their order.
     log: Arc<Vec<Change>>,
-    /// The change under way, which leads to the next epoch.
+    /// The pending change, which leads to the next epoch.
     pending: Option<Change>,
     /// The members, in the order in which they joined.
     members: Vec<NodeId>,
-    /// The last boot of a node whose wishes are void, for each node that was removed or whose wish was given up.
+    /// For each node that was removed or whose request was cancelled, the last boot number whose requests are void.
     removed: BTreeMap<NodeId, u32>,
     derived: Derived,
 }
 
-/// What follows from the rest of a plan.
+/// Cached data derived from the rest of a plan.
 #[derive(Clone, Debug)]
 struct Derived {
     ring: Arc<Ring>,
@@ -107,7 +106,7 @@ struct Derived {
 }
 
 impl Plan {
-    /// The plan of the founders, who are the members of `ring`.
+    /// The initial plan, with the members of `ring` and replication factor `n`.
     #[must_use]
     pub fn founded(ring: Arc<Ring>, n: u32) -> Self {
         let members = ring.members().to_vec();
@@ -123,19 +122,19 @@ impl Plan {
         }
     }
 
-    /// Its place in the order of plans.
+    /// Its version.
     #[must_use]
     pub const fn rank(&self) -> Rank {
         self.rank
     }
 
-    /// How many changes have taken effect.
+    /// The number of completed changes.
     #[must_use]
     pub const fn epoch(&self) -> u32 {
         self.epoch
     }
 
-    /// Replicas of a key, unless the settings say fewer.
+    /// The plan's replication factor. If the configured N is lower, requests use that.
     #[must_use]
     pub const fn replicas(&self) -> u32 {
         self.n
@@ -147,7 +146,7 @@ impl Plan {
         &self.log
     }
 
-    /// The change under way.
+    /// The pending change, whose ranges are still being transferred.
     #[must_use]
     pub const fn pending(&self) -> Option<&Change> {
         self.pending.as_ref()
@@ -165,50 +164,50 @@ impl Plan {
         self.ring().members().binary_search(&node).is_ok()
     }
 
-    /// The last boot of this node whose wishes are void, if there is one.
+    /// The last boot number of `node` whose membership requests are void, if it was removed or its request was cancelled.
     #[must_use]
     pub fn removed(&self, node: NodeId) -> Option<u32> {
         self.removed.get(&node).copied()
     }
 
-    /// The ring in use.
+    /// The current ring.
     #[must_use]
     pub const fn ring(&self) -> &Arc<Ring> {
         &self.derived.ring
     }
 
-    /// The ring once the change under way has taken effect.
+    /// The ring once the pending change has taken effect.
     #[must_use]
     pub const fn next_ring(&self) -> Option<&Arc<Ring>> {
         self.derived.next.as_ref()
     }
 
-    /// The ranges that the change under way brings to new owners, in the order of the ring.
+    /// The ranges that the pending change brings to new owners, in the order of the ring.
     #[must_use]
     pub fn moves(&self) -> &[Move] {
         &self.derived.moves
     }
 
-    /// The nodes that get ranges, sorted.
+    /// The nodes that receive ranges in the pending change, sorted.
     #[must_use]
     pub fn receivers(&self) -> Vec<NodeId> {
         let receivers: BTreeSet<NodeId> = self.moves().iter().map(|moved| moved.to).collect();
         receivers.into_iter().collect()
     }
 
-    /// The owners of the key, if the settings say `n` replicas.
+    /// The preference list of the key, for the lower of `n` and the plan's replication factor.
     #[must_use]
     pub fn owners(&self, key: &Key, n: u32) -> Vec<NodeId> {
         self.ring().preference(key, n.min(self.n))
     }
 
-    /// Whether this node owns the key, as [`Plan::owners`] has it for all replicas of the plan.
+    /// Whether `node` owns the key at the plan's replication factor.
     #[must_use]
     pub fn owns(&self, node: NodeId, key: &Key) -> bool {
         self.ring().owns(node, key, self.n)
     }
 
-    /// The moves of this key in the change under way: each has a new owner and a former one. Mostly there are none.
+    /// The moves of the pending change that contain this key, one per new owner. Usually empty.
     #[must_use]
     pub fn moving(&self, key: &Key) -> &[Move] {
         let moves = self.moves();
@@ -224,22 +223,21 @@ impl Plan {
         &moves[at..at + same]
     }
 
-    /// The plan after this one, written by `by`, with this change under way.
+    /// The next plan, written by `by`, with this change pending.
     pub(super) fn begin(&self, by: Actor, change: Change) -> Self {
         let mut plan = self.successor(by);
         plan.prepare(change);
         plan
     }
 
-    /// The plan after this one, in which the change under way is given up.
+    /// The next plan, with the pending change aborted.
     pub(super) fn abort(&self, by: Actor) -> Self {
         let mut plan = self.successor(by);
         plan.settle();
         plan
     }
 
-    /// The plan after this one, in which the change under way has taken effect. `boot` tells the last boot of a member
-    /// that it removes.
+    /// The next plan, with the pending change completed. `boot` returns the last boot number of a member that it removes.
     pub(super) fn switch(&self, by: Actor, boot: impl Fn(NodeId) -> u32) -> Self {
         let mut plan = self.successor(by);
         let Some(change) = plan.pending.clone() else { return plan };
@@ -260,7 +258,7 @@ impl Plan {
         plan
     }
 
-    /// The plan after this one, in which the wishes of `node` up to `boot`, its last one, are void.
+    /// The next plan, with the requests of `node` cancelled up to `boot`, its last boot number.
     pub(super) fn give_up(&self, by: Actor, node: NodeId, boot: u32) -> Self {
         let mut plan = self.successor(by);
         plan.removed.insert(node, boot);
@@ -270,7 +268,7 @@ impl Plan {
         plan
     }
 
-    /// The plan after this one, with fewer replicas of a key. That moves nothing.
+    /// The next plan, with a lower replication factor. No data moves.
     pub(super) fn lower(&self, by: Actor, n: u32) -> Self {
         let mut plan = self.successor(by);
         plan.n = n;
@@ -282,7 +280,7 @@ impl Plan {
         Self { rank, ..self.clone() }
     }
 
-    /// Puts this change under way, and works out what follows from it.
+    /// Makes this change pending, and computes its ring and moves.
     fn prepare(&mut self, change: Change) {
         let next = self.after(&change);
         let n = if let Change::Replicas(n) = change { n } else { self.n };
@@ -324,7 +322,7 @@ impl Peer {
 }
 
 impl Change {
-    /// The node whose wish this is; `None` for a new N, and for the removal of dead members.
+    /// The node that requested the change; `None` for an increase of N or a removal of dead members.
     #[must_use]
     pub const fn node(&self) -> Option<NodeId> {
         match self {
@@ -366,7 +364,7 @@ impl Move {
 }
 
 impl PartialEq for Derived {
-    /// Always equal: it follows from the rest of the plan, which is compared.
+    /// Always equal: this is derived from the rest of the plan, which is compared.
     fn eq(&self, _: &Self) -> bool {
         true
     }
@@ -375,6 +373,6 @@ impl PartialEq for Derived {
 impl Eq for Derived {}
 
 impl Hash for Derived {
-    /// Adds nothing: it follows from the rest of the plan, which is hashed.
+    /// Hashes nothing: this is derived from the rest of the plan, which is hashed.
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }

@@ -1,19 +1,19 @@
-//! N, R and W in force. A larger N waits until its new replicas have their data, and an R and a W that were set
-//! with it wait, too: they are meant for that N.
+//! The effective N, R and W. An increase of N waits until the new replicas have their data. An R or W that was set together
+//! with it also waits, because it was chosen for that N.
 //!
-//! State: what the settings say; and on the disk, what is in force in the meantime.
+//! The node keeps the configured values in memory, and the interim values on disk.
 
 use crate::config::Config;
 
-/// Replicas of a key, and how many of them answer a get and a put.
+/// A replication factor, with its read and write quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Quorums {
-    /// N.
+    /// The replication factor.
     pub n: u32,
-    /// R.
+    /// The number of replies that a get waits for.
     pub r: u32,
-    /// W.
+    /// The number of acknowledgements that a put waits for.
     pub w: u32,
 }
 
@@ -31,8 +31,8 @@ impl Quorums {
         Self { n, r: self.r.min(n), w: self.w.min(n) }
     }
 
-    /// The quorums in force while a change of the settings from `old` to `new` waits for more replicas. An R or a W
-    /// that is changed alone does not wait.
+    /// The effective quorums while a change of the settings from `old` to `new` waits for more replicas. A change of R or W
+    /// without a change of N applies immediately.
     pub(super) const fn until(self, old: Self, new: Self) -> Self {
         let alone = new.n == old.n;
         let r = if alone && new.r != old.r { new.r } else { self.r };

@@ -1,9 +1,9 @@
-//! Read repair: what a get has found is handed to the replicas that lag behind (Dynamo §5).
+//! Read repair: sends the result of a get to stale replicas (Dynamo §5).
 //!
-//! A reply lags when merging what was found would change it: it is empty, older or concurrent. Only replicas that
-//! answered are judged; a silent one may hold anything. With [`crate::ReadRepair::Blocking`] the client waits until
-//! N − R + 1 slots hold what it is told, so that the R slots of every later get include one of them. The slot of a
-//! fallback counts if the fallback holds it.
+//! A reply is stale if merging the result would change it: it is empty, older or concurrent. Only replicas that replied are
+//! considered, since a silent one may hold anything. With [`crate::ReadRepair::Blocking`] the client waits until N − R + 1
+//! slots hold the result, so that the R slots of every later get include one of them. A fallback's slot counts if the fallback
+//! holds the result.
 
 use super::sloppy_quorum::Slots;
 use crate::few::Few;
@@ -13,18 +13,18 @@ use crate::version::{Rules, Siblings};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// The replies of one get, and what was made of them.
+/// The replies to one get, and the progress of its read repair.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Gathered {
     replies: Few<NodeId, Siblings>,
-    /// What the client is told, fixed when the R-th reply came.
+    /// The result for the client, fixed when the R-th reply arrives.
     pub(super) returned: Option<Siblings>,
     /// The replicas that were sent `returned`, and have not acknowledged it.
     asked: BTreeSet<NodeId>,
 }
 
 impl Gathered {
-    /// Takes in a reply. A second one of the same replica says nothing new.
+    /// Records a reply. Duplicates from the same replica are ignored.
     pub(super) fn take(&mut self, from: NodeId, versions: Siblings) -> bool {
         let new = self.replies.get(&from).is_none();
         self.replies.entry(from, versions);
@@ -40,8 +40,8 @@ impl Gathered {
         merged
     }
 
-    /// The owners that answered and lag behind `versions`, ordered by id. Fallbacks are not repaired: what they keep is
-    /// on its way to an owner.
+    /// The owners whose replies are stale compared with `versions`, ordered by id. Fallbacks are not repaired, because their
+    /// hints will go to an owner.
     pub(super) fn lagging(&self, rules: Rules, versions: &Siblings, slots: &Slots) -> Vec<NodeId> {
         if rules.broken(Mutant::SkipsReadRepair) {
             return Vec::new();
@@ -52,7 +52,7 @@ impl Gathered {
         self.replies.iter().filter_map(lags).collect()
     }
 
-    /// Whether all of `versions` is on its way to this replica.
+    /// Whether a repair in flight to this replica covers `versions`.
     pub(super) fn under_way(&self, rules: Rules, to: NodeId, versions: &Siblings) -> bool {
         let returned = self.returned.as_ref();
         self.asked.contains(&to) && returned.is_some_and(|returned| rules.descends(returned, versions))
@@ -68,7 +68,7 @@ impl Gathered {
         self.replies.iter().map(|reply| u32::from(holds(reply))).sum()
     }
 
-    /// The owners that lag behind `returned` and have not been sent it yet; they count as sent from now on.
+    /// The stale owners that have not been sent `returned` yet. Marks them as sent.
     pub(super) fn ask_lagging(&mut self, rules: Rules, slots: &Slots) -> Vec<NodeId> {
         let Some(returned) = &self.returned else { return Vec::new() };
         let mut lagging = self.lagging(rules, returned, slots);

@@ -1,5 +1,4 @@
-//! A replica's side of writes and repairs: merge what arrives, never overwrite (Dynamo §4.4); a
-//! fallback does so in the space for hints.
+//! How a replica handles writes and repairs: it merges and never overwrites (Dynamo §4.4). A fallback merges into its hints.
 
 use super::Turn;
 use super::disk::Disk;
@@ -8,7 +7,7 @@ use crate::id::{Actor, Key, NodeId, RequestId};
 use crate::mutant::Mutant;
 use crate::version::Siblings;
 
-/// Merges versions into the store, or keeps them as a hint for `hint_for`, and says whether they were acceptable.
+/// Merges versions into the store, or stores them as a hint for `hint_for`. Returns false if they are invalid.
 pub(super) fn on_versions(
     turn: &mut Turn<'_>,
     disk: &mut Disk,

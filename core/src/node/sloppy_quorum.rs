@@ -1,15 +1,14 @@
-//! The nodes whose answers a request waits for: one slot for each replica of its key, and the fallbacks (Dynamo §4.6).
+//! Chooses the nodes for a request (Dynamo §4.6). Each owner on the preference list has a *slot*, which the owner or a
+//! *fallback* fills.
 //!
-//! Under [`Quorum::Sloppy`] the candidates are the first N nodes of the walk that are believed up and answer. For each
-//! owner that is not among them, one of these nodes stands in as a *fallback*, in the order of the walk, and its answer
-//! counts as the owner's. Under [`Quorum::Strict`] only answers from the preference list count. With hinted handoff a
-//! fallback still keeps the write for an owner that is believed down, but its acknowledgement does not count, unless the
-//! request is a put at [`Level::Any`]. A fallback is of the same data centre as its owner. Where none is left there, a node
-//! elsewhere keeps the hint, and its acknowledgement never counts. Without any spare node the coordinator keeps the hint,
-//! which does not count either.
+//! - Under [`Quorum::Sloppy`], a request goes to the first N nodes of the ring walk that are believed up and responsive.
+//!   Fallbacks stand in for the missing owners in walk order, and a fallback's response counts as its owner's.
+//! - Under [`Quorum::Strict`], only responses from the preference list count. With hinted handoff, a fallback still stores the
+//!   write for an owner that is believed down, but its acknowledgement counts only at [`Level::Any`].
+//! - A fallback is in its owner's datacenter. If none is available there, a node elsewhere stores the hint. If there is no
+//!   spare node at all, the coordinator stores it. Neither counts as an acknowledgement.
 //!
-//! State: for each slot its intended owner, the nodes asked for it, and those that have answered. Invariants: a node is
-//! asked for one slot at most, and a slot counts once, whether its owner or a fallback answers first.
+//! Invariants: a node is asked for at most one slot, and a slot counts once, whether its owner or a fallback responds first.
 
 use super::Turn;
 use super::note::Note;
@@ -25,20 +24,20 @@ pub struct Slots {
     slots: Vec<Slot>,
     /// Whether the answers of fallbacks count.
     sloppy: bool,
-    /// Fallbacks from other data centres than that of their owner. They keep hints, and do not count.
+    /// Fallbacks outside their owner's datacenter. They store hints, but do not count.
     far: Vec<NodeId>,
     /// Owners for which the coordinator has stored a hint itself.
     hinted_here: Vec<NodeId>,
-    /// Nodes that are to own the key, and whether each has answered. They get the write, but have no slot.
+    /// Pending owners of the key, and whether each has responded. They get the write, but have no slot.
     extra: Vec<(NodeId, bool)>,
-    /// Whether their acknowledgements count all the same ([`PendingAcks::Count`]).
+    /// Whether their acknowledgements count anyway ([`PendingAcks::Count`]).
     extra_counts: bool,
 }
 
-/// One slot: a place in the preference list, for a request.
+/// One position in a request's preference list. It contributes at most one response towards R or W.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Slot {
-    /// The owner whose place it is.
+    /// The intended owner.
     pub owner: NodeId,
     /// The nodes asked, in order: the owner, or a fallback for it; later perhaps another fallback.
     pub asked: Vec<NodeId>,
@@ -48,14 +47,14 @@ pub struct Slot {
     pub counted: Option<NodeId>,
 }
 
-/// What an answer is worth.
+/// How a response counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Worth {
     /// It counts for its slot.
     Counts,
-    /// The node is going to own the key: the write does not need its acknowledgement.
+    /// It is from a pending owner, and does not count towards W.
     Extra,
-    /// It does not count, but tells what the node holds.
+    /// It does not count, but shows what the node holds.
     Nothing {
         /// The owner of its slot.
         owner: NodeId,
@@ -65,7 +64,7 @@ pub(super) enum Worth {
 }
 
 impl Slots {
-    /// The slots of a request for `key`, by what this node believes now.
+    /// The slots of a request for `key`, according to the failure detector's current state.
     pub(super) fn new(turn: &Turn<'_>, key: &Key, ask: &Ask) -> Self {
         let hinted = ask.is_write() && turn.config.hinted_handoff;
         let any = hinted && ask.level_in(turn.config) == Level::Any;
@@ -86,9 +85,9 @@ impl Slots {
         slots
     }
 
-    /// Gives each of these slots the next fallback that is free, of its owner's data centre. If a hint is to be kept, those
-    /// left without one get a node elsewhere, so that a data centre that is down takes no fallback that another one needs.
-    /// Returns the fallbacks, each with its owner.
+    /// Assigns each selected slot the next free fallback in its owner's datacenter. If hints are stored, a second pass gives
+    /// the remaining slots a node elsewhere; that way a failed datacenter cannot take fallbacks that another one needs. Returns
+    /// pairs of fallback and owner.
     fn fill(
         &mut self,
         turn: &Turn<'_>,
@@ -116,7 +115,7 @@ impl Slots {
         filled
     }
 
-    /// The first node beyond the preference list that answers and has nothing to do with this request yet.
+    /// The first responsive node beyond the preference list that is not yet involved in this request.
     fn free_fallback(&self, turn: &Turn<'_>, key: &Key, owner: NodeId, anywhere: bool) -> Option<NodeId> {
         let near = |node: &NodeId| anywhere || turn.ring.centre(*node) == turn.ring.centre(owner);
         let busy = |node: NodeId| {
@@ -126,7 +125,7 @@ impl Slots {
         beyond.filter(near).find(|node| turn.answers(*node) && !busy(*node))
     }
 
-    /// Adds nodes to which the key is moving. They get the write, too, if they are believed up and have no slot.
+    /// Adds the key's pending owners. They also get the write, if they are believed up and have no slot.
     pub(super) fn add_extra(&mut self, turn: &Turn<'_>, receivers: impl Iterator<Item = NodeId>) {
         for node in receivers.filter(|node| *node != turn.me && turn.up(*node)) {
             if !self.owns(node) && !self.asked().any(|(asked, _)| asked == node) {
@@ -169,7 +168,7 @@ impl Slots {
         self.slots.is_empty()
     }
 
-    /// The number of slots with a node whose answer would count, of the owners that matter.
+    /// The number of slots whose owner satisfies `matters` and that have a node whose response would count.
     pub(super) fn candidates(&self, matters: impl Fn(NodeId) -> bool) -> u32 {
         self.slots
             .iter()
@@ -183,7 +182,7 @@ impl Slots {
         self.slots.iter().any(|slot| slot.asked.contains(&node) && self.would_count(slot, node))
     }
 
-    /// The first node of the walk that may coordinate, of the owners that matter and their fallbacks.
+    /// The first node of the walk that may coordinate, among the owners that satisfy `matters` and their fallbacks.
     pub(super) fn first(&self, matters: impl Fn(NodeId) -> bool) -> Option<NodeId> {
         let slots = || self.slots.iter().filter(|slot| matters(slot.owner));
         let owner = slots().find(|slot| slot.asked.contains(&slot.owner)).map(|slot| slot.owner);
@@ -203,7 +202,7 @@ impl Slots {
         self.asked().find(|(asked, _)| *asked == node).and_then(|(_, owner)| owner)
     }
 
-    /// Notes which fallback stands in for which owner.
+    /// Emits a note for each fallback.
     pub(super) fn tell(&self, turn: &mut Turn<'_>, request: RequestId) {
         for (fallback, owner) in self.asked() {
             if let Some(owner) = owner {
@@ -218,7 +217,7 @@ impl Slots {
         turn.out.note(Note::StandsIn { request, fallback, owner, believed_up, counts });
     }
 
-    /// Takes in an answer.
+    /// Records a response.
     pub(super) fn take_in(&mut self, from: NodeId) -> Worth {
         if let Some((_, heard)) = self.extra.iter_mut().find(|(node, heard)| *node == from && !heard) {
             *heard = true;

@@ -1,6 +1,6 @@
-//! What a node keeps on its disk: versions by key.
+//! A node's key-value store.
 //!
-//! The one big table of a node, on a persistent map: a copy for a checkpoint costs nothing, whatever it holds.
+//! This is the node's only large table. It is a persistent map, so cloning it for a checkpoint takes constant time.
 
 use crate::id::Key;
 use crate::version::{Rules, Siblings};
@@ -19,13 +19,13 @@ pub struct Store {
 }
 
 impl Store {
-    /// What is kept for `key`; `None` if nothing ever was.
+    /// The versions of `key`; `None` if it is not stored.
     #[must_use]
     pub fn get(&self, key: &Key) -> Option<&Siblings> {
         self.keys.get(key)
     }
 
-    /// Merges `versions` in, by these rules. Tells whether that changed anything.
+    /// Merges `versions` into those of `key`, under `rules`. Returns whether anything changed.
     pub fn merge(&mut self, rules: Rules, key: &Key, versions: &Siblings) -> bool {
         match self.keys.get_mut(key) {
             Some(kept) if rules.descends(kept, versions) => return false,
@@ -41,7 +41,7 @@ impl Store {
         true
     }
 
-    /// Replaces what is kept for `key`.
+    /// Replaces the versions of `key`.
     pub fn replace(&mut self, key: Key, versions: Siblings) {
         self.changed.push(key.clone());
         match self.keys.get_mut(&key) {
@@ -50,7 +50,7 @@ impl Store {
         }
     }
 
-    /// Forgets `key`, and returns what was kept for it.
+    /// Removes `key` without leaving a tombstone, and returns its versions.
     pub fn remove(&mut self, key: &Key) -> Option<Siblings> {
         let kept = self.keys.get(key).cloned()?;
         self.keys.remove_mut(key);
@@ -58,12 +58,12 @@ impl Store {
         Some(kept)
     }
 
-    /// The keys that changed since the last call, each as often as it did.
+    /// The keys that changed since the last call, once per change.
     pub(crate) fn take_changed(&mut self) -> Vec<Key> {
         core::mem::take(&mut self.changed)
     }
 
-    /// Everything, in the order of keys.
+    /// All keys with their versions, in key order.
     pub fn iter(&self) -> impl Iterator<Item = (&Key, &Siblings)> {
         self.keys.iter()
     }

@@ -1,23 +1,26 @@
-//! Collecting the tombstones of deleted keys.
+//! Tombstone garbage collection.
 //!
-//! A key with nothing left but tombstones takes room for ever, unless a node forgets it; but then that node no longer
-//! knows of the delete. [`crate::Tombstones::Keep`] forgets nothing. With a grace period, a node forgets a tombstone
-//! that long after it received it or started, by its own monotonic clock. The period starts again when the ring, N or the
-//! setting changes. A replica that was away for longer then brings the old value back.
+//! A deleted key uses space until its tombstone is collected, but a node that collects it no longer knows of the delete. There
+//! are three modes. [`crate::Tombstones::Keep`] never collects.
 //!
-//! [`crate::Tombstones::AllReplicas`] forgets in two rounds, led by the first owner of the key. In the first, it asks
-//! all members and all nodes that are to join. An owner confirms that it holds exactly this tombstone, another node that
-//! it holds this or nothing. A node does not confirm while it has a hint or a request for the key, or still has to hand it
-//! over. Each also forgets the values of the key that it wrote for others, as far as the tombstone covers them. If clocks
-//! are truncated, a node does not confirm while it remembers a write of its own that the tombstone's clock does not cover.
+//! With [`crate::Tombstones::Grace`], each node collects a tombstone one grace period after receiving it or starting, by its
+//! own monotonic clock. The period restarts when the ring, N or the setting changes. A replica that was down for longer can
+//! resurrect the deleted value.
 //!
-//! The second round begins only when all have confirmed. Owners are told to drop the tombstone, again and again until
-//! they answer. The others are told once, to forget tombstones that they wrote. From then on no owner has anything
-//! older, and nobody brings it back, except by messages that were already on their way.
+//! [`crate::Tombstones::AllReplicas`] uses two rounds, led by the key's first owner. In the first, it asks all members and
+//! joining nodes to confirm:
 //!
-//! State: the deleted keys on this node, when each is considered next, and the rounds that this node leads. All of it
-//! is rebuilt at a start. Invariant: unless tombstones are kept for ever, a key is listed exactly if the store holds
-//! nothing but tombstones for it.
+//! - An owner confirms if it holds exactly this tombstone. Any other node confirms if it holds this tombstone or nothing.
+//! - A node refuses while it has a hint, a request or a pending handover for the key.
+//! - Each node also discards the values that it remembers writing for other owners, if the tombstone covers them.
+//! - With truncated clocks, a node refuses while it remembers one of its own writes that the tombstone's clock does not cover.
+//!
+//! The second round begins only when all have confirmed. The leader tells the owners to drop the tombstone, and retries until
+//! they respond. It tells the other nodes once, so that they discard tombstones that they wrote. After that no owner has an
+//! older version, and only messages already in flight can resurrect one.
+//!
+//! All collection state is in memory, and is rebuilt at startup. Invariant: unless tombstones are kept forever, a key is
+//! tracked if and only if the store holds only tombstones for it.
 
 use super::anti_entropy::Ownership;
 use super::batch;
@@ -36,7 +39,7 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
-/// What one node knows of the deleted keys that it holds.
+/// A node's tombstone collection state: its deleted keys, their timers, and the rounds that it leads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Collection {
     /// The ring and N for which the times were set.
@@ -46,8 +49,8 @@ pub struct Collection {
     /// When a key is considered next, by key and by time.
     times: RedBlackTreeMapSync<Key, Time>,
     due: RedBlackTreeSetSync<(Time, Key)>,
-    /// Tombstones collected after a grace period, and until when each is remembered: one that a slower replica brings
-    /// back goes at once.
+    /// Tombstones recently collected after a grace period, and how long each is remembered. If a slower replica sends one back,
+    /// it is collected again immediately.
     lately: BTreeMap<Key, (u128, Time)>,
     rounds: BTreeMap<Key, Round>,
     attempts: u32,
@@ -65,11 +68,11 @@ struct Round {
     failures: u32,
 }
 
-/// A request to confirm or to drop a tombstone, or the answer to one.
+/// Identifies a tombstone and a round of its collection, in [`Message::Collect`] and [`Message::CollectAck`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Tombstone {
-    /// The attempt that it belongs to: its number, with the boot of the leader.
+    /// The id of the collection attempt, which includes the leader's boot number.
     pub attempt: u64,
     /// The key.
     pub key: Key,
@@ -77,11 +80,11 @@ pub struct Tombstone {
     pub entry: u128,
     /// All writes that it covers.
     pub clock: VersionVector,
-    /// Whether it is about dropping the tombstone, after all have confirmed.
+    /// `false` in the first round (confirm), `true` in the second (drop).
     pub drop: bool,
 }
 
-/// What a step needs besides the turn.
+/// The node state that a collection step needs, besides the turn.
 pub(super) struct Held<'a> {
     pub(super) place: Ownership<'a>,
     pub(super) store: &'a mut Store,
@@ -101,13 +104,13 @@ impl Collection {
         new
     }
 
-    /// The number of deleted keys that it knows of; none while tombstones are kept for ever.
+    /// The number of deleted keys being tracked; 0 if tombstones are kept forever.
     #[must_use]
     pub fn len(&self) -> usize {
         self.dead.size()
     }
 
-    /// Whether it knows of no deleted key.
+    /// Whether no deleted key is being tracked.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.dead.is_empty()
@@ -122,13 +125,13 @@ impl Collection {
         self.due.first().is_some_and(|(at, _)| *at <= now)
     }
 
-    /// The settings have changed: starts afresh.
+    /// Resets the state for new settings.
     pub(super) fn configure(&mut self, now: Time, config: &Config, place: Ownership<'_>, store: &Store) {
         *self = Self { attempts: self.attempts, ..Self::default() };
         self.follow(now, config, place, store, &[]);
     }
 
-    /// Follows a change of these keys of the store, or of the ranges that the node owns.
+    /// Updates the timers after a change to these keys, or to the ranges that the node owns.
     pub(super) fn follow(
         &mut self,
         now: Time,
@@ -243,7 +246,7 @@ impl Collection {
         }
     }
 
-    /// Goes on to the next round, or ends the last one, once nobody is waited for.
+    /// Advances to the second round, or finishes it, once no responses are outstanding.
     fn confirmed(&mut self, turn: &mut Turn<'_>, held: &mut Held<'_>, key: &Key) {
         let Some(round) = self.rounds.get(key).filter(|round| round.waiting.is_empty()) else { return };
         let mut round = round.clone();
@@ -317,7 +320,7 @@ impl Collection {
             round.waiting.remove(&from);
             self.confirmed(turn, held, key);
         } else {
-            // The attempt has failed: the next one asks everybody anew, under another number.
+            // The attempt has failed. The next one asks all nodes again, with a new id.
             round.attempt = 0;
             turn.out.note(Note::CollectionRefused { key: key.clone(), by: from });
         }
@@ -344,20 +347,19 @@ impl Held<'_> {
         members.iter().chain(others).copied()
     }
 
-    /// Forgets the writes of this clock that the node made for others, since their tombstone is collected. Nobody needs to
-    /// hear of them again, and the node's next write of the key must not bring them back.
+    /// Discards the writes under `clock` that this node made for other owners, since their tombstone is being collected. They
+    /// are no longer needed, and the node's next write of the key must not resurrect them.
     fn forget_written(&mut self, key: &Key, clock: &VersionVector) {
         self.forget(key, clock, |_| true);
     }
 
-    /// Forgets the values of this clock that the node wrote for others, since they are deleted in any case. A tombstone
-    /// that it wrote may have to stay: then its next write of the key, whose clock covers it, must bring it along.
+    /// Discards the values under `clock` that this node wrote for other owners, since they are deleted either way. Its
+    /// tombstones are kept in case the collection fails: its next write of the key covers them, so it must include them.
     fn forget_written_values(&mut self, key: &Key, clock: &VersionVector) {
         self.forget(key, clock, |version| version.content != Content::Tombstone);
     }
 
-    /// Forgets what this node wrote for others, as far as the clock covers it: another client's write that the delete
-    /// has not seen stays.
+    /// Discards this node's writes for other owners that `clock` covers. A write concurrent with the delete is kept.
     fn forget(&mut self, key: &Key, clock: &VersionVector, which: impl Fn(&Version) -> bool) {
         let Some(known) = self.written.get(key) else { return };
         let left = known.without(|version| clock.covers(version.dot) && which(version));
@@ -369,8 +371,8 @@ impl Held<'_> {
         self.written.take_changed();
     }
 
-    /// Whether this node remembers a write of its own that this clock does not cover. A truncated clock may have seen
-    /// that write all the same; since nobody can tell, the write stays, and the tombstone with it.
+    /// Whether this node remembers one of its own writes that `clock` does not cover. A truncated clock may have lost the entry
+    /// for it. Since that cannot be determined, both the write and the tombstone are kept.
     fn remembers_more(&self, key: &Key, clock: &VersionVector) -> bool {
         self.written.get(key).is_some_and(|known| !clock.descends(known.clock()))
     }

@@ -1,15 +1,18 @@
-//! Ranges on the move: how a new owner receives its ranges, and how a former one gives them up.
+//! Range transfers (streaming): how a new owner receives its ranges, and how the previous owner gives them up.
 //!
-//! The *receiver* drives: it asks a source for the keys after a cursor, gets a batch, and asks again. The source keeps
-//! no state, so either may stop at any time. The source of a range is the owner that gives it up. If there is none (it
-//! is dead, or there were fewer owners than N), all other owners are sources, and N − W + 1 of them must answer: every
-//! write quorum includes one of those. Transfers are throttled: a batch has at most [`MAX_BATCH`](batch::MAX_BATCH)
-//! keys, one is under way from each source, from at most [`MAX_SOURCES`] sources at a time.
+//! The *receiver* pulls: it asks a *source* for the keys after a cursor, gets a batch, and repeats. The source keeps no state,
+//! so either side may stop at any time.
 //!
-//! The giver *owes* the receiver what it merges in the meantime and later: see `owed`.
+//! The source of a range is the previous owner that loses it. If there is none (it is dead, or there were fewer owners than N),
+//! all other owners are sources, and N − W + 1 of them must finish, which overlaps every write quorum.
 //!
-//! State: the progress of each source in the change under way. Invariant: a receiver reports itself complete only after
-//! each range that it gets has come whole from its source, while both followed the same plan.
+//! Transfers are throttled: a batch has at most [`MAX_BATCH`](batch::MAX_BATCH) keys, each source has one in flight, and at
+//! most [`MAX_SOURCES`] sources are active at a time.
+//!
+//! The previous owner also forwards the writes that it receives during and after the transfer: see [`Owed`].
+//!
+//! Invariant: a receiver reports completion only after it has received each new range in full from its source, while both had
+//! the same plan.
 
 mod owed;
 
@@ -29,36 +32,36 @@ use crate::version::Siblings;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
-/// The most sources that a receiver takes from at a time.
+/// The maximum number of sources that a receiver streams from concurrently.
 pub const MAX_SOURCES: usize = 2;
 
-/// As many replicas as the plan says, even if the settings say fewer: each of these owners keeps its keys until the
-/// plan follows the settings.
+/// Selects the plan's full replication factor, even if the configured N is lower. Each of these owners keeps its keys until the
+/// plan lowers N too.
 pub(super) const WHOLE: u32 = u32::MAX;
 
-/// Keys on their way to another owner.
+/// A message of a range transfer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Transfer {
-    /// Receiver to source: asks for the next keys that the receiver gets by the change of this plan.
+    /// Receiver to source: requests the next batch of keys for the pending change.
     Ask {
-        /// The plan.
+        /// The rank of the plan with that change.
         rank: Rank,
-        /// The last key that has come; `None` at the beginning.
+        /// The cursor: the last key received, or `None` for the first batch.
         after: Option<Key>,
     },
     /// Source to receiver: the next keys.
     Batch {
-        /// The plan.
+        /// The rank of the plan, as in the request.
         rank: Rank,
-        /// The key after which they were asked for.
+        /// The cursor, as in the request.
         after: Option<Key>,
         /// The next keys, in their order.
         keys: Vec<(Key, Siblings)>,
-        /// How many come after these.
+        /// The number of keys remaining after this batch.
         left: u32,
     },
-    /// To a present or future owner that is owed these keys: merge them and acknowledge.
+    /// Hands keys over to a current or future owner, which merges them and acknowledges; see [`Owed`].
     Owed {
         /// The number of the batch; its sender never uses it for another one.
         batch: u64,
@@ -78,40 +81,40 @@ pub(super) enum Standing {
     Stranger,
 }
 
-/// The transfers that a node has under way.
+/// A node's incoming and outgoing range transfers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Transfers {
     receiving: Option<Receiving>,
     paying: Deliveries,
     /// Keys that it holds, but neither owns nor is going to own.
     strange: BTreeSet<Key>,
-    /// Those of `strange` that may no longer be owed. Only they are examined, so that no input scans the backlog.
+    /// The keys in `strange` that may have been fully handed over. Only these are examined, so that no input scans the backlog.
     maybe_paid: BTreeSet<Key>,
-    /// Owed keys that have left the store since debts were last sent.
+    /// Keys with a pending handover that were removed from the store since handovers were last sent.
     purged: BTreeSet<Key>,
 }
 
-/// How far a new owner has come in receiving its ranges of one change.
+/// A new owner's progress in receiving its ranges for one change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Receiving {
     rank: Rank,
     sources: BTreeMap<NodeId, Source>,
 }
 
-/// How far one source has come.
+/// The progress of streaming from one source.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Source {
     after: Option<Key>,
-    /// How many keys have come from it.
+    /// The number of keys received from it.
     pub keys: u32,
-    /// Whether everything has come.
+    /// Whether all its keys have been received.
     pub done: bool,
-    /// When it is asked again; `None` if no request is under way.
+    /// When the request is retried; `None` if none is in flight.
     again: Option<Time>,
     failures: u32,
 }
 
-/// Which part each node has in a transfer: the plan and what the members say of themselves decide it.
+/// Determines each node's role in a transfer, from the plan and the member map.
 #[derive(Clone, Copy)]
 pub(super) struct Roles<'a> {
     pub(super) plan: &'a Plan,
@@ -123,8 +126,9 @@ impl Roles<'_> {
         self.members.get(node).is_some_and(|member| member.complete == Some(self.plan.rank()))
     }
 
-    /// Whether a node in `epoch` may already count a future owner's acknowledgement. In another epoch than this node's
-    /// it may. So it may while N is raised: it may have missed that N was lowered, which began no epoch.
+    /// Whether a coordinator in `epoch` may already count a future owner's acknowledgement. That is possible if its epoch
+    /// differs from this node's. It is also possible while N is being raised: the coordinator may have missed that N was
+    /// lowered, which starts no epoch.
     pub(super) fn may_own_elsewhere(self, epoch: u32) -> bool {
         epoch != self.plan.epoch() || matches!(self.plan.pending(), Some(Change::Replicas(_)))
     }
@@ -149,20 +153,20 @@ impl Roles<'_> {
 }
 
 impl Receiving {
-    /// The sources that it takes from, and how far each has come.
+    /// Each source, with its progress.
     pub fn sources(&self) -> impl Iterator<Item = (NodeId, &Source)> {
         self.sources.iter().map(|(node, source)| (*node, source))
     }
 }
 
 impl Transfers {
-    /// What it is receiving; `None` if nothing is left to receive.
+    /// The progress of incoming transfers; `None` if there is nothing left to receive.
     #[must_use]
     pub const fn receiving(&self) -> Option<&Receiving> {
         self.receiving.as_ref()
     }
 
-    /// The number of keys that it holds, but neither owns nor is going to own.
+    /// The number of stored keys that this node neither owns nor is about to own.
     #[must_use]
     pub fn strange(&self) -> usize {
         self.strange.len()
@@ -182,7 +186,7 @@ impl Transfers {
         asked.chain(self.paying.next_due()).min().map(|at| (at, Wake::Transfer))
     }
 
-    /// Begins to receive what the plan brings, unless it is here already.
+    /// Starts receiving this node's new ranges under the plan, unless it already has them.
     pub(super) fn begin(&mut self, turn: &Turn<'_>, roles: Roles<'_>) {
         self.receiving = None;
         let gets = |moved: &&Move| moved.to == turn.me;
@@ -195,7 +199,7 @@ impl Transfers {
         self.receiving = Some(Receiving { rank: roles.plan.rank(), sources });
     }
 
-    /// A receiver asks for the next keys.
+    /// Responds to a receiver's request for the next batch.
     pub(super) fn on_ask(
         turn: &mut Turn<'_>,
         disk: &Disk,
@@ -222,7 +226,7 @@ impl Transfers {
         turn.out.send(turn.me, from, Message::Transfer(message));
     }
 
-    /// Merges the next keys. Returns whether everything has come.
+    /// Merges a batch. Returns whether all ranges have been received.
     pub(super) fn on_batch(
         &mut self,
         turn: &mut Turn<'_>,
@@ -248,7 +252,7 @@ impl Transfers {
         self.is_complete(turn, roles)
     }
 
-    /// Whether everything has come by now. The node then stops receiving.
+    /// Whether all ranges have been received. If so, the node stops receiving.
     pub(super) fn is_complete(&mut self, turn: &Turn<'_>, roles: Roles<'_>) -> bool {
         let Some(receiving) = &self.receiving else { return false };
         let done = |node: &NodeId| receiving.sources.get(node).is_some_and(|source| source.done);
@@ -257,8 +261,8 @@ impl Transfers {
             if moved.from.is_some() {
                 return sources.is_empty() || sources.iter().any(done);
             }
-            // A write that was acknowledged is on W of N owners, so N − W + 1 others include one of them. At a local level, and
-            // at one for each data centre, this holds for the owners of the data centre.
+            // An acknowledged write is on W of N owners, so any N − W + 1 owners include one of them. At local and
+            // per-datacenter levels, this applies to the owners within the datacenter.
             let home = roles.plan.next_ring().and_then(|ring| ring.centre(turn.me));
             let shares = turn.config.writes().shares(turn.ring, roles.plan.replicas(), home);
             let near = shares.iter().find(|share| share.centre == home).or(shares.first());
@@ -277,7 +281,7 @@ impl Transfers {
         all
     }
 
-    /// Asks the sources whose turn it is.
+    /// Sends the requests that are due, including retries.
     pub(super) fn ask(&mut self, turn: &mut Turn<'_>) {
         let Some(receiving) = &mut self.receiving else { return };
         let now = turn.now.mono;
@@ -313,7 +317,7 @@ fn sources(moved: &Move, config: &Config) -> Vec<NodeId> {
     }
 }
 
-/// Merges what has come. Versions that claim dots which this node has not minted are left out.
+/// Merges received keys, skipping those whose clocks cover dots that this node has not minted.
 fn merge(turn: &mut Turn<'_>, disk: &mut Disk, me: (Actor, u64), from: NodeId, keys: &[(Key, Siblings)]) {
     for (key, versions) in keys {
         if versions.claims_future_writes(me) {

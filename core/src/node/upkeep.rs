@@ -1,4 +1,4 @@
-//! Keeps what depends on a node's store up to date: hash trees, the collection of tombstones, and debts.
+//! Updates the state derived from a node's store: Merkle trees, tombstone timers and pending handovers.
 
 use super::anti_entropy::{AntiEntropy, Ownership, Sides};
 use super::disk::Disk;
@@ -13,7 +13,7 @@ use crate::time::Now;
 use alloc::vec::Vec;
 
 impl Node {
-    /// Tells every mechanism that depends on the store what has changed in it.
+    /// Notifies each dependent mechanism of the keys that changed in the store.
     pub(super) fn follow_store(&mut self, now: Now, out: &mut Outbox) {
         let changed = self.disk.keys.take_changed();
         let Self { actor, config, membership, disk, anti_entropy, collection, .. } = self;
@@ -42,7 +42,7 @@ impl Node {
         let (written, pending) = coordinator.written();
         let busy = |key: &Key| {
             let hinted = heeds_hints && hints.of_key(key).next().is_some();
-            // Without gossip debts are not sent, so they must not hold up a collection.
+            // Without gossip handovers are not sent, so they must not block a collection.
             let moves = !plan.moving(key).is_empty() || (config.gossip.is_some() && owed.has(key));
             hinted || moves || pending.values().any(|pending| pending.key() == key)
         };
@@ -56,7 +56,7 @@ impl Node {
         out: &mut Outbox,
         act: impl FnOnce(&mut AntiEntropy, &mut Turn<'_>, &mut Sides<'_>, &mut Random),
     ) {
-        // An exchange reads the hash trees, so they must first catch up with the store.
+        // An exchange reads the Merkle trees, so they must first catch up with the store.
         self.follow_store(now, out);
         let Self { actor, minted, config, random, disk, membership, detector, anti_entropy, .. } = self;
         let mut turn = Turn { me: actor.node, now, config, ring: membership.ring(), detector, out };

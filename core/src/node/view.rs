@@ -17,43 +17,43 @@ use crate::time::Time;
 use alloc::sync::Arc;
 
 impl Node {
-    /// Whether it believes `peer` up, if nothing has reached it since its last turn. It always believes itself up.
+    /// Whether this node would believe `peer` up at `now`, assuming no input since the last one. It always believes itself up.
     #[must_use]
     pub fn believes_up(&self, now: Time, peer: NodeId) -> bool {
         peer == self.actor.node || self.detector.believes_up(now, peer)
     }
 
-    /// What it knows of the members besides what is on its disk.
+    /// Its in-memory membership state: heartbeats and the current plan.
     #[must_use]
     pub const fn membership(&self) -> &Membership {
         &self.membership
     }
 
-    /// The ranges that it gets or gives up.
+    /// Its incoming and outgoing range transfers.
     #[must_use]
     pub const fn transfers(&self) -> &Transfers {
         &self.transfers
     }
 
-    /// Its rounds of gossip.
+    /// Its gossip state.
     #[must_use]
     pub const fn gossip(&self) -> &Gossip {
         &self.gossip
     }
 
-    /// What it believes of the others, and why.
+    /// Its failure detector.
     #[must_use]
     pub const fn failure_detector(&self) -> &FailureDetector {
         &self.detector
     }
 
-    /// Its identity.
+    /// Its id.
     #[must_use]
     pub const fn id(&self) -> NodeId {
         self.actor.node
     }
 
-    /// The actor it mints dots as.
+    /// Its current incarnation, which appears in the dots of its writes.
     #[must_use]
     pub const fn actor(&self) -> Actor {
         self.actor
@@ -65,13 +65,13 @@ impl Node {
         self.minted
     }
 
-    /// What it stores.
+    /// The keys that it stores as a replica, excluding hints.
     #[must_use]
     pub const fn store(&self) -> &Store {
         &self.disk.keys
     }
 
-    /// Everything that outlives it.
+    /// Its durable state, which the host must persist.
     #[must_use]
     pub const fn disk(&self) -> &Disk {
         &self.disk
@@ -83,13 +83,13 @@ impl Node {
         &self.coordinator
     }
 
-    /// Its hash trees, and when it next compares them.
+    /// Its anti-entropy state: Merkle trees, and the time of the next exchange.
     #[must_use]
     pub const fn hash_trees(&self) -> &AntiEntropy {
         &self.anti_entropy
     }
 
-    /// The deleted keys that it may forget.
+    /// Its tombstone collection state.
     #[must_use]
     pub const fn collection(&self) -> &Collection {
         &self.collection
@@ -101,7 +101,7 @@ impl Node {
         self.membership.ring()
     }
 
-    /// Whether it has taken these settings. It may work with fewer replicas than they say, until more are in force.
+    /// Whether `config` is what this node was last configured with, even if an increase of N has yet to take effect.
     #[must_use]
     pub fn is_configured(&self, config: &Config) -> bool {
         let mut asked = self.config.clone();
@@ -109,7 +109,7 @@ impl Node {
         asked == *config
     }
 
-    /// Its settings.
+    /// Its effective settings. While an increase of N is pending, N, R and W keep their interim values.
     #[must_use]
     pub const fn config(&self) -> &Config {
         &self.config

@@ -1,4 +1,4 @@
-//! How evenly a ring is divided, and how much of it moves. Counts of positions and parts per million, no floats.
+//! How evenly a ring is divided, and how much of it moves in a change. Uses integers only: positions and parts per million.
 
 use super::{Range, Ring, rank};
 use crate::id::NodeId;
@@ -15,8 +15,7 @@ pub struct Balance {
 }
 
 impl Balance {
-    /// Each member's share in positions, in the order of members. They add up to [`Ring::WHOLE`], or to nothing on
-    /// an empty ring.
+    /// Each member's share in positions, sorted by member. The shares sum to [`Ring::WHOLE`]; an empty ring has none.
     #[must_use]
     pub fn shares(&self) -> &[(NodeId, u128)] {
         &self.shares
@@ -58,8 +57,7 @@ impl Ring {
         Balance { shares }
     }
 
-    /// How many positions change their primary owner when this ring becomes `after`. 0 if either ring is empty,
-    /// since there is nowhere to move them from or to.
+    /// How many positions have a different primary owner in `after`. 0 if either ring is empty.
     #[must_use]
     pub fn moved(&self, after: &Self) -> u128 {
         self.changes(after).map(|(_, range)| range.len()).sum()
@@ -71,8 +69,8 @@ impl Ring {
         per_million(self.moved(after))
     }
 
-    /// The ranges whose primary owner changes when this ring becomes `after`, each with its old owner; the range names
-    /// the new one. In the order of their ends; neighbours stay separate.
+    /// The ranges that have a different primary owner in `after`, each paired with its old owner; [`Range::node`] is the new
+    /// one. Sorted by end position. Adjacent ranges are not merged.
     pub fn changes<'a>(&'a self, after: &'a Self) -> impl Iterator<Item = (NodeId, Range)> + 'a {
         let mut cuts: Vec<u64> =
             if self.tokens.is_empty() || after.tokens.is_empty() { vec![] } else { self.cuts(after) };
@@ -92,7 +90,7 @@ impl Ring {
     }
 }
 
-/// Some positions as parts per million of the ring, rounded down. Saturates; nothing on a ring comes near.
+/// Converts positions to parts per million of the ring, rounded down. Saturates, which no real share comes close to.
 fn per_million(positions: u128) -> u64 {
     u64::try_from((positions * u128::from(PER_MILLION)) >> 64).unwrap_or(u64::MAX)
 }

@@ -1,5 +1,4 @@
-//! Data centres: each has copies of its own of every key, spread over its racks (Dynamo §4.6 "across multiple data
-//! centers").
+//! Datacenters: each holds its own replicas of every key, spread over its racks (Dynamo §4.6 "across multiple data centers").
 
 use super::preference::{is_set, set};
 use super::{Ring, number};
@@ -8,37 +7,37 @@ use alloc::vec;
 use alloc::vec::Vec;
 use smallvec::SmallVec;
 
-/// A data centre. Its number is its place in the list that a ring is given.
+/// A datacenter, identified by its index in the list passed to [`Ring::in_centres`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Centre {
-    /// How many copies of a key it has. Where it has fewer nodes, each of them has one.
+    /// Its replication factor. If it has fewer nodes than this, each node holds one replica.
     pub copies: u32,
-    /// Its racks: the zones of its nodes. A zone belongs to the first data centre that names it.
+    /// Its racks, as [`Member::zone`](super::Member::zone) numbers. A zone belongs to the first datacenter that lists it.
     pub zones: Vec<u32>,
 }
 
-/// What a ring knows of its data centres.
+/// The datacenters of a ring, with derived tables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Centres {
     pub(super) list: Vec<Centre>,
-    /// The zones with tokens, by their ranks.
+    /// The zones that have tokens, indexed by rank.
     racks: Vec<Rack>,
     /// How many nodes a preference list has.
     owners: u32,
 }
 
-/// A zone as part of a data centre.
+/// A zone as part of a datacenter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Rack {
-    /// The place of its data centre, if it is in one.
+    /// The index of its datacenter, if it has one.
     centre: Option<u32>,
     /// How many of its members have a token.
     holders: u32,
 }
 
 impl Centre {
-    /// Data centres that share `copies` copies of a key as evenly as possible, the first ones having one more. `zones` has
+    /// Creates datacenters that split `copies` replicas as evenly as possible; the first ones get the remainder. `zones` lists
     /// the racks of each.
     ///
     /// ```
@@ -58,43 +57,43 @@ impl Centre {
 }
 
 impl Ring {
-    /// The data centres; none unless the ring was made [with some](Ring::in_centres).
+    /// The datacenters; empty unless the ring was [created with some](Ring::in_centres).
     #[must_use]
     pub fn centres(&self) -> &[Centre] {
         &self.centres.list
     }
 
-    /// The data centre of a member, as its place in [`Ring::centres`].
+    /// The datacenter of a member, as an index into [`Ring::centres`].
     #[must_use]
     pub fn centre(&self, node: NodeId) -> Option<u32> {
         self.zone(node).and_then(|zone| self.centre_of_zone(zone))
     }
 
-    /// The data centre of a zone, as its place in [`Ring::centres`].
+    /// The datacenter of a zone, as an index into [`Ring::centres`].
     #[must_use]
     pub fn centre_of_zone(&self, zone: u32) -> Option<u32> {
         (0..).zip(&self.centres.list).find(|(_, centre)| centre.zones.contains(&zone)).map(|(at, _)| at)
     }
 
-    /// How many copies of a key that data centre has.
+    /// The replication factor of a datacenter.
     pub(crate) fn copies(&self, centre: u32) -> u32 {
         self.centres().get(centre as usize).map_or(0, |centre| centre.copies)
     }
 
-    /// Whether the members of this data centre have copies. Without data centres all members have.
+    /// Whether this datacenter holds replicas. Always true on a ring without datacenters.
     pub(crate) fn has_copies(&self, centre: Option<u32>) -> bool {
         self.centres().is_empty() || centre.is_some_and(|centre| self.copies(centre) > 0)
     }
 
-    /// How many nodes hold a key that is to have `n` copies: `n`, or all members where there are fewer. With data centres
-    /// it is at most the sum of their copies, and of the nodes of those that have too few.
+    /// The actual number of replicas for replication factor `n`: at most the number of members with a token. With datacenters,
+    /// each contributes at most its own replication factor and at most its number of nodes.
     #[must_use]
     pub fn replicas(&self, n: u32) -> u32 {
         let most = if self.centres.list.is_empty() { self.holders } else { self.centres.owners };
         n.min(most)
     }
 
-    /// Takes in the data centres, and works out what follows from them.
+    /// Sets the datacenters and computes the derived tables.
     pub(super) fn set_centres(&mut self, list: Vec<Centre>) {
         self.centres = Centres { list, racks: vec![Rack::default(); self.zone_count as usize], owners: 0 };
         if self.centres.list.is_empty() {
@@ -113,10 +112,10 @@ impl Ring {
         self.centres.owners = owners.sum();
     }
 
-    /// The tokens of the preference list that begins at `start`, as places in `tokens`; `met` marks its nodes.
+    /// The preference list that begins at token `start`, as indices into `tokens`. Marks its nodes in `met`.
     ///
-    /// It goes round the ring in rounds, and takes at most one node more of each rack in each, until every data centre has
-    /// its copies. So the racks of a data centre have equal numbers of copies, as far as they have nodes.
+    /// Walks the ring in rounds, taking at most one more node per rack in each, until every datacenter has its replicas. This
+    /// spreads replicas evenly over a datacenter's racks, as far as they have nodes.
     pub(super) fn owners_from(&self, start: usize, met: &mut [u64]) -> SmallVec<[u32; 4]> {
         let Centres { list, racks, owners } = &self.centres;
         let mut owners_left = *owners;
@@ -149,7 +148,7 @@ impl Ring {
         found
     }
 
-    /// How many nodes a round takes: one of each rack that has that many, as far as its data centre has room.
+    /// How many nodes this round takes: one per rack with at least `round` nodes, up to each datacenter's remaining `room`.
     fn in_round(&self, room: &[u32], round: u32) -> u32 {
         let Centres { racks, .. } = &self.centres;
         let open = |at| racks.iter().filter(|rack| rack.centre == Some(at) && rack.holders >= round).count();

@@ -1,15 +1,15 @@
-//! Finding a place on the ring without searching: a bucket index over the tokens, and the first few nodes of the walk
-//! from each token.
+//! Lookup tables that avoid searching the ring: a bucket index over the tokens, and the first few nodes of the walk from each
+//! token.
 //!
-//! Both follow from the tokens alone. Room: 4 to 8 bytes a token for the buckets and 12 for the lists; with 1,000 nodes of
-//! 256 tokens that is 5 MB beside 5 MB of tokens.
+//! Both are derived from the tokens. Per token, the buckets take 4 to 8 bytes and the lists 12. With 1,000 nodes of 256 tokens,
+//! that adds 5 MB to 5 MB of tokens.
 
 use super::{Ring, Token};
 use crate::id::NodeId;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// How many nodes of every walk are kept, if there are as many members: Dynamo's usual N.
+/// How many nodes of each walk are precomputed, if there are enough members: Dynamo's usual N.
 const LISTED: usize = 3;
 
 /// Tables that are computed once, when a ring is made.
@@ -22,17 +22,17 @@ pub(super) struct Index {
     buckets: Vec<u32>,
     /// How many nodes a list has.
     listed: usize,
-    /// The lists of all tokens, end to end.
+    /// The lists of all tokens, concatenated.
     lists: Vec<NodeId>,
-    /// The places of all tokens, grouped by member.
+    /// The indices of all tokens, grouped by member.
     places: Vec<u32>,
     /// For each member, where its group in `places` ends.
     ends: Vec<u32>,
 }
 
 impl Index {
-    /// Makes the buckets and groups the tokens by member: `ranks` has the rank of each token's member. The lists follow
-    /// once the ring can be walked.
+    /// Builds the buckets and groups the tokens by member. `ranks` holds the rank of each token's member. The lists are built
+    /// later, once the ring can be walked.
     pub(super) fn new(tokens: &[Token], ranks: &[u32], members: usize) -> Self {
         let count = tokens.len().next_power_of_two().max(2);
         let shift = u64::BITS - count.trailing_zeros();
@@ -52,7 +52,7 @@ impl Index {
         for end in &mut ends {
             sum += core::mem::replace(end, sum);
         }
-        // `ends` holds where each group begins, and moves on to where it ends as the places are filled in.
+        // `ends` starts as each group's start offset, and advances to its end as the group is filled.
         let mut places = vec![0; ranks.len()];
         for (place, rank) in (0..).zip(ranks) {
             let next = &mut ends[*rank as usize];
@@ -62,13 +62,13 @@ impl Index {
         Self { shift, buckets, places, ends, ..Self::default() }
     }
 
-    /// The places of the tokens of the member of this rank, in order.
+    /// The indices of the tokens of the member with this rank, in order.
     pub(super) fn places(&self, rank: usize) -> &[u32] {
         let begin = rank.checked_sub(1).map_or(0, |before| self.ends[before]);
         &self.places[begin as usize..self.ends[rank] as usize]
     }
 
-    /// The place of the first token at or after `position`, wrapping round.
+    /// The index of the first token at or after `position`, wrapping around.
     pub(super) fn first_at(&self, tokens: &[Token], position: u64) -> usize {
         let bucket = usize::try_from(position >> self.shift).expect("there are fewer buckets than addresses");
         let mut at = self.buckets[bucket] as usize;
@@ -78,15 +78,16 @@ impl Index {
         if at == tokens.len() { 0 } else { at }
     }
 
-    /// The first nodes of the walk from the token at that place, as many as are kept; none on an empty ring.
+    /// The precomputed start of the walk from token `at`; empty on an empty ring.
     pub(super) fn list(&self, at: usize) -> &[NodeId] {
         self.lists.get(at * self.listed..(at + 1) * self.listed).unwrap_or_default()
     }
 }
 
 impl Ring {
-    /// Makes the lists. A walk from a token is the token's node and then the walk from the next token without that
-    /// node. So in one zone each list follows from the next one: the node moves to its front, or pushes out its last.
+    /// Builds the lists. The walk from a token is its node, followed by the walk from the next token without that node. So with
+    /// a single zone each list derives from the next: the node moves to the front, or is prepended and displaces the last
+    /// entry.
     pub(super) fn make_lists(&mut self) {
         let listed = LISTED.min(self.holders as usize);
         let mut lists = vec![NodeId(0); listed * self.tokens.len()];

@@ -1,8 +1,9 @@
-//! The ring: which nodes hold a key (Dynamo §4.2, §6.2).
+//! The consistent hashing ring: which nodes hold a key (Dynamo §4.2, §6.2).
 //!
-//! Positions are the 64-bit numbers, in a circle. Every member owns some of them as its *tokens* (virtual nodes); a key
-//! belongs to the nodes of the tokens that follow its [position](Ring::position) clockwise. The walk is in
-//! `preference`, the layout of tokens in `placement`, the evenness of shares in `balance`. [`RingOptions`] place tokens and keys.
+//! Positions are 64-bit numbers that wrap around. Each member has *tokens* (virtual nodes) at some of them, and a key belongs
+//! to the nodes whose tokens follow its [position](Ring::position) clockwise. [`Ring::walk`] defines the order of replicas,
+//! [`Placement`] lays out the tokens, and [`Balance`] measures the shares. [`RingOptions`] can put tokens and keys at explicit
+//! positions.
 //!
 //! ```
 //! use ringside_core::ring::{Placement, Ring};
@@ -48,10 +49,10 @@ use centres::Centres;
 use index::Index;
 use options::Optional;
 
-/// Which node owns which part of the ring. It never changes: a change of members makes a new ring.
+/// An immutable assignment of token ranges to nodes. A membership change produces a new ring: see [`Ring::after`].
 ///
-/// It is a pure function of its founders and of the [changes](Change) since, in their order. With tokens, and without
-/// replacements, equal sets of members make equal rings. With fixed partitions the order matters.
+/// A ring is a pure function of its *founders* (initial members) and the ordered [changes](Change) since. With random or even
+/// tokens and no replacements, equal sets of members produce equal rings. With fixed partitions the order of changes matters.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(try_from = "wire::Fields", into = "wire::Fields"))]
@@ -59,7 +60,7 @@ pub struct Ring {
     placement: Placement,
     vnodes: u32,
     salt: u64,
-    /// Sorted, each once.
+    /// Sorted and distinct. A member's *rank* is its index here.
     members: Vec<NodeId>,
     /// The zone of each member.
     zones: Vec<u32>,
@@ -71,7 +72,7 @@ pub struct Ring {
     holders: u32,
     /// Sorted by position, then node, then index. Where positions collide, the first token counts.
     tokens: Vec<Token>,
-    /// For each token, its node's place in `members`, so that a walk marks nodes without searching.
+    /// The rank of each token's node, so that a walk can mark nodes without searching.
     ranks: Vec<u32>,
     index: Index,
     centres: Centres,
@@ -83,25 +84,25 @@ pub struct Ring {
 pub struct Member<'a> {
     /// Its id.
     pub node: NodeId,
-    /// Its name, from which random tokens are made.
+    /// Its name, which is hashed to generate random tokens.
     pub name: &'a str,
-    /// Its zone: nodes with equal numbers are in the same zone.
+    /// Its zone (rack or availability zone). Replicas are spread over distinct zones where possible.
     pub zone: u32,
 }
 
-/// A change of the members.
+/// A membership change, to apply with [`Ring::after`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Change<'a> {
-    /// A node becomes a member. Nothing happens if it already is one.
+    /// A node joins. No effect if it is already a member.
     Join(Member<'a>),
-    /// A member leaves. Nothing happens if the node is no member.
+    /// A member leaves. No effect if the node is not a member.
     Leave(NodeId),
-    /// `new` takes the place of `dead`, and inherits its tokens or partitions. If `dead` is no
-    /// member, this is a join; if `new` already is one, a leave.
+    /// `new` replaces `dead` and inherits its tokens or partitions. If `dead` is not a member, `new` just joins. If `new` is
+    /// already a member, `dead` just leaves.
     Replace {
-        /// The member that goes.
+        /// The member to replace.
         dead: NodeId,
-        /// The node that takes its place.
+        /// Its replacement.
         new: Member<'a>,
     },
 }
@@ -110,9 +111,9 @@ impl Ring {
     /// The length of the whole ring, in positions: 2⁶⁴.
     pub const WHOLE: u128 = 1 << 64;
 
-    /// Lays out `vnodes` tokens a member (0 counts as 1), from the members' names and `salt`, all in one zone. A node
-    /// that is named twice is one member, under the name that sorts first. No members make an empty ring, on which
-    /// every walk is empty.
+    /// Creates a ring with all members in one zone and `vnodes` tokens each (0 counts as 1). Random tokens derive from the
+    /// members' names and `salt`. A node listed twice becomes one member, with the name that sorts first. With no members the
+    /// ring is empty, and so is every walk.
     #[must_use]
     pub fn new(placement: Placement, vnodes: u32, salt: u64, members: &[(NodeId, &str)]) -> Self {
         let members: Vec<Member<'_>> =
@@ -120,15 +121,15 @@ impl Ring {
         Self::founded(placement, vnodes, salt, &members)
     }
 
-    /// As [`Ring::new`], with zones: see [`Ring::walk`]. Fixed partitions are dealt to the members in turn, in the
-    /// order of their [`NodeId`]s. Equal sets of founders, in whatever order they are given, make equal rings.
+    /// Like [`Ring::new`], with zones: see [`Ring::walk`]. Fixed partitions are assigned round-robin, in [`NodeId`] order. The
+    /// order of `members` does not matter.
     #[must_use]
     pub fn founded(placement: Placement, vnodes: u32, salt: u64, members: &[Member<'_>]) -> Self {
         Self::in_centres(placement, vnodes, salt, members, &[])
     }
 
-    /// As [`Ring::founded`], in data centres that each have copies of their own: see [`Ring::walk`]. A node whose zone
-    /// is in none of them holds nothing.
+    /// Like [`Ring::founded`], with datacenters that each have their own replication factor: see [`Ring::walk`]. A node whose
+    /// zone is in no datacenter owns no keys.
     ///
     /// ```
     /// use ringside_core::ring::{Centre, Member, Placement, Ring};
@@ -155,7 +156,7 @@ impl Ring {
         let layout = Layout { vnodes: layout.vnodes.max(1), ..layout };
         let mut members = members.to_vec();
         crate::order::by_number(&mut members, |member| member.node.0.into());
-        // Of several entries for one node, the one that sorts first stays, whatever their order.
+        // Of duplicate entries for a node, keep the one that sorts first, whatever the input order.
         members.dedup_by(|later, kept| {
             let same = later.node == kept.node;
             if same {
@@ -168,7 +169,7 @@ impl Ring {
         Self::of(layout, options, zones, tokens, centres.to_vec())
     }
 
-    /// The ring after these changes, in their order. Applying a whole log at once or piece by piece gives equal rings.
+    /// The ring after applying these changes in order. Applying a log at once or in pieces gives the same ring.
     ///
     /// ```
     /// use ringside_core::NodeId;
@@ -262,7 +263,7 @@ impl Ring {
         ring
     }
 
-    /// The tokens of a node, in the order of their positions; none for a node that is no member.
+    /// The tokens of a node, sorted by position; empty for a non-member.
     pub fn tokens_of(&self, node: NodeId) -> impl Iterator<Item = &Token> {
         let rank = self.members.binary_search(&node).ok();
         let places = rank.map_or(&[][..], |rank| self.index.places(rank));
@@ -275,7 +276,7 @@ impl Ring {
         self.placement
     }
 
-    /// Tokens per member, at least 1, unless its [options](Ring::options) say otherwise; unused with fixed partitions.
+    /// Tokens per member, at least 1. [Options](Ring::options) can override it per node. Unused with fixed partitions.
     #[must_use]
     pub const fn vnodes(&self) -> u32 {
         self.vnodes
@@ -293,22 +294,21 @@ impl Ring {
         &self.members
     }
 
-    /// The zone of a member; none of a node that is no member.
+    /// The zone of a member; `None` for a non-member.
     #[must_use]
     pub fn zone(&self, node: NodeId) -> Option<u32> {
         self.members.binary_search(&node).ok().map(|at| self.zones[at])
     }
 
-    /// The node of the first token at or after `position`: the first of every preference list there, unless its data
-    /// centre has no copies. `None` only on an empty ring.
+    /// The primary owner of `position`: the node of the first token at or after it. It heads the preference list, unless its
+    /// datacenter has no replicas. `None` only on an empty ring.
     #[must_use]
     pub fn owner(&self, position: u64) -> Option<NodeId> {
         self.tokens.get(self.first_at(position)).map(|token| token.node)
     }
 
-    /// The primary ranges, in the order of their ends: what each token owns. Together they cover the ring exactly
-    /// once. Neighbours of the same node stay separate; a token that collides with an earlier one owns nothing and
-    /// has no range.
+    /// The primary range of each token, sorted by end position. Together they cover the ring exactly once. Adjacent ranges of
+    /// one node are not merged. A token that collides with an earlier one has no range.
     ///
     /// ```
     /// use ringside_core::ring::{Placement, Ring};
@@ -328,7 +328,7 @@ impl Ring {
         })
     }
 
-    /// The place in `tokens` of the first one at or after `position`, wrapping round.
+    /// The index of the first token at or after `position`, wrapping around.
     fn first_at(&self, position: u64) -> usize {
         self.index.first_at(&self.tokens, position)
     }

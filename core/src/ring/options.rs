@@ -1,4 +1,4 @@
-//! Optional settings of a ring: chosen positions for tokens and keys, token counts per node, and the shape of Merkle trees.
+//! Optional ring settings: explicit positions for tokens and keys, token counts per node, and the shape of Merkle trees.
 
 use super::{Centre, Member, Placement, Ring};
 use crate::hash;
@@ -12,10 +12,11 @@ use core::hash::{Hash, Hasher};
 
 /// Settings of a ring beyond its [`Layout`](crate::Layout). All are optional, and the default changes nothing.
 ///
-/// Chosen positions are whole numbers from 0 to `size − 1`, spread evenly over the 64-bit ring. Keys that are not placed are
-/// hashed to one of them. Tokens that are not placed are hashed as usual, so they fall between them and collide with none.
+/// To *place* a token or key is to give it an explicit position. Such *whole positions* are integers from 0 to `size − 1`,
+/// scaled evenly to the 64-bit ring. Keys that are not placed are hashed to a whole position. Tokens that are not placed are
+/// hashed as usual, so they fall between whole positions and do not collide with placed ones.
 ///
-/// Nodes are given by name. Their tokens apply to [`Placement::Random`] only.
+/// Nodes are identified by name. Token options apply to [`Placement::Random`] only.
 ///
 /// ```
 /// use ringside_core::ring::RingOptions;
@@ -42,7 +43,7 @@ pub struct RingOptions {
     merkle: Option<Shape>,
 }
 
-/// Why an option is refused.
+/// Why a ring option was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum OptionError {
@@ -50,12 +51,12 @@ pub enum OptionError {
     Size(u64),
     /// A position is not below the size.
     Outside {
-        /// The refused position.
+        /// The rejected position.
         position: u64,
         /// The size of the ring.
         size: u64,
     },
-    /// This position is a token of the named node already.
+    /// The named node already has a token at this position.
     Taken(u64, String),
     /// More than [`RingOptions::MAX_PLACED`] tokens, keys or token counts.
     TooMany,
@@ -65,19 +66,19 @@ pub enum OptionError {
     PlacedAndCounted(String),
     /// The cluster has no node of this name.
     UnknownNode(String),
-    /// Even spacing and fixed partitions leave no choice of tokens.
+    /// Token options were given with even spacing or fixed partitions, which determine all tokens themselves.
     Placement,
 }
 
 impl RingOptions {
-    /// The size of a ring on which something is placed, unless another one is given.
+    /// The size used when a token or key is placed and no size was set.
     pub const DEFAULT_SIZE: u64 = 100;
     /// The largest size: 2³².
     pub const MAX_SIZE: u64 = 1 << 32;
-    /// The most placed tokens, placed keys and token counts, each.
+    /// The maximum number of placed tokens, of placed keys, and of token counts.
     pub const MAX_PLACED: usize = 1_024;
 
-    /// With positions from 0 to `size − 1`.
+    /// Sets the size, so that whole positions range from 0 to `size − 1`.
     ///
     /// # Errors
     /// The size is out of bounds, or too small for what is placed already.
@@ -89,7 +90,7 @@ impl RingOptions {
         Self { size: Some(size), ..self }.with_room_for(last.unwrap_or(0))
     }
 
-    /// With one more token of a node. A node with placed tokens has no others.
+    /// Places a token of `node` at `position`. A node with placed tokens gets no hashed ones.
     ///
     /// # Errors
     /// The position is outside the ring or taken, the node has a token count, or there are too many tokens.
@@ -105,7 +106,7 @@ impl RingOptions {
         self.with_room_for(position)
     }
 
-    /// With this many hashed tokens for a node, in place of the layout's number.
+    /// Gives `node` this many hashed tokens, overriding [`Layout::vnodes`](crate::Layout::vnodes).
     ///
     /// # Errors
     /// The count is out of bounds, the node has placed tokens, or there are too many counts.
@@ -121,7 +122,7 @@ impl RingOptions {
         self.within_limits()
     }
 
-    /// With a key at this position. Several keys may share one.
+    /// Places `key` at `position`. Several keys may share a position.
     ///
     /// # Errors
     /// The position is outside the ring, or there are too many keys.
@@ -131,13 +132,13 @@ impl RingOptions {
         self.with_room_for(position)
     }
 
-    /// With Merkle trees of this shape, whose leaves are equal ranges of the ring.
+    /// Sets the shape of Merkle trees. Their leaves then cover equal ranges of the ring.
     #[must_use]
     pub fn with_merkle(self, shape: Shape) -> Self {
         Self { merkle: Some(shape), ..self }
     }
 
-    /// Keeps the placed tokens and the token counts of these nodes only.
+    /// Retains only the placed tokens and token counts of nodes whose name satisfies `keeps`.
     #[must_use]
     pub fn for_nodes(mut self, keeps: &dyn Fn(&str) -> bool) -> Self {
         self.tokens.retain(|(name, _)| keeps(name));
@@ -158,7 +159,7 @@ impl RingOptions {
         if longest > Self::MAX_PLACED { Err(OptionError::TooMany) } else { Ok(self) }
     }
 
-    /// The number of whole positions; `None` unless it was given, or something is placed.
+    /// The number of whole positions; `None` if no size was set and nothing is placed.
     #[must_use]
     pub const fn size(&self) -> Option<u64> {
         self.size
@@ -185,30 +186,30 @@ impl RingOptions {
         self.merkle
     }
 
-    /// The names of the nodes that have placed tokens or a token count. A name may come several times.
+    /// The names of the nodes that have placed tokens or a token count. May contain duplicates.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.tokens().map(|(name, _)| name).chain(self.vnodes().map(|(name, _)| name))
     }
 
-    /// Where a whole position lies on the 64-bit ring. Without a size, that is the number itself.
+    /// Scales a whole position to the 64-bit ring. Without a size, returns it unchanged.
     #[must_use]
     pub fn to_ring(&self, position: u64) -> u64 {
         self.size.map_or(position, |size| super::placement::slot_at((position % size).into(), size.into()))
     }
 
-    /// The last whole position at or before one of the 64-bit ring: the inverse of [`RingOptions::to_ring`].
+    /// The last whole position at or before a 64-bit position: the inverse of [`RingOptions::to_ring`].
     #[must_use]
     pub fn to_whole(&self, position: u64) -> u64 {
         self.size.map_or(position, |size| slot_of(position, size))
     }
 
-    /// As [`Ring::in_centres`], with these options. The ring keeps them through all changes of its members.
+    /// Creates a ring like [`Ring::in_centres`], with these options. They persist through membership changes.
     #[must_use]
     pub fn ring(&self, layout: crate::Layout, members: &[Member<'_>], centres: &[Centre]) -> Ring {
         Ring::laid_out(layout, Optional::of(self.clone()), members, centres)
     }
 
-    /// How many tokens a node gets, where the layout says `usual`.
+    /// The number of tokens of `node`, given the layout's default `usual`.
     pub(crate) fn count_of(&self, node: &str, usual: u32) -> u32 {
         match super::number(self.tokens().filter(|(name, _)| *name == node).count()) {
             0 => self.vnodes().find(|(name, _)| *name == node).map_or(usual, |(_, count)| count),
@@ -223,7 +224,7 @@ impl RingOptions {
 }
 
 impl Hash for RingOptions {
-    /// Rings are a part of trace digests. So a further option is hashed only where it is set.
+    /// Rings are part of trace digests, so any option added later must be hashed only when set.
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Self { size, tokens, vnodes, keys, merkle } = self;
         (size, tokens, vnodes, keys, merkle).hash(state);
@@ -267,13 +268,13 @@ impl Hash for Optional {
 }
 
 impl Ring {
-    /// The options that it was made with.
+    /// The options that the ring was created with.
     #[must_use]
     pub fn options(&self) -> &RingOptions {
         self.options.get()
     }
 
-    /// Where a key lies: where it was placed, or else where it is hashed to.
+    /// The position of a key: its placed position if it has one, otherwise derived from its hash.
     #[must_use]
     #[inline]
     pub fn position(&self, key: &Key) -> u64 {
@@ -286,8 +287,8 @@ impl Ring {
         self.options().merkle.unwrap_or_default()
     }
 
-    /// The leaf of the Merkle tree that a key is in, counted from the left. With a chosen shape, that is the range of the
-    /// ring in which it lies; otherwise its [`merkle::bucket`].
+    /// The index of the Merkle tree leaf that contains `key`. If the options set a shape, this follows from the key's ring
+    /// position; otherwise it is the key's [`merkle::bucket`].
     #[must_use]
     pub fn leaf(&self, key: &Key) -> u16 {
         let Some(shape) = self.options().merkle else { return merkle::bucket(key) };

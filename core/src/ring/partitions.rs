@@ -1,5 +1,5 @@
-//! The owners of Q fixed partitions (Dynamo §6.2, strategy 3). The founders are dealt them in turn. After that as few
-//! as possible move when a member joins or leaves.
+//! Assigns Q fixed partitions to members (Dynamo §6.2, strategy 3). The founders get them round-robin. After that, as few as
+//! possible move when a member joins or leaves.
 //!
 //! Invariant: after every change each of n members has ⌊Q/n⌋ or ⌈Q/n⌉ partitions. Partitions move only to the member
 //! that joined, or away from the one that left.
@@ -9,7 +9,7 @@ use crate::id::NodeId;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// `leave` looks this far around a partition for others of its new owner: as far as a preference list goes.
+/// How far `leave` searches around a partition for others with the same candidate owner: the longest preference list.
 const REACH: usize = Config::MAX_N as usize;
 
 /// Partition `p` goes to member `p mod n`; no members, no partitions.

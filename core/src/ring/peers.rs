@@ -9,9 +9,9 @@ impl Ring {
     /// The nodes that share keys with `node` when a key has `n` replicas: some preference list has both in it. Sorted,
     /// without `node`.
     ///
-    /// Goes back from each token of the node while the preference lists there contain the node. So the cost depends on
-    /// its own tokens and N, not on the number of nodes. With several zones or data centres a list in between may skip the
-    /// node, so all lists are searched.
+    /// Goes back from each token of the node while the preference lists there contain the node. So the cost depends on its own
+    /// tokens and N, not on the number of nodes. With several zones or datacenters a list in between may skip the node, so all
+    /// lists are searched.
     ///
     /// ```
     /// use ringside_core::ring::{Placement, Ring};

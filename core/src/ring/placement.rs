@@ -1,4 +1,4 @@
-//! Where tokens lie.
+//! Token placement strategies.
 
 use super::{Member, RingOptions, Token, partitions};
 use crate::Layout;
@@ -10,20 +10,21 @@ use alloc::vec::Vec;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Placement {
-    /// Dynamo's first strategy: token `index` of a node lies at [`hash::token`] of its name, the index and the salt.
-    /// Shares vary from node to node, the less the more tokens there are; a joining node moves only ranges to itself.
+    /// Dynamo's first strategy: each token is at the [`hash::token`] of the node's name, the token's index and the salt. Shares
+    /// are uneven, but even out with more tokens. When a node joins, ranges move only to that node.
     #[default]
     Random,
-    /// Equally spaced, the members taking turns: with members sorted by [`NodeId`], token `j` of member `i` of `m`
-    /// takes slot `s = j·m + i` of `m·vnodes`, at position `⌊s·2⁶⁴ / (m·vnodes)⌋`. Names and salt play no part. Shares
-    /// differ by at most one position per token. But every set of members has a layout of its own, so a join also moves
-    /// ranges between the old members.
+    /// Equally spaced tokens, assigned round-robin. With members sorted by [`NodeId`], token `j` of member `i` of `m` takes
+    /// slot `s = j·m + i`, at position `⌊s·2⁶⁴ / (m·vnodes)⌋`. Names and salt are ignored. Shares differ by at most one
+    /// position per token. However, the layout depends on the whole set of members, so a join also moves ranges between
+    /// existing members.
     Even,
-    /// Dynamo's third strategy: a fixed number Q of partitions of equal size (1 to [`Placement::MAX_PARTITIONS`]), of
-    /// which each of n members has ⌊Q/n⌋ or ⌈Q/n⌉. Partition `p` ends at position `⌊p·2⁶⁴/Q⌋`, its token's index is
-    /// `p`. The founders are dealt them in turn. A joining member takes ⌊Q/(n+1)⌋, far apart, from those with the most.
-    /// The partitions of a leaving member go to those with the fewest, and none nearby. Nothing else moves. Members
-    /// beyond Q own nothing.
+    /// Dynamo's third strategy: a fixed number Q of equal partitions (1 to [`Placement::MAX_PARTITIONS`]), of which each of n
+    /// members has ⌊Q/n⌋ or ⌈Q/n⌉. Partition `p` ends at position `⌊p·2⁶⁴/Q⌋`, and its token has index `p`.
+    ///
+    /// The initial members get partitions round-robin. A joining member takes ⌊Q/(n+1)⌋ widely spaced partitions from the
+    /// members with the most. Those of a leaving member go to the members with the fewest, preferring ones with no partition
+    /// nearby. Nothing else moves. Members beyond Q own nothing.
     Partitions(u32),
 }
 
@@ -36,12 +37,12 @@ pub(super) struct Moved<'a> {
 }
 
 impl Placement {
-    /// The most tokens a member.
+    /// The maximum number of tokens per member.
     pub const MAX_VNODES: u32 = 1_024;
-    /// The most fixed partitions.
+    /// The maximum number of fixed partitions.
     pub const MAX_PARTITIONS: u32 = 65_536;
 
-    /// The most members that can each own a part of the ring.
+    /// The maximum number of members that can each own part of the ring.
     #[must_use]
     pub const fn most_members(self) -> u32 {
         match self {
@@ -107,8 +108,8 @@ impl Layout {
         }
     }
 
-    /// A node's placed or hashed tokens. A node that was replaced and joins again finds its first ones with its replacement,
-    /// and gets further hashed ones.
+    /// A node's placed or hashed tokens, skipping positions in `taken`. If a replaced node rejoins, its replacement holds its
+    /// original tokens, so it gets further hashed ones.
     fn free_tokens(self, options: &RingOptions, member: &Member<'_>, taken: &[Token]) -> Vec<Token> {
         let Member { node, name, .. } = *member;
         let placed = options.tokens().filter(|(of, _)| *of == name).map(|(_, at)| options.to_ring(at));

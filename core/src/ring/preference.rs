@@ -1,4 +1,4 @@
-//! The walk round the ring, and the preference list it begins with (Dynamo §4.3, §4.6 "across multiple data centers").
+//! The clockwise walk that yields preference lists and fallbacks (Dynamo §4.3, §4.6 "across multiple data centers").
 
 use super::{Ring, Token};
 use crate::id::{Key, NodeId};
@@ -6,15 +6,14 @@ use alloc::vec::Vec;
 use smallvec::{SmallVec, smallvec};
 
 impl Ring {
-    /// Walks clockwise from the first token at or after `position`, wrapping round, and takes each member once, at its
-    /// first token. The first N are the preference list, the next the first fallback, and so on.
+    /// Walks clockwise from the first token at or after `position`, wrapping around, and yields each member once, at its first
+    /// token. The first N nodes are the preference list, and the rest are fallbacks in order.
     ///
-    /// With zones, the walk first takes one node of each zone. Then it begins again at the same token and takes the
-    /// others as they come. So the first N are of as many zones as possible for every N, and a shorter list is always
-    /// the beginning of a longer one.
+    /// With zones, the walk first yields one node per zone, then restarts from the same token for the remaining nodes. So
+    /// forevery N the first N nodes span as many zones as possible, and a shorter list is always a prefix of a longer one.
     ///
-    /// With data centres, the walk first takes the whole preference list: in each of them as many nodes as it has copies,
-    /// its racks taking turns. The nodes after these are the fallbacks: see [`Ring::replicas`].
+    /// With datacenters, the walk first yields the whole preference list: from each datacenter as many nodes as its replication
+    /// factor, alternating between its racks. The remaining nodes are fallbacks: see [`Ring::replicas`].
     #[must_use]
     pub fn walk(&self, position: u64) -> Walk<'_> {
         self.walk_from(self.first_at(position))
@@ -45,7 +44,8 @@ impl Ring {
         Walk { ring: self, owners, start, next: start, left, met, zones_left: 0, zones_met: SmallVec::new() }
     }
 
-    /// The nodes that hold `key`: the first [`Ring::replicas`] of the walk from its position.
+    /// The preference list of `key` for replication factor `n`: the first [`Ring::replicas`] nodes of the walk from its
+    /// position.
     ///
     /// ```
     /// use ringside_core::ring::{Placement, Ring};
@@ -60,7 +60,7 @@ impl Ring {
         self.preference_at(self.position(key), n)
     }
 
-    /// As [`Ring::preference`], of all keys at `position`.
+    /// Like [`Ring::preference`], for a position instead of a key.
     #[must_use]
     pub fn preference_at(&self, position: u64, n: u32) -> Vec<NodeId> {
         let (start, n) = (self.first_at(position), self.replicas(n) as usize);
@@ -85,8 +85,8 @@ impl Ring {
         }
     }
 
-    /// The first three nodes of the walk from `position`, or all members where there are fewer, without walking: they
-    /// are worked out when the ring is made.
+    /// The first three nodes of the walk from `position`, or all if there are fewer. They are precomputed, so this does not
+    /// walk.
     #[must_use]
     pub fn first_three(&self, position: u64) -> &[NodeId] {
         self.index.list(self.first_at(position))
@@ -96,20 +96,20 @@ impl Ring {
 /// Bits in one word of [`Walk::met`].
 const WORD: usize = 64;
 
-/// The tokens at which a walk takes each member; see [`Ring::walk`].
+/// An iterator over members in preference order, yielding one token for each; see [`Ring::walk`].
 #[derive(Clone, Debug)]
 pub struct Walk<'ring> {
     ring: &'ring Ring,
-    /// With data centres, the tokens of the preference list that are still to come, the last one first.
+    /// With datacenters, the remaining tokens of the preference list, in reverse order.
     owners: SmallVec<[u32; 4]>,
     start: usize,
     next: usize,
     left: usize,
-    /// One bit a member, by rank.
+    /// The members already yielded, one bit per rank.
     met: SmallVec<[u64; 2]>,
-    /// How many zones still have to give a node before the walk takes nodes of any zone.
+    /// How many zones must still yield a node before zones may repeat.
     zones_left: u32,
-    /// One bit a zone.
+    /// The zones already visited, one bit each.
     zones_met: SmallVec<[u64; 1]>,
 }
 

@@ -28,7 +28,7 @@ fn probes(ring: &Ring) -> impl Iterator<Item = u64> + '_ {
     ring.tokens().iter().flat_map(move |token| around(token.position)).chain(around(0))
 }
 
-/// The definition, slowly: sort all tokens by their distance clockwise, keep the first of each node.
+/// A slow reference implementation: sort all tokens by clockwise distance, and keep the first of each node.
 fn walk_by_definition(ring: &Ring, position: u64) -> Vec<Token> {
     let mut tokens = ring.tokens().to_vec();
     tokens.sort_by_key(|token| (token.position.wrapping_sub(position), token.node, token.index));

@@ -3,26 +3,26 @@
 use super::Ring;
 use crate::id::NodeId;
 
-/// One of a member's places on the ring (a virtual node).
+/// One of a member's positions on the ring (a virtual node).
 ///
 /// Tokens are ordered by position, then node, then index. The first token at a position owns the range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Token {
-    /// Where it lies.
+    /// Its position on the ring.
     pub position: u64,
     /// The member that it belongs to.
     pub node: NodeId,
-    /// Which of its node's tokens it is, from 0; with fixed partitions the number of the partition that ends here.
+    /// Its index among its node's tokens, from 0. With fixed partitions, the number of the partition that ends here.
     pub index: u32,
 }
 
-/// The positions after `start`, up to and including `end`, clockwise. Where the two are equal it is the whole ring.
+/// The token range `(start, end]`, clockwise. If `start == end`, it is the whole ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Range {
-    /// The position just before it: the previous token's.
+    /// The exclusive start: the position of the previous token.
     pub start: u64,
-    /// Its last position: that of the token that owns it.
+    /// The inclusive end: the position of the token that owns the range.
     pub end: u64,
     /// The node of that token: the primary owner.
     pub node: NodeId,

@@ -1,4 +1,4 @@
-//! A ring as it is serialised: how it is laid out, its members and its tokens. All tables are made anew.
+//! The serialised form of a ring: its layout, members and tokens. Lookup tables are rebuilt on deserialisation.
 
 use super::{Centre, Optional, Placement, Ring, RingOptions, Token};
 use crate::Layout;
@@ -20,8 +20,8 @@ pub(super) struct Fields {
     centres: Vec<Centre>,
 }
 
-/// A [`Placement`], with a further variant for options. So a ring without options has the same form in every format,
-/// whether it names its fields or not.
+/// A [`Placement`] with an extra variant for options, so that a ring without options keeps its serialised form in both
+/// self-describing and positional formats.
 #[derive(Serialize, Deserialize)]
 #[serde(rename = "Placement")]
 enum Placed {
@@ -31,7 +31,7 @@ enum Placed {
     With(Placement, Vec<Choice>),
 }
 
-/// One call of the builder of [`RingOptions`], which checks it.
+/// One call to the [`RingOptions`] builder, which validates it.
 #[derive(Serialize, Deserialize)]
 enum Choice {
     Size(u64),
@@ -88,7 +88,7 @@ impl TryFrom<Fields> for Ring {
             Placed::With(placement, choices) => (placement, choices),
         };
         let options = Optional::of(choices.into_iter().try_fold(RingOptions::default(), chosen)?);
-        // A node that joins gets as many tokens as this says.
+        // These bounds limit how many tokens a later join allocates.
         let too_many = matches!(placement, Placement::Partitions(count) if count > Placement::MAX_PARTITIONS);
         if too_many || vnodes > Placement::MAX_VNODES {
             return Err("a ring has at most 1,024 tokens a member, or 65,536 partitions");

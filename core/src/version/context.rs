@@ -1,16 +1,17 @@
-//! What a client hands back with a put: proof of what it has seen.
+//! The causal context that a client sends with a put.
 
 use super::vector::VersionVector;
 use crate::id::Key;
 use alloc::sync::Arc;
 
-/// The causal context of a key. A get hands it out and a put brings it back (Dynamo §4.1); clients do not look
-/// inside. It is bound to its key, so that it cannot be used for another by mistake.
+/// The causal context of a key: the versions that a client has seen (Dynamo §4.1). The host builds it from the clock that a get
+/// returns, and the client sends it unchanged with its next put. It is bound to its key, so that it cannot be used for another
+/// by mistake.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Context {
     key: Key,
-    /// Shared, since a request is copied on its way.
+    /// Shared, because requests are cloned in transit.
     vector: Arc<VersionVector>,
 }
 
@@ -27,13 +28,13 @@ impl Context {
         &self.key
     }
 
-    /// What it covers.
+    /// The writes that the client has seen.
     #[must_use]
     pub fn vector(&self) -> &VersionVector {
         &self.vector
     }
 
-    /// Adds what `clock` covers: a client has been told of it.
+    /// Adds the writes that `clock` covers, after a response has shown them to the client.
     pub fn see(&mut self, clock: &VersionVector) {
         if !self.vector.descends(clock) || !clock.times.is_empty() {
             Arc::make_mut(&mut self.vector).join(clock);

@@ -1,9 +1,9 @@
-//! `versions = "last-write-wins"`: one version per key, the one with the latest time by its coordinator's wall clock.
-//! Ties go by actor.
+//! `versions = "last-write-wins"`: keeps one version per key, the one with the latest timestamp from its coordinator's wall
+//! clock. Ties are broken by actor.
 //!
-//! The order is total, so replicas always agree. But a write is silently lost where two are concurrent or a clock is
-//! wrong: one made through a node whose clock is behind is acknowledged and thrown away. The clock of a set covers only
-//! the kept version and what its writer had seen. So a client that reads it has not seen the versions that lost.
+//! The order is total, so replicas always converge. But concurrent writes or clock skew silently lose data: a write through a
+//! node with a slow clock is acknowledged and then discarded. A set's clock covers only the winning version and what its writer
+//! had seen, so a client that reads it has not seen the losing versions.
 
 use super::siblings::Write;
 use super::{Content, Dot, Siblings, VersionVector, truncated};

@@ -1,5 +1,9 @@
-//! Versions: which write is this, and what had its writer seen (Dynamo §4.4; dotted version vector sets after
-//! Preguiça, Baquero and others, 2012).
+//! Versioning and conflict detection (Dynamo §4.4), by default with dotted version vector sets (Preguiça, Baquero and others,
+//! 2012).
+//!
+//! A [`Dot`] identifies a write, and a [`VersionVector`] summarises a set of writes. A replica stores [`Siblings`] for each
+//! key, and a client sends a [`Context`] to say which of them its put supersedes. [`Rules`] applies the configured versioning
+//! mode.
 
 mod context;
 mod dot;

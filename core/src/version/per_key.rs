@@ -1,7 +1,7 @@
-//! `counters = "per-key"`: an actor counts its writes of each key, by what it still knows of the key. Unsafe.
+//! `counters = "per-key"`: an actor derives its next counter from the state that it still has for the key. Unsafe.
 //!
-//! Once a tombstone is collected nothing is known of the key any more, and the counter starts again. A replica that
-//! still has the old tombstone then takes new writes for old ones that it has met, and drops them.
+//! Collecting a tombstone discards that state, so the counter restarts. A replica that still has the old tombstone then
+//! mistakes new writes for ones that it has already seen, and drops them.
 
 use super::{Dot, Siblings, VersionVector};
 use crate::id::Actor;

@@ -1,9 +1,9 @@
-//! `versions = "plain"`: version vectors of the servers, one for all siblings of a key, as Dynamo §4.4 has them.
+//! `versions = "plain"`: one version vector, keyed by server, for all siblings of a key, as in Dynamo §4.4.
 //!
-//! The vector says which writes a set knows, but not which version is which write. So a put that has seen all siblings
-//! replaces them, and any other put replaces none, not even those it has seen. Likewise a merge keeps only the set that
-//! covers the other, or else all versions of both. Siblings that everyone has long overwritten pile up. With complete
-//! vectors no unseen version is lost; with `clock_limit` a set may seem to cover what it never met.
+//! The vector records which writes a set has seen, but not which write created each sibling. So a put that has seen all
+//! siblings replaces them, and any other put replaces none, not even those it has seen. Likewise, a merge keeps the set that
+//! dominates, or else all versions of both. Obsolete siblings therefore accumulate. With complete vectors no unseen version is
+//! lost; with `clock_limit` a set can appear to cover writes that it never saw.
 
 use super::siblings::Write;
 use super::{Content, Siblings, VersionVector, truncated};
@@ -23,7 +23,7 @@ pub(super) fn merge(held: &mut Siblings, other: &Siblings, limit: u32) {
     match (held.clock().descends(other.clock()), other.clock().descends(held.clock())) {
         (true, false) => {}
         (false, true) => held.clone_from(other),
-        // Equal clocks may still stand beside different versions: all of them stay, as for two that are concurrent.
+        // Sets with equal clocks can still hold different versions. Keep all of them, as for concurrent clocks.
         (true, true) | (false, false) => {
             for theirs in other.versions() {
                 if !held.has(theirs.dot) {

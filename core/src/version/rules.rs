@@ -1,7 +1,7 @@
-//! The one place that knows which settings decide how versions are told apart.
+//! Dispatches version operations to the configured versioning mode.
 //!
-//! Code that makes, merges or compares versions asks [`Rules`], never [`Siblings`] itself, so that a mode holds
-//! everywhere or nowhere. Rules have no state: they are what a [`Config`] says of versions.
+//! Code that creates, merges or compares versions goes through [`Rules`] instead of calling [`Siblings`] directly, so that the
+//! mode applies consistently. Rules are stateless: they are the versioning part of a [`Config`].
 
 use super::siblings::Write;
 use super::{Content, Dot, Siblings, VersionVector, last_write_wins, per_key, plain, truncated};
@@ -10,7 +10,7 @@ use crate::id::Actor;
 use crate::mutant::{Health, Mutant};
 use crate::time::Time;
 
-/// How versions are made, merged and compared under some settings. Cheap to copy.
+/// Creates, merges and compares versions according to the versioning settings of a [`Config`]. Cheap to copy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     versions: Versions,
@@ -20,7 +20,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Dotted version vector sets with complete clocks and one counter per actor: the mode that never errs.
+    /// The safe default: dotted version vector sets, with untruncated clocks and one counter per actor.
     pub const DOTTED: Self = Self {
         versions: Versions::Dotted,
         clock_limit: 0,
@@ -35,8 +35,8 @@ impl Rules {
         Self { versions, clock_limit, counters, health }
     }
 
-    /// The dot of the next write of `actor`, which has minted `minted` so far. `held` is what it keeps of the key, and
-    /// `seen` what the writer has seen of it.
+    /// Issues the dot for the next write of `actor`, which has issued `minted` dots so far. `held` is the actor's state for the
+    /// key, and `seen` is the client's context.
     #[must_use]
     pub fn mint(self, actor: Actor, minted: u64, held: &Siblings, seen: &VersionVector) -> Dot {
         match self.counters {
@@ -45,10 +45,10 @@ impl Rules {
         }
     }
 
-    /// Adds to `held` a write by a client that had seen `seen`.
+    /// Applies a write to `held`. `seen` is the client's context.
     ///
     /// # Panics
-    /// When a dot is minted that `held` or `seen` covers; see [`Siblings::put`].
+    /// With dotted versions, if `held` or `seen` already covers the write's dot; see [`Siblings::put`].
     pub fn put(self, held: &mut Siblings, write: Write, seen: &VersionVector, content: Content) {
         let everything = self.broken(Mutant::DropsUnseenSiblings).then(|| held.clock().clone());
         let nothing = self.broken(Mutant::KeepsSeenSiblings).then(VersionVector::new);
@@ -64,14 +64,13 @@ impl Rules {
         }
     }
 
-    /// Whether nodes are broken in this way. Only tests break any.
+    /// Whether this bug is injected. Only tests inject bugs.
     #[must_use]
     pub(crate) const fn broken(self, mutant: Mutant) -> bool {
         self.health.is(mutant)
     }
 
-    /// Merges all that `other` knows into `held`. Always commutative and idempotent; associative, too, where the mode
-    /// is sound.
+    /// Merges `other` into `held`. Commutative and idempotent in every mode, and also associative in the safe ones.
     pub fn merge(self, held: &mut Siblings, other: &Siblings) {
         let before = self.broken(Mutant::IgnoresClocks).then(|| held.clone());
         match self.versions {

@@ -1,9 +1,9 @@
-//! What a replica keeps for a key: the concurrent versions, and the clock of all it has seen.
+//! A replica's state for one key, as a dotted version vector set.
 //!
-//! A dotted version vector set: each sibling has its own dot, and one version vector covers every write this set
-//! has ever met, overwritten ones included. That is what lets [`Siblings::merge`] tell a write that the other side
-//! has *seen and dropped* from one it has *never met*. Merging is associative, commutative and idempotent.
-//! Without explicit dots siblings cannot be told apart, and explode or vanish.
+//! Each sibling has its own dot, and one version vector covers every write that the set has seen, including superseded ones.
+//! This lets [`Siblings::merge`] distinguish a write that the other side has *superseded* from one that it has *never seen*.
+//! Merging is associative, commutative and idempotent. Without explicit dots, siblings are indistinguishable and either
+//! accumulate or get lost.
 
 use super::{Dot, VersionVector};
 use crate::hash::Fingerprint;
@@ -34,14 +34,14 @@ impl Content {
     }
 }
 
-/// A write in the making: its dot, and what some rules need to know of it.
+/// The metadata of a new write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Write {
-    /// The write event.
+    /// Its unique id.
     pub dot: Dot,
-    /// The put or delete that asked for it.
+    /// The put or delete that caused it.
     pub request: RequestId,
-    /// What the coordinator's wall clock showed, where the rules look at it, else [`Time::ZERO`].
+    /// The coordinator's wall-clock time, or [`Time::ZERO`] if the versioning mode does not use it.
     pub wall: Time,
 }
 
@@ -59,15 +59,15 @@ impl From<Dot> for Write {
 pub struct Version {
     /// The write that made it.
     pub dot: Dot,
-    /// The put or delete that made it. Judges tell writes apart by it where dots repeat; the protocol ignores it.
+    /// The put or delete that created it. The protocol ignores this; checkers use it to distinguish writes when dots repeat.
     pub request: RequestId,
-    /// What its coordinator's wall clock showed, under rules that look at it, else [`Time::ZERO`].
+    /// The coordinator's wall-clock time under last-write-wins, otherwise [`Time::ZERO`].
     pub wall: Time,
-    /// What that write saw: the context it carried.
+    /// The causal context of the write.
     pub seen: VersionVector,
     /// What was written.
     pub content: Content,
-    /// The hash of all that the protocol compares. Made once, since every message that carries the version is hashed.
+    /// A hash of all fields except `request`. Cached, because every message that carries the version is hashed.
     #[cfg_attr(feature = "serde", serde(skip))]
     fingerprint: u64,
 }
@@ -87,7 +87,8 @@ impl Hash for Version {
     }
 }
 
-/// All that is known of a key at one place. Copies share it until one of them changes, in messages and replicas alike.
+/// The state of one key: its concurrent versions, and a clock that covers every write seen, including superseded ones. This is
+/// a dotted version vector set. Clones share their data until one is modified.
 #[derive(Clone, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(from = "super::wire::Parts", into = "super::wire::Parts"))]
@@ -120,24 +121,24 @@ impl Hash for Siblings {
 }
 
 impl Siblings {
-    /// Nothing was ever written.
+    /// An empty set, for a key that was never written.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Every write this set has met.
+    /// The version vector of all writes that this set has seen.
     #[must_use]
     pub fn clock(&self) -> &VersionVector {
         self.0.as_ref().map_or(&NOTHING, |known| &known.clock)
     }
 
-    /// The content, to be changed. Copies keep theirs.
+    /// Mutable access to the content, with copy-on-write.
     pub(super) fn known(&mut self) -> &mut VersionSet {
         Arc::make_mut(self.0.get_or_insert_default())
     }
 
-    /// Whether both are copies of one set that has not changed since.
+    /// Whether both point to the same allocation.
     fn is_same(&self, other: &Self) -> bool {
         match (&self.0, &other.0) {
             (Some(mine), Some(theirs)) => Arc::ptr_eq(mine, theirs),
@@ -157,7 +158,7 @@ impl Siblings {
         self.0.as_ref().map_or(&[], |known| &known.versions)
     }
 
-    /// The concurrent values, in the order of their dots; tombstones are no values.
+    /// The concurrent values, in the order of their dots, skipping tombstones.
     pub fn values(&self) -> impl Iterator<Item = &Value> {
         self.versions().iter().filter_map(|version| match &version.content {
             Content::Value(value) => Some(value),
@@ -165,7 +166,7 @@ impl Siblings {
         })
     }
 
-    /// A copy without the versions that are `gone`, which count as overwritten.
+    /// A copy without the versions that match `gone`. They count as superseded.
     #[must_use]
     pub(crate) fn without(&self, gone: impl Fn(&Version) -> bool) -> Self {
         let mut left = self.clone();
@@ -179,8 +180,8 @@ impl Siblings {
         self.versions().is_empty() && self.clock().is_empty()
     }
 
-    /// Adds a write by a client that had seen `seen`: drops what `seen` covers, keeps the rest, adds the new version.
-    /// With an empty `seen` the write is concurrent with everything.
+    /// Applies a write with the context `seen`: drops the versions that `seen` covers, keeps the rest, and adds the new one.
+    /// With an empty `seen`, the write is concurrent with all existing versions.
     ///
     /// ```
     /// use ringside_core::{Actor, Content, Dot, NodeId, Siblings, Value, VersionVector};
@@ -197,7 +198,7 @@ impl Siblings {
     /// ```
     ///
     /// # Panics
-    /// When the dot is already covered: a dot names one write only, and minting it again would lose one.
+    /// If the set's clock or `seen` already covers the dot. A dot identifies exactly one write, and reusing it would lose data.
     pub fn put(&mut self, write: impl Into<Write>, seen: &VersionVector, content: Content) {
         let write = write.into();
         let dot = write.dot;
@@ -209,8 +210,7 @@ impl Siblings {
         known.add(write, seen, content);
     }
 
-    /// Takes in all that `other` knows. A version stays if both have it, or if one has it and the other has never
-    /// met it.
+    /// Merges `other` into this set. A version survives if both sets have it, or if one has it and the other has never seen it.
     pub fn merge(&mut self, other: &Self) {
         if other.descends(self) {
             self.clone_from(other);
@@ -226,7 +226,7 @@ impl Siblings {
         known.clock.join(other.clock());
     }
 
-    /// Whether it knows all that `other` knows. Merging `other` would then change nothing.
+    /// Whether this set is at least as recent as `other`, so that merging `other` would change nothing.
     #[must_use]
     pub fn descends(&self, other: &Self) -> bool {
         self.is_same(other) || (self.clock().descends(other.clock()) && self.nothing_dropped_by(other))
@@ -244,7 +244,7 @@ impl Siblings {
         })
     }
 
-    /// Whether its clock was ever limited. Such a clock may not cover all that the set holds.
+    /// Whether a `clock_limit` was ever applied. The clock may then not cover all versions in the set.
     pub(super) fn is_truncated(&self) -> bool {
         !self.clock().times.is_empty()
     }
@@ -259,7 +259,7 @@ impl Siblings {
         }
     }
 
-    /// Puts back all versions that `earlier` held. Only a broken node does this.
+    /// Restores all versions that `earlier` held. Used only by a mutant.
     pub(super) fn take_back(&mut self, earlier: &Self) {
         for version in earlier.versions() {
             if !self.has(version.dot) {

@@ -1,18 +1,18 @@
-//! `clock_limit`: version vectors that forget (Dynamo §4.4, "clock truncation").
+//! `clock_limit`: bounds the size of version vectors (Dynamo §4.4, "clock truncation").
 //!
-//! Beyond the limit the oldest entries are dropped. An entry is as old as the write that it names, by the wall clock of
-//! that write's coordinator; ties go by actor, so every replica drops the same ones. The times travel with the vector.
+//! The oldest entries beyond the limit are dropped. An entry's age is the coordinator's wall-clock timestamp of its write. Ties
+//! are broken by actor, so every replica drops the same entries. The timestamps are sent with the vector.
 //!
-//! A truncated vector covers less than its set has met, maybe not even the set's own dots, and merges here allow for
-//! that. An ancestor that comes back looks concurrent, and stays beside its descendants.
+//! A truncated vector covers less than its set has seen, possibly not even the set's own dots, and the merge here allows for
+//! that. An ancestor that arrives again looks concurrent, and becomes a sibling of its descendants.
 
 use super::{Dot, Siblings};
 use crate::time::Time;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The times of the writes that a version vector names: at most one dot per actor, sorted by actor. Empty, and without
-/// any cost, where no limit is set.
+/// The timestamps of a version vector's entries: at most one dot per actor, sorted by actor. Empty and unallocated if no limit
+/// is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub(super) struct Times(Option<Arc<Vec<(Dot, Time)>>>);
@@ -56,7 +56,7 @@ impl Times {
     }
 }
 
-/// Records the time of a write that the clock has just come to cover, and truncates the clock.
+/// Records the timestamp of a write that was just added to the clock, and truncates the clock.
 pub(super) fn minted(held: &mut Siblings, dot: Dot, wall: Time, limit: u32) {
     held.known().clock.times.note(dot, wall);
     truncate(held, limit);
@@ -69,7 +69,7 @@ pub(super) fn truncate(held: &mut Siblings, limit: u32) {
     let Some(too_many) = clock.len().checked_sub(most).filter(|beyond| limit > 0 && *beyond > 0) else {
         return;
     };
-    // `iter` goes in the order of actors, and the sort keeps that order among entries of one time.
+    // `iter` is ordered by actor and the sort is stable, so ties are broken by actor.
     let mut dots: Vec<Dot> = clock.iter().collect();
     crate::order::by_number(&mut dots, |dot| clock.times.of(*dot).as_micros());
     dots.truncate(too_many);

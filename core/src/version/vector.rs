@@ -6,14 +6,14 @@ use crate::id::Actor;
 use core::hash::{Hash, Hasher};
 use smallvec::SmallVec;
 
-/// A set of dots that is closed downwards: with a dot of an actor it covers all earlier dots of that actor *on the
-/// same key*. Sorted by actor, without zero entries, so that equal sets are equal values.
+/// A version vector: the highest write counter seen for each actor. It *covers* that dot and all earlier dots of the actor *on
+/// the same key*. Entries are sorted by actor and never zero, so equal sets of dots are equal values.
 #[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct VersionVector {
     #[cfg_attr(feature = "serde", serde(deserialize_with = "super::wire::entries"))]
     entries: SmallVec<[(Actor, u64); 5]>,
-    /// Only where clocks are truncated.
+    /// Empty unless clocks are truncated.
     pub(super) times: Times,
 }
 
@@ -35,7 +35,7 @@ impl Clone for VersionVector {
 }
 
 impl VersionVector {
-    /// Covers nothing.
+    /// An empty vector.
     #[must_use]
     pub const fn new() -> Self {
         Self { entries: SmallVec::new_const(), times: Times::new() }
@@ -53,8 +53,8 @@ impl VersionVector {
         self.get(dot.actor) >= dot.counter
     }
 
-    /// Whether this names more writes of `actor` than the `minted` it has made. A node refuses such a claim about its own
-    /// writes: its next dot would count as already seen, and that write would be lost.
+    /// Whether this covers more writes of `actor` than the `minted` it has issued. A node rejects such a vector: its next dot
+    /// would count as already seen, and that write would be lost.
     pub(crate) fn claims_future_writes(&self, (actor, minted): (Actor, u64)) -> bool {
         self.get(actor) > minted
     }
@@ -106,7 +106,7 @@ impl VersionVector {
         self.entries.is_empty()
     }
 
-    /// How many actors it names.
+    /// The number of entries (actors).
     #[must_use]
     pub fn len(&self) -> usize {
         self.entries.len()

@@ -1,4 +1,4 @@
-//! Versions are checked when they are deserialised: the protocol relies on their order and their dots.
+//! Validates versions on deserialisation, because the protocol relies on their order and their dots.
 
 use super::siblings::VersionSet;
 use super::{Content, Dot, Siblings, Version, VersionVector, Write};
@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Deserializer, Serialize, de};
 use smallvec::SmallVec;
 
-/// The fields of a [`Version`] that are serialised, in the same order. Its fingerprint is made anew.
+/// The serialised fields of a [`Version`], in the same order. The cached hash is recomputed.
 #[derive(Deserialize)]
 pub(super) struct Fields {
     dot: Dot,
@@ -23,7 +23,7 @@ impl TryFrom<Fields> for Version {
     type Error = &'static str;
 
     fn try_from(Fields { dot, request, wall, seen, content }: Fields) -> Result<Self, Self::Error> {
-        // With one counter per key, a node counts on from the versions that it is sent.
+        // With per-key counters, a node increments the counters that it receives. Leave room so that this cannot overflow.
         if dot.counter > u64::MAX / 2 {
             return Err("no node writes as often as the counter of a version says");
         }
@@ -31,7 +31,7 @@ impl TryFrom<Fields> for Version {
     }
 }
 
-/// The fields of [`Siblings`], which are serialised as if each set had its own.
+/// The serialised fields of [`Siblings`]. Sharing between clones is not preserved.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Parts {
     clock: VersionVector,

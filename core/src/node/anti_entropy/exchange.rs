@@ -31,7 +31,7 @@ impl With {
         turn.out.note(Note::ExchangeEnded { exchange: self.exchange, with: self.peer, alike });
     }
 
-    /// Notes what was compared. Returns whether anything differs, so that the exchange goes on.
+    /// Reports a comparison. Returns whether anything differs, in which case the exchange continues.
     pub(super) fn compared(self, turn: &mut Turn<'_>, level: u32, equal: u32, different: u32) -> bool {
         let Self { peer: with, exchange } = self;
         turn.out.note(Note::HashesCompared { exchange, with, level, equal, different });

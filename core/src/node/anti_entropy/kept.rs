@@ -1,8 +1,7 @@
-//! The trees of a node: one for each peer, over the keys that both hold.
+//! A node's Merkle trees: one per peer, over the keys that both own.
 //!
-//! Most of what changes is overwritten before anybody compares it. So a change is only noted, and the trees catch up when
-//! somebody looks at them. Invariant: between two inputs, [`Kept::trees`] equals what [`Kept::build`] makes of the store,
-//! the ring and N.
+//! Most changes are overwritten before the next exchange, so they are queued and applied when the trees are read. Invariant:
+//! between inputs, [`Kept::trees`] equals what [`Kept::build`] would produce from the store, the ring and N.
 
 use crate::few::Few;
 use crate::id::{Key, NodeId};
@@ -19,7 +18,7 @@ use core::hash::{Hash, Hasher};
 use once_cell::race::OnceBox;
 use rpds::RedBlackTreeMapSync;
 
-/// What decides which keys this node shares with another one.
+/// Determines which keys this node shares with each peer.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::node) struct Ownership<'a> {
     pub(in crate::node) me: NodeId,
@@ -27,7 +26,7 @@ pub(in crate::node) struct Ownership<'a> {
     pub(in crate::node) n: u32,
 }
 
-/// The trees, and the changes that they have not followed yet.
+/// The trees, and the changes not yet applied to them.
 #[derive(Clone, Debug)]
 pub(super) struct Kept {
     /// The node, the ring and N that it was built for.
@@ -35,30 +34,30 @@ pub(super) struct Kept {
     ring: Arc<Ring>,
     n: u32,
     health: Health,
-    /// The nodes that share keys with this one, once somebody has asked.
+    /// The nodes that share keys with this one, computed on first use.
     peers: OnceBox<Arc<[NodeId]>>,
     /// The trees before the changes.
     before: Trees,
-    /// The keys that changed since, each with what the store has of it now.
+    /// The keys that changed since, each with its current versions.
     changed: Few<Key, Option<Siblings>>,
-    /// The trees after the changes, once somebody has looked.
+    /// The trees after the changes, computed on first use.
     after: OnceBox<Trees>,
 }
 
 /// The trees as derived from the store at one moment.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Trees {
-    /// What each key that this node owns adds to the trees, by leaf.
+    /// The entry hash of each key that this node owns, by leaf.
     entries: RedBlackTreeMapSync<(u16, Key), u128>,
     /// The trees by peer; none for a peer that shares no stored key.
     pub(super) by_peer: BTreeMap<NodeId, Tree>,
 }
 
-/// The trees catch up once so many keys have changed, so that a copy of them stays small.
+/// Queued changes are applied once there are this many, which keeps clones small.
 const MOST_CHANGED: usize = 1_024;
 
 impl PartialEq for Kept {
-    /// Always equal: it follows from the store and the plan, which are compared.
+    /// Always equal: this is derived from the store and the plan, which are compared.
     fn eq(&self, _: &Self) -> bool {
         true
     }
@@ -67,7 +66,7 @@ impl PartialEq for Kept {
 impl Eq for Kept {}
 
 impl Hash for Kept {
-    /// Adds nothing: it follows from the store and the plan, which are hashed.
+    /// Hashes nothing: this is derived from the store and the plan, which are hashed.
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
@@ -109,7 +108,7 @@ impl Kept {
         self.peers.get_or_init(|| Box::new(self.ring.peers(self.me, self.n).into()))
     }
 
-    /// Follows a change of these keys of the store, or of the ranges that nodes own.
+    /// Queues changes to these keys, or rebuilds the trees if ownership has changed.
     pub(super) fn follow(&mut self, place: Ownership<'_>, store: &Store, changed: &[Key], health: Health) {
         let moved = || !Arc::ptr_eq(&self.ring, place.ring) && self.ring != *place.ring;
         if self.n != place.n || moved() {
@@ -131,7 +130,7 @@ impl Kept {
         }
     }
 
-    /// The trees as of now.
+    /// The current trees.
     pub(super) fn trees(&self) -> &Trees {
         if self.changed.is_empty() {
             return &self.before;
@@ -143,7 +142,7 @@ impl Kept {
         })
     }
 
-    /// As [`Kept::trees`], where they may be changed for good.
+    /// Like [`Kept::trees`], but applies the queued changes in place.
     pub(super) fn catch_up(&mut self) -> &Trees {
         let changed = core::mem::take(&mut self.changed);
         match core::mem::take(&mut self.after).get() {

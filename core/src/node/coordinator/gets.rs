@@ -1,4 +1,4 @@
-//! The reading half of a coordinator: gather replies, answer at R, repair replicas that lag (Dynamo §4.5, §5).
+//! The coordinator's read path: collect replies, respond at R, and repair stale replicas (Dynamo §4.5, §5).
 
 use super::{Coordinator, Pending, Work};
 use crate::config::ReadRepair;
@@ -91,7 +91,7 @@ impl Coordinator {
         }
     }
 
-    /// Answers a get as soon as it may be answered, and closes it once all have been heard.
+    /// Responds to a get as soon as possible, and closes it once all replicas have replied.
     fn settle_get(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         let Work::Get(gathered) = &mut pending.work else { return };
@@ -118,9 +118,8 @@ impl Coordinator {
         }
     }
 
-    /// Sends the merge of all replies to each replica that lags behind it, once every reply is in or the time limit has
-    /// passed. A replica that was sent it before the answer, and may still acknowledge it, gets it once more only if
-    /// `again`.
+    /// Sends the merged replies to each stale replica, once all replies are in or the timeout has expired. A replica with an
+    /// unacknowledged blocking repair is sent another only if `again` is set.
     pub(super) fn repair_lagging(
         &self,
         turn: &mut Turn<'_>,
@@ -142,7 +141,7 @@ impl Coordinator {
     }
 }
 
-/// Hands `versions` to a replica that lags: by message, or, where the coordinator lags itself, into its own store.
+/// Repairs a stale replica with `versions`: by message, or directly if it is the coordinator itself.
 fn repair(
     turn: &mut Turn<'_>,
     disk: &mut Disk,

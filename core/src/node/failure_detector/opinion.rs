@@ -1,4 +1,4 @@
-//! The opinion about one member: when it was last heard of, and how long it may be silent.
+//! The liveness of one member: its last heartbeat, and how long it may be silent.
 
 use crate::config::Detector;
 use crate::time::{Span, Time};
@@ -9,21 +9,21 @@ pub(super) const BILLION: u128 = 1_000_000_000;
 /// Gaps in one half of the window.
 const HALF: u32 = 64;
 
-/// The opinion about one member.
+/// The failure detector's state for one member.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Opinion {
     pub(super) up: bool,
-    /// When its heartbeat last advanced here, or when this node began to listen, or did so again after a pause.
+    /// When its heartbeat last advanced here, or when monitoring began or resumed after a local pause.
     pub(super) heard: Time,
     /// The silence after which it is suspected.
     pub(super) limit: Span,
     pub(super) gaps: Gaps,
 }
 
-/// A window of the last gaps, as two sums: a few bytes, whatever its length.
+/// A sliding window of heartbeat gaps, stored as two sums so that its size is constant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Gaps {
-    /// The sum of the 64 gaps before those of `sum`; `None` before there were as many.
+    /// The sum of the 64 gaps before those in `sum`; `None` until there have been 64.
     before: Option<Span>,
     sum: Span,
     /// Below 64.

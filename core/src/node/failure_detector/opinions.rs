@@ -1,7 +1,7 @@
-//! A node's opinions about all members, in blocks of neighbouring ids.
+//! The liveness of all members, in blocks of consecutive ids.
 //!
-//! A thousand nodes hold a million opinions, and a message of gossip changes a few neighbouring ones. So copies share
-//! the blocks that have not changed, and each block knows its first deadline.
+//! A cluster of 1,000 nodes has a million entries, and a gossip message changes a few adjacent ones. So clones share unchanged
+//! blocks, and each block caches its earliest deadline.
 
 use super::opinion::Opinion;
 use crate::few::Few;
@@ -10,7 +10,7 @@ use crate::time::Time;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The ids in a block.
+/// The number of ids in a block.
 const BLOCK: u32 = 16;
 
 /// The blocks, by the first id of each.
@@ -31,7 +31,7 @@ struct Summary {
 }
 
 impl Opinions {
-    /// The same opinion about each of these members, which come in the order of their ids.
+    /// A table with the same state for each of `members`, which must be sorted by id.
     pub(super) fn alike(members: impl Iterator<Item = NodeId>, opinion: &Opinion) -> Self {
         let mut full = Block::default();
         full.change().fill(Some(opinion.clone()));
@@ -55,25 +55,25 @@ impl Opinions {
         self.0.get(&block)?.opinions[at].as_ref()
     }
 
-    /// The opinion about the member, after inserting what `new` makes if there was none.
+    /// The member's entry, after inserting the result of `new` if there was none.
     pub(super) fn entry_with(&mut self, member: NodeId, new: impl FnOnce() -> Opinion) -> &mut Opinion {
         let (block, at) = place(member);
         self.0.entry_with(block, Block::default).change()[at].get_or_insert_with(new)
     }
 
-    /// All opinions, in the order of ids.
+    /// All entries, ordered by id.
     pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Opinion)> {
         self.0.iter().flat_map(|(first, block)| named(*first, block.opinions.iter().map(Option::as_ref)))
     }
 
-    /// The same, to change them.
+    /// All entries, mutably, ordered by id.
     pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = (NodeId, &mut Opinion)> {
         self.0
             .iter_mut()
             .flat_map(|(first, block)| named(*first, block.change().iter_mut().map(Option::as_mut)))
     }
 
-    /// The members that are believed down, in the order of their ids.
+    /// The members that are believed down, ordered by id.
     pub(super) fn down(&self) -> impl Iterator<Item = NodeId> {
         let blocks = self.0.iter().filter(|(_, block)| block.summary.is_none_or(|summary| !summary.all_up));
         let all = blocks.flat_map(|(first, block)| named(*first, block.opinions.iter().map(Option::as_ref)));
@@ -101,12 +101,12 @@ impl Block {
     }
 }
 
-/// The first id of a member's block, and its place in the block.
+/// The first id of a member's block, and its offset in the block.
 const fn place(member: NodeId) -> (u32, usize) {
     (member.0 - member.0 % BLOCK, (member.0 % BLOCK) as usize)
 }
 
-/// The places of a block that are taken, each with its id.
+/// The occupied entries of a block, with their ids.
 fn named<T>(first: u32, places: impl Iterator<Item = Option<T>>) -> impl Iterator<Item = (NodeId, T)> {
     places.zip(0..).filter_map(move |(place, at)| Some((NodeId(first + at), place?)))
 }

@@ -1,8 +1,8 @@
-//! Requests without an answer: evidence that a member is down, long before its heartbeats are missed (Dynamo §4.8.3).
+//! Unanswered requests: evidence that a member is down, long before its heartbeats are missed (Dynamo §4.8.3).
 //!
-//! State: each member that was sent a request and from which nothing at all has come since. After half the time limit
-//! it is pinged; after all of it, it gets no request until something comes from it. This matters only for the routing
-//! of requests: heartbeats alone decide whether a member is believed up.
+//! Tracks each member that was sent a request and has sent nothing since. It is pinged after half the timeout. After the full
+//! timeout it gets no more requests until any message arrives from it. This affects only request routing: heartbeats alone
+//! decide whether a member is believed up.
 
 use crate::few::Few;
 use crate::id::NodeId;
@@ -11,15 +11,15 @@ use crate::node::outbox::Outbox;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
 
-/// The members that must give a sign of life.
+/// The members from which a response is outstanding.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Unanswered(Few<NodeId, Silence>);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Silence {
-    /// When the first request left after which nothing has come.
+    /// When the oldest unanswered request was sent.
     since: Time,
-    /// The time limit of requests.
+    /// The timeout of requests.
     limit: Span,
     stage: Stage,
 }
@@ -43,12 +43,12 @@ impl Silence {
 }
 
 impl Unanswered {
-    /// A request leaves for `member`.
+    /// Records that a request was sent to `member`.
     pub(super) fn on_sent(&mut self, now: Time, member: NodeId, limit: Span) {
         self.0.entry_with(member, || Silence { since: now, limit, stage: Stage::Waits });
     }
 
-    /// Something has come from `member`.
+    /// Records that a message arrived from `member`.
     pub(super) fn on_heard(&mut self, now: Time, member: NodeId, out: &mut Outbox) {
         if let Some(silence) = self.0.remove(&member)
             && silence.stage == Stage::Avoided
@@ -57,7 +57,7 @@ impl Unanswered {
         }
     }
 
-    /// Nothing is expected of `member` any more.
+    /// Stops tracking `member`.
     pub(super) fn forget(&mut self, member: NodeId) {
         self.0.remove(&member);
     }
@@ -117,7 +117,7 @@ mod tests {
         Time::ZERO + Span::from_millis(millis)
     }
 
-    /// Passes the time up to `until`, waking as it asks. Gives the moments of pings.
+    /// Advances time to `until`, waking the tracker as requested. Returns the times of its pings.
     fn pass(unanswered: &mut Unanswered, until: u64, out: &mut Outbox) -> Vec<Time> {
         let mut pings = Vec::new();
         while let Some((at, _)) = unanswered.next().filter(|(at, _)| *at <= ms(until)) {

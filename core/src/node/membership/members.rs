@@ -1,4 +1,4 @@
-//! The map of members itself.
+//! The durable member map.
 
 use super::{Member, Status, Want};
 use crate::few::Few;
@@ -7,8 +7,7 @@ use crate::node::plan::Plan;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// All nodes that are members, were members or want to be, as far as a node knows, by [`NodeId`]. Shared until changed,
-/// so a copy costs nothing.
+/// A node's durable view of all current, former and joining members, by [`NodeId`], together with its [`Plan`]. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Members {
@@ -18,18 +17,18 @@ pub struct Members {
 }
 
 impl Members {
-    /// What is known of a member.
+    /// The entry of a node.
     #[must_use]
     pub fn get(&self, node: NodeId) -> Option<&Member> {
         self.map.get(&node).map(Arc::as_ref)
     }
 
-    /// All of them, in the order of their ids.
+    /// All entries, ordered by id.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &Member)> {
         self.map.iter().map(|(node, member)| (*node, member.as_ref()))
     }
 
-    /// Their ids, in order.
+    /// All ids, in order.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.map.iter().map(|(node, _)| *node)
     }
@@ -51,19 +50,19 @@ impl Members {
         self.map.is_empty()
     }
 
-    /// How many changes of the members have taken effect, as far as is known.
+    /// The epoch of the plan: the number of completed membership changes.
     #[must_use]
     pub fn epoch(&self) -> u32 {
         self.plan.as_ref().map_or(0, |plan| plan.epoch())
     }
 
-    /// The plan that is followed; `None` on an empty disk.
+    /// The current plan; `None` on an empty disk.
     #[must_use]
     pub const fn plan(&self) -> Option<&Arc<Plan>> {
         self.plan.as_ref()
     }
 
-    /// The part of this node in the cluster.
+    /// The membership status of `node`.
     #[must_use]
     pub fn status(&self, node: NodeId) -> Status {
         let pending =
@@ -77,7 +76,7 @@ impl Members {
         }
     }
 
-    /// The nodes that have no part in the cluster, neither now nor soon, in order: those with [`Status::Left`].
+    /// The nodes with [`Status::Left`], in order.
     pub(in crate::node) fn gone(&self) -> Vec<NodeId> {
         if self.plan.as_ref().is_some_and(|plan| self.ids().eq(plan.ring().members().iter().copied())) {
             return Vec::new();
@@ -91,18 +90,18 @@ impl Members {
         self.ids().filter(|node| !is_planned(*node) && self.status(*node) == Status::Left).collect()
     }
 
-    /// Whether any node has a wish.
+    /// Whether any node has an outstanding membership request.
     pub(in crate::node) fn has_wishes(&self) -> bool {
         self.wishes().next().is_some()
     }
 
-    /// The nodes with a [wish](Members::wish), in the order of their ids. Few have one.
+    /// The nodes with an [outstanding request](Members::wish), ordered by id. There are usually few.
     pub(in crate::node) fn wishes(&self) -> impl Iterator<Item = (NodeId, Want)> + '_ {
         let wishing = self.iter().filter(|(_, member)| member.wish.is_some());
         wishing.filter_map(|(node, _)| Some((node, self.wish(node)?)))
     }
 
-    /// The wish of this node, unless it is void or fulfilled.
+    /// The outstanding membership request of `node`; `None` if there is none, or it was cancelled or completed.
     #[must_use]
     pub fn wish(&self, node: NodeId) -> Option<Want> {
         let plan = self.plan.as_ref()?;
@@ -116,7 +115,7 @@ impl Members {
         Some(wish.want).filter(|_| waits && !over)
     }
 
-    /// Takes in what is newer. Returns whether anything was.
+    /// Merges the newer entries and plan from `others`. Returns whether anything changed.
     pub fn merge(&mut self, others: &Self) -> bool {
         let mut changed = others.plan.as_ref().is_some_and(|plan| self.adopt(plan));
         if self.map.is_empty() {

@@ -1,6 +1,6 @@
-//! Why a node does not act on a message or on an operator's request.
+//! Why a node ignores a message or rejects an admin action.
 
-/// Why something received had no effect.
+/// Why a message was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Ignored {
     /// The request is over, or was never coordinated here.
@@ -9,42 +9,41 @@ pub enum Ignored {
     NotAwaited,
     /// A forwarded request is never forwarded again.
     ForwardedTwice,
-    /// The same request is already under way here.
+    /// The same request is already in flight here.
     UnderWay,
-    /// The same put or delete was coordinated here before. Done twice, it would bring back what was overwritten since.
+    /// This put or delete was already coordinated here. Repeating it would resurrect a value that has since been overwritten.
     TakenBefore,
-    /// The batch of hints is not under way: it was acknowledged, or replaced by another one, or this node has
-    /// restarted.
+    /// The batch of hints is not in flight: it was acknowledged, or replaced by another one, or this node has restarted.
     NoSuchBatch,
-    /// It claims writes which this node has not made yet, so it cannot be true.
+    /// Its clock covers writes that this node has not made yet, so it is invalid.
     ClaimsFutureWrites,
-    /// It is of a key that this node and the sender do not both own.
+    /// It concerns a key that this node and the sender do not both own.
     NotAnOwner,
-    /// The answerer is going to own the key, and does not have all of it yet.
+    /// The responder is becoming an owner of the key, but does not have all the data yet.
     NotReady,
-    /// The answerer does not own the key any more.
+    /// The responder no longer owns the key.
     Moved,
-    /// It belongs to another plan of the members than the one this node follows.
+    /// It refers to a different membership plan than this node's.
     AnotherPlan,
 }
 
-/// Why an operator's act makes no sense.
+/// Why an admin action was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Unwilling {
-    /// The node is to join, but is a member already.
+    /// The node cannot join, because it is already a member.
     IsMember,
-    /// The node is to leave, but is no member.
+    /// The node cannot leave, because it is not a member.
     IsNoMember,
-    /// It is the last member.
+    /// The node cannot leave, because it is the last member.
     IsLast,
-    /// There is nothing under way that could be given up.
+    /// There is no request that this node could abort.
     NothingUnderWay,
-    /// The node is to leave, but is down: it cannot hand over what it has. It can be replaced or removed.
+    /// The node cannot leave, because it is down and cannot hand over its data. Replace or remove it instead.
     IsDown,
-    /// The node is to be replaced or removed, but is up: it can leave.
+    /// The node cannot be replaced or removed, because it is up. Let it leave instead.
     IsUp,
-    /// The node is to be replaced or removed, but is no member: it has nothing that another could take over.
+    /// The node cannot be replaced or removed, because it is not a member.
     DeadIsNoMember,
-    /// The node is to be removed, but no other member is up that could hear of it.
+    /// The node cannot be removed, because no other member is up to accept the command.
     NobodyHears,
 }

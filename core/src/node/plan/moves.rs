@@ -1,12 +1,12 @@
-//! Which ranges of the ring a change brings to new owners.
+//! Computes the ranges that a change moves to new owners.
 
 use super::Move;
 use crate::id::NodeId;
 use crate::ring::Ring;
 use alloc::vec::Vec;
 
-/// The ranges of the ring that get a new owner. New owners are paired, in the order of the walk, with those of their data
-/// centre that no longer own the range. Neighbouring ranges that move alike are joined.
+/// The ranges that get a new owner. New owners are paired, in walk order, with previous owners in the same datacenter that lose
+/// the range. Adjacent ranges with identical moves are merged.
 pub(super) fn moves(before: &Ring, n: u32, after: &Ring, next_n: u32, dead: &[NodeId]) -> Vec<Move> {
     let mut cuts: Vec<u64> =
         before.tokens().iter().chain(after.tokens()).map(|token| token.position).collect();

@@ -1,4 +1,4 @@
-//! A plan as it is serialised. What follows from the change under way is made anew.
+//! The serialised form of a plan. The pending change's ring and moves are recomputed on deserialisation.
 
 use super::{Change, Derived, Plan, Rank};
 use crate::config::Config;
@@ -32,7 +32,8 @@ impl TryFrom<Fields> for Plan {
 
     fn try_from(fields: Fields) -> Result<Self, Self::Error> {
         let Fields { rank, n, ring, log, pending, members, removed } = fields;
-        // The claimant counts on from here, and would decide for ever if it could not.
+        // The claimant increments this `u32` for each plan. If it overflowed, the new plan would never outrank the old one and
+        // the claimant would loop forever, so leave half the range free.
         if rank.version > u32::MAX / 2 {
             return Err("no cluster has as many plans as the version of a plan says");
         }

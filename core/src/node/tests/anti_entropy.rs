@@ -1,4 +1,4 @@
-//! Anti-entropy between nodes whose disks were filled by hand.
+//! Anti-entropy between nodes with prefilled disks.
 
 use super::*;
 use crate::config::Detector;
@@ -279,7 +279,8 @@ fn a_peer_that_is_wrongly_believed_down_is_still_compared_with() {
         };
         (0..400).filter(|seed| peer(*seed) == last).count()
     };
-    // One in ten asks any of the four: 30 of 400 are with the others, with a standard deviation of 5; five of them.
+    // One exchange in ten picks any of the four peers, so 30 of 400 go to the others, with a standard deviation of 5. Allow
+    // five.
     let others = 400 - of_400_with_the_last(&[1, 2, 3]);
     assert!((5..=55).contains(&others), "{others} of 400");
     // With nobody up it asks any of the four: 100, with a standard deviation of 9.

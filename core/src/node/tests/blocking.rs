@@ -23,7 +23,7 @@ fn the_answer_waits_until_n_minus_r_plus_1_hold_it() {
     assert_eq!(bench.stored(1), ["milk"]);
     bench.deliver_from(Kind::RepairAck, 1);
     assert_eq!(bench.found(2), ["milk"]);
-    // Any two replicas that a later get hears include one that holds it.
+    // Any two replicas that a later get reads include one that holds it.
     bench.wire.clear();
     bench.ask(2, 3, Ask::Get);
     bench.deliver(Kind::Read, 1);

@@ -4,7 +4,7 @@ use alloc::vec;
 use message::Kind;
 use outbox::Outcome;
 
-/// A cluster in which only the first replica has heard of the put.
+/// A cluster in which only the first replica has received the put.
 fn one_replica_knows(read_repair: ReadRepair) -> Bench {
     let mut bench = Bench::with(read_repair, 2, 1);
     bench.ask(0, 1, put("milk", None));

@@ -1,4 +1,4 @@
-//! The member map and the exchanges that bring it round, message by message.
+//! The member map and the gossip exchanges that spread it, message by message.
 
 use super::*;
 use crate::config::Detector;
@@ -97,7 +97,7 @@ fn rounds_are_out_of_step_and_count_the_heartbeat_up() {
 fn live_peers_are_asked_every_round_and_one_in_ten_asks_a_dead_one_too() {
     let mut bench = gossiping();
     let a = NodeId(0);
-    // Only B and C are heard of for a while: D and E are believed down.
+    // Only the heartbeats of B and C arrive for a while, so D and E are believed down.
     for at in 1..40 {
         bench.now = Now::at(Time::ZERO + Span::from_secs(at));
         let facts = [1, 2].map(|node| Fact {
@@ -123,7 +123,7 @@ fn live_peers_are_asked_every_round_and_one_in_ten_asks_a_dead_one_too() {
         }
     }
     assert_eq!(live, 400);
-    // Binomial: mean 40, standard deviation 6; five of them.
+    // Binomial with mean 40 and standard deviation 6. Allow five standard deviations.
     assert!((10..=70).contains(&dead), "{dead} of 400");
 }
 
@@ -263,8 +263,7 @@ fn who_hears_of_a_newer_plan_follows_it_and_keeps_it_on_its_disk() {
 #[test]
 fn a_put_is_forwarded_past_a_node_believed_down() {
     let mut bench = gossiping();
-    // The fourth node of the walk is no replica of the key. It has not heard of the first for long, but of the others
-    // just now.
+    // The fourth node of the walk is not a replica of the key. It has recent heartbeats from all nodes but the first.
     let (outside, first, second) = (bench.list[3], bench.list[0], bench.list[1]);
     bench.now = Now::at(Time::ZERO + Span::from_secs(18));
     let pulse = Pulse { boot: 0, heartbeat: 1 };

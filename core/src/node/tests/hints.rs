@@ -195,7 +195,7 @@ fn a_hint_goes_home_when_its_owner_is_up_and_is_deleted_after_the_ack() {
     assert_eq!(bench.ignored(), [Ignored::NoSuchBatch]);
 }
 
-/// The owner has merged the hint, and this acknowledgement is all that is still under way.
+/// The owner has merged the hint, and this acknowledgement is all that is still in flight.
 fn merged() -> (Bench, Envelope) {
     let mut bench = holding();
     bench.hears(3, &[]);
@@ -298,7 +298,7 @@ fn a_hint_expires_after_its_window_and_says_so() {
     assert_eq!(bench.noted(|note| matches!(note, Note::HintExpired { .. })), 1);
 }
 
-/// The fourth node of the walk, at this moment, with hints that were stored by hand: for whom, of which key, and when.
+/// The fourth node of the walk at this time, with prefilled hints given as owner, key and timestamp.
 fn holds(hints: &[(usize, &str, Time)], now: Time) -> Bench {
     let mut bench = Bench::new(&sloppy(2, 2));
     let mut disk = Disk::default();

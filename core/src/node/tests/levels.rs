@@ -1,4 +1,4 @@
-//! Consistency levels across data centres.
+//! Consistency levels across datacenters.
 
 use super::super::outbox::{Outcome, Refusal};
 use super::*;
@@ -23,20 +23,20 @@ fn strict() -> Config {
     Config { n: 6, ..Config::bare() }
 }
 
-/// As [`strict`], with nodes that believe others down after a second of silence.
+/// Like [`strict`], with nodes that believe others down after a second of silence.
 fn watchful() -> Config {
     let second = Span::from_secs(1);
     Config { gossip: Some(second), failure_detector: Detector::Timeout(second), ..strict() }
 }
 
 impl Bench {
-    /// The owners in a data centre, as places in the walk.
+    /// The owners in a datacenter, as places in the walk.
     fn owners(&self, centre: u32) -> Vec<usize> {
         let ring = self.founders.ring();
         (0..6).filter(|at| ring.centre(self.list[*at]) == Some(centre)).collect()
     }
 
-    /// The node of a data centre that does not own the key.
+    /// The node of a datacenter that does not own the key.
     fn other(&self, centre: u32) -> usize {
         if self.founders.ring().centre(self.list[6]) == Some(centre) { 6 } else { 7 }
     }

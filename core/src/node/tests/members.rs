@@ -1,4 +1,4 @@
-//! Members that come and go, and what they take with them.
+//! Membership changes and their range transfers.
 
 use super::*;
 use crate::node::membership::{Status, Want};
@@ -25,7 +25,7 @@ fn peer(node: u32) -> Peer {
     Peer { node: NodeId(node), name: Arc::from(format!("n{node}")), zone: 0 }
 }
 
-/// The moves of each key name exactly its new owners, and only former owners as givers.
+/// The moves of each key lead to exactly its new owners, and only from former owners.
 fn follows_the_rings(plan: &Plan) {
     let next = plan.next_ring().expect("a change is under way");
     let next_n = if let Some(Change::Replicas(n)) = plan.pending() { *n } else { plan.replicas() };
@@ -148,7 +148,7 @@ fn a_write_goes_to_who_is_going_to_own_the_key_and_its_ack_is_extra() {
     let mut bench = gossiping();
     let me = bench.list[0];
     bench.handle(bench.list[5], Input::Admin(Admin::Wish(Want::Join)));
-    // The new node hears of the plan, but no key of any range comes to it.
+    // The new node learns of the plan, but receives no keys.
     bench.rounds_where(40, |envelope| envelope.message.kind() != Kind::Transfer);
     let plan = Arc::clone(bench.nodes[me.index()].membership().plan());
     assert!(plan.pending().is_some(), "it cannot be complete");
@@ -344,7 +344,7 @@ fn who_is_declared_dead_and_is_not_stays() {
     let mut bench = gossiping();
     let (declared, other) = (bench.list[0], bench.list[1]);
     bench.handle(other, Input::Admin(Admin::Remove(declared)));
-    // The two hear of each other before anybody else does.
+    // The two gossip with each other before any other node learns of it.
     bench.rounds_where(40, |envelope| {
         [envelope.from, envelope.to].iter().all(|node| [declared, other].contains(node))
     });
@@ -359,7 +359,7 @@ fn who_is_to_leave_leaves_though_it_lost_its_disk() {
     let mut bench = gossiping();
     let leaver = bench.list[0];
     bench.handle(leaver, Input::Admin(Admin::Wish(Want::Leave)));
-    // Others hear of the wish, but nobody gets any key yet.
+    // Other nodes learn of the request, but no keys are transferred yet.
     bench.rounds_where(20, |envelope| envelope.message.kind() == Kind::Gossip);
     bench.restart(leaver, Disk::default());
     bench.rounds(100);

@@ -1,4 +1,4 @@
-//! Tests that hand each message over by hand: the test is the network.
+//! Tests that deliver each message explicitly: the test plays the network.
 
 mod anti_entropy;
 mod blocking;
@@ -134,13 +134,13 @@ impl Bench {
         }
     }
 
-    /// A second passes, in which the `at`-th node of the walk hears of all others but these.
+    /// Advances one second, in which the `at`-th node of the walk receives heartbeats from all nodes but these.
     fn silence(&mut self, at: usize, down: &[usize]) {
         self.now = Now::at(self.now.mono + Span::from_secs(1));
         self.hears(at, down);
     }
 
-    /// The `at`-th node of the walk hears of all others but these.
+    /// Gives the `at`-th node of the walk heartbeats from all nodes but these.
     fn hears(&mut self, at: usize, down: &[usize]) {
         let down: Vec<NodeId> = down.iter().map(|at| self.list[*at]).collect();
         let me = self.list[at];

@@ -1,4 +1,4 @@
-//! Timers: they are pulled, so a wake may come at any time, and each mechanism has its own.
+//! Timers are polled, so a wake-up may come at any time. Each mechanism has its own timer.
 
 use super::*;
 use crate::config::Tombstones;

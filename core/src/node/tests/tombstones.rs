@@ -35,7 +35,7 @@ fn kept_tombstones_stay() {
 fn after_the_grace_period_each_forgets_by_its_own_clock_and_old_values_come_back() {
     let mut bench = bench(Mode::Grace(Span::from_secs(10)));
     deleted(&mut bench);
-    // The third replica never hears of the delete, the second one two seconds late.
+    // The third replica never receives the delete, and the second receives it two seconds late.
     bench.wire.retain(|envelope| envelope.to != bench.list[2] || envelope.message.kind() != Kind::Write);
     bench.pass(Span::from_secs(2));
     bench.deliver_all();
@@ -115,7 +115,7 @@ fn lost_messages_are_made_up_for() {
     bench.deliver_all();
     assert_eq!(holders(&bench), [0, 1, 2], "one member has not answered");
     bench.pass(Span::from_millis(500));
-    // All confirm, and then the second owner does not hear that it may go.
+    // All confirm, and then the request to drop the tombstone does not reach the second owner.
     while bench.wire.iter().any(|envelope| !dropping(envelope)) {
         let at = bench.wire.iter().position(|envelope| !dropping(envelope)).unwrap();
         let envelope = bench.wire.remove(at);

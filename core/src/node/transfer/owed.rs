@@ -1,13 +1,12 @@
-//! Debts: the versions that a node must still send to the owners of keys that it gives up.
+//! Handovers: versions that a node must still send to the owners of keys that it gives up.
 //!
-//! While a change is under way, the giver of a range owes its receiver every version that it merges. After the change,
-//! a former owner that still gets writes owes them to all owners. Debts are on the disk and outlast the change. They
-//! are sent in batches, each again and again until it is acknowledged. A node drops a key that it no longer owns only
-//! once it owes nobody any of it, and every member that it believes up knows of the change.
+//! While a change is pending, the previous owner of a range must forward every version that it merges to the receiver. After
+//! the change, a former owner that still gets writes must forward them to all owners. Pending handovers are stored on disk and
+//! outlast the change. They are sent in batches, which are retried until acknowledged. A node drops a key that it no longer
+//! owns only once no handover of it is pending and every member believed up knows of the change.
 //!
-//! State: the debts ([`Owed`]), on the disk; the batches under way. Invariant: if a node holds a key that it neither
-//! owns nor receives, it owes the key to somebody, or the owners have all that it has. So no copy is dropped before
-//! another one exists, in whatever order plans come.
+//! Invariant: if a node holds a key that it neither owns nor receives, either a handover of that key is pending or the owners
+//! already have all its versions. So no copy is dropped before another exists, in whatever order plans arrive.
 
 use super::{Roles, Standing, Transfer, Transfers, WHOLE, merge};
 use crate::config::StreamFrom;
@@ -23,7 +22,8 @@ use crate::version::Siblings;
 use alloc::vec::Vec;
 use rpds::RedBlackTreeSetSync;
 
-/// The debts of a node: which keys it must send to which nodes. Shared until changed, so a copy costs nothing.
+/// A node's pending handovers: which keys it must still send to which owners. They arise when it holds or receives writes for a
+/// range that it is giving up, or has given up. Each stays on disk until the recipient acknowledges it. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Owed {
@@ -31,18 +31,18 @@ pub struct Owed {
 }
 
 impl Owed {
-    /// Each node that is owed a key, with that key, in this order.
+    /// All pending handovers as pairs of recipient and key, sorted.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &Key)> {
         self.keys.iter().map(|(to, key)| (*to, key))
     }
 
-    /// Whether anybody is owed this key.
+    /// Whether a handover of this key is pending.
     #[must_use]
     pub fn has(&self, key: &Key) -> bool {
         self.creditors_of(key).next().is_some()
     }
 
-    /// Whether nothing is owed.
+    /// Whether no handover is pending.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.keys.is_empty()
@@ -59,7 +59,7 @@ impl Owed {
         self.keys.remove_mut(&(to, key.clone()));
     }
 
-    /// The nodes that are owed a key, in order. Takes one lookup per node, however many keys are owed.
+    /// The recipients of pending handovers, in order. Takes one lookup per recipient, regardless of the number of keys.
     pub fn creditors(&self) -> impl Iterator<Item = NodeId> + '_ {
         core::iter::successors(self.keys.first().map(|(to, _)| *to), |before| {
             let next = (NodeId(before.0.checked_add(1)?), Key::new(""));
@@ -89,8 +89,8 @@ impl Transfers {
         self.purged = crate::order::inserted(owed.filter(|key| disk.keys.get(key).is_none()).cloned());
     }
 
-    /// Records who is owed a key whose versions have changed here. Without gossip nothing is sent, and more nodes than
-    /// the plan says may take a write as owners: their debts are sent once there is gossip again.
+    /// Records the handovers required for a key that changed here. Without gossip nothing is sent, and more nodes than the plan
+    /// lists may accept a write as owners. Their handovers are sent once gossip is back on.
     pub(in crate::node) fn on_changed(
         &mut self,
         turn: &Turn<'_>,
@@ -126,8 +126,8 @@ impl Transfers {
         }
     }
 
-    /// The sender of these versions may drop them once they are acknowledged. A receiver that is yet to become an owner
-    /// may never become one, so it owes them to the present owners.
+    /// Handles keys that the sender may drop once they are acknowledged. A pending owner's change may still be aborted, so it
+    /// must hand them over to the current owners.
     pub(in crate::node) fn on_given<'k>(
         turn: &Turn<'_>,
         disk: &mut Disk,
@@ -143,7 +143,7 @@ impl Transfers {
         }
     }
 
-    /// Adapts the debts for the stored keys to a new plan.
+    /// Updates the pending handovers of all stored keys for a new plan.
     pub(in crate::node) fn on_plan(
         &mut self,
         turn: &Turn<'_>,
@@ -155,7 +155,7 @@ impl Transfers {
         let keys: Vec<Key> = disk.keys.iter().map(|(key, _)| key.clone()).collect();
         let moves = Follows { me: turn.me, before, plan: roles.plan };
         for key in &keys {
-            // Also without gossip: these debts are sent once there is gossip again.
+            // This applies without gossip too: the handovers are sent once gossip is back on.
             match roles.planned(turn.me, key) {
                 Standing::Owner => {
                     let owes = |to: NodeId| {
@@ -169,8 +169,8 @@ impl Transfers {
                         disk.owed.remove(to, key);
                     }
                 }
-                // A former owner that is to own the key again may hold versions that nobody else has, and that change
-                // may yet be aborted. So a node that is to own the key owes what it holds, like one that is not.
+                // A former owner that is about to own the key again may hold versions that no other node has, and that change
+                // may still be aborted. So a pending owner hands over what it holds, just like a non-owner.
                 standing @ (Standing::Receiving | Standing::Stranger) => {
                     let handed_over = moves.handed_over(key);
                     if standing == Standing::Stranger || (handed_over && !roles.plan.has(turn.me)) {
@@ -187,7 +187,7 @@ impl Transfers {
         self.maybe_paid.clone_from(&self.strange);
     }
 
-    /// Sends what is owed. Drops the keys that are no longer needed here, and returns them.
+    /// Sends pending handovers. Drops and returns the keys that are no longer needed here.
     pub(in crate::node) fn settle_debts(
         &mut self,
         turn: &mut Turn<'_>,
@@ -202,7 +202,7 @@ impl Transfers {
         self.drop_strange(turn, disk, roles)
     }
 
-    /// Merges keys that another node owed this one, and acknowledges them.
+    /// Merges and acknowledges keys that another node hands over.
     pub(in crate::node) fn on_owed(
         turn: &mut Turn<'_>,
         disk: &mut Disk,
@@ -216,7 +216,7 @@ impl Transfers {
         turn.out.send(turn.me, from, Message::TransferAck { batch });
     }
 
-    /// A node has merged a batch that it was owed. Its keys are no longer owed, unless they have changed since.
+    /// Handles the acknowledgement of a batch. The handovers of its keys are complete, unless they have changed since.
     pub(in crate::node) fn on_ack(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, from: NodeId, batch: u64) {
         let Some(sent) = self.paying.acknowledged(turn, from, batch, true) else {
             let why = Ignored::NotAwaited;
@@ -258,8 +258,8 @@ impl Transfers {
         }
     }
 
-    /// Drops keys once all members that are believed up know the plan. A node that is no member keeps its disk as it is
-    /// until it is to become one again.
+    /// Drops handed-over keys once all members believed up know the plan. A non-member leaves its disk unchanged until it is
+    /// asked to rejoin.
     fn drop_strange(
         &mut self,
         turn: &mut Turn<'_>,
@@ -274,8 +274,8 @@ impl Transfers {
         self.drop_handed_over(turn, disk, plan)
     }
 
-    /// Drops the keys that this node neither owns nor receives nor owes: their owners have all of them. Returns what
-    /// was dropped. A node that joins again must not bring back keys whose tombstones were collected meanwhile.
+    /// Drops and returns the keys that this node neither owns, receives nor has yet to hand over: their owners have all the
+    /// versions. A node that rejoins must not resurrect keys whose tombstones were collected meanwhile.
     pub(in crate::node) fn drop_handed_over(
         &mut self,
         turn: &mut Turn<'_>,
@@ -300,7 +300,7 @@ impl Transfers {
     }
 }
 
-/// Two successive plans, for a key that this node does not own by the later one.
+/// Two successive plans, for a key that this node does not own under the later one.
 struct Follows<'a> {
     me: NodeId,
     before: &'a Plan,
@@ -308,16 +308,16 @@ struct Follows<'a> {
 }
 
 impl Follows<'_> {
-    /// Whether the owners of the key have all that this node held under the earlier plan, except what it still owes.
+    /// Whether the key's owners have everything that this node held under the earlier plan, apart from pending handovers.
     fn handed_over(&self, key: &Key) -> bool {
         let Self { me, before, plan } = *self;
         let moving = before.moving(key);
         let received = moving.iter().any(|moved| moved.to == me);
         let given = moving.iter().any(|moved| moved.from == Some(me));
         let (past, log) = (before.log(), plan.log());
-        // The change under way was aborted: what this node had received by it is still where it came from.
+        // The pending change was aborted: whatever this node received for it is still at its source.
         let aborted = log.starts_with(past) && log.get(past.len()) != before.pending();
-        // The change took effect: the receiver has the key, and all that was owed and acknowledged since.
+        // The change took effect: the receiver has the key, and every handover acknowledged since.
         let switched =
             log.starts_with(past) && log.get(past.len()) == before.pending() && before.pending().is_some();
         match before.owns(me, key) {
@@ -328,7 +328,7 @@ impl Follows<'_> {
     }
 }
 
-/// A debt to a node that no longer owns the key becomes a debt to its owners.
+/// Redirects handovers for nodes that no longer own the key to its current owners.
 fn retarget(turn: &Turn<'_>, disk: &mut Disk, plan: &Plan, key: &Key) {
     let owners = plan.owners(key, WHOLE);
     let gone: Vec<NodeId> = creditors_of(disk, key).into_iter().filter(|to| !owners.contains(to)).collect();

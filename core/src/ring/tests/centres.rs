@@ -1,9 +1,9 @@
-//! Preference lists across data centres.
+//! Preference lists across datacenters.
 
 use super::*;
 use proptest::prelude::*;
 
-/// Node `i` is in the zone `zones[i]`; zone `z` belongs to data centre `z / 3`.
+/// Node `i` is in the zone `zones[i]`; zone `z` belongs to datacenter `z / 3`.
 fn ring_of(placement: Placement, zones: &[u32], copies: &[u32]) -> Ring {
     let names = names(u32::try_from(zones.len()).unwrap());
     let members: Vec<Member<'_>> =
@@ -17,12 +17,12 @@ fn centres(copies: &[u32]) -> Vec<Centre> {
     (0..).zip(copies).map(centre).collect()
 }
 
-/// How many nodes of the list are in that data centre or zone.
+/// How many nodes of the list are in that datacenter or zone.
 fn count(list: &[NodeId], is_in: impl Fn(NodeId) -> bool) -> usize {
     list.iter().filter(|node| is_in(**node)).count()
 }
 
-/// Every preference list has as many nodes of each data centre as that has copies, its racks taking turns.
+/// Every preference list has as many nodes of each datacenter as that has copies, its racks taking turns.
 fn check_lists(ring: &Ring) {
     let sum: u32 = ring.centres().iter().map(|centre| centre.copies).sum();
     let holders: Vec<NodeId> =

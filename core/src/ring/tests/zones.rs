@@ -10,7 +10,7 @@ fn zoned(placement: Placement, vnodes: u32, zones: &[u32]) -> Ring {
     Ring::founded(placement, vnodes, 5, &members)
 }
 
-/// The definition, slowly: from the walk without zones take the first node of each zone, then the others.
+/// A slow reference implementation: from the walk without zones, take the first node of each zone, then the others.
 fn by_definition(ring: &Ring, position: u64) -> Vec<NodeId> {
     let plain: Vec<NodeId> = walk_by_definition(ring, position).iter().map(|token| token.node).collect();
     let mut zones = BTreeSet::new();

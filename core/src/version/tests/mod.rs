@@ -1,4 +1,4 @@
-//! Versions over random histories: `laws` and `histories` test what they promise, `modes` how the unsound modes err.
+//! Tests over random histories: `laws` and `histories` check the guarantees, and `modes` shows how the unsafe modes fail.
 
 mod histories;
 mod laws;

@@ -1,4 +1,4 @@
-//! The modes that err: each test shows the error of one, and that sound rules do not make it.
+//! The unsafe modes: each test shows an anomaly of one mode, and that the safe rules avoid it.
 
 use super::world::{World, Writes, acts};
 use crate::config::{Config, Counters, Versions};
@@ -38,7 +38,7 @@ impl Replica {
         Self { rules: Rules::of(config), actor: actor(node), minted: 0, held: Siblings::new() }
     }
 
-    /// A put through it when its wall clock shows `wall` µs. Returns what the client is told.
+    /// Coordinates a put at wall-clock time `wall` µs. Returns the client's response.
     fn put(&mut self, wall: u64, seen: &VersionVector, value: &str) -> VersionVector {
         let content = if value.is_empty() { Content::Tombstone } else { Content::Value(Value::new(value)) };
         let dot = self.rules.mint(self.actor, self.minted, &self.held, seen);
@@ -223,7 +223,7 @@ proptest! {
         prop_assert_eq!(all.versions().first().map(|version| version.wall), latest);
     }
 
-    /// Complete plain vectors pile up what is long overwritten, and lose nothing that nobody has seen.
+    /// Untruncated plain vectors accumulate obsolete siblings, but lose no unseen write.
     #[test]
     fn complete_plain_vectors_keep_all_that_nobody_has_seen(acts in acts()) {
         let world = World::run_by(Rules::of(&plain()), &acts);
@@ -234,7 +234,7 @@ proptest! {
 
     #[test]
     fn a_limit_that_is_never_reached_changes_nothing(acts in acts()) {
-        // A restart is an actor of its own, so there may be one for every act.
+        // Each restart creates an actor, so there may be one per step.
         let limited = config(Versions::Dotted, 64, Counters::PerActor);
         let (world, free) = (World::run_by(Rules::of(&limited), &acts), World::run(&acts));
         for (state, free) in world.states().into_iter().zip(free.states()) {

@@ -1,6 +1,6 @@
-//! A small world of replicas and clients of one key, and beside each of them the truth: the plain set of writes that
-//! it knows, and for every write the set of writes it saw. Histories made here are valid ones: a dot is minted once,
-//! every context comes from a read, and what travels is what a replica held at some time.
+//! A model of the replicas and clients of one key, with explicit causal histories as the reference: the set of writes that each
+//! knows, and forevery write the set that it saw. Generated histories are valid: a dot is minted once, every context comes from
+//! a read, and every message is a state that some replica once had.
 
 use crate::id::RequestId;
 use crate::id::{Actor, NodeId, Value};
