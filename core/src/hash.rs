@@ -107,7 +107,7 @@ mod tests {
 
     /// The vectors come from the reference implementation (libxxhash 0.8), so that a dependency update cannot move a key.
     #[test]
-    fn positions_and_tokens_are_the_same_for_ever() {
+    fn positions_and_tokens_are_the_same_forever() {
         let long = "k".repeat(Key::MAX_BYTES);
         let positions = ["", "A", "cart", "milk and tea", &long].map(|text| position(&Key::new(text)));
         assert_eq!(

@@ -32,9 +32,9 @@ pub enum Level {
 
 /// A number of responses that a request needs, optionally from one datacenter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Share {
+pub(crate) struct Quota {
     /// The datacenter they must come from; `None` for any.
-    pub(crate) centre: Option<u32>,
+    pub(crate) datacenter: Option<u32>,
     /// How many.
     pub(crate) count: u32,
 }
@@ -58,32 +58,32 @@ impl Level {
     }
 
     /// The responses required on this ring, for replication factor `n` and a coordinator in datacenter `home`.
-    pub(crate) fn shares(self, ring: &Ring, n: u32, home: Option<u32>) -> SmallVec<[Share; 2]> {
+    pub(crate) fn quotas(self, ring: &Ring, n: u32, home: Option<u32>) -> SmallVec<[Quota; 2]> {
         let centres = (0..).zip(ring.centres());
-        let share = |(at, copies)| Share { centre: Some(at), count: self.of(copies) };
+        let quota = |(at, copies)| Quota { datacenter: Some(at), count: self.of(copies) };
         if ring.centres().is_empty() {
-            return smallvec![Share { centre: None, count: self.of(n) }];
+            return smallvec![Quota { datacenter: None, count: self.of(n) }];
         }
         match self {
             Self::LocalOne | Self::LocalQuorum => {
                 let home = home.unwrap_or(u32::MAX);
-                smallvec![share((home, ring.copies(home)))]
+                smallvec![quota((home, ring.copies(home)))]
             }
             Self::EachQuorum => {
                 let with_copies = centres.filter(|(_, centre)| centre.copies > 0);
-                with_copies.map(|(at, centre)| share((at, centre.copies))).collect()
+                with_copies.map(|(at, centre)| quota((at, centre.copies))).collect()
             }
             Self::Count(_) | Self::One | Self::Quorum | Self::All | Self::Any => {
-                smallvec![Share { centre: None, count: self.of(n) }]
+                smallvec![Quota { datacenter: None, count: self.of(n) }]
             }
         }
     }
 }
 
-impl Share {
+impl Quota {
     /// Whether a response from `node` can count towards this quota.
-    pub(crate) fn takes(self, ring: &Ring, node: NodeId) -> bool {
-        self.centre.is_none() || self.centre == ring.centre(node)
+    pub(crate) fn accepts(self, ring: &Ring, node: NodeId) -> bool {
+        self.datacenter.is_none() || self.datacenter == ring.centre(node)
     }
 }
 
@@ -102,8 +102,8 @@ mod tests {
         let centres: Vec<Centre> = (0..).zip(copies).map(centre).collect();
         let ring = Ring::in_centres(Placement::Even, 1, 0, &members, &centres);
         let n = if copies.is_empty() { 5 } else { copies.iter().sum() };
-        let shares = level.shares(&ring, n, Some(home));
-        shares.into_iter().map(|share| (share.centre, share.count)).collect()
+        let quotas = level.quotas(&ring, n, Some(home));
+        quotas.into_iter().map(|quota| (quota.datacenter, quota.count)).collect()
     }
 
     #[test]
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn without_data_centres_the_cluster_is_one() {
+    fn without_datacenters_the_cluster_is_one() {
         for (level, count) in [
             (Level::LocalOne, 1),
             (Level::LocalQuorum, 3),

@@ -11,9 +11,9 @@
 //! maintained from then on.
 
 mod exchange;
-mod kept;
+mod tree_cache;
 
-pub(super) use kept::Ownership;
+pub(super) use tree_cache::Ownership;
 
 use super::message::Kind;
 use super::note::{Ignored, Note};
@@ -30,8 +30,8 @@ use alloc::borrow::Cow;
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
-use exchange::With;
-use kept::{Kept, Trees};
+use exchange::Conversation;
+use tree_cache::{TreeCache, Trees};
 
 /// Identifies an anti-entropy exchange for observers. The protocol does not depend on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -93,11 +93,11 @@ const ASK_DEAD: u64 = 10;
 pub struct AntiEntropy {
     next: Option<Time>,
     begun: u64,
-    kept: Option<Kept>,
+    cache: Option<TreeCache>,
 }
 
 /// The node state that a step of an exchange needs, besides the turn.
-pub(super) struct Sides<'a> {
+pub(super) struct LocalReplica<'a> {
     pub(super) place: Ownership<'a>,
     pub(super) store: &'a mut Store,
     /// The actor that this node mints dots as, and how many it has minted.
@@ -120,7 +120,7 @@ impl AntiEntropy {
     /// The Merkle tree for each peer; a missing entry means an empty tree. `None` while no trees are maintained.
     #[must_use]
     pub fn trees(&self) -> Option<&BTreeMap<NodeId, Tree>> {
-        self.kept.as_ref().map(|kept| &kept.trees().by_peer)
+        self.cache.as_ref().map(|cache| &cache.trees().by_peer)
     }
 
     /// The time of the next periodic exchange; `None` if they are off.
@@ -151,92 +151,92 @@ impl AntiEntropy {
             self.next = first.map(|first| now + first);
         }
         if config.anti_entropy.is_some() {
-            self.kept.get_or_insert_with(|| Kept::build(place, store));
+            self.cache.get_or_insert_with(|| TreeCache::build(place, store));
         } else if before.and_then(interval).is_some() {
-            self.kept = None;
+            self.cache = None;
         }
     }
 
     /// Updates the trees after a change to these keys, or to the ranges that the node owns.
     pub(super) fn follow(&mut self, place: Ownership<'_>, store: &Store, changed: &[Key], health: Health) {
-        if let Some(kept) = &mut self.kept {
-            kept.follow(place, store, changed, health);
+        if let Some(cache) = &mut self.cache {
+            cache.follow(place, store, changed, health);
         }
     }
 
     /// Starts an exchange, if one is due, with a random peer that is believed up. The failure detector can be wrong for a long
     /// time, so one time in [`ASK_DEAD`], and whenever no peer is believed up, all peers are candidates.
-    pub(super) fn on_woke(&mut self, turn: &mut Turn<'_>, sides: &Sides<'_>, random: &mut Random) {
+    pub(super) fn on_woke(&mut self, turn: &mut Turn<'_>, local: &LocalReplica<'_>, random: &mut Random) {
         let (Some(due), Some(interval)) = (self.next, turn.config.anti_entropy) else { return };
         let now = turn.now.mono;
         if due > now {
             return;
         }
         self.next = Some((due + interval).max(now + Span::from_micros(1)));
-        let mut peers = self.peers(sides.place).into_owned();
+        let mut peers = self.peers(local.place).into_owned();
         let any = random.below(ASK_DEAD) == 0 || !peers.iter().any(|peer| turn.up(*peer));
         peers.retain(|peer| any || turn.up(*peer));
         let drawn = random.below(peers.len() as u64);
         if let Some(peer) = usize::try_from(drawn).ok().and_then(|at| peers.get(at)) {
-            self.begin(turn, sides, *peer, false);
+            self.begin(turn, local, *peer, false);
         }
     }
 
     /// Starts an exchange with every peer, at an operator's request.
-    pub(super) fn on_repair(&mut self, turn: &mut Turn<'_>, sides: &Sides<'_>) {
-        for peer in self.peers(sides.place).into_owned() {
-            self.begin(turn, sides, peer, true);
+    pub(super) fn on_repair(&mut self, turn: &mut Turn<'_>, local: &LocalReplica<'_>) {
+        for peer in self.peers(local.place).into_owned() {
+            self.begin(turn, local, peer, true);
         }
     }
 
     fn peers(&self, place: Ownership<'_>) -> Cow<'_, [NodeId]> {
         let peers = || place.ring.peers(place.me, place.n).into();
-        self.kept.as_ref().map_or_else(peers, |kept| kept.peers().into())
+        self.cache.as_ref().map_or_else(peers, |cache| cache.peers().into())
     }
 
-    fn begin(&mut self, turn: &mut Turn<'_>, sides: &Sides<'_>, peer: NodeId, asked: bool) {
+    fn begin(&mut self, turn: &mut Turn<'_>, local: &LocalReplica<'_>, peer: NodeId, asked: bool) {
         self.begun += 1;
-        let exchange = ExchangeId { by: sides.me.0, number: self.begun, asked };
+        let exchange = ExchangeId { by: local.me.0, number: self.begun, asked };
         turn.out.note(Note::ExchangeBegins { exchange, with: peer });
-        let root = self.trees_now(sides).by_peer.get(&peer).map_or(0, Tree::root);
-        With { peer, exchange }.say(turn, Comparison::Root(root));
+        let root = self.current_trees(local).by_peer.get(&peer).map_or(0, Tree::root);
+        Conversation { peer, exchange }.send(turn, Comparison::Root(root));
     }
 
-    fn trees_now(&mut self, sides: &Sides<'_>) -> &Trees {
-        self.kept.get_or_insert_with(|| Kept::build(sides.place, sides.store)).catch_up()
+    fn current_trees(&mut self, local: &LocalReplica<'_>) -> &Trees {
+        self.cache.get_or_insert_with(|| TreeCache::build(local.place, local.store)).flush()
     }
 
     pub(super) fn on_message(
         &mut self,
         turn: &mut Turn<'_>,
-        sides: &mut Sides<'_>,
+        local: &mut LocalReplica<'_>,
         peer: NodeId,
         exchange: ExchangeId,
         comparison: Comparison,
     ) {
-        let with = With { peer, exchange };
-        if !self.peers(sides.place).contains(&peer) {
+        let with = Conversation { peer, exchange };
+        if !self.peers(local.place).contains(&peer) {
             // One of the two has an outdated plan: according to this node's, they share no key.
             let why = Ignored::NotAnOwner;
             return turn.out.note(Note::Ignored { kind: Kind::Merkle, from: peer, request: None, why });
         }
-        let trees = self.trees_now(sides);
+        let trees = self.current_trees(local);
         match comparison {
             Comparison::Root(theirs) => {
                 let tree = trees.by_peer.get(&peer);
                 let same = tree.map_or(0, Tree::root) == theirs;
                 if with.compared(turn, 0, u32::from(same), u32::from(!same)) {
                     let children =
-                        tree.map_or([0; 16], |tree| sides.place.ring.merkle().children(tree, 0, 0));
-                    with.say(turn, Comparison::Children { level: 0, nodes: vec![(0, children)] });
+                        tree.map_or([0; 16], |tree| local.place.ring.merkle().children(tree, 0, 0));
+                    with.send(turn, Comparison::Children { level: 0, nodes: vec![(0, children)] });
                 }
             }
             Comparison::Children { level, nodes } => {
-                with.on_children(turn, trees, sides, level, &nodes);
+                with.on_children(turn, trees, local, level, &nodes);
             }
-            Comparison::Keys { buckets, keys } => with.on_keys(turn, trees, sides, &buckets, &keys),
+            Comparison::Keys { buckets, keys } => with.on_keys(turn, trees, local, &buckets, &keys),
             Comparison::Versions { versions, wanted, back } => {
-                with.on_versions(turn, sides, versions, wanted, back);
+                with.on_versions(turn, local, versions, wanted, back);
             }
         }
     }

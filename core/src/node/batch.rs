@@ -28,7 +28,7 @@ pub(super) struct Deliveries {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Delivery {
     /// The batch that is not acknowledged yet: its number and its content.
-    under_way: Option<(u64, Vec<(Key, Siblings)>)>,
+    in_flight: Option<(u64, Vec<(Key, Siblings)>)>,
     /// When the next attempt is made; `None` while the receiver is believed down.
     next: Option<Time>,
     failures: u32,
@@ -65,7 +65,7 @@ impl Deliveries {
     /// Forgets the batch in flight to a node if it contains this key, so that a later acknowledgement is ignored.
     pub(super) fn forget(&mut self, to: NodeId, key: &Key) {
         if let Some(delivery) = self.to.get_mut(&to) {
-            delivery.under_way.take_if(|(_, sent)| sent.iter().any(|(of, _)| of == key));
+            delivery.in_flight.take_if(|(_, sent)| sent.iter().any(|(of, _)| of == key));
         }
     }
 
@@ -87,11 +87,11 @@ impl Deliveries {
             return None;
         }
         // The last attempt has failed if its time has passed and its batch is still not acknowledged.
-        let in_vain = delivery.next.is_some() && delivery.under_way.is_some();
-        delivery.failures = delivery.failures.saturating_add(u32::from(in_vain));
+        let failed = delivery.next.is_some() && delivery.in_flight.is_some();
+        delivery.failures = delivery.failures.saturating_add(u32::from(failed));
         let keys = of(keys);
         // A batch that is sent again unchanged keeps its number, so that a late acknowledgement still counts.
-        let batch = match &delivery.under_way {
+        let batch = match &delivery.in_flight {
             Some((batch, before)) if *before == keys => *batch,
             Some(_) | None => {
                 self.batches += 1;
@@ -99,7 +99,7 @@ impl Deliveries {
             }
         };
         delivery.next = Some(turn.now.mono + wait(turn.config.timeout, delivery.failures));
-        delivery.under_way = Some((batch, keys.clone()));
+        delivery.in_flight = Some((batch, keys.clone()));
         Some(Attempt { batch, keys, failures: delivery.failures })
     }
 
@@ -113,7 +113,7 @@ impl Deliveries {
         all: bool,
     ) -> Option<Vec<(Key, Siblings)>> {
         let delivery = self.to.get_mut(&from)?;
-        let (_, sent) = delivery.under_way.take_if(|(sent, _)| *sent == batch)?;
+        let (_, sent) = delivery.in_flight.take_if(|(sent, _)| *sent == batch)?;
         if all {
             (delivery.next, delivery.failures) = (None, 0);
         } else {

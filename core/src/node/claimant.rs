@@ -31,7 +31,7 @@ pub fn claimant(members: &Members) -> Option<NodeId> {
 
 /// The next plan, if this node is the claimant and has something to decide. `n` is the configured N.
 pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members, n: u32) -> Option<Plan> {
-    if claimant(members) != Some(turn.me) || !knows(turn, membership) {
+    if claimant(members) != Some(turn.me) || !plan_is_current(turn, membership) {
         return None;
     }
     let (plan, by) = (membership.plan(), Actor { node: turn.me, boot: membership.boot() });
@@ -62,7 +62,7 @@ pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members
         Change::Join(_) | Change::Leave(_) | Change::Replicas(_) => true,
     };
     // An infeasible request must not preempt the change, which would otherwise be aborted and restarted forever.
-    let granted = |by: NodeId| wanted(members, by).is_some_and(|change| fits(plan, &change));
+    let granted = |by: NodeId| wanted(members, by).is_some_and(|change| is_feasible(plan, &change));
     let mut first = dead(members).filter(|(dead, by)| comes_first(dead) && needs(*dead) && granted(*by));
     first.next().map(|_| plan.abort(by))
 }
@@ -87,7 +87,7 @@ pub(super) fn last_boot(membership: &Membership, members: &Members, node: NodeId
 
 /// Whether this node can trust its plan to be current. After a restart it may have lost or missed plans, even its own. So it
 /// decides only after every member that it believes up has reported no newer plan.
-fn knows(turn: &Turn<'_>, membership: &Membership) -> bool {
+fn plan_is_current(turn: &Turn<'_>, membership: &Membership) -> bool {
     let mut others = membership.plan().members().iter().filter(|member| **member != turn.me).peekable();
     if membership.boot() == 0 || others.peek().is_none() {
         return true;
@@ -105,13 +105,14 @@ fn next(members: &Members, plan: &Plan, n: u32) -> Option<Change> {
         Want::Join | Want::Leave => 2,
     };
     let nodes = (0..3).flat_map(|at| members.wishes().filter(move |(_, want)| turn(*want) == at));
-    let wished =
-        nodes.into_iter().find_map(|(node, _)| wanted(members, node).filter(|change| fits(plan, change)));
+    let wished = nodes
+        .into_iter()
+        .find_map(|(node, _)| wanted(members, node).filter(|change| is_feasible(plan, change)));
     wished.or_else(|| (n > plan.replicas()).then_some(Change::Replicas(n)))
 }
 
 /// Whether the change is feasible with the current members. An infeasible request waits until they change.
-fn fits(plan: &Plan, change: &Change) -> bool {
+fn is_feasible(plan: &Plan, change: &Change) -> bool {
     let ring = plan.ring();
     match change {
         Change::Join(_) => ring.members().len() < ring.placement().most_members() as usize,
@@ -131,8 +132,8 @@ fn leaves_owners(ring: &Ring, gone: &[NodeId], new: Option<u32>) -> bool {
 /// Whether `node` has an outstanding membership request that is feasible with the current members.
 #[must_use]
 pub fn grantable(members: &Members, node: NodeId) -> bool {
-    let fits = |change: &Change| members.plan().is_none_or(|plan| fits(plan, change));
-    wanted(members, node).as_ref().is_some_and(fits)
+    let is_feasible = |change: &Change| members.plan().is_none_or(|plan| is_feasible(plan, change));
+    wanted(members, node).as_ref().is_some_and(is_feasible)
 }
 
 /// The change requested for a node.
@@ -163,7 +164,7 @@ fn still_wished(members: &Members, plan: &Plan, change: &Change, n: u32) -> bool
 }
 
 /// Emits notes for the differences between two successive plans.
-pub(super) fn tell(turn: &mut Turn<'_>, before: &Plan, plan: &Plan) {
+pub(super) fn note_changes(turn: &mut Turn<'_>, before: &Plan, plan: &Plan) {
     let mut news = plan.log()[before.log().len().min(plan.log().len())..].iter().peekable();
     if news.peek().is_none()
         && let Some(change) = before.pending()

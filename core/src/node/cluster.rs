@@ -358,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn n_is_told_once() {
+    fn the_plan_takes_n_from_the_settings() {
         let config = Config { n: 2, r: 1, w: 1, ..Config::default() };
         let cluster = Cluster::new(config, &["A", "B", "C"]).unwrap();
         let node = cluster.start(start(0, 0), Disk::default()).unwrap();

@@ -45,7 +45,7 @@ enum Due {
     /// Half the timeout.
     HalfTime,
     /// The full timeout.
-    TimeLimit,
+    Timeout,
 }
 
 impl Coordinator {
@@ -79,7 +79,7 @@ impl Coordinator {
     pub(super) fn next_wake(&self) -> Option<(Time, Wake)> {
         self.wakes.first().map(|&(at, request, due)| match due {
             Due::HalfTime => (at, Wake::HalfTime(request)),
-            Due::TimeLimit => (at, Wake::TimeLimit(request)),
+            Due::Timeout => (at, Wake::TimeLimit(request)),
         })
     }
 
@@ -108,7 +108,7 @@ impl Coordinator {
         }
         let (content, context) = match ask {
             Ask::Get | Ask::GetAt(_) => {
-                slots.tell(&mut turn, id);
+                slots.note_fallbacks(&mut turn, id);
                 return self.begin_get(turn, disk, (actor, *minted), id, key, (slots, need));
             }
             Ask::Put { value, context } | Ask::PutAt { value, context, .. } => {
@@ -116,10 +116,10 @@ impl Coordinator {
             }
             Ask::Delete { context } | Ask::DeleteAt { context, .. } => (Content::Tombstone, context),
         };
-        match seen_by(context, &key, actor, *minted) {
+        match validate_context(context, &key, actor, *minted) {
             Err(refusal) => refuse(&mut turn, id, refusal),
             Ok(seen) => {
-                slots.tell(&mut turn, id);
+                slots.note_fallbacks(&mut turn, id);
                 let versions =
                     self.write(&mut turn, disk, (actor, minted), (id, &key, content), &seen, &slots);
                 if keeps_hints(turn.config) {
@@ -200,9 +200,9 @@ impl Coordinator {
         }
         let timeout = turn.config.timeout;
         let deadline = turn.now.mono + timeout;
-        let hands_on = matches!(work, Work::Put(_)) && keeps_hints(turn.config);
-        let half_time = hands_on.then(|| turn.now.mono + Span::from_micros(timeout.as_micros() / 2));
-        self.wakes.insert((deadline, request, Due::TimeLimit));
+        let uses_fallbacks = matches!(work, Work::Put(_)) && keeps_hints(turn.config);
+        let half_time = uses_fallbacks.then(|| turn.now.mono + Span::from_micros(timeout.as_micros() / 2));
+        self.wakes.insert((deadline, request, Due::Timeout));
         self.wakes.extend(half_time.map(|at| (at, request, Due::HalfTime)));
         let (counted, heard) = (SmallVec::new(), SmallVec::new());
         let read_repair = turn.config.read_repair;
@@ -246,27 +246,27 @@ impl Coordinator {
         {
             self.wakes.pop_first();
             match due {
-                Due::HalfTime => self.hand_on(turn, request),
-                Due::TimeLimit => self.give_up(turn, disk, request),
+                Due::HalfTime => self.retry_on_fallbacks(turn, request),
+                Due::Timeout => self.on_timeout(turn, disk, request),
             }
         }
     }
 
     /// At half the timeout, sends a put to fallbacks for the slots that have not responded.
-    fn hand_on(&mut self, turn: &mut Turn<'_>, request: RequestId) {
+    fn retry_on_fallbacks(&mut self, turn: &mut Turn<'_>, request: RequestId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         let Work::Put(versions) = &pending.work else { return };
-        for (fallback, owner) in pending.slots.hand_on(turn, &pending.key, request) {
+        for (fallback, owner) in pending.slots.retry_on_fallbacks(turn, &pending.key, request) {
             let (key, versions) = (pending.key.clone(), versions.clone());
             let message = Message::Write { request, key, versions, hint_for: Some(owner) };
             turn.out.send(turn.me, fallback, message);
         }
     }
 
-    fn give_up(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
+    fn on_timeout(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         if !pending.answered {
-            let outcome = pending.out_of_time(turn);
+            let outcome = pending.timeout_outcome(turn);
             pending.answer(turn, request, outcome);
         }
         if let (Work::Put(versions), Some(_)) = (&pending.work, pending.half_time) {
@@ -280,7 +280,7 @@ impl Coordinator {
 
     fn close(&mut self, turn: &mut Turn<'_>, request: RequestId) {
         let Some(pending) = self.pending.remove(&request) else { return };
-        self.wakes.remove(&(pending.deadline, request, Due::TimeLimit));
+        self.wakes.remove(&(pending.deadline, request, Due::Timeout));
         if let Some(half_time) = pending.half_time {
             self.wakes.remove(&(half_time, request, Due::HalfTime));
         }
@@ -301,7 +301,12 @@ fn keeps_hints(config: &Config) -> bool {
 
 /// Validates the client's context and returns its vector. It must belong to the key, and cover no write that this actor has yet
 /// to make.
-fn seen_by(context: Option<Context>, key: &Key, actor: Actor, minted: u64) -> Result<VersionVector, Refusal> {
+fn validate_context(
+    context: Option<Context>,
+    key: &Key,
+    actor: Actor,
+    minted: u64,
+) -> Result<VersionVector, Refusal> {
     let Some(context) = context else { return Ok(VersionVector::new()) };
     if context.key() != key {
         return Err(Refusal::ContextOfAnotherKey);

@@ -16,8 +16,8 @@
 //! Separately, a member that leaves a request unanswered is avoided without waiting for suspicion: see
 //! [`FailureDetector::avoids`].
 
-mod opinion;
-mod opinions;
+mod liveness;
+mod liveness_table;
 mod unanswered;
 
 use super::Wake;
@@ -27,8 +27,8 @@ use crate::config::{Config, Detector};
 use crate::id::NodeId;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
-use opinion::{BILLION, Gaps, LN_10, Opinion};
-use opinions::Opinions;
+use liveness::{BILLION, Gaps, LN_10, Liveness};
+use liveness_table::LivenessTable;
 use unanswered::Unanswered;
 
 /// A node's local view of which members are up.
@@ -37,40 +37,40 @@ pub struct FailureDetector {
     /// The gap that is assumed before one is measured. `None` without gossip or without a detector; every member then
     /// counts as up.
     interval: Option<Span>,
-    opinions: Opinions,
+    table: LivenessTable,
     /// The earliest time at which a member will be suspected, unless a heartbeat arrives.
     next: Option<Time>,
     unanswered: Unanswered,
 }
 
 impl FailureDetector {
-    /// Starts monitoring at `now`, with every member up. `rhythm` is the expected gap between heartbeats, used until one is
+    /// Starts monitoring at `now`, with every member up. `expected_gap` is the expected gap between heartbeats, used until one is
     /// measured; `None` without gossip.
     pub(super) fn new(
         now: Time,
         config: &Config,
-        rhythm: Option<Span>,
+        expected_gap: Option<Span>,
         members: impl Iterator<Item = NodeId>,
     ) -> Self {
-        let interval = listens(config, rhythm);
+        let interval = monitored_gap(config, expected_gap);
         let mut detector = Self { interval, ..Self::default() };
         if let Some(interval) = detector.interval {
-            let first = Opinion::new(now, config.failure_detector, interval);
-            detector.opinions = Opinions::alike(members, &first);
+            let first = Liveness::new(now, config.failure_detector, interval);
+            detector.table = LivenessTable::uniform(members, &first);
         }
-        detector.plan();
+        detector.schedule();
         detector
     }
 
     /// Whether this member is believed up, as of the start of the last turn. An unmonitored member counts as up.
     #[must_use]
     pub fn up(&self, member: NodeId) -> bool {
-        self.opinions.get(member).is_none_or(|opinion| opinion.up)
+        self.table.get(member).is_none_or(|liveness| liveness.up)
     }
 
     /// The members that are not believed up, as of the beginning of the turn, ordered by id.
     pub(super) fn silent(&self) -> impl Iterator<Item = NodeId> {
-        self.opinions.down()
+        self.table.down()
     }
 
     /// Whether this member let a request time out and has sent nothing since. Requests are then routed to other nodes, even if
@@ -87,7 +87,7 @@ impl FailureDetector {
 
     /// Records that a request was sent to this member.
     pub(super) fn on_sent(&mut self, now: Time, config: &Config, member: NodeId) {
-        if self.opinions.get(member).is_some_and(|opinion| opinion.up) {
+        if self.table.get(member).is_some_and(|liveness| liveness.up) {
             self.unanswered.on_sent(now, member, config.timeout);
         }
     }
@@ -105,40 +105,43 @@ impl FailureDetector {
     /// Whether this member would be believed up at `now`, assuming no heartbeat has arrived since the last turn.
     #[must_use]
     pub fn believes_up(&self, now: Time, member: NodeId) -> bool {
-        self.opinions.get(member).is_none_or(|opinion| opinion.up && now.since(opinion.heard) < opinion.limit)
+        self.table
+            .get(member)
+            .is_none_or(|liveness| liveness.up && now.since(liveness.heard) < liveness.limit)
     }
 
     /// The members suspected to be down at `now`, ordered by id.
     pub fn suspected(&self, now: Time) -> impl Iterator<Item = NodeId> + '_ {
-        let suspected = move |opinion: &Opinion| !opinion.up || now.since(opinion.heard) >= opinion.limit;
-        self.opinions.iter().filter(move |(_, opinion)| suspected(opinion)).map(|(member, _)| member)
+        let suspected =
+            move |liveness: &Liveness| !liveness.up || now.since(liveness.heard) >= liveness.limit;
+        self.table.iter().filter(move |(_, liveness)| suspected(liveness)).map(|(member, _)| member)
     }
 
     /// When this member's heartbeat last advanced here, or when monitoring began. `None` if it is not monitored.
     #[must_use]
     pub fn heard(&self, member: NodeId) -> Option<Time> {
-        self.opinions.get(member).map(|opinion| opinion.heard)
+        self.table.get(member).map(|liveness| liveness.heard)
     }
 
     /// How long this member can currently be silent before it is suspected. `None` if it is not monitored.
     #[must_use]
     pub fn limit(&self, member: NodeId) -> Option<Span> {
-        self.opinions.get(member).map(|opinion| opinion.limit)
+        self.table.get(member).map(|liveness| liveness.limit)
     }
 
     /// The mean gap between its heartbeats, rounded down to whole microseconds.
     #[must_use]
     pub fn mean_gap(&self, member: NodeId) -> Option<Span> {
-        let (sum, count) = self.opinions.get(member)?.gaps.total(self.interval?);
+        let (sum, count) = self.table.get(member)?.gaps.total(self.interval?);
         Some(Span::from_micros(sum.as_micros() / u64::from(count)))
     }
 
     /// This member's phi at `now`, in thousandths, even if the detector uses a fixed timeout. `None` if it is not monitored.
     #[must_use]
     pub fn phi_thousandths(&self, now: Time, member: NodeId) -> Option<u64> {
-        let opinion = self.opinions.get(member)?;
-        let (sum, count) = opinion.gaps.total(self.interval?);
-        let silence = u128::from(now.since(opinion.heard).as_micros());
+        let liveness = self.table.get(member)?;
+        let (sum, count) = liveness.gaps.total(self.interval?);
+        let silence = u128::from(now.since(liveness.heard).as_micros());
         let mean_by_count = (u128::from(sum.as_micros()) * LN_10).max(1);
         let phi = silence * u128::from(count) * 1_000 * BILLION / mean_by_count;
         Some(u64::try_from(phi).unwrap_or(u64::MAX))
@@ -154,20 +157,20 @@ impl FailureDetector {
         &mut self,
         now: Time,
         config: &Config,
-        rhythm: Option<Span>,
+        expected_gap: Option<Span>,
         members: impl Iterator<Item = NodeId>,
     ) {
-        let interval = listens(config, rhythm);
+        let interval = monitored_gap(config, expected_gap);
         if interval.is_none() || self.interval.is_none() {
-            *self = Self::new(now, config, rhythm, members);
+            *self = Self::new(now, config, expected_gap, members);
             return;
         }
         self.interval = interval;
         let interval = interval.unwrap_or_default();
-        for (_, opinion) in self.opinions.iter_mut() {
-            opinion.limit = opinion.gaps.limit(config.failure_detector, interval);
+        for (_, liveness) in self.table.iter_mut() {
+            liveness.limit = liveness.gaps.limit(config.failure_detector, interval);
         }
-        self.plan();
+        self.schedule();
     }
 
     /// Handles a change of the member map, which can change the expected gap between heartbeats.
@@ -175,72 +178,78 @@ impl FailureDetector {
         &mut self,
         now: Time,
         config: &Config,
-        rhythm: Option<Span>,
+        expected_gap: Option<Span>,
         members: impl Iterator<Item = NodeId>,
     ) {
-        if listens(config, rhythm) != self.interval {
-            self.configure(now, config, rhythm, members);
+        if monitored_gap(config, expected_gap) != self.interval {
+            self.configure(now, config, expected_gap, members);
         }
     }
 
     /// Starts monitoring this member, unless it is monitored already.
     pub(super) fn watch(&mut self, now: Time, config: &Config, member: NodeId) {
         let Some(interval) = self.interval else { return };
-        self.opinions.entry_with(member, || Opinion::new(now, config.failure_detector, interval));
-        self.plan();
+        self.table.entry_with(member, || Liveness::new(now, config.failure_detector, interval));
+        self.schedule();
     }
 
     /// Records that these members' heartbeats advanced. The flag says whether the member has restarted.
-    pub(super) fn hear(&mut self, now: Time, config: &Config, news: &[(NodeId, bool)], out: &mut Outbox) {
+    pub(super) fn on_heartbeats(
+        &mut self,
+        now: Time,
+        config: &Config,
+        news: &[(NodeId, bool)],
+        out: &mut Outbox,
+    ) {
         let Some(interval) = self.interval.filter(|_| !news.is_empty()) else { return };
         for &(member, restarted) in news {
-            let opinion = || Opinion::new(now, config.failure_detector, interval);
-            let opinion = self.opinions.entry_with(member, opinion);
-            let elapsed = now.since(opinion.heard);
-            if !opinion.up {
-                let limit = opinion.limit;
+            let liveness = || Liveness::new(now, config.failure_detector, interval);
+            let liveness = self.table.entry_with(member, liveness);
+            let elapsed = now.since(liveness.heard);
+            if !liveness.up {
+                let limit = liveness.limit;
                 out.note(Note::Trusts { member, elapsed, limit, restarted });
             }
             if restarted {
                 self.unanswered.forget(member);
-                opinion.gaps = Gaps::default();
-            } else if opinion.up {
-                let first = opinion.gaps.is_empty();
-                opinion.gaps.add(if first { interval } else { elapsed });
+                liveness.gaps = Gaps::default();
+            } else if liveness.up {
+                let first = liveness.gaps.is_empty();
+                liveness.gaps.add(if first { interval } else { elapsed });
             }
-            opinion.up = true;
-            opinion.heard = now;
-            opinion.limit = opinion.gaps.limit(config.failure_detector, interval);
+            liveness.up = true;
+            liveness.heard = now;
+            liveness.limit = liveness.gaps.limit(config.failure_detector, interval);
         }
-        self.plan();
+        self.schedule();
     }
 
     /// Suspects the members that have been silent for too long, unless this node was paused itself.
     pub(super) fn settle(&mut self, now: Time, out: &mut Outbox) {
         self.unanswered.settle(now, out);
         let Some(next) = self.next.filter(|next| *next <= now) else { return };
-        let stood_still = self.interval.is_some_and(|interval| now.since(next) > interval);
-        for (member, opinion) in self.opinions.iter_mut() {
-            let (elapsed, limit) = (now.since(opinion.heard), opinion.limit);
-            if opinion.up && stood_still {
-                opinion.heard = now;
-            } else if opinion.up && elapsed >= limit {
-                opinion.up = false;
+        let was_paused = self.interval.is_some_and(|interval| now.since(next) > interval);
+        for (member, liveness) in self.table.iter_mut() {
+            let (elapsed, limit) = (now.since(liveness.heard), liveness.limit);
+            if liveness.up && was_paused {
+                liveness.heard = now;
+            } else if liveness.up && elapsed >= limit {
+                liveness.up = false;
                 self.unanswered.forget(member);
                 out.note(Note::Suspects { member, elapsed, limit });
             }
         }
-        self.plan();
+        self.schedule();
     }
 
-    fn plan(&mut self) {
-        self.next = self.opinions.first_deadline();
+    fn schedule(&mut self) {
+        self.next = self.table.first_deadline();
     }
 }
 
 /// The expected gap between heartbeats; `None` if there are no heartbeats, or no detector that needs them.
-fn listens(config: &Config, rhythm: Option<Span>) -> Option<Span> {
-    rhythm.filter(|_| config.failure_detector != Detector::Off)
+fn monitored_gap(config: &Config, expected_gap: Option<Span>) -> Option<Span> {
+    expected_gap.filter(|_| config.failure_detector != Detector::Off)
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@
 //! once every members ÷ 64 rounds. The answer then also includes news about unlisted members, so news spreads as fast as in a
 //! small cluster. Heartbeats arrive less often, and the phi accrual detector waits correspondingly longer.
 
-use super::membership::{Fact, Known, Learnt, Member, Members, Membership};
+use super::membership::{Fact, GossipChanges, Known, Member, Members, Membership};
 use super::message::Message;
 use super::note::Note;
 use super::plan::{Plan, Rank};
@@ -157,7 +157,7 @@ impl Gossip {
         view: &mut View<'_>,
         from: NodeId,
         exchange: Exchange,
-    ) -> Learnt {
+    ) -> GossipChanges {
         match exchange {
             Exchange::Digest { lines, rank } => {
                 if rank <= view.membership.plan().rank() {
@@ -165,13 +165,13 @@ impl Gossip {
                 }
                 let answer = self.answer(turn.me, view, &lines, rank);
                 turn.out.send(turn.me, from, Message::Gossip(answer));
-                Learnt::default()
+                GossipChanges::default()
             }
             Exchange::Answer { facts, lacks, rank, plan } => {
                 let learnt = self.learn(turn, view, &facts, plan);
                 view.membership.heard_from(from);
                 let facts: Vec<Fact> =
-                    lacks.iter().filter_map(|line| view.membership.beyond(view.members, line)).collect();
+                    lacks.iter().filter_map(|line| view.membership.newer_fact(view.members, line)).collect();
                 let plan = newer(view, rank);
                 if !facts.is_empty() || plan.is_some() {
                     turn.out.send(turn.me, from, Message::Gossip(Exchange::Update { facts, plan }));
@@ -192,7 +192,7 @@ impl Gossip {
         view: &mut View<'_>,
         facts: &[Fact],
         plan: Option<Arc<Plan>>,
-    ) -> Learnt {
+    ) -> GossipChanges {
         let mut heeded = Vec::new();
         let facts = if turn.config.health.is(Mutant::IgnoresBoots) {
             let ahead = |fact: &&Fact| fact.pulse.heartbeat > view.membership.pulse(fact.node).heartbeat;
@@ -241,7 +241,7 @@ impl Gossip {
         let (mut facts, mut lacks) = (Vec::new(), Vec::new());
         for line in lines {
             let mine = membership.known(view.members, line.node);
-            facts.extend(Membership::more(view.members, mine, line));
+            facts.extend(Membership::newer_fact_given(view.members, mine, line));
             if line.pulse > mine.pulse || line.version > mine.version {
                 lacks.push(mine);
             }
@@ -249,7 +249,7 @@ impl Gossip {
         let mut named: Vec<NodeId> = lines.iter().map(|line| line.node).collect();
         named.sort_unstable();
         let unnamed = |node: &NodeId| named.binary_search(node).is_err();
-        let tell = |node: NodeId| membership.beyond(view.members, &Known { node, ..Known::default() });
+        let tell = |node: NodeId| membership.newer_fact(view.members, &Known { node, ..Known::default() });
         if lines.len() < MAX_LINES {
             // The digest lists every member that its sender knows.
             facts.extend(view.members.ids().filter(unnamed).filter_map(tell));
@@ -268,7 +268,7 @@ fn newer(view: &View<'_>, theirs: Rank) -> Option<Arc<Plan>> {
 
 /// The expected gap between a member's heartbeats: the interval times the number of digests needed to list all members. `None`
 /// without gossip.
-pub(super) fn rhythm(config: &Config, members: &Members) -> Option<Span> {
+pub(super) fn expected_gap(config: &Config, members: &Members) -> Option<Span> {
     config.gossip.map(|interval| interval.times(members.len().div_ceil(MAX_LINES) as u64))
 }
 

@@ -31,7 +31,7 @@ use alloc::vec::Vec;
 /// The state of hint replay: the batch in flight to each owner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct HintedHandoff {
-    under_way: Deliveries,
+    in_flight: Deliveries,
 }
 
 impl HintedHandoff {
@@ -43,7 +43,7 @@ impl HintedHandoff {
         if disk.hints.is_empty() {
             return None;
         }
-        let due = |owner: NodeId| self.under_way.due(owner).map(|at| (at, Wake::Handoff(owner)));
+        let due = |owner: NodeId| self.in_flight.due(owner).map(|at| (at, Wake::Handoff(owner)));
         let expiry = disk.hints.next_expiry(window).map(|at| (at, Wake::HintExpiry));
         disk.hints.owners().filter_map(due).chain(expiry).min()
     }
@@ -52,19 +52,19 @@ impl HintedHandoff {
     /// Called at the end of a turn.
     pub(super) fn settle(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, actor: Actor) {
         if disk.hints.is_empty() {
-            return self.under_way.retain(|_| false);
+            return self.in_flight.retain(|_| false);
         }
         for (owner, key) in disk.hints.expire(turn.now.mono, turn.config.hint_window) {
             // The same hint may be stored again; an earlier acknowledgement must not delete it.
-            self.under_way.forget(owner, &key);
+            self.in_flight.forget(owner, &key);
             turn.out.note(Note::HintExpired { owner, key });
         }
-        pass_on(turn, disk);
+        reassign_orphaned(turn, disk);
         let owners: Vec<NodeId> = disk.hints.owners().collect();
-        self.under_way.retain(|to| owners.contains(&to));
+        self.in_flight.retain(|to| owners.contains(&to));
         for owner in owners {
             let hints = disk.hints.of(owner).map(|(key, hint)| (key, &hint.versions));
-            let Some(Attempt { batch, keys, failures }) = self.under_way.attempt(turn, actor, owner, hints)
+            let Some(Attempt { batch, keys, failures }) = self.in_flight.attempt(turn, actor, owner, hints)
             else {
                 continue;
             };
@@ -89,7 +89,7 @@ impl HintedHandoff {
         batch: u64,
         refused: &[Key],
     ) {
-        let Some(sent) = self.under_way.acknowledged(turn, from, batch, refused.is_empty()) else {
+        let Some(sent) = self.in_flight.acknowledged(turn, from, batch, refused.is_empty()) else {
             let why = Ignored::NoSuchBatch;
             return turn.out.note(Note::Ignored { kind: Kind::HintAck, from, request: None, why });
         };
@@ -130,7 +130,7 @@ pub(super) fn on_hint(
 
 /// Turns hints for a node that has left the ring into hints for the present owners of their keys. If this node is one
 /// of them, it merges them itself.
-fn pass_on(turn: &mut Turn<'_>, disk: &mut Disk) {
+fn reassign_orphaned(turn: &mut Turn<'_>, disk: &mut Disk) {
     let gone = |owner: &NodeId| turn.ring.members().binary_search(owner).is_err();
     let gone: Vec<NodeId> = disk.hints.owners().filter(gone).collect();
     for owner in gone {

@@ -37,9 +37,9 @@ pub struct Hint {
 
 /// The result of storing a hint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Kept {
+enum HintUpdate {
     /// The existing hint already covers the write.
-    Already,
+    Unchanged,
     /// There was no existing hint.
     New,
     /// The write was merged into the existing hint, superseding it.
@@ -99,24 +99,31 @@ impl Hints {
         versions: &Siblings,
     ) {
         let superseded = match self.merge(turn.rules(), owner, key, versions, turn.now.mono) {
-            Kept::Already => return,
-            Kept::New => false,
-            Kept::Superseding => true,
+            HintUpdate::Unchanged => return,
+            HintUpdate::New => false,
+            HintUpdate::Superseding => true,
         };
         turn.out.note(Note::HintStored { request, owner, key: key.clone(), superseded });
     }
 
     /// Merges `versions` into the hint for `owner`. If the hint changes, its window restarts at `now`.
-    fn merge(&mut self, rules: Rules, owner: NodeId, key: &Key, versions: &Siblings, now: Time) -> Kept {
+    fn merge(
+        &mut self,
+        rules: Rules,
+        owner: NodeId,
+        key: &Key,
+        versions: &Siblings,
+        now: Time,
+    ) -> HintUpdate {
         let place = (owner, key.clone());
         let (versions, kept) = match self.hints.get(&place) {
-            Some(hint) if rules.descends(&hint.versions, versions) => return Kept::Already,
+            Some(hint) if rules.descends(&hint.versions, versions) => return HintUpdate::Unchanged,
             Some(hint) => {
                 let mut merged = hint.versions.clone();
                 rules.merge(&mut merged, versions);
-                (merged, Kept::Superseding)
+                (merged, HintUpdate::Superseding)
             }
-            None => (versions.clone(), Kept::New),
+            None => (versions.clone(), HintUpdate::New),
         };
         self.put(owner, key, versions, now);
         kept

@@ -120,13 +120,13 @@ pub struct Membership {
     /// This node's boot number.
     boot: u32,
     /// Whether this node has lost its disk: it restarted with an empty one.
-    forgetful: bool,
+    lost_disk: bool,
     /// The nodes that have reported, since this node started, that they have no newer plan.
     heard: BTreeSet<NodeId>,
     /// Caches whether any node has a membership request; `None` if it must be recomputed.
     wished: Option<bool>,
     /// The latest epoch whose plan this node has asked others for.
-    chased: u32,
+    requested_epoch: u32,
 }
 
 /// An entry of a gossip digest: the latest versions that a node has for one member. The default means that nothing is known.
@@ -155,7 +155,7 @@ pub struct Fact {
 
 /// What a gossip message changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Learnt {
+pub(super) struct GossipChanges {
     /// The members whose pulse advanced, each with whether it has a newer boot.
     pub(super) advanced: Vec<(NodeId, bool)>,
     /// The members with a newer entry, in the order of the facts.
@@ -208,7 +208,7 @@ impl Membership {
     /// Starts with the members on the disk, and the founders.
     pub(super) fn new(me: NodeId, boot: u32, founders: Founders, members: &mut Members) -> Self {
         let Founders { members: founding, others, plan } = founders;
-        let forgetful = boot > 0 && members.plan.is_none();
+        let lost_disk = boot > 0 && members.plan.is_none();
         members.merge(&founding);
         if let Some(own) = others.get(&me) {
             members.merge_one(me, own);
@@ -216,7 +216,7 @@ impl Membership {
         let plan = members.plan.as_ref().unwrap_or(&plan);
         let pulses = Arc::new([(me, Pulse { boot, heartbeat: 0 })].into_iter().collect());
         let (plan, heard) = (Arc::clone(plan), BTreeSet::new());
-        Self { plan, pulses, boot, forgetful, heard, wished: None, chased: 0 }
+        Self { plan, pulses, boot, lost_disk, heard, wished: None, requested_epoch: 0 }
     }
 
     /// The ring as this node sees it.
@@ -256,12 +256,12 @@ impl Membership {
     }
 
     /// The state of a member that is newer here than in `theirs`, if any.
-    pub(super) fn beyond(&self, members: &Members, theirs: &Known) -> Option<Fact> {
-        Self::more(members, self.known(members, theirs.node), theirs)
+    pub(super) fn newer_fact(&self, members: &Members, theirs: &Known) -> Option<Fact> {
+        Self::newer_fact_given(members, self.known(members, theirs.node), theirs)
     }
 
-    /// Like [`Self::beyond`], given this node's own digest entry.
-    pub(super) fn more(members: &Members, mine: Known, theirs: &Known) -> Option<Fact> {
+    /// Like [`Self::newer_fact`], given this node's own digest entry.
+    pub(super) fn newer_fact_given(members: &Members, mine: Known, theirs: &Known) -> Option<Fact> {
         let newer = mine.version > theirs.version;
         let member = if newer { members.map.get(&mine.node).cloned() } else { None };
         (newer || mine.pulse > theirs.pulse).then_some(Fact { node: mine.node, pulse: mine.pulse, member })
@@ -269,11 +269,11 @@ impl Membership {
 
     /// Merges newer facts. A node is the authority on its own boot number, heartbeat and entry. But if it lost its disk, it
     /// adopts a membership request that others remember.
-    pub(super) fn learn(&mut self, me: NodeId, members: &mut Members, facts: &[Fact]) -> Learnt {
-        let mut learnt = Learnt::default();
+    pub(super) fn learn(&mut self, me: NodeId, members: &mut Members, facts: &[Fact]) -> GossipChanges {
+        let mut learnt = GossipChanges::default();
         for fact in facts {
             if fact.node == me {
-                self.correct(me, members, fact);
+                self.supersede_own_entry(me, members, fact);
                 continue;
             }
             if fact.member.as_ref().is_some_and(|member| members.merge_one(fact.node, member)) {
@@ -303,7 +303,7 @@ impl Membership {
     }
 
     /// Recomputes, if necessary, whether any node has a membership request.
-    pub(super) fn look_for_wishes(&mut self, members: &Members) {
+    pub(super) fn refresh_wished(&mut self, members: &Members) {
         self.wished.get_or_insert_with(|| members.has_wishes());
     }
 
@@ -313,9 +313,9 @@ impl Membership {
     }
 
     /// Marks this epoch's plan as requested. Returns whether it is later than all epochs requested before.
-    pub(super) fn chases(&mut self, epoch: u32) -> bool {
-        let later = epoch > self.chased;
-        self.chased = self.chased.max(epoch);
+    pub(super) fn mark_requested(&mut self, epoch: u32) -> bool {
+        let later = epoch > self.requested_epoch;
+        self.requested_epoch = self.requested_epoch.max(epoch);
         later
     }
 
@@ -335,7 +335,7 @@ impl Membership {
     }
 
     /// Updates this node's own entry.
-    pub(super) fn say(&mut self, me: NodeId, members: &mut Members, change: impl FnOnce(&mut Member)) {
+    pub(super) fn update_own(&mut self, me: NodeId, members: &mut Members, change: impl FnOnce(&mut Member)) {
         let Some(known) = members.map.get(&me) else { return };
         let mut own = Member::clone(known);
         change(&mut own);
@@ -348,7 +348,7 @@ impl Membership {
 
     /// Sets the membership request of a node that is down. The stamp jumps ahead, to outrank any updates that the node made but
     /// never gossiped.
-    pub(super) fn say_for(&mut self, node: NodeId, members: &mut Members, want: Option<Want>) {
+    pub(super) fn set_wish_of(&mut self, node: NodeId, members: &mut Members, want: Option<Want>) {
         const MORE_THAN_UNHEARD: u32 = 1 << 16;
         let Some(known) = members.map.get(&node) else { return };
         let mut member = Member::clone(known);
@@ -361,13 +361,13 @@ impl Membership {
 
     /// Handles a newer entry for this node than its own, which means that its disk was lost or rolled back. Issues an even
     /// newer entry.
-    fn correct(&mut self, me: NodeId, members: &mut Members, fact: &Fact) {
+    fn supersede_own_entry(&mut self, me: NodeId, members: &mut Members, fact: &Fact) {
         let (Some(theirs), Some(known)) = (&fact.member, members.map.get(&me)) else { return };
         if theirs.stamp > known.stamp {
             let mut own = Member::clone(known);
             // A request to remove this node as dead is obsolete, since it is running.
             let theirs_wish = theirs.wish.filter(|wish| wish.want != Want::Remove);
-            own.wish = if self.forgetful { own.wish.or(theirs_wish) } else { own.wish };
+            own.wish = if self.lost_disk { own.wish.or(theirs_wish) } else { own.wish };
             own.stamp = theirs.stamp.next(self.boot);
             Arc::make_mut(&mut members.map).insert(me, Arc::new(own));
             self.wished = None;

@@ -3,6 +3,7 @@
 //! The node only routes inputs. Each mechanism has its own module, owns its state and never references another mechanism: data
 //! passes between them as arguments and return values.
 
+mod accessors;
 pub mod anti_entropy;
 pub mod batch;
 pub mod claimant;
@@ -17,7 +18,6 @@ pub mod hints;
 pub mod input;
 pub mod membership;
 pub mod message;
-mod moving;
 mod need;
 pub mod note;
 pub mod outbox;
@@ -25,13 +25,13 @@ pub mod pending;
 pub mod plan;
 pub mod quorums;
 mod read_repair;
+mod rebalancing;
 mod replica;
 pub mod sloppy_quorum;
 pub mod store;
 pub mod tombstones;
 pub mod transfer;
 mod upkeep;
-mod view;
 
 use crate::config::Config;
 use crate::id::{Actor, NodeId};
@@ -113,7 +113,7 @@ impl Node {
         let gossip = Gossip::new(start.at, &config, &mut random);
         let others = disk.members.ids().filter(|member| *member != start.id);
         let detector =
-            FailureDetector::new(start.at, &config, gossip::rhythm(&config, &disk.members), others);
+            FailureDetector::new(start.at, &config, gossip::expected_gap(&config, &disk.members), others);
         let handoff = HintedHandoff::new();
         let (coordinator, transfers, wanted) =
             (Coordinator::new(), Transfers::default(), Quorums::of(&config));
@@ -137,7 +137,7 @@ impl Node {
             transfers,
             wanted,
         };
-        node.take_up(start.at);
+        node.resume_transfers(start.at);
         node
     }
 
@@ -161,8 +161,8 @@ impl Node {
             Input::Woke => self.on_woke(now, out),
             Input::Configured(config) => self.on_configured(now, config, out),
             Input::Repair => {
-                self.anti_entropy(now, out, |anti_entropy, turn, sides, _| {
-                    anti_entropy.on_repair(turn, sides);
+                self.anti_entropy(now, out, |anti_entropy, turn, local, _| {
+                    anti_entropy.on_repair(turn, local);
                 });
             }
             Input::Admin(admin) => self.on_admin(now, admin, out),
@@ -173,7 +173,7 @@ impl Node {
         self.settle_members(now, out);
         if alone && self.collection.is_due(now.mono) {
             self.collect(now, out, Collection::settle);
-            self.follow_store(now, out);
+            self.propagate_store_changes(now, out);
         }
         for item in &out.items()[before..] {
             if let Out::Send(Envelope { to, message, .. }) = item
@@ -218,8 +218,8 @@ impl Node {
             gossip.ask(&mut turn, &view, to);
         }
         gossip.on_woke(&mut turn, &mut view, random);
-        self.anti_entropy(now, out, |anti_entropy, turn, sides, random| {
-            anti_entropy.on_woke(turn, sides, random);
+        self.anti_entropy(now, out, |anti_entropy, turn, local, random| {
+            anti_entropy.on_woke(turn, local, random);
         });
     }
 
@@ -227,21 +227,21 @@ impl Node {
         let wanted = core::mem::replace(&mut self.wanted, Quorums::of(&config));
         let before = core::mem::replace(&mut self.config, config);
         self.disk.quorums = Some(Quorums::of(&before).until(wanted, self.wanted));
-        self.limit_replicas();
+        self.apply_quorums();
         if self.config.gossip != before.gossip {
             self.gossip.configure(now.mono, &self.config, &mut self.random);
         }
         let me = self.actor.node;
         let others = self.disk.members.ids().filter(|member| *member != me);
-        let rhythm = gossip::rhythm(&self.config, &self.disk.members);
-        self.detector.configure(now.mono, &self.config, rhythm, others);
+        let expected_gap = gossip::expected_gap(&self.config, &self.disk.members);
+        self.detector.configure(now.mono, &self.config, expected_gap, others);
         let Self { config, random, disk, membership, anti_entropy, .. } = self;
         let place = Ownership { me, ring: membership.ring(), n: config.n };
         anti_entropy.configure(now.mono, Some(&before), config, place, &disk.keys, random);
         if self.config.tombstones != before.tombstones {
             self.collection.configure(now.mono, &self.config, place, &self.disk.keys);
         }
-        self.receive_otherwise(now, &before, out);
+        self.reconfigure_transfers(now, &before, out);
     }
 
     /// Handles a gossip message: passes new heartbeats to the failure detector, and applies a newer plan.
@@ -253,14 +253,14 @@ impl Node {
         let learnt = gossip.on_message(&mut turn, &mut view, from, exchange);
         if !learnt.members.is_empty() {
             let others = disk.members.ids().filter(|member| *member != actor.node);
-            detector.on_members(now.mono, config, gossip::rhythm(config, &disk.members), others);
+            detector.on_members(now.mono, config, gossip::expected_gap(config, &disk.members), others);
         }
         for member in learnt.members.into_iter().filter(|member| *member != actor.node) {
             detector.watch(now.mono, config, member);
         }
-        detector.hear(now.mono, config, &learnt.advanced, out);
+        detector.on_heartbeats(now.mono, config, &learnt.advanced, out);
         if let Some(before) = learnt.plan {
-            self.follow(now, &before, out);
+            self.apply_plan(now, &before, out);
         }
     }
 
@@ -270,16 +270,16 @@ impl Node {
             Message::Forward { request } => self.on_request(now, request, Some(from), out),
             Message::Gossip(exchange) => self.on_gossip(now, from, exchange, out),
             Message::Merkle { exchange, comparison } => {
-                self.anti_entropy(now, out, |anti_entropy, turn, sides, _| {
-                    anti_entropy.on_message(turn, sides, from, exchange, comparison);
+                self.anti_entropy(now, out, |anti_entropy, turn, local, _| {
+                    anti_entropy.on_message(turn, local, from, exchange, comparison);
                 });
             }
-            Message::Collect { tombstone } => self.collect(now, out, |collection, turn, held| {
-                collection.on_collect(turn, held, from, tombstone);
+            Message::Collect { tombstone } => self.collect(now, out, |collection, turn, state| {
+                collection.on_collect(turn, state, from, tombstone);
             }),
             Message::CollectAck { tombstone, confirmed } => {
-                self.collect(now, out, |collection, turn, held| {
-                    collection.on_ack(turn, held, from, &tombstone, confirmed);
+                self.collect(now, out, |collection, turn, state| {
+                    collection.on_ack(turn, state, from, &tombstone, confirmed);
                 });
             }
             Message::Transfer(transfer) => self.on_transfer(now, from, transfer, out),
@@ -300,7 +300,7 @@ impl Node {
     fn on_delivered(&mut self, now: Now, envelope: Envelope, out: &mut Outbox) {
         let Envelope { from, epoch, message, .. } = envelope;
         if epoch > self.membership.plan().epoch() && message.kind() != Kind::Gossip {
-            self.chase(now, from, epoch, out);
+            self.request_plan(now, from, epoch, out);
         }
         let Some(message) = self.on_other(now, from, message, out) else { return };
         let Self {
@@ -313,16 +313,20 @@ impl Node {
         let roles = Roles { plan: membership.plan(), members: &members };
         match message {
             Message::Write { request, key, versions, hint_for } => {
-                let told = (request, &key, &versions);
-                if !replica::on_versions(&mut turn, disk, me, told, hint_for) {
+                let write = (request, &key, &versions);
+                if !replica::on_versions(&mut turn, disk, me, write, hint_for) {
                     return turn.ignore(Kind::Write, from, request, Ignored::ClaimsFutureWrites);
                 }
                 let owner = hint_for.is_none_or(|owner| owner == actor.node);
-                let why = if owner { moving::unserved(&turn, roles, &key, epoch, false) } else { None };
-                if owner && roles.may_own_elsewhere(epoch) {
-                    Transfers::on_given(&turn, disk, roles.plan, [&key].into_iter());
+                let why = if owner { rebalancing::unserved(&turn, roles, &key, epoch, false) } else { None };
+                if owner && roles.may_count_as_owner(epoch) {
+                    Transfers::on_handed_over(&turn, disk, roles.plan, [&key].into_iter());
                 }
-                turn.out.send(actor.node, from, moving::or_not(Message::WriteAck { request }, why));
+                turn.out.send(
+                    actor.node,
+                    from,
+                    rebalancing::unless_unserved(Message::WriteAck { request }, why),
+                );
             }
             Message::Repair { request, key, versions } => {
                 if !replica::on_versions(&mut turn, disk, me, (request, &key, &versions), None) {
@@ -332,8 +336,8 @@ impl Node {
             }
             Message::Read { request, key } => {
                 let versions = disk.held(turn.rules(), &key);
-                let why = moving::unserved(&turn, roles, &key, epoch, true);
-                let reply = moving::or_not(Message::ReadReply { request, versions }, why);
+                let why = rebalancing::unserved(&turn, roles, &key, epoch, true);
+                let reply = rebalancing::unless_unserved(Message::ReadReply { request, versions }, why);
                 turn.out.send(actor.node, from, reply);
             }
             Message::WriteAck { request } => coordinator.on_write_ack(turn, from, request),
@@ -343,14 +347,14 @@ impl Node {
             Message::RepairAck { request } => coordinator.on_repair_ack(turn, disk, from, request),
             Message::Hint { batch, hints } => {
                 let given = hinted_handoff::on_hint(&mut turn, disk, me, from, (batch, hints));
-                Transfers::on_given(&turn, disk, roles.plan, given.iter());
+                Transfers::on_handed_over(&turn, disk, roles.plan, given.iter());
             }
             Message::HintAck { batch, refused } => {
                 handoff.on_hint_ack(&mut turn, disk, from, batch, &refused);
             }
             Message::NotServed { request, read, why } => {
                 let kind = if read { Kind::ReadReply } else { Kind::WriteAck };
-                turn.ignore(kind, from, request, moving::as_ignored(why));
+                turn.ignore(kind, from, request, rebalancing::as_ignored(why));
             }
             Message::TransferAck { batch } => transfers.on_ack(&mut turn, disk, from, batch),
             Message::Forward { .. }

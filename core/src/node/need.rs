@@ -1,13 +1,13 @@
 //! Counts responses towards R or W.
 //!
-//! Keeps one tally for each [quota](Share) of the consistency level. Invariant: a quota tied to a datacenter never counts a
+//! Keeps one tally for each [quota](Quota) of the consistency level. Invariant: a quota tied to a datacenter never counts a
 //! response from another.
 
 use super::Turn;
 use super::outbox::Refusal;
 use super::sloppy_quorum::Slots;
 use crate::config::Level;
-use crate::config::level::Share;
+use crate::config::level::Quota;
 use crate::id::NodeId;
 use crate::mutant::Mutant;
 use crate::ring::Ring;
@@ -21,7 +21,7 @@ pub(super) struct Need {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Tally {
-    share: Share,
+    quota: Quota,
     /// The number of slots that can satisfy the quota.
     slots: u32,
     /// How many answers have counted.
@@ -31,17 +31,17 @@ struct Tally {
 impl Need {
     /// The answers that a request at this level needs, where its coordinator is in the datacenter `home`.
     pub(super) fn new(turn: &Turn<'_>, level: Level, home: Option<u32>, slots: &Slots) -> Self {
-        let shares = level.shares(turn.ring, turn.config.n, home);
-        let part = |share: Share| {
-            let slots = slots.owners().filter(|owner| share.takes(turn.ring, *owner)).count();
-            Tally { share, slots: u32::try_from(slots).unwrap_or(u32::MAX), have: 0 }
+        let quotas = level.quotas(turn.ring, turn.config.n, home);
+        let part = |quota: Quota| {
+            let slots = slots.owners().filter(|owner| quota.accepts(turn.ring, *owner)).count();
+            Tally { quota, slots: u32::try_from(slots).unwrap_or(u32::MAX), have: 0 }
         };
-        Self { parts: shares.into_iter().map(part).collect() }
+        Self { parts: quotas.into_iter().map(part).collect() }
     }
 
     /// The number of answers needed, over all datacenters.
     pub(super) fn total(&self) -> u32 {
-        self.parts.iter().map(|part| part.share.count).sum()
+        self.parts.iter().map(|part| part.quota.count).sum()
     }
 
     /// The number of responses counted.
@@ -50,14 +50,14 @@ impl Need {
     }
 
     pub(super) fn enough(&self) -> bool {
-        self.parts.iter().all(|part| part.have >= part.share.count)
+        self.parts.iter().all(|part| part.have >= part.quota.count)
     }
 
     /// Records a response. Returns whether it counts, which it does not if no more are needed from its datacenter.
     pub(super) fn take(&mut self, turn: &Turn<'_>, from: NodeId) -> bool {
         let anywhere = turn.config.health.is(Mutant::CountsRemoteAcks);
         let open = |part: &&mut Tally| {
-            part.have < part.share.count && (anywhere || part.share.takes(turn.ring, from))
+            part.have < part.quota.count && (anywhere || part.quota.accepts(turn.ring, from))
         };
         let part = self.parts.iter_mut().find(open);
         part.map(|part| part.have += 1).is_some()
@@ -65,9 +65,9 @@ impl Need {
 
     /// The refusal to return if too few nodes are available.
     pub(super) fn refusal(&self, ring: &Ring, slots: &Slots) -> Option<Refusal> {
-        self.parts.iter().find_map(|Tally { share, .. }| {
-            let (have, need) = (slots.candidates(|owner| share.takes(ring, owner)), share.count);
-            let refusal = match share.centre {
+        self.parts.iter().find_map(|Tally { quota, .. }| {
+            let (have, need) = (slots.candidates(|owner| quota.accepts(ring, owner)), quota.count);
+            let refusal = match quota.datacenter {
                 Some(centre) => Refusal::TooFewThere { centre, have, need },
                 None => Refusal::TooFewNodes { have, need },
             };
@@ -82,17 +82,17 @@ impl Need {
         ring: &Ring,
         holders: impl Fn(&dyn Fn(NodeId) -> bool) -> u32,
     ) -> (u32, u32) {
-        let parts = self.parts.iter().map(|Tally { share, slots, .. }| {
-            let need = slots + 1 - share.count;
-            (need.min(holders(&|node| share.takes(ring, node))), need)
+        let parts = self.parts.iter().map(|Tally { quota, slots, .. }| {
+            let need = slots + 1 - quota.count;
+            (need.min(holders(&|node| quota.accepts(ring, node))), need)
         });
         parts.fold((0, 0), |sum, part| (sum.0 + part.0, sum.1 + part.1))
     }
 
     /// Requires one response fewer, but at least one. Used only by a mutant.
     pub(super) fn lower(&mut self) {
-        if let Some(Tally { share, .. }) = self.parts.first_mut() {
-            share.count = share.count.saturating_sub(1).max(1);
+        if let Some(Tally { quota, .. }) = self.parts.first_mut() {
+            quota.count = quota.count.saturating_sub(1).max(1);
         }
     }
 }

@@ -4,8 +4,8 @@ use super::Turn;
 use super::need::Need;
 use super::note::Note;
 use super::outbox::{Answer, Outcome};
-use super::read_repair::Gathered;
-use super::sloppy_quorum::{Slots, Worth};
+use super::read_repair::ReadReplies;
+use super::sloppy_quorum::{Credit, Slots};
 use crate::config::ReadRepair;
 use crate::id::{Key, NodeId, RequestId};
 use crate::mutant::Mutant;
@@ -35,7 +35,7 @@ pub struct Pending {
 pub(super) enum Work {
     /// The versions that resulted from the coordinator's own write.
     Put(Siblings),
-    Get(Gathered),
+    Get(ReadReplies),
 }
 
 impl Pending {
@@ -86,32 +86,32 @@ impl Pending {
     pub fn reply_of(&self, node: NodeId) -> Option<&Siblings> {
         match &self.work {
             Work::Put(_) => None,
-            Work::Get(gathered) => gathered.replies().get(&node),
+            Work::Get(reads) => reads.replies().get(&node),
         }
     }
 
     /// Records a response, early or late. Returns false if it was unexpected.
     pub(super) fn count(&mut self, turn: &mut Turn<'_>, request: RequestId, from: NodeId) -> bool {
-        let mut worth = self.slots.take_in(from);
-        let fallback = matches!(worth, Worth::Nothing { .. });
-        let again = worth == Worth::NotAwaited && self.heard.contains(&from);
+        let mut credit = self.slots.record_response(from);
+        let fallback = matches!(credit, Credit::Nothing { .. });
+        let again = credit == Credit::NotAwaited && self.heard.contains(&from);
         let broken = |mutant| turn.rules().broken(mutant);
         if (fallback && broken(Mutant::CountsFallbacks)) || (again && broken(Mutant::CountsAnswersTwice)) {
-            worth = Worth::Counts;
+            credit = Credit::Counts;
         }
-        match worth {
-            Worth::NotAwaited => return false,
-            Worth::Extra => turn.out.note(Note::ExtraAck { request, from }),
-            Worth::Nothing { owner } => turn.out.note(Note::NotCounted { request, from, owner }),
-            Worth::Counts if self.answered || self.counted_enough() => {
+        match credit {
+            Credit::NotAwaited => return false,
+            Credit::Extra => turn.out.note(Note::ExtraAck { request, from }),
+            Credit::Nothing { owner } => turn.out.note(Note::NotCounted { request, from, owner }),
+            Credit::Counts if self.answered || self.counted_enough() => {
                 turn.out.note(Note::CountedLate { request, from });
             }
-            Worth::Counts if self.need.take(turn, from) => {
+            Credit::Counts if self.need.take(turn, from) => {
                 self.counted.push(from);
                 turn.out.note(Note::Counted { request, from, have: self.need.have(), need: self.need() });
             }
             // The level needs no more responses from its datacenter.
-            Worth::Counts => turn.out.note(Note::NotCounted { request, from, owner: from }),
+            Credit::Counts => turn.out.note(Note::NotCounted { request, from, owner: from }),
         }
         self.heard.push(from);
         true
@@ -127,10 +127,10 @@ impl Pending {
         turn.out.reply(request, Answer { outcome, replies: self.counted.to_vec() });
     }
 
-    pub(super) fn out_of_time(&self, turn: &Turn<'_>) -> Outcome {
+    pub(super) fn timeout_outcome(&self, turn: &Turn<'_>) -> Outcome {
         match &self.work {
-            Work::Get(gathered) if gathered.returned.is_some() => {
-                let (have, need) = self.holders(turn, gathered);
+            Work::Get(reads) if reads.returned.is_some() => {
+                let (have, need) = self.holders(turn, reads);
                 Outcome::NotRepaired { have, need }
             }
             Work::Get(_) | Work::Put(_) => Outcome::TimedOut { have: self.need.have(), need: self.need() },
@@ -138,8 +138,8 @@ impl Pending {
     }
 
     /// How many nodes hold what a get returns, and how many must.
-    pub(super) fn holders(&self, turn: &Turn<'_>, gathered: &Gathered) -> (u32, u32) {
-        self.need.holders(turn.ring, |counts| gathered.holders(turn.rules(), counts))
+    pub(super) fn holders(&self, turn: &Turn<'_>, reads: &ReadReplies) -> (u32, u32) {
+        self.need.holders(turn.ring, |counts| reads.holders(turn.rules(), counts))
     }
 
     pub(super) fn complete(&self) -> bool {

@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 
 /// The replies to one get, and the progress of its read repair.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Gathered {
+pub(super) struct ReadReplies {
     replies: Few<NodeId, Siblings>,
     /// The result for the client, fixed when the R-th reply arrives.
     pub(super) returned: Option<Siblings>,
@@ -23,7 +23,7 @@ pub(super) struct Gathered {
     asked: BTreeSet<NodeId>,
 }
 
-impl Gathered {
+impl ReadReplies {
     /// Records a reply. Duplicates from the same replica are ignored.
     pub(super) fn take(&mut self, from: NodeId, versions: Siblings) -> bool {
         let new = self.replies.get(&from).is_none();
@@ -53,7 +53,7 @@ impl Gathered {
     }
 
     /// Whether a repair in flight to this replica covers `versions`.
-    pub(super) fn under_way(&self, rules: Rules, to: NodeId, versions: &Siblings) -> bool {
+    pub(super) fn repair_in_flight(&self, rules: Rules, to: NodeId, versions: &Siblings) -> bool {
         let returned = self.returned.as_ref();
         self.asked.contains(&to) && returned.is_some_and(|returned| rules.descends(returned, versions))
     }

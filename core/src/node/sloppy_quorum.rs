@@ -49,7 +49,7 @@ pub struct Slot {
 
 /// How a response counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Worth {
+pub(super) enum Credit {
     /// It counts for its slot.
     Counts,
     /// It is from a pending owner, and does not count towards W.
@@ -203,39 +203,39 @@ impl Slots {
     }
 
     /// Emits a note for each fallback.
-    pub(super) fn tell(&self, turn: &mut Turn<'_>, request: RequestId) {
+    pub(super) fn note_fallbacks(&self, turn: &mut Turn<'_>, request: RequestId) {
         for (fallback, owner) in self.asked() {
             if let Some(owner) = owner {
-                self.tell_one(turn, request, fallback, owner);
+                self.note_fallback(turn, request, fallback, owner);
             }
         }
     }
 
-    fn tell_one(&self, turn: &mut Turn<'_>, request: RequestId, fallback: NodeId, owner: NodeId) {
+    fn note_fallback(&self, turn: &mut Turn<'_>, request: RequestId, fallback: NodeId, owner: NodeId) {
         let believed_up = turn.answers(owner);
         let counts = self.sloppy && !self.far.contains(&fallback);
         turn.out.note(Note::StandsIn { request, fallback, owner, believed_up, counts });
     }
 
     /// Records a response.
-    pub(super) fn take_in(&mut self, from: NodeId) -> Worth {
+    pub(super) fn record_response(&mut self, from: NodeId) -> Credit {
         if let Some((_, heard)) = self.extra.iter_mut().find(|(node, heard)| *node == from && !heard) {
             *heard = true;
-            return if self.extra_counts { Worth::Counts } else { Worth::Extra };
+            return if self.extra_counts { Credit::Counts } else { Credit::Extra };
         }
         let asked = |slot: &&mut Slot| slot.asked.contains(&from) && !slot.heard.contains(&from);
-        let Some(slot) = self.slots.iter_mut().find(asked) else { return Worth::NotAwaited };
+        let Some(slot) = self.slots.iter_mut().find(asked) else { return Credit::NotAwaited };
         slot.heard.push(from);
         let counts = from == slot.owner || (self.sloppy && !self.far.contains(&from));
         if slot.counted.is_some() || !counts {
-            return Worth::Nothing { owner: slot.owner };
+            return Credit::Nothing { owner: slot.owner };
         }
         slot.counted = Some(from);
-        Worth::Counts
+        Credit::Counts
     }
 
     /// Passes each slot without any answer on to the next fallback. Returns these fallbacks, each with its owner.
-    pub(super) fn hand_on(
+    pub(super) fn retry_on_fallbacks(
         &mut self,
         turn: &mut Turn<'_>,
         key: &Key,
@@ -245,7 +245,7 @@ impl Slots {
         let handed =
             self.fill(turn, key, true, |slot| slot.heard.is_empty() && !hinted.contains(&slot.owner));
         for (fallback, owner) in &handed {
-            self.tell_one(turn, request, *fallback, *owner);
+            self.note_fallback(turn, request, *fallback, *owner);
         }
         handed
     }

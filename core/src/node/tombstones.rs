@@ -51,7 +51,7 @@ pub struct Collection {
     due: RedBlackTreeSetSync<(Time, Key)>,
     /// Tombstones recently collected after a grace period, and how long each is remembered. If a slower replica sends one back,
     /// it is collected again immediately.
-    lately: BTreeMap<Key, (u128, Time)>,
+    recently_collected: BTreeMap<Key, (u128, Time)>,
     rounds: BTreeMap<Key, Round>,
     attempts: u32,
 }
@@ -85,7 +85,7 @@ pub struct Tombstone {
 }
 
 /// The node state that a collection step needs, besides the turn.
-pub(super) struct Held<'a> {
+pub(super) struct CollectionState<'a> {
     pub(super) place: Ownership<'a>,
     pub(super) store: &'a mut Store,
     /// What this node has written since it started and does not hold as a replica.
@@ -148,16 +148,16 @@ impl Collection {
             self.place = Some((Arc::clone(place.ring), place.n));
             self.dead = RedBlackTreeMapSync::new_sync();
             for (key, _) in store.iter() {
-                self.look(now, config, place, store, key);
+                self.refresh_key(now, config, place, store, key);
             }
         }
         for key in changed {
-            self.look(now, config, place, store, key);
+            self.refresh_key(now, config, place, store, key);
         }
     }
 
-    fn look(&mut self, now: Time, config: &Config, place: Ownership<'_>, store: &Store, key: &Key) {
-        let entry = store.get(key).filter(|kept| is_dead(kept)).map(|kept| merkle::entry(key, kept));
+    fn refresh_key(&mut self, now: Time, config: &Config, place: Ownership<'_>, store: &Store, key: &Key) {
+        let entry = store.get(key).filter(|kept| is_deleted(kept)).map(|kept| merkle::entry(key, kept));
         if self.dead.get(key).copied() == entry {
             return;
         }
@@ -165,7 +165,7 @@ impl Collection {
             self.dead.remove_mut(key);
             if !self.rounds.get(key).is_some_and(|round| round.dropping) {
                 self.rounds.remove(key);
-                self.plan(key, None);
+                self.schedule(key, None);
             }
             return;
         };
@@ -175,31 +175,34 @@ impl Collection {
         let at = match config.tombstones {
             Mode::Keep => None,
             Mode::Grace(_)
-                if self.lately.get(key).is_some_and(|(of, until)| *of == entry && *until > now) =>
+                if self
+                    .recently_collected
+                    .get(key)
+                    .is_some_and(|(of, until)| *of == entry && *until > now) =>
             {
                 Some(now)
             }
             Mode::Grace(span) => Some(now + span),
             Mode::AllReplicas => first().then(|| now + config.timeout),
         };
-        self.plan(key, at);
+        self.schedule(key, at);
     }
 
     /// Handles the keys that are due. To be called at the end of a turn.
-    pub(super) fn settle(&mut self, turn: &mut Turn<'_>, held: &mut Held<'_>) {
+    pub(super) fn settle(&mut self, turn: &mut Turn<'_>, state: &mut CollectionState<'_>) {
         let now = turn.now.mono;
         while let Some(key) = self.due.first().filter(|(at, _)| *at <= now).map(|(_, key)| key.clone()) {
-            self.plan(&key, None);
+            self.schedule(&key, None);
             match turn.config.tombstones {
                 Mode::Keep => {}
                 Mode::Grace(span) => {
-                    self.lately.retain(|_, (_, until)| *until > now);
+                    self.recently_collected.retain(|_, (_, until)| *until > now);
                     if let Some(entry) = self.dead.get(&key).copied() {
-                        self.lately.insert(key.clone(), (entry, now + span));
-                        self.collect(turn, held.store, &key);
+                        self.recently_collected.insert(key.clone(), (entry, now + span));
+                        self.collect(turn, state.store, &key);
                     }
                 }
-                Mode::AllReplicas => self.lead(turn, held, &key),
+                Mode::AllReplicas => self.lead(turn, state, &key),
             }
         }
     }
@@ -210,95 +213,95 @@ impl Collection {
             turn.out.note(Note::Collected { key: key.clone(), versions });
         }
         self.dead.remove_mut(key);
-        self.plan(key, None);
+        self.schedule(key, None);
     }
 
     /// Begins an attempt. In the second round, repeats the request to drop it to owners that have not answered.
-    fn lead(&mut self, turn: &mut Turn<'_>, held: &mut Held<'_>, key: &Key) {
+    fn lead(&mut self, turn: &mut Turn<'_>, state: &mut CollectionState<'_>, key: &Key) {
         let failures = self.rounds.get(key).map_or(0, |round| round.failures.saturating_add(1));
         let wait = batch::wait(turn.config.timeout, failures);
         if let Some(round) = self.rounds.get_mut(key).filter(|round| round.dropping) {
             round.failures = failures;
-            round.say(turn, key);
-            return self.plan(key, Some(turn.now.mono + wait));
+            round.send(turn, key);
+            return self.schedule(key, Some(turn.now.mono + wait));
         }
         let Some(entry) = self.dead.get(key).copied() else {
             self.rounds.remove(key);
             return;
         };
         self.attempts += 1;
-        let attempt = (u64::from(held.actor.boot) << 32) | u64::from(self.attempts);
+        let attempt = (u64::from(state.actor.boot) << 32) | u64::from(self.attempts);
         let mut waiting = BTreeSet::new();
         if !turn.config.health.is(Mutant::CollectsUnconfirmed) {
-            waiting.extend(held.asked().filter(|member| *member != turn.me));
+            waiting.extend(state.asked().filter(|member| *member != turn.me));
         }
-        let can = !(held.busy)(key) && waiting.iter().all(|member| turn.up(*member));
-        let clock = held.store.get(key).map(|kept| kept.clock().clone()).unwrap_or_default();
+        let can = !(state.busy)(key) && waiting.iter().all(|member| turn.up(*member));
+        let clock = state.store.get(key).map(|kept| kept.clock().clone()).unwrap_or_default();
         let round = Round { attempt, entry, clock, dropping: false, waiting, failures };
         if can {
             turn.out.note(Note::CollectionBegins { key: key.clone() });
-            round.say(turn, key);
+            round.send(turn, key);
         }
-        self.plan(key, Some(turn.now.mono + wait));
+        self.schedule(key, Some(turn.now.mono + wait));
         self.rounds.insert(key.clone(), round);
         if can {
-            self.confirmed(turn, held, key);
+            self.confirmed(turn, state, key);
         }
     }
 
     /// Advances to the second round, or finishes it, once no responses are outstanding.
-    fn confirmed(&mut self, turn: &mut Turn<'_>, held: &mut Held<'_>, key: &Key) {
+    fn confirmed(&mut self, turn: &mut Turn<'_>, state: &mut CollectionState<'_>, key: &Key) {
         let Some(round) = self.rounds.get(key).filter(|round| round.waiting.is_empty()) else { return };
         let mut round = round.clone();
         if round.dropping {
             self.rounds.remove(key);
-            return self.plan(key, None);
+            return self.schedule(key, None);
         }
-        let remembers = turn.config.clock_limit > 0 && held.remembers_more(key, &round.clock);
-        if self.dead.get(key) != Some(&round.entry) || (held.busy)(key) || remembers {
+        let remembers = turn.config.clock_limit > 0 && state.remembers_more(key, &round.clock);
+        if self.dead.get(key) != Some(&round.entry) || (state.busy)(key) || remembers {
             return;
         }
-        held.forget_written(key, &round.clock);
-        self.collect(turn, held.store, key);
-        let ring = held.place.ring;
+        state.forget_written(key, &round.clock);
+        self.collect(turn, state.store, key);
+        let ring = state.place.ring;
         (round.dropping, round.failures) = (true, 0);
-        round.waiting = held.asked().filter(|member| *member != turn.me).collect();
-        round.say(turn, key);
-        let owners = ring.preference(key, held.place.n);
+        round.waiting = state.asked().filter(|member| *member != turn.me).collect();
+        round.send(turn, key);
+        let owners = ring.preference(key, state.place.n);
         round.waiting.retain(|member| owners.contains(member));
         if round.waiting.is_empty() {
             self.rounds.remove(key);
             return;
         }
         self.rounds.insert(key.clone(), round);
-        self.plan(key, Some(turn.now.mono + turn.config.timeout));
+        self.schedule(key, Some(turn.now.mono + turn.config.timeout));
     }
 
     /// Handles the leader's request to confirm a tombstone or to drop it.
     pub(super) fn on_collect(
         &mut self,
         turn: &mut Turn<'_>,
-        held: &mut Held<'_>,
+        state: &mut CollectionState<'_>,
         from: NodeId,
         asked: Tombstone,
     ) {
         if asked.drop {
-            held.forget_written(&asked.key, &asked.clock);
+            state.forget_written(&asked.key, &asked.clock);
         } else {
-            held.forget_written_values(&asked.key, &asked.clock);
+            state.forget_written_values(&asked.key, &asked.clock);
         }
-        let kept = held.store.get(&asked.key);
+        let kept = state.store.get(&asked.key);
         let exactly =
-            kept.is_some_and(|kept| is_dead(kept) && merkle::entry(&asked.key, kept) == asked.entry);
-        let owns = || held.place.ring.owns(turn.me, &asked.key, held.place.n);
+            kept.is_some_and(|kept| is_deleted(kept) && merkle::entry(&asked.key, kept) == asked.entry);
+        let owns = || state.place.ring.owns(turn.me, &asked.key, state.place.n);
         let confirmed = if asked.drop {
             if exactly {
-                self.collect(turn, held.store, &asked.key);
+                self.collect(turn, state.store, &asked.key);
             }
             true
         } else {
-            let remembers = turn.config.clock_limit > 0 && held.remembers_more(&asked.key, &asked.clock);
-            (exactly || (kept.is_none() && !owns())) && !(held.busy)(&asked.key) && !remembers
+            let remembers = turn.config.clock_limit > 0 && state.remembers_more(&asked.key, &asked.clock);
+            (exactly || (kept.is_none() && !owns())) && !(state.busy)(&asked.key) && !remembers
         };
         turn.out.send(turn.me, from, Message::CollectAck { tombstone: asked, confirmed });
     }
@@ -306,7 +309,7 @@ impl Collection {
     pub(super) fn on_ack(
         &mut self,
         turn: &mut Turn<'_>,
-        held: &mut Held<'_>,
+        state: &mut CollectionState<'_>,
         from: NodeId,
         answer: &Tombstone,
         confirmed: bool,
@@ -318,7 +321,7 @@ impl Collection {
         }
         if confirmed {
             round.waiting.remove(&from);
-            self.confirmed(turn, held, key);
+            self.confirmed(turn, state, key);
         } else {
             // The attempt has failed. The next one asks all nodes again, with a new id.
             round.attempt = 0;
@@ -326,7 +329,7 @@ impl Collection {
         }
     }
 
-    fn plan(&mut self, key: &Key, at: Option<Time>) {
+    fn schedule(&mut self, key: &Key, at: Option<Time>) {
         if let Some(before) = self.times.get(key).copied() {
             self.due.remove_mut(&(before, key.clone()));
             self.times.remove_mut(key);
@@ -338,7 +341,7 @@ impl Collection {
     }
 }
 
-impl Held<'_> {
+impl CollectionState<'_> {
     /// The nodes that may hold something of a key: the members, and nodes that are to join and may have received
     /// writes.
     fn asked(&self) -> impl Iterator<Item = NodeId> + '_ {
@@ -379,7 +382,7 @@ impl Held<'_> {
 }
 
 impl Round {
-    fn say(&self, turn: &mut Turn<'_>, key: &Key) {
+    fn send(&self, turn: &mut Turn<'_>, key: &Key) {
         for to in &self.waiting {
             let Self { attempt, entry, dropping: drop, .. } = *self;
             let tombstone = Tombstone { attempt, key: key.clone(), entry, clock: self.clock.clone(), drop };
@@ -389,7 +392,7 @@ impl Round {
 }
 
 /// Whether nothing is left of the key but tombstones.
-fn is_dead(kept: &Siblings) -> bool {
+fn is_deleted(kept: &Siblings) -> bool {
     let dead = |version: &Arc<Version>| version.content == Content::Tombstone;
     !kept.versions().is_empty() && kept.versions().iter().all(dead)
 }

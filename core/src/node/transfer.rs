@@ -14,9 +14,9 @@
 //! Invariant: a receiver reports completion only after it has received each new range in full from its source, while both had
 //! the same plan.
 
-mod owed;
+mod handover;
 
-pub use owed::Owed;
+pub use handover::Owed;
 
 use super::batch::{self, Deliveries};
 use super::disk::Disk;
@@ -37,7 +37,7 @@ pub const MAX_SOURCES: usize = 2;
 
 /// Selects the plan's full replication factor, even if the configured N is lower. Each of these owners keeps its keys until the
 /// plan lowers N too.
-pub(super) const WHOLE: u32 = u32::MAX;
+pub(super) const ALL_REPLICAS: u32 = u32::MAX;
 
 /// A message of a range transfer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -72,24 +72,24 @@ pub enum Transfer {
 
 /// How a node relates to a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Standing {
+pub(super) enum KeyRole {
     /// It owns the key.
     Owner,
     /// It is going to own the key, and does not have all of its ranges yet.
     Receiving,
     /// It neither owns the key nor is going to.
-    Stranger,
+    NonOwner,
 }
 
 /// A node's incoming and outgoing range transfers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Transfers {
     receiving: Option<Receiving>,
-    paying: Deliveries,
+    outgoing: Deliveries,
     /// Keys that it holds, but neither owns nor is going to own.
-    strange: BTreeSet<Key>,
-    /// The keys in `strange` that may have been fully handed over. Only these are examined, so that no input scans the backlog.
-    maybe_paid: BTreeSet<Key>,
+    unowned: BTreeSet<Key>,
+    /// The keys in `unowned` that may have been fully handed over. Only these are examined, so that no input scans the backlog.
+    maybe_droppable: BTreeSet<Key>,
     /// Keys with a pending handover that were removed from the store since handovers were last sent.
     purged: BTreeSet<Key>,
 }
@@ -129,25 +129,25 @@ impl Roles<'_> {
     /// Whether a coordinator in `epoch` may already count a future owner's acknowledgement. That is possible if its epoch
     /// differs from this node's. It is also possible while N is being raised: the coordinator may have missed that N was
     /// lowered, which starts no epoch.
-    pub(super) fn may_own_elsewhere(self, epoch: u32) -> bool {
+    pub(super) fn may_count_as_owner(self, epoch: u32) -> bool {
         epoch != self.plan.epoch() || matches!(self.plan.pending(), Some(Change::Replicas(_)))
     }
 
     /// How this node relates to the key. Without gossip plans never change, and each node that is asked counts as an
     /// owner.
-    pub(super) fn standing(self, turn: &Turn<'_>, key: &Key) -> Standing {
-        if turn.config.gossip.is_none() { Standing::Owner } else { self.planned(turn.me, key) }
+    pub(super) fn standing(self, turn: &Turn<'_>, key: &Key) -> KeyRole {
+        if turn.config.gossip.is_none() { KeyRole::Owner } else { self.planned(turn.me, key) }
     }
 
     /// How node `me` relates to the key by the plan.
-    fn planned(self, me: NodeId, key: &Key) -> Standing {
+    fn planned(self, me: NodeId, key: &Key) -> KeyRole {
         if self.plan.owns(me, key) {
-            return Standing::Owner;
+            return KeyRole::Owner;
         }
         match self.plan.moving(key).iter().any(|moved| moved.to == me) {
-            true if self.complete(me) => Standing::Owner,
-            true => Standing::Receiving,
-            false => Standing::Stranger,
+            true if self.complete(me) => KeyRole::Owner,
+            true => KeyRole::Receiving,
+            false => KeyRole::NonOwner,
         }
     }
 }
@@ -169,12 +169,12 @@ impl Transfers {
     /// The number of stored keys that this node neither owns nor is about to own.
     #[must_use]
     pub fn strange(&self) -> usize {
-        self.strange.len()
+        self.unowned.len()
     }
 
     /// Whether it neither receives, nor sends, nor holds keys of others.
     pub(super) fn is_idle(&self) -> bool {
-        self.receiving.is_none() && self.strange.is_empty() && self.paying.is_empty()
+        self.receiving.is_none() && self.unowned.is_empty() && self.outgoing.is_empty()
     }
 
     pub(super) fn next_wake(&self) -> Option<(Time, Wake)> {
@@ -183,7 +183,7 @@ impl Transfers {
         }
         let sources = self.receiving.iter().flat_map(Receiving::sources);
         let asked = sources.filter_map(|(_, source)| source.again);
-        asked.chain(self.paying.next_due()).min().map(|at| (at, Wake::Transfer))
+        asked.chain(self.outgoing.next_due()).min().map(|at| (at, Wake::Transfer))
     }
 
     /// Starts receiving this node's new ranges under the plan, unless it already has them.
@@ -264,13 +264,13 @@ impl Transfers {
             // An acknowledged write is on W of N owners, so any N − W + 1 owners include one of them. At local and
             // per-datacenter levels, this applies to the owners within the datacenter.
             let home = roles.plan.next_ring().and_then(|ring| ring.centre(turn.me));
-            let shares = turn.config.writes().shares(turn.ring, roles.plan.replicas(), home);
-            let near = shares.iter().find(|share| share.centre == home).or(shares.first());
-            let Some(share) = near else { return true };
-            let copies = share.centre.map_or(roles.plan.replicas(), |centre| turn.ring.copies(centre));
-            let needed = (copies + 1).saturating_sub(share.count).max(1) as usize;
+            let quotas = turn.config.writes().quotas(turn.ring, roles.plan.replicas(), home);
+            let near = quotas.iter().find(|quota| quota.datacenter == home).or(quotas.first());
+            let Some(quota) = near else { return true };
+            let copies = quota.datacenter.map_or(roles.plan.replicas(), |centre| turn.ring.copies(centre));
+            let needed = (copies + 1).saturating_sub(quota.count).max(1) as usize;
             let (near, far): (Vec<NodeId>, Vec<NodeId>) =
-                sources.into_iter().partition(|source| share.takes(turn.ring, *source));
+                sources.into_iter().partition(|source| quota.accepts(turn.ring, *source));
             let (asked, needed) = if near.is_empty() { (far, 1) } else { (near, needed) };
             asked.iter().filter(|source| done(source)).count() >= asked.len().min(needed)
         };
@@ -311,8 +311,10 @@ fn sources(moved: &Move, config: &Config) -> Vec<NodeId> {
     let any =
         config.stream_from == StreamFrom::Any || config.health.is(crate::mutant::Mutant::StreamsFromAny);
     match moved.from {
-        Some(giver) if any => others().find(|owner| *owner != giver).or(Some(giver)).into_iter().collect(),
-        Some(giver) => Vec::from([giver]),
+        Some(previous_owner) if any => {
+            others().find(|owner| *owner != previous_owner).or(Some(previous_owner)).into_iter().collect()
+        }
+        Some(previous_owner) => Vec::from([previous_owner]),
         None => others().collect(),
     }
 }

@@ -23,7 +23,7 @@
 //! ```
 
 mod balance;
-mod centres;
+mod datacenters;
 mod index;
 mod options;
 mod partitions;
@@ -35,7 +35,7 @@ mod token;
 mod wire;
 
 pub use balance::{Balance, PER_MILLION};
-pub use centres::Centre;
+pub use datacenters::Centre;
 pub use options::{OptionError, RingOptions};
 pub use placement::Placement;
 pub use preference::Walk;
@@ -45,7 +45,7 @@ use crate::Layout;
 use crate::id::NodeId;
 use alloc::vec;
 use alloc::vec::Vec;
-use centres::Centres;
+use datacenters::Datacenters;
 use index::Index;
 use options::Optional;
 
@@ -75,7 +75,7 @@ pub struct Ring {
     /// The rank of each token's node, so that a walk can mark nodes without searching.
     ranks: Vec<u32>,
     index: Index,
-    centres: Centres,
+    centres: Datacenters,
     options: Optional,
 }
 
@@ -255,10 +255,10 @@ impl Ring {
             tokens,
             ranks,
             index,
-            centres: Centres::default(),
+            centres: Datacenters::default(),
             options,
         };
-        ring.set_centres(centres);
+        ring.set_datacenters(centres);
         ring.make_lists();
         ring
     }

@@ -23,7 +23,7 @@ impl Ring {
         let words = self.members.len().div_ceil(WORD);
         let zone_words = (self.zone_count as usize).div_ceil(WORD);
         if !self.centres().is_empty() {
-            return self.walk_centres(start, smallvec![0; words]);
+            return self.walk_datacenters(start, smallvec![0; words]);
         }
         Walk {
             owners: SmallVec::new(),
@@ -37,7 +37,7 @@ impl Ring {
         }
     }
 
-    fn walk_centres(&self, start: usize, mut met: SmallVec<[u64; 2]>) -> Walk<'_> {
+    fn walk_datacenters(&self, start: usize, mut met: SmallVec<[u64; 2]>) -> Walk<'_> {
         let mut owners = self.owners_from(start, &mut met);
         owners.reverse();
         let left = self.holders as usize;

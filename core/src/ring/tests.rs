@@ -7,8 +7,8 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 
-mod centres;
 mod changes;
+mod datacenters;
 mod options;
 mod zones;
 

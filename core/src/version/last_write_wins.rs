@@ -11,7 +11,7 @@ use crate::time::Time;
 
 pub(super) fn put(held: &mut Siblings, write: Write, seen: &VersionVector, content: Content) {
     let mut alone = Siblings::new();
-    let known = alone.known();
+    let known = alone.make_mut();
     known.clock.join(seen);
     known.clock.add(write.dot);
     known.add(write, seen, content);
@@ -24,7 +24,7 @@ pub(super) fn merge(held: &mut Siblings, other: &Siblings, limit: u32) {
     if rank(other) > rank(held) {
         held.clone_from(other);
     } else if rank(other) == rank(held) {
-        held.known().clock.join(other.clock());
+        held.make_mut().clock.join(other.clock());
     }
     truncated::truncate(held, limit);
 }

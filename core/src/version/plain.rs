@@ -10,7 +10,7 @@ use super::{Content, Siblings, VersionVector, truncated};
 use alloc::sync::Arc;
 
 pub(super) fn put(held: &mut Siblings, write: Write, seen: &VersionVector, content: Content) {
-    let known = held.known();
+    let known = held.make_mut();
     if seen.descends(&known.clock) {
         known.versions.clear();
     }
@@ -27,10 +27,10 @@ pub(super) fn merge(held: &mut Siblings, other: &Siblings, limit: u32) {
         (true, true) | (false, false) => {
             for theirs in other.versions() {
                 if !held.has(theirs.dot) {
-                    held.known().insert(Arc::clone(theirs));
+                    held.make_mut().insert(Arc::clone(theirs));
                 }
             }
-            held.known().clock.join(other.clock());
+            held.make_mut().clock.join(other.clock());
         }
     }
     truncated::truncate(held, limit);

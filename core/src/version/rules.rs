@@ -82,7 +82,7 @@ impl Rules {
             Versions::LastWriteWins => last_write_wins::merge(held, other, self.clock_limit),
         }
         if let Some(before) = before {
-            held.take_back(&before);
+            held.restore_versions(&before);
         }
     }
 

@@ -134,7 +134,7 @@ impl Siblings {
     }
 
     /// Mutable access to the content, with copy-on-write.
-    pub(super) fn known(&mut self) -> &mut VersionSet {
+    pub(super) fn make_mut(&mut self) -> &mut VersionSet {
         Arc::make_mut(self.0.get_or_insert_default())
     }
 
@@ -203,7 +203,7 @@ impl Siblings {
         let write = write.into();
         let dot = write.dot;
         assert!(!self.clock().covers(dot) && !seen.covers(dot), "a dot is minted once");
-        let known = self.known();
+        let known = self.make_mut();
         known.versions.retain(|version| !seen.covers(version.dot));
         known.clock.join(seen);
         known.clock.add(dot);
@@ -216,7 +216,7 @@ impl Siblings {
             self.clone_from(other);
             return;
         }
-        let known = self.known();
+        let known = self.make_mut();
         known.versions.retain(|mine| !other.clock().covers(mine.dot) || other.has(mine.dot));
         for theirs in other.versions() {
             if !known.clock.covers(theirs.dot) {
@@ -255,15 +255,15 @@ impl Siblings {
 
     pub(super) fn retain(&mut self, stays: impl Fn(&Version) -> bool) {
         if !self.versions().iter().all(|version| stays(version)) {
-            self.known().versions.retain(|version| stays(version));
+            self.make_mut().versions.retain(|version| stays(version));
         }
     }
 
     /// Restores all versions that `earlier` held. Used only by a mutant.
-    pub(super) fn take_back(&mut self, earlier: &Self) {
+    pub(super) fn restore_versions(&mut self, earlier: &Self) {
         for version in earlier.versions() {
             if !self.has(version.dot) {
-                self.known().insert(Arc::clone(version));
+                self.make_mut().insert(Arc::clone(version));
             }
         }
     }

@@ -58,7 +58,7 @@ impl Times {
 
 /// Records the timestamp of a write that was just added to the clock, and truncates the clock.
 pub(super) fn minted(held: &mut Siblings, dot: Dot, wall: Time, limit: u32) {
-    held.known().clock.times.note(dot, wall);
+    held.make_mut().clock.times.note(dot, wall);
     truncate(held, limit);
 }
 
@@ -73,7 +73,7 @@ pub(super) fn truncate(held: &mut Siblings, limit: u32) {
     let mut dots: Vec<Dot> = clock.iter().collect();
     crate::order::by_number(&mut dots, |dot| clock.times.of(*dot).as_micros());
     dots.truncate(too_many);
-    let clock = &mut held.known().clock;
+    let clock = &mut held.make_mut().clock;
     clock.forget(&dots);
     clock.times.forget(&dots);
 }
@@ -84,9 +84,9 @@ pub(super) fn merge(held: &mut Siblings, other: &Siblings, limit: u32) {
     held.retain(|mine| !other.clock().covers(mine.dot) || other.has(mine.dot));
     for theirs in other.versions() {
         if !before.covers(theirs.dot) && !held.has(theirs.dot) {
-            held.known().insert(Arc::clone(theirs));
+            held.make_mut().insert(Arc::clone(theirs));
         }
     }
-    held.known().clock.join(other.clock());
+    held.make_mut().clock.join(other.clock());
     truncate(held, limit);
 }

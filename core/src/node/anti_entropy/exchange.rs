@@ -1,7 +1,7 @@
 //! The steps of an exchange, from the children of the roots to the versions of keys.
 
-use super::kept::Trees;
-use super::{Comparison, ExchangeId, MAX_KEYS, MAX_KEYS_SENT, MAX_NODES, MAX_VALUE_BYTES, Sides};
+use super::tree_cache::Trees;
+use super::{Comparison, ExchangeId, LocalReplica, MAX_KEYS, MAX_KEYS_SENT, MAX_NODES, MAX_VALUE_BYTES};
 use crate::id::{Key, NodeId};
 use crate::merkle::{self, Children, Tree};
 use crate::mutant::Mutant;
@@ -16,13 +16,13 @@ use alloc::vec::Vec;
 
 /// The peer and the exchange that a step belongs to.
 #[derive(Clone, Copy)]
-pub(super) struct With {
+pub(super) struct Conversation {
     pub(super) peer: NodeId,
     pub(super) exchange: ExchangeId,
 }
 
-impl With {
-    pub(super) fn say(self, turn: &mut Turn<'_>, comparison: Comparison) {
+impl Conversation {
+    pub(super) fn send(self, turn: &mut Turn<'_>, comparison: Comparison) {
         let message = Message::Merkle { exchange: self.exchange, comparison };
         turn.out.send(turn.me, self.peer, message);
     }
@@ -45,11 +45,11 @@ impl With {
         self,
         turn: &mut Turn<'_>,
         trees: &Trees,
-        sides: &Sides<'_>,
+        local: &LocalReplica<'_>,
         level: u32,
         nodes: &[(u32, Children)],
     ) {
-        let shape = sides.place.ring.merkle();
+        let shape = local.place.ring.merkle();
         if level >= shape.depth() {
             return;
         }
@@ -71,42 +71,48 @@ impl With {
             return;
         }
         if level == shape.depth() {
-            return self.say_keys(turn, trees, sides, &differing);
+            return self.send_keys(turn, trees, local, &differing);
         }
         for part in differing.chunks(MAX_NODES) {
             let nodes = part.iter().map(|index| (*index, shape.children(tree, level, *index))).collect();
-            self.say(turn, Comparison::Children { level, nodes });
+            self.send(turn, Comparison::Children { level, nodes });
         }
     }
 
     /// Sends the keys of these buckets. All keys of one bucket are in one message.
-    pub(super) fn say_keys(self, turn: &mut Turn<'_>, trees: &Trees, sides: &Sides<'_>, differing: &[u32]) {
+    pub(super) fn send_keys(
+        self,
+        turn: &mut Turn<'_>,
+        trees: &Trees,
+        local: &LocalReplica<'_>,
+        differing: &[u32],
+    ) {
         let (mut buckets, mut keys) = (Vec::new(), Vec::new());
         for bucket in differing.iter().filter_map(|bucket| u16::try_from(*bucket).ok()) {
-            let more = trees.keys(sides.place, self.peer, bucket);
+            let more = trees.keys(local.place, self.peer, bucket);
             let full = keys.len() + more.len() > MAX_KEYS || buckets.len() >= MAX_KEYS;
             if full && !buckets.is_empty() {
                 let (buckets, keys) = (core::mem::take(&mut buckets), core::mem::take(&mut keys));
-                self.say(turn, Comparison::Keys { buckets, keys });
+                self.send(turn, Comparison::Keys { buckets, keys });
             }
             buckets.push(bucket);
             keys.extend(more.into_iter().map(|(key, entry)| {
-                let clock = sides.store.get(&key).map(Siblings::clock).cloned().unwrap_or_default();
+                let clock = local.store.get(&key).map(Siblings::clock).cloned().unwrap_or_default();
                 (key, entry, clock)
             }));
         }
-        self.say(turn, Comparison::Keys { buckets, keys });
+        self.send(turn, Comparison::Keys { buckets, keys });
     }
 
     pub(super) fn on_keys(
         self,
         turn: &mut Turn<'_>,
         trees: &Trees,
-        sides: &Sides<'_>,
+        local: &LocalReplica<'_>,
         buckets: &[u16],
         keys: &[(Key, u128, VersionVector)],
     ) {
-        let mine = buckets.iter().flat_map(|bucket| trees.keys(sides.place, self.peer, *bucket));
+        let mine = buckets.iter().flat_map(|bucket| trees.keys(local.place, self.peer, *bucket));
         let mut mine: BTreeMap<Key, u128> = crate::order::inserted(mine);
         let (mut equal, mut different) = (0_u32, 0_u32);
         let (mut sent, mut wanted) = (Vec::new(), Vec::new());
@@ -117,9 +123,9 @@ impl With {
                 continue;
             }
             different += 1;
-            let clock = sides.store.get(key).map(Siblings::clock).filter(|_| entry.is_some());
+            let clock = local.store.get(key).map(Siblings::clock).filter(|_| entry.is_some());
             match clock {
-                None if sides.place.shares(key, self.peer) => wanted.push(key.clone()),
+                None if local.place.shares(key, self.peer) => wanted.push(key.clone()),
                 None => {}
                 Some(clock) if their_clock.descends(clock) && their_clock != clock => {
                     wanted.push(key.clone());
@@ -134,11 +140,11 @@ impl With {
         if different == 0 {
             return self.ended(turn, true);
         }
-        self.say_versions(turn, sides.store, &sent, wanted, false);
+        self.send_versions(turn, local.store, &sent, wanted, false);
     }
 
     /// Sends the versions of these keys in as many messages as it takes. The first one also lists the wanted keys.
-    pub(super) fn say_versions(
+    pub(super) fn send_versions(
         self,
         turn: &mut Turn<'_>,
         store: &Store,
@@ -164,7 +170,7 @@ impl With {
             }
             let wanted = core::mem::take(&mut wanted);
             if !versions.is_empty() || !wanted.is_empty() {
-                self.say(turn, Comparison::Versions { versions, wanted, back });
+                self.send(turn, Comparison::Versions { versions, wanted, back });
             }
         }
     }
@@ -172,7 +178,7 @@ impl With {
     pub(super) fn on_versions(
         self,
         turn: &mut Turn<'_>,
-        sides: &mut Sides<'_>,
+        local: &mut LocalReplica<'_>,
         versions: Vec<(Key, Siblings)>,
         wanted: Vec<Key>,
         back: bool,
@@ -180,9 +186,9 @@ impl With {
         let Self { peer: from, exchange } = self;
         let mut answer = Vec::new();
         for (key, theirs) in versions {
-            let refused = if !sides.place.shares(&key, from) {
+            let refused = if !local.place.shares(&key, from) {
                 Some(Ignored::NotAnOwner)
-            } else if theirs.claims_future_writes(sides.me) {
+            } else if theirs.claims_future_writes(local.me) {
                 Some(Ignored::ClaimsFutureWrites)
             } else {
                 None
@@ -192,21 +198,21 @@ impl With {
                 continue;
             }
             if turn.rules().broken(Mutant::ExchangesOverwrite) {
-                sides.store.replace(key.clone(), theirs.clone());
+                local.store.replace(key.clone(), theirs.clone());
             }
-            let changed = sides.store.merge(turn.rules(), &key, &theirs);
+            let changed = local.store.merge(turn.rules(), &key, &theirs);
             let same = |kept| merkle::entry(&key, kept) == merkle::entry(&key, &theirs);
-            let more = sides.store.get(&key).is_some_and(|kept| !same(kept));
+            let more = local.store.get(&key).is_some_and(|kept| !same(kept));
             turn.out.note(Note::Synchronised { exchange, from, key: key.clone(), changed });
             if more {
                 answer.push(key);
             }
         }
-        answer.extend(wanted.into_iter().filter(|key| sides.place.shares(key, from)));
+        answer.extend(wanted.into_iter().filter(|key| local.place.shares(key, from)));
         if back || answer.is_empty() {
             self.ended(turn, false);
         } else {
-            self.say_versions(turn, sides.store, &answer, Vec::new(), true);
+            self.send_versions(turn, local.store, &answer, Vec::new(), true);
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::node::message::{Kind, Message};
 use crate::node::need::Need;
 use crate::node::note::{Ignored, Note};
 use crate::node::outbox::Outcome;
-use crate::node::read_repair::Gathered;
+use crate::node::read_repair::ReadReplies;
 use crate::node::sloppy_quorum::Slots;
 use crate::version::Siblings;
 use alloc::sync::Arc;
@@ -29,7 +29,7 @@ impl Coordinator {
         for (to, _) in slots.asked().filter(|(to, _)| *to != from) {
             turn.out.send(from, to, Message::Read { request, key: key.clone() });
         }
-        self.open(&turn, request, key, slots, need, Work::Get(Gathered::default()));
+        self.open(&turn, request, key, slots, need, Work::Get(ReadReplies::default()));
         self.get_answer(&mut turn, disk, me, request, from, own);
     }
 
@@ -67,10 +67,10 @@ impl Coordinator {
             return turn.ignore(Kind::ReadReply, from, request, Ignored::NotAwaited);
         }
         let enough = pending.counted_enough();
-        if let Work::Get(gathered) = &mut pending.work {
-            gathered.take(from, versions);
-            if enough && gathered.returned.is_none() {
-                gathered.returned = Some(gathered.merged(turn.rules()));
+        if let Work::Get(reads) = &mut pending.work {
+            reads.take(from, versions);
+            if enough && reads.returned.is_none() {
+                reads.returned = Some(reads.merged(turn.rules()));
             }
         }
         self.settle_get(turn, disk, request);
@@ -85,8 +85,8 @@ impl Coordinator {
     ) {
         turn.out.note(Note::Repaired { request, from });
         let pending = self.pending.get_mut(&request).map(Arc::make_mut);
-        if let Some(Pending { work: Work::Get(gathered), .. }) = pending {
-            gathered.repaired(turn.rules(), from);
+        if let Some(Pending { work: Work::Get(reads), .. }) = pending {
+            reads.repaired(turn.rules(), from);
             self.settle_get(&mut turn, disk, request);
         }
     }
@@ -94,18 +94,18 @@ impl Coordinator {
     /// Responds to a get as soon as possible, and closes it once all replicas have replied.
     fn settle_get(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
-        let Work::Get(gathered) = &mut pending.work else { return };
-        let Some(returned) = gathered.returned.clone() else { return };
+        let Work::Get(reads) = &mut pending.work else { return };
+        let Some(returned) = reads.returned.clone() else { return };
         if !pending.answered {
             if pending.read_repair == ReadRepair::Blocking {
-                for to in gathered.ask_lagging(turn.rules(), &pending.slots) {
+                for to in reads.ask_lagging(turn.rules(), &pending.slots) {
                     repair(turn, disk, (request, &pending.key), to, &returned, true);
                     if to == turn.me {
-                        gathered.repaired(turn.rules(), to);
+                        reads.repaired(turn.rules(), to);
                     }
                 }
                 let (have, need) =
-                    pending.need.holders(turn.ring, |counts| gathered.holders(turn.rules(), counts));
+                    pending.need.holders(turn.ring, |counts| reads.holders(turn.rules(), counts));
                 if have < need {
                     return;
                 }
@@ -128,14 +128,14 @@ impl Coordinator {
         again: bool,
     ) {
         let Some(pending) = self.pending.get(&request) else { return };
-        let Work::Get(gathered) = &pending.work else { return };
-        if pending.read_repair == ReadRepair::Off || gathered.returned.is_none() {
+        let Work::Get(reads) = &pending.work else { return };
+        if pending.read_repair == ReadRepair::Off || reads.returned.is_none() {
             return;
         }
         let rules = turn.rules();
-        let merged = gathered.merged(rules);
-        let lagging = gathered.lagging(rules, &merged, &pending.slots);
-        for to in lagging.into_iter().filter(|to| again || !gathered.under_way(rules, *to, &merged)) {
+        let merged = reads.merged(rules);
+        let lagging = reads.lagging(rules, &merged, &pending.slots);
+        for to in lagging.into_iter().filter(|to| again || !reads.repair_in_flight(rules, *to, &merged)) {
             repair(turn, disk, (request, &pending.key), to, &merged, false);
         }
     }

@@ -23,7 +23,7 @@ impl Bench {
 
     fn hear(&mut self, millis: u64, restarted: bool) {
         self.detector.settle(ms(millis), &mut self.out);
-        self.detector.hear(ms(millis), &self.config, &[(PEER, restarted)], &mut self.out);
+        self.detector.on_heartbeats(ms(millis), &self.config, &[(PEER, restarted)], &mut self.out);
     }
 
     fn notes(&mut self) -> Vec<Note> {
@@ -68,7 +68,7 @@ fn before_the_first_heartbeat_a_gap_is_one_interval() {
 }
 
 #[test]
-fn an_outage_is_not_a_rhythm_and_a_newer_boot_begins_afresh() {
+fn an_outage_is_not_sampled_and_a_restart_resets_the_samples() {
     let mut bench = phi(1_000);
     for at in [500, 1_500, 2_500] {
         bench.hear(at, false);
@@ -102,7 +102,7 @@ fn the_window_holds_the_last_64_to_127_gaps() {
 }
 
 #[test]
-fn who_stood_still_convicts_nobody_and_listens_anew() {
+fn a_local_pause_resets_the_timers_and_marks_no_peer_down() {
     let mut bench = Bench::new(Detector::Timeout(Span::from_secs(2)));
     bench.detector.settle(ms(3_001), &mut bench.out);
     assert!(bench.detector.up(PEER), "due at 2 s, and more than an interval late");
@@ -112,7 +112,7 @@ fn who_stood_still_convicts_nobody_and_listens_anew() {
 }
 
 #[test]
-fn a_plain_time_limit_knows_no_rhythm() {
+fn a_fixed_timeout_ignores_the_heartbeat_gaps() {
     let mut bench = Bench::new(Detector::Timeout(Span::from_millis(500)));
     bench.hear(400, false);
     bench.hear(800, false);

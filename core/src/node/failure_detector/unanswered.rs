@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn who_stood_still_itself_blames_nobody() {
+    fn a_local_pause_causes_no_peer_to_be_avoided() {
         let (mut unanswered, mut out) = (Unanswered::default(), Outbox::new());
         unanswered.on_sent(ms(0), B, LIMIT);
         unanswered.settle(ms(5_000), &mut out);

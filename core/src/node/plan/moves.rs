@@ -39,12 +39,14 @@ fn moved_at(
     position: u64,
 ) -> Vec<(NodeId, Option<NodeId>, Vec<NodeId>)> {
     let (had, has) = (before.preference_at(position, n), after.preference_at(position, next_n));
-    let mut givers: Vec<NodeId> = had.iter().copied().filter(|node| !has.contains(node)).collect();
+    let mut previous_owners: Vec<NodeId> = had.iter().copied().filter(|node| !has.contains(node)).collect();
     let receivers = has.iter().filter(|node| !had.contains(node));
     let owners: Vec<NodeId> = had.iter().copied().filter(|node| !dead.contains(node)).collect();
     let pair = |to: &NodeId| {
-        let near = givers.iter().position(|giver| before.centre(*giver) == after.centre(*to));
-        let from = near.map(|at| givers.remove(at)).filter(|node| !dead.contains(node));
+        let near = previous_owners
+            .iter()
+            .position(|previous_owner| before.centre(*previous_owner) == after.centre(*to));
+        let from = near.map(|at| previous_owners.remove(at)).filter(|node| !dead.contains(node));
         (*to, from, owners.clone())
     };
     receivers.map(pair).collect()

@@ -24,7 +24,7 @@ fn nothing_found_is_an_answer() {
 }
 
 #[test]
-fn a_get_answers_at_r_with_all_replies_merged_and_then_repairs_who_lags() {
+fn a_get_returns_r_merged_replies_and_then_repairs_stale_replicas() {
     let mut bench = one_replica_knows(ReadRepair::Async);
     bench.ask(1, 2, Ask::Get);
     bench.deliver(Kind::Read, 0);
@@ -39,7 +39,7 @@ fn a_get_answers_at_r_with_all_replies_merged_and_then_repairs_who_lags() {
 }
 
 #[test]
-fn at_the_time_limit_those_that_answered_are_repaired() {
+fn at_the_timeout_those_that_answered_are_repaired() {
     let mut bench = one_replica_knows(ReadRepair::Async);
     bench.ask(1, 2, Ask::Get);
     bench.deliver(Kind::Read, 0);

@@ -128,7 +128,7 @@ fn live_peers_are_asked_every_round_and_one_in_ten_asks_a_dead_one_too() {
 }
 
 #[test]
-fn who_believes_nobody_up_asks_one_of_the_others_every_round() {
+fn an_isolated_node_contacts_a_peer_every_round() {
     let mut bench = gossiping();
     bench.now = Now::at(Time::ZERO + Span::from_secs(19));
     bench.handle(NodeId(0), Input::Woke);
@@ -224,11 +224,11 @@ proptest! {
         let (mut there, mut theirs) = after(core::iter::once(&two[..]));
         let ids: BTreeSet<NodeId> = (0..9).map(NodeId).collect();
         let wanted: Vec<Fact> =
-            ids.iter().filter_map(|id| there.beyond(&theirs, &here.known(&ours, *id))).collect();
+            ids.iter().filter_map(|id| there.newer_fact(&theirs, &here.known(&ours, *id))).collect();
         let lacked: Vec<Fact> = ids
             .iter()
             .map(|id| there.known(&theirs, *id))
-            .filter_map(|line| here.beyond(&ours, &line))
+            .filter_map(|line| here.newer_fact(&ours, &line))
             .collect();
         here.learn(NodeId(0), &mut ours, &wanted);
         there.learn(NodeId(0), &mut theirs, &lacked);
@@ -237,7 +237,7 @@ proptest! {
 }
 
 #[test]
-fn who_hears_of_a_newer_plan_follows_it_and_keeps_it_on_its_disk() {
+fn a_newer_plan_is_adopted_and_persisted() {
     let mut bench = gossiping();
     let (a, b) = (NodeId(0), NodeId(1));
     let before = Arc::clone(bench.nodes[0].membership().plan());

@@ -38,7 +38,7 @@ impl Bench {
 }
 
 #[test]
-fn a_fallback_stands_in_for_who_is_believed_down() {
+fn a_fallback_stands_in_for_an_owner_believed_down() {
     let mut bench = Bench::new(&sloppy(2, 3));
     bench.silence(0, &[1]);
     bench.ask(0, 1, put("milk", None));
@@ -118,7 +118,7 @@ fn a_get_asks_fallbacks_which_answer_from_their_hints_and_are_not_repaired() {
 }
 
 #[test]
-fn at_half_the_time_limit_silent_slots_go_to_the_next_fallback() {
+fn at_half_the_timeout_silent_slots_go_to_the_next_fallback() {
     let mut bench = Bench::new(&sloppy(2, 3));
     bench.ask(0, 1, put("milk", None));
     bench.deliver(Kind::Write, 1);
@@ -181,7 +181,7 @@ fn holding() -> Bench {
 }
 
 #[test]
-fn a_hint_goes_home_when_its_owner_is_up_and_is_deleted_after_the_ack() {
+fn a_hint_is_replayed_when_its_owner_is_up_and_deleted_after_the_ack() {
     let mut bench = holding();
     bench.hears(3, &[]);
     bench.handle(bench.list[3], Input::Woke);
@@ -271,7 +271,7 @@ fn a_lost_batch_is_sent_again_after_longer_and_longer_waits() {
         bench.now = Now::at(due);
         let node = bench.list[3].index();
         let (now, config, mut out) = (bench.now.mono, bench.nodes[node].config.clone(), Outbox::new());
-        bench.nodes[node].detector.hear(now, &config, &[(bench.list[1], false)], &mut out);
+        bench.nodes[node].detector.on_heartbeats(now, &config, &[(bench.list[1], false)], &mut out);
     }
     assert_eq!(waits, [250, 500, 1_000, 2_000]);
 }
@@ -283,7 +283,7 @@ fn hints_survive_a_crash_and_old_acks_mean_nothing_to_the_next_start() {
     bench.restart(holder, bench.nodes[holder.index()].disk().clone());
     assert_eq!(bench.hints(3).len(), 1);
     bench.handle(holder, Input::Woke);
-    assert_eq!(bench.sent(Kind::Hint), [bench.list[1]], "it begins anew");
+    assert_eq!(bench.sent(Kind::Hint), [bench.list[1]], "the backoff is reset");
     bench.handle(old.to, Input::Delivered(old));
     assert_eq!(bench.hints(3).len(), 1, "that ack is of another start");
     bench.deliver_all();
@@ -365,7 +365,7 @@ fn a_batch_is_bounded() {
 }
 
 #[test]
-fn a_hint_for_who_has_left_the_ring_goes_to_who_owns_the_key_now() {
+fn a_hint_for_a_former_member_goes_to_the_current_owners() {
     let mut bench = holding();
     let (holder, owner) = (bench.list[3], bench.list[1]);
     bench.founders = founders(&[owner]);
@@ -386,7 +386,7 @@ fn a_hint_for_who_has_left_the_ring_goes_to_who_owns_the_key_now() {
 }
 
 #[test]
-fn a_fallback_that_writes_twice_loses_neither_though_the_first_has_gone_home() {
+fn a_fallback_that_writes_twice_loses_neither_after_replaying_the_first() {
     let mut bench = Bench::new(&sloppy(2, 2));
     bench.silence(3, &[0]);
     bench.ask(3, 1, put("milk", None));

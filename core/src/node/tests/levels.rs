@@ -57,7 +57,7 @@ impl Bench {
 }
 
 #[test]
-fn a_level_waits_for_the_data_centres_that_it_names() {
+fn a_level_waits_for_the_datacenters_that_it_names() {
     let new = || bench(&strict());
     let (east, west) = (new().owners(EAST), new().owners(WEST));
     let far_first = [west[0], west[1], west[2], east[1], east[2]];
@@ -92,7 +92,7 @@ fn only_what_counts_for_the_level_is_said_to_have_counted() {
 }
 
 #[test]
-fn a_level_that_cannot_be_met_is_refused_with_the_data_centre() {
+fn a_level_that_cannot_be_met_is_refused_with_the_datacenter() {
     let mut bench = bench(&watchful());
     let (east, west) = (bench.owners(EAST), bench.owners(WEST));
     bench.silence(east[0], &[west[0], west[1]]);
@@ -107,7 +107,7 @@ fn a_level_that_cannot_be_met_is_refused_with_the_data_centre() {
 }
 
 #[test]
-fn a_request_stays_in_its_data_centre_if_it_can_and_at_a_local_level_always() {
+fn a_request_stays_in_its_datacenter_if_it_can_and_at_a_local_level_always() {
     let mut bench = bench(&watchful());
     let (east, west, asked) = (bench.owners(EAST), bench.owners(WEST), bench.other(WEST));
     bench.silence(asked, &[west[0]]);
@@ -124,7 +124,7 @@ fn a_request_stays_in_its_data_centre_if_it_can_and_at_a_local_level_always() {
 }
 
 #[test]
-fn a_fallback_counts_only_in_the_data_centre_of_its_owner() {
+fn a_fallback_counts_only_in_the_datacenter_of_its_owner() {
     let mut bench = bench(&Config { quorum: Quorum::Sloppy, hinted_handoff: true, ..watchful() });
     let (east, west, spare) = (bench.owners(EAST), bench.owners(WEST), bench.other(WEST));
     bench.silence(east[0], &[west[0], west[1]]);
@@ -152,7 +152,7 @@ fn a_fallback_counts_only_in_the_data_centre_of_its_owner() {
 }
 
 #[test]
-fn a_data_centre_that_is_down_takes_no_fallback_from_another() {
+fn a_datacenter_that_is_down_takes_no_fallback_from_another() {
     let config = Config { quorum: Quorum::Sloppy, hinted_handoff: true, ..watchful() };
     let mut bench = bench(&config);
     let (east, west, spare) = (bench.owners(EAST), bench.owners(WEST), bench.other(EAST));

@@ -37,7 +37,8 @@ fn follows_the_rings(plan: &Plan) {
         let expected: Vec<NodeId> = has.iter().filter(|node| !had.contains(node)).copied().collect();
         assert_eq!(gets, expected, "{key:?}");
         for moved in moved {
-            let gives = |giver: NodeId| had.contains(&giver) && !has.contains(&giver);
+            let gives =
+                |previous_owner: NodeId| had.contains(&previous_owner) && !has.contains(&previous_owner);
             assert!(moved.from.is_none_or(gives), "{moved:?}");
         }
     }
@@ -124,7 +125,7 @@ impl Bench {
 }
 
 #[test]
-fn who_leaves_hands_its_keys_over_before_it_drops_out_of_the_ring() {
+fn a_leaving_node_hands_its_keys_over_before_it_leaves_the_ring() {
     let mut bench = gossiping();
     bench.ask(0, 1, put("milk", None));
     bench.deliver_all();
@@ -144,7 +145,7 @@ fn who_leaves_hands_its_keys_over_before_it_drops_out_of_the_ring() {
 }
 
 #[test]
-fn a_write_goes_to_who_is_going_to_own_the_key_and_its_ack_is_extra() {
+fn a_write_goes_to_a_pending_owner_whose_ack_is_extra() {
     let mut bench = gossiping();
     let me = bench.list[0];
     bench.handle(bench.list[5], Input::Admin(Admin::Wish(Want::Join)));
@@ -229,7 +230,7 @@ fn joined() -> Bench {
 }
 
 #[test]
-fn a_claimant_that_lost_its_disk_does_not_throw_out_who_has_joined() {
+fn a_claimant_that_lost_its_disk_does_not_evict_a_new_member() {
     let (mut bench, claimant) = (joined(), NodeId(0));
     bench.restart(claimant, Disk::default());
     // All would follow a plan that it begins now, by the ring of the founders, and then aborts.
@@ -340,7 +341,7 @@ fn a_dead_claimant_does_not_keep_others_from_removing_it() {
 }
 
 #[test]
-fn who_is_declared_dead_and_is_not_stays() {
+fn a_live_node_that_is_declared_dead_stays() {
     let mut bench = gossiping();
     let (declared, other) = (bench.list[0], bench.list[1]);
     bench.handle(other, Input::Admin(Admin::Remove(declared)));
@@ -355,7 +356,7 @@ fn who_is_declared_dead_and_is_not_stays() {
 }
 
 #[test]
-fn who_is_to_leave_leaves_though_it_lost_its_disk() {
+fn a_leaving_node_leaves_even_after_losing_its_disk() {
     let mut bench = gossiping();
     let leaver = bench.list[0];
     bench.handle(leaver, Input::Admin(Admin::Wish(Want::Leave)));

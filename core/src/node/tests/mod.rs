@@ -149,7 +149,7 @@ impl Bench {
         let mut out = Outbox::new();
         let node = &mut self.nodes[me.index()];
         node.detector.settle(self.now.mono, &mut out);
-        node.detector.hear(self.now.mono, &node.config, &news, &mut out);
+        node.detector.on_heartbeats(self.now.mono, &node.config, &news, &mut out);
     }
 
     /// How many such notes there are.

@@ -5,7 +5,7 @@ use message::Kind;
 use outbox::{Outcome, Refusal};
 
 #[test]
-fn the_client_hears_at_w_and_the_rest_still_arrives() {
+fn a_put_succeeds_at_w_and_still_reaches_the_other_replicas() {
     let mut bench = Bench::with(ReadRepair::Async, 2, 2);
     bench.ask(0, 1, put("milk", None));
     assert_eq!(bench.outcome(1), None, "its own store is one acknowledgement, W is two");
@@ -50,7 +50,7 @@ fn an_answer_of_a_node_that_was_not_asked_counts_for_nothing() {
 }
 
 #[test]
-fn the_time_limit_leaves_what_is_stored() {
+fn the_timeout_leaves_what_is_stored() {
     let mut bench = Bench::with(ReadRepair::Async, 2, 2);
     bench.ask(0, 1, put("milk", None));
     let (due, wake) = bench.nodes[bench.list[0].index()].next_wake().unwrap();
@@ -77,7 +77,7 @@ fn a_node_that_is_no_replica_forwards_once() {
 }
 
 #[test]
-fn a_request_that_is_under_way_is_not_begun_again() {
+fn a_request_that_is_in_flight_is_not_begun_again() {
     let mut bench = Bench::with(ReadRepair::Async, 2, 2);
     bench.ask(3, 1, put("milk", None));
     let twice = bench.wire[0].clone();

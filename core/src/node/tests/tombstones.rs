@@ -152,7 +152,7 @@ fn dropping(envelope: &Envelope) -> bool {
 }
 
 #[test]
-fn a_request_under_way_and_a_newer_write_keep_it_from_going() {
+fn a_request_in_flight_and_a_newer_write_keep_it_from_going() {
     let mut bench = bench(Mode::AllReplicas);
     deleted(&mut bench);
     bench.deliver_all();

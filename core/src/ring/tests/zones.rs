@@ -51,7 +51,7 @@ fn one_zone_is_as_good_as_none() {
 }
 
 #[test]
-fn more_than_64_zones_are_told_apart() {
+fn more_than_64_zones_are_distinguished() {
     let zones: Vec<u32> = (0..140).map(|node| node / 2).collect();
     let ring = zoned(Placement::Random, 2, &zones);
     let first: Vec<NodeId> = ring.walk(9).take(70).map(|token| token.node).collect();

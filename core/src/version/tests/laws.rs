@@ -1,6 +1,6 @@
 //! The algebra: version vectors are a lattice of sets, and so are siblings.
 
-use super::world::{World, acts};
+use super::model::{Model, steps};
 use crate::id::{Actor, NodeId, Value};
 use crate::version::{Content, Dot, Siblings, VersionVector};
 use alloc::vec::Vec;
@@ -65,9 +65,9 @@ proptest! {
     }
 
     #[test]
-    fn merging_is_associative_commutative_and_idempotent(acts in acts(), picks in any::<[Index; 3]>()) {
-        let world = World::run(&acts);
-        let states = world.states();
+    fn merging_is_associative_commutative_and_idempotent(steps in steps(), picks in any::<[Index; 3]>()) {
+        let model = Model::run(&steps);
+        let states = model.states();
         let [a, b, c] = picks.map(|pick| &states[pick.index(states.len())].held);
         prop_assert_eq!(merged(a, &merged(b, c)), merged(&merged(a, b), c));
         prop_assert_eq!(merged(a, b), merged(b, a));
@@ -77,23 +77,23 @@ proptest! {
     }
 
     #[test]
-    fn descends_is_the_order_of_the_merge(acts in acts(), picks in any::<[Index; 2]>()) {
-        let world = World::run(&acts);
-        let states = world.states();
+    fn descends_is_the_order_of_the_merge(steps in steps(), picks in any::<[Index; 2]>()) {
+        let model = Model::run(&steps);
+        let states = model.states();
         let [a, b] = picks.map(|pick| &states[pick.index(states.len())].held);
         prop_assert_eq!(a.descends(b), merged(a, b) == *a);
         prop_assert!(merged(a, b).descends(a) && merged(a, b).descends(b));
     }
 
     #[test]
-    fn a_put_is_a_merge_with_the_write_alone(acts in acts(), picks in any::<[Index; 3]>(), blind: bool) {
-        let world = World::run(&acts);
-        let states = world.states();
+    fn a_put_is_a_merge_with_the_write_alone(steps in steps(), picks in any::<[Index; 3]>(), blind: bool) {
+        let model = Model::run(&steps);
+        let states = model.states();
         let [a, b, reader] = picks.map(|pick| &states[pick.index(states.len())].held);
         let seen = if blind { VersionVector::new() } else { reader.clock().clone() };
         let put = |to: &Siblings| {
             let mut to = to.clone();
-            to.put(world.unused_dot(), &seen, Content::Value(Value::new("tea")));
+            to.put(model.unused_dot(), &seen, Content::Value(Value::new("tea")));
             to
         };
         prop_assert_eq!(put(a), merged(a, &put(&Siblings::new())));
@@ -101,8 +101,8 @@ proptest! {
 
         let after = put(a);
         prop_assert!(after.descends(a));
-        prop_assert!(after.versions().iter().any(|version| version.dot == world.unused_dot()));
-        let kept: Vec<_> = after.versions().iter().filter(|version| version.dot != world.unused_dot()).collect();
+        prop_assert!(after.versions().iter().any(|version| version.dot == model.unused_dot()));
+        let kept: Vec<_> = after.versions().iter().filter(|version| version.dot != model.unused_dot()).collect();
         let unseen: Vec<_> = a.versions().iter().filter(|version| !seen.covers(version.dot)).collect();
         prop_assert_eq!(kept, unseen, "what the context covers goes, the rest stays");
     }

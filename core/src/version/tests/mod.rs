@@ -2,5 +2,5 @@
 
 mod histories;
 mod laws;
+mod model;
 mod modes;
-mod world;

@@ -1,6 +1,6 @@
 //! The unsafe modes: each test shows an anomaly of one mode, and that the safe rules avoid it.
 
-use super::world::{World, Writes, acts};
+use super::model::{Model, Writes, steps};
 use crate::config::{Config, Counters, Versions};
 use crate::id::{Actor, NodeId, RequestId, Value};
 use crate::time::Time;
@@ -200,11 +200,11 @@ fn kept(held: &Siblings) -> Writes {
 proptest! {
     #[test]
     fn merging_is_commutative_and_idempotent_in_every_mode(
-        config in modes(), acts in acts(), picks in any::<[Index; 2]>()
+        config in modes(), steps in steps(), picks in any::<[Index; 2]>()
     ) {
         let rules = Rules::of(&config);
-        let world = World::run_by(rules, &acts);
-        let states = world.states();
+        let model = Model::run_by(rules, &steps);
+        let states = model.states();
         let [a, b] = picks.map(|pick| &states[pick.index(states.len())].held);
         prop_assert_eq!(merged(rules, a, b), merged(rules, b, a));
         prop_assert_eq!(&merged(rules, a, a), a);
@@ -212,10 +212,10 @@ proptest! {
     }
 
     #[test]
-    fn the_latest_write_wins_in_any_order(acts in acts(), picks in any::<[Index; 3]>()) {
+    fn the_latest_write_wins_in_any_order(steps in steps(), picks in any::<[Index; 3]>()) {
         let rules = Rules::of(&latest());
-        let world = World::run_by(rules, &acts);
-        let states = world.states();
+        let model = Model::run_by(rules, &steps);
+        let states = model.states();
         let [a, b, c] = picks.map(|pick| &states[pick.index(states.len())].held);
         let all = merged(rules, &merged(rules, a, b), c);
         prop_assert_eq!(&all, &merged(rules, a, &merged(rules, b, c)));
@@ -225,27 +225,27 @@ proptest! {
 
     /// Untruncated plain vectors accumulate obsolete siblings, but lose no unseen write.
     #[test]
-    fn complete_plain_vectors_keep_all_that_nobody_has_seen(acts in acts()) {
-        let world = World::run_by(Rules::of(&plain()), &acts);
-        for state in world.states() {
-            prop_assert!(kept(&state.held).is_superset(&world.maximal(&state.known)));
+    fn complete_plain_vectors_keep_all_that_nobody_has_seen(steps in steps()) {
+        let model = Model::run_by(Rules::of(&plain()), &steps);
+        for state in model.states() {
+            prop_assert!(kept(&state.held).is_superset(&model.maximal(&state.known)));
         }
     }
 
     #[test]
-    fn a_limit_that_is_never_reached_changes_nothing(acts in acts()) {
+    fn a_limit_that_is_never_reached_changes_nothing(steps in steps()) {
         // Each restart creates an actor, so there may be one per step.
         let limited = config(Versions::Dotted, 64, Counters::PerActor);
-        let (world, free) = (World::run_by(Rules::of(&limited), &acts), World::run(&acts));
-        for (state, free) in world.states().into_iter().zip(free.states()) {
+        let (model, free) = (Model::run_by(Rules::of(&limited), &steps), Model::run(&steps));
+        for (state, free) in model.states().into_iter().zip(free.states()) {
             prop_assert_eq!(kept(&state.held), kept(&free.held));
         }
     }
 
     #[test]
-    fn no_clock_is_longer_than_its_limit(limit in 1..4u32, acts in acts()) {
+    fn no_clock_is_longer_than_its_limit(limit in 1..4u32, steps in steps()) {
         let config = config(Versions::Plain, limit, Counters::PerActor);
-        for state in World::run_by(Rules::of(&config), &acts).states() {
+        for state in Model::run_by(Rules::of(&config), &steps).states() {
             prop_assert!(state.held.clock().len() <= limit as usize);
         }
     }

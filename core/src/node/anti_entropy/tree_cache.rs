@@ -1,7 +1,7 @@
 //! A node's Merkle trees: one per peer, over the keys that both own.
 //!
 //! Most changes are overwritten before the next exchange, so they are queued and applied when the trees are read. Invariant:
-//! between inputs, [`Kept::trees`] equals what [`Kept::build`] would produce from the store, the ring and N.
+//! between inputs, [`TreeCache::trees`] equals what [`TreeCache::build`] would produce from the store, the ring and N.
 
 use crate::few::Few;
 use crate::id::{Key, NodeId};
@@ -28,7 +28,7 @@ pub(in crate::node) struct Ownership<'a> {
 
 /// The trees, and the changes not yet applied to them.
 #[derive(Clone, Debug)]
-pub(super) struct Kept {
+pub(super) struct TreeCache {
     /// The node, the ring and N that it was built for.
     me: NodeId,
     ring: Arc<Ring>,
@@ -54,18 +54,18 @@ pub(super) struct Trees {
 }
 
 /// Queued changes are applied once there are this many, which keeps clones small.
-const MOST_CHANGED: usize = 1_024;
+const MAX_QUEUED: usize = 1_024;
 
-impl PartialEq for Kept {
+impl PartialEq for TreeCache {
     /// Always equal: this is derived from the store and the plan, which are compared.
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-impl Eq for Kept {}
+impl Eq for TreeCache {}
 
-impl Hash for Kept {
+impl Hash for TreeCache {
     /// Hashes nothing: this is derived from the store and the plan, which are hashed.
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
@@ -82,7 +82,7 @@ impl Ownership<'_> {
     }
 }
 
-impl Kept {
+impl TreeCache {
     /// Builds everything from scratch.
     pub(super) fn build(place: Ownership<'_>, store: &Store) -> Self {
         let mut trees = Trees::default();
@@ -118,15 +118,15 @@ impl Kept {
         if changed.is_empty() {
             return;
         }
-        if self.after.get().is_some() || self.changed.len() >= MOST_CHANGED {
-            self.catch_up();
+        if self.after.get().is_some() || self.changed.len() >= MAX_QUEUED {
+            self.flush();
         }
         self.health = health;
         for key in changed {
             self.changed.insert(key.clone(), store.get(key).cloned());
         }
         if health.is(Mutant::HashesInOrderOfArrival) {
-            self.catch_up();
+            self.flush();
         }
     }
 
@@ -142,8 +142,8 @@ impl Kept {
         })
     }
 
-    /// Like [`Kept::trees`], but applies the queued changes in place.
-    pub(super) fn catch_up(&mut self) -> &Trees {
+    /// Like [`TreeCache::trees`], but applies the queued changes in place.
+    pub(super) fn flush(&mut self) -> &Trees {
         let changed = core::mem::take(&mut self.changed);
         match core::mem::take(&mut self.after).get() {
             Some(after) => self.before = after.clone(),

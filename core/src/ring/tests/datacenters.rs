@@ -59,7 +59,7 @@ fn placements() -> impl Strategy<Value = Placement> {
 
 proptest! {
     #[test]
-    fn each_data_centre_has_its_copies_whoever_joins_and_leaves(
+    fn each_datacenter_has_its_copies_whoever_joins_and_leaves(
         placement in placements(), zones in proptest::collection::vec(0..9_u32, 1..14),
         copies in proptest::collection::vec(0..5_u32, 1..4), gone in 0..14_u32, zone in 0..9_u32,
     ) {
@@ -73,7 +73,7 @@ proptest! {
     }
 
     #[test]
-    fn a_node_that_joins_takes_from_its_own_data_centre_only(
+    fn a_node_that_joins_takes_from_its_own_datacenter_only(
         zones in proptest::collection::vec(0..9_u32, 1..14), copies in proptest::collection::vec(0..5_u32, 3), zone in 0..9_u32,
     ) {
         let ring = ring_of(Placement::Random, &zones, &copies);
@@ -89,7 +89,7 @@ proptest! {
 }
 
 #[test]
-fn one_data_centre_without_racks_is_as_good_as_none() {
+fn one_datacenter_without_racks_is_as_good_as_none() {
     let ring = ring_of(Placement::Random, &[0; 6], &[3]);
     let names = names(6);
     let members: Vec<(NodeId, &str)> = names.iter().map(|(node, name)| (*node, name.as_str())).collect();

@@ -7,7 +7,7 @@ use super::message::{Message, Unserved};
 use super::note::{Ignored, Note, Unwilling};
 use super::outbox::Outbox;
 use super::plan::{Change, Plan};
-use super::transfer::{Roles, Standing, Transfer, Transfers};
+use super::transfer::{KeyRole, Roles, Transfer, Transfers};
 use super::{Admin, Node, Turn};
 use crate::config::Config;
 use crate::id::{Key, NodeId};
@@ -32,18 +32,18 @@ macro_rules! parts {
 
 impl Node {
     /// Resumes the transfers recorded on disk, after a start.
-    pub(super) fn take_up(&mut self, at: Time) {
-        self.limit_replicas();
-        self.membership.look_for_wishes(&self.disk.members);
+    pub(super) fn resume_transfers(&mut self, at: Time) {
+        self.apply_quorums();
+        self.membership.refresh_wished(&self.disk.members);
         let mut out = Outbox::new();
         parts!(self, Now::at(at), &mut out => turn, roles);
-        self.transfers.look(turn, &self.disk, roles);
+        self.transfers.scan_store(turn, &self.disk, roles);
         self.transfers.begin(turn, roles);
     }
 
     /// Sets the effective N, R and W. An N above the plan's waits until the plan has it. Without gossip the plan cannot change,
     /// so it applies immediately.
-    pub(super) fn limit_replicas(&mut self) {
+    pub(super) fn apply_quorums(&mut self) {
         let planned = self.membership.plan().replicas();
         if self.wanted.n <= planned || self.config.gossip.is_none() {
             self.disk.quorums = None;
@@ -77,7 +77,7 @@ impl Node {
             Admin::Abort => None,
             Admin::GiveUp(node) => return self.give_up(now, node, out),
             Admin::Remove(dead) => {
-                return self.membership.say_for(dead, &mut self.disk.members, Some(Want::Remove));
+                return self.membership.set_wish_of(dead, &mut self.disk.members, Some(Want::Remove));
             }
         };
         let wish = want.map(|want| Wish { boot: self.actor.boot, want });
@@ -88,7 +88,7 @@ impl Node {
                 self.coordinator.remember(turn.rules(), self.actor, &key, &versions);
             }
         }
-        self.membership.say(me, &mut self.disk.members, |own| own.wish = wish);
+        self.membership.update_own(me, &mut self.disk.members, |own| own.wish = wish);
     }
 
     /// Whether the cluster would have no members without this node, as far as it knows. Leaving members count as gone, and
@@ -110,7 +110,7 @@ impl Node {
         let me = self.actor.node;
         if self.disk.members.wish(me) == Some(Want::Leave) && self.is_last() {
             out.note(Note::Refused { why: Unwilling::IsLast });
-            self.membership.say(me, &mut self.disk.members, |own| own.wish = None);
+            self.membership.update_own(me, &mut self.disk.members, |own| own.wish = None);
         }
     }
 
@@ -122,7 +122,7 @@ impl Node {
             return out.note(Note::Refused { why: Unwilling::NothingUnderWay });
         }
         if self.disk.members.wish(node) == Some(Want::Remove) {
-            return self.membership.say_for(node, &mut self.disk.members, None);
+            return self.membership.set_wish_of(node, &mut self.disk.members, None);
         }
         let boot = claimant::last_boot(&self.membership, &self.disk.members, node);
         let plan = self.membership.plan().give_up(self.actor, node, boot);
@@ -130,14 +130,14 @@ impl Node {
     }
 
     /// Applies a newer plan, which this node has adopted in place of `before`.
-    pub(super) fn follow(&mut self, now: Now, before: &Plan, out: &mut Outbox) {
+    pub(super) fn apply_plan(&mut self, now: Now, before: &Plan, out: &mut Outbox) {
         let plan = Arc::clone(self.membership.plan());
         let me = self.actor.node;
         out.set_epoch(plan.epoch());
-        self.limit_replicas();
-        self.membership.say(me, &mut self.disk.members, |own| own.epoch = plan.epoch());
+        self.apply_quorums();
+        self.membership.update_own(me, &mut self.disk.members, |own| own.epoch = plan.epoch());
         parts!(self, now, out => turn, roles);
-        claimant::tell(turn, before, &plan);
+        claimant::note_changes(turn, before, &plan);
         self.transfers.on_plan(turn, &mut self.disk, before, roles);
         if plan.pending().and_then(Change::node) == Some(me) && !plan.has(me) {
             // While this node was not a member, tombstones may have been collected without asking it. Keys from an earlier
@@ -154,12 +154,12 @@ impl Node {
 
     fn adopt(&mut self, now: Now, plan: Plan, out: &mut Outbox) {
         if let Some(before) = self.membership.adopt(&mut self.disk.members, &Arc::new(plan)) {
-            self.follow(now, &before, out);
+            self.apply_plan(now, &before, out);
         }
     }
 
     /// Applies new settings to transfers. They can change a range's sources, and how many of them must finish.
-    pub(super) fn receive_otherwise(&mut self, now: Now, before: &Config, out: &mut Outbox) {
+    pub(super) fn reconfigure_transfers(&mut self, now: Now, before: &Config, out: &mut Outbox) {
         parts!(self, now, out => turn, roles);
         if self.config.stream_from != before.stream_from {
             self.transfers.begin(turn, roles);
@@ -173,12 +173,12 @@ impl Node {
         let rank = self.membership.plan().rank();
         out.note(Note::Complete { epoch: self.membership.plan().epoch() + 1 });
         let me = self.actor.node;
-        self.membership.say(me, &mut self.disk.members, |own| own.complete = Some(rank));
+        self.membership.update_own(me, &mut self.disk.members, |own| own.complete = Some(rank));
     }
 
     /// Asks a node that knows a later epoch for its plan, once for each epoch.
-    pub(super) fn chase(&mut self, now: Now, from: NodeId, epoch: u32, out: &mut Outbox) {
-        if self.config.gossip.is_some() && self.membership.chases(epoch) {
+    pub(super) fn request_plan(&mut self, now: Now, from: NodeId, epoch: u32, out: &mut Outbox) {
+        if self.config.gossip.is_some() && self.membership.mark_requested(epoch) {
             self.ask_for_news(now, from, out);
         }
     }
@@ -212,14 +212,14 @@ impl Node {
                 Transfers::on_owed(turn, &mut self.disk, me, from, (batch, &keys));
                 let given = keys.iter().map(|(key, _)| key);
                 let given = given.filter(|key| !roles.plan.owns(from, key));
-                Transfers::on_given(turn, &mut self.disk, roles.plan, given);
+                Transfers::on_handed_over(turn, &mut self.disk, roles.plan, given);
             }
         }
     }
 
     /// Brings the members, the transfers and the Merkle trees up to date at the end of a turn.
     pub(super) fn settle_members(&mut self, now: Now, out: &mut Outbox) {
-        self.follow_store(now, out);
+        self.propagate_store_changes(now, out);
         if self.config.gossip.is_none() {
             return;
         }
@@ -239,15 +239,15 @@ impl Node {
         }
         parts!(self, now, out => turn, roles);
         self.transfers.ask(turn);
-        for (key, versions) in self.transfers.settle_debts(turn, &mut self.disk, self.actor, roles) {
+        for (key, versions) in self.transfers.process_handovers(turn, &mut self.disk, self.actor, roles) {
             self.coordinator.remember(turn.rules(), self.actor, &key, &versions);
         }
         // Update the Merkle trees for the new plan's ring and the dropped keys.
-        self.follow_store(now, out);
+        self.propagate_store_changes(now, out);
     }
 
     /// Records which other nodes must be sent these changed keys.
-    pub(super) fn owe(&mut self, now: Now, changed: &[Key], out: &mut Outbox) {
+    pub(super) fn record_handovers(&mut self, now: Now, changed: &[Key], out: &mut Outbox) {
         if changed.is_empty() {
             return;
         }
@@ -258,7 +258,7 @@ impl Node {
     }
 
     fn decide(&mut self, now: Now, out: &mut Outbox) -> Option<Plan> {
-        self.membership.look_for_wishes(&self.disk.members);
+        self.membership.refresh_wished(&self.disk.members);
         let plan = self.membership.plan();
         if !self.membership.wished() && plan.pending().is_none() && plan.replicas() == self.wanted.n {
             return None;
@@ -280,16 +280,16 @@ pub(super) fn unserved(
 ) -> Option<Unserved> {
     let own = roles.plan.epoch();
     match roles.standing(turn, key) {
-        Standing::Receiving if read => Some(Unserved::NotReady),
-        Standing::Owner | Standing::Receiving => None,
-        Standing::Stranger if epoch < own => Some(Unserved::Moved),
-        Standing::Stranger if epoch > own => Some(Unserved::NotReady),
-        Standing::Stranger => None,
+        KeyRole::Receiving if read => Some(Unserved::NotReady),
+        KeyRole::Owner | KeyRole::Receiving => None,
+        KeyRole::NonOwner if epoch < own => Some(Unserved::Moved),
+        KeyRole::NonOwner if epoch > own => Some(Unserved::NotReady),
+        KeyRole::NonOwner => None,
     }
 }
 
 /// The answer, or `NotServed` if there is a reason not to give it.
-pub(super) fn or_not(answer: Message, why: Option<Unserved>) -> Message {
+pub(super) fn unless_unserved(answer: Message, why: Option<Unserved>) -> Message {
     let read = matches!(answer, Message::ReadReply { .. });
     match (why, answer.request()) {
         (Some(why), Some(request)) => Message::NotServed { request, read, why },

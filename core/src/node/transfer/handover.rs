@@ -8,7 +8,7 @@
 //! Invariant: if a node holds a key that it neither owns nor receives, either a handover of that key is pending or the owners
 //! already have all its versions. So no copy is dropped before another exists, in whatever order plans arrive.
 
-use super::{Roles, Standing, Transfer, Transfers, WHOLE, merge};
+use super::{ALL_REPLICAS, KeyRole, Roles, Transfer, Transfers, merge};
 use crate::config::StreamFrom;
 use crate::id::{Actor, Key, NodeId};
 use crate::mutant::Mutant;
@@ -39,7 +39,7 @@ impl Owed {
     /// Whether a handover of this key is pending.
     #[must_use]
     pub fn has(&self, key: &Key) -> bool {
-        self.creditors_of(key).next().is_some()
+        self.recipients_of(key).next().is_some()
     }
 
     /// Whether no handover is pending.
@@ -49,9 +49,9 @@ impl Owed {
     }
 
     fn add(&mut self, to: NodeId, key: &Key) {
-        let debt = (to, key.clone());
-        if !self.keys.contains(&debt) {
-            self.keys.insert_mut(debt);
+        let handover = (to, key.clone());
+        if !self.keys.contains(&handover) {
+            self.keys.insert_mut(handover);
         }
     }
 
@@ -67,24 +67,25 @@ impl Owed {
         })
     }
 
-    fn creditors_of(&self, key: &Key) -> impl Iterator<Item = NodeId> {
+    fn recipients_of(&self, key: &Key) -> impl Iterator<Item = NodeId> {
         self.creditors().filter(|to| self.keys.contains(&(*to, key.clone())))
     }
 
-    fn to(&self, creditor: NodeId) -> impl Iterator<Item = &Key> {
+    fn to(&self, recipient: NodeId) -> impl Iterator<Item = &Key> {
         self.keys
-            .range((creditor, Key::new(""))..)
-            .take_while(move |(to, _)| *to == creditor)
+            .range((recipient, Key::new(""))..)
+            .take_while(move |(to, _)| *to == recipient)
             .map(|(_, key)| key)
     }
 }
 
 impl Transfers {
     /// Finds, after a start, the stored keys that this node neither owns nor receives.
-    pub(in crate::node) fn look(&mut self, turn: &Turn<'_>, disk: &Disk, roles: Roles<'_>) {
-        let stranger = |key: &&Key| roles.planned(turn.me, key) == Standing::Stranger;
-        self.strange = crate::order::inserted(disk.keys.iter().map(|(key, _)| key).filter(stranger).cloned());
-        self.maybe_paid.clone_from(&self.strange);
+    pub(in crate::node) fn scan_store(&mut self, turn: &Turn<'_>, disk: &Disk, roles: Roles<'_>) {
+        let is_unowned = |key: &&Key| roles.planned(turn.me, key) == KeyRole::NonOwner;
+        self.unowned =
+            crate::order::inserted(disk.keys.iter().map(|(key, _)| key).filter(is_unowned).cloned());
+        self.maybe_droppable.clone_from(&self.unowned);
         let owed = disk.owed.iter().map(|(_, key)| key);
         self.purged = crate::order::inserted(owed.filter(|key| disk.keys.get(key).is_none()).cloned());
     }
@@ -106,11 +107,11 @@ impl Transfers {
         }
         let planned = roles.planned(turn.me, key);
         if turn.config.gossip.is_none() && !roles.plan.owns(turn.me, key) {
-            owe_all(turn, disk, roles.plan, key);
+            hand_over_to_owners(turn, disk, roles.plan, key);
         }
         match planned {
-            Standing::Receiving => {}
-            Standing::Owner => {
+            KeyRole::Receiving => {}
+            KeyRole::Owner => {
                 let gives = |to: &&super::Move| to.from == Some(turn.me);
                 let silent = turn.config.stream_from == StreamFrom::Any
                     || turn.config.health.is(Mutant::DoesNotForward);
@@ -118,17 +119,17 @@ impl Transfers {
                     disk.owed.add(moved.to, key);
                 }
             }
-            Standing::Stranger => {
-                self.strange.insert(key.clone());
-                self.maybe_paid.insert(key.clone());
-                owe_all(turn, disk, roles.plan, key);
+            KeyRole::NonOwner => {
+                self.unowned.insert(key.clone());
+                self.maybe_droppable.insert(key.clone());
+                hand_over_to_owners(turn, disk, roles.plan, key);
             }
         }
     }
 
     /// Handles keys that the sender may drop once they are acknowledged. A pending owner's change may still be aborted, so it
     /// must hand them over to the current owners.
-    pub(in crate::node) fn on_given<'k>(
+    pub(in crate::node) fn on_handed_over<'k>(
         turn: &Turn<'_>,
         disk: &mut Disk,
         plan: &Plan,
@@ -138,7 +139,7 @@ impl Transfers {
             let receives =
                 !plan.owns(turn.me, key) && plan.moving(key).iter().any(|moved| moved.to == turn.me);
             if receives && disk.keys.get(key).is_some() {
-                owe_all(turn, disk, plan, key);
+                hand_over_to_owners(turn, disk, plan, key);
             }
         }
     }
@@ -151,55 +152,55 @@ impl Transfers {
         before: &Plan,
         roles: Roles<'_>,
     ) {
-        self.strange.clear();
+        self.unowned.clear();
         let keys: Vec<Key> = disk.keys.iter().map(|(key, _)| key.clone()).collect();
-        let moves = Follows { me: turn.me, before, plan: roles.plan };
+        let moves = PlanStep { me: turn.me, before, plan: roles.plan };
         for key in &keys {
             // This applies without gossip too: the handovers are sent once gossip is back on.
             match roles.planned(turn.me, key) {
-                Standing::Owner => {
-                    let owes = |to: NodeId| {
+                KeyRole::Owner => {
+                    let must_forward = |to: NodeId| {
                         roles
                             .plan
                             .moving(key)
                             .iter()
                             .any(|moved| moved.to == to && moved.from == Some(turn.me))
                     };
-                    for to in creditors_of(disk, key).into_iter().filter(|to| !owes(*to)) {
+                    for to in recipients_of(disk, key).into_iter().filter(|to| !must_forward(*to)) {
                         disk.owed.remove(to, key);
                     }
                 }
                 // A former owner that is about to own the key again may hold versions that no other node has, and that change
                 // may still be aborted. So a pending owner hands over what it holds, just like a non-owner.
-                standing @ (Standing::Receiving | Standing::Stranger) => {
+                standing @ (KeyRole::Receiving | KeyRole::NonOwner) => {
                     let handed_over = moves.handed_over(key);
-                    if standing == Standing::Stranger || (handed_over && !roles.plan.has(turn.me)) {
-                        self.strange.insert(key.clone());
+                    if standing == KeyRole::NonOwner || (handed_over && !roles.plan.has(turn.me)) {
+                        self.unowned.insert(key.clone());
                     }
                     if handed_over {
                         retarget(turn, disk, roles.plan, key);
                     } else {
-                        owe_all(turn, disk, roles.plan, key);
+                        hand_over_to_owners(turn, disk, roles.plan, key);
                     }
                 }
             }
         }
-        self.maybe_paid.clone_from(&self.strange);
+        self.maybe_droppable.clone_from(&self.unowned);
     }
 
     /// Sends pending handovers. Drops and returns the keys that are no longer needed here.
-    pub(in crate::node) fn settle_debts(
+    pub(in crate::node) fn process_handovers(
         &mut self,
         turn: &mut Turn<'_>,
         disk: &mut Disk,
         actor: Actor,
         roles: Roles<'_>,
     ) -> Vec<(Key, Siblings)> {
-        self.pay(turn, disk, actor);
-        if self.strange.is_empty() || turn.config.gossip.is_none() {
+        self.send_handovers(turn, disk, actor);
+        if self.unowned.is_empty() || turn.config.gossip.is_none() {
             return Vec::new();
         }
-        self.drop_strange(turn, disk, roles)
+        self.drop_unowned(turn, disk, roles)
     }
 
     /// Merges and acknowledges keys that another node hands over.
@@ -218,39 +219,39 @@ impl Transfers {
 
     /// Handles the acknowledgement of a batch. The handovers of its keys are complete, unless they have changed since.
     pub(in crate::node) fn on_ack(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, from: NodeId, batch: u64) {
-        let Some(sent) = self.paying.acknowledged(turn, from, batch, true) else {
+        let Some(sent) = self.outgoing.acknowledged(turn, from, batch, true) else {
             let why = Ignored::NotAwaited;
             return turn.out.note(Note::Ignored { kind: Kind::TransferAck, from, request: None, why });
         };
         for (key, versions) in sent {
             if disk.keys.get(&key) == Some(&versions) {
-                self.clear_debt(disk, from, &key);
+                self.finish_handover(disk, from, &key);
             }
         }
     }
 
-    fn clear_debt(&mut self, disk: &mut Disk, to: NodeId, key: &Key) {
+    fn finish_handover(&mut self, disk: &mut Disk, to: NodeId, key: &Key) {
         disk.owed.remove(to, key);
-        self.maybe_paid.extend(self.strange.get(key).cloned());
+        self.maybe_droppable.extend(self.unowned.get(key).cloned());
     }
 
-    fn pay(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, actor: Actor) {
+    fn send_handovers(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, actor: Actor) {
         if disk.owed.is_empty() {
-            return self.paying.retain(|_| false);
+            return self.outgoing.retain(|_| false);
         }
         // A key whose tombstone has been collected meanwhile leaves nothing to hand over.
         for key in core::mem::take(&mut self.purged) {
             if disk.keys.get(&key).is_none() {
-                for to in creditors_of(disk, &key) {
-                    self.clear_debt(disk, to, &key);
+                for to in recipients_of(disk, &key) {
+                    self.finish_handover(disk, to, &key);
                 }
             }
         }
         let creditors: Vec<NodeId> = disk.owed.creditors().collect();
-        self.paying.retain(|to| creditors.contains(&to));
+        self.outgoing.retain(|to| creditors.contains(&to));
         for to in creditors {
             let owed = disk.owed.to(to).filter_map(|key| Some((key, disk.keys.get(key)?)));
-            if let Some(Attempt { batch, keys, failures }) = self.paying.attempt(turn, actor, to, owed) {
+            if let Some(Attempt { batch, keys, failures }) = self.outgoing.attempt(turn, actor, to, owed) {
                 let count = u32::try_from(keys.len()).unwrap_or(u32::MAX);
                 turn.out.note(Note::OwedSent { to, keys: count, failures });
                 turn.out.send(turn.me, to, Message::Transfer(Transfer::Owed { batch, keys }));
@@ -260,7 +261,7 @@ impl Transfers {
 
     /// Drops handed-over keys once all members believed up know the plan. A non-member leaves its disk unchanged until it is
     /// asked to rejoin.
-    fn drop_strange(
+    fn drop_unowned(
         &mut self,
         turn: &mut Turn<'_>,
         disk: &mut Disk,
@@ -283,12 +284,12 @@ impl Transfers {
         plan: &Plan,
     ) -> Vec<(Key, Siblings)> {
         let early = turn.config.health.is(Mutant::DropsBeforeAcknowledged);
-        let mut go = core::mem::take(&mut self.maybe_paid);
+        let mut go = core::mem::take(&mut self.maybe_droppable);
         go.retain(|key| early || !disk.owed.has(key));
         let mut dropped = Vec::new();
         for key in &go {
-            self.strange.remove(key);
-            for to in creditors_of(disk, key) {
+            self.unowned.remove(key);
+            for to in recipients_of(disk, key) {
                 disk.owed.remove(to, key);
             }
             dropped.extend(disk.keys.remove(key).map(|versions| (key.clone(), versions)));
@@ -301,13 +302,13 @@ impl Transfers {
 }
 
 /// Two successive plans, for a key that this node does not own under the later one.
-struct Follows<'a> {
+struct PlanStep<'a> {
     me: NodeId,
     before: &'a Plan,
     plan: &'a Plan,
 }
 
-impl Follows<'_> {
+impl PlanStep<'_> {
     /// Whether the key's owners have everything that this node held under the earlier plan, apart from pending handovers.
     fn handed_over(&self, key: &Key) -> bool {
         let Self { me, before, plan } = *self;
@@ -330,22 +331,22 @@ impl Follows<'_> {
 
 /// Redirects handovers for nodes that no longer own the key to its current owners.
 fn retarget(turn: &Turn<'_>, disk: &mut Disk, plan: &Plan, key: &Key) {
-    let owners = plan.owners(key, WHOLE);
-    let gone: Vec<NodeId> = creditors_of(disk, key).into_iter().filter(|to| !owners.contains(to)).collect();
+    let owners = plan.owners(key, ALL_REPLICAS);
+    let gone: Vec<NodeId> = recipients_of(disk, key).into_iter().filter(|to| !owners.contains(to)).collect();
     for to in &gone {
         disk.owed.remove(*to, key);
     }
     if !gone.is_empty() {
-        owe_all(turn, disk, plan, key);
+        hand_over_to_owners(turn, disk, plan, key);
     }
 }
 
-fn owe_all(turn: &Turn<'_>, disk: &mut Disk, plan: &Plan, key: &Key) {
-    for owner in plan.owners(key, WHOLE).into_iter().filter(|owner| *owner != turn.me) {
+fn hand_over_to_owners(turn: &Turn<'_>, disk: &mut Disk, plan: &Plan, key: &Key) {
+    for owner in plan.owners(key, ALL_REPLICAS).into_iter().filter(|owner| *owner != turn.me) {
         disk.owed.add(owner, key);
     }
 }
 
-fn creditors_of(disk: &Disk, key: &Key) -> Vec<NodeId> {
-    disk.owed.creditors_of(key).collect()
+fn recipients_of(disk: &Disk, key: &Key) -> Vec<NodeId> {
+    disk.owed.recipients_of(key).collect()
 }

@@ -11,7 +11,7 @@ const HALF: u32 = 64;
 
 /// The failure detector's state for one member.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Opinion {
+pub(super) struct Liveness {
     pub(super) up: bool,
     /// When its heartbeat last advanced here, or when monitoring began or resumed after a local pause.
     pub(super) heard: Time,
@@ -30,7 +30,7 @@ pub(super) struct Gaps {
     count: u32,
 }
 
-impl Opinion {
+impl Liveness {
     pub(super) fn new(now: Time, detector: Detector, interval: Span) -> Self {
         let gaps = Gaps::default();
         Self { up: true, heard: now, limit: gaps.limit(detector, interval), gaps }

@@ -3,7 +3,7 @@
 //! A cluster of 1,000 nodes has a million entries, and a gossip message changes a few adjacent ones. So clones share unchanged
 //! blocks, and each block caches its earliest deadline.
 
-use super::opinion::Opinion;
+use super::liveness::Liveness;
 use crate::few::Few;
 use crate::id::NodeId;
 use crate::time::Time;
@@ -15,12 +15,12 @@ const BLOCK: u32 = 16;
 
 /// The blocks, by the first id of each.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Opinions(Few<u32, Block>);
+pub(super) struct LivenessTable(Few<u32, Block>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Block {
-    opinions: Arc<[Option<Opinion>; BLOCK as usize]>,
-    /// `None` from a change until the next [`Opinions::first_deadline`].
+    table: Arc<[Option<Liveness>; BLOCK as usize]>,
+    /// `None` from a change until the next [`LivenessTable::first_deadline`].
     summary: Option<Summary>,
 }
 
@@ -30,11 +30,11 @@ struct Summary {
     all_up: bool,
 }
 
-impl Opinions {
+impl LivenessTable {
     /// A table with the same state for each of `members`, which must be sorted by id.
-    pub(super) fn alike(members: impl Iterator<Item = NodeId>, opinion: &Opinion) -> Self {
+    pub(super) fn uniform(members: impl Iterator<Item = NodeId>, liveness: &Liveness) -> Self {
         let mut full = Block::default();
-        full.change().fill(Some(opinion.clone()));
+        full.change().fill(Some(liveness.clone()));
         full.summary();
         let members: Vec<NodeId> = members.collect();
         let mut all = Self::default();
@@ -44,30 +44,30 @@ impl Opinions {
                 continue;
             }
             for member in neighbours {
-                all.entry_with(*member, || opinion.clone());
+                all.entry_with(*member, || liveness.clone());
             }
         }
         all
     }
 
-    pub(super) fn get(&self, member: NodeId) -> Option<&Opinion> {
+    pub(super) fn get(&self, member: NodeId) -> Option<&Liveness> {
         let (block, at) = place(member);
-        self.0.get(&block)?.opinions[at].as_ref()
+        self.0.get(&block)?.table[at].as_ref()
     }
 
     /// The member's entry, after inserting the result of `new` if there was none.
-    pub(super) fn entry_with(&mut self, member: NodeId, new: impl FnOnce() -> Opinion) -> &mut Opinion {
+    pub(super) fn entry_with(&mut self, member: NodeId, new: impl FnOnce() -> Liveness) -> &mut Liveness {
         let (block, at) = place(member);
         self.0.entry_with(block, Block::default).change()[at].get_or_insert_with(new)
     }
 
     /// All entries, ordered by id.
-    pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Opinion)> {
-        self.0.iter().flat_map(|(first, block)| named(*first, block.opinions.iter().map(Option::as_ref)))
+    pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Liveness)> {
+        self.0.iter().flat_map(|(first, block)| named(*first, block.table.iter().map(Option::as_ref)))
     }
 
     /// All entries, mutably, ordered by id.
-    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = (NodeId, &mut Opinion)> {
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = (NodeId, &mut Liveness)> {
         self.0
             .iter_mut()
             .flat_map(|(first, block)| named(*first, block.change().iter_mut().map(Option::as_mut)))
@@ -76,8 +76,8 @@ impl Opinions {
     /// The members that are believed down, ordered by id.
     pub(super) fn down(&self) -> impl Iterator<Item = NodeId> {
         let blocks = self.0.iter().filter(|(_, block)| block.summary.is_none_or(|summary| !summary.all_up));
-        let all = blocks.flat_map(|(first, block)| named(*first, block.opinions.iter().map(Option::as_ref)));
-        all.filter(|(_, opinion)| !opinion.up).map(|(member, _)| member)
+        let all = blocks.flat_map(|(first, block)| named(*first, block.table.iter().map(Option::as_ref)));
+        all.filter(|(_, liveness)| !liveness.up).map(|(member, _)| member)
     }
 
     /// The first moment at which a member that is believed up has been silent for too long.
@@ -87,13 +87,13 @@ impl Opinions {
 }
 
 impl Block {
-    fn change(&mut self) -> &mut [Option<Opinion>; BLOCK as usize] {
+    fn change(&mut self) -> &mut [Option<Liveness>; BLOCK as usize] {
         self.summary = None;
-        Arc::make_mut(&mut self.opinions)
+        Arc::make_mut(&mut self.table)
     }
 
     fn summary(&mut self) -> Summary {
-        let all = || self.opinions.iter().flatten();
+        let all = || self.table.iter().flatten();
         *self.summary.get_or_insert_with(|| Summary {
             first_deadline: all().filter(|one| one.up).map(|one| one.heard + one.limit).min(),
             all_up: all().all(|one| one.up),
@@ -120,9 +120,9 @@ mod tests {
     #[test]
     fn a_change_reaches_one_member_and_the_first_deadline() {
         let limit = Span::from_secs(5);
-        let first = Opinion::new(Time::ZERO, Detector::Timeout(limit), limit);
+        let first = Liveness::new(Time::ZERO, Detector::Timeout(limit), limit);
         let members = || (0..70).filter(|id| *id != 3).chain([u32::MAX]).map(NodeId);
-        let mut all = Opinions::alike(members(), &first);
+        let mut all = LivenessTable::uniform(members(), &first);
         assert!(all.iter().map(|(member, _)| member).eq(members()));
         assert_eq!(all.first_deadline(), Some(Time::ZERO + limit));
         let before = all.clone();

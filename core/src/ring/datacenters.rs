@@ -19,7 +19,7 @@ pub struct Centre {
 
 /// The datacenters of a ring, with derived tables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Centres {
+pub(super) struct Datacenters {
     pub(super) list: Vec<Centre>,
     /// The zones that have tokens, indexed by rank.
     racks: Vec<Rack>,
@@ -94,8 +94,9 @@ impl Ring {
     }
 
     /// Sets the datacenters and computes the derived tables.
-    pub(super) fn set_centres(&mut self, list: Vec<Centre>) {
-        self.centres = Centres { list, racks: vec![Rack::default(); self.zone_count as usize], owners: 0 };
+    pub(super) fn set_datacenters(&mut self, list: Vec<Centre>) {
+        self.centres =
+            Datacenters { list, racks: vec![Rack::default(); self.zone_count as usize], owners: 0 };
         if self.centres.list.is_empty() {
             return;
         }
@@ -117,7 +118,7 @@ impl Ring {
     /// Walks the ring in rounds, taking at most one more node per rack in each, until every datacenter has its replicas. This
     /// spreads replicas evenly over a datacenter's racks, as far as they have nodes.
     pub(super) fn owners_from(&self, start: usize, met: &mut [u64]) -> SmallVec<[u32; 4]> {
-        let Centres { list, racks, owners } = &self.centres;
+        let Datacenters { list, racks, owners } = &self.centres;
         let mut owners_left = *owners;
         let mut room: SmallVec<[u32; 4]> = list.iter().map(|centre| centre.copies).collect();
         let mut taken: SmallVec<[u32; 8]> = racks.iter().map(|_| 0).collect();
@@ -150,7 +151,7 @@ impl Ring {
 
     /// How many nodes this round takes: one per rack with at least `round` nodes, up to each datacenter's remaining `room`.
     fn in_round(&self, room: &[u32], round: u32) -> u32 {
-        let Centres { racks, .. } = &self.centres;
+        let Datacenters { racks, .. } = &self.centres;
         let open = |at| racks.iter().filter(|rack| rack.centre == Some(at) && rack.holders >= round).count();
         (0..).zip(room).map(|(at, room)| number(open(at)).min(*room)).sum()
     }

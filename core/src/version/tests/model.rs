@@ -24,7 +24,7 @@ pub(super) struct State {
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Act {
+pub(super) enum Step {
     /// `client` puts (or deletes) at replica `at`, with what it has read so far or with no context at all.
     Put { at: usize, client: usize, blind: bool, delete: bool, acked: bool },
     /// `client` reads two replicas (maybe the same) and joins what it gets to what it has.
@@ -40,19 +40,19 @@ pub(super) enum Act {
 const REPLICAS: usize = 3;
 const CLIENTS: usize = 3;
 
-pub(super) fn acts() -> impl Strategy<Value = Vec<Act>> {
+pub(super) fn steps() -> impl Strategy<Value = Vec<Step>> {
     let (at, client) = (0..REPLICAS, 0..CLIENTS);
     let put =
         (at.clone(), client.clone(), prop::bool::weighted(0.2), prop::bool::weighted(0.2), any::<bool>())
-            .prop_map(|(at, client, blind, delete, acked)| Act::Put { at, client, blind, delete, acked });
-    let act = prop_oneof![
+            .prop_map(|(at, client, blind, delete, acked)| Step::Put { at, client, blind, delete, acked });
+    let step = prop_oneof![
         4 => put,
-        3 => (client, [at.clone(), at.clone()]).prop_map(|(client, from)| Act::Get { client, from }),
-        4 => (any::<Index>(), at.clone()).prop_map(|(sent, to)| Act::Deliver { sent, to }),
-        1 => (at.clone(), 1..4u64).prop_map(|(at, writes)| Act::Elsewhere { at, writes }),
-        1 => (at, any::<Option<Index>>()).prop_map(|(at, disk)| Act::Restart { at, disk }),
+        3 => (client, [at.clone(), at.clone()]).prop_map(|(client, from)| Step::Get { client, from }),
+        4 => (any::<Index>(), at.clone()).prop_map(|(sent, to)| Step::Deliver { sent, to }),
+        1 => (at.clone(), 1..4u64).prop_map(|(at, writes)| Step::Elsewhere { at, writes }),
+        1 => (at, any::<Option<Index>>()).prop_map(|(at, disk)| Step::Restart { at, disk }),
     ];
-    prop::collection::vec(act, 0..40)
+    prop::collection::vec(step, 0..40)
 }
 
 #[derive(Clone, Debug)]
@@ -65,7 +65,7 @@ struct Replica {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct World {
+pub(super) struct Model {
     rules: Rules,
     replicas: Vec<Replica>,
     clients: Vec<State>,
@@ -73,29 +73,29 @@ pub(super) struct World {
     pub(super) writes: BTreeMap<Dot, Writes>,
 }
 
-impl World {
-    pub(super) fn run(acts: &[Act]) -> Self {
-        Self::run_by(Rules::DOTTED, acts)
+impl Model {
+    pub(super) fn run(steps: &[Step]) -> Self {
+        Self::run_by(Rules::DOTTED, steps)
     }
 
     /// Every wall clock is right, and advances by 1 µs at each write.
-    pub(super) fn run_by(rules: Rules, acts: &[Act]) -> Self {
+    pub(super) fn run_by(rules: Rules, steps: &[Step]) -> Self {
         let replica = |at| Replica {
             actor: Actor { node: NodeId(at), boot: 0 },
             minted: 0,
             disk: State::default(),
             earlier: vec![State::default()],
         };
-        let mut world = Self {
+        let mut model = Self {
             rules,
             replicas: [0, 1, 2].map(replica).to_vec(),
             clients: vec![State::default(); CLIENTS],
             writes: BTreeMap::new(),
         };
-        for act in acts {
-            world.act(act);
+        for step in steps {
+            model.step(step);
         }
-        world
+        model
     }
 
     /// Every state that any replica ever had, and what the clients hold.
@@ -114,23 +114,23 @@ impl World {
         Dot { actor: Actor { node: NodeId(9), boot: 0 }, counter: 1 }
     }
 
-    fn act(&mut self, act: &Act) {
-        match *act {
-            Act::Put { at, client, blind, delete, acked } => self.put(at, client, blind, delete, acked),
-            Act::Get { client, from } => {
+    fn step(&mut self, step: &Step) {
+        match *step {
+            Step::Put { at, client, blind, delete, acked } => self.put(at, client, blind, delete, acked),
+            Step::Get { client, from } => {
                 for at in from {
                     let read = self.replicas[at].disk.clone();
                     self.clients[client].take_in(self.rules, &read);
                 }
             }
-            Act::Deliver { sent, to } => {
+            Step::Deliver { sent, to } => {
                 let states = self.states();
                 let message = states[sent.index(states.len())].clone();
                 self.replicas[to].disk.take_in(self.rules, &message);
                 self.replicas[to].remember();
             }
-            Act::Elsewhere { at, writes } => self.replicas[at].minted += writes,
-            Act::Restart { at, disk } => {
+            Step::Elsewhere { at, writes } => self.replicas[at].minted += writes,
+            Step::Restart { at, disk } => {
                 let replica = &mut self.replicas[at];
                 replica.actor.boot += 1;
                 replica.minted = 0;
