@@ -61,7 +61,7 @@ pub enum Place {
 }
 
 /// A view of a run. The page ignores it. It remains because links of version 1 encode it.
-#[deprecated(note = "use `ringside_scene::StageView`, and put its name in the `&view=` part of the URL")]
+#[deprecated(note = "use `StageView` of the scene crate, and put its name in the `&view=` part of the URL")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
     /// `ring`

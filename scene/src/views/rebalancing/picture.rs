@@ -56,7 +56,8 @@ pub(super) fn still(
     } else {
         dots(view, &dial, movement, &mut layer.marks);
     }
-    let drawn = layer.marks.len();
+    // Labels may lie on the tint, but not on the dots.
+    let drawn = if are_all { layer.marks.len() } else { 0 };
     for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(200) as usize) {
         node::labelled_disc(view, node, (at, radius), &mut layer.marks);
     }
