@@ -33,7 +33,7 @@ impl Session {
         self.lesson()?.stops.get(self.run.stop_here()?)
     }
 
-    /// Plays on to the next stop. It jumps there if it plays already, or if `still` says that nothing may move. While it
+    /// Plays on to the next stop. It jumps there if it plays already, or with `still` (reduced motion). While it
     /// plays to the outcome of a manual action, it jumps to that.
     pub fn next_stop(&mut self, still: bool) {
         if self.playing() && self.playback.aim().is_some() {

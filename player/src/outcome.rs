@@ -137,7 +137,7 @@ fn arrived(recording: &Recording, id: MessageId) -> Option<u64> {
 }
 
 impl Session {
-    /// Performs a manual action, then plays to its outcome and pauses there. If `still` says that nothing may move, it
+    /// Performs a manual action, then plays to its outcome and pauses there. With `still` (reduced motion), it
     /// jumps there. A clock that runs already simply goes on.
     pub fn by_hand(&mut self, still: bool, act: impl FnOnce(&mut Self)) {
         self.run.take_acted();

@@ -28,7 +28,7 @@ impl Session {
         })
     }
 
-    /// Does the task of a stop as a visitor would, and plays to its outcome. If `still` says that nothing may move, it
+    /// Does the task of a stop as a visitor would, and plays to its outcome. With `still` (reduced motion), it
     /// jumps to the answer.
     pub fn do_task(&mut self, number: usize, still: bool) {
         let way = self.lesson().and_then(|lesson| Some(lesson.stops.get(number)?.task.as_ref()?.way.clone()));

@@ -1,7 +1,8 @@
 //! The lessons that end on takeaways: the essentials, and the deeper ones on the same ring.
 
 use crate::common::{described, look, open, total, watch};
-use ringside_player::Session;
+use ringside_core::NodeId;
+use ringside_player::{Answer, Answers, Session};
 use ringside_scene::StageView;
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtins, format};
@@ -119,4 +120,17 @@ fn a_stop_with_nothing_to_compare_says_so() {
         session.warns() && session.status().starts_with("This step has no comparison: nothing has happened")
     );
     assert!(session.pair(|_| ()).is_none());
+}
+
+#[test]
+fn a_wrong_selection_gets_a_note_and_the_right_one_completes_the_task() {
+    let (mut session, mut answers) = (open("hash-ring"), Answers::default());
+    session.go_to_stop(1);
+    let mut pick = |node| {
+        answers.take(Answer::Pick(1, NodeId(node), 1));
+        let task = session.current_step(&answers).unwrap().task.unwrap();
+        (task.is_done, task.note)
+    };
+    assert_eq!(pick(4), (false, Some("Selected: E. Not quite: select again.".to_owned())));
+    assert_eq!(pick(0), (true, None));
 }

@@ -10,7 +10,7 @@ macro_rules! scenarios {
 /// The name of the scenario on which the page opens.
 pub const PLAYGROUND: &str = "five-nodes";
 
-/// The built-in scenarios that only [`ScenarioFile::parse`](super::ScenarioFile::parse) reads.
+/// The built-in scenarios that may use any key, and so need [`ScenarioFile::parse`](super::ScenarioFile::parse). New ones go here.
 const NEWER: &[(&str, &str)] = scenarios![
     "hash-ring",
     "load-balance",

@@ -3,7 +3,7 @@
 //! While a change is pending, the previous owner of a range must forward every version that it merges to the receiver. After
 //! the change, a former owner that still gets writes must forward them to all owners. Pending handovers are stored on disk and
 //! outlast the change. They are sent in batches, which are retried until acknowledged. A node drops a key that it no longer
-//! owns only once no handover of it is pending and every member believed up knows of the change.
+//! owns only once no handover of it is pending. A member also waits until every member believed up knows of the change.
 //!
 //! Invariant: if a node holds a key that it neither owns nor receives, either a handover of that key is pending or the owners
 //! already have all its versions. So no copy is dropped before another exists, in whatever order plans arrive.
@@ -127,8 +127,8 @@ impl Transfers {
         }
     }
 
-    /// Handles keys that the sender may drop once they are acknowledged. A pending owner's change may still be aborted, so it
-    /// must hand them over to the current owners.
+    /// Handles keys that the sender may drop once they are acknowledged. If this node is only a pending owner, its change
+    /// may still be aborted, so it must hand the keys over to the current owners.
     pub(in crate::node) fn on_handed_over<'k>(
         turn: &Turn<'_>,
         disk: &mut Disk,
@@ -276,7 +276,7 @@ impl Transfers {
     }
 
     /// Drops and returns the keys that this node neither owns, receives nor has yet to hand over: their owners have all the
-    /// versions. A node that rejoins must not resurrect keys whose tombstones were collected meanwhile.
+    /// versions. A node that rejoins calls this directly, so that it cannot resurrect keys whose tombstones were collected.
     pub(in crate::node) fn drop_handed_over(
         &mut self,
         turn: &mut Turn<'_>,
