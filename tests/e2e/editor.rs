@@ -105,6 +105,11 @@ fn a_typed_scenario_with_a_corrected_mistake_gives_a_fence_with_the_same_picture
     page.wait_until("the mistake is gone", "document.querySelector('.mistake:empty')");
     assert_eq!(settled(page), format!("{OWN}[[step]]\nrestart = \"B\""));
 
+    // An open list of completions would take the arrow keys.
+    let list = "document.querySelector('.source').shadowRoot.querySelector('.cm-tooltip-autocomplete')";
+    page.wait_until("completions are offered", list);
+    page.press(keys::ESCAPE);
+    page.wait_until("they are closed", &format!("!{list}"));
     // The cursor goes up into the crash.
     page.press(&keys::UP.repeat(2));
     wait_caption(page, "B goes down.");
