@@ -35,6 +35,7 @@ pub fn file_settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> 
             ("vnodes", _) if options.vnodes().next().is_some() => {
                 Json::Object(inserted(options.vnodes().map(|(node, count)| (node.to_owned(), json!(count)))))
             }
+            ("salt", _) => json!(options.salt()),
             ("merkle", _) => {
                 json!(options.merkle().map(|shape| json!({ "width": shape.width(), "depth": shape.depth() })))
             }

@@ -49,7 +49,8 @@ impl Labels {
     /// The label of a node; empty if there is no such node.
     #[must_use]
     pub fn get(&self, node: NodeId) -> &str {
-        self.labels.get(node.index()).map_or("", String::as_str)
+        let unknown = if node == crate::Setup::FILLER { crate::Setup::FILLER_NAME } else { "" };
+        self.labels.get(node.index()).map_or(unknown, String::as_str)
     }
 
     /// At most two characters that tell a node from the others, such as `c3` for `cass-3`.

@@ -73,6 +73,11 @@ impl Network {
 }
 
 impl Setup {
+    /// Stands for the writer of `filler` in dots and version vectors. It is no node of any cluster.
+    pub(crate) const FILLER: NodeId = NodeId(u32::MAX);
+    /// Its name, the value of its keys, and the beginning of their names.
+    pub(crate) const FILLER_NAME: &str = "filler";
+
     /// The default cluster with nothing in the background: see [`Config::bare`].
     #[must_use]
     pub fn bare() -> Self {
@@ -133,7 +138,7 @@ impl Setup {
     /// When there is no such node: ids come from this setup only.
     #[must_use]
     pub fn name(&self, node: NodeId) -> &str {
-        &self.names[node.index()]
+        if node == Self::FILLER { Self::FILLER_NAME } else { &self.names[node.index()] }
     }
 
     /// The node of that name.

@@ -38,6 +38,7 @@ use crate::scenario::{Scenario, ScenarioFile, When};
 use crate::setup::Network;
 use crate::trace::{Loss, MessageId, Trace, What};
 use client::Clients;
+use data::Filler;
 use draft::Draft;
 use host::Host;
 use links::Links;
@@ -45,8 +46,8 @@ use lost_writes::LostWrites;
 use queue::{Due, Queue, Rank};
 use ringside_core::hash::Fingerprint;
 use ringside_core::{
-    Config, Disk, Envelope, Founders, Input, Message, Node, NodeId, Outbox, Plan, RequestId, Ring, Span,
-    Start, Time,
+    Config, Envelope, Founders, Input, Message, Node, NodeId, Outbox, Plan, RequestId, Ring, Span, Start,
+    Time,
 };
 use rng::{Purpose, Rng};
 use rpds::RedBlackTreeMapSync;
@@ -128,9 +129,12 @@ impl World {
         let founders = setup.founders_on(file.ring());
         let config = setup.config.clone();
         let start = |id| Start { id, boot: 0, seed: Rng::of_node(setup.seed, id, 0), at: Time::ZERO };
-        let founder = |id| Host::start(start(id), &config, &founders, Disk::default());
+        let filler = Filler::of(file, founders.ring());
+        let disks = Filler::disks(&filler, setup.names.len());
+        let founder = |(id, disk)| Host::start(start(id), &config, &founders, disk);
         let joiners = setup.nodes().skip(setup.founding().count()).map(Host::new);
-        let mut hosts: Vec<Arc<Host>> = setup.founding().map(founder).chain(joiners).map(Arc::new).collect();
+        let mut hosts: Vec<Arc<Host>> =
+            setup.founding().zip(disks).map(founder).chain(joiners).map(Arc::new).collect();
         let mut wakes = BTreeSet::new();
         for (host, id) in hosts.iter_mut().zip(setup.nodes()) {
             Arc::make_mut(host).plan(&mut wakes, id, Time::ZERO);
@@ -171,7 +175,7 @@ impl World {
             longest_delay: Span::ZERO,
             scenario,
         };
-        let trace = world.preload(file.data());
+        let trace = world.preload(filler, file.data());
         (world.with_steps(), trace)
     }
 

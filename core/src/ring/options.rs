@@ -41,6 +41,8 @@ pub struct RingOptions {
     /// Sorted by key.
     keys: Vec<(Key, u64)>,
     merkle: Option<Shape>,
+    /// Moves into the layout of a ring that is made with these options.
+    salt: Option<u64>,
 }
 
 /// Why a ring option was rejected.
@@ -138,6 +140,12 @@ impl RingOptions {
         Self { merkle: Some(shape), ..self }
     }
 
+    /// Varies the positions of all hashed tokens, overriding [`Layout::salt`](crate::Layout::salt). 0 unsets it.
+    #[must_use]
+    pub fn with_salt(self, salt: u64) -> Self {
+        Self { salt: (salt > 0).then_some(salt), ..self }
+    }
+
     /// Retains only the placed tokens and token counts of nodes whose name satisfies `keeps`.
     #[must_use]
     pub fn for_nodes(mut self, keeps: &dyn Fn(&str) -> bool) -> Self {
@@ -186,6 +194,12 @@ impl RingOptions {
         self.merkle
     }
 
+    /// The salt, if one was chosen. A ring reports its salt in [`Ring::layout`] instead.
+    #[must_use]
+    pub const fn salt(&self) -> Option<u64> {
+        self.salt
+    }
+
     /// The names of the nodes that have placed tokens or a token count. May contain duplicates.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.tokens().map(|(name, _)| name).chain(self.vnodes().map(|(name, _)| name))
@@ -206,7 +220,8 @@ impl RingOptions {
     /// Creates a ring like [`Ring::in_centres`], with these options. They persist through membership changes.
     #[must_use]
     pub fn ring(&self, layout: crate::Layout, members: &[Member<'_>], centres: &[Centre]) -> Ring {
-        Ring::laid_out(layout, Optional::of(self.clone()), members, centres)
+        let layout = crate::Layout { salt: self.salt.unwrap_or(layout.salt), ..layout };
+        Ring::laid_out(layout, Optional::of(self.clone().with_salt(0)), members, centres)
     }
 
     /// The number of tokens of `node`, given the layout's default `usual`.
@@ -226,8 +241,9 @@ impl RingOptions {
 impl Hash for RingOptions {
     /// Rings are part of trace digests, so any option added later must be hashed only when set.
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self { size, tokens, vnodes, keys, merkle } = self;
+        let Self { size, tokens, vnodes, keys, merkle, salt } = self;
         (size, tokens, vnodes, keys, merkle).hash(state);
+        salt.iter().for_each(|salt| salt.hash(state));
     }
 }
 
@@ -253,6 +269,7 @@ impl Optional {
             vnodes: Vec::new(),
             keys: Vec::new(),
             merkle: None,
+            salt: None,
         };
         self.0.as_deref().unwrap_or(&NONE)
     }

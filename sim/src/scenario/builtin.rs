@@ -74,6 +74,16 @@ const OLDER: &[(&str, &str)] = scenarios![
     "sandbox",
 ];
 
+/// Earlier editions of built-in scenarios, with other settings or steps. Only links that were made from them read them.
+const EARLIER: &[(&str, &str)] =
+    scenarios!["five-nodes" in "earlier", "load-balance" in "earlier", "sloppy-quorum" in "earlier",];
+
+/// The earlier editions of the built-in scenario of that name.
+pub(crate) fn earlier(name: &str) -> impl Iterator<Item = super::ScenarioFile> {
+    let files = EARLIER.iter().filter(move |(known, _)| *known == name);
+    files.map(|(_, file)| super::ScenarioFile::parse(file).expect("built-in files are valid"))
+}
+
 /// The name and the file of every built-in scenario. Read them with [`ScenarioFile::parse`](super::ScenarioFile::parse).
 pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
     NEWER.iter().chain(OLDER).copied()
@@ -87,6 +97,21 @@ pub fn builtin(name: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
+    use crate::share::link::FileLink;
+
+    #[test]
+    fn a_link_to_an_earlier_edition_opens_the_run_that_it_stored() {
+        // Made by `ringside link` of the release that had these editions.
+        let links = [
+            "#v1.p.AQpmaXZlLW5vZGVz6-Wh1AQAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGOzcy-w",
+            "#v1.p.AQxsb2FkLWJhbGFuY2Wmk-ayBQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVateDuBw",
+            "#v1.p.AQ1zbG9wcHktcXVvcnVt9NvxuwsAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawwSD3s",
+        ];
+        for (link, (name, _)) in links.into_iter().zip(super::EARLIER) {
+            assert_eq!(Some(FileLink::parse(link).unwrap().file), super::earlier(name).next(), "{name}");
+        }
+    }
+
     #[test]
     #[expect(deprecated, reason = "released programs use it")]
     fn released_programs_can_read_every_scenario_of_their_list() {

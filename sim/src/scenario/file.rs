@@ -107,7 +107,8 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
         setup.seed = item.number(0..=i64::MAX.unsigned_abs())?;
     }
     let ring = cluster::cluster(document, &mut setup, &joiners)?;
-    let mut extras = Extras { ring, data: data(document, &setup)?, ..Extras::default() };
+    let (data, filler) = (data(document, &setup)?, filler(document, &setup)?);
+    let mut extras = Extras { ring, data, filler, ..Extras::default() };
     if let Some(item) = document.get("network") {
         (setup.network, setup.between) = network::network(&item, &setup)?;
     }
@@ -136,12 +137,10 @@ fn data(document: &Table<'_>, setup: &Setup) -> Read<Vec<(Key, Value)>> {
     let Some(item) = document.get("data") else { return Ok(Vec::new()) };
     let entries = item.entries("a table such as { cart = \"milk\" }")?;
     if let Some((start, past)) = entries.get(ScenarioFile::MAX_DATA) {
-        return Err(past.key_error(*start, "\"data\" has at most 1,024 keys; a workload can write more"));
+        return Err(past.key_error(*start, "\"data\" has at most 1,024 keys; \"filler\" adds more"));
     }
-    if !entries.is_empty() && !setup.has_replicas() {
-        return Err(item.error(
-            "no node can hold this data: each datacenter has either no nodes or no replicas; give \"n\" a replica in one that has nodes",
-        ));
+    if !entries.is_empty() {
+        check_room(&item, setup)?;
     }
     let read = |(start, entry): (usize, Item<'_>)| {
         let value = entry.string("a value in quotes, such as \"milk\"")?;
@@ -149,6 +148,24 @@ fn data(document: &Table<'_>, setup: &Setup) -> Read<Vec<(Key, Value)>> {
         Ok((ring::key(&entry, start)?, Value::new(value)))
     };
     entries.into_iter().map(read).collect()
+}
+
+fn filler(document: &Table<'_>, setup: &Setup) -> Read<u32> {
+    let Some(item) = document.get("filler") else { return Ok(0) };
+    let keys = item.number(0..=ScenarioFile::MAX_FILLER.into())?;
+    if keys > 0 {
+        check_room(&item, setup)?;
+    }
+    Ok(u32::try_from(keys).expect("it is at most MAX_FILLER"))
+}
+
+fn check_room(preloaded: &Item<'_>, setup: &Setup) -> Read<()> {
+    if setup.has_replicas() {
+        return Ok(());
+    }
+    Err(preloaded.error(
+        "no node can hold this data: each datacenter has either no nodes or no replicas; give \"n\" a replica in one that has nodes",
+    ))
 }
 
 /// The elements of an array of tables.

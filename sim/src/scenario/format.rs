@@ -47,6 +47,14 @@ pub fn file() -> Vec<Key> {
             "Keys that are on all their replicas before the first step.",
         )
         .see("preloaded-data"),
+        Key::new(
+            "filler",
+            Shape::Number(0, super::ScenarioFile::MAX_FILLER as u64),
+            "1000",
+            "This many further keys, stored before the first step.",
+        )
+        .or("0")
+        .see("preloaded-data"),
         Key::new("cluster", Shape::Table(cluster), "{ nodes = 5 }", "Size, quorums and mechanisms."),
         Key::new("ring", Shape::Table(ring), "{ size = 100 }", "Chosen positions of tokens and keys.")
             .see("placing-tokens-and-keys"),
@@ -93,6 +101,8 @@ pub fn fixed() -> Vec<Key> {
             "8",
             "Tokens per node: one number, or one for each listed node.",
         ),
+        Key::new("salt", Shape::Number(0, u32::MAX as u64), "3", "Varies the positions of hashed tokens.")
+            .see("ring"),
         Key::new("merkle", Shape::Table(merkle), "{ width = 2, depth = 2 }", "The shape of Merkle trees.")
             .see("the-shape-of-merkle-trees"),
         Key::new("partitioning", RING, "\"even\"", "How the ring is divided.").see("ring"),

@@ -27,6 +27,7 @@ mod write;
 pub use crate::spelling::{ScenarioError, delay::delay, player::PlayerOption, value::span};
 #[expect(deprecated, reason = "released programs use it")]
 pub use builtin::BUILTIN;
+pub(crate) use builtin::earlier;
 pub use builtin::{PLAYGROUND, builtin, builtins};
 pub use versus::Versus;
 pub use whole::ScenarioFile;

@@ -1,4 +1,4 @@
-//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node and `merkle`.
+//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node, `salt` and `merkle`.
 
 use super::read::{Item, Read, Table};
 use super::{format, topology};
@@ -57,7 +57,7 @@ pub(super) fn key(entry: &Item<'_>, start: usize) -> Read<Key> {
     Ok(Key::new(entry.name()))
 }
 
-/// Reads `merkle`, and `vnodes` if it is a table.
+/// Reads `merkle`, `salt`, and `vnodes` if it is a table.
 pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
     if let Some(item) = cluster.get("merkle") {
         let table = item.table(&names(&format::merkle()), "a table such as { width = 2, depth = 2 }")?;
@@ -68,6 +68,9 @@ pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOp
         };
         let shape = Shape::new(number("width", 2, Tree::WIDTH)?, number("depth", 1, Tree::DEPTH)?);
         options = options.with_merkle(shape.expect("both are within their bounds"));
+    }
+    if let Some(item) = cluster.get("salt") {
+        options = options.with_salt(item.number(0..=u32::MAX.into())?);
     }
     if let Some(item) = cluster.get("vnodes").filter(Item::is_table) {
         for (start, entry) in item.entries("")? {

@@ -12,7 +12,7 @@ use std::fmt;
 use toml::de::DeTable;
 
 /// The keys that only `[cluster]` can set and that may differ. The others decide which nodes the steps refer to.
-const FIXED: [&str; 6] = ["vnodes", "partitioning", "merkle", "versions", "counters", "sync"];
+const FIXED: [&str; 7] = ["vnodes", "salt", "partitioning", "merkle", "versions", "counters", "sync"];
 
 /// Other settings for a run. [`Recording::twin`](crate::Recording::twin) repeats the run's steps under them.
 ///

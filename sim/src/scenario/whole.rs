@@ -35,11 +35,19 @@ pub struct ScenarioFile {
 /// The settings that [`Scenario`] has no field for. The default of each adds nothing to a run, a file or a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Extras {
-    /// `[ring]`, `merkle`, and `vnodes` per node.
+    /// `[ring]`, `merkle`, `salt`, and `vnodes` per node.
     pub(crate) ring: RingOptions,
     /// In file order, each key once.
     pub(crate) data: Vec<(Key, Value)>,
+    /// The number of further preloaded keys.
+    pub(crate) filler: u32,
     pub(crate) lesson: LessonExtras,
+}
+
+impl Extras {
+    pub(crate) const fn preloads(&self) -> bool {
+        !self.data.is_empty() || self.filler > 0
+    }
 }
 
 /// The keys of `[lesson]` and its stops that [`Lesson`] has no field for.
@@ -66,11 +74,13 @@ impl LessonExtras {
 impl ScenarioFile {
     /// The most keys of `data`.
     pub const MAX_DATA: usize = 1_024;
+    /// The largest `filler`.
+    pub const MAX_FILLER: u32 = 10_000;
 
     pub(crate) fn new(mut scenario: Scenario, mut extras: Extras) -> Self {
         extras.ring = fitted(extras.ring, &mut scenario.setup);
         if !scenario.setup.has_replicas() {
-            extras.data.clear();
+            (extras.data, extras.filler) = (Vec::new(), 0);
         }
         extras.lesson.fit(scenario.lesson.as_ref());
         Self { scenario: Arc::new(scenario), extras: Arc::new(extras) }
@@ -98,6 +108,12 @@ impl ScenarioFile {
     #[must_use]
     pub fn data(&self) -> &[(Key, Value)] {
         &self.extras.data
+    }
+
+    /// The number of further keys that are stored before the first step: `filler1`, `filler2` and so on.
+    #[must_use]
+    pub fn filler(&self) -> u32 {
+        self.extras.filler
     }
 
     /// The sentences on which its lesson ends.
@@ -165,12 +181,14 @@ impl ScenarioFile {
 
     /// The scenario, if it represents the whole file; otherwise the first setting that it lacks.
     pub(crate) fn into_scenario(self) -> Result<Scenario, &'static str> {
-        let Extras { ring, data, lesson } = &*self.extras;
+        let Extras { ring, data, filler, lesson } = &*self.extras;
         let newer = [
             (ring.size().is_some(), "[ring]"),
             (ring.vnodes().next().is_some(), "\"vnodes\" per node"),
             (ring.merkle().is_some(), "\"merkle\""),
+            (ring.salt().is_some(), "\"salt\""),
             (!data.is_empty(), "\"data\""),
+            (*filler > 0, "\"filler\""),
             (!lesson.takeaways.is_empty(), "\"takeaways\""),
             (!lesson.views.is_empty(), "a stop with \"view\""),
             (!lesson.versus.is_empty(), "a stop with \"versus\""),

@@ -22,6 +22,8 @@ enum Setting {
     Takeaway(String),
     View(u32, String),
     Versus(u32, String),
+    Filler(u32),
+    Salt(u64),
 }
 
 variants! {
@@ -35,12 +37,14 @@ variants! {
         6 => Takeaway(text),
         7 => View(stop, name),
         8 => Versus(stop, settings),
+        9 => Filler(keys),
+        10 => Salt(salt),
     }
 }
 
 impl Code for Extras {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { ring, data, lesson } = self;
+        let Self { ring, data, filler, lesson } = self;
         let mut add = |setting: Setting| setting.write(out);
         ring.size().into_iter().for_each(|size| add(Setting::Size(size)));
         ring.tokens().for_each(|(node, position)| add(Setting::Token(node.to_owned(), position)));
@@ -48,6 +52,8 @@ impl Code for Extras {
         ring.keys().for_each(|(key, position)| add(Setting::Placed(key.clone(), position)));
         ring.merkle().into_iter().for_each(|shape| add(Setting::Merkle(shape.width(), shape.depth())));
         data.iter().for_each(|(key, value)| add(Setting::Data(key.clone(), value.clone())));
+        (*filler > 0).then_some(Setting::Filler(*filler)).into_iter().for_each(&mut add);
+        ring.salt().into_iter().for_each(|salt| add(Setting::Salt(salt)));
         lesson.takeaways.iter().for_each(|text| add(Setting::Takeaway(text.clone())));
         lesson.views.iter().for_each(|(stop, name)| add(Setting::View(*stop, (*name).to_owned())));
         lesson.versus.iter().for_each(|(stop, settings)| add(Setting::Versus(*stop, settings.clone())));
@@ -65,7 +71,7 @@ impl Code for Extras {
 impl Extras {
     /// Adds a setting, within the limits of scenario files.
     fn with(self, setting: Setting) -> Result<Self, String> {
-        let Self { ring, mut data, mut lesson } = self;
+        let Self { ring, mut data, mut filler, mut lesson } = self;
         let ring = match setting {
             Setting::Size(size) => ring.with_size(size),
             Setting::Token(node, position) => ring.with_token(&node, position),
@@ -86,6 +92,15 @@ impl Extras {
                 data.push((key, value));
                 Ok(ring)
             }
+            Setting::Filler(keys) if keys > ScenarioFile::MAX_FILLER => {
+                return Err("\"filler\" is at most 10,000".to_owned());
+            }
+            Setting::Filler(keys) => {
+                filler = keys;
+                Ok(ring)
+            }
+            Setting::Salt(salt) if salt > u32::MAX.into() => return Err("\"salt\" is too large".to_owned()),
+            Setting::Salt(salt) => Ok(ring.with_salt(salt)),
             Setting::Takeaway(text) => {
                 if lesson.takeaways.len() >= LessonExtras::MAX_TAKEAWAYS {
                     return Err("a lesson has at most 5 takeaways".to_owned());
@@ -103,7 +118,7 @@ impl Extras {
                 Ok(ring)
             }
         };
-        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, lesson })
+        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, filler, lesson })
     }
 }
 

@@ -13,7 +13,7 @@ use super::code::{Code, Reader, fields, variants};
 use super::{Damaged, MAX_BYTES, copied, limits, read};
 use crate::lesson::Lesson;
 use crate::recording::{Placed, Recording};
-use crate::scenario::{Extras, LessonExtras, Scenario, ScenarioFile, builtin, builtins};
+use crate::scenario::{Extras, LessonExtras, Scenario, ScenarioFile, builtin, builtins, earlier};
 use changed::Changed;
 use ringside_core::Time;
 use ringside_core::hash::Fingerprint;
@@ -223,7 +223,14 @@ impl FileLink {
             What::Whole(name, scenario) => (name, scenario),
             What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
             What::Changed(changed) => {
-                let base = known(&changed.name);
+                let is_its = |file: &ScenarioFile| changed::version_of(file.scenario()) == changed.version;
+                let base = known(&changed.name).map(|current| {
+                    if is_its(&current) {
+                        current
+                    } else {
+                        earlier(&changed.name).find(is_its).unwrap_or(current)
+                    }
+                });
                 extras.lesson = base.as_ref().map(|file| file.extras.lesson.clone()).unwrap_or_default();
                 let base = base.map(|file| file.scenario().clone());
                 (Some(changed.name.clone()), changed.apply(base)?)
@@ -232,7 +239,7 @@ impl FileLink {
         limits::check(&scenario).map_err(invalid)?;
         limits::check_acts(&acts, &scenario)
             .map_err(|error| LinkError(format!("it is damaged, or not made by Ringside ({error})")))?;
-        if !extras.data.is_empty() && !scenario.setup.has_replicas() {
+        if extras.preloads() && !scenario.setup.has_replicas() {
             return Err(invalid(Damaged("no node can hold its data".to_owned())));
         }
         Ok(Self { name, file: ScenarioFile::new(scenario, extras), acts, place, view })

@@ -94,7 +94,7 @@ impl OpEnd {
 }
 
 impl Op {
-    /// Whether it is the write of a key of `data`. It has ended at position 0, without events, messages or a client.
+    /// Whether it is the write of a key of `data` or `filler`. It has ended at position 0, without events, messages or a client.
     #[must_use]
     pub const fn is_preloaded(&self) -> bool {
         self.start_at == 0 && self.client.is_empty()

@@ -1,22 +1,95 @@
-//! Preloads the keys of `data`.
+//! Preloads the keys of `data` and `filler`.
 //!
-//! Each is a real put, whose messages are handed over at once and leave no events. The checkers see it as a write that was
-//! acknowledged at position 0, so its loss is a lost write like any other.
+//! A key of `data` is a real put, whose messages are handed over at once and leave no events. Filler is written straight to the
+//! disks, so it is fast and uses up no node's counter. The checkers see both as writes that were acknowledged at position 0,
+//! so their loss is a lost write like any other.
 
 use super::{Draft, World};
 use crate::act::{Act, Carried, Operation, OperationKind};
+use crate::scenario::ScenarioFile;
+use crate::setup::Setup;
 use crate::trace::{Trace, What};
-use ringside_core::{Input, Key, Level, Time, Value};
+use ringside_core::node::outbox::{Answer, Outcome};
+use ringside_core::version::Rules;
+use ringside_core::{
+    Actor, Content, Disk, Dot, Input, Key, Level, NodeId, RequestId, Ring, Siblings, Time, Value,
+    VersionVector, Write,
+};
 use std::hash::Hash;
 use std::sync::Arc;
 
 /// The client of these puts. Every other client begins with its session, so that a put supersedes the preloaded value.
 pub(super) const LOADER: &str = "";
 
+/// One key of `filler`.
+pub(super) struct Filler {
+    key: Key,
+    versions: Siblings,
+    replicas: Vec<NodeId>,
+}
+
+impl Filler {
+    /// The filler of a file. It leaves out the names that `data` uses.
+    pub(super) fn of(file: &ScenarioFile, ring: &Ring) -> Vec<Self> {
+        let (config, value) = (&file.setup().config, Value::new(Setup::FILLER_NAME));
+        let keys = (1_u64..).map(|number| Key::new(&format!("{}{number}", Setup::FILLER_NAME)));
+        let keys = keys.filter(|key| file.data().iter().all(|(taken, _)| taken != key));
+        let filler = |(request, key): (u64, Key)| {
+            let dot = Dot { actor: Actor { node: Setup::FILLER, boot: 0 }, counter: request + 1 };
+            let write = Write { dot, request: RequestId(request), wall: Time::ZERO };
+            let mut versions = Siblings::new();
+            Rules::of(config).put(&mut versions, write, &VersionVector::new(), Content::Value(value.clone()));
+            Self { replicas: ring.preference(&key, config.n), key, versions }
+        };
+        (0..file.filler().into()).zip(keys).map(filler).collect()
+    }
+
+    /// The disks on which `nodes` nodes start.
+    pub(super) fn disks(filler: &[Self], nodes: usize) -> Vec<Disk> {
+        let mut disks = vec![Disk::default(); nodes];
+        for Self { key, versions, replicas } in filler {
+            for replica in replicas {
+                disks[replica.index()].keys.replace(key.clone(), versions.clone());
+            }
+        }
+        disks
+    }
+}
+
+/// The put that preloads a key. The configured level may need more nodes than there are.
+fn put(id: &str, key: &Key, value: &Value, via: NodeId) -> Arc<Operation> {
+    let kind =
+        OperationKind::PutAt { value: value.clone(), context: Carried::Nothing, level: Level::Count(1) };
+    Arc::new(Operation { id: id.to_owned(), client: LOADER.to_owned(), via, key: key.clone(), kind })
+}
+
+const fn draft(trace: &mut Trace) -> Draft<'_> {
+    Draft::new(Time::ZERO, What::Act { step: None, act: Act::Note, request: None }, Some(trace))
+}
+
 impl World {
-    /// Stores the keys on all their replicas, and returns the trace that a run then begins with.
-    pub(super) fn preload(&mut self, data: &[(Key, Value)]) -> Trace {
-        let mut trace = Trace::default();
+    /// Records the filler, which is on the disks already, and stores `data` on all its replicas. Returns the trace that a run
+    /// then begins with.
+    pub(super) fn preload(&mut self, filler: Vec<Filler>, data: &[(Key, Value)]) -> Trace {
+        let (mut trace, value) = (Trace::default(), Value::new(Setup::FILLER_NAME));
+        if !filler.is_empty() {
+            (Setup::FILLER_NAME, filler.len()).hash(&mut self.digest);
+        }
+        for Filler { key, versions, replicas } in filler {
+            let (mut draft, dot) = (draft(&mut trace), versions.versions()[0].dot);
+            let (request, _) =
+                self.begin_request(&put(Setup::FILLER_NAME, &key, &value, replicas[0]), &mut draft);
+            let write = self.causality.minted(request, &key, dot);
+            draft.wrote(request, dot, write);
+            self.written(request, &key, write, &[]);
+            self.answer(
+                request,
+                Answer { outcome: Outcome::Stored(versions), replies: Vec::new() },
+                &mut draft,
+            );
+            trace.preloaded(replicas);
+            trace.ops.last_mut().expect("it has been invoked").dot = Some((dot, 0));
+        }
         if data.is_empty() {
             return trace;
         }
@@ -24,16 +97,8 @@ impl World {
         self.direct = Some(Vec::new());
         for (key, value) in data {
             let replicas = self.ring().preference(key, self.config.n);
-            // The configured level may need more nodes than there are. The write goes to all replicas anyway.
-            let kind = OperationKind::PutAt {
-                value: value.clone(),
-                context: Carried::Nothing,
-                level: Level::Count(1),
-            };
-            let (id, client, via) = ("data".to_owned(), LOADER.to_owned(), replicas[0]);
-            let what = What::Act { step: None, act: Act::Note, request: None };
-            let mut draft = Draft::new(Time::ZERO, what, Some(&mut trace));
-            self.invoke(&Arc::new(Operation { id, client, via, key: key.clone(), kind }), &mut draft);
+            let mut draft = draft(&mut trace);
+            self.invoke(&put("data", key, value, replicas[0]), &mut draft);
             while let Some(envelope) = self.direct.as_mut().and_then(Vec::pop) {
                 self.handle(envelope.to, Input::Delivered(envelope), &mut draft);
             }

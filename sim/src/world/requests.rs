@@ -6,13 +6,17 @@ use super::{Detail, Draft, Due, Rank, World};
 use crate::act::Operation;
 use crate::trace::{OpOutcome, Trace, What};
 use crate::workload::{self, Load, Workload};
-use ringside_core::node::outbox::{Answer, Request};
+use ringside_core::node::outbox::{Answer, Ask, Request};
 use ringside_core::{Input, NodeId, RequestId};
 use std::sync::Arc;
 
 impl World {
-    /// A client sends a request to a node, without delay or loss.
-    pub(super) fn invoke(&mut self, operation: &Arc<Operation>, draft: &mut Draft<'_>) {
+    /// Numbers and records a request. Its client begins to wait.
+    pub(super) fn begin_request(
+        &mut self,
+        operation: &Arc<Operation>,
+        draft: &mut Draft<'_>,
+    ) -> (RequestId, Ask) {
         let id = RequestId(self.requests);
         self.requests += 1;
         let (ask, saw) = self.clients.ask(operation, &self.causality);
@@ -25,6 +29,12 @@ impl World {
         }
         let patience = self.config.timeout.times(2);
         self.clients.wait(id, operation, self.now, patience);
+        (id, ask)
+    }
+
+    /// A client sends a request to a node, without delay or loss.
+    pub(super) fn invoke(&mut self, operation: &Arc<Operation>, draft: &mut Draft<'_>) {
+        let (id, ask) = self.begin_request(operation, draft);
         let host = Arc::make_mut(&mut self.hosts[operation.via.index()]);
         if host.node.is_some() {
             let request = Request { id, key: operation.key.clone(), ask };

@@ -52,6 +52,8 @@ export interface Settings extends LiveSettings {
   nodes: number | string[];
   /** Tokens per node: one number, or one for each listed node. */
   vnodes: number | Record<string, number>;
+  /** Varies the positions of hashed tokens. */
+  salt?: number;
   /** The shape of Merkle trees: 2 to 16 children per node, and 1 to 4 levels below the root. */
   merkle?: { width?: number; depth?: number };
   partitioning: "tokens" | "even" | { partitions: number };
@@ -182,6 +184,8 @@ export interface Scenario extends ClusterSetup {
   until?: Duration;
   /** Keys that are on all their replicas before the first step. */
   data?: Record<string, string>;
+  /** This many further keys, stored before the first step. */
+  filler?: number;
   cluster?: ClusterSetup;
   ring?: Ring;
   network?: Network;

@@ -21,9 +21,9 @@ pub(super) struct Opened {
 }
 
 /// The top-level keys of a scenario file. Every other setting belongs to `[cluster]`.
-const OUTSIDE: [&str; 12] = [
-    "ringside", "title", "about", "seed", "until", "data", "cluster", "ring", "network", "step", "expect",
-    "lesson",
+const OUTSIDE: [&str; 13] = [
+    "ringside", "title", "about", "seed", "until", "data", "filler", "cluster", "ring", "network", "step",
+    "expect", "lesson",
 ];
 
 /// Opens a scenario's text, a link, or settings as JSON.

@@ -92,5 +92,8 @@ fn url_of(file: &Path) -> PathBuf {
 /// Whether a file is part of the site as it is. Hidden files, such as an editor's, are not.
 fn is_copied(file: &Path) -> bool {
     let name = file.file_name().unwrap_or_default().to_string_lossy();
-    !name.starts_with('.') && (!name.ends_with(".css") || SHEETS_OF_EMBEDS.contains(&&*name))
+    // Earlier editions of scenarios are read from the wasm alone.
+    !file.starts_with("scenarios/earlier")
+        && !name.starts_with('.')
+        && (!name.ends_with(".css") || SHEETS_OF_EMBEDS.contains(&&*name))
 }

@@ -45,5 +45,9 @@ pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     if below(6) == 0 {
         data.extend(keys().take(1 + below(KEYS.into()) as usize).map(|key| (key, Value::new("preloaded"))));
     }
-    Extras { ring, data, ..Extras::default() }
+    let filler = if below(6) == 0 { 1 + below(20) } else { 0 };
+    if below(6) == 0 {
+        ring = ring.with_salt(below(100).into());
+    }
+    Extras { ring, data, filler, ..Extras::default() }
 }

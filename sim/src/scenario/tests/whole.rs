@@ -15,7 +15,9 @@ fn run(keys: &str) -> Recording {
     run
 }
 
-const NEWER: [&str; 8] = [
+const NEWER: [&str; 10] = [
+    "filler = 20",
+    "cluster.salt = 3",
     "ring = { tokens = { A = 10, 'B b' = [30, 70], E = 5 }, keys = { k = 38 } }\nstep = [{ at = '1ms', join = 'E' }]",
     "cluster = { preset = 'cassandra', vnodes = { A = 1 } }",
     "cluster.merkle = { width = 2, depth = 2 }",
@@ -47,6 +49,31 @@ fn the_released_readers_refuse_what_they_would_drop_and_name_their_successor() {
             assert!(said.contains(successor), "{said}");
         }
     }
+}
+
+#[test]
+fn filler_is_on_its_replicas_without_requests_and_leaves_the_counters_small() {
+    let run =
+        run("filler = 300\ndata = { filler2 = 'mine' }\nstep = [{ put = { key = 'filler1', value = 'x' } }]");
+    let (start, put) = (run.snapshot(0), &run.trace().requests()[0]);
+    assert_eq!(start.nodes.iter().map(|node| node.store.len()).sum::<usize>(), 301 * 3);
+    assert_eq!(run.trace().requests().len(), 1);
+    assert!(put.dot.unwrap().0.counter <= 2, "only data and requests count");
+    assert_eq!(put.end.as_ref().unwrap().returned.as_ref().unwrap().versions().len(), 1, "it is superseded");
+    assert!(run.judge(run.len()).iter().all(|judged| judged.verdict != Verdict::Broken));
+}
+
+#[test]
+fn lost_filler_is_a_lost_write() {
+    let run = run("filler = 50\ncluster.n = 1\nstep = [{ wipe = 'A' }]");
+    let judged = run.judge(run.len());
+    assert!(judged.iter().any(|it| it.claim == Claim::NoLostWrites && it.verdict == Verdict::Broken));
+}
+
+#[test]
+fn a_salt_moves_the_hashed_tokens() {
+    assert_ne!(file("cluster.salt = 1").ring().tokens(), file("").ring().tokens());
+    assert_eq!(file("cluster.salt = 0"), file(""));
 }
 
 #[test]

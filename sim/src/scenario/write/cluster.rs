@@ -54,6 +54,7 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
         Some(counts) => fields.add("vnodes", counts),
         None => fields.add_unless(*vnodes == usual.vnodes, "vnodes", || vnodes.to_string()),
     }
+    fields.add_some("salt", options.salt(), |salt| salt.to_string());
     fields.add_some("merkle", extras::merkle(options), |shape| shape);
     fields.add_unless(*placement == usual.placement, "partitioning", || match placement {
         Placement::Random => quoted("tokens"),

@@ -42,6 +42,7 @@ impl ScenarioFile {
         head.add_unless(setup.seed == 0, "seed", || setup.seed.to_string());
         head.add_some("until", *until, span);
         head.add_some("data", extras::data(self), |data| data);
+        head.add_unless(self.filler() == 0, "filler", || self.filler().to_string());
         out.push_str(&head.lines());
         section(&mut out, "[cluster]", &cluster::fields(self));
         section(&mut out, "[ring]", &extras::ring(self));

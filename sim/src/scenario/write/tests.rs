@@ -131,8 +131,8 @@ proptest! {
 fn every_setting_is_written_and_read_again() {
     let setup = Setup { vnodes: 3, ..Setup::default() };
     let settings = setup.settings();
-    // Datacenters and `merkle` are mentioned only where they are set, and a preset is written as its settings.
-    assert_eq!(settings.len() + 3, format::cluster().len(), "as many as the format has: {settings:?}");
+    // Datacenters, `salt` and `merkle` are mentioned only where they are set, and a preset is written as its settings.
+    assert_eq!(settings.len() + 4, format::cluster().len(), "as many as the format has: {settings:?}");
     let lines: String = settings.iter().map(|(key, value)| format!("{key} = {value}\n")).collect();
     let read = Scenario::parse(&format!("ringside = 1\n[cluster]\n{lines}")).unwrap();
     assert_eq!(read.setup, setup);
