@@ -17,6 +17,7 @@ mod lecture;
 mod lesson;
 mod lesson_step;
 mod message_actions;
+mod other_rings;
 mod outcome;
 mod play;
 mod playback;
@@ -71,6 +72,8 @@ pub struct Session {
     stop_comparison: StopComparison,
     /// The change with which a comparison opens.
     remedy: Option<String>,
+    /// The way back from hashed rings: see [`Session::placed_ring`].
+    placed: Option<ScenarioFile>,
 }
 
 /// A visitor's request.
@@ -121,6 +124,7 @@ impl Session {
             mode: Mode::Run,
             stop_comparison: StopComparison::default(),
             remedy: None,
+            placed: None,
         }
     }
 

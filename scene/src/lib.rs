@@ -150,19 +150,27 @@ impl<'a> View<'a> {
     #[must_use]
     pub fn condition(&self, node: NodeId) -> &'static str {
         let state = self.state(node);
-        let brings = |act: &Act| matches!(act, Act::Join(new) | Act::Replace { new, .. } if *new == node);
-        let came = || {
-            let acts = self.trace().acts().take_while(|(position, _)| *position <= self.position);
-            acts.map(|(_, event)| event)
-                .any(|event| matches!(&event.what, What::Act { act, .. } if brings(act)))
-        };
-        if state == NodeState::Left && !self.setup().founding().any(|founder| founder == node) && !came() {
+        if self.has_not_joined(node) {
             return "not joined yet";
         }
         if state == NodeState::Left && self.snapshot.is_removed(node) {
             return "removed";
         }
         state.name()
+    }
+
+    /// Whether the node is no founder, and has not asked to join yet.
+    pub(crate) fn has_not_joined(&self, node: NodeId) -> bool {
+        let brings = |act: &Act| matches!(act, Act::Join(new) | Act::Replace { new, .. } if *new == node);
+        let mut acts = self.trace().acts().take_while(|(position, _)| *position <= self.position);
+        self.state(node) == NodeState::Left
+            && !self.setup().founding().any(|founder| founder == node)
+            && !acts.any(|(_, event)| matches!(&event.what, What::Act { act, .. } if brings(act)))
+    }
+
+    /// Whether each key has one copy. There is then no quorum to speak of.
+    pub(crate) fn has_single_copies(&self) -> bool {
+        self.snapshot.config.n == 1 && self.snapshot.replicas() == 1
     }
 
     /// The selected request. If none is selected, or it has not begun, the latest one that has begun. A manual request that was

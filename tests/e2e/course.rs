@@ -99,3 +99,33 @@ fn the_course_works_where_storage_is_refused() {
     page.get("link", "Start: Consistent hashing").wait();
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_open_index_shows_progress_from_another_tab() {
+    let visit = Visit::to("#lessons");
+    assert!(cards(&visit)[0].ends_with("4 steps"));
+    // A frame of the same origin shares the storage, as another tab does.
+    let frame = "const frame = document.createElement('iframe'); frame.src = location.pathname + '#s=hash-ring&stage=story&stop=2';
+        document.body.append(frame);";
+    visit.page.execute(frame, &[]);
+    visit.page.get("list", "Essentials").wait_text("step 2 of 4");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn choices_keep_their_size_after_an_answer() {
+    let visit = Visit::to("#s=merkle-repair&stage=story&stop=2");
+    visit.page.resize(390, 844);
+    let choice = visit.page.button("7");
+    choice.wait();
+    let widths = || {
+        visit
+            .page
+            .execute("return [...document.querySelectorAll('.choice')].map((it) => it.offsetWidth)", &[])
+    };
+    let before = widths();
+    choice.click();
+    visit.page.region("Lesson").wait_text("1 + 2 + 2 + 2");
+    assert_eq!(widths(), before);
+}

@@ -35,3 +35,43 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
     visit.picture("Ring").wait_text("get cart: eggs");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_table_for_five_replicas_is_whole() {
+    let visit = Visit::to("#s=five-nodes");
+    visit.page.resize(1366, 768);
+    visit.page.slider("N").set_value("5");
+    let is_whole = "[...document.querySelectorAll('.cells[data-columns=\"5\"], .trade-offs')]
+        .filter((it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight).length === 2";
+    visit.page.wait_until("nothing of the table is cut", is_whole);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn history_restores_no_values_into_the_sliders() {
+    let visit = Visit::to("#s=five-nodes");
+    let page = &visit.page;
+    page.slider("N").wait_value("3");
+    // A browser restores the state of controls by their order, unless they opt out.
+    let restored = "return document.querySelectorAll('input[type=range]:not([autocomplete=off])').length";
+    assert_eq!(page.execute(restored, &[]), 0);
+    page.get("link", "Take the lesson").click();
+    page.region("Lesson").wait();
+    page.back();
+    for (name, value) in [("N", "3"), ("R", "2"), ("W", "2")] {
+        page.slider(name).wait_value(value);
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_placed_ring_can_be_hashed_and_brought_back() {
+    let visit = Visit::to("#s=five-nodes&view=rebalancing");
+    let (page, picture) = (&visit.page, visit.picture("Rebalancing"));
+    picture.wait_text("1 placed token each");
+    page.button("Hash again").click();
+    picture.wait_text("1 hashed token each");
+    page.button("Placed ring").click();
+    picture.wait_text("1 placed token each");
+}

@@ -7,7 +7,33 @@ use ringside_sim::{Act, Op, OpOutcome, What};
 use super::reading::{Reading, replies, succeeded, value};
 use super::statement::{Rule, Subject, lists};
 
-pub(crate) const RULES: [&[Rule]; 5] = [ANSWERS, CAUSES, PATHS, HOLDINGS, COMPARISONS];
+pub(crate) const RULES: [&[Rule]; 6] = [ANSWERS, CAUSES, PATHS, HOLDINGS, COMPARISONS, MECHANISMS];
+
+const MECHANISMS: &[Rule] = &[
+    ("{} asks the coordinator, {}: it is a replica", |s, said| {
+        Some(s.reading.preference(s.op?).contains(&s.node(said[1])?))
+    }),
+    ("{} forwards to {}: a replica coordinates a write", |s, said| {
+        Some(s.reading.preference(s.op?).contains(&s.node(said[1])?))
+    }),
+    ("{} told {}.", |s, said| {
+        let (from, to) = (s.node(said[0])?, s.node(said[1])?);
+        Some(s.reading.run.trace().messages.iter().any(|sent| {
+            let has_arrived =
+                sent.fate.is_some_and(|fate| fate.lost.is_none() && fate.position <= s.reading.now.position);
+            has_arrived
+                && (sent.envelope.from, sent.envelope.to, sent.envelope.message.kind())
+                    == (from, to, Kind::Gossip)
+        }))
+    }),
+    ("Each is ahead somewhere: keep both.", |s, _| {
+        let (order, writes) = (s.reading.run.write_order(), s.reading.writes(s.key?));
+        let are_concurrent = |one: &Op, other: &Op| {
+            one.request != other.request && !order.supersedes(one, other) && !order.supersedes(other, one)
+        };
+        Some(writes.iter().any(|one| writes.iter().any(|other| are_concurrent(one, other))))
+    }),
+];
 
 const ANSWERS: &[Rule] = &[
     ("The put succeeded.", |s, _| Some(succeeded(s.op?, s.reading.now.position))),

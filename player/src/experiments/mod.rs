@@ -11,7 +11,7 @@ use super::Session;
 use super::outcome::Outcome;
 use ringside_core::Key;
 use ringside_scene::{Experiment, Performed};
-use ringside_sim::{Act, Recording, Setup};
+use ringside_sim::Act;
 use trial::Trial;
 
 impl Session {
@@ -56,6 +56,7 @@ impl Session {
         match (experiment, joiner) {
             (Experiment::Race, _) => reads::race(&mut trial, key),
             (Experiment::Fallback, _) => reads::fallback(&mut trial, key),
+            (Experiment::ReadRepair, _) => reads::read_repair(&mut trial, key),
             (_, Some(node)) => recipes::add(&mut trial, node),
             (Experiment::Crash, _) => recipes::crash(&mut trial, key),
             (Experiment::Restart, _) => recipes::restart(&mut trial),
@@ -77,17 +78,5 @@ impl Session {
             self.arrive();
         }
         Ok(())
-    }
-
-    /// Repeats the run with another number of tokens per node, manual actions included, and keeps the old run.
-    pub fn repeat_with_vnodes(&mut self, vnodes: u32) {
-        self.finish();
-        let file = self.recording().file().with_vnodes(vnodes.clamp(1, Setup::MAX_VNODES));
-        let name = format!("{} virtual nodes", file.setup().vnodes);
-        let mut acts = self.recording().acts().to_vec();
-        // Message numbers are not stable across rings, so actions on single messages are dropped.
-        acts.retain(|placed| placed.after < self.position() && !matches!(placed.act, Act::ToMessage { .. }));
-        self.restart(name, Recording::open(file, acts));
-        self.go_to_end();
     }
 }

@@ -1,8 +1,8 @@
 //! The experiments that end in a read right after a write.
 
-use super::recipes::{await_fallbacks, running_replicas};
+use super::recipes::{await_fallbacks, lose_writes, needs_two, running_replicas};
 use super::trial::Trial;
-use ringside_core::{Key, NodeId, RequestId};
+use ringside_core::{Key, Kind, NodeId, ReadRepair, RequestId};
 use ringside_sim::race::{Race, Timing};
 use ringside_sim::{Act, Snapshot};
 
@@ -61,6 +61,38 @@ pub(super) fn fallback(trial: &mut Trial, key: &Key) -> Result<(), String> {
     }
     Err("One partition does not make a read stale on this cluster. Guarantees searches for other faults."
         .to_owned())
+}
+
+/// Drops a write to the last replica, and reads through the first, whose read repair then has a message of its own.
+pub(super) fn read_repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    trial.settle_latest(key)?;
+    let snapshot = trial.snapshot();
+    if snapshot.config.read_repair == ReadRepair::Off {
+        return Err("Read repair is off. Turn it on in the workbench.".to_owned());
+    }
+    let replicas = running_replicas(&snapshot, key);
+    let (via, stale) = match replicas[..] {
+        [via, .., stale] if snapshot.reachable(via, stale) => (via, stale),
+        _ => return Err(needs_two(&snapshot, "A read repair")),
+    };
+    // The coordinator's hint may repair the replica first, so retry with its replays dropped for longer.
+    for timeouts in [1, 4] {
+        let mut attempt = trial.fork();
+        let put = attempt.put(Race::WRITER, via, key, attempt.context(key, via, &snapshot))?;
+        let deadline = attempt.here().at + snapshot.config.timeout.times(timeouts);
+        lose_writes(&mut attempt, &[put], stale, deadline)?;
+        attempt.pause()?;
+        let get = attempt.get(Race::READER, via, key)?;
+        attempt.settle(get)?;
+        let trace = attempt.trace();
+        let mut sent =
+            trace.op(get).into_iter().flat_map(|op| &op.sent).map(|id| &trace.message(*id).envelope);
+        if sent.any(|sent| sent.to == stale && sent.message.kind() == Kind::Repair) {
+            *trial = attempt;
+            return Ok(());
+        }
+    }
+    Err("No replica stays stale until a get with these settings and faults. Lower W, or end the faults first.".to_owned())
 }
 
 /// Waits until each observer suspects every running node that it cannot reach.

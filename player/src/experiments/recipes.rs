@@ -28,7 +28,7 @@ fn coordinator(snapshot: &Snapshot, key: &Key) -> Result<NodeId, String> {
 }
 
 /// The error for a key without two replicas that reach each other, with a remedy.
-fn needs_two(snapshot: &Snapshot, purpose: &str) -> String {
+pub(super) fn needs_two(snapshot: &Snapshot, purpose: &str) -> String {
     let remedy = match snapshot.replicas() {
         _ if snapshot.plan.members().len() < 2 => "Add a node",
         ..2 => "Raise N",
@@ -109,12 +109,14 @@ pub(super) fn split(trial: &mut Trial, key: &Key) -> Result<(), String> {
     let side: Vec<NodeId> = before.take(members / 2 - 1).chain([first]).collect();
     let context = trial.context(key, first, &snapshot);
     trial.act(Act::Partition(vec![side]))?;
-    for (client, via) in [(Session::CLIENT, second), ("client 2", first)] {
+    for (client, via) in [("client 2", first), (Session::CLIENT, second)] {
         trial.pause()?;
         let request = trial.put(client, via, key, context.clone())?;
         await_fallbacks(trial, request)?;
     }
-    Ok(())
+    trial.pause()?;
+    let get = trial.get("client 2", first, key)?;
+    trial.await_answer(get)
 }
 
 pub(super) fn heal(trial: &mut Trial, key: &Key) -> Result<(), String> {
@@ -219,7 +221,7 @@ fn compare(trial: &mut Trial, fresh: NodeId, stale: NodeId) -> Result<bool, Stri
 }
 
 /// Drops, until `deadline`, the writes of these requests to `node`, their writes to its fallbacks, and all hint replays to it.
-fn lose_writes(
+pub(super) fn lose_writes(
     trial: &mut Trial,
     requests: &[RequestId],
     node: NodeId,

@@ -23,8 +23,10 @@ const READING: (f64, f64, f64) = (400.0, 210.0, 1_400.0);
 const WATCH: (f64, f64) = (4.5, 4_500.0);
 /// How long playback rests at a stale answer, a failed request or a violation, before anything moves on.
 const REST: f64 = 3_000.0;
-/// The longest that an action takes to its outcome, or a lesson to its next stop.
+/// The longest that an action takes to its outcome.
 const LONGEST: f64 = 18_500.0;
+/// The longest that a lesson takes to its next stop. The stop's own text does the explaining.
+const TO_STOP: f64 = 7_000.0;
 /// The most events that are planned at a time.
 const HORIZON: u64 = 6_000;
 /// The least time per event on a small cluster, so that replaying them fits into the frames.
@@ -113,7 +115,7 @@ impl Playback {
         (position, now)
     }
 
-    /// The factor on the pace at which the goal is reached within [`LONGEST`].
+    /// The factor on the pace at which the goal is reached within [`LONGEST`] or [`TO_STOP`].
     fn hurry(&mut self, run: &Run) -> f64 {
         /// The most beats that are planned; the duration of the rest is extrapolated.
         const PLANNED: usize = 40;
@@ -132,7 +134,8 @@ impl Playback {
             }
             pace = self.plan(run, from, &pace);
         }
-        let left = (LONGEST - self.pace.spent).max(LONGEST / 4.0);
+        let longest = if run.stop_on_the_way(f64::INFINITY).is_some() { TO_STOP } else { LONGEST };
+        let left = (longest - self.pace.spent).max(longest / 4.0);
         let rest = run.story().around(from.position).1.partition_point(|beat| beat.position() <= goal);
         *self.hurry.insert((total * (1.0 + rest as f64 / PLANNED as f64) / left).max(1.0))
     }

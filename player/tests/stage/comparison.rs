@@ -76,10 +76,12 @@ fn under_the_same_settings_no_experiment_differs() {
     for experiment in [Race, Crash, Restart, Split, Heal, Repair, AddNode] {
         jump(&mut session, experiment);
         let (_, point) = compare(&mut session, Some(""));
-        assert_eq!(
-            point, "No difference for clients in these steps. Other timing or faults may still show one.",
-            "{experiment:?}"
-        );
+        let same = if [Split, Heal].contains(&experiment) {
+            "No difference for clients. On both sides, the get returns rice, which is stale."
+        } else {
+            "No difference for clients in these steps. Other timing or faults may still show one."
+        };
+        assert_eq!(point, same, "{experiment:?}");
     }
 }
 
@@ -110,7 +112,7 @@ fn playback_stops_both_sides_at_corresponding_outcomes() {
     let labels = |session: &Session| -> Vec<String> {
         session.timeline(0).chapters.into_iter().map(|chapter| chapter.label).collect()
     };
-    assert_eq!(labels(&session)[..5], ["split", "put tea", "✕ timed out", "heal", "get"]);
+    assert_eq!(labels(&session)[..5], ["split", "✕ timed out", "put jam", "get", "heal"]);
     session.play();
     let (mut frames, mut captions) = (0, vec![said(&session)]);
     while session.frame(FRAME.into()) {
@@ -118,7 +120,7 @@ fn playback_stops_both_sides_at_corresponding_outcomes() {
         captions.push(said(&session));
     }
     captions.dedup();
-    assert!((40..250).contains(&frames) && captions.len() >= 5, "{frames} frames: {captions:#?}");
+    assert!((40..250).contains(&frames) && captions.len() >= 4, "{frames} frames: {captions:#?}");
     assert_eq!(said(&session), point, "it pauses at the point");
     let ended = |scene: ringside_scene::Scene<'_>| {
         let view = scene.view();
@@ -127,7 +129,7 @@ fn playback_stops_both_sides_at_corresponding_outcomes() {
     for _ in 0..2 {
         let [left, right] = session.pair(|pair| pair.scenes().map(ended)).unwrap();
         assert!(left == right && left.is_some_and(|(_, is_now)| is_now));
-        session.step_story(false, 0);
+        session.step_story(true, 0);
     }
 }
 

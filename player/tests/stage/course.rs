@@ -3,7 +3,7 @@
 use crate::common::{described, look, open, total, watch};
 use ringside_core::NodeId;
 use ringside_player::{Answer, Answers, Session};
-use ringside_scene::StageView;
+use ringside_scene::{Ink, Mark, Shape as Drawn, Size, StageView};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtins, format};
 use ringside_sim::vocabulary::Shape;
@@ -72,15 +72,15 @@ fn each_stop_shows_what_it_asks_for_whether_or_not_tasks_are_done() {
 
 #[test]
 fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
-    let facts: [(&str, usize, &[&str]); 14] = [
+    let facts: [(&str, usize, &[&str]); 16] = [
         ("hash-ring", 3, &["1 of 6 keys moved", "news moves to F"]),
         (
             "load-balance",
             1,
-            &["A holds 196 keys, 96 before. B holds 120 keys. C holds 103 keys. D holds 81 keys."],
+            &["A holds 209 keys, 105 before. B holds 88 keys. C holds 109 keys. D holds 94 keys."],
         ),
-        ("load-balance", 2, &["123 before", "75 before", "105 before", "114 before", "0 keys, 100 before"]),
-        ("load-balance", 3, &["moves 20 %", "would move 82 %"]),
+        ("load-balance", 2, &["132 before", "80 before", "95 before", "112 before", "0 keys, 81 before"]),
+        ("load-balance", 3, &["moves 21 %", "would move 79 %"]),
         ("write-path", 2, &["put milk: ok", "C holds nothing"]),
         (
             "quorum-overlap",
@@ -88,6 +88,8 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
             &["With R = 1, the get returns milk, which is stale; with R = 2, it returns eggs"],
         ),
         ("sloppy-quorum", 2, &["With a sloppy quorum, the put succeeds; with a strict quorum, it times out"]),
+        ("sloppy-quorum", 3, &["Stale read", "Bob, get cart: milk"]),
+        ("merkle-repair", 1, &["The tree of A", "The tree of B"]),
         ("vector-clocks", 1, &["with a strict quorum, it times out", "Bob, put tea: ok"]),
         ("vector-clocks", 3, &["milk (A:1), by w1: current", "tea (C:1), by w2: current"]),
         ("merkle-repair", 2, &["A sent k6. 7 hashes compared and 1 key sent"]),
@@ -101,6 +103,116 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
         session.resume_lesson(number);
         let (_, shown) = picture(&session);
         assert!(facts.iter().all(|fact| shown.contains(fact)), "{name}, stop {number}: {shown}");
+    }
+}
+
+/// The stage of a lesson at 390 × 844.
+const PHONE: Size = Size { width: 390.0, height: 335.0 };
+
+fn on_a_phone(session: &Session) -> Vec<Mark> {
+    let compared = session.pair(|pair| pair.marks(pair.best_view(), Size { height: 490.0, ..PHONE }));
+    compared.unwrap_or_else(|| {
+        look(session, |scene| scene.best_view().marks(scene, scene.best_view().fit(PHONE).0))
+    })
+}
+
+fn words(marks: &[Mark]) -> impl Iterator<Item = &str> {
+    marks
+        .iter()
+        .filter_map(|mark| if let Drawn::Text { text, .. } = &mark.shape { Some(&**text) } else { None })
+}
+
+#[test]
+fn no_stop_names_a_node_that_its_picture_leaves_out_or_cuts_a_text() {
+    for (name, mut session) in course() {
+        let (stops, names) =
+            (session.lesson().unwrap().stops.clone(), session.recording().setup().names.clone());
+        for (number, stop) in stops.iter().enumerate() {
+            session.resume_lesson(number);
+            let asked = stop.question.iter().map(|question| &*question.ask);
+            let mut texts: Vec<&str> = [&*stop.say].into_iter().chain(asked).collect();
+            for is_done in [false, true] {
+                if is_done {
+                    let Some(task) = &stop.task else { break };
+                    session.do_task(number, true);
+                    texts = vec![&task.then];
+                }
+                let marks = on_a_phone(&session);
+                // The carts of that lesson are too long for a chip on a phone, which keeps the part that differs.
+                let cut = words(&marks).find(|text| text.contains('…') && name != "cart-item-returns");
+                assert_eq!(cut, None, "{name}, stop {number}");
+                // The Gossip view draws every node, but is about one.
+                let subject = words(&marks).find_map(|text| Some(text.split_once(" suspect ")?.1));
+                let said = texts.join(" ");
+                let named: Vec<&str> =
+                    names.iter().map(|name| &**name).filter(|name| mentions(&said, name)).collect();
+                assert!(
+                    subject.is_none_or(|subject| named.contains(&subject)),
+                    "{name}, stop {number}: {subject:?}"
+                );
+                for node in named {
+                    assert!(
+                        words(&marks).any(|text| mentions(text, node)),
+                        "{name}, stop {number} lacks {node}"
+                    );
+                }
+            }
+        }
+    }
+}
+
+/// Whether a text names a node. An `A` before a noun at the beginning of a sentence is the article.
+fn mentions(text: &str, node: &str) -> bool {
+    let articles = ["A **", "A version", "A write", "A node", "A key", "A strict", "A put", "A client"];
+    let text = articles.iter().fold(text.to_owned(), |text, article| text.replace(article, ""));
+    text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == node)
+}
+
+#[test]
+fn the_way_to_each_stop_takes_less_than_eight_seconds() {
+    for (name, mut session) in course() {
+        for number in 0..session.lesson().unwrap().stops.len() {
+            session.next_stop(false);
+            let ms = total(&watch(&mut session));
+            assert!(ms < 8_000, "{name}, stop {number}: {ms} ms");
+        }
+    }
+}
+
+#[test]
+fn labels_of_keys_keep_away_from_the_edge_of_a_phone() {
+    let mut session = open("hash-ring");
+    for number in 0..session.lesson().unwrap().stops.len() {
+        session.go_to_stop(number);
+        let width = look(&session, |scene| scene.best_view().fit(PHONE).0.width);
+        for mark in on_a_phone(&session) {
+            let Drawn::Text { at, text, lettering } = mark.shape else { continue };
+            let (middle, half) = (lettering.middle(at, &text).x, lettering.width(&text) / 2.0);
+            assert!(
+                !text.contains(" at ") || middle.min(width - middle) - half > 7.9,
+                "stop {number}: {text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_node_that_has_left_is_drawn_as_no_member() {
+    let mut session = open("load-balance");
+    session.resume_lesson(2);
+    let is_filled =
+        |mark: &Mark| mark.fill == Some(Ink::Node(NodeId(4))) && matches!(mark.shape, Drawn::Circle { .. });
+    assert!(!on_a_phone(&session).iter().any(is_filled));
+}
+
+#[test]
+fn the_first_lesson_speaks_of_no_quorum() {
+    let mut session = open("hash-ring");
+    for _ in 0..session.lesson().unwrap().stops.len() {
+        session.next_stop(false);
+        let captions: Vec<String> = watch(&mut session).into_iter().map(|seen| seen.caption).collect();
+        let all = captions.join(" ") + &words(&on_a_phone(&session)).collect::<Vec<_>>().join(" ");
+        assert!(!mentions(&all, "R") && !mentions(&all, "W") && !all.contains(" ack"), "{all}");
     }
 }
 

@@ -160,8 +160,8 @@ fn rebalancing_names_the_keys_that_move_and_says_when_even_spacing_moved_the_tok
         caption(&format!("cluster.nodes = 4\ncluster.vnodes = 1\ncluster.partitioning = 'even'\n{data}"));
     assert!(said.contains("Even spacing moved every token"), "{said}");
     assert!(
-        drawn.iter().any(|text| text == "even spacing")
-            && drawn.iter().all(|text| text != "consistent hashing")
+        drawn.iter().any(|text| text == "Even spacing")
+            && drawn.iter().all(|text| text != "Consistent hashing")
     );
 }
 
@@ -178,14 +178,15 @@ fn small_trees_are_drawn_whole_and_more_hashes_than_keys_are_no_saving() {
     };
     let said = |session: &Session| described(session, StageView::MERKLE);
     assert!(said(&repaired("")).ends_with("65 hashes compared and 1 key sent: no saving with only 12 keys."));
-    for (width, depth, below_the_root) in [(2, 2, 6), (3, 2, 12), (2, 4, 30), (16, 1, 16), (4, 3, 1)] {
+    for (width, depth, below_the_root) in [(2, 2, 6), (3, 2, 12), (2, 4, 30), (16, 1, 16), (4, 3, 13)] {
         let session = repaired(&format!(", merkle = {{ width = {width}, depth = {depth} }}"));
         assert!(said(&session).contains(&format!(" {} hashes compared and 1 key sent", 1 + width * depth)));
         let is_hash = |text: &&String| {
             *text == "–" || text.len() > 1 && text.bytes().all(|byte| byte.is_ascii_hexdigit())
         };
         let hashes = texts(&session, StageView::MERKLE).iter().filter(is_hash).count();
-        assert_eq!(hashes, 2 * (1 + below_the_root), "{width} × {depth}");
+        let in_the_rule = 1 + width.min(3);
+        assert_eq!(hashes, 2 * (1 + below_the_root) + in_the_rule, "{width} × {depth}");
         for room in ROOMS {
             assert_eq!(
                 look(&session, |scene| collisions(scene, StageView::MERKLE, room)),

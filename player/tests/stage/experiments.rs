@@ -86,7 +86,7 @@ fn assert_shown(experiment: Experiment, before: &Snapshot, session: &Session, se
         assert!(!hints(&now) && said("replayed") == hints(before), "hints are replayed");
         assert_eq!(session.experiments()[0], Crash);
     } else if experiment == Split {
-        assert!(new.len() == 2 && !now.reachable(new[0].via, new[1].via), "both sides write");
+        assert!(new.len() == 3 && !now.reachable(new[0].via, new[1].via), "both sides write");
         assert_eq!(session.experiments()[1], Heal);
     } else if experiment == Heal {
         assert!(last.view == StageView::VERSIONS && last.caption.contains("siblings"), "no siblings");
@@ -199,7 +199,8 @@ fn other_virtual_nodes_keep_the_writes_and_the_join() {
         jump(&mut session, experiment);
     }
     let written = |session: &Session| {
-        let manual = session.recording().trace().ops.iter().filter(|op| !op.is_of_workload());
+        // On another ring, the scenario's own put takes another way, and may meet the crash.
+        let manual = session.recording().trace().requests().iter().skip(1).filter(|op| op.kind.is_write());
         let done =
             manual.filter(|op| op.end_by(session.position()).is_some_and(|end| end.outcome == OpOutcome::Ok));
         let now = session.snapshot();
@@ -227,7 +228,9 @@ fn other_virtual_nodes_keep_the_writes_and_the_join() {
 
 #[test]
 fn only_branches_that_the_current_one_continues_are_pruned() {
-    let mut session = playground();
+    // Its thousand puts make every branch large.
+    let mut session = open("playground");
+    session.play_last_step(true);
     let begun = session.position();
     jump(&mut session, Split);
     let diverged = session.branch().id;
@@ -251,7 +254,7 @@ fn only_branches_that_the_current_one_continues_are_pruned() {
 #[test]
 fn a_put_that_is_answered_or_refused_at_once_says_so() {
     for (quorum, experiment, caption) in [
-        ([1, 1, 1], Put, "The client puts cart = tea, and it succeeds at once. A acked, which meets W = 1."),
+        ([1, 1, 1], Put, "The client puts cart = tea, and it succeeds at once. A stored it."),
         (
             [5, 1, 5],
             Crash,

@@ -7,6 +7,7 @@ mod examples;
 mod experiments;
 mod lessons;
 mod manual;
+mod mechanisms;
 mod pictures;
 mod points;
 mod ring;

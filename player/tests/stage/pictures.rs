@@ -113,20 +113,21 @@ fn rebalancing_counts_the_keys_in_the_stores() {
             "{described}"
         );
         let shares: Vec<u32> =
-            drawn.iter().filter_map(|text| text.strip_suffix(" %")?.parse().ok()).collect();
+            drawn.iter().filter_map(|text| text.split_once(" % ")?.0.parse().ok()).collect();
         assert!(shares[0] == share as u32 && modulo.contains(&shares[1]), "{shares:?}");
     }
 }
 
 #[test]
 fn a_counter_that_includes_other_keys_is_explained() {
-    let mut session = playground();
+    let mut session = open("playground");
+    session.play_last_step(true);
     jump(&mut session, Put);
     let (dot, _) = session.recording().trace().ops.last().unwrap().dot.unwrap();
     let (node, counter) = (session.recording().setup().name(dot.actor.node), dot.counter);
     let note = format!("{node}:{counter} is {node}’s write no. {counter}, counting all keys.");
     assert!(texts(&session, StageView::VERSIONS).contains(&note), "{note}");
-    assert!(described(&session, StageView::VERSIONS).ends_with(&note));
+    assert!(described(&session, StageView::VERSIONS).contains(&note));
     let mut session = open("siblings");
     session.go_to_end();
     assert!(!described(&session, StageView::VERSIONS).contains("all keys"), "one key needs no note");

@@ -71,10 +71,19 @@ fn each_point_is_true_of_its_settings() {
         ("w = 3\nquorum = 'strict'", &[Crash], "Strict quorum"),
         ("", &[Crash, Restart], "Hinted handoff delivered"),
         ("quorum = 'strict'\nhinted_handoff = false", &[Crash, Restart], "restarts"),
-        ("", &[Split], "Both sides accepted writes: the store chose availability (AP)."),
-        ("quorum = 'strict'", &[Split], "the store chose consistency (CP)."),
-        ("quorum = 'strict'\nr = 1", &[Split], "Only one side accepted a write"),
-        ("quorum = 'strict'\nr = 3\nw = 1", &[Split], "too few nodes for R, so its reads fail"),
+        ("", &[Split], "with an old value. It misses jam. With a sloppy quorum, it stays available"),
+        (
+            "quorum = 'strict'",
+            &[Split],
+            "refuses the get, rather than answer with an old value. Its put timed out",
+        ),
+        ("quorum = 'strict'", &[Split, Heal], "A put that timed out took effect"),
+        ("quorum = 'strict'\nr = 1", &[Split], "It misses jam. With this R"),
+        (
+            "quorum = 'strict'\nr = 3\nw = 1",
+            &[Split],
+            "refuses the get, rather than answer with an old value. It gives up",
+        ),
         ("quorum = 'strict'\nw = 3", &[Split], "Neither side"),
         ("", &[Split, Heal], "Vector clocks detect the conflict"),
         ("versions = 'last-write-wins'", &[Split, Heal], "Last write wins"),
@@ -112,7 +121,7 @@ fn an_experiment_that_was_cut_short_does_not_confuse_the_next() {
     session.act(Act::Heal);
     jump(&mut session, Restart);
     jump(&mut session, Split);
-    assert!(caption(&session).starts_with("Both sides accepted writes"), "{}", caption(&session));
+    assert!(caption(&session).starts_with("CAP"), "{}", caption(&session));
 }
 
 #[test]

@@ -39,7 +39,7 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
     assert_eq!(
         lines("Write path"),
         [
-            "The client asks the coordinator, A",
+            "The client asks the coordinator, A: it is a replica",
             "Preference list: A, B and C",
             "A writes, and sends it to B and C",
             "A needs W = 2 acks",
@@ -49,7 +49,7 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
     assert_eq!(
         lines("Read path"),
         [
-            "The client asks the coordinator, A",
+            "The client asks the coordinator, A: any node can coordinate a get",
             "A asks the replicas A, B and C",
             "A answers after R = 2 replies",
             "No read repair took place"

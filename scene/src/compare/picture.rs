@@ -167,8 +167,11 @@ impl<'a> Pair<'a> {
         let drawn = |(scene, (corner, panel)): (&Scene<'_>, (Point, Size))| {
             let room = inside(panel);
             let Some(scale) = view.scale_in_panel(room) else { return Vec::new() };
-            let mut marks =
-                layer(view, scene, Size { width: room.width / scale, height: room.height / scale });
+            let mut marks = layer(
+                view,
+                &Scene { is_side: true, ..*scene },
+                Size { width: room.width / scale, height: room.height / scale },
+            );
             transform(&mut marks, scale, corner.moved(PADDING, HEADING));
             marks
         };

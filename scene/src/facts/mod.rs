@@ -1,10 +1,12 @@
 //! Facts about a run that both the story and the views need. Nothing here imports from either.
 
 pub(crate) mod answer;
+pub(crate) mod balance;
 pub(crate) mod cause;
 pub(crate) mod delivery;
 pub(crate) mod exchange;
 pub(crate) mod movement;
+pub(crate) mod news;
 pub mod progress;
 pub(crate) mod race;
 pub(crate) mod versions;

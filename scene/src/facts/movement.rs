@@ -10,6 +10,8 @@ use std::collections::BTreeSet;
 
 /// The most keys that are drawn as dots. Beyond that the dots are a sample.
 pub(crate) const DOTS: usize = 340;
+/// The most keys whose copies are drawn.
+const SAMPLES: u64 = 60;
 /// The most keys that are named one by one.
 pub(crate) const NAMED: usize = 12;
 /// With fewer keys than this, the share that moves is mostly chance, and is not compared with `hash mod nodes`.
@@ -43,8 +45,19 @@ pub(crate) struct Movement {
     pub(crate) named: Vec<(Key, Vec<Move>)>,
     /// Whether the tokens are evenly spaced, and so all laid out again for the new number of members.
     pub(crate) respaces: bool,
-    /// A sample of the keys: each with its first or previous owner and, if it moves, its new one.
-    pub(crate) dots: Vec<(Key, NodeId, Option<NodeId>)>,
+    /// The number of members before and after the change.
+    pub(crate) members: [usize; 2],
+    /// Keys that are spread evenly around the ring, in ring order.
+    pub(crate) samples: Vec<Sample>,
+}
+
+/// The copies of one key after the change, in the order of its preference list: each with its node if it moves there.
+#[derive(Debug)]
+pub(crate) struct Sample {
+    pub(crate) key: Key,
+    pub(crate) ring: Vec<Option<NodeId>>,
+    /// The same under `hash mod nodes`.
+    pub(crate) modulo: Vec<Option<NodeId>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,23 +111,40 @@ impl Movement {
         let few =
             keys.iter().copied().filter(|key| keys.len() <= NAMED && placed().all(|placed| placed != *key));
         movement.named = placed().chain(few).map(|key| (key.clone(), moving(key).to_vec())).collect();
-        for (number, key) in keys.iter().copied().enumerate() {
-            let (position, moves) = (old.position(key), moving(key));
-            movement.copies.extend(moves.iter().map(|moved| (key.clone(), moved.to)));
+        movement.members = [old, new].map(|ring| ring.members().len());
+        let moves: Vec<_> = keys.iter().map(|key| (*key, moving(key))).collect();
+        movement.count(moves, [old, new], n);
+        movement
+    }
+
+    /// Counts the copies of these keys, each with its moves, and samples them.
+    fn count(&mut self, keys: Vec<(&Key, &[Move])>, [old, new]: [&Ring; 2], n: u32) {
+        let slot = u64::MAX / SAMPLES + 1;
+        // For each slot of the ring, the key that is nearest to its middle, with that distance.
+        let mut nearest: Vec<Option<(u64, Sample)>> = (0..SAMPLES).map(|_| None).collect();
+        for (key, moves) in keys {
+            let position = old.position(key);
+            self.copies.extend(moves.iter().map(|moved| (key.clone(), moved.to)));
             let replicas = new.preference_at(position, n);
             let givers = moves.iter().filter_map(|moved| moved.from);
             let released = givers.filter(|node| new.members().contains(node) && !replicas.contains(node));
-            movement.released.extend(released.map(|node| (key.clone(), node)));
-            movement.total += replicas.len();
-            movement.modulo += by_modulo(new, position, n)
-                .filter(|node| !by_modulo(old, position, n).any(|had| had == *node))
-                .count();
-            let owner = moves.first().and_then(|moved| moved.from).or(old.owner(position));
-            if let Some(owner) = owner.filter(|_| number.is_multiple_of(keys.len().div_ceil(DOTS))) {
-                movement.dots.push((key.clone(), owner, moves.first().map(|moved| moved.to)));
+            self.released.extend(released.map(|node| (key.clone(), node)));
+            self.total += replicas.len();
+            let is_new = |node: &NodeId| !by_modulo(old, position, n).any(|had| had == *node);
+            let modulo = || by_modulo(new, position, n).map(|node| Some(node).filter(is_new));
+            self.modulo += modulo().flatten().count();
+            let (best, off) =
+                (&mut nearest[(position / slot) as usize], (position % slot).abs_diff(slot / 2));
+            if best.as_ref().is_none_or(|(known, _)| off < *known) {
+                let ring =
+                    replicas.iter().map(|node| moves.iter().any(|moved| moved.to == *node).then_some(*node));
+                *best = Some((
+                    off,
+                    Sample { key: key.clone(), ring: ring.collect(), modulo: modulo().collect() },
+                ));
             }
         }
-        movement
+        self.samples = nearest.into_iter().flatten().map(|(_, sample)| sample).collect();
     }
 
     pub(crate) fn phase(&self, view: &View<'_>) -> Phase {
@@ -209,7 +239,9 @@ fn is_without_writes(recording: &Recording) -> bool {
         matches!(act, Act::Workload(_))
             || matches!(act, Act::Operation(operation) if !matches!(operation.kind, OperationKind::Get | OperationKind::GetAt { .. }))
     };
-    recording.file().data().is_empty() && !super::actions(recording).any(writes)
+    recording.file().data().is_empty()
+        && recording.file().filler() == 0
+        && !super::actions(recording).any(writes)
 }
 
 pub(crate) fn holds(view: &View<'_>, node: NodeId, key: &Key) -> bool {

@@ -93,7 +93,7 @@ impl Bitmap {
         for (node, wrong) in &self.about {
             let runs = view.snapshot.nodes.get(node.index()).is_some_and(ringside_sim::NodeSnapshot::runs);
             let (what, state) =
-                if runs { (" suspect it", "up") } else { (" consider it up", view.state(*node).name()) };
+                if runs { (" suspect it", "up") } else { (" consider it up", view.condition(*node)) };
             words.push(format!("{} is {state}; {wrong}{what}.", view.name(*node)));
         }
         words

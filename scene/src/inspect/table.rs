@@ -1,7 +1,7 @@
 //! Draws the belief matrix: a row of true states, then a row for each observer.
 
 use super::Matrix;
-use crate::draw::parts::fitted;
+use crate::draw::parts::{first_fitting, fitted};
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::{Size, View, text};
 
@@ -24,8 +24,14 @@ pub fn marks(view: &View<'_>, matrix: &Matrix, width: f64) -> (Vec<Mark>, Size) 
     let mut marks = vec![head(1, "actual")];
     for (column, (node, state)) in matrix.truth.iter().enumerate() {
         marks.push(Mark::text(place(column, 0), view.label(*node), bold, Ink::Text));
-        let small = Lettering::plain(((step - 2.0) * 13.0 / plain.width(state.name())).clamp(10.0, 13.0));
-        marks.push(Mark::text(place(column, 1), fitted(state.name(), small, step - 1.0), small, Ink::Muted));
+        let forms = if view.has_not_joined(*node) {
+            ["not yet", "new"]
+        } else {
+            [view.condition(*node), state.name()]
+        };
+        let state = &first_fitting(forms.map(str::to_owned), Lettering::plain(10.0), step - 1.0);
+        let small = Lettering::plain(((step - 2.0) * 13.0 / plain.width(state)).clamp(10.0, 13.0));
+        marks.push(Mark::text(place(column, 1), fitted(state, small, step - 1.0), small, Ink::Muted));
     }
     let size = Size { width: HEAD + step * columns + 8.0, height: ROW * (matrix.rows.len() as f64 + 2.2) };
     let line = Mark::line(Point::new(8.0, ROW * 2.05), Point::new(size.width - 8.0, ROW * 2.05));

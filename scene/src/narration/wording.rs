@@ -105,3 +105,8 @@ pub(crate) fn values(trace: &Trace, values: &[&Value]) -> String {
     }
     text::list(values.iter().map(|value| text::value(trace, value.as_str())).collect())
 }
+
+/// A version vector: `[A:2, B:1]`.
+pub(crate) fn vector(view: &View<'_>, vector: &ringside_core::VersionVector) -> String {
+    format!("[{}]", vector.iter().map(|dot| text::dot_label(view, dot)).collect::<Vec<_>>().join(", "))
+}

@@ -3,13 +3,14 @@
 use super::experiment::{Experiment, Performed};
 use super::{Scene, Subject, event, requests};
 use crate::View;
-use crate::facts::answer::{Flaw, Reply, writers};
+use crate::facts::answer::{self, Flaw, Reply, writers};
 use crate::facts::cause::{self, Reach, Staleness, fallbacks};
+use crate::facts::delivery;
 use crate::narrate::Sentence;
 use crate::narration::wording;
 use crate::text::{self, few};
 use ringside_core::ring::Placement;
-use ringside_core::{Config, NodeId, Note, Quorum, Versions};
+use ringside_core::{Config, Kind, Message, NodeId, Note, Quorum, Versions};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
 /// The conclusion that replaces the `usual` caption, from an experiment's last beat on.
@@ -29,12 +30,16 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
             Some(_) | None => None,
         };
     }
+    if let (Experiment::ReadRepair, [_, get]) = (experiment.kind, &ops[..]) {
+        return read_repair(view, get).filter(|_| scene.beat.subject == Subject::Request(get.request));
+    }
     let leading = |lead: &str| Some(Sentence::new(lead, usual.whole()));
     match (experiment.kind, &ops[..], scene.beat.subject) {
         _ if !is_over => None,
         (Experiment::Crash, [put], _) => crashed(view, put, usual),
         (Experiment::Restart, ..) => restarted(view, experiment),
         (Experiment::Split, [one, other], _) => split(view, [one, other]),
+        (Experiment::Split, [one, other, get], _) => cap(view, [one, other], get),
         (Experiment::Heal, [.., get], _) => healed(view, get),
         (Experiment::Repair, _, Subject::Exchange(_)) => {
             leading("Merkle trees find the differences cheaply.")
@@ -191,11 +196,6 @@ fn split(view: &View<'_>, puts: [&Op; 2]) -> Option<Sentence> {
     let failed: Vec<&Op> = puts.into_iter().filter(|put| succeeded(view, put).is_none()).collect();
     let lands =
         failed.iter().any(|put| put.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Unknown));
-    let Config { n, w, quorum, .. } = view.snapshot.config;
-    let is_consistent = quorum == Quorum::Strict
-        && overlaps(view) == Some(true)
-        && w * 2 > n
-        && puts.iter().all(|put| succeeded(view, put).is_none() || can_read(view, put));
     let lead = match failed[..] {
         _ if view.snapshot.side(puts[0].via) == view.snapshot.side(puts[1].via) => return None,
         _ if !failed.iter().all(|put| lacks_nodes(view, put)) => return None,
@@ -213,17 +213,75 @@ fn split(view: &View<'_>, puts: [&Op; 2]) -> Option<Sentence> {
             };
             return Some(Sentence::new("Both sides accepted writes, and now disagree.", rest));
         }
-        [_] if is_consistent => "Only the majority accepted a write: the store chose consistency (CP).",
         [_] => "Only one side accepted a write: the other has too few nodes for W.",
         _ => "Neither side accepted a write: each has too few nodes for W.",
     };
-    let cost =
-        if is_consistent && failed.len() == 1 { "Reads are fresh, though not linearizable." } else { "" };
-    Some(Sentence::new(lead, cost).and(if lands {
-        "A put that timed out may still take effect."
+    Some(Sentence::new(lead, if lands { "A put that timed out may still take effect." } else { "" }))
+}
+
+/// The trade-off that a get shows on the side of the first put, after the other side has written.
+fn cap(view: &View<'_>, [own, other]: [&Op; 2], get: &Op) -> Option<Sentence> {
+    let is_apart = view.snapshot.side(get.via) != view.snapshot.side(other.via);
+    if succeeded(view, other).is_none() || !is_apart {
+        return split(view, [own, other]);
+    }
+    let (side, quorum) = (format!("{}’s side", view.name(get.via)), view.snapshot.config.quorum);
+    if succeeded(view, get).is_some() {
+        answer::missed(view.recording, get).iter().find(|write| write.request == other.request)?;
+        let how =
+            if fallbacks(view, get).is_empty() { "With this R, it" } else { "With a sloppy quorum, it" };
+        return Some(Sentence::new(
+            format!("CAP: {side} answers, but with an old value."),
+            format!(
+                "It misses {}. {how} stays available and gives up consistency; a strict majority would refuse.",
+                text::written(view.trace(), other)
+            ),
+        ));
+    }
+    if can_read(view, get) || view.snapshot.config.read_level.is_some() {
+        return None;
+    }
+    let cost = match own.end_by(view.position)?.outcome {
+        OpOutcome::Unknown if quorum == Quorum::Strict => {
+            "Its put timed out, but may still take effect. So even strict quorums are not linearizable."
+        }
+        OpOutcome::Unknown => "Its put timed out, but may still take effect.",
+        OpOutcome::Ok | OpOutcome::Failed => "It gives up availability.",
+    };
+    Some(Sentence::new(format!("CAP: {side} refuses the get, rather than answer with an old value."), cost))
+}
+
+/// The repair that a get makes after a lost write, while it is in flight and once it has arrived.
+fn read_repair(view: &View<'_>, get: &Op) -> Option<Sentence> {
+    succeeded(view, get)?;
+    let sent = delivery::sent(view, get, Kind::Repair).next()?;
+    let mut replies = delivery::sent(view, get, Kind::ReadReply);
+    let reply = replies.find(|reply| reply.envelope.from == sent.envelope.to)?;
+    let version = |message: &Message| {
+        let (Message::ReadReply { versions: held, .. } | Message::Repair { versions: held, .. }) = message
+        else {
+            return None;
+        };
+        let [only] = held.versions() else { return None };
+        let write = view.trace().op(only.request)?;
+        let rank = text::timestamp(view.recording, write).map(|stamp| format!("@ {stamp}"));
+        Some(format!(
+            "{} {}",
+            text::written(view.trace(), write),
+            rank.unwrap_or_else(|| wording::vector(view, held.clock()))
+        ))
+    };
+    let (from, to) = (view.name(sent.envelope.from), view.name(sent.envelope.to));
+    let why = match (version(&reply.envelope.message), version(&sent.envelope.message)) {
+        (Some(old), Some(new)) => format!("{to} replied with {old}, and {new} is newer."),
+        _ => format!("{to}’s reply lacked a write."),
+    };
+    let lead = if requests::repaired(view, get).contains(&sent.envelope.to) {
+        format!("Read repair: the coordinator {from} has updated {to}.")
     } else {
-        ""
-    }))
+        format!("Read repair: the coordinator {from} sends the newest version to {to}.")
+    };
+    Some(Sentence::new(lead, why))
 }
 
 /// Whether the node that a request was sent to can reach enough nodes for R. Always false if a read level is set.
@@ -241,12 +299,17 @@ fn can_read(view: &View<'_>, op: &Op) -> bool {
 fn healed(view: &View<'_>, get: &Op) -> Option<Sentence> {
     let (end, Some(Reply::Found(values))) = (succeeded(view, get)?, Reply::of(get)) else { return None };
     let (order, writers) = (view.recording.write_order(), writers(view.trace(), end));
+    let is_timed_out = |op: &Op| op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Unknown);
     let are_concurrent =
         writers.clone().all(|one| !writers.clone().any(|other| order.supersedes(one, other)));
     match view.snapshot.config.versions {
         Versions::LastWriteWins => Some(Sentence::new(
             format!("Last write wins: the get returned {}.", wording::values(view.trace(), &values)),
             "Of concurrent writes, the store silently discards all but the latest timestamp.",
+        )),
+        _ if values.len() > 1 && writers.clone().any(is_timed_out) => Some(Sentence::new(
+            format!("A put that timed out took effect: the get returned {} siblings.", values.len()),
+            "Its coordinator had stored it. Vector clocks detect the conflict.",
         )),
         _ if values.len() > 1 && are_concurrent => Some(Sentence::new(
             format!("Vector clocks detect the conflict: the get returned {} siblings.", values.len()),

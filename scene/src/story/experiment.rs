@@ -12,7 +12,7 @@ pub enum Experiment {
     Crash,
     /// Restarts the nodes that are down, and waits for their hints.
     Restart,
-    /// Partitions the replicas of the key, and writes on both sides.
+    /// Partitions the replicas of the key, writes on both sides, and reads on the smaller one.
     Split,
     /// Heals the network, and reads.
     Heal,
@@ -24,6 +24,8 @@ pub enum Experiment {
     Race,
     /// Partitions the network so that a write and a read both count fallbacks, and miss each other.
     Fallback,
+    /// Has a replica miss a write, and reads through another one, which repairs it.
+    ReadRepair,
 }
 
 impl Experiment {
@@ -40,6 +42,7 @@ impl Experiment {
             Self::AddNode => "Add a node",
             Self::Race => "Read right after a write",
             Self::Fallback => "Show a fallback",
+            Self::ReadRepair => "Read after a lost write",
         }
     }
 
@@ -53,8 +56,9 @@ impl Experiment {
             Self::Split => "CAP, sloppy quorum",
             Self::Heal => "vector clocks, siblings",
             Self::Repair => "Merkle anti-entropy",
-            Self::AddNode => "consistent hashing",
-            Self::Race => "quorum overlap, read repair",
+            Self::AddNode => "consistent hashing, gossip",
+            Self::Race => "quorum overlap",
+            Self::ReadRepair => "read repair",
             Self::Fallback => "sloppy quorum",
         }
     }
@@ -127,10 +131,12 @@ fn kind(placed: &[Placed]) -> Option<Experiment> {
     Some(match acts[..] {
         [Act::Link(_), .., Act::Heal] => Experiment::Race,
         [Act::Operation(_), get] if is_get(get) => Experiment::Race,
+        [Act::Operation(_), Act::ToMessage { .. }, .., get] if is_get(get) => Experiment::ReadRepair,
         [Act::Crash(_), Act::Operation(_)] => Experiment::Crash,
         [Act::Restart(_), ..] => Experiment::Restart,
         [Act::Partition(_), Act::Operation(_), get] if is_get(get) => Experiment::Fallback,
-        [Act::Partition(_), Act::Operation(_), Act::Operation(_)] => Experiment::Split,
+        // Links of earlier releases end without the get.
+        [Act::Partition(_), Act::Operation(_), Act::Operation(_), ..] => Experiment::Split,
         [Act::Heal, ..] => Experiment::Heal,
         [Act::Operation(_), .., Act::Repair(_)] => Experiment::Repair,
         [Act::Join(_)] => Experiment::AddNode,

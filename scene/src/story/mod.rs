@@ -25,6 +25,7 @@ pub(crate) use scene::stop_at;
 pub use waypoints::Waypoint;
 
 use crate::facts::answer::Flaw;
+use crate::facts::balance::Curve;
 use crate::facts::event;
 use crate::facts::exchange::{Replicas, exchange_of};
 use crate::facts::movement::{Movement, keys_in};
@@ -50,6 +51,7 @@ pub struct Story {
     pub(crate) replicas: Memo<Replicas>,
     pub(crate) movement: Memo<Movement>,
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
+    pub(crate) curve: Memo<Curve, usize>,
     pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
 }
 
@@ -101,6 +103,7 @@ impl Story {
             replicas: Memo(RefCell::new(None)),
             ownership: Memo(RefCell::new(None)),
             movement: Memo(RefCell::new(None)),
+            curve: Memo(RefCell::new(None)),
             race: Memo(RefCell::new(None)),
         };
         story.extend(recording);

@@ -125,6 +125,20 @@ fn plan(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
     })
 }
 
+/// Why a request has this coordinator, as a clause after `joint`; empty without one.
+fn why_it(view: &View<'_>, op: &Op, joint: &str) -> String {
+    let (node, replicas, _) = plan(view, op);
+    let why = match (op.kind.is_write(), replicas.contains(&node)) {
+        _ if replicas.is_empty() => return String::new(),
+        (false, _) if node != op.via => return String::new(),
+        (false, _) => "any node can coordinate a get",
+        (true, true) if node == op.via => "it is a replica",
+        (true, true) => "a replica coordinates a write",
+        (true, false) => "it stands in for a replica",
+    };
+    format!("{joint}{why}")
+}
+
 fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
     let (node, replicas, need) = plan(view, op);
     let (client, coordinator) = (text::client_first(&op.client), view.label(node));
@@ -138,8 +152,16 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
         requests::sent_instead(view, op).filter(|_| is_reached).map(|kept| text::written(view.trace(), kept));
     let flaw = Flaw::of(view.recording, op).filter(|_| is_reached && phase == Phase::Answer);
     match phase {
-        Phase::Asks if node == op.via => format!("{client} asks the coordinator, {coordinator}"),
-        Phase::Asks => format!("{client} asks {}, which forwards to {coordinator}", view.label(op.via)),
+        Phase::Asks if node == op.via => {
+            format!("{client} asks the coordinator, {coordinator}{}", why_it(view, op, ": "))
+        }
+        Phase::Asks => {
+            format!(
+                "{client} asks {}, which forwards to {coordinator}{}",
+                view.label(op.via),
+                why_it(view, op, ": ")
+            )
+        }
         Phase::Preference => format!("Preference list: {}", names(&replicas)),
         Phase::FanOut if !op.kind.is_write() && others.is_empty() => {
             format!("{coordinator} reads its own copy")
@@ -189,15 +211,17 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
         Phase::Asks if op.coordinator.is_none() => {
             Sentence::new(asks, format!("It asks {}.", view.name(op.via)))
         }
-        Phase::Asks if node == op.via => {
-            Sentence::new(asks, format!("It asks {}, which coordinates the request.", view.name(node)))
-        }
+        Phase::Asks if node == op.via => Sentence::new(
+            asks,
+            format!("It asks {}, which coordinates the request{}.", view.name(node), why_it(view, op, ": ")),
+        ),
         Phase::Asks => Sentence::new(
             asks,
             format!(
-                "It asks {}, which forwards the request to the coordinator {}.",
+                "It asks {}, which forwards the request to the coordinator {}{}.",
                 view.name(op.via),
-                view.name(node)
+                view.name(node),
+                why_it(view, op, ": ")
             ),
         ),
         Phase::Preference => Sentence::new(

@@ -97,7 +97,10 @@ impl Reader {
                 .or_else(|| self.background(trace, event))
         };
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
-        let watches = self.silent.as_ref().is_some_and(|(node, _)| subject == Subject::Suspicion(*node));
+        let spreads = subject == Subject::Cluster
+            && matches!(event.what, What::Act { act: Act::Join(_), step: None, .. });
+        let watches =
+            spreads || self.silent.as_ref().is_some_and(|(node, _)| subject == Subject::Suspicion(*node));
         self.last = Beat { position: self.position, subject, say, watches };
         Some(self.last)
     }
@@ -268,11 +271,12 @@ impl Reader {
         Some(found)
     }
 
-    /// Of the exchanges that an event begins, the one that repairs the most keys, if it repairs at least `least`.
+    /// Of the exchanges that an event begins, the first that repairs the most keys, if it repairs at least `least`.
     fn exchange(&mut self, trace: &Trace, event: &Event, least: usize) -> Option<Subject> {
         let rank = |exchange: &Exchange| (exchange.repaired.len(), exchange.levels.len());
-        let best =
-            Exchange::begun_by(trace, event).max_by_key(rank).filter(|best| best.repaired.len() >= least)?;
+        let best = Exchange::begun_by(trace, event)
+            .min_by_key(|exchange| std::cmp::Reverse(rank(exchange)))
+            .filter(|best| best.repaired.len() >= least)?;
         self.busy_until = best.end(trace).unwrap_or(self.position);
         Some(Subject::Exchange(best.root))
     }

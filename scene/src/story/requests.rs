@@ -207,7 +207,7 @@ pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
 }
 
 /// The replicas that a get's read repair has updated so far.
-pub(super) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
+pub(crate) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     let mut nodes: Vec<NodeId> = repairs(view.trace(), op)
         .into_iter()
         .filter(|(_, at)| *at <= view.position && !delivery::changed_nothing(view.trace(), *at))
@@ -220,6 +220,9 @@ pub(super) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
 
 /// `B and C acked, which meets W = 2.`
 fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
+    if op.kind.is_write() && view.has_single_copies() {
+        return format!("{} stored it.", text::few(view, &end.replies));
+    }
     let (did, letter) = if op.kind.is_write() { ("acked", "W") } else { ("replied", "R") };
     let level = match view.trace().level(view.setup(), op) {
         // While N is being raised, a request waits for fewer answers than the settings say.

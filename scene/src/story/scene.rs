@@ -21,6 +21,8 @@ pub struct Scene<'a> {
     /// The phase of a request that a step has led to.
     pub(crate) phase: Option<(RequestId, Phase)>,
     pub(crate) presentation: Presentation,
+    /// Whether it is one side of a comparison, which leaves out the explanations beside a picture.
+    pub(crate) is_side: bool,
 }
 
 impl Story {
@@ -29,7 +31,7 @@ impl Story {
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (beat, exact, selection) = self.focus(view, exact);
         let (view, presentation) = (View { selection: &selection, ..*view }, Presentation::default());
-        look(&Scene { view, story: self, beat, exact, phase: None, presentation })
+        look(&Scene { view, story: self, beat, exact, phase: None, presentation, is_side: false })
     }
 
     /// The beat of a moment, whether it stands for a single event, and the selection. This is separate from [`Story::show`],
@@ -77,6 +79,7 @@ impl Story {
             exact: false,
             phase: step.phase,
             presentation: Presentation::default(),
+            is_side: false,
         })
     }
 
@@ -119,6 +122,11 @@ impl<'a> Scene<'a> {
     pub(crate) fn latest<T>(&self, wanted: impl Fn(Subject) -> Option<T>) -> Option<T> {
         let earlier = self.story.around(self.view.position).0;
         earlier.iter().chain([&self.beat]).rev().find_map(|beat| wanted(beat.subject))
+    }
+
+    /// Whether a view adds its explanation, such as the rule for comparing vectors.
+    pub(crate) const fn explains(&self) -> bool {
+        !self.is_side && !self.presentation.bare
     }
 
     /// The action of the beat's event, if that event is an action.

@@ -4,7 +4,7 @@ use crate::facts::answer::Flaw;
 use crate::facts::versions::{Standing, Versions};
 use crate::story::path::Phase;
 use crate::story::{Subject, stop_at};
-use crate::{Scene, StageView, View};
+use crate::{Experiment, Performed, Scene, StageView, View};
 use ringside_core::Time;
 use ringside_sim::lesson::{Spot, Stop, Way};
 use ringside_sim::{Act, Op};
@@ -30,6 +30,7 @@ impl Scene<'_> {
         match self.beat.subject {
             _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
             _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,
+            Subject::Cluster if lesson.is_none() && self.spreads_request() => StageView::GOSSIP,
             Subject::Exchange(_) => StageView::MERKLE,
             Subject::Suspicion(_) => StageView::GOSSIP,
             Subject::Rebalance(_) => StageView::REBALANCING,
@@ -45,6 +46,13 @@ impl Scene<'_> {
             }
             Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Handoff(_) => home,
         }
+    }
+
+    /// Whether the beat is a manual request to join, which gossip now spreads.
+    fn spreads_request(&self) -> bool {
+        let adds = |latest: Performed| latest.kind == Experiment::AddNode && self.view.position < latest.ends;
+        matches!(self.action(), Some(Act::Join(_)))
+            && Performed::latest(self.view.recording, self.view.position).is_some_and(adds)
     }
 }
 

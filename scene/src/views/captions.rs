@@ -152,6 +152,9 @@ impl Scene<'_> {
             ) => (condition(*node), String::new()),
             (_, Some(Act::Partition(_))) => ("Partition".to_owned(), String::new()),
             (_, Some(Act::Heal)) => ("Network healed".to_owned(), String::new()),
+            _ if view.has_single_copies() => {
+                (text::counted(view.snapshot.plan.members().len(), "node"), "one copy of each key".to_owned())
+            }
             _ => (text::counted(view.snapshot.plan.members().len(), "node"), figure::setting(view)),
         };
         Some([heading, below])

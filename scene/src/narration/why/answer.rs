@@ -169,7 +169,11 @@ fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, se
     let rules = Rules::of(&began.config);
     let holds = |node: &&ringside_sim::NodeSnapshot| node.held(rules, &op.key).clock().covers(dot);
     let holders: Vec<NodeId> = began.nodes.iter().filter(holds).map(|node| node.id).collect();
-    let what = format!("{} ({})", write.id, text::dot(view, dot).as_str());
+    let what = if let OpKind::Put(value) = &write.kind {
+        format!("The put of {}", text::value(view.trace(), value.as_str()))
+    } else {
+        "The delete".to_owned()
+    };
     let acknowledged = end.at.to_string();
     sentences.push(if holders.is_empty() {
         format!("{what} was acknowledged at {acknowledged}, but when the get began no node held it.")

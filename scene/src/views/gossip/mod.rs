@@ -1,16 +1,18 @@
-//! The Gossip view: what each node believes about one member, and why.
+//! The Gossip view: how news about one member spreads, and what each node believes about it.
 
 pub mod rumour;
 
 mod picture;
 
 use super::{Experiment, Row, layer};
+use crate::facts::event;
+use crate::facts::news::News;
 use crate::figure::Highlight;
 use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::{Scene, View, text};
-use ringside_core::{Detector, NodeId, Span};
-use ringside_sim::{NodeSnapshot, NodeState};
+use ringside_core::{Detector, NodeId, Note, Span};
+use ringside_sim::{Act, NodeSnapshot, NodeState, What};
 
 pub(super) const OFF: &str = "gossip is off, so nodes have no beliefs about each other";
 
@@ -32,7 +34,9 @@ pub(super) const ROW: Row = Row {
     moving: |scene, size| {
         layer(Suspicion::of(scene).map(|found| picture::draw(&scene.view, &found, size)).unwrap_or_default())
     },
-    discs: |scene, size| picture::dial(&scene.view, size).discs(),
+    discs: |scene, size| {
+        Suspicion::of(scene).map(|found| picture::dial(&scene.view, &found, size).discs()).unwrap_or_default()
+    },
     caption,
     describe,
     ..Row::BLANK
@@ -44,36 +48,69 @@ struct Suspicion {
     observers: Vec<Observer>,
     /// How many observers consider the member down.
     suspects: usize,
+    /// What is spreading about the member, unless the story is about its failure.
+    news: Option<News>,
 }
 
 /// The state of one node's failure detector.
 struct Observer {
     node: NodeId,
     up: bool,
+    /// Whether it has the news.
+    knows: bool,
     /// The time since the member's last heartbeat, and the silence at which it is suspected.
     silence: Option<(Span, Span)>,
     /// The suspicion level phi, in thousandths; `None` unless the detector is phi accrual.
     phi: Option<u64>,
 }
 
+/// The member that the story last spoke of, with its request to join or leave if that was the subject.
+fn latest_member(scene: &Scene<'_>) -> Option<(NodeId, Option<News>)> {
+    let (view, earlier) = (&scene.view, scene.story.around(scene.view.position).0);
+    earlier.iter().chain([&scene.beat]).rev().find_map(|beat| {
+        let event = event(view.trace(), beat.position)?;
+        let is_refused = event.notes.iter().any(|note| matches!(note, Note::Refused { .. }));
+        match (beat.subject, &event.what) {
+            (Subject::Suspicion(member), _) => Some((member, None)),
+            _ if is_refused => None,
+            (_, What::Act { act: Act::Join(node), .. }) => Some((*node, Some(News::Join(beat.position)))),
+            (_, What::Act { act: Act::Leave(node), .. }) => Some((*node, Some(News::Leave(beat.position)))),
+            (
+                _,
+                What::Act {
+                    act:
+                        Act::Crash(node)
+                        | Act::Pause(node)
+                        | Act::Resume(node)
+                        | Act::Restart(node)
+                        | Act::Abort(node),
+                    ..
+                },
+            ) => Some((*node, None)),
+            _ => None,
+        }
+    })
+}
+
 impl Suspicion {
-    /// The beliefs about the member that is narrated or selected, else about one that is or was down, else about the first member.
+    /// The beliefs about the member that is being suspected or is selected, else about the one that the story last spoke of,
+    /// else about the first member.
     fn of(scene: &Scene<'_>) -> Option<Self> {
         let (view, snapshot) = (&scene.view, scene.view.snapshot);
         snapshot.config.gossip?;
-        let suspected = |subject| if let Subject::Suspicion(member) = subject { Some(member) } else { None };
-        let members = snapshot.plan.members();
-        let member = suspected(scene.beat.subject)
-            .or(view.selection.node)
-            .or_else(|| members.iter().copied().find(|node| !view.runs(*node)))
-            .or_else(|| scene.latest(suspected))
-            .or(members.first().copied())?;
+        let selected = view.selection.node.filter(|_| !matches!(scene.beat.subject, Subject::Suspicion(_)));
+        let narrated = latest_member(scene).filter(|(member, _)| selected.is_none_or(|node| node == *member));
+        let member =
+            narrated.map(|(member, _)| member).or(selected).or(snapshot.plan.members().first().copied())?;
+        let news = narrated
+            .map_or_else(|| News::heartbeat(view, member).filter(|_| view.is_up(member)), |(_, news)| news);
         let accrues = matches!(snapshot.config.failure_detector, Detector::Phi { .. });
         let observe = |node: &NodeSnapshot| {
             let detector = &node.mind.as_ref().filter(|_| node.id != member && view.is_up(node.id))?.detector;
             Some(Observer {
                 node: node.id,
                 up: detector.believes_up(view.now, member),
+                knows: news.is_some_and(|news| news.is_known(member, node)),
                 silence: detector
                     .heard(member)
                     .map(|heard| view.now.since(heard))
@@ -83,11 +120,34 @@ impl Suspicion {
         };
         let observers: Vec<Observer> = snapshot.nodes.iter().filter_map(observe).collect();
         let suspects = observers.iter().filter(|observer| !observer.up).count();
-        (!observers.is_empty()).then_some(Self { member, observers, suspects })
+        // A suspicion matters more than a routine heartbeat.
+        let news = news.filter(|news| suspects == 0 || !matches!(news, News::Heartbeat(_)));
+        (!observers.is_empty()).then_some(Self { member, observers, suspects, news })
+    }
+
+    /// How many observers have the news, and the news as the object of "know".
+    fn spread(&self, view: &View<'_>, name: &str) -> Option<(usize, String)> {
+        let is_member = view.snapshot.plan.has(self.member);
+        let news = match self.news? {
+            News::Join(_) if is_member => format!("of {name}’s join"),
+            News::Join(_) => format!("that {name} wants to join"),
+            News::Leave(_) if is_member => format!("that {name} wants to leave"),
+            News::Leave(_) => format!("of {name}’s leave"),
+            News::Heartbeat(pulse) => format!("{name}’s heartbeat {}", pulse.heartbeat),
+        };
+        Some((self.observers.iter().filter(|observer| observer.knows).count(), news))
+    }
+
+    /// Whether the view shows the failure detectors. A join or a leave is no matter of theirs.
+    const fn has_bars(&self) -> bool {
+        !matches!(self.news, Some(News::Join(_) | News::Leave(_)))
     }
 
     fn headline(&self, view: &View<'_>) -> [String; 2] {
         let name = view.label(self.member);
+        if let Some((know, news)) = self.spread(view, name) {
+            return [format!("{know} of {} know", self.observers.len()), news];
+        }
         let truth = if view.state(self.member) == NodeState::Down {
             "has crashed".to_owned()
         } else {
@@ -119,6 +179,16 @@ pub(super) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
 pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let (view, found) = (&scene.view, Suspicion::of(scene)?);
     let name = view.name(found.member);
+    if let Some((know, news)) = found.spread(view, name) {
+        return Some(Sentence::new(
+            format!("Gossip: {know} of {} know {news}.", text::counted(found.observers.len(), "node")),
+            if found.observers.len() <= picture::FEW {
+                "In each round, every node swaps news with a random peer. An arrow shows who told whom."
+            } else {
+                "In each round, every node swaps news with a random peer."
+            },
+        ));
+    }
     let (lead, rest) = match (found.suspects, view.runs(found.member)) {
         _ if view.snapshot.config.failure_detector == Detector::Off => {
             ("The failure detector is off.".to_owned(), "Every node counts as up.")
@@ -158,7 +228,13 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
                 .collect();
         format!("{}.", facts.join(", "))
     };
-    let mut lines = vec![format!("{}.", found.headline(view).join(". "))];
+    let mut lines =
+        vec![format!("{}.", found.headline(view).join(if found.news.is_some() { " " } else { ". " }))];
+    let told = found.news.iter().flat_map(|news| news.told(view, found.member)).take(picture::FEW);
+    lines.extend(told.map(|(from, to)| format!("{} told {}.", view.name(from), view.name(to))));
+    if !found.has_bars() {
+        return lines;
+    }
     lines.extend(found.observers.iter().take(picture::FEW).map(line));
     lines.extend(threshold(view).map(|threshold| format!("{}.", text::capital(&threshold))));
     lines

@@ -2,34 +2,42 @@
 
 use super::{Suspicion, threshold};
 use crate::draw::gaps;
-use crate::draw::parts::{bar, chip, chip_size, fitted, headline, is_narrow, left};
+use crate::draw::parts::{bar, chip, chip_size, first_fitting, headline, is_narrow, left};
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead, cross};
 use crate::messages::Course;
 use crate::views::ring::dial::Dial;
 use crate::views::split::{Panel, bar_label, split};
 use crate::{Size, View, node, reach};
-use ringside_core::{Exchange, Message};
+use ringside_core::{Exchange, Message, NodeId};
 
 /// The most nodes that get a label and a bar.
 pub(super) const FEW: usize = 12;
 /// The position of the threshold, as a fraction of a bar's length.
 const THRESHOLD: f64 = 0.8;
 
-fn layout(view: &View<'_>, size: Size) -> (Dial, Panel) {
+fn layout(view: &View<'_>, found: &Suspicion, size: Size) -> (Dial, Option<Panel>) {
+    if !found.has_bars() {
+        let (centre, radius) =
+            (Point::new(size.width / 2.0, size.height / 2.0), (size.height * 0.36).min(size.width * 0.3));
+        return (Dial::around(view, size, centre, radius).without_further_tokens(), None);
+    }
     let (dial, panel) = split(view, size, 62.0, 112.0);
-    (dial.without_further_tokens(), panel)
+    (dial.without_further_tokens(), Some(panel))
 }
 
-pub(super) fn dial(view: &View<'_>, size: Size) -> Dial {
-    layout(view, size).0
+pub(super) fn dial(view: &View<'_>, found: &Suspicion, size: Size) -> Dial {
+    layout(view, found, size).0
 }
 
 pub(super) fn draw(view: &View<'_>, found: &Suspicion, size: Size) -> Vec<Mark> {
-    let (dial, panel) = layout(view, size);
+    let (dial, panel) = layout(view, found, size);
     let mut marks = vec![Mark::circle(dial.centre, dial.orbit).line_of(Ink::Hair, 3.0)];
     let mut lines = Vec::new();
     reach::draw(view, &dial, &mut lines);
-    rounds(view, &dial, &mut lines);
+    match found.news.filter(|_| found.observers.len() <= FEW) {
+        Some(news) => told(&dial, &news.told(view, found.member), &mut lines),
+        None => rounds(view, &dial, &mut lines),
+    }
     for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(200) as usize) {
         node::labelled_disc(view, node, (at, radius), &mut marks);
     }
@@ -41,26 +49,37 @@ pub(super) fn draw(view: &View<'_>, found: &Suspicion, size: Size) -> Vec<Mark> 
         // A small ring has no room to repeat a long name.
         let has_room = chip_size(name, dial.small).0 < dial.orbit * 0.16;
         let belief = |word: &str| if has_room { format!("{name} is {word}") } else { word.to_owned() };
-        let half = chip_size(&belief("down"), dial.small - 0.5);
+        let [filled, hollow] = if found.news.is_some() {
+            ["knows", "not yet"].map(str::to_owned)
+        } else {
+            ["down", "up"].map(belief)
+        };
+        let half = chip_size(if found.news.is_some() { &hollow } else { &filled }, dial.small - 0.5);
         for observer in &found.observers {
             let at = placer.place(
                 (dial.node(observer.node), dial.disc + 5.0),
                 dial.direction(observer.node),
                 half,
             );
-            chip(
-                at,
-                &belief(if observer.up { "up" } else { "down" }),
-                dial.small - 0.5,
-                !observer.up,
-                &mut marks,
-            );
+            let is_filled = if found.news.is_some() { observer.knows } else { !observer.up };
+            chip(at, if is_filled { &filled } else { &hollow }, dial.small - 0.5, is_filled, &mut marks);
         }
     }
     let texts: Vec<_> = marks.iter().chain(&lines).filter_map(gaps::extent).collect();
     marks.splice(1..1, gaps::around(&texts, lines));
-    bars(view, found, &panel, is_narrow(size), &mut marks);
+    if let Some(panel) = panel {
+        bars(view, found, &panel, is_narrow(size), &mut marks);
+    }
     marks
+}
+
+/// An arrow to each node that has the news, from the one that told it.
+fn told(dial: &Dial, told: &[(NodeId, NodeId)], marks: &mut Vec<Mark>) {
+    for (from, to) in told {
+        let course = Course::on(dial, *from, *to, None);
+        marks.push(course.until(0.96).mark().line_of(Ink::Text, 1.8));
+        marks.push(arrowhead(course.control, course.to, 10.0, Ink::Text));
+    }
 }
 
 /// An arrow for each recent round. A message takes a thousandth of the time between rounds, so its arrow lingers and fades.
@@ -98,7 +117,8 @@ fn bars(view: &View<'_>, found: &Suspicion, panel: &Panel, narrow: bool, marks: 
             .commentary(),
     );
     if !narrow {
-        let words = fitted("It rises until gossip brings a heartbeat.", left(12.0), panel.size.width + 30.0);
+        let forms = ["It rises until gossip brings a heartbeat.", "It rises until the next heartbeat."];
+        let words = first_fitting(forms.map(str::to_owned), left(12.0), panel.size.width + 12.0);
         marks.push(Mark::text(top.moved(0.0, 32.0), words, left(12.0), Ink::Muted).commentary());
     }
     let (right, thick) = (top.x + panel.size.width - 42.0, (step * 0.6).min(17.0));

@@ -1,6 +1,7 @@
 //! The Merkle trees view: one anti-entropy exchange, level by level.
 
 pub mod exchange;
+mod rule;
 mod small_trees;
 mod trees;
 
@@ -21,14 +22,19 @@ pub(super) const ROW: Row = Row {
     empty: |scene| shown(scene).is_none().then_some("no Merkle trees have been compared yet"),
     offer: |scene| narrated(scene).is_none().then_some(Experiment::Repair),
     still: |scene, size| {
-        layer(
-            shown(scene)
-                .map(|shown| trees::still(&scene.view, &shown, &replicas(scene, &shown), size))
-                .unwrap_or_default(),
-        )
+        let draw = |shown: Exchange| {
+            let replicas = replicas(scene, &shown);
+            let trees = trees::still(&scene.view, &shown, &replicas, rule::room(scene, size));
+            [trees, rule::draw(scene, (&shown, &replicas), size)].concat()
+        };
+        layer(shown(scene).map(draw).unwrap_or_default())
     },
     moving: |scene, size| {
-        layer(shown(scene).map(|shown| trees::moving(&scene.view, &shown, size)).unwrap_or_default())
+        layer(
+            shown(scene)
+                .map(|shown| trees::moving(&scene.view, &shown, rule::room(scene, size)))
+                .unwrap_or_default(),
+        )
     },
     caption,
     describe: |scene| shown(scene).map(|shown| describe(scene, &shown)).unwrap_or_default(),
@@ -113,7 +119,7 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
             trees::short(replicas.roots[side])
         )
     };
-    let mut lines = vec![tree(0), tree(1)];
+    let mut lines = vec![tree(0), tree(1), rule::sentence(&replicas)];
     for (depth, level) in exchange.levels.iter().enumerate().skip(1) {
         let skipped = counted(replicas.skipped(exchange, depth), "key");
         lines.push(format!(

@@ -100,7 +100,7 @@ pub(super) fn still(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, s
     }
     let (grid, mut marks) = (Grid::new(size, replicas.shape), Vec::new());
     for side in [0, 1] {
-        let buckets = levels(&grid, exchange, (side, replicas.shape.width()), &mut marks);
+        let buckets = levels(&grid, facts, side, &mut marks);
         let at = grid.column(side, 0, (0, 1));
         root(view, &grid, facts, (side, at, at.moved(0.0, -grid.letters * 2.8)), &mut marks);
         for (column, (bucket, cell)) in buckets.iter().enumerate() {
@@ -214,11 +214,11 @@ pub(super) fn root(
 /// Draws the opened levels of one tree. Returns the differing buckets that have room below, each with the foot of its cell.
 fn levels(
     grid: &Grid,
-    exchange: &Exchange,
-    (side, children): (usize, u32),
+    (exchange, replicas): (&Exchange, &Replicas),
+    side: usize,
     marks: &mut Vec<Mark>,
 ) -> Vec<(u32, Point)> {
-    let half = grid.letters * 0.72;
+    let (half, children) = (grid.letters * 0.72, replicas.shape.width());
     let root = grid.column(side, 0, (0, 1)).moved(0.0, grid.letters);
     if exchange.levels.first().is_none_or(|root| root.different == 0) {
         let foot = grid.column(side, grid.depth, (0, 1));
@@ -250,11 +250,18 @@ fn levels(
                 let (place, at) =
                     (parent * children + child, from.moved(cell * (f64::from(child) + 0.5), 0.0));
                 let shape = bar(at.moved(-cell * 0.43, 0.0), cell * 0.86, half * 2.0);
+                let digits = |ink| {
+                    let hash = (cell >= 17.0).then(|| replicas.hash(side, depth as u32, place))?;
+                    let words = if hash == 0 { "–".to_owned() } else { short(hash)[..2].to_owned() };
+                    Some(Mark::text(at, words, Lettering::plain(10.0).mono(), ink))
+                };
                 if !exchange.differs(depth as u32, place) {
                     marks.push(shape.fill(Ink::Ground).line_of(Ink::Muted, 0.8).faded(0.55));
+                    marks.extend(digits(Ink::Muted));
                     continue;
                 }
                 marks.push(shape.fill(Ink::Answer(exchange.between[side])).line_of(Ink::Text, 1.0));
+                marks.extend(digits(Ink::OnAnswer(exchange.between[side])));
                 // Each of the remaining parents keeps room for one path.
                 if next.len() + open.len() - column <= grid.paths() {
                     marks.push(Mark::line(*above, at.moved(0.0, -half)).line_of(Ink::Text, 1.8));

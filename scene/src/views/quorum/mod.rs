@@ -2,8 +2,10 @@
 //! depends on the settings and the members, and not on what has happened in the run.
 
 mod picture;
+mod successors;
 
 use super::{Row, layer};
+use crate::draw::parts::transform;
 use crate::facts::race::{Case, Outcome};
 use crate::narrate::Sentence;
 use crate::{Experiment, Scene, Size, View, text};
@@ -23,7 +25,12 @@ pub(super) const ROW: Row = Row {
     ]),
     has_low_layout: true,
     size: Size { width: 720.0, height: 440.0 },
-    still: |scene, size| layer(picture::draw(&scene.view, &Case::of(scene), size, scene.presentation.bare)),
+    still: |scene, size| {
+        let (ring, corner, room) = successors::draw(scene, &key(&scene.view), size);
+        let mut marks = picture::draw(&scene.view, &Case::of(scene), room, scene.presentation.bare);
+        transform(&mut marks, 1.0, corner);
+        layer([marks, ring].concat())
+    },
     offer: |scene| Case::of(scene).shows_fallback(&scene.view).then_some(Experiment::Fallback),
     caption: |scene| Some(Case::of(scene).caption(&scene.view)),
     describe: |scene| Case::of(scene).describe(&scene.view),
@@ -92,12 +99,16 @@ fn other_levels(view: &View<'_>) -> Vec<(bool, Level)> {
     levels
 }
 
+/// The key whose replicas are drawn.
+fn key(view: &View<'_>) -> Key {
+    view.key().cloned().unwrap_or_else(|| Key::new("cart"))
+}
+
 impl Case {
     fn of(scene: &Scene<'_>) -> Rc<Self> {
         let View { snapshot, .. } = scene.view;
-        let key = scene.view.key().cloned().unwrap_or_else(|| Key::new("cart"));
         let ring = snapshot.plan.ring();
-        let replicas = ring.preference(&key, ring.replicas(snapshot.config.n));
+        let replicas = ring.preference(&key(&scene.view), ring.replicas(snapshot.config.n));
         scene.story.race.get((snapshot.config.clone(), replicas.clone()), || {
             let race = Race::worst(scene.view.setup(), &snapshot.config, &replicas);
             Self::from(&race.expect("a ring keeps its last member"))

@@ -55,7 +55,7 @@ const LOW: Rows = Rows {
 };
 
 pub(super) fn draw(view: &View<'_>, case: &Case, room: Size, bare: bool) -> Vec<Mark> {
-    let is_low = room.height < 310.0;
+    let is_low = room.height < 295.0;
     let (rows, least) = if is_low { (&LOW, 340.0) } else { (&FULL, 350.0) };
     let lines = lines(view, case, room.width.max(least) - 8.0, is_low);
     // A bare picture has no headline, so the drawing uses that space too.

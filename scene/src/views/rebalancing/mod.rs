@@ -1,9 +1,14 @@
 //! The Rebalancing view: how keys are spread over the nodes, and which of them a membership change moves.
 
+mod bars;
+mod copies;
+mod curve;
 mod picture;
 
 use super::ring::places;
 use super::{Experiment, Row, layer};
+use crate::facts::actions;
+use crate::facts::balance::Balance;
 use crate::facts::movement::{Movement, NAMED, Phase};
 use crate::figure::Highlight;
 use crate::narrate::Sentence;
@@ -11,6 +16,7 @@ use crate::story::Subject;
 use crate::text::{self, counted, few, grouped, labels};
 use crate::{Scene, View};
 use ringside_core::{Change, NodeId};
+use ringside_sim::Act;
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -20,10 +26,10 @@ pub(super) const ROW: Row = Row {
     shows_requests: false,
     has_low_layout: true,
     offer: |scene| movement(scene).is_none().then_some(Experiment::AddNode),
-    base: |scene, size| picture::dial(&scene.view, size).band(&scene.view),
+    base: |scene, size| picture::dial(scene, size).band(&scene.view),
     still: |scene, size| picture::still(scene, movement(scene).as_deref(), &headline(scene), size),
-    moving: |scene, size| layer(picture::moving(&scene.view, size)),
-    discs: |scene, size| picture::dial(&scene.view, size).discs(),
+    moving: |scene, size| layer(picture::moving(scene, size)),
+    discs: |scene, size| picture::dial(scene, size).discs(),
     caption,
     describe,
     ..Row::BLANK
@@ -34,6 +40,18 @@ fn movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {
     let begun =
         scene.latest(|subject| if let Subject::Rebalance(begun) = subject { Some(begun) } else { None })?;
     Some(scene.story.movement.get([begun, 0], || Movement::of(scene.view.recording, begun)))
+}
+
+/// Whether the story stores many keys, so that it is about their numbers rather than about single ones.
+fn is_loaded(view: &View<'_>) -> bool {
+    view.recording.file().filler() > 0 || actions(view.recording).any(|act| matches!(act, Act::Workload(_)))
+}
+
+/// The balance of the ring, if the curve of all rings applies to it. Racks and datacenters balance replicas by other rules.
+fn balance(scene: &Scene<'_>) -> Option<Balance> {
+    let (view, setup) = (&scene.view, scene.view.setup());
+    let applies = is_loaded(view) && setup.centres.is_empty() && setup.zones.is_empty();
+    applies.then(|| Balance::of(view.snapshot.plan.ring()))?
 }
 
 /// The nodes that are or were members, with their numbers of keys before the change and now.
@@ -57,7 +75,13 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
     let view = &scene.view;
     let Some(movement) = movement(scene) else {
         let ring = view.snapshot.plan.ring();
-        return [counted(ring.members().len(), "node"), counted(ring.tokens().len(), "token")];
+        let tokens = match balance(scene) {
+            Some(Balance { tokens, is_placed, .. }) => {
+                format!("{} each", counted(tokens, if is_placed { "placed token" } else { "hashed token" }))
+            }
+            None => counted(ring.tokens().len(), "token"),
+        };
+        return [counted(ring.members().len(), "node"), tokens];
     };
     let phase = movement.phase(view);
     let replaces;
@@ -98,6 +122,9 @@ fn copies(movement: &Movement, number: usize) -> String {
 pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let view = &scene.view;
     let Some(movement) = movement(scene) else {
+        if let Some(balance) = balance(scene) {
+            return Some(curve::caption(scene, balance));
+        }
         let loads = loads(view, None);
         let (least, most) = (loads.iter().map(|load| load.2).min()?, loads.iter().map(|load| load.2).max()?);
         let lead = if least == most {
@@ -200,6 +227,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
             lines.push(format!("{} moves to {}.", text::brief(key.as_str()), few(view, &to)));
         }
     }
+    lines.extend(balance(scene).map(|balance| curve::caption(scene, balance).rest));
     lines.extend(places::describe(view));
     lines
 }

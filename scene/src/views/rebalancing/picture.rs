@@ -1,23 +1,22 @@
-//! Keys as dots around the ring, beside the keys per node and the share that moves.
+//! Keys as dots around the ring, beside the load of each node.
 
-use super::loads;
-use crate::draw::parts::{bar, chip, first_fitting, headline, is_narrow, left};
-use crate::facts::actions;
-use crate::facts::movement::{DOTS, Movement, NAMED, Phase, holds, keys_in};
-use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead};
+use super::bars::{per_node, ring_shares};
+use super::{balance, copies, curve, is_loaded, movement};
+use crate::draw::parts::{chip, headline, is_narrow};
+use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
+use crate::mark::{Ink, Lettering, Mark, Point, arrowhead};
 use crate::messages::{Course, Stand};
 use crate::ring::Layer;
-use crate::text::{counted, grouped};
+use crate::text::counted;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::labels::Row;
 use crate::views::ring::places::{self, Named};
-use crate::views::split::{Panel, bar_label, split};
+use crate::views::split::{Panel, split};
 use crate::{Scene, Size, View, node};
 use ringside_core::{Key, Move, hash};
-use ringside_sim::Act;
 
-/// The height of the comparison with `hash mod nodes`.
-const SHARES: f64 = 112.0;
+/// The least height for the curve of all rings, or for the ring of `hash mod nodes`.
+const TALL: f64 = 320.0;
 /// Below this height, the headline is beside the ring rather than inside it.
 const LOW: f64 = 240.0;
 
@@ -27,12 +26,14 @@ struct Layout {
     bars: Option<Panel>,
     /// The middle and the width of the headline, if the ring is too small to hold it.
     aside: Option<(Point, f64)>,
+    /// The centre of the ring of `hash mod nodes`.
+    twin: Option<Point>,
+    curve: Option<Panel>,
 }
 
-fn layout(view: &View<'_>, size: Size) -> Layout {
-    let Size { width, height } = size;
-    let has_bars = places::placed(view).next().is_none()
-        || actions(view.recording).any(|act| matches!(act, Act::Workload(_)));
+fn layout(scene: &Scene<'_>, size: Size) -> Layout {
+    let (view, Size { width, height }) = (&scene.view, size);
+    let has_bars = places::placed(view).next().is_none() || is_loaded(view);
     if height < LOW {
         let (ring, radius) = if has_bars { (width * 0.48, 0.33) } else { (width * 0.72, 0.37) };
         let (centre, beside) = (Point::new(ring / 2.0, height / 2.0), width - ring);
@@ -43,18 +44,62 @@ fn layout(view: &View<'_>, size: Size) -> Layout {
             size: Size { width: beside - 4.0, height: height - 34.0 },
         };
         let headline = Point::new(ring + beside / 2.0, if has_bars { 16.0 } else { height / 2.0 });
-        return Layout { dial, bars: has_bars.then_some(bars), aside: Some((headline, beside - 4.0)) };
+        let aside = Some((headline, beside - 4.0));
+        return Layout { dial, bars: has_bars.then_some(bars), aside, twin: None, curve: None };
     }
     if !has_bars {
         let (centre, radius) = (Point::new(width / 2.0, height / 2.0), (height * 0.36).min(width * 0.32));
-        return Layout { dial: Dial::around(view, size, centre, radius).inset(), bars: None, aside: None };
+        let dial = Dial::around(view, size, centre, radius).inset();
+        return Layout { dial, bars: None, aside: None, twin: None, curve: None };
     }
-    let (dial, panel) = split(view, size, 72.0, 118.0);
-    Layout { dial: dial.inset(), bars: Some(panel), aside: None }
+    let (explains, moved) = (scene.explains() && height >= TALL, movement(scene));
+    let compares = |moved: &Movement| moved.shares().is_some() && moved.phase(view) != Phase::Aborted;
+    let has_curve = explains && balance(scene).is_some() && (moved.is_none() || !is_narrow(size));
+    let (dial, mut bars, twin) = if explains && moved.as_deref().is_some_and(compares) {
+        side_by_side(view, size)
+    } else {
+        let (dial, bars) = split(view, size, 72.0, if has_curve { 150.0 } else { 118.0 });
+        (dial, bars, None)
+    };
+    let curve = has_curve.then(|| {
+        let Size { width, height } = bars.size;
+        if is_narrow(size) {
+            bars.size.width = width * 0.36;
+            return Panel {
+                corner: bars.corner.moved(width * 0.41, 0.0),
+                size: Size { width: width * 0.59, height },
+            };
+        }
+        bars.size.height = height * 0.42;
+        Panel { corner: bars.corner.moved(0.0, height * 0.46), size: Size { width, height: height * 0.54 } }
+    });
+    Layout { dial: dial.inset(), bars: Some(bars), aside: None, twin, curve }
 }
 
-pub(super) fn dial(view: &View<'_>, size: Size) -> Dial {
-    layout(view, size).dial
+/// The ring, the bars, and the centre of a second ring of the same size.
+fn side_by_side(view: &View<'_>, size: Size) -> (Dial, Panel, Option<Point>) {
+    let Size { width, height } = size;
+    let (rings, bars) = if width < 700.0 {
+        let below = (height * 0.3).min(130.0);
+        let size = Size { width: width.min(460.0) - 24.0, height: below };
+        (
+            Size { width, height: height - below },
+            Panel { corner: Point::new((width - size.width) / 2.0, height - below), size },
+        )
+    } else {
+        let size = Size { width: (width * 0.25).min(300.0), height: height - 16.0 };
+        let left = width - size.width - 14.0;
+        (Size { width: left - 14.0, height }, Panel { corner: Point::new(left, 8.0), size })
+    };
+    // The titles stand above the rings, and the legend below.
+    let outer = (rings.width / 4.0 - 3.0).min(rings.height / 2.0 - 42.0);
+    let centre = Point::new(rings.width / 4.0, rings.height / 2.0 + 4.0);
+    let room = Size { width: rings.width / 2.0, ..rings };
+    (Dial::around(view, room, centre, (outer - 5.0) / 1.36), bars, Some(centre.moved(room.width, 0.0)))
+}
+
+pub(super) fn dial(scene: &Scene<'_>, size: Size) -> Dial {
+    layout(scene, size).dial
 }
 
 pub(super) fn still(
@@ -64,7 +109,7 @@ pub(super) fn still(
     size: Size,
 ) -> Layer {
     let (view, mut layer) = (&scene.view, Layer::default());
-    let Layout { mut dial, bars: panel, aside } = layout(view, size);
+    let Layout { mut dial, bars: panel, aside, twin, curve } = layout(scene, size);
     dial.bare = scene.presentation.bare;
     let movement = movement.filter(|movement| movement.phase(view) != Phase::Aborted);
     let (named, are_all) = named(view, &dial, movement);
@@ -75,8 +120,11 @@ pub(super) fn still(
             (dial.band_inner - dial.disc * 0.5, dial.band_outer + dial.disc * 0.5),
             &mut layer.marks,
         );
+    } else if let Some(movement) = movement {
+        copies::on_ring(view, &dial, movement, &mut layer.marks);
+        twin.into_iter().for_each(|centre| copies::beside(view, &dial, movement, centre, &mut layer.marks));
     } else {
-        dots(view, &dial, movement, &mut layer.marks);
+        dots(view, &dial, &mut layer.marks);
     }
     // Labels may lie on the tint, but not on the dots.
     let drawn = if are_all { layer.marks.len() } else { 0 };
@@ -88,9 +136,13 @@ pub(super) fn still(
     let has_numbers = dial.is_seated() && view.snapshot.plan.ring().options().size().is_some();
     let numbers = if has_numbers { dial.small } else { 0.0 };
     let (middle, width) = aside.unwrap_or((dial.centre, (dial.orbit - dial.disc - numbers) * 1.9));
+    // A small ring has room for the heading alone, or for nothing. The caption says the rest.
+    let kept =
+        if aside.is_some() || width >= 100.0 { 2 } else { usize::from(width >= 50.0 && twin.is_none()) };
+    let words = [0, 1].map(|line| if line < kept { words[line].clone() } else { String::new() });
     headline(
         middle,
-        words,
+        &words,
         Size { width, height: if aside.is_some() { 30.0 } else { width } },
         &mut layer.marks,
     );
@@ -98,7 +150,13 @@ pub(super) fn still(
     placer.take_marks(&layer.marks[drawn..]);
     places::numbers(view, &dial, &mut placer, &mut layer.marks);
     places::keys(view, &dial, &named, &mut placer, &mut layer);
-    layer.marks.extend(panel.map(|panel| bars(view, movement, &panel, size)).unwrap_or_default());
+    let curve = curve.zip(balance(scene));
+    match panel {
+        Some(panel) if curve.is_some() && movement.is_none() => ring_shares(view, &panel, &mut layer.marks),
+        Some(panel) => per_node(view, movement, &panel, &mut layer.marks),
+        None => {}
+    }
+    layer.marks.extend(curve.into_iter().flat_map(|(panel, balance)| curve::draw(scene, balance, &panel)));
     layer
 }
 
@@ -147,125 +205,27 @@ fn tint(dial: &Dial, movement: Option<&Movement>, (inner, outer): (f64, f64), ma
     }
 }
 
-fn bars(view: &View<'_>, movement: Option<&Movement>, panel: &Panel, size: Size) -> Vec<Mark> {
-    let (Size { width, height }, mut marks) = (panel.size, Vec::new());
-    match movement.filter(|movement| movement.shares().is_some() && size.height >= LOW) {
-        None => drop(per_node(view, movement, panel, &mut marks)),
-        Some(moved) if is_narrow(size) => {
-            per_node(
-                view,
-                movement,
-                &Panel { size: Size { width: width * 0.6, height }, ..*panel },
-                &mut marks,
-            );
-            shares(moved, panel.corner.moved(width * 0.65, 0.0), (width * 0.35, 12.5), &mut marks);
-        }
-        Some(moved) => {
-            let above = Panel { size: Size { width, height: height - SHARES - 20.0 }, ..*panel };
-            let end = per_node(view, movement, &above, &mut marks);
-            shares(moved, end.moved(0.0, 20.0), (width, 15.0), &mut marks);
-        }
-    }
-    marks
-}
-
-/// Draws keys as dots. Those that move are larger, lie on a tint of their new owner, and take its colour when they arrive.
-fn dots(view: &View<'_>, dial: &Dial, movement: Option<&Movement>, marks: &mut Vec<Mark>) {
-    let (inner, depth) = (dial.band_outer + dial.disc.max(10.0), dial.band_outer * 0.13);
-    let radius = (dial.band_outer * 0.012).max(1.3);
+/// Draws keys as dots, each in the colour of its first replica.
+fn dots(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
+    let ((inner, depth), radius) = (copies::belt(dial), (dial.band_outer * 0.012).max(1.3));
     let place = |key: &Key| {
         // The low bits of the hash spread the dots over the width of their band.
-        dial.centre.polar(
-            inner + depth * (hash::position(key) % 64) as f64 / 64.0,
-            dial.angle(view.position_of(key)),
-        )
+        let out = depth * (hash::position(key) % 64) as f64 / 100.0;
+        dial.centre.polar(inner + out, dial.angle(view.position_of(key)))
     };
-    let Some(movement) = movement else {
-        let copies: usize = view.snapshot.nodes.iter().map(|node| node.store.len()).sum();
-        let every = copies.div_ceil(DOTS * view.snapshot.replicas().max(1) as usize).max(1);
-        for node in &view.snapshot.nodes {
-            let sample = node.store.iter().take(node.store.len().div_ceil(every)).map(|(key, _)| key);
-            let first =
-                sample.filter(|key| view.snapshot.plan.ring().owner(view.position_of(key)) == Some(node.id));
-            marks.extend(first.map(|key| Mark::circle(place(key), radius).fill(Ink::Node(node.id))));
-        }
-        return;
-    };
-    tint(dial, Some(movement), (dial.band_outer + 2.0, inner + depth + radius * 2.5), marks);
-    let done = movement.phase(view) == Phase::Done;
-    for (key, owner, to) in &movement.dots {
-        marks.push(match to {
-            Some(to) => Mark::circle(place(key), radius * 1.55)
-                .fill(Ink::Node(if done || holds(view, *to, key) { *to } else { *owner }))
-                .line_of(Ink::Rim, 0.7),
-            None => Mark::circle(place(key), radius).fill(Ink::Node(*owner)),
-        });
-    }
-}
-
-/// A bar for each node, with its length before the change dashed. Returns the lower left corner.
-fn per_node(view: &View<'_>, movement: Option<&Movement>, panel: &Panel, marks: &mut Vec<Mark>) -> Point {
-    let mut loads = loads(view, movement);
-    let (letters, head) = if panel.size.height < 150.0 { (12.5, 20.0) } else { (15.0, 30.0) };
-    let (all, room) = (loads.len(), (((panel.size.height - head) / 12.0) as usize).min(16));
-    // If not all nodes fit, keep the newest: a membership change is about those.
-    loads.drain(..all.saturating_sub(room));
-    let step = ((panel.size.height - head) / loads.len().max(1) as f64).min(35.0);
-    let top = panel.corner.moved(0.0, (panel.size.height - head - step * loads.len() as f64) / 2.0);
-    let some = match movement {
-        _ if all > room => format!(", {room} of {all}"),
-        Some(movement) if movement.phase(view) == Phase::Done && movement.awaits_cleanup(view) => {
-            ", before cleanup".to_owned()
-        }
-        Some(_) | None => spread(view, &loads).unwrap_or_default(),
-    };
-    let titles = [format!("Keys per node{some}"), format!("Keys{some}")];
-    marks.push(
-        Mark::text(
-            top.moved(0.0, 9.0),
-            first_fitting(titles, left(letters).bold(), panel.size.width + 12.0),
-            left(letters).bold(),
-            Ink::Text,
-        )
-        .commentary(),
-    );
-    let most = loads.iter().map(|(_, before, now)| *before.max(now)).max().unwrap_or(0).max(1);
-    let numbers = left(letters - 1.5);
-    let right = top.x + panel.size.width - numbers.width(&format!("{0} → {0}", grouped(most))) - 8.0;
-    for (row, (node, before, now)) in loads.iter().enumerate() {
-        let from = bar_label(view, *node, top.moved(0.0, head + step * (row as f64 + 0.5)), step, marks);
-        let sized =
-            |keys: usize| bar(from, (right - from.x) * keys as f64 / most as f64, (step * 0.62).min(17.0));
-        marks.extend((before > now).then(|| sized(*before).stroke(Stroke::dashed(Ink::Muted, 1.0))));
-        marks.push(sized(*now).fill(Ink::Answer(*node)));
-        let count =
-            if before == now { grouped(*now) } else { format!("{} → {}", grouped(*before), grouped(*now)) };
-        marks.push(Mark::text(Point::new(right + 8.0, from.y), count, numbers, Ink::Text));
-    }
-    top.moved(0.0, head + step * loads.len() as f64)
-}
-
-fn shares(movement: &Movement, corner: Point, (width, letters): (f64, f64), marks: &mut Vec<Mark>) {
-    marks.push(
-        Mark::text(corner.moved(0.0, 9.0), "Data that moves", left(letters).bold(), Ink::Text).commentary(),
-    );
-    let rows = [(33.0, movement.method(), 1.0), (78.0, "hash mod nodes", 0.35)];
-    for ((down, name, opacity), share) in rows.into_iter().zip(movement.shares().into_iter().flatten()) {
-        let (from, length) = (corner.moved(0.0, down + 18.0), (width - 48.0) * share as f64 / 100.0);
-        marks.push(Mark::text(corner.moved(0.0, down), name, left(12.0), Ink::Muted));
-        marks.push(bar(from, length, 15.0).fill(Ink::Text).faded(opacity));
-        marks.push(Mark::text(
-            from.moved(length + 7.0, 0.0),
-            format!("{share} %"),
-            left(13.0).bold(),
-            Ink::Text,
-        ));
+    let copies: usize = view.snapshot.nodes.iter().map(|node| node.store.len()).sum();
+    let every = copies.div_ceil(DOTS * view.snapshot.replicas().max(1) as usize).max(1);
+    for node in &view.snapshot.nodes {
+        let sample = node.store.iter().take(node.store.len().div_ceil(every)).map(|(key, _)| key);
+        let first =
+            sample.filter(|key| view.snapshot.plan.ring().owner(view.position_of(key)) == Some(node.id));
+        marks.extend(first.map(|key| Mark::circle(place(key), radius).fill(Ink::Node(node.id))));
     }
 }
 
 /// The batches in flight.
-pub(super) fn moving(view: &View<'_>, size: Size) -> Vec<Mark> {
-    let (dial, mut marks, mut chips) = (dial(view, size), Vec::new(), Vec::new());
+pub(super) fn moving(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
+    let (view, dial, mut marks, mut chips) = (&scene.view, dial(scene, size), Vec::new(), Vec::new());
     let batches = view
         .snapshot
         .under_way
@@ -287,12 +247,4 @@ pub(super) fn moving(view: &View<'_>, size: Size) -> Vec<Mark> {
     }
     marks.append(&mut chips);
     marks
-}
-
-/// The ratio of the most to the fewest keys per member, as a suffix for the title; `None` while a change is pending.
-fn spread(view: &View<'_>, loads: &[(ringside_core::NodeId, usize, usize)]) -> Option<String> {
-    let keys = || loads.iter().filter(|(node, ..)| view.snapshot.plan.has(*node)).map(|(_, _, now)| *now);
-    let least = keys().min().filter(|_| view.snapshot.plan.pending().is_none())?;
-    let tenths = (keys().max()? * 10 + least / 2).checked_div(least)?;
-    Some(format!(", max/min {}.{}", tenths / 10, tenths % 10))
 }

@@ -22,7 +22,10 @@ const FULL_NAME: usize = 10;
 /// Draws a disc: filled if the node is up, hollow with a slash if it is down, dashed if it is no member. Returns whether
 /// its name or its initials fit into it.
 pub(crate) fn disc(view: &View<'_>, node: NodeId, place: (Point, f64), marks: &mut Vec<Mark>) -> bool {
-    disc_as(view, node, place, (view.is_up(node), view.state(node) == NodeState::Left), marks)
+    // A leaving node learns last that the ring has switched.
+    let has_left = view.state(node) == NodeState::Leaving && !view.snapshot.plan.has(node);
+    let is_absent = has_left || view.state(node) == NodeState::Left;
+    disc_as(view, node, place, (view.is_up(node) && !is_absent, is_absent), marks)
 }
 
 /// Draws a node as if it were up. A label that does not fit inside lies across it.
@@ -207,7 +210,9 @@ pub(super) fn labels(
     let joined = state.join(" · ");
     let is_one_line = state.len() > 1 && small.width(&joined) <= dial.orbit.max(120.0);
     let state: Vec<Row> = if is_one_line { vec![line(&joined)] } else { state.iter().map(line).collect() };
-    let stamp = values.filter(|_| dial.around).and_then(|values| values.timestamp(view, node));
+    let stamp = values.filter(|_| dial.around).and_then(|values| {
+        values.timestamp(view, node).or_else(|| values.vector(view, node).filter(|_| !dial.bare))
+    });
     let stamp: Vec<Row> = stamp.iter().map(line).collect();
     let states = [
         [dot.clone(), Vec::new(), name.clone()],

@@ -67,6 +67,8 @@ fn came_but(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeId> {
 #[derive(Default)]
 pub(super) struct Role {
     coordinates: bool,
+    /// Whether a read repair of the request has reached it.
+    is_repaired: bool,
     pub(super) fallback_for: Option<NodeId>,
     /// For each request: what the node did (`acked`, `answered`), the kind of request, and whether the response counted.
     did: Vec<(&'static str, &'static str, bool)>,
@@ -88,7 +90,12 @@ impl Role {
             (true, false) => Some(format!("{verb} late")),
             (false, counted) => counted.then(|| (*verb).to_owned()),
         });
-        coordinator.into_iter().chain(fallback).chain(did).collect()
+        coordinator
+            .into_iter()
+            .chain(fallback)
+            .chain(did)
+            .chain(self.is_repaired.then(|| "repaired".to_owned()))
+            .collect()
     }
 }
 
@@ -97,7 +104,7 @@ pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
     let Some(part) = Part::of(view) else { return Vec::new() };
     let mut roles = std::collections::BTreeMap::<NodeId, Role>::new();
     let requests = [
-        (part.put, "acked", &part.acked, &part.late.0),
+        (part.put, if view.has_single_copies() { "stored" } else { "acked" }, &part.acked, &part.late.0),
         (part.get, "answered", &part.answered, &part.late.1),
     ];
     for (op, verb, counted, late) in requests {
@@ -120,6 +127,9 @@ pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
         for node in counted.iter().chain(late.iter().filter(|_| is_current)) {
             roles.entry(*node).or_default().did.push((verb, op.kind.name(), counted.contains(node)));
         }
+    }
+    for node in part.get.into_iter().flat_map(|get| crate::story::requests::repaired(view, get)) {
+        roles.entry(node).or_default().is_repaired = true;
     }
     roles.into_iter().collect()
 }

@@ -13,6 +13,9 @@ use std::f64::consts::PI;
 /// The most tokens or keys that get labels. No picture has room for more.
 pub(crate) const MOST: usize = 32;
 
+/// The least distance of a key's label from the left and right edge, which on a phone are those of the screen.
+const EDGE: f64 = 8.0;
+
 /// A key to label, with alternative notes for the line below its name, the longest first.
 pub(crate) struct Named<'a> {
     pub(crate) key: &'a Key,
@@ -188,7 +191,11 @@ fn place<'f>(
         let fits = |at: &Point| {
             let edge = nearest(dot, *at, form.half);
             let start = dot.towards(edge, (10.0 / dot.distance(edge)).min(1.0));
-            at.distance(dial.centre) > least && placer.is_free(*at, form.half) && placer.is_open(start, edge)
+            let is_inside = at.x.min(dial.size.width - at.x) >= form.half.0 + EDGE;
+            is_inside
+                && at.distance(dial.centre) > least
+                && placer.is_free(*at, form.half)
+                && placer.is_open(start, edge)
         };
         Some((places.find(fits)?, form))
     };

@@ -5,9 +5,9 @@ use super::labels::Row;
 use crate::draw::advances::MONO;
 use crate::facts::writes::{Defeat, newest};
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke};
-use crate::narration::shorten;
+use crate::narration::{shorten, wording};
 use crate::{View, text};
-use ringside_core::{Content, Key, NodeId, Siblings};
+use ringside_core::{Content, Key, Kind, NodeId, Siblings};
 use ringside_sim::{Op, Trace};
 
 /// The key in question, and its newest versions: those that its replicas would agree on.
@@ -71,6 +71,16 @@ impl Values {
     /// The timestamp of a node's version, such as `@ 501 ms`; only under last-write-wins.
     pub(super) fn timestamp(&self, view: &View<'_>, node: NodeId) -> Option<String> {
         Some(format!("@ {}", text::timestamp(view.recording, self.write_at(view, node)?)?))
+    }
+
+    /// What decides between the replies of a get that repairs a replica: a node's version vector, such as `[A:2]`.
+    pub(super) fn vector(&self, view: &View<'_>, node: NodeId) -> Option<String> {
+        /// The most entries that fit beside a node.
+        const MOST: usize = 3;
+        let get = view.op().filter(|op| !op.kind.is_write() && op.key == self.key && !view.selection.quiz)?;
+        get.sent.iter().find(|id| view.trace().message(**id).envelope.message.kind() == Kind::Repair)?;
+        let clock = view.snapshot.nodes.get(node.index())?.store.get(&self.key)?.clock();
+        (clock.iter().count() <= MOST).then(|| wording::vector(view, clock))
     }
 
     /// The note at a node's chip: the owner of a hint, or why the replicas will drop the node's version. That reason is hidden during a

@@ -51,6 +51,9 @@ pub(crate) fn flaw(view: &View<'_>, op: &Op) -> Option<Flaw> {
 
 fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
     let said = |words: &[&str]| words.iter().map(|words| (*words).to_owned()).collect::<Vec<_>>();
+    if view.selection.quiz && view.has_single_copies() {
+        return said(&["One copy of each key", "One copy"]);
+    }
     if view.selection.quiz {
         let config = &view.snapshot.config;
         let (n, r, w) = (view.snapshot.replicas(), level_name(config.reads()), level_name(config.writes()));
@@ -59,6 +62,9 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
     let kind = op.kind.name();
     let progress = Progress::outline(view, op).filter(|progress| !progress.slots.is_empty());
     let count = || match &progress {
+        Some(progress) if op.kind.is_write() && view.has_single_copies() => {
+            said(&[if progress.have() == 0 { "Not stored yet" } else { "Stored" }])
+        }
         Some(progress) => {
             let unit = if op.kind.is_write() { "ack" } else { "answer" };
             let count = format!("{} of {}", progress.have(), progress.need);

@@ -1,5 +1,6 @@
 //! The Versions view: the writes of one key, with their version vectors.
 
+mod comparison;
 pub mod history;
 #[cfg(test)]
 mod tests;
@@ -12,6 +13,7 @@ use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::{Scene, Size, text};
+use comparison::Comparison;
 use history::graph::{Card, Graph, SPACING};
 use history::{MOST_VERSIONS, Versions};
 
@@ -38,8 +40,11 @@ pub(super) const ROW: Row = Row {
         Some(Sentence::new(format!("The key {heading}."), format!("{}.", text::capital(&below))))
     },
     describe: |scene| {
-        let wording = |(versions, _): (Versions, _)| {
-            versions.sentences(&scene.view).chain(counter(scene, &versions)).collect()
+        let wording = |(versions, writes): (Versions, Vec<Write<'_>>)| {
+            let cards = Card::all(&scene.view, &versions, &writes, ROW.size.width);
+            let compared =
+                Comparison::of(&scene.view, &versions, &cards).map(|compared| compared.conclusion());
+            versions.sentences(&scene.view).chain(counter(scene, &versions)).chain(compared).collect()
         };
         history(scene).map(wording).unwrap_or_default()
     },
@@ -90,7 +95,14 @@ fn counter(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
         return None;
     }
     let writes = (versions.earlier + versions.shown.len()) as u64;
-    let dot = versions.shown.iter().rev().map(|version| version.dot).find(|dot| dot.counter > writes)?;
+    let is_node = |dot: &ringside_core::Dot| dot.actor.node.index() < scene.view.setup().names.len();
+    let dot = versions
+        .shown
+        .iter()
+        .rev()
+        .map(|version| version.dot)
+        .filter(is_node)
+        .find(|dot| dot.counter > writes)?;
     let (name, node) = (text::dot_label(&scene.view, dot), scene.view.label(dot.actor.node));
     Some(format!("{name} is {node}’s write no. {}, counting all keys.", dot.counter))
 }
@@ -109,7 +121,33 @@ fn notes(versions: &Versions, cards: &[Card], counter: Option<&String>) -> Vec<S
     notes.into_iter().flatten().collect()
 }
 
-fn draw(scene: &Scene<'_>, mut versions: Versions, writes: &[Write<'_>], size: Size) -> Vec<Mark> {
+/// The graph, and beside or below it the comparison of two vectors, where there is room.
+fn draw(scene: &Scene<'_>, versions: Versions, writes: &[Write<'_>], size: Size) -> Vec<Mark> {
+    use comparison::{HEIGHT, WIDTH};
+    let is_beside = size.width >= 780.0;
+    let has_room =
+        scene.explains() && size.width >= WIDTH && size.height >= if is_beside { 200.0 } else { 330.0 };
+    let compared =
+        || Comparison::of(&scene.view, &versions, &Card::all(&scene.view, &versions, writes, size.width));
+    // Below the graph, the table takes the place of versions, which only a conflict is worth.
+    let is_worth = |compared: &Comparison| is_beside || compared.are_concurrent || versions.shown.len() <= 4;
+    let Some(compared) = has_room.then(compared).flatten().filter(is_worth) else {
+        return graph(scene, versions, writes, size);
+    };
+    let (room, scale, corner) = if is_beside {
+        let scale = (size.width / 860.0).clamp(1.0, 1.25);
+        let width = size.width - WIDTH * scale - 16.0;
+        (Size { width, ..size }, scale, Point::new(width, (size.height - HEIGHT * scale) / 2.0 + 20.0))
+    } else {
+        let height = size.height - HEIGHT;
+        (Size { height, ..size }, 1.0, Point::new((size.width - WIDTH) / 2.0, height))
+    };
+    let mut table = compared.marks();
+    transform(&mut table, scale, corner);
+    [graph(scene, versions, writes, room), table].concat()
+}
+
+fn graph(scene: &Scene<'_>, mut versions: Versions, writes: &[Write<'_>], size: Size) -> Vec<Mark> {
     /// The height of a note.
     const NOTE: f64 = 16.0;
     /// The smallest scale before versions are left out.

@@ -10,6 +10,11 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn Index() -> Html {
     let (progress, update) = (store::load(), use_force_update());
+    let on_change = update.clone();
+    use_effect_with((), move |()| {
+        let listener = store::on_change(move || on_change.force_update());
+        move || drop(listener)
+    });
     let reset = Callback::from(move |_: MouseEvent| {
         store::reset();
         update.force_update();

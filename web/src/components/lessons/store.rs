@@ -1,6 +1,7 @@
 //! Keeps the visitor's progress in local storage. If storage is denied or full, progress lasts only until the page is closed.
 
 use crate::state::progress::{Progress, Reached};
+use gloo_events::EventListener;
 use std::cell::RefCell;
 use web_sys::Storage;
 
@@ -19,6 +20,11 @@ fn storage() -> Option<Storage> {
 pub(super) fn load() -> Progress {
     let stored = || Some(Progress::read(&storage()?.get_item(KEY).ok()??));
     UNSTORED.with_borrow(Clone::clone).or_else(stored).unwrap_or_default()
+}
+
+/// Calls `changed` whenever another tab writes to the storage, until the listener is dropped.
+pub(super) fn on_change(changed: impl Fn() + 'static) -> Option<EventListener> {
+    Some(EventListener::new(&web_sys::window()?.into(), "storage", move |_| changed()))
 }
 
 /// Whether the progress will outlast the page.

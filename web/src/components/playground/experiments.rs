@@ -27,7 +27,7 @@ pub(crate) fn Experiments() -> Html {
             </button>
         }
     };
-    let offered = [Experiment::Race].into_iter().chain(page.session().experiments());
+    let offered = [Experiment::Race, Experiment::ReadRepair].into_iter().chain(page.session().experiments());
     html! { <div class="experiments">{ for offered.map(button) }</div> }
 }
 

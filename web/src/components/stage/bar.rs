@@ -6,9 +6,12 @@ use crate::components::workbench::node_actions::NodeActions;
 use crate::components::workbench::request::ask_near;
 use crate::components::workbench::settings::VNODES;
 use crate::hooks::Page;
+use crate::scenarios;
 use crate::state::{Mode, UiAction};
 use ringside_core::{Config, NodeId};
+use ringside_player::Session;
 use ringside_scene::{Experiment, StageView};
+use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, ConfigChange, NodeState};
 use yew::prelude::*;
 
@@ -38,7 +41,7 @@ pub(super) fn offer(page: &Page, view: StageView) -> Html {
     }
     let Some(experiment) = page.with_scene(|scene| view.offer(scene)) else { return Html::default() };
     let label = format!("Try it: {}", experiment.label().to_ascii_lowercase());
-    html! { <button type="button" onclick={experiments::run(page, experiment)}>{ label }</button> }
+    html! { <button type="button" class="offer" onclick={experiments::run(page, experiment)}>{ label }</button> }
 }
 
 /// The buttons that play the Quorum view's race, and its caveat, on the visitor's cluster.
@@ -54,14 +57,40 @@ fn watch(page: &Page) -> Html {
     }
 }
 
+/// The controls that repeat the run on another ring.
 fn vnodes(page: &Page) -> Html {
-    let (value, page) = (page.session().recording().setup().vnodes, page.clone());
-    let commit = Callback::from(move |to: i32| {
-        page.dispatch(UiAction::NewRun);
-        page.dispatch(UiAction::View(Some(StageView::REBALANCING)));
-        page.handle.act_and_replay(move |session| session.repeat_with_vnodes(to.unsigned_abs()));
+    let (value, is_placed) = {
+        let session = page.session();
+        let file = session.recording().file();
+        (file.setup().vnodes, file.ring_options().tokens().next().is_some())
+    };
+    let repeats = |change: fn(&mut Session, u32)| {
+        let page = page.clone();
+        Callback::from(move |to: i32| {
+            page.dispatch(UiAction::NewRun);
+            page.dispatch(UiAction::View(Some(StageView::REBALANCING)));
+            page.handle.act_and_replay(move |session| change(session, to.unsigned_abs()));
+        })
+    };
+    let button = |change| repeats(change).reform(|_: MouseEvent| 0);
+    // After a reload the session no longer knows the placed ring, but that of the playground is built in.
+    let has_way_back = !is_placed && (page.is_preloaded() || page.session().placed_ring().is_some());
+    let back = button(|session, _| {
+        if let Some(file) = session.placed_ring().cloned().or_else(|| scenarios::open(PLAYGROUND)) {
+            session.repeat_on_ring_of(&file);
+        }
     });
-    html! { <Slider name="Virtual nodes" patient=true min=1 max={VNODES.max(value) as i32} value={value as i32} {commit}/> }
+    let words = is_placed.then(|| {
+        Callback::from(move |to: i32| if to == value as i32 { "placed".to_owned() } else { to.to_string() })
+    });
+    html! {
+        <>
+            <Slider name="Virtual nodes" patient=true min=1 max={VNODES.max(value) as i32} value={value as i32} {words}
+                commit={repeats(Session::repeat_with_vnodes)}/>
+            <button type="button" onclick={button(|session, _| session.hash_again())}>{ "Hash again" }</button>
+            if has_way_back { <button type="button" onclick={back}>{ "Placed ring" }</button> }
+        </>
+    }
 }
 
 fn of_node(page: &Page, node: NodeId) -> Html {

@@ -48,7 +48,7 @@ pub(crate) fn Chapters() -> Html {
     html! {
         <div class={classes!("chapters", (count > LABELLED).then_some("many"))}>
             <ol aria-hidden="true">{ bars(&timeline, &words) }</ol>
-            <input ref={input} type="range" aria-label="Timeline" aria-valuetext={format!("{words}; {moment}")}
+            <input ref={input} type="range" autocomplete="off" aria-label="Timeline" aria-valuetext={format!("{words}; {moment}")}
                 min="0" max={(count as f64 * PARTS).to_string()} step="1" {value} {oninput} {onkeydown}/>
         </div>
     }

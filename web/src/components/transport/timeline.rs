@@ -67,7 +67,7 @@ pub(crate) fn Timeline() -> Html {
                 if session.is_breached() { { violations(&session, &scale) } }
             </svg>
             <StopMarks/>
-            <input ref={input} type="range" aria-label="Timeline" aria-valuetext={words}
+            <input ref={input} type="range" autocomplete="off" aria-label="Timeline" aria-valuetext={words}
                 min={origin.to_string()} max={len.to_string()} step="1" value={position.to_string()} {oninput} {onchange}/>
             <span class="timeline-words" aria-hidden="true">
                 <span class="timeline-here"><span class="timeline-event">{ event }{ " · " }</span>{ time }</span>

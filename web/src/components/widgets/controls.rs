@@ -97,7 +97,8 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             <span class="slider-name"><b>{ &props.name }</b>
                 if let Some(hint) = &props.hint { <span class="slider-hint">{ " " }{ hint }</span> }</span>
             { readout(props, value, words.clone()) }
-            <input ref={input} type="range" aria-label={&props.name} aria-valuetext={words}
+            // Going back in history, a browser would restore the values of other controls into this one.
+            <input ref={input} type="range" autocomplete="off" aria-label={&props.name} aria-valuetext={words}
                 aria-describedby={props.described_by.clone()}
                 min={props.min.to_string()} max={props.max.to_string()} step="1" value={value.to_string()}
                 {oninput} {onchange} {onkeydown} {onblur}/>

@@ -19,7 +19,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The highest N whose table needs no scrolling.
-const FEW: u32 = 4;
+const FEW: u32 = 5;
 const TITLE: &str = "quorum-table-title";
 const CONDITIONS: &str = "quorum-table-conditions";
 
@@ -122,7 +122,7 @@ fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> Html {
         <>
             <h2>{ "What you get" }</h2>
             <dl class="costs">
-                { line("Stale gets", table.misses(r, w), table.may_miss(r, w)) }
+                { line("Stale, without faults", table.misses(r, w), table.may_miss(r, w)) }
                 { line("A put answers", table.put_takes(w), false) }
                 { line("A get answers", table.get_takes(r), false) }
                 { line("Nodes, for a put", table.put_spares(w), false) }

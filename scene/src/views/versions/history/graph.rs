@@ -28,7 +28,7 @@ pub(crate) struct Card {
     value: String,
     pub(crate) vector: Vector,
     holders: Option<String>,
-    fate: Fate,
+    pub(crate) fate: Fate,
     is_lost: bool,
     /// The widths of the value, the vector and the holders. A graph is laid out many times to find what fits.
     widths: [f64; 3],

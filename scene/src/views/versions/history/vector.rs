@@ -4,7 +4,7 @@ use super::{MOST_VERSIONS, Version};
 use crate::facts::versions::writes;
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::{View, text};
-use ringside_core::Dot;
+use ringside_core::{Dot, VersionVector};
 use ringside_sim::Op;
 
 /// A version's vector: `[A:2, B:1]` if its dot directly follows its context. That notation implies that the writer saw every
@@ -16,6 +16,7 @@ pub(crate) struct Vector {
     pub(crate) dot: Option<String>,
     /// The write's timestamp under last-write-wins, where it decides conflicts and is shown instead of the vector.
     timestamp: Option<String>,
+    counters: VersionVector,
 }
 
 impl Vector {
@@ -29,7 +30,8 @@ impl Vector {
         let vector = |version: &Version| {
             let (dot, own) = (version.dot, writes.iter().rev().find(|op| version.is_of(op)));
             if let Some(stamp) = own.and_then(|op| text::timestamp(view.recording, op)) {
-                return Self { entries: Vec::new(), dot: None, timestamp: Some(format!("@ {stamp}")) };
+                let (timestamp, counters) = (Some(format!("@ {stamp}")), VersionVector::new());
+                return Self { entries: Vec::new(), dot: None, timestamp, counters };
             }
             let mut seen = own
                 .and_then(|op| op.carried.as_ref())
@@ -46,13 +48,18 @@ impl Vector {
             let forgotten =
                 |entry: Dot| entry != dot && version.forgotten.contains(&(entry.actor.node, entry.counter));
             let entries = seen.iter().map(|entry| (name(view, entry), forgotten(entry))).collect();
-            Self { entries, dot: apart.then(|| name(view, dot)), timestamp: None }
+            Self { entries, dot: apart.then(|| name(view, dot)), timestamp: None, counters: seen }
         };
         versions.iter().map(vector).collect()
     }
 
     pub(crate) fn text(&self) -> String {
         self.pieces(self.entries.len()).into_iter().map(|(piece, _)| piece).collect()
+    }
+
+    /// Its counters, if they alone say what the version supersedes.
+    pub(crate) fn textbook(&self) -> Option<&VersionVector> {
+        (self.dot.is_none() && self.timestamp.is_none() && !self.has_forgotten()).then_some(&self.counters)
     }
 
     pub(crate) fn has_forgotten(&self) -> bool {

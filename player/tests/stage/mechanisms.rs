@@ -1,0 +1,100 @@
+//! What the playground shows of each mechanism, within two clicks.
+
+use crate::common::{caption, cart, described, jump, open, playground, texts, tuned, watch};
+use ringside_core::{Key, Value};
+use ringside_player::{Asked, Session};
+use ringside_scene::Experiment::{AddNode, Heal, Put, ReadRepair, Repair, Split};
+use ringside_scene::StageView;
+use ringside_sim::OperationKind;
+
+#[track_caller]
+fn assert_drawn(session: &Session, view: StageView, wanted: &[&str]) {
+    let drawn = texts(session, view);
+    assert!(wanted.iter().all(|words| drawn.iter().any(|text| text == words)), "{drawn:?}");
+}
+
+#[test]
+fn hashing_again_draws_another_ring_and_the_placed_one_stays_in_reach() {
+    let mut session = playground();
+    let tokens = |session: &Session| session.recording().file().ring().tokens().to_vec();
+    let mut seen = vec![tokens(&session)];
+    assert_drawn(&session, StageView::REBALANCING, &["placed by hand", "1 placed token each"]);
+    for _ in 0..3 {
+        session.hash_again();
+        assert_drawn(&session, StageView::REBALANCING, &["this ring", "1 hashed token each"]);
+        assert!(!seen.contains(&tokens(&session)));
+        seen.push(tokens(&session));
+    }
+    session.repeat_with_vnodes(16);
+    assert_drawn(&session, StageView::REBALANCING, &["this ring", "16 hashed tokens each"]);
+    let placed = session.placed_ring().unwrap().clone();
+    session.repeat_on_ring_of(&placed);
+    assert_eq!(session.recording().file(), playground().recording().file());
+}
+
+#[test]
+fn news_of_a_join_spreads_before_the_ring_changes() {
+    let mut session = playground();
+    assert!(described(&session, StageView::GOSSIP).contains("know A’s heartbeat"));
+    session.experiment(AddNode, &cart(), false).unwrap();
+    assert_drawn(&session, StageView::GOSSIP, &["0 of 5 know", "that F wants to join", "not yet"]);
+    assert_eq!(watch(&mut session)[0].view, StageView::GOSSIP);
+    let said = described(&session, StageView::GOSSIP);
+    assert!(
+        said.starts_with("5 of 5 know of F’s join. F told ") && said.matches(" told ").count() == 5,
+        "{said}"
+    );
+}
+
+#[test]
+fn a_node_that_has_not_joined_yet_has_not_left() {
+    assert_drawn(&open("hash-ring"), StageView::MEMBERS, &["not yet"]);
+}
+
+#[test]
+fn read_repair_goes_from_the_coordinator_to_another_replica() {
+    for quorum in [[3, 2, 2], [3, 1, 1], [3, 3, 2], [5, 3, 3], [2, 1, 1]] {
+        let mut session = tuned(quorum);
+        session.experiment(ReadRepair, &cart(), false).unwrap();
+        let seen = watch(&mut session);
+        assert!(seen.iter().any(|seen| seen.caption.contains("A sends the newest version")), "{seen:#?}");
+        let said = caption(&session);
+        assert!(said.ends_with("replied with eggs [A:2], and tea [A:3] is newer."), "{quorum:?}: {said}");
+    }
+    assert!(tuned([1, 1, 1]).experiment(ReadRepair, &cart(), true).unwrap_err().contains("Raise N"));
+}
+
+#[test]
+fn vectors_are_compared_entry_by_entry() {
+    let mut session = playground();
+    jump(&mut session, Put);
+    assert_drawn(&session, StageView::VERSIONS, &["[A:3]", "tea is behind nowhere: it supersedes eggs."]);
+    [Split, Heal].into_iter().for_each(|experiment| jump(&mut session, experiment));
+    assert_drawn(
+        &session,
+        StageView::VERSIONS,
+        &["jam is ahead", "rice is ahead", "Each is ahead somewhere: keep both."],
+    );
+}
+
+#[test]
+fn the_quorum_view_and_the_merkle_trees_show_their_rules() {
+    let mut session = playground();
+    assert!(texts(&session, StageView::QUORUM).join(" ").contains("the next 3 nodes clockwise"));
+    jump(&mut session, Repair);
+    assert!(texts(&session, StageView::MERKLE).join(" ").contains("comes from its 16 children’s"));
+}
+
+#[test]
+fn a_key_of_the_filler_can_be_written_and_drawn_like_any_other() {
+    let mut session = playground();
+    for kind in
+        [OperationKind::Get, OperationKind::Put { value: Value::new("mine"), context: Asked::CONTEXT }]
+    {
+        session.play_out(true, |session| session.ask_as(None, Asked::new(Key::new("filler7"), None, kind)));
+        for view in StageView::ALL {
+            drop((texts(&session, *view), described(&session, *view)));
+        }
+    }
+    assert!(described(&session, StageView::VERSIONS).contains("after filler:7: current"));
+}

@@ -1,0 +1,102 @@
+//! How evenly hashed tokens divide a ring: the largest share of a node over the fair share, on one ring and on all rings.
+
+use ringside_core::order::by_number;
+use ringside_core::ring::{PER_MILLION, Placement, Ring};
+use ringside_sim::rng::{Purpose, Rng};
+
+/// The most tokens per node on the curve, as a power of two.
+pub(crate) const DOUBLINGS: u32 = 8;
+/// The most members. The cost of a curve grows with their number.
+const MOST_MEMBERS: usize = 16;
+/// The random rings that a curve is estimated from.
+const RINGS: usize = 200;
+
+/// A ring whose members all have the same number of tokens, either all hashed or all placed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Balance {
+    pub(crate) members: usize,
+    /// The tokens per member.
+    pub(crate) tokens: usize,
+    pub(crate) is_placed: bool,
+    /// The largest share over the fair share.
+    pub(crate) fullest: f64,
+}
+
+/// [`Balance::fullest`] on all hashed rings with 1, 2, 4, … tokens per member: its 10th, 50th and 90th percentile.
+#[derive(Debug)]
+pub(crate) struct Curve(pub(crate) Vec<[f64; 3]>);
+
+impl Balance {
+    /// `None` for a ring that is not comparable with the curve.
+    pub(crate) fn of(ring: &Ring) -> Option<Self> {
+        let members = ring.members().len();
+        let tokens = ring.tokens().len().checked_div(members)?;
+        let options = ring.options();
+        let is_placed = |position| options.tokens().any(|(_, at)| options.to_ring(at) == position);
+        let is_uniform = (2..=MOST_MEMBERS).contains(&members)
+            && tokens <= 1 << DOUBLINGS
+            && ring.placement() == Placement::Random
+            && ring.members().iter().all(|node| ring.tokens_of(*node).count() == tokens);
+        let placed =
+            is_uniform.then(|| ring.tokens().iter().filter(|token| is_placed(token.position)).count())?;
+        let fullest = ring.balance().max_over_mean() as f64 / PER_MILLION as f64;
+        [0, ring.tokens().len()].contains(&placed).then_some(Self {
+            members,
+            tokens,
+            is_placed: placed > 0,
+            fullest,
+        })
+    }
+}
+
+impl Curve {
+    /// The gaps between random tokens are in proportion to independent exponential draws, so a node's share is in proportion to
+    /// a sum of such draws. That needs no hashing or sorting, and one pass serves all token counts.
+    pub(crate) fn of(members: usize) -> Self {
+        let (mut rng, mut sums) = (Rng::new(0, Purpose::Prediction), vec![0.0; RINGS * members]);
+        let percentiles = |doubling: u32| {
+            let added = (1_u32 << doubling).div_ceil(2);
+            // One logarithm serves all added tokens: a product of 128 draws is far above the smallest float.
+            for sum in &mut sums {
+                *sum -= libm::log((0..added).map(|_| rng.unit()).product::<f64>().max(f64::MIN_POSITIVE));
+            }
+            let fullest = |ring: &[f64]| {
+                ring.iter().copied().fold(0.0, f64::max) * members as f64 / ring.iter().sum::<f64>()
+            };
+            let mut all: Vec<f64> = sums.chunks(members).map(fullest).collect();
+            by_number(&mut all, |fullest| (fullest * 1e6) as u64);
+            [10, 50, 90].map(|percent| all[RINGS * percent / 100])
+        };
+        Self((0..=DOUBLINGS).map(percentiles).collect())
+    }
+
+    /// The median for a number of tokens, interpolated between the powers of two.
+    pub(crate) fn typical(&self, tokens: usize) -> f64 {
+        let at = libm::log2(tokens as f64);
+        let [from, to] = [libm::floor(at), libm::ceil(at)].map(|doubling| self.0[doubling as usize][1]);
+        from + (to - from) * (at - libm::floor(at))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringside_core::NodeId;
+
+    #[test]
+    fn eight_of_ten_hashed_rings_lie_in_the_band() {
+        let names: Vec<(NodeId, &str)> =
+            (0..).map(NodeId).zip(["A", "B", "C", "D", "E", "F", "G", "H"]).collect();
+        for members in [2, 5, 8] {
+            let curve = Curve::of(members);
+            for doubling in [0, 3, 6] {
+                let ring = |salt| Ring::new(Placement::Random, 1 << doubling, salt, &names[..members]);
+                let [low, _, high] = curve.0[doubling];
+                let inside = (0..400)
+                    .filter(|salt| (low..=high).contains(&Balance::of(&ring(*salt)).unwrap().fullest));
+                assert!((280..=355).contains(&inside.count()), "{members} members, 2^{doubling} tokens");
+            }
+            assert!(curve.0.windows(2).all(|pair| pair[1][1] < pair[0][1]), "more tokens are more even");
+        }
+    }
+}
