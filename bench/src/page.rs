@@ -87,6 +87,7 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
     let mut times = Vec::new();
     for name in [
         "Read right after a write",
+        "Read after a lost write",
         "Crash a replica",
         "Restart",
         "Split the network",

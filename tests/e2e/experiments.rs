@@ -97,7 +97,8 @@ impl Lab {
 
     fn split_and_heal(&mut self) -> &mut Self {
         self.run("Split the network");
-        let mut written: Vec<Value> = self.requests().iter().map(|put| put["value"].clone()).collect();
+        self.visit.page.status().wait_text("answers, but with an old value");
+        let mut written: Vec<Value> = self.requests()[..2].iter().map(|put| put["value"].clone()).collect();
         written.sort_by_key(Value::to_string);
         for value in &written {
             self.visit.picture("Ring").wait_text(&format!("holds {}", word(value)));

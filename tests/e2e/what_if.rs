@@ -27,7 +27,7 @@ fn a_slider_leads_to_a_stale_read_in_one_click_and_to_its_fresh_twin_in_another(
     let page = &visit.page;
     visit.picture("Ring").wait_text("Stale read");
     page.get("list", "What clients saw").wait_text("eggs ✕ stale");
-    assert_eq!(page.button("Read right after a write").description(), "quorum overlap, read repair");
+    assert_eq!(page.button("Read right after a write").description(), "quorum overlap");
 
     page.button("Compare").click();
     page.status().wait_text("With R = 1, the get returns eggs, which is stale; with R = 2, it returns tea.");
@@ -109,7 +109,7 @@ fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_viola
         }
     }
     visit.pick("Rebalancing");
-    assert_in_sight(&page.button("Try it: add a node"));
+    assert_in_sight(&page.button("Hash again"));
     page.assert_no_errors();
 }
 

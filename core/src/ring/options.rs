@@ -194,7 +194,7 @@ impl RingOptions {
         self.merkle
     }
 
-    /// The salt, if one was chosen. A ring reports its salt in [`Ring::layout`] instead.
+    /// The salt, if one was chosen. It becomes part of a ring's layout, so [`Ring::options`] has none.
     #[must_use]
     pub const fn salt(&self) -> Option<u64> {
         self.salt
