@@ -47,7 +47,7 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
         (Experiment::AddNode, _, Subject::Rebalance(_))
             if view.snapshot.plan.ring().placement() != Placement::Even =>
         {
-            leading("Consistent hashing moves only the new node’s ranges.")
+            leading("Consistent hashing moves only the ranges that the new node is a replica of.")
         }
         _ => None,
     }

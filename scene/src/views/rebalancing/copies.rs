@@ -74,14 +74,17 @@ pub(super) fn beside(
     let words = [format!("mod {before} → mod {after}"), "all keys are assigned again".to_owned()];
     headline(centre, &words, Size { width: inner * 1.7, height: inner }, marks);
     let first = match movement.total.div_ceil(movement.keys.max(1)) {
-        1 => "A dot is a key, at the position of its hash.".to_owned(),
-        n => format!("A key’s position is its hash. Its {n} copies are {n} dots."),
+        1 => vec!["A dot is a key, at the position of its hash.".to_owned()],
+        n => vec![
+            format!("A key’s position is its hash. Its {n} dots are its copies, on the next {n} nodes clockwise."),
+            format!("A key’s position is its hash. Its {n} copies are {n} dots."),
+        ],
     };
-    let legend = [first, "Large dots move, and have the colour of their new node.".to_owned()];
+    let legend = [first, vec!["Large dots move, and have the colour of their new node.".to_owned()]];
     let small = Lettering::plain(if width < 260.0 { 11.0 } else { 12.5 });
     for (row, words) in (1..).zip(legend) {
         let at =
             dial.centre.towards(centre, 0.5).moved(0.0, inner + depth + (small.size + 2.5) * f64::from(row));
-        marks.push(Mark::text(at, first_fitting([words], small, width * 2.0), small, Ink::Muted));
+        marks.push(Mark::text(at, first_fitting(words, small, width * 2.0), small, Ink::Muted));
     }
 }

@@ -4,7 +4,7 @@ use crate::overlap::Overlap;
 use crate::quorum::{Answered, Progress, Slot};
 use crate::{View, text};
 use ringside_core::NodeId;
-use ringside_sim::Op;
+use ringside_sim::{Op, OpOutcome};
 
 /// A put, or a get and the put before it, with the nodes that answered each.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -124,7 +124,10 @@ pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
             }
         }
         // When a get is shown, late acks of the put are omitted: "acked late" would not say which request it refers to.
-        for node in counted.iter().chain(late.iter().filter(|_| is_current)) {
+        // At the coordinator of a failed get, "answered" would contradict the verdict.
+        let is_refused = !op.kind.is_write() && op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok);
+        let responded = counted.iter().chain(late.iter().filter(|_| is_current));
+        for node in responded.filter(|node| !is_refused || **node != progress.coordinator) {
             roles.entry(*node).or_default().did.push((verb, op.kind.name(), counted.contains(node)));
         }
     }
