@@ -1,6 +1,8 @@
-// The author's own texts. They are kept for as long as the tab is open, so that a reload loses none.
+// The author's own texts. Session storage has those of this tab, so that a reload loses none. A new tab begins with the archive.
 
-const [TYPED, EARLIER] = ["ringside-scenario-text", "ringside-earlier-texts"];
+import { archive, archived } from "./archive.js";
+
+const [TYPED, EARLIER, VALID] = ["ringside-scenario-text", "ringside-earlier-texts", "ringside-valid-text"];
 
 export class Drafts {
   /** @type {string | undefined} The text in the editor, if the author has changed it. */
@@ -9,11 +11,17 @@ export class Drafts {
   earlier = [];
   /** Whether the browser has stored them. A sandboxed frame has no store, and a full one refuses. */
   areKept = true;
+  /** @type {string | undefined} The last fence that had a picture. */
+  valid;
+  /** @type {string | undefined} The typed text's key in the archive. A page removes only keys that it has made itself. */
+  #archivedAs;
 
   constructor() {
     try {
-      this.typed = sessionStorage.getItem(TYPED) ?? undefined;
-      this.earlier = JSON.parse(sessionStorage.getItem(EARLIER) ?? "[]");
+      const earlier = sessionStorage.getItem(EARLIER);
+      this.earlier = earlier === null ? archived() : JSON.parse(earlier);
+      this.typed = earlier === null ? this.earlier.pop() : (sessionStorage.getItem(TYPED) ?? undefined);
+      this.valid = sessionStorage.getItem(VALID) ?? undefined;
     } catch {
       this.areKept = false;
     }
@@ -22,13 +30,21 @@ export class Drafts {
   /** @param {string} text */
   type(text) {
     this.typed = text;
+    this.#keep(() => {
+      this.#archivedAs = archive(text, this.#archivedAs);
+    });
+  }
+
+  /** @param {string} fence */
+  showed(fence) {
+    this.valid = fence;
     this.#keep();
   }
 
   /** Another text takes the place of the typed one. */
   setAside() {
     if (this.typed?.trim()) this.earlier = [...this.earlier.filter((text) => text !== this.typed), this.typed];
-    this.typed = undefined;
+    this.typed = this.#archivedAs = undefined;
     this.#keep();
   }
 
@@ -36,16 +52,21 @@ export class Drafts {
   back() {
     const text = this.earlier.pop() ?? "";
     if (this.typed?.trim()) this.earlier.unshift(this.typed);
+    this.#archivedAs = undefined;
     this.type(text);
     return text;
   }
 
-  #keep() {
+  /** @param {() => void} [more] A further write to the storage. */
+  #keep(more) {
     try {
       sessionStorage.setItem(EARLIER, JSON.stringify(this.earlier));
       if (this.typed === undefined) sessionStorage.removeItem(TYPED);
       else sessionStorage.setItem(TYPED, this.typed);
-      this.areKept = true;
+      if (this.valid !== undefined) sessionStorage.setItem(VALID, this.valid);
+      more?.();
+      // Only a write to the archive shows that it accepts texts again.
+      if (more) this.areKept = true;
     } catch {
       this.areKept = false;
     }

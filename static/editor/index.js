@@ -252,11 +252,16 @@ class Editor {
     const size = /** @type {[number, number, boolean]} */ ([room.clientWidth, Math.min(room.clientWidth * 0.75, 480), isDark(room)]);
     const step = this.#followsCursor ? this.#step : undefined;
     const outcome = await this.#tester.test({ text, at: this.#at, step, room: size }, signal);
-    if ("mistake" in outcome) throw new Error(outcome.mistake);
+    if ("mistake" in outcome) {
+      // After a reload, no picture is left from before the mistake.
+      if (!room.firstChild && drafts.valid !== undefined) await this.#preview.show(drafts.valid, signal);
+      throw new Error(outcome.mistake);
+    }
     const fence = atMoment(text, outcome.at);
     if (outcome.still) this.#preview.showStill(outcome.still, () => this.#attempt(() => this.#preview.show(fence, signal)));
     else await this.#preview.show(fence, signal);
     this.#setMoment(outcome.at, this.#followsCursor);
+    if (!outcome.still) drafts.showed(fence);
     this.#complain(undefined);
     this.#parts.advice.textContent = outcome.advice ?? "";
     return { text: fence, view: outcome.view };
@@ -273,8 +278,10 @@ class Editor {
   async #copy() {
     const fence = this.#settled().then(({ text }) => fenced(text));
     try {
+      // Firefox has ClipboardItem only from version 127.
+      if (typeof ClipboardItem === "undefined") await navigator.clipboard.writeText(await fence);
       // Safari allows writing only during the click, so the clipboard gets a promise of the text.
-      await navigator.clipboard.write([new ClipboardItem({ "text/plain": fence.then((text) => new Blob([text], { type: "text/plain" })) })]);
+      else await navigator.clipboard.write([new ClipboardItem({ "text/plain": fence.then((text) => new Blob([text], { type: "text/plain" })) })]);
       this.#say("Copied. Paste it into a Markdown document that loads the player.");
     } catch {
       save(new Blob([await fence]), "fence.md");

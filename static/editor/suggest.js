@@ -64,10 +64,14 @@ export const suggester = (schema, views) => (text, offset, asked) => {
   // Within a string or a comment, the author writes what they like.
   const rest = before.replace(PLAYER_LINE, "").replace(/"(?:[^"\\]|\\.)*"|'[^']*'/g, "");
   if (/["'#]/.test(rest) || (!word && !asked)) return null;
-  if (PLAYER_LINE.test(before)) return { from, options: playerOptions(before, views) };
+  // A word that is complete gets no list, which would swallow the Enter that ends its line.
+  const offer = (/** @type {Suggestion[]} */ options) => (options.some(({ label, apply = label }) => apply === word) ? null : { from, options });
+  if (PLAYER_LINE.test(before)) return offer(playerOptions(before, views));
   const { path, wants } = placeAfter(text.slice(0, from));
   const schemas = path.reduce(below, forms(schema));
   const options = wants === "value" ? values(schemas) : keys(schemas, wants === "header");
-  // A key that has its value already keeps it.
-  return { from, options: /^[\w-]*\s*=/.test(text.slice(offset, offset + 80)) ? options.map(({ apply, ...option }) => option) : options };
+  const after = text.slice(offset, offset + 80);
+  // A string that has its closing quote keeps it, and a key its value.
+  if (word.startsWith('"') && after.startsWith('"')) return offer(options.map((option) => ({ ...option, apply: option.label.replace(/"$/, "") })));
+  return offer(/^[\w-]*\s*=/.test(after) ? options.map(({ apply, ...option }) => option) : options);
 };

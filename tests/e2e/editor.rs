@@ -5,17 +5,17 @@ use ringside_sim::{Recording, Scenario};
 use ringside_tests::browser::{Browser, Site, dist, keys};
 use serde_json::json;
 
-const OWN: &str = "ringside = 1\n# mine\n[cluster]\nnodes = 4\n\n[[step]]\nput = { key = \"cart\", value = \"tea\" }\n\n\
+pub(super) const OWN: &str = "ringside = 1\n# mine\n[cluster]\nnodes = 4\n\n[[step]]\nput = { key = \"cart\", value = \"tea\" }\n\n\
                    [[step]]\ncrash = \"B\"\nsay = \"B goes down.\"\n";
 /// The shadow root of the player on display.
 const PLAYER: &str = "document.querySelector('ringside-player:not(.pending)')?.shadowRoot";
 /// CodeMirror's own handle on the text, of which the DOM has only the visible lines.
-const VIEW: &str =
+pub(super) const VIEW: &str =
     "document.querySelector('.source').shadowRoot.querySelector('.cm-content').cmTile.root.view";
 
 /// Waits until CodeMirror is there and the picture has caught up, and returns the text.
 #[track_caller]
-fn settled(page: &Browser) -> String {
+pub(super) fn settled(page: &Browser) -> String {
     page.wait_until("CodeMirror is there", "document.querySelector('.source')?.shadowRoot");
     page.wait_until("the picture stands", "document.querySelector('.room:not([aria-busy], :empty)')");
     text(&page.execute(&format!("return {VIEW}.state.doc.toString()"), &[]))
@@ -23,7 +23,7 @@ fn settled(page: &Browser) -> String {
 
 /// Pastes over the whole text.
 #[track_caller]
-fn paste(page: &Browser, text: &str) {
+pub(super) fn paste(page: &Browser, text: &str) {
     settled(page);
     page.textbox("Scenario").focus();
     page.execute(
@@ -38,7 +38,7 @@ fn paste(page: &Browser, text: &str) {
 }
 
 #[track_caller]
-fn wait_caption(page: &Browser, part: &str) {
+pub(super) fn wait_caption(page: &Browser, part: &str) {
     page.wait_until(
         part,
         &format!("{PLAYER}?.querySelector('.words').textContent.includes({})", json!(part)),
@@ -105,11 +105,9 @@ fn a_typed_scenario_with_a_corrected_mistake_gives_a_fence_with_the_same_picture
     page.wait_until("the mistake is gone", "document.querySelector('.mistake:empty')");
     assert_eq!(settled(page), format!("{OWN}[[step]]\nrestart = \"B\""));
 
-    // An open list of completions would take the arrow keys.
+    // An open list of completions would take the arrow keys. A complete word has none.
     let list = "document.querySelector('.source').shadowRoot.querySelector('.cm-tooltip-autocomplete')";
-    page.wait_until("completions are offered", list);
-    page.press(keys::ESCAPE);
-    page.wait_until("they are closed", &format!("!{list}"));
+    page.wait_until("no completions are offered", &format!("!{list}"));
     // The cursor goes up into the crash.
     page.press(&keys::UP.repeat(2));
     wait_caption(page, "B goes down.");

@@ -5,6 +5,7 @@ mod branches;
 mod cluster;
 mod course;
 mod editor;
+mod editor_input;
 mod experiments;
 pub(crate) mod export;
 mod failures;

@@ -1,0 +1,76 @@
+//! The Editor keeps what an author types: line breaks, quotes, and texts beyond their tab.
+
+use super::editor::{OWN, VIEW, paste, settled, wait_caption};
+use super::visit::Visit;
+use ringside_tests::browser::{Browser, keys};
+
+/// Reloads the page as a new tab of the same browser.
+fn new_tab(page: &Browser) {
+    page.execute("sessionStorage.clear()", &[]);
+    page.reload();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_complete_word_has_no_completions_and_a_string_keeps_one_closing_quote() {
+    let visit = Visit::to("#editor");
+    let (page, list) = (&visit.page, visit.page.get("listbox", "Completions"));
+    paste(page, "ringside = 1\n[cluster]\n");
+    page.press("hinted_handoff = fals");
+    list.wait_text("false");
+    page.press("e");
+    list.wait_gone();
+    page.press(keys::ENTER);
+    page.press("quorum = \"\"");
+    page.execute(
+        &format!("{VIEW}.dispatch({{ selection: {{ anchor: {VIEW}.state.doc.length - 1 }} }})"),
+        &[],
+    );
+    page.press("stri");
+    list.wait_text("strict");
+    // A list ignores keys for a moment after it has opened, but not the pointer.
+    list.all("option").click();
+    list.wait_gone();
+    assert_eq!(settled(page), "ringside = 1\n[cluster]\nhinted_handoff = false\nquorum = \"strict\"");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn texts_outlast_their_tabs_and_no_tab_overwrites_another() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    paste(page, OWN);
+    new_tab(page);
+    assert_eq!(settled(page), OWN);
+    paste(page, "ringside = 1");
+    new_tab(page);
+    assert_eq!(settled(page), "ringside = 1");
+    page.button("Back to my text").click();
+    assert_eq!(settled(page), OWN);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_reload_with_a_mistake_keeps_the_last_valid_picture() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    paste(page, OWN);
+    wait_caption(page, "The put succeeded.");
+    settled(page);
+    paste(page, "ringside = 1\nnodse = 3");
+    page.reload();
+    page.get("alert", "").wait_text("The picture shows the last valid text.");
+    wait_caption(page, "The put succeeded.");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_fence_is_copied_without_clipboard_items() {
+    let visit = Visit::to("#editor");
+    paste(&visit.page, OWN);
+    let older = "delete window.ClipboardItem; navigator.clipboard.writeText = async (text) => { window.copied = text; }";
+    visit.page.execute(older, &[]);
+    visit.page.button("Copy fence").click();
+    visit.page.wait_until("it is copied", "window.copied?.includes('# mine')");
+}
