@@ -48,6 +48,12 @@ test("check accepts valid blocks and skips what is not a block", () => {
   assert.deepEqual([status, stderr, stdout], [0, "", "Checked 6 scenarios in 6 files: 0 errors.\n"]);
 });
 
+test("check warns of a named file without scenarios", () => {
+  write("empty.html", "<p>Text.</p>");
+  const { status, stderr } = run("check", "empty.html");
+  assert.deepEqual([status, stderr], [0, "warning: empty.html has no scenario\n"]);
+});
+
 test("check reports each mistake at its position in the file", () => {
   const withOptions = (options) => fence(`#:player ${options}\n${SCENARIO}`);
   const cases = [
@@ -64,6 +70,8 @@ test("check reports each mistake at its position in the file", () => {
     ["myst.md", `~~~{note}\n${fence(TYPO)}~~~\n`, "5:1", "nodse"],
     ["windows.md", Buffer.from(`\ufeff${fence(TYPO).replaceAll("\n", "\r\n")}`, "utf16le"), "4:1", "nodse"],
     ["sphinx.rst", `.. code-block:: ringside\n   :linenos:\n\n${indent(TYPO, "   ")}\nText.\n`, "6:4", "nodse"],
+    ["player.html", `<!-- <pre class="ringside">x</pre> -->\n<ringside-player>\n<script type="application/toml">\n${TYPO}</script></ringside-player>`, "6:1", "nodse"],
+    ["code.html", `<pre><code class="hl language-ringside">${TYPO.replace("nodse", "<b>&#110;odse</b>")}</code></pre>`, "3:1", "nodse"],
     ["version.md", fence("seed = 1\n"), "2:1", "ringside = 1"],
     ["option.md", withOptions("autoplay veiw=ring"), "2:19", "veiw"],
     ["controls.md", withOptions("controls=all"), "2:10", "transport"],

@@ -9,6 +9,7 @@ import { Cluster, ScenarioFile } from "../glue.js";
 import init from "../node.js";
 import { markdownBlocks, restructuredTextBlocks } from "./blocks.js";
 import { isCopiedSite } from "./copy.js";
+import { htmlBlocks } from "./html.js";
 import { decode, locate, messageOf, readArguments, readBytes } from "./input.js";
 
 /** HTML is among them because reveal.js has its Markdown there. */
@@ -33,8 +34,9 @@ export async function check(args) {
   for (const file of files) {
     const bytes = await readBytes(file).catch((error) => report(error, file));
     if (!bytes) continue;
-    const blocksOf = /\.rst$/i.test(file) ? restructuredTextBlocks : markdownBlocks;
-    for (const block of DOCUMENT.test(file) ? blocksOf(decode(bytes)) : [undefined]) {
+    const blocks = DOCUMENT.test(file) ? blocksIn(file, decode(bytes)) : [undefined];
+    if (blocks.length === 0 && paths.includes(file)) console.error(`warning: ${file} has no scenario`);
+    for (const block of blocks) {
       scenarios += 1;
       try {
         if (block) await checkBlock(block.lines.map(({ text }) => text).join("\n"));
@@ -46,6 +48,12 @@ export async function check(args) {
   }
   console.log(`Checked ${count(scenarios, "scenario")} in ${count(files.length, "file")}: ${count(errors, "error")}.`);
   process.exitCode = status;
+}
+
+/** @type {(file: string, document: string) => import("./blocks.js").Block[]} */
+function blocksIn(file, document) {
+  if (/\.rst$/i.test(file)) return restructuredTextBlocks(document);
+  return [...markdownBlocks(document), ...(/\.html?$/i.test(file) ? htmlBlocks(document) : [])];
 }
 
 /** @type {(number: number, noun: string) => string} */
