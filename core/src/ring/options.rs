@@ -319,7 +319,7 @@ impl fmt::Display for OptionError {
             Self::Size(size) => write!(f, "size = {size} is not from 2 to {}", RingOptions::MAX_SIZE),
             Self::Outside { position, size } => write!(
                 f,
-                "position {position} is outside the ring, which goes from 0 to {}; lower it, or raise the size",
+                "position {position} is outside the ring, which goes from 0 to {}; lower it, or raise \"size\"",
                 size - 1
             ),
             Self::Taken(position, node) => {

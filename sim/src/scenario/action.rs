@@ -87,7 +87,7 @@ fn operation(item: &Item<'_>, known: &Scope<'_>, id: &str) -> Read<Operation> {
     let context = || table.get("context").map_or(Ok(Carried::Session), |item| carried(&item, known.ops));
     let kind = match value {
         Some(value) => {
-            let value = value.short_string("a text, such as \"milk\"", Value::MAX_BYTES)?;
+            let value = value.short_content("a text, such as \"milk\"", Value::MAX_BYTES)?;
             OperationKind::Put { value: Value::new(value), context: context()? }
         }
         None if item.name() == "delete" => OperationKind::Delete { context: context()? },
@@ -107,7 +107,7 @@ fn operation(item: &Item<'_>, known: &Scope<'_>, id: &str) -> Read<Operation> {
 
 /// Reads a key of the store.
 pub(super) fn key(item: &Item<'_>) -> Read<Key> {
-    let text = item.short_string("a text, such as \"cart\"", Key::MAX_BYTES)?;
+    let text = item.short_content("a text, such as \"cart\"", Key::MAX_BYTES)?;
     if text.is_empty() {
         return Err(item.error("a key has at least one character, such as \"cart\""));
     }

@@ -148,7 +148,7 @@ fn values(item: &Item<'_>) -> Read<Vec<String>> {
     let wanted = "a list of texts, such as [\"milk\"], or [] for none";
     let elements = item.list(wanted)?;
     let mut values: Vec<&str> =
-        elements.iter().map(|element| element.string("a text")).collect::<Read<_>>()?;
+        elements.iter().map(|element| element.content("a text")).collect::<Read<_>>()?;
     values.sort_unstable();
     Ok(values.into_iter().map(str::to_owned).collect())
 }

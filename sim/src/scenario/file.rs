@@ -143,7 +143,7 @@ fn data(document: &Table<'_>, setup: &Setup) -> Read<Vec<(Key, Value)>> {
         check_room(&item, setup)?;
     }
     let read = |(start, entry): (usize, Item<'_>)| {
-        let value = entry.string("a value in quotes, such as \"milk\"")?;
+        let value = entry.content("a value in quotes, such as \"milk\"")?;
         check_value(value).map_err(|why| entry.error(why))?;
         Ok((ring::key(&entry, start)?, Value::new(value)))
     };

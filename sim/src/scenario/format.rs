@@ -23,7 +23,9 @@ const DELAY: Shape = Shape::Form(
     "\"1ms\", \"uniform 1ms 10ms\", \"exponential 5ms\", \"pareto 1ms 1.5\", \"lnkd-ssd\", \"lnkd-disk\" or \"ymmr\"",
 );
 const OP: Shape = Shape::Form("an operation's name, such as \"w1\"");
-const VALUES: Shape = Shape::List(&Shape::Text);
+/// A key or a value of the store.
+const CONTENT: Shape = Shape::Any(&[Shape::Text, Shape::Number(0, i64::MAX.unsigned_abs())]);
+const VALUES: Shape = Shape::List(&CONTENT);
 
 /// The keys of a file.
 #[must_use]
@@ -42,7 +44,7 @@ pub fn file() -> Vec<Key> {
         Key::new("until", TIME, "\"2s\"", "When the run ends.").or("once it is quiet"),
         Key::new(
             "data",
-            Shape::Map(&Shape::Text),
+            Shape::Map(&CONTENT),
             "{ cart = \"milk\" }",
             "Keys that are on all their replicas before the first step.",
         )
@@ -277,7 +279,7 @@ pub fn expected() -> Vec<Key> {
         ),
         Key::new("claim", CLAIM, "\"linearizable\"", "The property to check."),
         Key::new("verdict", VERDICT, "\"holds\"", "The expected verdict on the property."),
-        Key::new("key", Shape::Text, "\"cart\"", "The key it is about."),
+        Key::new("key", CONTENT, "\"cart\"", "The key it is about."),
         Key::new("node", NODE, "\"A\"", "The node that stores the key."),
         Key::new(
             "hints",

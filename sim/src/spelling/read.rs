@@ -77,9 +77,26 @@ impl<'t> Item<'t> {
         self.value.as_str().ok_or_else(|| self.wanted(wanted))
     }
 
+    /// A text, or a number, which stands for its text as it was typed: `1.50` is not `1.5`.
+    pub(crate) fn content(&self, wanted: impl Display) -> Read<&'t str> {
+        if !matches!(self.value, DeValue::Integer(_) | DeValue::Float(_)) {
+            return self.string(wanted);
+        }
+        let is_its = |letter: char| letter.is_ascii_alphanumeric() || "+-._".contains(letter);
+        Ok(self.text[self.start..].split(|letter| !is_its(letter)).next().unwrap_or_default())
+    }
+
+    /// A key or a value of the store, of at most `limit` bytes.
+    pub(crate) fn short_content(&self, wanted: impl Display, limit: usize) -> Read<&'t str> {
+        self.within(self.content(wanted)?, limit)
+    }
+
     /// A text of at most `limit` bytes.
     pub(crate) fn short_string(&self, wanted: impl Display, limit: usize) -> Read<&'t str> {
-        let text = self.string(wanted)?;
+        self.within(self.string(wanted)?, limit)
+    }
+
+    fn within(&self, text: &'t str, limit: usize) -> Read<&'t str> {
         if text.len() > limit {
             let size = |bytes: usize| grouped(u64::try_from(bytes).unwrap_or(u64::MAX));
             let (name, long, limit) = (self.name, size(text.len()), size(limit));

@@ -2,6 +2,8 @@
 
 /** A number with a unit, such as `"20ms"` or `"1.5s"`. */
 export type Duration = string;
+/** A key or a value of the store. A number stands for its text. */
+export type Content = string | number;
 /** A probability, such as `"1/100"` or `"1%"`. */
 export type Ratio = string;
 /** The name of a node, or its place in a key's preference list, such as `"cart#2"`. */
@@ -122,9 +124,9 @@ export interface MessageFilter {
 
 /** A request, a fault or an admin action. Set exactly one key. */
 export interface Action {
-  put?: WriteOptions & { key: string; value: string };
-  get?: ReadOptions & { key: string };
-  delete?: WriteOptions & { key: string };
+  put?: WriteOptions & { key: Content; value: Content };
+  get?: ReadOptions & { key: Content };
+  delete?: WriteOptions & { key: Content };
   workload?: "stop" | { clients?: number; rate?: number; keys?: number; zipf?: string; reads?: Ratio; for?: Duration };
   crash?: NodeName;
   restart?: NodeName | { node: NodeName; disk?: "kept" | "old" | "empty" };
@@ -169,9 +171,9 @@ export interface Hint {
 }
 
 export type Expectation = { at?: Duration } & (
-  | { op: string; outcome?: Outcome; values?: string[]; replies?: NodeName[]; hinted?: Hint[] }
+  | { op: string; outcome?: Outcome; values?: Content[]; replies?: NodeName[]; hinted?: Hint[] }
   | { claim: Property; verdict: Verdict }
-  | { key: string; node: NodeName; values: string[] }
+  | { key: Content; node: NodeName; values: Content[] }
   | { hints: number }
 );
 
@@ -183,7 +185,7 @@ export interface Scenario extends ClusterSetup {
   seed?: number;
   until?: Duration;
   /** Keys that are on all their replicas before the first step. */
-  data?: Record<string, string>;
+  data?: Record<string, Content>;
   /** This many further keys, stored before the first step. */
   filler?: number;
   cluster?: ClusterSetup;

@@ -31,7 +31,7 @@ fn get() -> Vec<Key> {
 fn request() -> Vec<Key> {
     vec![
         Key::new("id", Shape::Text, "\"w1\"", "The name of the operation.").or("`op1`, `op2` …"),
-        Key::new("key", Shape::Text, "\"cart\"", "The key."),
+        Key::new("key", super::CONTENT, "\"cart\"", "The key."),
         Key::new("via", NODE, "\"A\"", "The node that is asked.").or("the first replica"),
         Key::new("client", Shape::Text, "\"alice\"", "The client that sends the request.").or("`client`"),
     ]
@@ -59,7 +59,7 @@ pub fn of_requests() -> Vec<Key> {
 /// The keys of a put.
 #[must_use]
 pub fn put() -> Vec<Key> {
-    [delete(), vec![Key::new("value", Shape::Text, "\"milk\"", "The value.")]].concat()
+    [delete(), vec![Key::new("value", super::CONTENT, "\"milk\"", "The value.")]].concat()
 }
 
 /// Faults of nodes.

@@ -239,7 +239,7 @@ fn mistakes_in_actions_have_a_place_and_a_hint() {
         ("link = ‸{ cut = true }", "needs \"from\" and \"to\""),
         ("skew = ‸{}", "needs \"node\" and \"by\""),
         ("put = ‸{ key = \"k\" }", "\"put\" needs \"value\": write value = \"milk\""),
-        ("put = { key = \"k\", value = ‸1 }", "\"value\" must be a text, such as \"milk\", not 1"),
+        ("put = { key = \"k\", value = ‸true }", "\"value\" must be a text, such as \"milk\", not true"),
         ("put = { ‸kye = \"k\", value = \"v\" }", "did you mean \"key\"?"),
         ("get = { key = \"k\", ‸context = \"none\" }", "the keys are id, key, via, client"),
         ("get = { key = ‸\"\" }", "a key has at least one character"),

@@ -71,6 +71,15 @@ fn lost_filler_is_a_lost_write() {
 }
 
 #[test]
+fn a_number_stands_for_its_text_as_a_key_or_a_value() {
+    let keys = |quote: &str| {
+        "data = { k = `120` }\nstep = [{ put = { key = `7`, value = `-1.50` } }]\nexpect = [{ key = `7`, node = 'A', values = [`1e3`] }]"
+            .replace('`', quote)
+    };
+    assert_eq!(file(&keys("")), file(&keys("'")));
+}
+
+#[test]
 fn a_salt_moves_the_hashed_tokens() {
     assert_ne!(file("cluster.salt = 1").ring().tokens(), file("").ring().tokens());
     assert_eq!(file("cluster.salt = 0"), file(""));
@@ -98,7 +107,7 @@ fn mistakes_have_their_place() {
         ("lesson.stop = [{ at = '1ms', versus = 'r=4' }]", "2:39: "),
         ("lesson = { takeaways = [], stop = [{ at = '1ms' }] }", "2:24: a lesson has 1 to 5 takeaways"),
         ("data = { '' = 'a' }", "2:10: a key has at least one character"),
-        ("data = { k = 1 }", "2:14: \"k\" must be a value in quotes"),
+        ("data = { k = true }", "2:14: \"k\" must be a value in quotes"),
         (
             "step = [{ after = 'r', heal = true }, { get = { id = 'r', key = 'k' } }]",
             "2:19: \"r\" would wait for itself",
