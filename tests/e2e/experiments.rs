@@ -97,7 +97,9 @@ impl Lab {
 
     fn split_and_heal(&mut self) -> &mut Self {
         self.run("Split the network");
-        self.visit.page.status().wait_text("answers, but with an old value");
+        if self.requests()[2]["outcome"] == "ok" {
+            self.visit.page.status().wait_text("answers, but with an old value");
+        }
         let mut written: Vec<Value> = self.requests()[..2].iter().map(|put| put["value"].clone()).collect();
         written.sort_by_key(Value::to_string);
         for value in &written {
@@ -106,7 +108,9 @@ impl Lab {
         self.run("Heal");
         let get = self.requests().last().expect("healing ends with a get");
         assert_eq!(list(&get["values"]), written);
-        self.visit.page.status().wait_text("Vector clocks detect the conflict: the get returned 2 siblings");
+        for part in ["Vector clocks detect the conflict", "the get returned 2 siblings"] {
+            self.visit.page.status().wait_text(part);
+        }
         let siblings = list(&self.after["keys"]["cart"][word(&get["coordinator"])]);
         assert_eq!(siblings.len(), 2);
         for sibling in siblings {

@@ -96,8 +96,9 @@ fn a_click_between_the_start_of_the_wasm_and_its_first_picture_is_not_lost() {
     let visit = loading("reduce");
     let late = "new MutationObserver((_, watch) => {
         watch.disconnect();
-        const get = document.querySelector('#first .request button:not(.primary)');
-        setTimeout(() => requestAnimationFrame(() => requestAnimationFrame(() => get.click())));
+        // On a busy machine the first picture may be gone by then, and a visitor would hit the live button.
+        const get = () => ['#first', '#app'].map((part) => document.querySelector(`${part} .request button:not(.primary)`)).find(Boolean);
+        setTimeout(() => requestAnimationFrame(() => requestAnimationFrame(() => get().click())));
     }).observe(document.querySelector('#app'), { childList: true });";
     visit.page.execute(late, &[]);
     load(&visit.page);

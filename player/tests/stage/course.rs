@@ -206,6 +206,14 @@ fn a_node_that_has_left_is_drawn_as_no_member() {
 }
 
 #[test]
+fn the_gossip_lesson_shows_that_the_resumed_node_is_up_again() {
+    let mut session = open("gossip");
+    session.do_task(2, true);
+    let (view, shown) = picture(&session);
+    assert!(view == StageView::GOSSIP && shown.starts_with("0 of 3 suspect E"), "{shown}");
+}
+
+#[test]
 fn the_first_lesson_speaks_of_no_quorum() {
     let mut session = open("hash-ring");
     for _ in 0..session.lesson().unwrap().stops.len() {

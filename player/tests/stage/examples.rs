@@ -182,7 +182,8 @@ fn small_trees_are_drawn_whole_and_more_hashes_than_keys_are_no_saving() {
         let session = repaired(&format!(", merkle = {{ width = {width}, depth = {depth} }}"));
         assert!(said(&session).contains(&format!(" {} hashes compared and 1 key sent", 1 + width * depth)));
         let is_hash = |text: &&String| {
-            *text == "–" || text.len() > 1 && text.bytes().all(|byte| byte.is_ascii_hexdigit())
+            let text = text.trim_start_matches("was ");
+            text == "–" || text.len() > 1 && text.bytes().all(|byte| byte.is_ascii_hexdigit())
         };
         let hashes = texts(&session, StageView::MERKLE).iter().filter(is_hash).count();
         let in_the_rule = 1 + width.min(3);

@@ -125,8 +125,8 @@ fn plan(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
     })
 }
 
-/// Why a request has this coordinator, as a clause after `joint`; empty without one.
-fn why_it(view: &View<'_>, op: &Op, joint: &str) -> String {
+/// Why a request has this coordinator, as a clause after a colon; empty without one.
+fn why_it(view: &View<'_>, op: &Op) -> String {
     let (node, replicas, _) = plan(view, op);
     let why = match (op.kind.is_write(), replicas.contains(&node)) {
         _ if replicas.is_empty() => return String::new(),
@@ -136,7 +136,7 @@ fn why_it(view: &View<'_>, op: &Op, joint: &str) -> String {
         (true, true) => "a replica coordinates a write",
         (true, false) => "it stands in for a replica",
     };
-    format!("{joint}{why}")
+    format!(": {why}")
 }
 
 fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
@@ -153,13 +153,13 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
     let flaw = Flaw::of(view.recording, op).filter(|_| is_reached && phase == Phase::Answer);
     match phase {
         Phase::Asks if node == op.via => {
-            format!("{client} asks the coordinator, {coordinator}{}", why_it(view, op, ": "))
+            format!("{client} asks the coordinator, {coordinator}{}", why_it(view, op))
         }
         Phase::Asks => {
             format!(
                 "{client} asks {}, which forwards to {coordinator}{}",
                 view.label(op.via),
-                why_it(view, op, ": ")
+                why_it(view, op)
             )
         }
         Phase::Preference => format!("Preference list: {}", names(&replicas)),
@@ -213,7 +213,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
         }
         Phase::Asks if node == op.via => Sentence::new(
             asks,
-            format!("It asks {}, which coordinates the request{}.", view.name(node), why_it(view, op, ": ")),
+            format!("It asks {}, which coordinates the request{}.", view.name(node), why_it(view, op)),
         ),
         Phase::Asks => Sentence::new(
             asks,
@@ -221,7 +221,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
                 "It asks {}, which forwards the request to the coordinator {}{}.",
                 view.name(op.via),
                 view.name(node),
-                why_it(view, op, ": ")
+                why_it(view, op)
             ),
         ),
         Phase::Preference => Sentence::new(

@@ -31,6 +31,7 @@ impl Scene<'_> {
             _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
             _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,
             Subject::Cluster if lesson.is_none() && self.spreads_request() => StageView::GOSSIP,
+            Subject::Cluster if self.ends_suspicion() => StageView::GOSSIP,
             Subject::Exchange(_) => StageView::MERKLE,
             Subject::Suspicion(_) => StageView::GOSSIP,
             Subject::Rebalance(_) => StageView::REBALANCING,
@@ -46,6 +47,13 @@ impl Scene<'_> {
             }
             Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Handoff(_) => home,
         }
+    }
+
+    /// Whether a lesson resumes the node whose silence it was just about.
+    fn ends_suspicion(&self) -> bool {
+        let Some(Act::Resume(node)) = self.action() else { return false };
+        let before = self.story.at(self.beat.position.saturating_sub(1));
+        self.view.recording.scenario().lesson.is_some() && before.subject == Subject::Suspicion(*node)
     }
 
     /// Whether the beat is a manual request to join, which gossip now spreads.

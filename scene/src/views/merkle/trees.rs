@@ -286,7 +286,10 @@ fn leaf(
     let (mono, small) = (Lettering::plain(grid.letters - 0.5).mono(), Lettering::plain(grid.letters - 1.0));
     let hash = replicas.hash(side, replicas.shape.depth(), bucket);
     // The hash is the one that was compared, while the value below it is the repaired one.
-    let is_outdated = exchange.repaired.iter().any(|(on, key)| *on == side && replicas.keys_of(bucket).any(|own| own == key));
+    let is_outdated = exchange
+        .repaired
+        .iter()
+        .any(|(on, key)| *on == side && replicas.keys_of(bucket).any(|own| own == key));
     let hash = format!("{}{}", if is_outdated { "was " } else { "" }, short(hash));
     marks.push(Mark::text(at.moved(0.0, grid.letters * 2.3), hash, small.mono(), Ink::Muted));
     let Some(key) = replicas.keys_of(bucket).find(|key| replicas.differs(key)) else { return };

@@ -76,7 +76,9 @@ pub(super) fn beside(
     let first = match movement.total.div_ceil(movement.keys.max(1)) {
         1 => vec!["A dot is a key, at the position of its hash.".to_owned()],
         n => vec![
-            format!("A key’s position is its hash. Its {n} dots are its copies, on the next {n} nodes clockwise."),
+            format!(
+                "A key’s position is its hash. Its {n} dots are its copies, on the next {n} nodes clockwise."
+            ),
             format!("A key’s position is its hash. Its {n} copies are {n} dots."),
         ],
     };

@@ -3,6 +3,7 @@
 use super::bars::{per_node, ring_shares};
 use super::{balance, copies, curve, is_loaded, movement};
 use crate::draw::parts::{chip, headline, is_narrow};
+use crate::facts::balance::Balance;
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::mark::{Ink, Lettering, Mark, Point, arrowhead};
 use crate::messages::{Course, Stand};
@@ -54,7 +55,9 @@ fn layout(scene: &Scene<'_>, size: Size) -> Layout {
     }
     let (explains, moved) = (scene.explains() && height >= TALL, movement(scene));
     let compares = |moved: &Movement| moved.shares().is_some() && moved.phase(view) != Phase::Aborted;
-    let has_curve = explains && balance(scene).is_some() && (moved.is_none() || !is_narrow(size));
+    // Beside a membership change, the curve is there only for the slider of hashed rings.
+    let suits = |balance: Balance| moved.is_none() || !is_narrow(size) && !balance.is_placed;
+    let has_curve = explains && balance(scene).is_some_and(suits);
     let (dial, mut bars, twin) = if explains && moved.as_deref().is_some_and(compares) {
         side_by_side(view, size)
     } else {

@@ -125,7 +125,8 @@ pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
         }
         // When a get is shown, late acks of the put are omitted: "acked late" would not say which request it refers to.
         // At the coordinator of a failed get, "answered" would contradict the verdict.
-        let is_refused = !op.kind.is_write() && op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok);
+        let is_refused =
+            !op.kind.is_write() && op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok);
         let responded = counted.iter().chain(late.iter().filter(|_| is_current));
         for node in responded.filter(|node| !is_refused || **node != progress.coordinator) {
             roles.entry(*node).or_default().did.push((verb, op.kind.name(), counted.contains(node)));
