@@ -47,7 +47,7 @@ impl Session {
         self.playback.narrate_event(&self.run, true);
     }
 
-    /// The position of the scenario's last step. A playground begins there: the steps before it preload the store.
+    /// The position of the scenario's last step. A playground begins there.
     pub fn last_step(&self) -> Option<u64> {
         let last = self.recording().scenario().steps.len().checked_sub(1)? as u32;
         let mut acts = self.recording().trace().acts();

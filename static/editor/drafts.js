@@ -13,7 +13,7 @@ export class Drafts {
   areKept = true;
   /** @type {string | undefined} The last fence that had a picture. */
   valid;
-  /** @type {string | undefined} The typed text's key in the archive. A page removes only keys that it has made itself. */
+  /** @type {string | undefined} The typed text's key in the archive, once this page has stored it. */
   #archivedAs;
 
   constructor() {

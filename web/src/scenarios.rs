@@ -117,7 +117,7 @@ pub(crate) fn empty() -> ScenarioFile {
     ScenarioFile::default().edited(|scenario| "Sandbox".clone_into(&mut scenario.title))
 }
 
-/// Whether it is a playground: all its steps but the last only preload the store.
+/// Whether it is a playground, which opens on its last step.
 pub(crate) fn is_playground(name: Option<&str>) -> bool {
     name.map(current) == Some(PLAYGROUND)
 }
