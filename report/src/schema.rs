@@ -45,6 +45,8 @@ fn property(name: &str, key: &Key) -> Json {
 
 fn shape(shape: &Shape) -> Json {
     match shape {
+        Shape::Form(format::DECIMAL) => json!({ "type": "number" }),
+        Shape::Form(format::UNSIGNED) => json!({ "type": "number", "minimum": 0 }),
         Shape::Text | Shape::Form(_) => json!({ "type": "string" }),
         Shape::Number(least, most) => {
             json!({ "type": ["integer", "string"], "pattern": "^[0-9]+$", "minimum": least, "maximum": most })

@@ -50,6 +50,7 @@ pub mod hints;
 pub mod import;
 pub mod labels;
 pub mod lesson;
+pub mod look;
 pub mod names;
 pub mod predict;
 pub mod preset;

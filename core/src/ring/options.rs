@@ -43,6 +43,8 @@ pub struct RingOptions {
     merkle: Option<Shape>,
     /// Moves into the layout of a ring that is made with these options.
     salt: Option<u64>,
+    /// Whether the size and the positions count thousandths.
+    thousandths: bool,
 }
 
 /// Why a ring option was rejected.
@@ -146,6 +148,13 @@ impl RingOptions {
         Self { salt: (salt > 0).then_some(salt), ..self }
     }
 
+    /// Makes the size and all positions count thousandths, for positions with decimals: 70,500 then stands for 70.5. Keys that
+    /// are not placed are hashed to multiples of 1,000.
+    #[must_use]
+    pub fn in_thousandths(self) -> Self {
+        Self { thousandths: true, ..self }
+    }
+
     /// Retains only the placed tokens and token counts of nodes whose name satisfies `keeps`.
     #[must_use]
     pub fn for_nodes(mut self, keeps: &dyn Fn(&str) -> bool) -> Self {
@@ -171,6 +180,19 @@ impl RingOptions {
     #[must_use]
     pub const fn size(&self) -> Option<u64> {
         self.size
+    }
+
+    /// The number of whole positions that count as 1: 1,000 after [`RingOptions::in_thousandths`], otherwise 1.
+    #[must_use]
+    pub const fn unit(&self) -> u64 {
+        if self.thousandths { 1_000 } else { 1 }
+    }
+
+    /// A whole position or the size as a number for people: `70`, or `70.5` if it counts thousandths.
+    #[must_use]
+    pub fn number(&self, position: u64) -> String {
+        let (whole, part) = (position / self.unit(), position % self.unit());
+        alloc::format!("{whole}.{part:03}").trim_end_matches('0').trim_end_matches('.').into()
     }
 
     /// The placed tokens, each with its node, in the order of their positions.
@@ -234,16 +256,20 @@ impl RingOptions {
 
     fn position(&self, key: &Key) -> u64 {
         let placed = self.keys.binary_search_by(|(other, _)| other.cmp(key));
-        self.to_ring(placed.map_or_else(|_| self.to_whole(hash::position(key)), |at| self.keys[at].1))
+        let hashed = |_| self.to_whole(hash::position(key)) / self.unit() * self.unit();
+        self.to_ring(placed.map_or_else(hashed, |at| self.keys[at].1))
     }
 }
 
 impl Hash for RingOptions {
     /// Rings are part of trace digests, so any option added later must be hashed only when set.
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self { size, tokens, vnodes, keys, merkle, salt } = self;
+        let Self { size, tokens, vnodes, keys, merkle, salt, thousandths } = self;
         (size, tokens, vnodes, keys, merkle).hash(state);
         salt.iter().for_each(|salt| salt.hash(state));
+        if *thousandths {
+            self.unit().hash(state);
+        }
     }
 }
 
@@ -270,6 +296,7 @@ impl Optional {
             keys: Vec::new(),
             merkle: None,
             salt: None,
+            thousandths: false,
         };
         self.0.as_deref().unwrap_or(&NONE)
     }

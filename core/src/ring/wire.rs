@@ -39,6 +39,7 @@ enum Choice {
     Vnodes(String, u32),
     Key(Key, u64),
     Merkle { width: u32, depth: u32 },
+    Thousandths,
 }
 
 fn choices(options: &RingOptions) -> Vec<Choice> {
@@ -47,6 +48,7 @@ fn choices(options: &RingOptions) -> Vec<Choice> {
     all.extend(options.vnodes().map(|(node, count)| Choice::Vnodes(node.into(), count)));
     all.extend(options.keys().map(|(key, position)| Choice::Key(key.clone(), position)));
     all.extend(options.merkle().map(|shape| Choice::Merkle { width: shape.width(), depth: shape.depth() }));
+    all.extend((options.unit() > 1).then_some(Choice::Thousandths));
     all
 }
 
@@ -56,6 +58,7 @@ fn chosen(options: RingOptions, choice: Choice) -> Result<RingOptions, &'static 
         Choice::Token(node, position) => options.with_token(&node, position),
         Choice::Vnodes(node, count) => options.with_vnodes(&node, count),
         Choice::Key(key, position) => options.with_key(key, position),
+        Choice::Thousandths => Ok(options.in_thousandths()),
         Choice::Merkle { width, depth } => Ok(options
             .with_merkle(Shape::new(width, depth).ok_or("a Merkle tree is 2 to 16 wide and 1 to 4 deep")?)),
     };

@@ -151,10 +151,8 @@ impl Twin {
         let expectations = original.scenario().expectations.clone();
         let file = &original.file;
         let file = versus.ring().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring.clone()));
-        let mut run = Recording::open(
-            file.with_scenario(Scenario { setup, expectations, ..Scenario::default() }),
-            Vec::new(),
-        );
+        let stepless = file.with_scenario(Scenario { setup, expectations, ..Scenario::default() });
+        let mut run = Recording::open(stepless.with_look(file.look().clone()), Vec::new());
         if original.head.remembers_messages() {
             run.head.remember_messages();
             run.checkpoints[0].world = run.head.clone().into();

@@ -6,8 +6,8 @@ use super::read::{Item, Read, Table, grouped, mistake};
 use super::step::{self, MAX_STEPS, Steps};
 use super::text::quoted;
 use super::{
-    Expectation, Extras, Scenario, ScenarioError, ScenarioFile, cluster, expect, format, lesson, network,
-    ring, source, typing,
+    Expectation, Extras, Scenario, ScenarioError, ScenarioFile, cluster, expect, format, lesson, look,
+    network, ring, source, typing,
 };
 use crate::recording::check_value;
 use crate::setup::Setup;
@@ -130,6 +130,7 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
         extras.lesson = raw.extras(&ScenarioFile::new(cluster, extras.clone()))?;
     }
     let scenario = Scenario { title, about, setup, until, steps, expectations, lesson };
+    extras.look = look::read(document, &scenario, &extras)?;
     Ok((ScenarioFile::new(scenario, extras), written))
 }
 
@@ -169,7 +170,7 @@ fn check_room(preloaded: &Item<'_>, setup: &Setup) -> Read<()> {
 }
 
 /// The elements of an array of tables.
-fn tables<'t>(document: &Table<'t>, name: &'static str, most: usize) -> Read<Vec<Item<'t>>> {
+pub(super) fn tables<'t>(document: &Table<'t>, name: &'static str, most: usize) -> Read<Vec<Item<'t>>> {
     let Some(item) = document.get(name) else { return Ok(Vec::new()) };
     let items = item.list(format_args!("a list of tables: write [[{name}]], in two brackets, above each"))?;
     if let Some(past) = items.get(most) {

@@ -6,6 +6,7 @@ pub use actions::*;
 
 use crate::claim::{Claim, Verdict};
 use crate::lesson::Lesson;
+use crate::look::Side;
 use crate::preset::Store;
 use crate::setup::Setup;
 use crate::trace::OpOutcome;
@@ -23,8 +24,13 @@ const DELAY: Shape = Shape::Form(
     "\"1ms\", \"uniform 1ms 10ms\", \"exponential 5ms\", \"pareto 1ms 1.5\", \"lnkd-ssd\", \"lnkd-disk\" or \"ymmr\"",
 );
 const OP: Shape = Shape::Form("an operation's name, such as \"w1\"");
+/// The [`Shape::Form`] of any number, for which [`Shape`] has no variant.
+pub const DECIMAL: &str = "a number";
+/// Likewise, of a number that is not negative.
+pub const UNSIGNED: &str = "a number from 0";
 /// A key or a value of the store.
-const CONTENT: Shape = Shape::Any(&[Shape::Text, Shape::Number(0, i64::MAX.unsigned_abs())]);
+const CONTENT: Shape = Shape::Any(&[Shape::Text, Shape::Form(DECIMAL)]);
+const POSITION: Shape = Shape::Form(UNSIGNED);
 const VALUES: Shape = Shape::List(&CONTENT);
 
 /// The keys of a file.
@@ -34,6 +40,8 @@ pub fn file() -> Vec<Key> {
         Key::new("ringside", Shape::Number(1, 1), "1", "The version of the format."),
         Key::new("title", Shape::Text, "\"A stale read\"", "The title."),
         Key::new("about", Shape::Text, "\"Bob reads too soon.\"", "What it shows, in Markdown."),
+        Key::new("lang", Shape::Text, "\"de\"", "The language of your texts, for screen readers and fonts.")
+            .see("words"),
         Key::new(
             "seed",
             Shape::Number(0, i64::MAX.unsigned_abs()),
@@ -74,6 +82,17 @@ pub fn file() -> Vec<Key> {
             "",
             "Where playing pauses, what is asked there, and what the visitor does.",
         ),
+        Key::new("callout", Shape::List(&Shape::Table(callout)), "[]", "Your own notes in the picture.")
+            .see("callouts"),
+        Key::new(
+            "words",
+            Shape::Map(&Shape::Text),
+            "{ stale = \"veraltet\" }",
+            "Other texts for built-in labels.",
+        )
+        .see("words"),
+        Key::new("colours", Shape::Table(colours), "{ ground = \"none\" }", "The colours of the picture.")
+            .see("colours"),
     ]
 }
 
@@ -153,7 +172,6 @@ pub fn merkle() -> Vec<Key> {
 /// The keys of `[ring]`.
 #[must_use]
 pub fn ring() -> Vec<Key> {
-    const POSITION: Shape = Shape::Number(0, RingOptions::MAX_SIZE - 1);
     const TOKENS: Shape = Shape::Map(&Shape::Any(&[POSITION, Shape::List(&POSITION)]));
     vec![
         Key::new(
@@ -163,8 +181,45 @@ pub fn ring() -> Vec<Key> {
             "The number of positions, which count from 0.",
         )
         .or("100"),
-        Key::new("tokens", TOKENS, "{ A = 10, B = [30, 70] }", "The positions of nodes.").or("hashed"),
+        Key::new(
+            "tokens",
+            TOKENS,
+            "{ A = 10, B = [30, 70] }",
+            "The positions of nodes, with up to three decimals.",
+        )
+        .or("hashed"),
         Key::new("keys", Shape::Map(&POSITION), "{ cart = 38 }", "The positions of keys.").or("hashed"),
+    ]
+}
+
+/// The keys of a callout.
+#[must_use]
+pub fn callout() -> Vec<Key> {
+    const MOMENT: Shape = Shape::Form("a time, such as \"20ms\", or an operation's name for its end");
+    const SIDE: Shape = Shape::Words(|| Side::WORDS.map(|(word, _)| word).to_vec());
+    vec![
+        Key::new("node", NODE, "\"A\"", "The node that it points at."),
+        Key::new("token", POSITION, "29", "Or a token of `[ring]`, by its position."),
+        Key::new("key", CONTENT, "\"cart\"", "Or a key."),
+        Key::new("op", OP, "\"w1\"", "Or a request."),
+        Key::new("client", Shape::Text, "\"Bob\"", "Or a client."),
+        Key::new("datacenter", Shape::Text, "\"west\"", "Or a datacenter."),
+        Key::new("text", Shape::Text, "\"in **both** quorums\"", "Inline Markdown, at most 200 bytes."),
+        Key::new("from", MOMENT, "\"20ms\"", "When it appears.").or("the beginning"),
+        Key::new("until", MOMENT, "\"2s\"", "When it disappears.").or("never"),
+        Key::new("side", SIDE, "\"right\"", "The side of a comparison that has it.").or("\"left\""),
+    ]
+}
+
+/// The keys of `[colours]`.
+#[must_use]
+pub fn colours() -> Vec<Key> {
+    const COLOUR: Shape = Shape::Form("a hexadecimal colour, such as \"#d62828\"");
+    const GROUND: Shape = Shape::Form("a hexadecimal colour, or \"none\" for a transparent figure");
+    vec![
+        Key::new("nodes", Shape::Map(&COLOUR), "{ A = \"#d62828\" }", "The fill of each listed node."),
+        Key::new("ground", GROUND, "\"#ffffff\"", "The background."),
+        Key::new("ink", COLOUR, "\"#222222\"", "Text and lines."),
     ]
 }
 
@@ -320,7 +375,7 @@ pub fn lesson() -> Vec<Key> {
 }
 
 /// The names of the views that a stop can ask for.
-pub(crate) const VIEWS: [&str; 10] = [
+pub(crate) const VIEWS: [&str; 11] = [
     "ring",
     "cluster",
     "quorum",
@@ -331,6 +386,7 @@ pub(crate) const VIEWS: [&str; 10] = [
     "rebalancing",
     "members",
     "charts",
+    "overlap",
 ];
 
 /// The keys of a stop.

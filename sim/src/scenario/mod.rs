@@ -9,6 +9,7 @@ mod file;
 pub mod format;
 mod lesson;
 mod load;
+mod look;
 mod manual;
 mod network;
 mod nodes;

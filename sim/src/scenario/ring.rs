@@ -23,32 +23,70 @@ pub(super) fn placed<'t>(ring: Option<&Table<'t>>) -> Read<Vec<(usize, Item<'t>)
 
 /// Reads `[ring]`, once the nodes are known.
 pub(super) fn read(ring: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
-    let size = ring
-        .get("size")
-        .map_or(Ok(RingOptions::DEFAULT_SIZE), |item| item.number(2..=RingOptions::MAX_SIZE))?;
-    options = options.with_size(size).map_err(|error| ring.error(error))?;
+    let mut tokens = Vec::new();
     for (start, entry) in placed(Some(ring))? {
         topology::check_known(&entry, start, "tokens", setup)?;
         let positions = if entry.is_list() { entry.list(TOKENS)? } else { vec![entry] };
         if positions.is_empty() {
             return Err(entry.error("a node needs a token: give it a position, such as 10"));
         }
-        for item in positions {
-            let position = position(&item, size)?;
-            options = options.with_token(entry.name(), position).map_err(|error| item.error(error))?;
-        }
+        tokens.extend(positions);
     }
     let keys = ring.get("keys").map(|item| item.entries("a table such as { cart = 38 }")).transpose()?;
-    for (start, item) in keys.unwrap_or_default() {
-        let position = position(&item, size)?;
-        options = options.with_key(key(&item, start)?, position).map_err(|error| item.error(error))?;
+    let keys = keys.unwrap_or_default();
+    let has_decimals = |item: &Item<'_>| thousandths(item).is_some_and(|number| number % 1_000 > 0);
+    if tokens.iter().chain(keys.iter().map(|(_, item)| item)).any(has_decimals) {
+        options = options.in_thousandths();
+    }
+    let unit = options.unit();
+    let size = ring
+        .get("size")
+        .map_or(Ok(RingOptions::DEFAULT_SIZE), |item| item.number(2..=RingOptions::MAX_SIZE / unit))?;
+    options = options.with_size(size * unit).map_err(|error| ring.error(error))?;
+    for item in tokens {
+        let at = position(&item, &options, size)?;
+        if let Some((node, _)) = options.tokens().find(|(_, taken)| *taken == at) {
+            let at = options.number(at);
+            return Err(item.error(format_args!(
+                "position {at} is a token of {node} already; each token needs its own"
+            )));
+        }
+        options = options.with_token(item.name(), at).map_err(|error| item.error(error))?;
+    }
+    for (start, item) in keys {
+        let at = position(&item, &options, size)?;
+        options = options.with_key(key(&item, start)?, at).map_err(|error| item.error(error))?;
     }
     Ok(options)
 }
 
-/// A number that is too large is left to the options, whose error says more.
-fn position(item: &Item<'_>, size: u64) -> Read<u64> {
-    item.number(0..=u64::MAX).or_else(|_| item.number(0..=size - 1))
+/// A number with up to three decimals, in thousandths.
+fn thousandths(item: &Item<'_>) -> Option<u64> {
+    if let Ok(whole) = item.number(0..=u64::MAX / 1_000) {
+        return Some(whole * 1_000);
+    }
+    let (whole, part) = item.digits()?.split_once('.')?;
+    let part = Some(part.trim_end_matches('0')).filter(|part| part.len() <= 3)?;
+    format!("{whole}{part:0<3}").parse().ok()
+}
+
+/// A number as a whole position of this ring, which it may lie outside of.
+pub(super) fn given_position(item: &Item<'_>, options: &RingOptions) -> Option<u64> {
+    let each = 1_000 / options.unit();
+    thousandths(item).filter(|number| number % each == 0).map(|number| number / each)
+}
+
+fn position(item: &Item<'_>, options: &RingOptions, size: u64) -> Read<u64> {
+    let wanted =
+        || item.wanted(format_args!("a number from 0 to below \"size\" ({size}), with up to three decimals"));
+    let at = given_position(item, options).ok_or_else(wanted)?;
+    if at < size * options.unit() {
+        return Ok(at);
+    }
+    let [at, last] = [at, size * options.unit() - 1].map(|at| options.number(at));
+    Err(item.error(format_args!(
+        "position {at} is outside the ring, which goes from 0 to {last}; lower it, or raise \"size\""
+    )))
 }
 
 /// The key of the store that names an entry of a table.

@@ -2,6 +2,7 @@
 
 use super::{Scenario, When};
 use crate::lesson::Lesson;
+use crate::look::{Look, Words};
 use crate::setup::Setup;
 use ringside_core::ring::{Placement, RingOptions};
 use ringside_core::{Key, Ring, Span, Value};
@@ -42,6 +43,7 @@ pub(crate) struct Extras {
     /// The number of further preloaded keys.
     pub(crate) filler: u32,
     pub(crate) lesson: LessonExtras,
+    pub(crate) look: Look,
 }
 
 impl Extras {
@@ -83,6 +85,7 @@ impl ScenarioFile {
             (extras.data, extras.filler) = (Vec::new(), 0);
         }
         extras.lesson.fit(scenario.lesson.as_ref());
+        extras.look = std::mem::take(&mut extras.look).fitted(&scenario, &extras);
         Self { scenario: Arc::new(scenario), extras: Arc::new(extras) }
     }
 
@@ -114,6 +117,26 @@ impl ScenarioFile {
     #[must_use]
     pub fn filler(&self) -> u32 {
         self.extras.filler
+    }
+
+    /// The author's callouts, words, colours and language.
+    #[must_use]
+    pub fn look(&self) -> &Look {
+        &self.extras.look
+    }
+
+    /// A copy with other words.
+    #[must_use]
+    pub fn with_words(&self, words: Words) -> Self {
+        self.with_look(Look { words, ..self.look().clone() })
+    }
+
+    /// A copy with another look. Unlike [`ScenarioFile::edited`], this keeps callouts whose subject is not among the steps.
+    pub(crate) fn with_look(&self, look: Look) -> Self {
+        Self {
+            scenario: Arc::clone(&self.scenario),
+            extras: Arc::new(Extras { look, ..Extras::clone(&self.extras) }),
+        }
     }
 
     /// The sentences on which its lesson ends.
@@ -181,7 +204,7 @@ impl ScenarioFile {
 
     /// The scenario, if it represents the whole file; otherwise the first setting that it lacks.
     pub(crate) fn into_scenario(self) -> Result<Scenario, &'static str> {
-        let Extras { ring, data, filler, lesson } = &*self.extras;
+        let Extras { ring, data, filler, lesson, look } = &*self.extras;
         let newer = [
             (ring.size().is_some(), "[ring]"),
             (ring.vnodes().next().is_some(), "\"vnodes\" per node"),
@@ -192,6 +215,7 @@ impl ScenarioFile {
             (!lesson.takeaways.is_empty(), "\"takeaways\""),
             (!lesson.views.is_empty(), "a stop with \"view\""),
             (!lesson.versus.is_empty(), "a stop with \"versus\""),
+            (*look != Look::default(), "callouts, words, colours or a language"),
             (self.scenario.steps.iter().any(|step| step.when.pause().is_some()), "a step without a time"),
         ];
         match newer.into_iter().find(|(has, _)| *has) {

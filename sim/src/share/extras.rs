@@ -4,11 +4,13 @@
 //! further kind takes a further tag.
 
 use super::Damaged;
-use super::code::{Code, Reader, variants};
+use super::code::{Code, Reader, fields, variants};
 use crate::lesson::Lesson;
+use crate::look::{Callout, Ground, Look, Side, Target, Words, check_lang};
 use crate::recording::{check_key, check_value};
 use crate::scenario::format::VIEWS;
 use crate::scenario::{Extras, LessonExtras, ScenarioFile};
+use crate::setup::Setup;
 use ringside_core::merkle::Shape;
 use ringside_core::{Key, Value};
 
@@ -24,6 +26,19 @@ enum Setting {
     Versus(u32, String),
     Filler(u32),
     Salt(u64),
+    Thousandths,
+    Look(Addition),
+}
+
+/// A part of a [`Look`].
+enum Addition {
+    Lang(String),
+    Callout(Callout),
+    Word(String, String),
+    Node(String, u32),
+    /// `None` is transparent.
+    Ground(Option<u32>),
+    Ink(u32),
 }
 
 variants! {
@@ -39,12 +54,39 @@ variants! {
         8 => Versus(stop, settings),
         9 => Filler(keys),
         10 => Salt(salt),
+        11 => Thousandths,
+        12 => Look(addition),
     }
+    Addition {
+        0 => Lang(tag),
+        1 => Callout(callout),
+        2 => Word(label, text),
+        3 => Node(name, colour),
+        4 => Ground(colour),
+        5 => Ink(colour),
+    }
+    Target {
+        0 => Node(name),
+        1 => Token(position),
+        2 => Key(key),
+        3 => Op(id),
+        4 => Client(name),
+        5 => Datacenter(name),
+    }
+    Side {
+        0 => Left,
+        1 => Right,
+        2 => Both,
+    }
+}
+
+fields! {
+    Callout { target, text, from, until, side }
 }
 
 impl Code for Extras {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { ring, data, filler, lesson } = self;
+        let Self { ring, data, filler, lesson, look } = self;
         let mut add = |setting: Setting| setting.write(out);
         ring.size().into_iter().for_each(|size| add(Setting::Size(size)));
         ring.tokens().for_each(|(node, position)| add(Setting::Token(node.to_owned(), position)));
@@ -57,6 +99,8 @@ impl Code for Extras {
         lesson.takeaways.iter().for_each(|text| add(Setting::Takeaway(text.clone())));
         lesson.views.iter().for_each(|(stop, name)| add(Setting::View(*stop, (*name).to_owned())));
         lesson.versus.iter().for_each(|(stop, settings)| add(Setting::Versus(*stop, settings.clone())));
+        (ring.unit() > 1).then_some(Setting::Thousandths).into_iter().for_each(&mut add);
+        look.additions().into_iter().map(Setting::Look).for_each(add);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
@@ -71,7 +115,7 @@ impl Code for Extras {
 impl Extras {
     /// Adds a setting, within the limits of scenario files.
     fn with(self, setting: Setting) -> Result<Self, String> {
-        let Self { ring, mut data, mut filler, mut lesson } = self;
+        let Self { ring, mut data, mut filler, mut lesson, mut look } = self;
         let ring = match setting {
             Setting::Size(size) => ring.with_size(size),
             Setting::Token(node, position) => ring.with_token(&node, position),
@@ -101,6 +145,14 @@ impl Extras {
             }
             Setting::Salt(salt) if salt > u32::MAX.into() => return Err("\"salt\" is too large".to_owned()),
             Setting::Salt(salt) => Ok(ring.with_salt(salt)),
+            Setting::Thousandths if ring.size().is_none_or(|size| size % 1_000 > 0 || size < 2_000) => {
+                return Err("a ring with decimals has a whole size".to_owned());
+            }
+            Setting::Thousandths => Ok(ring.in_thousandths()),
+            Setting::Look(addition) => {
+                look.add(addition)?;
+                Ok(ring)
+            }
             Setting::Takeaway(text) => {
                 if lesson.takeaways.len() >= LessonExtras::MAX_TAKEAWAYS {
                     return Err("a lesson has at most 5 takeaways".to_owned());
@@ -118,7 +170,54 @@ impl Extras {
                 Ok(ring)
             }
         };
-        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, filler, lesson })
+        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, filler, lesson, look })
+    }
+}
+
+impl Look {
+    fn additions(&self) -> Vec<Addition> {
+        let Self { lang, callouts, words, nodes, ground, ink } = self;
+        let mut all = Vec::from_iter((!lang.is_empty()).then(|| Addition::Lang(lang.clone())));
+        all.extend(callouts.iter().cloned().map(Addition::Callout));
+        all.extend(words.replaced().map(|(label, text)| Addition::Word(label.to_owned(), text.to_owned())));
+        all.extend(nodes.iter().map(|(name, colour)| Addition::Node(name.clone(), *colour)));
+        all.extend(ground.map(|ground| match ground {
+            Ground::Transparent => Addition::Ground(None),
+            Ground::Colour(colour) => Addition::Ground(Some(colour)),
+        }));
+        all.extend(ink.map(Addition::Ink));
+        all
+    }
+
+    /// Adds a part, within the limits of scenario files.
+    fn add(&mut self, addition: Addition) -> Result<(), String> {
+        let rgb = |colour: u32| Some(colour).filter(|colour| colour >> 24 == 0).ok_or("a colour has 24 bits");
+        match addition {
+            Addition::Lang(tag) => {
+                check_lang(&tag).map_err(|wanted| format!("\"lang\" must be {wanted}"))?;
+                self.lang = tag;
+            }
+            Addition::Callout(callout) => {
+                if self.callouts.len() >= Callout::MAX || callout.text.len() > Callout::MAX_TEXT {
+                    return Err("a file has at most 64 callouts of 200 bytes".to_owned());
+                }
+                self.callouts.push(callout);
+            }
+            Addition::Word(label, text) => self.words.replace(Words::label(&label)?, &text)?,
+            Addition::Node(name, colour) => {
+                if self.nodes.len() >= Setup::MAX_NODES as usize
+                    || self.nodes.iter().any(|(known, _)| *known == name)
+                {
+                    return Err("each node has at most one colour".to_owned());
+                }
+                self.nodes.push((name, rgb(colour)?));
+            }
+            Addition::Ground(colour) => {
+                self.ground = Some(colour.map(rgb).transpose()?.map_or(Ground::Transparent, Ground::Colour));
+            }
+            Addition::Ink(colour) => self.ink = Some(rgb(colour)?),
+        }
+        Ok(())
     }
 }
 

@@ -14,6 +14,8 @@ pub(crate) const GRACE_SECONDS: &str = "gc_grace_seconds";
 pub fn aliases(word: &str) -> &'static [&'static str] {
     match word {
         "centres" => &["datacenters", "datacentres", "centers"],
+        "datacenter" => &["datacentre"],
+        "colours" => &["colors"],
         "zones" => &["racks"],
         "n" => &["replication_factor", "rf", "n_val"],
         "r" => &["read_consistency"],

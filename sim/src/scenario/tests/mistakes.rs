@@ -56,7 +56,7 @@ fn binary_and_oversized_files_are_refused() {
 fn mistakes_at_the_top_have_a_place_and_a_hint() {
     for (marked, part) in [
         ("‸titel = \"x\"", "unknown key \"titel\", did you mean \"title\"?"),
-        ("‸colour = 1", "the keys are ringside, title, about, seed"),
+        ("‸flavour = 1", "the keys are ringside, title, about, lang, seed"),
         ("title = ‸1", "\"title\" must be a text, not 1"),
         ("seed = ‸-1", "must be a whole number from 0 to 9,223,372,036,854,775,807, not -1"),
         ("seed = ‸9223372036854775808", "from 0 to"),

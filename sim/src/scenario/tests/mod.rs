@@ -3,6 +3,7 @@
 mod damaged;
 mod datacenters;
 mod lesson;
+mod look;
 mod meaning;
 mod mistakes;
 mod operators;

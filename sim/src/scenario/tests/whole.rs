@@ -15,8 +15,12 @@ fn run(keys: &str) -> Recording {
     run
 }
 
-const NEWER: [&str; 10] = [
+const NEWER: [&str; 14] = [
     "filler = 20",
+    "ring = { size = 360, tokens = { A = 70.5, B = 100, C = 0.001 }, keys.k = 359.999 }\ncallout = [{ token = 70.5, text = 'a' }]",
+    "lang = 'de'\nwords = { stale = 'veraltet', 'hint for {node}' = '' }",
+    "colours = { nodes.A = '#d62828', ground = 'none', ink = '#222' }",
+    "step = [{ at = '1ms', get = { key = 'k' } }]\ncallout = [{ key = 'k', text = 'a', from = 'op1' }, { client = 'client', text = 'b', until = '5ms' }]",
     "cluster.salt = 3",
     "ring = { tokens = { A = 10, 'B b' = [30, 70], E = 5 }, keys = { k = 38 } }\nstep = [{ at = '1ms', join = 'E' }]",
     "cluster = { preset = 'cassandra', vnodes = { A = 1 } }",
@@ -93,7 +97,7 @@ fn mistakes_have_their_place() {
             "ring = { size = 8, keys = { k = 8 } }",
             "2:33: position 8 is outside the ring, which goes from 0 to 7",
         ),
-        ("ring.tokens = { A = -1 }", "2:21: \"A\" must be a whole number from 0 to 99"),
+        ("ring.tokens = { A = -1 }", "2:21: \"A\" must be a number from 0 to below \"size\" (100)"),
         ("ring.tokens = { A = 1, B = [2, 1] }", "2:32: position 1 is a token of A already"),
         ("ring.tokens = { A = [] }", "2:21: a node needs a token"),
         ("cluster.nodes = 2\nring.tokens = { C = 1 }", "3:17: \"tokens\" names \"C\", which is not a node"),

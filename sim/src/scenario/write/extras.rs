@@ -23,19 +23,19 @@ pub(super) fn ring(file: &ScenarioFile) -> Fields {
     let options = file.ring_options();
     let tokens = file.setup().names.iter().filter_map(|node| {
         let own = options.tokens().filter(|(of, _)| of == node);
-        let mut own: Vec<String> = own.map(|(_, position)| position.to_string()).collect();
+        let mut own: Vec<String> = own.map(|(_, position)| options.number(position)).collect();
         let written = if own.len() > 1 { list(own.into_iter()) } else { own.pop()? };
         Some((node.as_str(), written))
     });
-    let keys = options.keys().map(|(name, position)| (name.as_str(), position.to_string()));
+    let keys = options.keys().map(|(name, position)| (name.as_str(), options.number(position)));
     let mut fields = Fields::default();
-    fields.add_some("size", options.size(), |size| size.to_string());
+    fields.add_some("size", options.size(), |size| options.number(size));
     fields.add_some("tokens", table(tokens), |table| table);
     fields.add_some("keys", table(keys), |table| table);
     fields
 }
 
-fn table<'a>(entries: impl Iterator<Item = (&'a str, String)>) -> Option<String> {
+pub(super) fn table<'a>(entries: impl Iterator<Item = (&'a str, String)>) -> Option<String> {
     let mut fields = Fields::default();
     entries.for_each(|(name, value)| fields.add(&key(name), value));
     (!fields.is_empty()).then(|| fields.inline())

@@ -6,6 +6,7 @@ mod act;
 mod cluster;
 mod extras;
 mod lesson;
+mod look;
 
 use super::nodes::Nodes;
 use super::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
@@ -39,6 +40,7 @@ impl ScenarioFile {
         let mut head = Fields::default();
         head.add_unless(title.is_empty(), "title", || quoted(title));
         head.add_unless(about.is_empty(), "about", || text(about));
+        head.add_unless(self.look().lang.is_empty(), "lang", || quoted(&self.look().lang));
         head.add_unless(setup.seed == 0, "seed", || setup.seed.to_string());
         head.add_some("until", *until, span);
         head.add_some("data", extras::data(self), |data| data);
@@ -57,6 +59,7 @@ impl ScenarioFile {
         if let Some(lesson) = lesson {
             lesson::write(&mut out, &mut writer, lesson, self);
         }
+        look::write(&mut out, self);
         out
     }
 }

@@ -1,0 +1,93 @@
+//! The one table of built-in labels. Scenario files name a label by its English text, so a released text must not change.
+
+/// The labels of pictures. A word in braces is a placeholder.
+#[rustfmt::skip]
+const LABELS: &[&str] = &[
+    // Requests and answers.
+    "client", "client {n}", "workload", "put", "get", "delete", "put {value}", "get {key}", "delete {key}",
+    "put {key} = {value}", "ok", "ok, returns {value}", "not found", "failed", "timeout", "stale", "older",
+    "missed the tombstone",
+    // Consistency levels.
+    "one", "quorum", "all", "local-one", "local-quorum", "each-quorum", "any",
+    // What a node holds.
+    "nothing", "deleted", "{n} siblings", "hint", "hint for {node}", "1 hint", "1 more hint", "{n} hints",
+    "older timestamp", "lost the tie", "a vector covers it",
+    // The condition of a node or a link.
+    "up", "down", "paused", "joining", "leaving", "left", "removed", "not joined yet", "new", "cut off", "slow",
+    "clock {offset}", "{share} lost",
+    // A node's part in a request.
+    "coordinator", "fallback", "fallback for {node}", "acked", "acked the {request}", "acked late", "stored",
+    "stored the {request}", "stored late", "answered", "answered the {request}", "answered late", "repaired",
+    // Keys on the ring.
+    "hash({key})", "{key} at {position}", "on {nodes}", "maps to {nodes}", "lost", "skipped",
+    "skipped: {name} again",
+    // Lists and counts.
+    "{first} and {last}", "1 node", "{n} nodes", "1 key", "{n} keys",
+    // Messages.
+    "write", "ack", "read", "reply", "forwarded request", "repair", "repair ack", "gossip message", "hint ack",
+    "comparison", "tombstone query", "tombstone reply", "transfer", "transfer ack", "held",
+    // The Quorum and Overlap views.
+    "worst case", "written: W = {w}", "read: R = {r}", "{client} puts {value}", "{client} deletes {key}",
+    "{client} gets {value}", "{client} reads {key}", "in both", "not yet", "was down", "Alice", "Bob", "milk",
+    "eggs",
+    // The Sequence view.
+    "read repair", "hinted handoff", "hint, no change", "anti-entropy", "hashes", "keys", "fetch", "{n} values",
+    "forward", "not served", "gossip", "own copy", "stale copy", "discarded: {reason}", "disk wiped",
+    "old snapshot restored", "1 hint expired", "{n} hints expired", "partitioned from {nodes}", "partitioned",
+    "split", "{time} later", "tombstone collected",
+    "join", "leave", "removal", "replacement", "new N",
+    // The Versions view.
+    "at {nodes}", "a hint at {nodes}", "no node has it", "won, {place}", "back, {place}", "still {place}",
+    "loses, still {place}", "collected", "lost update", "overwritten unseen",
+    // The Merkle trees view.
+    "now {hash}", "was {value}", "had none",
+    "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",
+    // The Gossip and Members views.
+    "{node} is up", "{node} is down", "knows", "threshold {phi}", "timeout {time}", "actual",
+    "{first} to {last}; rows: observers, columns: observed",
+    // The Datacenters view.
+    "partition", "owns {share}", "{n} nodes, {down} down", "refused", "{have} of {need} available",
+    "{have} of {need} in {datacenter}", "{delay} apart", "{from} to {to}: {delay}",
+    "{from} to {to}: {delay}, back: {back}", "various delays", "{low} to {high}", "about {mean}", "{least} or more",
+    "{one} or {other}",
+    // The Charts view.
+    "Puts answered within", "Gets answered within",
+    // The headings of a comparison, which are its settings unless they are replaced.
+    "{left}", "{right}",
+    // Callouts that have no room.
+    "callouts not shown: {n}",
+];
+
+/// The labels of a player's controls, by the part of the player that has them.
+#[rustfmt::skip]
+const CONTROLS: [(&str, &[&str]); 5] = [
+    ("transport", &["Play", "Pause", "Step back", "Step forward", "Timeline", "Open in Ringside"]),
+    ("sliders", &["Quorum"]),
+    ("full", &[
+        "Request", "Key", "Value", "bread", "Delete", "Click a node to crash or restart it", "Nodes",
+        "Node {node}, {condition}", "That did not work:",
+    ]),
+    ("buttons", &["Put", "Get", "Crash", "Restart", "Crash {name}", "Restart {name}", "Put as {name}", "Get as {name}"]),
+    ("lesson", &[
+        "Lesson", "This step", "1 step", "{n} steps", "Step {n} of {count}", "Back", "Next", "Skip", "Start again", "Right.",
+        "Not quite. The answer is “{answer}”.", "Your turn:", "Done.", "Do it for me", "Virtual nodes", "Select {name}",
+        "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.",
+    ]),
+];
+
+/// The labels of a player with these `controls`. One with datacenters also has buttons in its picture.
+#[must_use]
+pub fn controls(controls: &str, has_datacenters: bool) -> Vec<&'static str> {
+    let has = |part: &str| match part {
+        "transport" => controls != "sliders",
+        "sliders" => matches!(controls, "sliders" | "full"),
+        "buttons" => has_datacenters || controls == "full",
+        _ => controls == part,
+    };
+    CONTROLS.iter().filter(|(part, _)| has(part)).flat_map(|(_, labels)| labels.iter().copied()).collect()
+}
+
+/// All labels: those of pictures, then those of controls.
+pub fn all() -> impl Iterator<Item = &'static str> {
+    LABELS.iter().chain(CONTROLS.iter().flat_map(|(_, labels)| labels.iter())).copied()
+}
