@@ -4,6 +4,7 @@ use super::{Answers, Session};
 use ringside_core::{Key, NodeId, Span};
 use ringside_scene::{Selection, text};
 use ringside_sim::lesson::{Deed, Question, Stop, Task, Way};
+use ringside_sim::look::Words;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, Operation, Recording};
 
@@ -51,12 +52,7 @@ impl LessonStep<'_> {
 
     /// The response to a choice, from 1.
     pub fn verdict(question: &Question, chosen: u32) -> String {
-        let right = &question.choices[question.answer as usize - 1];
-        if chosen == question.answer {
-            "Right.".to_owned()
-        } else {
-            format!("Not quite. The answer is “{right}”.")
-        }
+        verdict(&Words::default(), question, chosen)
     }
 }
 
@@ -95,6 +91,11 @@ impl Session {
         let Some((number, _)) = self.stop().filter(|_| !self.playing()) else { return false };
         let pending = self.has_tried(number) && self.is_task_done(number, answers) == Some(false);
         self.at_end() || !pending && self.lesson().is_some_and(|lesson| lesson.stops.len() == number + 1)
+    }
+
+    /// [`LessonStep::verdict`] in the author's words.
+    pub fn verdict_on(&self, question: &Question, chosen: u32) -> String {
+        verdict(&self.recording().file().look().words, question, chosen)
     }
 
     /// The label of the forward button: "Skip" while playing, `at_end` once the lesson is over, and otherwise "Next".
@@ -154,22 +155,24 @@ impl Session {
         selection
     }
 
-    fn task_state<'a>(&self, number: usize, task: &'a Task, answers: &Answers) -> TaskState<'a> {
+    fn task_state<'a>(&'a self, number: usize, task: &'a Task, answers: &Answers) -> TaskState<'a> {
         let is_done = self.is_task_done(number, answers) == Some(true);
         let picked: Vec<&str> =
             answers.picked(number).iter().map(|node| self.recording().setup().name(*node)).collect();
+        let words = &self.recording().file().look().words;
         let note = match &task.way {
             _ if is_done => None,
             Way::Select(wanted) if !picked.is_empty() => {
-                let again = if wanted.len() == picked.len() { " Not quite: select again." } else { "" };
-                Some(format!("Selected: {}.{again}", picked.join(", ")))
+                let selected = words.say("Selected: {nodes}.", &[&picked.join(", ")]);
+                let again = words.word("Not quite: select again.");
+                Some(if wanted.len() == picked.len() { format!("{selected} {again}") } else { selected })
             }
             Way::Deeds(_) | Way::Select(_) | Way::Vnodes(_) => (!self.playing() && self.has_tried(number))
-                .then(|| "Press Next to see the result.".to_owned()),
+                .then(|| words.say("Press Next to see the result.", &[])),
         };
         let text = match is_done {
-            false => ["Your turn:", &task.ask],
-            true => ["Done.", if task.then.is_empty() { &task.ask } else { &task.then }],
+            false => [words.word("Your turn:"), &task.ask],
+            true => [words.word("Done."), if task.then.is_empty() { &task.ask } else { &task.then }],
         };
         let has_controls = !is_done || matches!(task.way, Way::Vnodes(_)) || self.tunes_quorums();
         let mut actions: Vec<(&Act, String)> = Vec::new();
@@ -213,4 +216,11 @@ fn describe(recording: &Recording, act: &Act) -> String {
     };
     let kind = matcher.kind.map(|kind| format!(" {}", text::kind(kind))).unwrap_or_default();
     format!("{label}{kind} messages{}{}", end("from", matcher.from), end("to", matcher.to))
+}
+
+fn verdict(words: &Words, question: &Question, chosen: u32) -> String {
+    if chosen == question.answer {
+        return words.say("Right.", &[]);
+    }
+    words.say("Not quite. The answer is “{answer}”.", &[&question.choices[question.answer as usize - 1]])
 }

@@ -1,6 +1,7 @@
 //! A scenario's figure: a view of one moment, as an SVG that needs no script and reads in every size and in both themes.
 //! The live picture is made of the same parts, so it replaces the ring or the datacenters without a visible change.
 
+mod frame;
 mod markers;
 mod moment;
 mod request;
@@ -16,8 +17,10 @@ use crate::board::Board;
 use crate::compare::Pair;
 use crate::draw::parts::transform;
 use crate::mark::{Mark, Point};
+use crate::markdown::Styled;
 use crate::svg::{self, Paint};
-use crate::{Palette, Scene, Selection, Size, StageView, Story, View, markdown, narrate};
+use crate::{Inks, Palette, Scene, Selection, Size, StageView, Story, View, markdown, narrate};
+use frame::Frame;
 use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::level_name;
@@ -43,8 +46,8 @@ pub fn document(view: &View<'_>, picture: crate::pictures::Picture, title: &str)
 
 /// [`of_view`] for the ring or the datacenters, which are never empty.
 fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
-    Story::of(view.recording)
-        .show(view, false, |scene| on_boards(scene, shown, title, Paint::Classes, &Board::ALL))
+    let paint = Paint::of(view, None);
+    Story::of(view.recording).show(view, false, |scene| on_boards(scene, shown, title, &paint, &Board::ALL))
 }
 
 /// The figure of the ring or the datacenters for use inside a page, whose style sheet chooses board and colours. It omits
@@ -52,8 +55,15 @@ fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
 #[must_use]
 pub fn inline(view: &View<'_>, title: &str) -> String {
     let (shown, boards) = (StageView::home(view.setup()), &Board::ALL[..Board::ALL.len() - 1]);
-    Story::of(view.recording)
-        .show(view, false, |scene| on_boards(scene, shown, title, Paint::Variables, boards))
+    let paint = Paint::variables(Inks::of_nodes(view.recording.file(), Palette::default()));
+    Story::of(view.recording).show(view, false, |scene| {
+        svg::root(
+            SIZE,
+            &root_attributes(scene, shown),
+            &markdown::plain(title),
+            &drawn_on(scene, shown, &paint, boards, true),
+        )
+    })
 }
 
 /// The figure of a run at [`moment`], in the view that shows it best, with nothing selected.
@@ -68,21 +78,36 @@ pub fn of(recording: &mut Recording) -> String {
     of_view(&view, best, title).unwrap_or_else(|_| standalone(&view, StageView::home(view.setup()), title))
 }
 
-/// The ring or the datacenters, drawn on each of `boards`.
-fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, paint: Paint, boards: &[Board]) -> String {
-    let (class, default) = (shown.class(), shown.board(SIZE));
-    let mut content =
-        if paint == Paint::Classes { svg::backdrop(paint, &Board::css("@media")) } else { String::new() };
-    for board in boards.iter().chain(shown.boards().and_then(|boards| boards.further)) {
+/// A file with the ring or the datacenters, which shows the board that fits.
+fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, paint: &Paint, boards: &[Board]) -> String {
+    let content = svg::backdrop(paint, &Board::css("@media")) + &drawn_on(scene, shown, paint, boards, true);
+    svg::root(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &content)
+}
+
+/// The ring or the datacenters on each of `boards`. Without a style sheet one of them is visible, or none.
+fn drawn_on(scene: &Scene<'_>, shown: StageView, paint: &Paint, boards: &[Board], visible: bool) -> String {
+    let default = shown.board(SIZE).filter(|_| visible);
+    let draw = |board: &Board| {
         let (marks, class) = (shown.marks(scene, board.size), format!("board {}", board.name));
-        content.push_str(&svg::nested(&marks, board.size, &class, paint, Some(board) == default));
+        svg::nested(&marks, board.size, &class, paint, Some(board) == default)
+    };
+    boards.iter().chain(shown.boards().and_then(|boards| boards.further)).map(draw).collect()
+}
+
+/// A view without boards in each of its layouts. Without a style sheet the largest is visible, or none.
+fn layouts(scene: &Scene<'_>, shown: StageView, paint: &Paint, visible: bool) -> Result<String, String> {
+    let (marks, size) = shown.draw(scene, shown.size())?;
+    let mut content = svg::nested(&marks, size, "layout-full", paint, visible);
+    for (class, room) in LAYOUTS {
+        let (mut marks, _) = shown.draw(scene, Size { height: room.height - PLAYER_LABELS, ..room })?;
+        transform(&mut marks, 1.0, Point::new(0.0, PLAYER_LABELS));
+        content.push_str(&svg::nested(&marks, room, class, paint, false));
     }
-    svg::root(
-        SIZE,
-        &format!(" class=\"{class}\"{}", data_attributes(scene, shown)),
-        &markdown::plain(title),
-        &content,
-    )
+    Ok(content)
+}
+
+fn root_attributes(scene: &Scene<'_>, shown: StageView) -> String {
+    format!(" class=\"{}\"{}", shown.class(), data_attributes(scene, shown))
 }
 
 /// The `data-` attributes that hold the text which a player shows around the figure before it has loaded the run.
@@ -96,10 +121,19 @@ fn attributes(view: &View<'_>, shown: StageView, caption: &narrate::Sentence, se
     let (lead, rest, name) = (svg::escape(&caption.lead), svg::escape(&caption.rest), shown.name());
     let (position, events) = (view.position, view.recording.len());
     let at = view.now.as_micros() as f64 / 1_000.0;
+    // A player needs the simulator to apply the author's words and colours to its controls.
+    let is_styled = *view.recording.file().look() != ringside_sim::look::Look::default();
+    let more = language(view) + if is_styled { " data-styled=\"\"" } else { "" };
     format!(
         " data-view=\"{name}\" data-position=\"{position}\" data-events=\"{events}\" data-at=\"{at}\" \
-         data-setting=\"{setting}\" data-lead=\"{lead}\" data-rest=\"{rest}\""
+         data-setting=\"{setting}\" data-lead=\"{lead}\" data-rest=\"{rest}\"{more}"
     )
+}
+
+/// The attribute for the language of the author's texts, by which a viewer chooses fonts; empty if the file names none.
+fn language(view: &View<'_>) -> String {
+    let lang = &view.recording.file().look().lang;
+    if lang.is_empty() { String::new() } else { format!(" xml:lang=\"{}\"", svg::escape(lang)) }
 }
 
 /// All layers of the ring on a board.
@@ -135,37 +169,67 @@ pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String,
 /// # Errors
 /// Why there is nothing to draw at this moment.
 pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<String, String> {
-    if shown.boards().is_some() {
-        return Ok(on_boards(scene, shown, title, Paint::Classes, &Board::ALL));
+    for_any_size(scene, shown, title, "")
+}
+
+/// [`of_scene`] with a caption. With the author's texts around it, the picture has one layout, which is scaled as a whole. The
+/// others are still in the file, hidden, for a player that shows those texts itself.
+fn for_any_size(scene: &Scene<'_>, shown: StageView, title: &str, caption: &str) -> Result<String, String> {
+    let (paint, has_boards) = (Paint::of(scene.view(), None), shown.boards().is_some());
+    let room = if has_boards { SIZE } else { shown.size() };
+    let frame = Frame::new(scene, &said(scene), caption, room);
+    let (size, is_framed) = (Size { height: room.height + frame.height(), ..room }, frame.height() > 0.0);
+    if has_boards && !is_framed {
+        return Ok(on_boards(scene, shown, title, &paint, &Board::ALL));
     }
-    let (marks, size) = shown.draw(scene, shown.size())?;
-    let mut content = svg::backdrop(Paint::Classes, "");
-    content.push_str(&svg::nested(&marks, size, "layout-full", Paint::Classes, true));
-    for (class, room) in LAYOUTS {
-        let (mut marks, _) = shown.draw(scene, Size { height: room.height - PLAYER_LABELS, ..room })?;
-        transform(&mut marks, 1.0, Point::new(0.0, PLAYER_LABELS));
-        content.push_str(&svg::nested(&marks, room, class, Paint::Classes, false));
+    let (mut content, mut attributes) = (svg::backdrop(&paint, ""), root_attributes(scene, shown));
+    if is_framed {
+        let marks = frame.around(shown.draw(&shown.for_still(scene, room), room)?.0, room.height);
+        content += &svg::nested(&marks, size, "framed", &paint, true);
+        attributes += &svg::view_box(size);
     }
-    let attributes = format!(" class=\"figure\"{}", data_attributes(scene, shown));
-    Ok(svg::root(size, &attributes, &name(scene, shown.alternative(scene)), &content))
+    content += &if has_boards {
+        drawn_on(scene, shown, &paint, &Board::ALL, false)
+    } else {
+        layouts(scene, shown, &paint, !is_framed)?
+    };
+    Ok(svg::root(size, &attributes, &name(scene, &|| shown.alternative(scene)), &content))
+}
+
+/// The text below a bare figure: that of the latest step.
+fn said(scene: &Scene<'_>) -> Styled {
+    scene.latest_says().filter(|_| scene.presentation.bare).unwrap_or_default()
 }
 
 /// The `<title>` of a file. A browser shows it as a tooltip, so a bare figure has the author's title if there is one.
-fn name(scene: &Scene<'_>, alternative: String) -> String {
+fn name(scene: &Scene<'_>, alternative: &dyn Fn() -> String) -> String {
     let title = &scene.view().recording.scenario().title;
-    if scene.presentation.bare && !title.is_empty() { markdown::plain(title) } else { alternative }
+    if scene.presentation.bare && !title.is_empty() { markdown::plain(title) } else { alternative() }
 }
 
 /// Both sides of a comparison as a standalone file. Without a palette it is for both themes.
 #[must_use]
 pub fn of_pair(pair: &Pair<'_>, shown: StageView, room: Size, palette: Option<Palette>) -> String {
-    let paint = palette.map_or(Paint::Classes, Paint::Fixed);
-    let attributes = attributes(pair.scenes()[0].view(), shown, &pair.caption(shown), "");
+    captioned_pair(pair, shown, room, palette, "")
+}
+
+fn captioned_pair(
+    pair: &Pair<'_>,
+    shown: StageView,
+    size: Size,
+    palette: Option<Palette>,
+    caption: &str,
+) -> String {
+    let left = &pair.scenes()[0];
+    let frame = Frame::new(left, &Styled::default(), caption, size);
+    let Ok(marks) = frame
+        .fill(size, |room| Ok::<_, std::convert::Infallible>(pair.for_still(shown, room).marks(shown, room)));
+    let attributes = attributes(left.view(), shown, &pair.caption(shown), "");
     svg::single(
-        &pair.marks(shown, room),
-        room,
-        paint,
-        &name(&pair.scenes()[0], pair.alternative(shown)),
+        &marks,
+        size,
+        &Paint::of(left.view(), palette),
+        &name(left, &|| pair.alternative(shown)),
         &attributes,
     )
 }
@@ -180,15 +244,29 @@ pub fn sized(
     room: Size,
     palette: Option<Palette>,
 ) -> Result<String, String> {
-    let (marks, size) = shown.draw(scene, room)?;
-    let paint = palette.map_or(Paint::Classes, Paint::Fixed);
-    Ok(svg::single(
-        &marks,
-        size,
-        paint,
-        &name(scene, shown.alternative(scene)),
-        &data_attributes(scene, shown),
-    ))
+    captioned(scene, shown, Some(room), palette, "")
+}
+
+/// The frame of a figure, and its whole size. Without a size, the picture has its view's size, and the texts add to its height.
+fn framed(scene: &Scene<'_>, shown: StageView, size: Option<Size>, caption: &str) -> (Frame, Size) {
+    let frame = Frame::new(scene, &said(scene), caption, size.unwrap_or(shown.size()));
+    let size = size.unwrap_or(Size { height: shown.size().height + frame.height(), ..shown.size() });
+    (frame, size)
+}
+
+/// [`sized`] with a caption.
+fn captioned(
+    scene: &Scene<'_>,
+    shown: StageView,
+    size: Option<Size>,
+    palette: Option<Palette>,
+    caption: &str,
+) -> Result<String, String> {
+    let (frame, size) = framed(scene, shown, size, caption);
+    let marks =
+        frame.fill(size, |room| shown.draw(&shown.for_still(scene, room), room).map(|(marks, _)| marks))?;
+    let (paint, name) = (Paint::of(scene.view(), palette), name(scene, &|| shown.alternative(scene)));
+    Ok(svg::single(&marks, size, &paint, &name, &data_attributes(scene, shown)))
 }
 
 #[cfg(test)]

@@ -21,7 +21,8 @@ mod testing;
 mod views;
 
 pub use board::{Board, Fit};
-pub use draw::{board, hit, mark, palette, scale, svg};
+pub use draw::inks::Inks;
+pub use draw::{board, hit, mark, palette, runs, scale, svg};
 pub use facts::progress as quorum;
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};

@@ -161,7 +161,7 @@ fn restored(text: &str, values: &[&str]) -> Option<String> {
 }
 
 /// Points along the outline of a shape. Backgrounds and the lines that merely separate take no room.
-fn points(mark: &Mark) -> Vec<Point> {
+pub(crate) fn points(mark: &Mark) -> Vec<Point> {
     let parts = || (0..=60).map(|part| f64::from(part) / 60.0);
     match &mark.shape {
         _ if mark.stroke.is_some_and(|stroke| stroke.ink == Ink::Hair) => Vec::new(),

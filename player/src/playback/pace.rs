@@ -4,6 +4,7 @@
 use super::Playback;
 use crate::run::{AT_ONCE, Run};
 use ringside_core::{Span, Time};
+use ringside_scene::text;
 use ringside_scene::{Beat, Selection};
 use ringside_sim::MessageId;
 use ringside_sim::lesson::Spot;
@@ -250,8 +251,21 @@ fn stretch(legs: &mut Vec<Leg>, start: f64, least: f64, elastic: impl Fn(&Leg) -
 /// The time to read a caption. Words at the same index as in the previous caption, `before`, do not count.
 pub(super) fn reading(caption: &str, before: &str) -> f64 {
     let mut known = before.split(' ');
-    match caption.split(' ').filter(|word| known.next() != Some(word)).count().min(60) {
+    // Chinese and Japanese have no spaces. A word of English corresponds to a little more than two of their wide characters.
+    let words = |word: &str| (text::cells(word).saturating_sub(word.chars().count()) * 4 / 9).max(1);
+    match caption.split(' ').filter(|word| known.next() != Some(word)).map(words).sum::<usize>().min(60) {
         0 => 0.0,
         words => (READING.0 + READING.1 * words as f64).max(READING.2),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_chinese_sentence_stays_about_as_long_as_its_english_twin() {
+        let english =
+            "The write to the third node is lost in the network, so this replica still keeps the old value.";
+        let chinese = "发往第三个节点的写入消息在网络中丢失了，因此这个副本仍然保存着旧的值。";
+        assert!((0.75..1.25).contains(&(super::reading(chinese, "") / super::reading(english, ""))));
     }
 }

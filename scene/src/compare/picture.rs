@@ -142,8 +142,13 @@ impl<'a> Pair<'a> {
     /// Its text alternative: a line for each side.
     #[must_use]
     pub fn describe(&self, view: StageView) -> Vec<String> {
-        let line =
-            |side: usize| format!("{}: {}", self.title(side), view.describe(&self.scenes[side]).join(" "));
+        let line = |side: usize| {
+            format!(
+                "{}: {}",
+                self.title(side),
+                view.describe(&Scene { side: Some(side), ..self.scenes[side] }).join(" ")
+            )
+        };
         vec![line(0), line(1)]
     }
 
@@ -153,8 +158,37 @@ impl<'a> Pair<'a> {
         self.caption(view).and(&self.describe(view).join(" ")).whole()
     }
 
+    /// The pair for a still in a room; see [`StageView::for_still`]. Both sides keep the same size.
+    pub(crate) fn for_still(&self, view: StageView, room: Size) -> Self {
+        let is_tight = !self.drawn(view, room).any(|(scene, size)| view.needs_strip(&scene, size));
+        self.presented(Presentation { is_tight, ..self.scenes[0].presentation })
+    }
+
+    /// What its picture for a room leaves out; see [`StageView::omitted`].
+    pub(crate) fn omitted(&self, view: StageView, room: Size) -> Vec<String> {
+        let of_side = |(scene, size): (Scene<'_>, Size)| {
+            let side = if scene.side == Some(0) { "left" } else { "right" };
+            view.omitted(&scene, size).into_iter().map(move |what| format!("{what} of the {side} side"))
+        };
+        self.drawn(view, room).flat_map(of_side).collect()
+    }
+
+    /// The sides that have a picture in a room, each with the size of its layout.
+    fn drawn(&self, view: StageView, room: Size) -> impl Iterator<Item = (Scene<'a>, Size)> {
+        let scale = slide_scale(room);
+        let [(_, panel), _] = panels(Size { width: room.width / scale, height: room.height / scale });
+        let (room, scenes) = (inside(panel), self.scenes);
+        (0..2).filter_map(move |side| {
+            let (scene, scale) = (Scene { side: Some(side), ..scenes[side] }, view.scale_in_panel(room)?);
+            view.empty(&scene)
+                .is_none()
+                .then_some((scene, Size { width: room.width / scale, height: room.height / scale }))
+        })
+    }
+
     fn title(&self, side: usize) -> String {
-        self.names[side].title(self.scenes[side].presentation.bare)
+        let (scene, label) = (&self.scenes[side], ["{left}", "{right}"][side]);
+        scene.view.say(label, &[&self.names[side].title(scene.presentation.bare)])
     }
 
     /// One layer of a view, in both panels.
@@ -164,12 +198,12 @@ impl<'a> Pair<'a> {
         room: Size,
         layer: fn(StageView, &Scene<'_>, Size) -> Vec<Mark>,
     ) -> Vec<Mark> {
-        let drawn = |(scene, (corner, panel)): (&Scene<'_>, (Point, Size))| {
+        let drawn = |(side, (scene, (corner, panel))): (usize, (&Scene<'_>, (Point, Size)))| {
             let room = inside(panel);
             let Some(scale) = view.scale_in_panel(room) else { return Vec::new() };
             let mut marks = layer(
                 view,
-                &Scene { is_side: true, ..*scene },
+                &Scene { side: Some(side), ..*scene },
                 Size { width: room.width / scale, height: room.height / scale },
             );
             transform(&mut marks, scale, corner.moved(PADDING, HEADING));
@@ -178,7 +212,8 @@ impl<'a> Pair<'a> {
         self.scenes
             .iter()
             .zip(panels(room))
-            .filter(|(scene, _)| view.empty(scene).is_none())
+            .enumerate()
+            .filter(|(_, (scene, _))| view.empty(scene).is_none())
             .flat_map(drawn)
             .collect()
     }
@@ -188,7 +223,7 @@ impl<'a> Pair<'a> {
 fn filling(room: Size, draw: impl FnOnce(Size) -> Vec<Mark>) -> Vec<Mark> {
     let scale = slide_scale(room);
     let mut marks = draw(Size { width: room.width / scale, height: room.height / scale });
-    transform(&mut marks, scale, Point::default());
+    parts::enlarge(&mut marks, scale);
     marks
 }
 

@@ -27,7 +27,8 @@ pub(super) fn width(text: &str, bold: bool) -> f64 {
         ' '..='~' => usize::from(table[letter as usize - 32]),
         '’' | '′' | '·' => 35,
         '✕' | '✓' | '→' | '−' | '×' => 84,
-        '…' => 100,
+        // East Asian letters are square.
+        '…' | '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}' => 100,
         _ => other * cells(letter.encode_utf8(&mut [0; 4])),
     };
     text.chars().map(hundredths).sum::<usize>() as f64 / 100.0

@@ -258,6 +258,9 @@ impl Lettering {
     /// The estimated width of `text` in pixels. It needs no font, and is accurate enough to keep labels apart.
     #[must_use]
     pub fn width(&self, text: &str) -> f64 {
+        if let Some(runs) = super::runs::of(text, *self) {
+            return runs.iter().map(|run| run.lettering.width(run.text)).sum();
+        }
         self.size
             * if self.mono {
                 crate::text::cells(text) as f64 * advances::MONO

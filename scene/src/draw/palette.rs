@@ -74,7 +74,7 @@ const WHITE: u32 = 0xFF_FF_FF;
 const DARK_FILL: f64 = 0.18;
 
 impl Rgb {
-    const fn hex(code: u32) -> Self {
+    pub(crate) const fn hex(code: u32) -> Self {
         let [_, red, green, blue] = code.to_be_bytes();
         Self(red, green, blue)
     }

@@ -77,6 +77,7 @@ pub(crate) fn headline(
     }
     let height = |lettering: Lettering| lettering.size * 1.15 + 2.0;
     let mut y = -lines.iter().map(|(_, lettering, _)| height(*lettering)).sum::<f64>() / 2.0;
+    y = y.max(-at.y);
     for (line, lettering, ink) in lines {
         let at = at.moved(0.0, y + height(lettering) / 2.0);
         marks.push(Mark::text(at, fitted(&line, lettering, width), lettering.halo(), ink).commentary());
@@ -109,6 +110,15 @@ pub(crate) fn bar(from: Point, length: f64, height: f64) -> Mark {
 pub(crate) fn arrow(from: Point, to: Point, ink: Ink) -> [Mark; 2] {
     let shaft = Mark::line(from, to.towards(from, 5.0 / from.distance(to).max(5.0)));
     [shaft.line_of(ink, 1.6), arrowhead(from, to, 9.0, ink)]
+}
+
+/// Scales a drawing for a slide, where thin lines would vanish.
+pub(crate) fn enlarge(marks: &mut [Mark], scale: f64) {
+    transform(marks, scale, Point::default());
+    marks
+        .iter_mut()
+        .filter_map(|mark| mark.stroke.as_mut())
+        .for_each(|stroke| stroke.width *= scale.max(1.0));
 }
 
 /// Scales a drawing, and moves its top left corner to `corner`.

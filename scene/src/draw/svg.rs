@@ -3,9 +3,9 @@
 //! A file draws correctly from its attributes alone. librsvg, CairoSVG and resvg lack CSS variables, media queries or
 //! `paint-order`, so CSS only adds the dark theme.
 
-use crate::mark::{Anchor, Ink, Mark, Point, Shape, Stroke};
+use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, Stroke};
 use crate::palette::{Palette, Theme};
-use crate::{Size, View, ring};
+use crate::{Inks, Size, View, ring, runs};
 use ringside_core::Time;
 use std::f64::consts::TAU;
 
@@ -35,37 +35,65 @@ const THEMED: [(Ink, &str); 7] = [
     (Ink::Alarm, "alarm"),
 ];
 
-/// How colours are written.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Paint {
-    Fixed(Palette),
+/// How the colours that differ between the themes are written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Theming {
+    #[default]
+    Fixed,
     Variables,
     /// Literal light colours, with classes such as `fill-ink` by which a style sheet overrides them.
     Classes,
 }
 
+/// The colours of a drawing, and how they are written.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Paint(Inks, Theming);
+
+impl Paint {
+    pub(crate) const fn fixed(inks: Inks) -> Self {
+        Self(inks, Theming::Fixed)
+    }
+
+    pub(crate) const fn variables(inks: Inks) -> Self {
+        Self(inks, Theming::Variables)
+    }
+
+    /// For the file of a run. Without a palette or the author's own ground or ink, it follows its reader's theme.
+    pub(crate) fn of(view: &View<'_>, palette: Option<Palette>) -> Self {
+        let inks = Inks::of(view.recording.file(), palette.unwrap_or_default());
+        let theming = if palette.is_some() || inks.is_fixed() { Theming::Fixed } else { Theming::Classes };
+        Self(inks, theming)
+    }
+}
+
 /// An SVG document with these marks on the page's colour. `title` is for screen readers.
 #[must_use]
 pub fn document(marks: &[Mark], size: Size, palette: Palette, title: &str) -> String {
-    single(marks, size, Paint::Fixed(palette), title, "")
+    coloured(marks, size, palette.into(), title)
+}
+
+/// Like [`document`], in an author's colours.
+#[must_use]
+pub fn coloured(marks: &[Mark], size: Size, inks: Inks, title: &str) -> String {
+    single(marks, size, &Paint::fixed(inks), title, "")
 }
 
 /// An SVG document for both themes: in a browser it follows the system's light or dark setting, elsewhere it is light.
 #[must_use]
 pub fn for_both_themes(marks: &[Mark], size: Size, title: &str) -> String {
-    single(marks, size, Paint::Classes, title, "")
+    single(marks, size, &Paint(Inks::default(), Theming::Classes), title, "")
 }
 
 /// An SVG file with one drawing. `attributes` are added to the root element; each must begin with a space.
-pub(crate) fn single(marks: &[Mark], size: Size, paint: Paint, title: &str, attributes: &str) -> String {
-    let mut svg = Writer { out: backdrop(paint, ""), paint };
+pub(crate) fn single(marks: &[Mark], size: Size, paint: &Paint, title: &str, attributes: &str) -> String {
+    let mut svg = Writer { out: backdrop(paint, ""), paint: paint.clone() };
     marks.iter().for_each(|mark| svg.mark(mark));
     root(size, &(view_box(size) + attributes), title, &svg.out)
 }
 
 /// The outermost element.
 pub(crate) fn root(size: Size, attributes: &str, title: &str, content: &str) -> String {
-    let mut svg = Writer::new(Paint::Classes);
+    let mut svg = Writer::default();
     svg.raw("<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\"");
     svg.raw(attributes);
     svg.attribute("width", size.width);
@@ -76,35 +104,52 @@ pub(crate) fn root(size: Size, attributes: &str, title: &str, content: &str) -> 
 }
 
 /// The style sheet of a file, with extra `rules`, and an opaque background, since the embedding page may use another theme.
-pub(crate) fn backdrop(paint: Paint, rules: &str) -> String {
-    let mut svg = Writer::new(paint);
-    if paint == Paint::Classes {
+pub(crate) fn backdrop(paint: &Paint, rules: &str) -> String {
+    let mut svg = Writer { out: String::new(), paint: paint.clone() };
+    if paint.1 == Theming::Classes {
         svg.raw("<style>svg{color-scheme:light dark}@media(prefers-color-scheme:dark){");
         for (ink, name) in THEMED {
             let dark = Palette { theme: Theme::Dark, ..Palette::default() }.rgb(ink).css();
-            svg.raw(&format!(".fill-{name}{{fill:{dark}}}.stroke-{name}{{stroke:{dark}}}"));
+            // LibreOffice applies the rules inside any media query, but none with `:root`.
+            svg.raw(&format!(":root .fill-{name}{{fill:{dark}}}:root .stroke-{name}{{stroke:{dark}}}"));
         }
         svg.raw(&format!("}}{rules}</style>"));
+    } else if !rules.is_empty() {
+        svg.raw(&format!("<style>{rules}</style>"));
     }
-    svg.raw("<rect width=\"100%\" height=\"100%\"");
-    svg.painted(Some(Ink::Ground), None, 1.0);
-    svg.raw("/>");
+    if !paint.0.is_transparent() {
+        svg.raw("<rect width=\"100%\" height=\"100%\"");
+        svg.painted(Some(Ink::Ground), None, 1.0);
+        svg.raw("/>");
+    }
     svg.out
+}
+
+/// The CSS variables of [`Colours::Variables`], by name, with their values in these colours.
+#[must_use]
+pub fn variables(inks: &Inks) -> Vec<(&'static str, String)> {
+    THEMED.iter().map(|(ink, name)| (*name, inks.rgb(*ink).css())).collect()
+}
+
+/// Like [`element`] with [`Colours::Variables`], but with the nodes of `inks`.
+#[must_use]
+pub fn themed_element(marks: &[Mark], size: Size, class: &str, inks: Inks) -> String {
+    nested(marks, size, class, &Paint::variables(inks), true)
 }
 
 /// These marks as a nested `<svg>` element, which fills its parent as far as its aspect ratio allows.
 #[must_use]
 pub fn element(marks: &[Mark], size: Size, class: &str, colours: Colours) -> String {
     let paint = match colours {
-        Colours::Of(palette) => Paint::Fixed(palette),
-        Colours::Variables => Paint::Variables,
+        Colours::Of(palette) => Paint::fixed(palette.into()),
+        Colours::Variables => Paint::variables(Inks::default()),
     };
-    nested(marks, size, class, paint, true)
+    nested(marks, size, class, &paint, true)
 }
 
 /// A nested `<svg>` element with these marks. If `visible` is false, it is hidden until a style sheet shows it.
-pub(crate) fn nested(marks: &[Mark], size: Size, class: &str, paint: Paint, visible: bool) -> String {
-    let mut svg = Writer { out: String::with_capacity(marks.len() * 120), paint };
+pub(crate) fn nested(marks: &[Mark], size: Size, class: &str, paint: &Paint, visible: bool) -> String {
+    let mut svg = Writer { out: String::with_capacity(marks.len() * 120), paint: paint.clone() };
     let display = if visible { "" } else { " display=\"none\"" };
     svg.raw(&format!("<svg class=\"{class}\" width=\"100%\" height=\"100%\"{}{display}>", view_box(size)));
     marks.iter().for_each(|mark| svg.mark(mark));
@@ -112,8 +157,8 @@ pub(crate) fn nested(marks: &[Mark], size: Size, class: &str, paint: Paint, visi
     svg.out
 }
 
-fn view_box(size: Size) -> String {
-    let mut svg = Writer::new(Paint::Classes);
+pub(crate) fn view_box(size: Size) -> String {
+    let mut svg = Writer::default();
     svg.numbers(&[size.width, size.height]);
     format!(" viewBox=\"0 0 {}\"", svg.out)
 }
@@ -121,7 +166,7 @@ fn view_box(size: Size) -> String {
 /// Escapes a text for use in an element or an attribute.
 #[must_use]
 pub fn escape(text: &str) -> String {
-    let mut svg = Writer::new(Paint::Classes);
+    let mut svg = Writer::default();
     svg.escaped(text);
     svg.out
 }
@@ -153,16 +198,13 @@ fn themed_name(ink: Ink) -> Option<&'static str> {
     THEMED.iter().find(|(themed, _)| *themed == ink).map(|(_, name)| *name)
 }
 
+#[derive(Default)]
 struct Writer {
     out: String,
     paint: Paint,
 }
 
 impl Writer {
-    const fn new(paint: Paint) -> Self {
-        Self { out: String::new(), paint }
-    }
-
     fn raw(&mut self, text: &str) {
         self.out.push_str(text);
     }
@@ -224,13 +266,9 @@ impl Writer {
     }
 
     fn ink(&mut self, ink: Ink) {
-        let palette = match self.paint {
-            Paint::Fixed(palette) => palette,
-            Paint::Variables | Paint::Classes => Palette::default(),
-        };
-        let css = palette.rgb(ink).css();
-        match (self.paint, themed_name(ink)) {
-            (Paint::Variables, Some(name)) => {
+        let css = self.paint.0.rgb(ink).css();
+        match (self.paint.1, themed_name(ink)) {
+            (Theming::Variables, Some(name)) => {
                 self.raw("var(--");
                 self.raw(name);
                 self.raw(",");
@@ -323,7 +361,7 @@ impl Writer {
             self.out.push(letter(ink));
         }
         for (property, ink) in [(" fill-", fill), (" stroke-", stroke)] {
-            if self.paint == Paint::Classes
+            if self.paint.1 == Theming::Classes
                 && let Some(name) = ink.and_then(themed_name)
             {
                 self.raw(property);
@@ -362,16 +400,49 @@ impl Writer {
     fn text(&mut self, mark: &Mark, fill: Option<Ink>, stroke: Option<Stroke>) {
         let Shape::Text { at, text, lettering } = &mark.shape else { return };
         self.raw("<text");
-        self.attribute("x", at.x);
+        let runs = runs::of(text, *lettering);
+        // LibreOffice centres each `tspan` by itself. It ignores this style, and begins the text where it is estimated to begin.
+        let is_recentred =
+            runs.is_some() && lettering.anchor == Anchor::Middle && self.paint.1 != Theming::Variables;
+        let half = if is_recentred { lettering.width(text) / 2.0 } else { 0.0 };
+        self.attribute("x", at.x - half);
+        if is_recentred {
+            self.raw(" style=\"text-anchor:var(--centred,middle);translate:");
+            self.number(half);
+            self.raw("px\"");
+        }
         // The baseline lies about a third of the height below the middle. SVG viewers disagree on other ways to centre
         // text.
         self.attribute("y", at.y + lettering.size * 0.35);
         self.attribute("font-size", lettering.size);
         self.raw(match lettering.anchor {
             Anchor::Start => "",
+            Anchor::Middle if is_recentred => "",
             Anchor::Middle => " text-anchor=\"middle\"",
             Anchor::End => " text-anchor=\"end\"",
         });
+        if runs.is_some() {
+            self.raw(" xml:space=\"preserve\"");
+        }
+        self.font(*lettering);
+        self.painted(fill, stroke, mark.opacity);
+        self.raw(">");
+        match runs {
+            Some(runs) => runs.iter().for_each(|run| self.run(run)),
+            None => self.escaped(text),
+        }
+        self.raw("</text>");
+    }
+
+    fn run(&mut self, run: &runs::Run<'_>) {
+        self.raw(if run.italic { "<tspan font-style=\"italic\"" } else { "<tspan" });
+        self.font(run.lettering);
+        self.raw(">");
+        self.escaped(run.text);
+        self.raw("</tspan>");
+    }
+
+    fn font(&mut self, lettering: Lettering) {
         if lettering.bold {
             self.raw(" font-weight=\"600\"");
         }
@@ -380,10 +451,6 @@ impl Writer {
             self.raw(MONO);
             self.raw(", DejaVu Sans Mono\"");
         }
-        self.painted(fill, stroke, mark.opacity);
-        self.raw(">");
-        self.escaped(text);
-        self.raw("</text>");
     }
 }
 
@@ -427,7 +494,7 @@ mod tests {
 
     #[test]
     fn numbers_have_at_most_two_decimals() {
-        let mut writer = Writer::new(Paint::Classes);
+        let mut writer = Writer::default();
         writer.numbers(&[0.0, -1.5, 2.006, 1e3, -0.004, 12.34, 7.9]);
         assert_eq!(writer.out, "0 -1.5 2.01 1000 0 12.34 7.9");
     }

@@ -250,7 +250,8 @@ pub(crate) fn holds(view: &View<'_>, node: NodeId, key: &Key) -> bool {
 
 fn by_modulo(ring: &Ring, position: u64, n: u32) -> impl Iterator<Item = NodeId> {
     let members = ring.members();
-    let first = (ring.options().to_whole(position) % members.len().max(1) as u64) as usize;
+    let first =
+        (ring.options().to_whole(position) / ring.options().unit() % members.len().max(1) as u64) as usize;
     (0..members.len().min(n as usize)).map(move |next| members[(first + next) % members.len()])
 }
 

@@ -1,7 +1,8 @@
 //! The worst case for N, R and W: which replicas a put and a racing get reach, and whether the get is stale.
 
-use ringside_core::NodeId;
+use ringside_core::{Key, NodeId, Value};
 use ringside_sim::race::Race;
+use ringside_sim::{Act, Operation, OperationKind, Recording};
 
 /// The result of a [`Race`].
 #[derive(Debug)]
@@ -31,24 +32,61 @@ impl Case {
             _ => Outcome::Unavailable,
         };
         let (written, read) = (race.written().unwrap_or_default(), race.read().unwrap_or_default());
-        let overlaps = written.iter().any(|node| read.contains(node));
-        // The order of the groups, each as (in the write quorum, in the read quorum).
-        let places = if overlaps {
-            [(true, false), (true, true), (false, true), (false, false)]
-        } else {
-            [(true, false), (false, false), (false, true), (true, true)]
-        };
-        let at = |place| {
-            race.order()
-                .iter()
-                .filter(|node| (written.contains(node), read.contains(node)) == place)
-                .copied()
-                .collect::<Vec<_>>()
-        };
-        Self { replicas: places.map(at).concat(), reached: race.reached(), written, read, result }
+        Self {
+            replicas: side_by_side(race.order(), &written, &read),
+            reached: race.reached(),
+            written,
+            read,
+            result,
+        }
     }
 
     pub(crate) fn in_both(&self) -> Vec<NodeId> {
         self.written.iter().copied().filter(|node| self.read.contains(node)).collect()
     }
+}
+
+/// The nodes in an order in which each of two quorums is contiguous.
+pub(crate) fn side_by_side(nodes: &[NodeId], written: &[NodeId], read: &[NodeId]) -> Vec<NodeId> {
+    // The order of the groups, each as (in the write quorum, in the read quorum).
+    let places = if written.iter().any(|node| read.contains(node)) {
+        [(true, false), (true, true), (false, true), (false, false)]
+    } else {
+        [(true, false), (false, false), (false, true), (true, true)]
+    };
+    let at = |place| nodes.iter().filter(move |node| (written.contains(node), read.contains(node)) == place);
+    places.into_iter().flat_map(at).copied().collect()
+}
+
+/// The clients and values of a story's last put and last get of a key. Each is `None` if the story has none.
+#[derive(Default)]
+pub(crate) struct Cast<'a> {
+    pub(crate) writer: Option<&'a str>,
+    pub(crate) reader: Option<&'a str>,
+    /// The value before `new`.
+    pub(crate) old: Option<&'a str>,
+    pub(crate) new: Option<&'a str>,
+}
+
+impl<'a> Cast<'a> {
+    pub(crate) fn of(recording: &'a Recording, key: &Key) -> Self {
+        let stored = recording.file().data().iter().find(|(of, _)| of == key);
+        let mut cast = Self { old: stored.map(|(_, value)| value.as_str()), ..Self::default() };
+        for operation in operations(recording).filter(|operation| operation.key == *key) {
+            if let Some(value) = operation.kind.value().map(Value::as_str) {
+                cast.old =
+                    cast.new.filter(|before| *before != value).or(cast.old).filter(|old| *old != value);
+                (cast.writer, cast.new) = (Some(operation.client.as_str()), Some(value));
+            } else if matches!(operation.kind, OperationKind::Get | OperationKind::GetAt { .. }) {
+                cast.reader = Some(&operation.client);
+            }
+        }
+        cast
+    }
+}
+
+/// The requests of a story, whether or not they have begun.
+pub(crate) fn operations(recording: &Recording) -> impl Iterator<Item = &Operation> {
+    super::actions(recording)
+        .filter_map(|act| if let Act::Operation(operation) = act { Some(operation) } else { None })
 }

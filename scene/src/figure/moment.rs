@@ -33,6 +33,8 @@ pub(crate) enum Highlight {
     /// A violation, or else the last write of the key.
     LastWrite,
     LastAnswer,
+    /// The answer to the last get, or else the last answer.
+    LastRead,
     /// The end of the sequence diagram.
     LastArrow,
 }
@@ -69,6 +71,7 @@ pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
             search.violation.or_else(|| search.siblings()).or_else(|| search.last_answer())
         }
         Highlight::LastAnswer => search.last_answer(),
+        Highlight::LastRead => search.last_read().or_else(|| search.last_answer()),
         Highlight::LastArrow => search.last_arrow(),
     };
     let mut candidates =
@@ -190,6 +193,11 @@ impl<'a> Search<'a> {
 
     fn last_answer(&self) -> Option<Spot> {
         self.answers().map(|(_, end)| end.position).max().map(|position| self.spot(position))
+    }
+
+    fn last_read(&self) -> Option<Spot> {
+        let reads = self.answers().filter(|(op, _)| !op.kind.is_write() && !op.is_of_workload());
+        reads.last().map(|(_, end)| self.spot(end.position))
     }
 
     /// The moment of the answer to the first request that `wanted` accepts, ignoring workloads.

@@ -1,15 +1,19 @@
 //! The options of `ringside render` and their defaults, for the native command and for that of the npm package.
 
-use super::{marker, moment, moment_for, of_pair, of_scene, sized, time_named};
+use super::frame::Frame;
+use super::{captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, time_named};
 use crate::compare::{Comparison, Pair, Progress};
-use crate::{Hues, Palette, Presentation, Selection, Size, StageView, Story, Theme, View, text};
+use crate::markdown::Styled;
+use crate::{Hues, Palette, Presentation, Scene, Selection, Size, StageView, Story, Theme, View, text};
 use ringside_core::Time;
 use ringside_sim::lesson::Spot;
+use ringside_sim::look::Look;
 use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin};
+use ringside_sim::warnings::differences;
 use ringside_sim::{Recording, ScenarioFile};
 
 /// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
-const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare";
+const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading";
 
 /// The options of a figure. Those that are not set are derived from the run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,13 +32,13 @@ pub struct Request {
     /// Forces a single layout, as a raster image needs.
     pub single: bool,
     pub(super) presentation: Presentation,
+    /// The author's text below the figure, in inline Markdown.
+    pub(super) caption: String,
     /// The number of the marker to use instead of `at`, from 1.
     step: Option<usize>,
     seed: Option<u64>,
-    /// Whether the player has only sliders, and so the Quorum view by default.
-    sliders: bool,
-    /// Whether the player is a lesson, and so begins at its first stop. A later moment would give away its answers.
-    lesson: bool,
+    /// The player's `controls`; empty if the options name none.
+    controls: String,
     /// The playback speed factor, unparsed. Only an animation reads it, so an invalid value does not fail a still image.
     speed: Option<String>,
 }
@@ -56,7 +60,7 @@ impl Request {
         Ok((request, scenario))
     }
 
-    /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, or one of a [`Presentation`].
+    /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, or one of a [`Presentation`].
     ///
     /// # Errors
     /// What is wrong with the value. The message begins with the name.
@@ -69,6 +73,8 @@ impl Request {
                 self.view = Some(StageView::named(value).ok_or_else(unknown)?);
             }
             "versus" => self.versus = Some(value.to_owned()),
+            "caption" => value.clone_into(&mut self.caption),
+            "controls" => value.clone_into(&mut self.controls),
             "theme" => {
                 self.palette.get_or_insert_default().theme = match value {
                     "light" => Theme::Light,
@@ -92,12 +98,11 @@ impl Request {
             return Err(format!("unknown player option {name:?}; the options are: {ATTRIBUTES}"));
         }
         match (name, value) {
-            ("bare", _) => self.set(name, value)?,
+            ("bare" | "heading", _) => self.set(name, value)?,
             ("autoplay", _) | ("theme", "auto") | ("palette", "wong") => {}
             (_, "") => return Err(format!("\"{name}\" needs a value; write {name}=VALUE")),
-            ("scenario" | "figure" | "caption" | "height", _) => {}
+            ("scenario" | "figure" | "height", _) => {}
             ("speed", _) => self.speed = Some(value.to_owned()),
-            ("controls", _) => (self.sliders, self.lesson) = (value == "sliders", value == "lesson"),
             ("view", "both") => self.view = Some(StageView::RING),
             ("palette", _) => {
                 let hues = Hues::ALL.into_iter().find(|hues| hues.name() == value);
@@ -147,7 +152,7 @@ impl Request {
     }
 
     pub(super) fn asked_view(&self) -> Option<StageView> {
-        self.view.or((self.sliders && self.versus.is_none()).then_some(StageView::QUORUM))
+        self.view.or((self.controls == "sliders" && self.versus.is_none()).then_some(StageView::QUORUM))
     }
 
     /// The figure as an SVG file. Runs the recording as far as that takes; with another seed, from its beginning.
@@ -155,11 +160,74 @@ impl Request {
     /// # Errors
     /// Why there is no such figure.
     pub fn svg(&self, recording: &mut Recording) -> Result<String, String> {
+        self.show(recording, |drawn, shown| match drawn {
+            Drawn::Pair(pair) => {
+                Ok(captioned_pair(pair, shown, self.size.unwrap_or(Pair::SIZE), self.palette, &self.caption))
+            }
+            Drawn::One(scene) if self.palette.is_none() && self.size.is_none() && !self.single => {
+                for_any_size(scene, shown, &scene.view.recording.scenario().title, &self.caption)
+            }
+            Drawn::One(scene) => captioned(scene, shown, self.size, self.palette, &self.caption),
+        })
+    }
+
+    /// What an author should know before publishing the figure: what it leaves out, the labels that are not in its language,
+    /// and where a run with the rules of Cassandra or Riak differs from that store.
+    ///
+    /// # Errors
+    /// Why there is no such figure.
+    pub fn warnings(&self, recording: &mut Recording) -> Result<Vec<String>, String> {
+        let english = self.untranslated(recording.file())?;
+        self.show(recording, |drawn, shown| {
+            let omitted = |size| drawn.omitted(shown, size, &self.caption);
+            let missing = omitted(self.size);
+            let mut wider = WIDER.into_iter().map(|(width, height)| Size { width, height });
+            let omission = (!missing.is_empty()).then(|| {
+                let advice = match wider.find(|size| omitted(Some(*size)).is_empty()) {
+                    Some(Size { width, height }) => {
+                        format!("--size {}x{} shows everything", width as u32, height as u32)
+                    }
+                    None => "choose another view or moment, or a shorter story".to_owned(),
+                };
+                format!("the figure leaves out {}; {advice}", text::list(missing))
+            });
+            let view = &drawn.scene().view;
+            Ok(omission
+                .into_iter()
+                .chain(english)
+                .chain(differences(view.recording, view.snapshot))
+                .collect())
+        })
+    }
+
+    /// The warning about English labels in a bare figure of another language.
+    fn untranslated(&self, file: &ScenarioFile) -> Result<Option<String>, String> {
+        let Look { lang, words, .. } = file.look();
+        if !self.presentation.bare || matches!(lang.split('-').next(), Some("" | "en")) {
+            return Ok(None);
+        }
+        let noting = words.noting();
+        self.svg(&mut Recording::open(file.with_words(noting.clone()), Vec::new()))?;
+        let is_english = |label: &&str| words.replaced().all(|(known, _)| known != *label);
+        let english: Vec<String> =
+            noting.noted().into_iter().filter(is_english).map(|label| format!("\"{label}\"")).collect();
+        Ok((!english.is_empty()).then(|| {
+            format!("[words] has no text for {}, which this figure may use; see --words", text::list(english))
+        }))
+    }
+
+    /// Calls `draw` with the moment and the view of the figure.
+    fn show<T>(
+        &self,
+        recording: &mut Recording,
+        draw: impl FnOnce(Drawn<'_, '_>, StageView) -> Result<T, String>,
+    ) -> Result<T, String> {
         if self.seed.is_some() {
             *recording = Recording::open(self.seeded(recording.file()), Vec::new());
         }
         let asked = match self.moment(recording)? {
-            None if self.lesson => Some(run_to_marker(recording, 1)?),
+            // A later moment than a lesson's first stop would give away its answers.
+            None if self.controls == "lesson" => Some(run_to_marker(recording, 1)?),
             asked => asked,
         };
         let view = self.asked_view();
@@ -168,12 +236,14 @@ impl Request {
             let comparison = Comparison::new(recording, 0, Some(versus))?;
             let progress = asked.map_or(Progress::at(comparison.point()), |spot| comparison.progress(spot));
             let [spot, _] = comparison.spots(recording, progress);
-            return Ok(look(recording, spot, |story, view| {
+            return look(recording, spot, |story, view| {
                 comparison.show(story, view, progress, |pair| {
-                    let (pair, size) = (pair.presented(self.presentation), self.size.unwrap_or(Pair::SIZE));
-                    of_pair(&pair, picked.unwrap_or_else(|| pair.best_view()), size, self.palette)
+                    draw(
+                        Drawn::Pair(&pair.presented(self.presentation)),
+                        picked.unwrap_or_else(|| pair.best_view()),
+                    )
                 })
-            }));
+            });
         }
         let spot = match (asked, view) {
             (Some(spot), _) => spot,
@@ -182,14 +252,86 @@ impl Request {
         };
         look(recording, spot, |story, view| {
             story.show(view, false, |scene| {
-                let (scene, shown) =
-                    (scene.presented(self.presentation), picked.unwrap_or_else(|| scene.best_view()));
-                if self.palette.is_none() && self.size.is_none() && !self.single {
-                    return of_scene(&scene, shown, &view.recording.scenario().title);
-                }
-                sized(&scene, shown, self.size.unwrap_or_else(|| shown.size()), self.palette)
+                draw(
+                    Drawn::One(&scene.presented(self.presentation)),
+                    picked.unwrap_or_else(|| scene.best_view()),
+                )
             })
         })
+    }
+
+    /// A `[words]` table with the labels of the figure, including the shorter forms that it falls back on. If the options name a
+    /// player's `controls`, the labels of the story's other moments and of the controls follow.
+    ///
+    /// # Errors
+    /// Why there is no such figure.
+    pub fn words(&self, file: &ScenarioFile) -> Result<String, String> {
+        let words = file.look().words.noting();
+        let mut recording = Recording::open(file.with_words(words.clone()), Vec::new());
+        self.svg(&mut recording)?;
+        let drawn = words.noted();
+        let mut table = format!("[words]\n{}", words.lines(&drawn));
+        if !matches!(&*self.controls, "" | "none") {
+            self.draw_story(&mut recording);
+            let later: Vec<&str> = words.noted().into_iter().filter(|label| !drawn.contains(label)).collect();
+            let controls = ringside_sim::look::controls(&self.controls, !file.setup().centres.is_empty());
+            for (about, labels) in [("At other moments", later), ("The player's controls", controls)] {
+                table.extend((!labels.is_empty()).then(|| format!("# {about}\n{}", words.lines(&labels))));
+            }
+        }
+        Ok(table)
+    }
+
+    /// Draws what a player shows while it plays the beginning of a story, and at its later beats.
+    fn draw_story(&self, recording: &mut Recording) {
+        const MOST: usize = 150;
+        moment(recording);
+        let (story, selection) = (Story::of(recording), &Selection::default());
+        let beats = story.beats().iter().map(|beat| beat.position).take(MOST);
+        for position in (0..=recording.len()).take(MOST).chain(beats) {
+            let (snapshot, now) = (&recording.snapshot(position), recording.trace().time_of(position));
+            story.show(&View { recording, snapshot, position, now, selection }, false, |scene| {
+                let shown = self.asked_view().unwrap_or_else(|| scene.best_view());
+                shown.marks(&scene.presented(self.presentation), shown.size())
+            });
+        }
+    }
+}
+
+/// The sizes that are suggested for a figure that leaves something out, the least first.
+const WIDER: [(f64, f64); 6] =
+    [(960.0, 540.0), (1200.0, 540.0), (1500.0, 540.0), (1900.0, 540.0), (2400.0, 540.0), (3200.0, 540.0)];
+
+/// What a figure shows.
+#[derive(Clone, Copy)]
+enum Drawn<'d, 'a> {
+    One(&'d Scene<'a>),
+    Pair(&'d Pair<'a>),
+}
+
+impl<'d, 'a> Drawn<'d, 'a> {
+    /// Its scene, or that of its left side.
+    const fn scene(self) -> &'d Scene<'a> {
+        match self {
+            Self::One(scene) => scene,
+            Self::Pair(pair) => &pair.scenes()[0],
+        }
+    }
+
+    /// What a figure of this size, or of the default size, leaves out.
+    fn omitted(self, shown: StageView, size: Option<Size>, caption: &str) -> Vec<String> {
+        match self {
+            Self::One(scene) => {
+                let (frame, size) = framed(scene, shown, size, caption);
+                let (room, _) = frame.room(size);
+                shown.omitted(&shown.for_still(scene, room), shown.laid_out(room).0)
+            }
+            Self::Pair(pair) => {
+                let size = size.unwrap_or(Pair::SIZE);
+                let (room, _) = Frame::new(self.scene(), &Styled::default(), caption, size).room(size);
+                pair.for_still(shown, room).omitted(shown, room)
+            }
+        }
     }
 }
 

@@ -1,11 +1,12 @@
 //! A frame of an animation: the picture of a moment above its caption.
 
 use super::Request;
+use super::frame::Frame;
 use crate::compare::Pair;
-use crate::mark::{Ink, Lettering};
+use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::markdown::Styled;
 use crate::svg::{self, Paint};
-use crate::{Palette, Presentation, Scene, Size, StageView};
+use crate::{Inks, Palette, Presentation, Scene, Size, StageView};
 
 /// The size of an animation, unless another is asked for.
 const SIZE: Size = Size { width: 720.0, height: 450.0 };
@@ -27,6 +28,16 @@ pub enum Shot<'a> {
     Pair(&'a Pair<'a>),
 }
 
+impl<'a> Shot<'a> {
+    /// The run, or the left side.
+    const fn scene(self) -> &'a Scene<'a> {
+        match self {
+            Self::Run(scene) => scene,
+            Self::Pair(pair) => &pair.scenes()[0],
+        }
+    }
+}
+
 /// The layout of all frames. Space is reserved for the longest caption, so that the picture does not jump.
 #[derive(Clone, Debug)]
 pub struct Screen {
@@ -34,6 +45,8 @@ pub struct Screen {
     palette: Palette,
     presentation: Presentation,
     view: Option<StageView>,
+    /// The author's caption, which stays below the story's.
+    note: String,
     /// The height of the captions, in pixels.
     band: f64,
 }
@@ -47,6 +60,7 @@ impl Screen {
             palette: request.palette.unwrap_or_default(),
             presentation: request.presentation,
             view: request.asked_view(),
+            note: request.caption.clone(),
             band: 0.0,
         }
     }
@@ -59,7 +73,7 @@ impl Screen {
 
     /// Makes room for the caption of a shot.
     pub fn make_room(&mut self, shot: Shot<'_>) {
-        let (lines, font) = self.caption(shot);
+        let (lines, font, _) = self.caption(shot);
         self.band = self.band.max(libm::ceil(height(lines.len(), font)));
     }
 
@@ -75,32 +89,28 @@ impl Screen {
     /// The frame as an SVG file.
     #[must_use]
     pub fn svg(&self, shot: Shot<'_>) -> String {
-        let (room, shown) = (Size { height: self.size.height - self.band, ..self.size }, self.shown(shot));
-        let (marks, size) = match shot {
+        let scene = shot.scene().presented(self.presentation);
+        let (frame, shown) =
+            (Frame::new(&scene, &Styled::default(), &self.note, self.size), self.shown(shot));
+        let room = Size { height: self.size.height - self.band - frame.height(), ..self.size };
+        let mut marks = match shot {
             // `draw` fails only for an empty view, which gets a blank picture.
-            Shot::Run(scene) => {
-                shown.draw(&scene.presented(self.presentation), room).unwrap_or((Vec::new(), room))
-            }
-            Shot::Pair(pair) => (pair.presented(self.presentation).marks(shown, room), room),
+            Shot::Run(_) => shown.draw(&scene, room).map(|(marks, _)| marks).unwrap_or_default(),
+            Shot::Pair(pair) => pair.presented(self.presentation).marks(shown, room),
         };
-        let paint = Paint::Fixed(self.palette);
-        let (backdrop, picture) =
-            (svg::backdrop(paint, ""), svg::nested(&marks, size, "picture", paint, true));
-        let mut content = format!("{backdrop}<svg height=\"{}\">{picture}</svg>", room.height as u32);
-        let ((lines, font), ink) = (self.caption(shot), self.palette.rgb(Ink::Text).css());
+        let (lines, font, is_reversed) = self.caption(shot);
+        let (x, anchor) =
+            if is_reversed { (self.size.width - font, Anchor::End) } else { (font, Anchor::Start) };
         for (number, line) in (0..).zip(lines) {
-            // Whole pixels keep the letters sharp.
-            let [x, y] =
-                [font, room.height + font * (MARGIN + 1.0 + LINE * f64::from(number))].map(|at| at as u32);
-            content += &format!("<text x=\"{x}\" y=\"{y}\" font-size=\"{}\" fill=\"{ink}\">", font as u32);
-            for (text, tags) in line.spans() {
-                content += "<tspan";
-                content.extend(tags.into_iter().map(style));
-                content += &format!(">{}</tspan>", svg::escape(&text));
-            }
-            content += "</text>";
+            // A baseline on a whole pixel keeps the letters sharp.
+            let baseline = libm::floor(room.height + font * (MARGIN + 1.0 + LINE * f64::from(number)));
+            let at = Point::new(x, baseline - font * 0.35);
+            marks.push(Mark::text(at, line, Lettering::plain(font).anchor(anchor), Ink::Text));
         }
-        svg::root(self.size, "", "", &content)
+        // The encoder uses transparency for the pixels that stay as they were.
+        let paint = Paint::fixed(Inks::of(scene.view.recording.file(), self.palette).opaque());
+        let marks = frame.around(marks, room.height + self.band);
+        svg::single(&marks, self.size, &paint, "", &super::language(&scene.view))
     }
 
     fn shown(&self, shot: Shot<'_>) -> StageView {
@@ -110,8 +120,8 @@ impl Screen {
         })
     }
 
-    /// The lines of the caption, and their font size.
-    fn caption(&self, shot: Shot<'_>) -> (Vec<Styled>, f64) {
+    /// The lines of the caption, their font size, and whether they run from right to left.
+    fn caption(&self, shot: Shot<'_>) -> (Vec<String>, f64, bool) {
         let shown = self.shown(shot);
         let text = Styled::joined(match shot {
             Shot::Run(scene) => scene.styled(&shown.caption(&scene.presented(self.presentation))),
@@ -122,7 +132,7 @@ impl Screen {
         loop {
             let lines = text.wrapped(Lettering::plain(font), width - 2.0 * font);
             if height(lines.len(), font) <= whole * MOST || font <= 1.0 {
-                return (lines, font);
+                return (lines, font, text.is_right_to_left());
             }
             font -= 1.0;
         }
@@ -131,13 +141,4 @@ impl Screen {
 
 fn height(lines: usize, font: f64) -> f64 {
     if lines == 0 { 0.0 } else { font * (lines as f64 * LINE + 2.0 * MARGIN) }
-}
-
-/// The attribute for an element of [`Styled::spans`].
-fn style(tag: &str) -> &'static str {
-    match tag {
-        "strong" => " font-weight=\"600\"",
-        "em" => " font-style=\"italic\"",
-        _ => " font-family=\"ui-monospace, monospace\"",
-    }
 }

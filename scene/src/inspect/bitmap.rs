@@ -109,7 +109,10 @@ impl Bitmap {
         let label = Lettering::plain(12.0).anchor(crate::mark::Anchor::Start);
         let (first, last) = (view.setup().nodes().next(), view.setup().nodes().last());
         let ends = first.zip(last).map(|(first, last)| {
-            format!("{} to {}; rows: observers, columns: observed", view.label(first), view.label(last))
+            view.say(
+                "{first} to {last}; rows: observers, columns: observed",
+                &[view.label(first), view.label(last)],
+            )
         });
         let whole = edge * self.side as f64;
         let square = |from: f64, to: f64, y: f64| {

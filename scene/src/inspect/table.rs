@@ -3,7 +3,8 @@
 use super::Matrix;
 use crate::draw::parts::{first_fitting, fitted};
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::{Size, View, text};
+use crate::views::callouts::Subject;
+use crate::{Size, View};
 
 const ROW: f64 = 24.0;
 const HEAD: f64 = 92.0;
@@ -19,17 +20,18 @@ pub fn marks(view: &View<'_>, matrix: &Matrix, width: f64) -> (Vec<Mark>, Size) 
         |column: usize, row: usize| Point::new(HEAD + step * (column as f64 + 0.5), ROW * (row as f64 + 0.6));
     let head = |row: usize, words: &str| {
         let at = Point::new(8.0, place(0, row).y);
-        Mark::text(at, text::clipped(words, 11), bold.anchor(Anchor::Start), Ink::Text)
+        Mark::text(at, fitted(words, bold, HEAD - 8.0), bold.anchor(Anchor::Start), Ink::Text)
     };
-    let mut marks = vec![head(1, "actual")];
+    let mut marks = vec![head(1, &view.word("actual"))];
     for (column, (node, state)) in matrix.truth.iter().enumerate() {
         marks.push(Mark::text(place(column, 0), view.label(*node), bold, Ink::Text));
+        Subject::Node(*node).pin_text(view, &mut marks);
         let forms = if view.has_not_joined(*node) {
             ["not yet", "new"]
         } else {
             [view.condition(*node), state.name()]
         };
-        let state = &first_fitting(forms.map(str::to_owned), Lettering::plain(10.0), step - 1.0);
+        let state = &first_fitting(forms.map(|label| view.word(label)), Lettering::plain(10.0), step - 1.0);
         let small = Lettering::plain(((step - 2.0) * 13.0 / plain.width(state)).clamp(10.0, 13.0));
         marks.push(Mark::text(place(column, 1), fitted(state, small, step - 1.0), small, Ink::Muted));
     }

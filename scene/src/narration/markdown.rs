@@ -4,14 +4,14 @@
 //! The rules are those of CommonMark, but only ASCII counts as punctuation. Otherwise `**` would not work beside the
 //! punctuation of Chinese and Japanese, which have no spaces.
 
+use crate::draw::runs::{self, CODE, EMPHASIS, STRONG};
 use crate::mark::Lettering;
+use crate::text::cells;
+use ringside_sim::look::{RIGHT_TO_LEFT, is_right_to_left};
 use std::ops::Range;
 
 /// The HTML element of each bit of a style, from the inside out.
 const TAGS: [&str; 3] = ["code", "em", "strong"];
-const CODE: u8 = 1;
-const EMPHASIS: u8 = 2;
-const STRONG: u8 = 4;
 /// The style of a letter that has turned out to be a marker.
 const MARKER: u8 = 8;
 /// Longer runs of a marker are text. With [`MOST_OPEN`], this keeps the work linear.
@@ -78,32 +78,75 @@ impl Styled {
         lead
     }
 
-    /// Breaks it into lines of about `width` pixels: at a space, or within a word that fills a line.
-    pub(crate) fn wrapped(&self, lettering: Lettering, width: f64) -> Vec<Self> {
-        let advance = |(letter, style): &(char, u8)| {
-            let lettering = Lettering { bold: style & STRONG != 0, mono: style & CODE != 0, ..lettering };
-            lettering.width(letter.encode_utf8(&mut [0; 4]))
-        };
-        let (mut lines, mut used) = (Vec::<Self>::new(), f64::INFINITY);
-        let words = self.0.split_inclusive(|(letter, _)| letter.is_whitespace());
-        for word in words.filter(|word| !word[0].0.is_whitespace()) {
-            let whole = word.iter().map(advance).sum::<f64>();
+    /// The texts of marks for its lines, each about `width` pixels wide. It breaks between words, or within one that fills a line.
+    pub(crate) fn wrapped(&self, lettering: Lettering, width: f64) -> Vec<String> {
+        let (mut lines, mut used) = (Vec::<Vec<(char, u8)>>::new(), f64::INFINITY);
+        for word in self.words() {
+            let whole =
+                advance(word.strip_suffix(&[(' ', word[word.len() - 1].1)]).unwrap_or(word), lettering);
             if whole <= width && used + whole > width {
                 used = f64::INFINITY;
             }
             for (letter, style) in word {
                 let letter = (if letter.is_whitespace() { ' ' } else { *letter }, *style);
-                used += advance(&letter);
-                match lines.last_mut().filter(|_| used <= width || letter.0 == ' ') {
-                    Some(line) => line.0.push(letter),
+                let own = advance(&[letter], lettering);
+                used += own;
+                match lines.last_mut().filter(|_| used <= width || letter.0 == ' ' || own == 0.0) {
+                    Some(line) => line.push(letter),
                     None => {
-                        lines.push(Self(vec![letter]));
-                        used = advance(&letter);
+                        lines.push(vec![letter]);
+                        used = own;
                     }
                 }
             }
         }
+        let is_reversed = self.is_right_to_left();
+        let coded = |mut line: Vec<(char, u8)>| {
+            line.pop_if(|(letter, _)| *letter == ' ');
+            line.splice(..0, line.first().filter(|_| is_reversed).map(|(_, style)| (RIGHT_TO_LEFT, *style)));
+            runs::coded(&line)
+        };
+        lines.into_iter().map(coded).collect()
+    }
+
+    /// Like `wrapped`, with lines of about equal length.
+    pub(crate) fn balanced(&self, lettering: Lettering, width: f64) -> Vec<String> {
+        let mut lines = self.wrapped(lettering, width);
+        for narrower in [0.9, 0.8, 0.7, 0.6].map(|share| width * share) {
+            if lines.len() > 1 && self.breaks_well(lettering, narrower) {
+                lines = Some(self.wrapped(lettering, narrower))
+                    .filter(|other| other.len() == lines.len())
+                    .unwrap_or(lines);
+            }
+        }
         lines
+    }
+
+    /// Whether no word is wider than `width`.
+    pub(crate) fn breaks_well(&self, lettering: Lettering, width: f64) -> bool {
+        self.words().all(|word| advance(word, lettering) <= width)
+    }
+
+    /// Its words, each with the space after it. Chinese and Japanese have no spaces, and may break before any ideograph or kana.
+    fn words(&self) -> impl Iterator<Item = &[(char, u8)]> {
+        /// No line of Japanese begins with one of these.
+        const SMALL_KANA: &str = "ぁぃぅぇぉっゃゅょァィゥェォッャュョー々";
+        let begins = |letter: char| {
+            !SMALL_KANA.contains(letter)
+                && letter.is_alphabetic()
+                && cells(letter.encode_utf8(&mut [0; 4])) == 2
+        };
+        let is_hangul = |letter: char| ('\u{ac00}'..='\u{d7a3}').contains(&letter);
+        let words = self.0.chunk_by(move |(one, _), (next, _)| {
+            !one.is_whitespace() && (!begins(*next) || is_hangul(*next))
+        });
+        words.filter(|word| !word[0].0.is_whitespace())
+    }
+
+    /// Whether it is written from right to left.
+    #[must_use]
+    pub fn is_right_to_left(&self) -> bool {
+        is_right_to_left(&self.text())
     }
 
     pub(crate) fn has_strong(&self) -> bool {
@@ -119,6 +162,15 @@ impl Styled {
         };
         self.0.chunk_by(|one, other| one.1 == other.1).map(span).collect()
     }
+}
+
+/// The width of styled letters, in pixels.
+fn advance(letters: &[(char, u8)], lettering: Lettering) -> f64 {
+    let own = |(letter, style): &(char, u8)| {
+        let (bold, mono) = (lettering.bold || style & STRONG != 0, style & CODE != 0);
+        Lettering { bold, mono, ..lettering }.width(letter.encode_utf8(&mut [0; 4]))
+    };
+    letters.iter().map(own).sum()
 }
 
 fn run_at(letters: &[(char, u8)], at: usize) -> Range<usize> {
@@ -248,7 +300,20 @@ mod tests {
         let lettering = Lettering::plain(10.0);
         let lines =
             Styled::parse(" ab *cd*\n ef ghijklmnop").wrapped(lettering, lettering.width("123456") + 1.0);
-        assert_eq!(lines.iter().map(Styled::text).collect::<Vec<_>>(), ["ab cd ", "ef ghijk", "lmnop"]);
-        assert_eq!(lines[0].spans()[1], ("cd".to_owned(), vec!["em"]));
+        let first = runs::of(&lines[0], lettering).unwrap();
+        assert_eq!(
+            first.iter().map(|run| (run.text, run.italic)).collect::<Vec<_>>(),
+            [("ab ", false), ("cd", true)]
+        );
+        assert_eq!(lines[1..], ["ef ghijk", "lmnop"]);
+    }
+
+    #[test]
+    fn lines_of_other_scripts_keep_their_punctuation_marks_and_direction() {
+        let lettering = Lettering::plain(10.0);
+        let lines =
+            |text: &str, width: &str| Styled::parse(text).wrapped(lettering, lettering.width(width) + 1.0);
+        assert_eq!(lines("旧的值，而", "旧的值"), ["旧的", "值，而"]);
+        assert_eq!(lines("A כותבת B", "A כותבת"), ["\u{202b}A כותבת", "\u{202b}B"]);
     }
 }

@@ -2,6 +2,7 @@
 
 pub mod absence;
 pub mod explain;
+pub(crate) mod label;
 pub mod markdown;
 pub mod narrate;
 pub mod next;

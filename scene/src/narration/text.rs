@@ -130,7 +130,7 @@ pub fn property(claim: Claim) -> String {
 }
 
 /// The default name of a client.
-const USUAL_CLIENT: &str = "client";
+pub(crate) const USUAL_CLIENT: &str = "client";
 
 /// A list inside a sentence: `A, B and C`; `nothing` when it is empty.
 #[must_use]
@@ -244,14 +244,10 @@ pub fn thousandths(number: u32) -> String {
     if digits.is_empty() { whole } else { format!("{whole}.{digits}") }
 }
 
-/// The width of a text in letters: East Asian characters and emoji count as two.
+/// The width of a text in letters: East Asian characters and emoji count as two, and combining marks as none.
 #[must_use]
 pub fn cells(text: &str) -> usize {
-    let wide = |letter: char| {
-        matches!(letter, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}'
-            | '\u{fe30}'..='\u{fe6f}' | '\u{ff00}'..='\u{ff60}' | '\u{1f300}'..='\u{1faff}')
-    };
-    text.chars().map(|letter| 1 + usize::from(wide(letter))).sum()
+    if text.is_ascii() { text.len() } else { unicode_width::UnicodeWidthStr::width(text) }
 }
 
 /// The last characters of a name, at most `most`, beginning with … if some are left out. Numbered names differ at their

@@ -52,6 +52,7 @@ pub struct Story {
     pub(crate) movement: Memo<Movement>,
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
     pub(crate) curve: Memo<Curve, usize>,
+    pub(crate) snapshot: Memo<ringside_sim::Snapshot>,
     pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
 }
 
@@ -104,6 +105,7 @@ impl Story {
             ownership: Memo(RefCell::new(None)),
             movement: Memo(RefCell::new(None)),
             curve: Memo(RefCell::new(None)),
+            snapshot: Memo(RefCell::new(None)),
             race: Memo(RefCell::new(None)),
         };
         story.extend(recording);

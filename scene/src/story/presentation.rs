@@ -13,6 +13,10 @@ pub struct Presentation {
     pub bare: bool,
     /// Where a sequence diagram begins. By default it shows the whole story, or the latest requests that fit.
     pub from: Option<Time>,
+    /// Whether the scenario's title stands above the picture.
+    pub heading: bool,
+    /// Whether the picture keeps no strip free for callouts. Only a still can do without, since no other callout follows.
+    pub(crate) is_tight: bool,
 }
 
 impl Presentation {
@@ -21,13 +25,16 @@ impl Presentation {
     /// # Errors
     /// What is wrong with the name or the value. The message begins with the name.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
-        match (name, value) {
-            ("bare", "" | "bare" | "true" | "1") => self.bare = true,
-            ("bare", "false" | "0") => self.bare = false,
-            ("bare", _) => {
-                return Err(format!("bare={:?} is neither true nor false", text::clipped(value, 40)));
-            }
-            ("from", _) => self.from = Some(Time::ZERO + span(value).map_err(|why| format!("from: {why}"))?),
+        let flag = || match value {
+            "" | "true" | "1" => Ok(true),
+            "false" | "0" => Ok(false),
+            _ if value == name => Ok(true),
+            _ => Err(format!("{name}={:?} is neither true nor false", text::clipped(value, 40))),
+        };
+        match name {
+            "bare" => self.bare = flag()?,
+            "heading" => self.heading = flag()?,
+            "from" => self.from = Some(Time::ZERO + span(value).map_err(|why| format!("from: {why}"))?),
             _ => return Err(format!("{name} is not an option of a figure")),
         }
         Ok(())

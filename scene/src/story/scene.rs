@@ -21,8 +21,8 @@ pub struct Scene<'a> {
     /// The phase of a request that a step has led to.
     pub(crate) phase: Option<(RequestId, Phase)>,
     pub(crate) presentation: Presentation,
-    /// Whether it is one side of a comparison, which leaves out the explanations beside a picture.
-    pub(crate) is_side: bool,
+    /// Its side in a comparison, 0 for the left. A side leaves out the explanations beside a picture.
+    pub(crate) side: Option<usize>,
 }
 
 impl Story {
@@ -31,7 +31,7 @@ impl Story {
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (beat, exact, selection) = self.focus(view, exact);
         let (view, presentation) = (View { selection: &selection, ..*view }, Presentation::default());
-        look(&Scene { view, story: self, beat, exact, phase: None, presentation, is_side: false })
+        look(&Scene { view, story: self, beat, exact, phase: None, presentation, side: None })
     }
 
     /// The beat of a moment, whether it stands for a single event, and the selection. This is separate from [`Story::show`],
@@ -79,7 +79,7 @@ impl Story {
             exact: false,
             phase: step.phase,
             presentation: Presentation::default(),
-            is_side: false,
+            side: None,
         })
     }
 
@@ -126,7 +126,7 @@ impl<'a> Scene<'a> {
 
     /// Whether a view adds its explanation, such as the rule for comparing vectors.
     pub(crate) const fn explains(&self) -> bool {
-        !self.is_side && !self.presentation.bare
+        self.side.is_none() && !self.presentation.bare
     }
 
     /// The action of the beat's event, if that event is an action.

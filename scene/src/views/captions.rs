@@ -48,7 +48,7 @@ impl Scene<'_> {
         self.latest_says().as_ref().map(Styled::text)
     }
 
-    fn latest_says(&self) -> Option<Styled> {
+    pub(crate) fn latest_says(&self) -> Option<Styled> {
         let acts = &self.view.trace().acts;
         let latest = acts[..acts.partition_point(|position| *position <= self.view.position)].last()?;
         let What::Act { step, .. } = event(self.view.trace(), *latest)?.what else { return None };

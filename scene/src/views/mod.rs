@@ -1,6 +1,7 @@
 //! The views of a run: a folder for each, and one table that lists them for the page, embeds and `ringside render`.
 
 mod best;
+pub(crate) mod callouts;
 mod captions;
 pub(crate) mod charts;
 pub(crate) mod datacenters;
@@ -19,10 +20,10 @@ pub(crate) mod versions;
 use crate::board::{Board, Fit};
 use crate::draw::parts::is_narrow;
 use crate::figure::Highlight;
-use crate::mark::{Mark, Point};
+use crate::mark::{Mark, Point, Shape};
 use crate::narrate::Sentence;
 use crate::ring::Layer;
-use crate::{Experiment, Scene, Size, text};
+use crate::{Experiment, Presentation, Scene, Size, text};
 use ringside_core::NodeId;
 use ringside_sim::Setup;
 
@@ -58,6 +59,10 @@ struct Row {
     compared: Option<[&'static str; 2]>,
     /// Whether it has a layout for a low room, such as one side of a comparison on a phone.
     has_low_layout: bool,
+    /// The area in pixels that it leaves free for callouts.
+    spare: fn(Size) -> f64,
+    /// Whether its moving layer sweeps across the picture. Callouts would jump if they avoided it.
+    has_playhead: bool,
     /// Why there is nothing to draw, as a clause.
     empty: fn(&Scene<'_>) -> Option<&'static str>,
     offer: fn(&Scene<'_>) -> Option<Experiment>,
@@ -68,6 +73,8 @@ struct Row {
     /// The view's own caption, used when the story is about something that the view does not show.
     caption: fn(&Scene<'_>) -> Option<Sentence>,
     describe: fn(&Scene<'_>) -> Vec<String>,
+    /// The parts of the story that have no room, such as `2 earlier requests`.
+    omitted: fn(&Scene<'_>, Size) -> Vec<String>,
 }
 
 /// The boards of a view. A figure has all of them, and its style sheet shows the one that fits.
@@ -93,6 +100,8 @@ impl Row {
         has_tab: |_| true,
         compared: None,
         has_low_layout: false,
+        spare: |_| 0.0,
+        has_playhead: false,
         empty: |_| None,
         offer: |_| None,
         base: |_, _| Vec::new(),
@@ -101,6 +110,7 @@ impl Row {
         discs: |_, _| Vec::new(),
         caption: |_| None,
         describe: |_| Vec::new(),
+        omitted: |_, _| Vec::new(),
     };
 }
 
@@ -109,6 +119,8 @@ impl StageView {
     pub const RING: Self = Self(&ring::ROW);
     /// The worst case for N, R and W.
     pub const QUORUM: Self = Self(&quorum::ROW);
+    /// The quorums of the story's own latest put and get.
+    pub const OVERLAP: Self = Self(&quorum::overlap::ROW);
     /// Datacenters, racks and clients.
     pub const DATACENTERS: Self = Self(&datacenters::ROW);
     /// One anti-entropy exchange.
@@ -138,6 +150,7 @@ impl StageView {
         Self::REBALANCING,
         Self::MEMBERS,
         Self::CHARTS,
+        Self::OVERLAP,
     ];
 
     /// The view with this name or this title, in any case.
@@ -249,28 +262,75 @@ impl StageView {
         (self.0.offer)(scene)
     }
 
+    /// The part of a size, from its top left corner, in which the view itself is laid out. The rest is for callouts.
+    #[must_use]
+    pub fn inner(self, scene: &Scene<'_>, size: Size) -> Size {
+        if scene.presentation.is_tight {
+            size
+        } else {
+            callouts::room(&scene.view, size, (self.0.spare)(size))
+        }
+    }
+
     /// The lowest layer: changes only with the ring and the state of its nodes.
     #[must_use]
     pub fn base(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-        scene.presentation.shown((self.0.base)(scene, size))
+        presented(scene, layer((self.0.base)(scene, self.inner(scene, size)))).marks
     }
 
     /// The middle layer: changes with the position and the selection.
     #[must_use]
     pub fn still(self, scene: &Scene<'_>, size: Size) -> Layer {
-        presented(scene, (self.0.still)(scene, size))
+        presented(scene, (self.0.still)(scene, self.inner(scene, size)))
     }
 
-    /// The top layer: changes with every moment.
+    /// The top layer, with the callouts: changes with every moment.
     #[must_use]
     pub fn moving(self, scene: &Scene<'_>, size: Size) -> Layer {
-        presented(scene, (self.0.moving)(scene, size))
+        let mut layer = (self.0.moving)(scene, self.inner(scene, size));
+        layer.marks.extend(self.callouts(scene, size).marks);
+        presented(scene, layer)
+    }
+
+    fn callouts(self, scene: &Scene<'_>, size: Size) -> callouts::Placed {
+        if callouts::wanted(scene).is_empty() || self.empty(scene).is_some() {
+            return callouts::Placed::default();
+        }
+        let inner = self.inner(scene, size);
+        let moving = if self.0.has_playhead { Vec::new() } else { (self.0.moving)(scene, inner).marks };
+        let picture = [(self.0.base)(scene, inner), (self.0.still)(scene, inner).marks, moving].concat();
+        callouts::draw(scene, &scene.presentation.shown(picture), size)
+    }
+
+    /// The scene for a still in a room: without the strip for callouts, unless they need it.
+    pub(crate) fn for_still<'a>(self, scene: &Scene<'a>, room: Size) -> Scene<'a> {
+        let is_tight = !self.needs_strip(scene, self.laid_out(room).0);
+        scene.presented(Presentation { is_tight, ..scene.presentation })
+    }
+
+    /// Whether the callouts of a picture at exactly this size have clearly better places with the strip below it.
+    pub(crate) fn needs_strip(self, scene: &Scene<'_>, size: Size) -> bool {
+        /// How much longer a leader may get, in pixels.
+        const SLACK: f64 = 60.0;
+        let tight = scene.presented(Presentation { is_tight: true, ..scene.presentation });
+        let [with, without] = [scene, &tight].map(|scene| self.callouts(scene, size));
+        without.drawn.len() < with.drawn.len() || without.cost > with.cost + SLACK
+    }
+
+    /// What its picture at exactly this size leaves out: parts of the story, and callouts that are due.
+    pub(crate) fn omitted(self, scene: &Scene<'_>, size: Size) -> Vec<String> {
+        let drawn = self.callouts(scene, size).drawn;
+        let missing = callouts::wanted(scene).into_iter().filter(|(index, _)| !drawn.contains(index));
+        let named = |(_, callout)| {
+            format!("the callout “{}”", text::clipped(&callouts::describe(&scene.view, callout), 32))
+        };
+        (self.0.omitted)(scene, self.inner(scene, size)).into_iter().chain(missing.map(named)).collect()
     }
 
     /// The centre and radius of each node. Empty if the view does not show the whole cluster.
     #[must_use]
     pub fn discs(self, scene: &Scene<'_>, size: Size) -> Vec<Disc> {
-        (self.0.discs)(scene, size)
+        (self.0.discs)(scene, self.inner(scene, size))
     }
 
     /// All layers at exactly this size.
@@ -287,21 +347,22 @@ impl StageView {
         if let Some(why) = self.empty(scene) {
             return Err(format!("there is nothing to draw at {}: {why}", scene.view.now));
         }
-        let room = at_least_a_speck(room);
-        let scale = self.scale(room);
-        let mut marks = self.marks(scene, Size { width: room.width / scale, height: room.height / scale });
-        crate::draw::parts::transform(&mut marks, scale, Point::default());
-        Ok((marks, room))
+        let (size, scale) = self.laid_out(room);
+        let mut marks = self.marks(scene, size);
+        crate::draw::parts::enlarge(&mut marks, scale);
+        Ok((marks, at_least_a_speck(room)))
     }
 
-    /// The factor by which the layout is scaled to fill a room.
-    fn scale(self, room: Size) -> f64 {
+    /// The size of its layout for a room, and the factor by which that is scaled to fill the room.
+    pub(crate) fn laid_out(self, room: Size) -> (Size, f64) {
+        let room = at_least_a_speck(room);
         // Fitting a fixed board would leave the sides of a slide empty, so the view is laid out for the whole room.
-        if self.0.boards.is_some() {
+        let scale = if self.0.boards.is_some() {
             slide_scale(room).min(room.width / LOW.width).min(room.height / LOW.height)
         } else {
             self.fit(room).1.scale
-        }
+        };
+        (Size { width: room.width / scale, height: room.height / scale }, scale)
     }
 
     /// The scale factor for one side of a comparison, whose room is small. `None` if the view would be illegible there.
@@ -327,7 +388,9 @@ impl StageView {
     /// Its text alternative: what the picture shows, with the same numbers.
     #[must_use]
     pub fn describe(self, scene: &Scene<'_>) -> Vec<String> {
-        (self.0.describe)(scene)
+        let callouts =
+            callouts::wanted(scene).into_iter().map(|(_, callout)| callouts::describe(&scene.view, callout));
+        (self.0.describe)(scene).into_iter().chain(callouts).collect()
     }
 
     /// The caption and the text alternative as one text, for the title of an SVG file.
@@ -355,7 +418,10 @@ const fn at_least_a_speck(room: Size) -> Size {
     Size { width: room.width.max(8.0), height: room.height.max(8.0) }
 }
 
-fn presented(scene: &Scene<'_>, layer: Layer) -> Layer {
+/// A layer without its pins and hidden labels, and without what its presentation leaves out.
+fn presented(scene: &Scene<'_>, mut layer: Layer) -> Layer {
+    let is_hidden = |mark: &Mark| matches!(&mark.shape, Shape::Text { text, .. } if text.is_empty());
+    layer.marks.retain(|mark| callouts::pinned(mark).is_none() && !is_hidden(mark));
     Layer { marks: scene.presentation.shown(layer.marks), ..layer }
 }
 

@@ -48,7 +48,7 @@ fn every_view_distinguishes_nodes_with_long_names() {
                 });
                 let least = match shown.name() {
                     "merkle" | "versions" => 2,
-                    "quorum" => 5,
+                    "quorum" | "overlap" => 5,
                     _ => 6,
                 };
                 assert!(named.count() >= least, "{}: {texts:?}", shown.name());

@@ -206,8 +206,14 @@ pub(crate) fn picture(view: &View<'_>, size: Size) -> Option<Vec<Mark>> {
     let predicted = predicted.unwrap_or_default();
     let half = (size.height - ROWS.0) / 2.0;
     let each = Size { height: half - ROWS.1, ..size };
-    let mut marks = chart("Puts answered within", &measured.puts, &predicted.puts, ROWS.1, each);
-    marks.extend(chart("Gets answered within", &measured.gets, &predicted.gets, half + ROWS.1, each));
+    let mut marks = chart(&view.word("Puts answered within"), &measured.puts, &predicted.puts, ROWS.1, each);
+    marks.extend(chart(
+        &view.word("Gets answered within"),
+        &measured.gets,
+        &predicted.gets,
+        half + ROWS.1,
+        each,
+    ));
     let at = Point::new(size.width / 2.0, size.height - ROWS.0 / 2.0);
     let lines = wrapped(&legend, Lettering::plain(12.0), size.width - 8.0);
     let top = at.moved(0.0, (1.0 - lines.len() as f64) * 6.5);

@@ -1,6 +1,6 @@
 //! The delay in force between each pair of datacenters.
 
-use crate::{View, text};
+use crate::View;
 use ringside_core::NodeId;
 use ringside_sim::Delay;
 use std::collections::BTreeMap;
@@ -47,11 +47,11 @@ impl<'a> PairDelays<'a> {
             let (there, back) = (self.one_way(upper, lower), self.one_way(lower, upper));
             let (from, to) = (&centres[upper].name, &centres[lower].name);
             if there != back {
-                format!("{from} to {to}: {there}, back: {back}")
+                self.view.say("{from} to {to}: {delay}, back: {back}", &[from, to, &there, &back])
             } else if lower == upper + 1 {
-                format!("{there} apart")
+                self.view.say("{delay} apart", &[&there])
             } else {
-                format!("{from} to {to}: {there}")
+                self.view.say("{from} to {to}: {delay}", &[from, to, &there])
             }
         })
     }
@@ -66,8 +66,21 @@ impl<'a> PairDelays<'a> {
             delays.push(default);
         }
         if delays.len() > MAX_LISTED {
-            return "various delays".to_owned();
+            return self.view.word("various delays");
         }
-        delays.iter().map(text::delay).collect::<Vec<_>>().join(" or ")
+        let labels = delays.iter().map(|delay| self.label(delay));
+        labels.reduce(|one, other| self.view.say("{one} or {other}", &[&one, &other])).unwrap_or_default()
+    }
+
+    fn label(&self, delay: &Delay) -> String {
+        match delay {
+            Delay::Fixed(span) => span.to_string(),
+            Delay::Uniform { low, high } => {
+                self.view.say("{low} to {high}", &[&low.to_string(), &high.to_string()])
+            }
+            Delay::Exponential { mean } => self.view.say("about {mean}", &[&mean.to_string()]),
+            Delay::Pareto { min, .. } => self.view.say("{least} or more", &[&min.to_string()]),
+            Delay::Preset(preset) => preset.name().to_owned(),
+        }
     }
 }

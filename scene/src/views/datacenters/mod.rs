@@ -3,7 +3,7 @@
 mod delays;
 pub mod sites;
 
-use super::{Boards, Row};
+use super::{Boards, Row, callouts};
 use crate::board::Board;
 use crate::{Scene, Size};
 use ringside_core::NodeId;
@@ -20,7 +20,19 @@ pub(super) const ROW: Row = Row {
     shows_levels: true,
     has_tab: |setup| !setup.centres.is_empty() || !setup.zones.is_empty(),
     still: |scene, size| {
-        sites::with_ownership(&scene.view, &Floor::new(&scene.view, size), &ownership(scene))
+        let (view, floor) = (&scene.view, Floor::new(&scene.view, size));
+        let mut layer = sites::with_ownership(view, &floor, &ownership(scene));
+        if !callouts::due(view).is_empty() {
+            // A player lays its buttons over the picture.
+            let buttons = sites::handles(view, &floor)
+                .into_iter()
+                .filter(|handle| handle.has_word)
+                .map(|handle| handle.frame);
+            layer.marks.extend(buttons.map(|frame| {
+                callouts::kept_free((frame.middle(), (frame.width() / 2.0, (frame.bottom - frame.top) / 2.0)))
+            }));
+        }
+        layer
     },
     moving: |scene, size| sites::moving_over(&scene.view, &Floor::new(&scene.view, size), &ownership(scene)),
     discs: |scene, size| {

@@ -11,20 +11,19 @@ pub use handles::{Does, Handle, handles, of_node};
 
 use super::delays::PairDelays;
 use crate::draw::gaps;
-use crate::draw::parts::{first_fitting, fitted};
-use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Stroke, Thing};
+use crate::draw::parts::{chip, chip_size, first_fitting, fitted};
+use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead};
 use crate::messages::{self, Course, Stand};
-use crate::narration::shorten;
+use crate::narration::{label, shorten};
 use crate::ring::Layer;
 use crate::values::{self, Values};
+use crate::views::callouts::Subject;
 use crate::{Size, View, node, text};
 use floor::CHIPPED;
-use ringside_core::NodeId;
+use ringside_core::{Message, NodeId, Value};
 use ringside_sim::NodeState;
 use ringside_sim::availability::Share;
-
-/// The label of a wall between datacenters.
-const PARTITION: &str = "partition";
+use ringside_sim::trace::OpKind;
 
 /// The whole picture.
 #[must_use]
@@ -86,12 +85,18 @@ pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
 /// The `moving` layer for a still layer with these ownership shares. Message lines and dots keep that layer's texts readable.
 pub(super) fn moving_over(view: &View<'_>, floor: &Floor<'_>, ownership: &[(NodeId, Share)]) -> Layer {
     let (mut layer, mut lines) = (Layer::default(), Vec::new());
-    let request = view.op().filter(|op| view.key() == Some(&op.key)).map(|op| op.request);
+    let (mut requests, mut carried) = (clients::shown(view), Vec::new());
+    requests.extend(view.op());
+    requests.retain(|op| view.key() == Some(&op.key));
     for (id, stand) in messages::under_way(view) {
         let message = view.trace().message(id);
         let (from, to) = (message.envelope.from, message.envelope.to);
         let (Some(start), Some(end)) = (floor.node(from), floor.node(to)) else { continue };
-        let strong = request.is_some() && message.envelope.message.request() == request;
+        let op = requests.iter().find(|op| message.envelope.message.request() == Some(op.request));
+        let is_write = matches!(message.envelope.message, Message::Write { .. });
+        // Every copy of a write matters, but of the other messages only those that can count.
+        let strong = op
+            .is_some_and(|op| is_write || [from, to].iter().all(|node| clients::can_count(view, op, *node)));
         // A message that the partition drops gets no further than the wall.
         let is_blocked =
             !view.snapshot.passes(from, to) && message.fate.is_some_and(|fate| fate.lost.is_some());
@@ -108,6 +113,14 @@ pub(super) fn moving_over(view: &View<'_>, floor: &Floor<'_>, ownership: &[(Node
                 Stand::Held => line.stroke(Stroke::dashed(Ink::Muted, 1.2)),
                 Stand::Absent | Stand::Moving(_) | Stand::Lost(..) => line.line_of(Ink::Text, 1.4),
             });
+            if !is_blocked && matches!(stand, Stand::Moving(_)) {
+                lines.push(arrowhead(course.at(0.95), course.to, 8.0, Ink::Text));
+                let value =
+                    op.and_then(|op| if let OpKind::Put(value) = &op.kind { Some(value) } else { None });
+                carried.extend(
+                    value.filter(|_| is_write && floor.site(from) != floor.site(to)).map(|value| (at, value)),
+                );
+            }
         }
         if let Stand::Lost(_, left) = stand {
             layer.marks.extend(crate::mark::cross(at, size, ink, 0.25 + left * 0.75));
@@ -123,9 +136,39 @@ pub(super) fn moving_over(view: &View<'_>, floor: &Floor<'_>, ownership: &[(Node
             let covers = |(at, half): &gaps::Extent| mark.reaches_into(*at, half.0, half.1);
             mark.opacity *= if texts.iter().any(covers) { 0.2 } else { 1.0 };
         }
-        layer.marks.splice(..0, gaps::around(&texts, lines));
+        let mut taken = texts.clone();
+        let chips =
+            carried.into_iter().flat_map(|(at, value)| value_in_flight(view, floor, (at, value), &mut taken));
+        layer.marks.extend(chips);
+        layer.marks.splice(..0, gaps::around(&taken, lines));
     }
     layer
+}
+
+/// The chip of a put's value on its way to another datacenter, if it is clear of the boxes and of all `taken` space.
+fn value_in_flight(
+    view: &View<'_>,
+    floor: &Floor<'_>,
+    (at, value): (Point, &Value),
+    taken: &mut Vec<gaps::Extent>,
+) -> Vec<Mark> {
+    let (words, size) =
+        (text::visible(&shorten::value(view.trace(), value.as_str(), text::LONGEST)), floor.small - 0.5);
+    let (half, mut marks) = (chip_size(&words, size), Vec::new());
+    let is_between = |pair: &[Site<'_>]| {
+        pair[0].frame.bottom < at.y - half.1
+            && at.y + half.1 < pair[1].frame.top - floor.above
+            && pair[0].frame.left < at.x - half.0
+            && at.x + half.0 < pair[0].frame.right
+    };
+    let is_apart = |(other, reach): &gaps::Extent| {
+        (other.x - at.x).abs() > reach.0 + half.0 + 2.0 || (other.y - at.y).abs() > reach.1 + half.1 + 2.0
+    };
+    if floor.sites.windows(2).any(is_between) && taken.iter().all(is_apart) {
+        taken.push((at, half));
+        chip(at, &words, size, true, &mut marks);
+    }
+    marks
 }
 
 fn draw_datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, marks: &mut Vec<Mark>) {
@@ -144,10 +187,16 @@ fn draw_datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, marks: &
             lettering,
             Ink::Text,
         ));
+        Subject::Datacenter(name).pin_text(view, marks);
         // The word "down" is omitted if it would leave no room for the Restart button, which implies it.
         if down && site.frame.bottom - site.frame.top > small * 3.6 + floor.button + 6.0 {
             let lettering = Lettering::plain(small).anchor(Anchor::Start);
-            marks.push(Mark::text(at.moved(0.0, small * 1.5), "down", lettering, Ink::Muted));
+            marks.push(Mark::text(
+                at.moved(0.0, small * 1.5),
+                fitted(&view.word("down"), lettering, room),
+                lettering,
+                Ink::Muted,
+            ));
         }
     }
     for rack in &site.racks {
@@ -229,13 +278,11 @@ fn draw_walls(view: &View<'_>, floor: &Floor<'_>, marks: &mut Vec<Mark>) {
         let (above, below) = (&pair[0], &pair[1]);
         if above.nodes.iter().all(|one| below.nodes.iter().all(|other| side(one) != side(other))) {
             let y = above.frame.bottom.midpoint(below.frame.top - floor.above);
+            let words = view.word("partition");
             let (end, lettering) =
                 (Point::new(above.frame.right, y), Lettering::plain(floor.small).anchor(Anchor::End));
-            marks.push(wall(
-                Point::new(above.frame.left, y),
-                end.moved(-lettering.width(PARTITION) - 6.0, 0.0),
-            ));
-            marks.push(Mark::text(end, PARTITION, lettering, Ink::Text));
+            marks.push(wall(Point::new(above.frame.left, y), end.moved(-lettering.width(&words) - 6.0, 0.0)));
+            marks.push(Mark::text(end, words, lettering, Ink::Text));
         }
     }
     for site in &floor.sites {
@@ -262,8 +309,10 @@ impl Site<'_> {
 /// The summary of a rack whose nodes are not all drawn: `20 nodes, 2 down`.
 fn summary(view: &View<'_>, rack: &Rack<'_>) -> String {
     let down = rack.nodes.iter().filter(|node| view.state(**node) == NodeState::Down).count();
-    let nodes = rack.nodes.len();
-    if down == 0 { format!("{nodes} nodes") } else { format!("{nodes} nodes, {down} down") }
+    if down == 0 {
+        return view.count(rack.nodes.len(), label::NODES);
+    }
+    view.say("{n} nodes, {down} down", &[&rack.nodes.len().to_string(), &down.to_string()])
 }
 
 fn draw_node(
@@ -289,7 +338,7 @@ fn draw_node(
         marks.push(if holding.behind { dot.line_of(Ink::Muted, 1.2) } else { dot.fill(Ink::Text) });
         return;
     }
-    let chips = values::fitting(view.trace(), &holding, &lettering, room);
+    let chips = values::fitting(view, &holding, &lettering, room);
     let whole: f64 = chips.iter().map(|(_, _, width)| width + 3.0).sum::<f64>() - 3.0;
     let tall = floor.small * 0.7;
     // The chip overlaps the rim a little, as if it were pinned to the disc.
@@ -315,7 +364,7 @@ fn caption(
     let label = if named { String::new() } else { format!("{} · ", view.label(node)) };
     let with_share = |width: f64| {
         let share = share?;
-        [format!("{label}owns {share}"), format!("{label}{share}")]
+        [label.clone() + &view.say("owns {share}", &[&share.to_string()]), format!("{label}{share}")]
             .into_iter()
             .find(|words| lettering.width(words) <= width)
     };

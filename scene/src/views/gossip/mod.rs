@@ -32,7 +32,7 @@ pub(super) const ROW: Row = Row {
     },
     // Phi rises between events, so the whole picture is in the moving layer.
     moving: |scene, size| {
-        layer(Suspicion::of(scene).map(|found| picture::draw(&scene.view, &found, size)).unwrap_or_default())
+        layer(Suspicion::of(scene).map(|found| picture::draw(scene, &found, size)).unwrap_or_default())
     },
     discs: |scene, size| {
         Suspicion::of(scene).map(|found| picture::dial(&scene.view, &found, size).discs()).unwrap_or_default()
@@ -242,8 +242,10 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
 
 fn threshold(view: &View<'_>) -> Option<String> {
     match view.snapshot.config.failure_detector {
-        Detector::Phi { thousandths } => Some(format!("threshold {}", text::thousandths(thousandths))),
-        Detector::Timeout(limit) => Some(format!("timeout {limit}")),
+        Detector::Phi { thousandths } => {
+            Some(view.say("threshold {phi}", &[&text::thousandths(thousandths)]))
+        }
+        Detector::Timeout(limit) => Some(view.say("timeout {time}", &[&limit.to_string()])),
         Detector::Off => None,
     }
 }

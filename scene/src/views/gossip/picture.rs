@@ -2,12 +2,12 @@
 
 use super::{Suspicion, threshold};
 use crate::draw::gaps;
-use crate::draw::parts::{bar, chip, chip_size, first_fitting, headline, is_narrow, left};
+use crate::draw::parts::{bar, chip, chip_size, first_fitting, fitted, headline, is_narrow, left};
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead, cross};
 use crate::messages::Course;
 use crate::views::ring::dial::Dial;
 use crate::views::split::{Panel, bar_label, split};
-use crate::{Size, View, node, reach};
+use crate::{Scene, Size, View, node, reach, text};
 use ringside_core::{Exchange, Message, NodeId};
 
 /// The most nodes that get a label and a bar.
@@ -29,7 +29,8 @@ pub(super) fn dial(view: &View<'_>, found: &Suspicion, size: Size) -> Dial {
     layout(view, found, size).0
 }
 
-pub(super) fn draw(view: &View<'_>, found: &Suspicion, size: Size) -> Vec<Mark> {
+pub(super) fn draw(scene: &Scene<'_>, found: &Suspicion, size: Size) -> Vec<Mark> {
+    let view = &scene.view;
     let (dial, panel) = layout(view, found, size);
     let mut marks = vec![Mark::circle(dial.centre, dial.orbit).line_of(Ink::Hair, 3.0)];
     let mut lines = Vec::new();
@@ -48,13 +49,14 @@ pub(super) fn draw(view: &View<'_>, found: &Suspicion, size: Size) -> Vec<Mark> 
         placer.take_marks(&marks[drawn..]);
         // A small ring has no room to repeat a long name.
         let has_room = chip_size(name, dial.small).0 < dial.orbit * 0.16;
-        let belief = |word: &str| if has_room { format!("{name} is {word}") } else { word.to_owned() };
+        let belief = |(long, short)| if has_room { view.say(long, &[name]) } else { view.word(short) };
         let [filled, hollow] = if found.news.is_some() {
-            ["knows", "not yet"].map(str::to_owned)
+            ["knows", "not yet"].map(|label| view.word(label))
         } else {
-            ["down", "up"].map(belief)
+            [("{node} is down", "down"), ("{node} is up", "up")].map(belief)
         };
-        let half = chip_size(if found.news.is_some() { &hollow } else { &filled }, dial.small - 0.5);
+        let longer = if text::cells(&hollow) > text::cells(&filled) { &hollow } else { &filled };
+        let half = chip_size(longer, dial.small - 0.5);
         for observer in &found.observers {
             let at = placer.place(
                 (dial.node(observer.node), dial.disc + 5.0),
@@ -62,9 +64,14 @@ pub(super) fn draw(view: &View<'_>, found: &Suspicion, size: Size) -> Vec<Mark> 
                 half,
             );
             let is_filled = if found.news.is_some() { observer.knows } else { !observer.up };
-            chip(at, if is_filled { &filled } else { &hollow }, dial.small - 0.5, is_filled, &mut marks);
+            let words = if is_filled { &filled } else { &hollow };
+            if !words.is_empty() {
+                chip(at, words, dial.small - 0.5, is_filled, &mut marks);
+            }
         }
     }
+    // Lines need no gaps for what a bare picture leaves out.
+    let mut marks = scene.presentation.shown(marks);
     let texts: Vec<_> = marks.iter().chain(&lines).filter_map(gaps::extent).collect();
     marks.splice(1..1, gaps::around(&texts, lines));
     if let Some(panel) = panel {
@@ -109,13 +116,12 @@ fn bars(view: &View<'_>, found: &Suspicion, panel: &Panel, narrow: bool, marks: 
     let count = found.observers.len().min(FEW).min(((panel.size.height - head) / 14.0) as usize);
     let step = ((panel.size.height - head) / count as f64).min(58.0);
     let top = panel.corner.moved(0.0, (panel.size.height - head - step * count as f64) / 2.0);
-    let unit = if found.observers[0].phi.is_some() { " (phi)" } else { "" };
-    let some = if count < found.observers.len() { format!(", first {count}") } else { String::new() };
-    let title = format!("Suspicion of {}{unit}{some}", view.name_within(found.member, 10));
-    marks.push(
-        Mark::text(top.moved(0.0, 10.0), title, left(if narrow { 12.5 } else { 15.0 }).bold(), Ink::Text)
-            .commentary(),
-    );
+    let label =
+        if found.observers[0].phi.is_some() { "Suspicion of {node} (phi)" } else { "Suspicion of {node}" };
+    let mut title = view.say(label, &[view.name_within(found.member, 10)]);
+    if count < found.observers.len() && !title.is_empty() {
+        title += &format!(", {count}/{}", found.observers.len());
+    }
     if !narrow {
         let forms = ["It rises until gossip brings a heartbeat.", "It rises until the next heartbeat."];
         let words = first_fitting(forms.map(str::to_owned), left(12.0), panel.size.width + 12.0);
@@ -155,5 +161,19 @@ fn bars(view: &View<'_>, found: &Suspicion, panel: &Panel, narrow: bool, marks: 
         Mark::line(above, above.moved(0.0, step * (count as f64 - 1.0) + thick * 1.6 + 3.0))
             .stroke(Stroke::dashed(Ink::Text, 1.5)),
     );
-    marks.push(Mark::text(above.moved(0.0, -9.0), threshold, Lettering::plain(12.0).bold(), Ink::Text));
+    let bold = Lettering::plain(12.0).bold();
+    let beyond = (above.x + bold.width(&threshold) / 2.0 - top.x - panel.size.width - 8.0).max(0.0);
+    // On a phone, the title and the threshold share a line.
+    let room = if narrow {
+        above.x - beyond - bold.width(&threshold) / 2.0 - top.x - 6.0
+    } else {
+        panel.size.width + 12.0
+    };
+    let heading = left(if narrow { 12.5 } else { 15.0 }).bold();
+    let heading = Lettering {
+        size: (heading.size * room / heading.width(&title)).clamp(10.0, heading.size),
+        ..heading
+    };
+    marks.push(Mark::text(top.moved(0.0, 10.0), fitted(&title, heading, room + 0.1), heading, Ink::Text));
+    marks.push(Mark::text(above.moved(-beyond, -9.0), threshold, bold, Ink::Text));
 }

@@ -7,6 +7,7 @@ use super::trees::{self, Grid};
 use crate::draw::parts::{fitted, is_narrow};
 use crate::facts::exchange::{Exchange, Replicas};
 use crate::mark::{Ink, Lettering, Mark, Point};
+use crate::views::callouts::Subject;
 use crate::{Size, View};
 use ringside_core::Key;
 use ringside_core::merkle::Shape;
@@ -86,7 +87,7 @@ pub(super) fn still(view: &View<'_>, facts: (&Exchange, &Replicas), size: Size) 
             let at = places
                 .hash(side.unwrap_or(0), replicas.shape.depth(), leaf)
                 .moved(0.0, places.grid.letters * 1.75);
-            lines = lines.max(keys(&places.grid, facts, (leaf, *side), (at, pitch), &mut marks));
+            lines = lines.max(keys(view, &places.grid, facts, (leaf, *side), (at, pitch), &mut marks));
         }
     }
     places.grid.values = places.grid.letters * (2.3 + 1.15 * lines as f64);
@@ -162,6 +163,7 @@ fn hash(
 /// Draws the keys of a leaf that one side holds, or all of them if `side` is `None`. Keys found to differ are bold, and are
 /// the last to be omitted. Returns the number of lines.
 fn keys(
+    view: &View<'_>,
     grid: &Grid,
     (exchange, replicas): (&Exchange, &Replicas),
     (leaf, side): (u32, Option<usize>),
@@ -191,6 +193,7 @@ fn keys(
         } else {
             Mark::text(at, words, lettering, Ink::Muted)
         });
+        keys.get(number).into_iter().for_each(|key| Subject::Key(key).pin_text(view, marks));
     }
     all.div_ceil(columns).min(LINES)
 }

@@ -6,11 +6,13 @@ use crate::draw::parts::{arrow, bar, chip, chip_size, first_fitting, fitted, is_
 use crate::facts::exchange::{Exchange, Replicas};
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::messages::Stand;
+use crate::narration::label;
 use crate::text::counted;
+use crate::views::callouts::Subject;
 use crate::{Size, View, node, text};
 use ringside_core::merkle::Shape;
 use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Key, Message, Rules, Siblings};
+use ringside_core::{Content, Key, Message, Rules, Siblings};
 
 /// The rows and columns of the drawing, in pixels.
 pub(super) struct Grid {
@@ -195,7 +197,13 @@ pub(super) fn root(
     // After a repair, show the node's current root hash beside the one that was compared.
     let trees = view.snapshot.nodes.get(node.index()).and_then(|node| node.trees.as_ref());
     if let Some(now) = repaired().next().and(trees).and_then(|trees| trees.get(&exchange.between[1 - side])) {
-        let words = format!("{} {}", if grid.tree < 280.0 { "→" } else { "now" }, short(now.root()));
+        let hash = short(now.root());
+        let forms = [view.say("now {hash}", &[&hash]), format!("→ {hash}")];
+        let words = first_fitting(
+            forms,
+            lettering,
+            if grid.tree < 280.0 { lettering.width("→ 0000") } else { grid.tree / 2.0 - letters * 2.8 },
+        );
         marks.push(Mark::text(at.moved(letters * 2.8, 0.0), words, lettering, Ink::Text));
     }
     let keys = counted(replicas.keys[side] + gained, if grid.tree < 280.0 { "key" } else { "shared key" });
@@ -290,11 +298,17 @@ fn leaf(
         .repaired
         .iter()
         .any(|(on, key)| *on == side && replicas.keys_of(bucket).any(|own| own == key));
-    let hash = format!("{}{}", if is_outdated { "was " } else { "" }, short(hash));
+    let was = is_outdated.then(|| view.say("was {hash}", &[&short(hash)]));
+    let hash = first_fitting(
+        was.into_iter().chain([short(hash)]),
+        small.mono(),
+        width.max(small.mono().width("was 0000")),
+    );
     marks.push(Mark::text(at.moved(0.0, grid.letters * 2.3), hash, small.mono(), Ink::Muted));
     let Some(key) = replicas.keys_of(bucket).find(|key| replicas.differs(key)) else { return };
     let name = fitted(key.as_str(), mono, width - 6.0);
     marks.push(Mark::text(at.moved(0.0, grid.letters * 3.6), name, mono.bold(), Ink::Text));
+    Subject::Key(key).pin_text(view, marks);
     held(view, grid, (exchange, replicas), (side, bucket), (at.moved(0.0, grid.values), width), marks);
 }
 
@@ -322,7 +336,7 @@ pub(super) fn held(
         .map_or_else(|| held(1 - side, key), |(_, sent)| sent.clone());
     Rules::of(&view.snapshot.config).merge(&mut merged, &theirs);
     let repaired = exchange.repaired.iter().any(|(on, of)| *on == side && of == key);
-    let shown = value(if repaired { &merged } else { &before });
+    let shown = value(view, if repaired { &merged } else { &before });
     let shown = fitted(&shown, mono, width - 14.0 - mono.width(&more)) + &more;
     chip(at, &shown, mono.size, repaired || merged == before, marks);
     if repaired {
@@ -331,17 +345,22 @@ pub(super) fn held(
             .iter()
             .any(|next| exchange.differs(replicas.shape.depth(), *next));
         let width = if has_neighbour { width - 12.0 } else { width };
-        let shorter = before.is_empty().then(|| "had none".to_owned());
-        let was = first_fitting([format!("was {}", value(&before))].into_iter().chain(shorter), small, width);
-        marks.push(Mark::text(at.moved(0.0, grid.letters * 1.55), was, small, Ink::Muted).commentary());
+        let shorter = before.is_empty().then(|| view.word("had none"));
+        let was = first_fitting(
+            [view.say("was {value}", &[&value(view, &before)])].into_iter().chain(shorter),
+            small,
+            width,
+        );
+        marks.push(Mark::text(at.moved(0.0, grid.letters * 1.55), was, small, Ink::Muted));
     }
 }
 
-fn value(versions: &Siblings) -> String {
+fn value(view: &View<'_>, versions: &Siblings) -> String {
     match versions.versions() {
-        [] => "missing".to_owned(),
+        [] => view.word("missing"),
+        [one] if one.content == Content::Tombstone => view.word("deleted"),
         [one] => text::brief(text::content(&one.content)),
-        many => counted(many.len(), "sibling"),
+        many => view.say_number("{n} siblings", many.len()),
     }
 }
 
@@ -354,12 +373,13 @@ pub(super) fn moving(view: &View<'_>, exchange: &Exchange, size: Size) -> Vec<Ma
     let foot = grid.middle(grid.depth).moved(0.0, grid.values);
     let (at, words) = match comparison {
         Comparison::Root(hash) => (grid.middle(0), short(*hash)),
-        Comparison::Children { level, nodes } => {
-            (grid.middle(*level as usize + 1), counted(nodes.len() * shape.width() as usize, "hash"))
-        }
-        Comparison::Keys { .. } => (foot, "key list".to_owned()),
-        Comparison::Versions { versions, .. } if versions.is_empty() => (foot, "request".to_owned()),
-        Comparison::Versions { versions, .. } => (foot, counted(versions.len(), "key")),
+        Comparison::Children { level, nodes } => (
+            grid.middle(*level as usize + 1),
+            view.say_number("{n} hashes", nodes.len() * shape.width() as usize),
+        ),
+        Comparison::Keys { .. } => (foot, view.word("key list")),
+        Comparison::Versions { versions, .. } if versions.is_empty() => (foot, view.word("request")),
+        Comparison::Versions { versions, .. } => (foot, view.count(versions.len(), label::KEYS)),
     };
     let from = usize::from(message.envelope.from != exchange.between[0]);
     if let Some(at) =

@@ -1,14 +1,19 @@
 //! The Quorum view: the worst case for the settings in force. It shows a [`Race`] on a copy of the key's replicas, so it
 //! depends on the settings and the members, and not on what has happened in the run.
 
+pub(super) mod overlap;
 mod picture;
 mod successors;
 
 use super::{Row, layer};
 use crate::draw::parts::transform;
-use crate::facts::race::{Case, Outcome};
+use crate::facts::answer::Flaw;
+use crate::facts::race::{Case, Cast, Outcome, operations};
 use crate::narrate::Sentence;
-use crate::{Experiment, Scene, Size, View, text};
+use crate::narration::{label, shorten};
+use crate::values::Holding;
+use crate::{Experiment, Scene, Size, View, node, text};
+use picture::{Quorums, Replica, Request};
 use ringside_core::{Config, Key, Level, NodeId, Quorum, Versions};
 use ringside_sim::race::Race;
 use ringside_sim::vocabulary::level_name;
@@ -27,7 +32,9 @@ pub(super) const ROW: Row = Row {
     size: Size { width: 720.0, height: 440.0 },
     still: |scene, size| {
         let (ring, corner, room) = successors::draw(scene, &key(&scene.view), size);
-        let mut marks = picture::draw(&scene.view, &Case::of(scene), room, scene.presentation.bare);
+        let (view, parts) = (&scene.view, Parts::of(&scene.view));
+        let quorums = Case::of(scene).quorums(view, &parts, room);
+        let mut marks = picture::draw(view, &quorums, room, scene.presentation.bare);
         transform(&mut marks, 1.0, corner);
         layer([marks, ring].concat())
     },
@@ -101,7 +108,41 @@ fn other_levels(view: &View<'_>) -> Vec<(bool, Level)> {
 
 /// The key whose replicas are drawn.
 fn key(view: &View<'_>) -> Key {
-    view.key().cloned().unwrap_or_else(|| Key::new("cart"))
+    let (file, first) = (view.recording.file(), operations(view.recording).next());
+    let first = first.map(|operation| &operation.key).or(file.data().first().map(|(key, _)| key));
+    view.key().or(first).cloned().unwrap_or_else(|| Key::new("cart"))
+}
+
+/// The clients and values of the race: the story's, or else stand-ins.
+struct Parts {
+    writer: String,
+    reader: String,
+    /// `None` if the story's put is the key's first.
+    old: Option<String>,
+    new: String,
+}
+
+impl Parts {
+    fn of(view: &View<'_>) -> Self {
+        let Cast { writer, reader, old, new } = Cast::of(view.recording, &key(view));
+        let other_than = |taken: Option<&str>, [one, other]: [&'static str; 2]| {
+            view.word(if taken.is_some_and(|taken| taken.eq_ignore_ascii_case(one)) { other } else { one })
+        };
+        let client =
+            |own: Option<&str>, other, names| own.map_or_else(|| other_than(other, names), str::to_owned);
+        Self {
+            writer: client(writer, reader, [Race::WRITER, Race::READER]),
+            reader: client(reader, writer, [Race::READER, Race::WRITER]),
+            old: old.map(str::to_owned).or_else(|| new.is_none().then(|| view.word(Race::OLD))),
+            new: new.map_or_else(|| other_than(old, [Race::NEW, Race::OLD]), str::to_owned),
+        }
+    }
+
+    /// The text of the new value, or else of the old one.
+    fn value(&self, view: &View<'_>, is_new: bool, letters: usize) -> Option<String> {
+        let value = if is_new { &self.new } else { self.old.as_ref()? };
+        Some(text::visible(&shorten::value(view.trace(), value, letters)))
+    }
 }
 
 impl Case {
@@ -113,6 +154,60 @@ impl Case {
             let race = Race::worst(scene.view.setup(), &snapshot.config, &replicas);
             Self::from(&race.expect("a ring keeps its last member"))
         })
+    }
+
+    fn quorums<'a>(&self, view: &View<'_>, parts: &'a Parts, room: Size) -> Quorums<'a> {
+        let (config, is_stale) = (&view.snapshot.config, self.result == Outcome::Stale);
+        let replica = |node: &NodeId| {
+            let has = self.reached.contains(node);
+            let versions =
+                vec![(parts.value(view, has, text::LONGEST).unwrap_or_else(|| view.word("nothing")), has)];
+            let holding = Holding { versions, behind: !has, ..Holding::default() };
+            let notes = Vec::from_iter((!has).then(|| view.word("not yet")));
+            Replica { node: *node, holding, notes, is_in_both: self.in_both().contains(node) }
+        };
+        let put = Request {
+            nodes: self.written.clone(),
+            level: config.writes(),
+            words: picture::puts(view, &label::client(view, &parts.writer), &parts.new, room),
+            value: None,
+            verdict: view.word("ok"),
+            is_alarm: false,
+            client: &parts.writer,
+            op: None,
+        };
+        let get = Request {
+            nodes: self.read.clone(),
+            level: config.reads(),
+            words: picture::gets(view, &label::client(view, &parts.reader)),
+            value: Some(
+                parts.value(view, !is_stale, picture::letters(room)).unwrap_or_else(|| view.word("nothing")),
+            ),
+            verdict: if is_stale { label::marked(view, Flaw::Stale) } else { String::new() },
+            is_alarm: is_stale,
+            client: &parts.reader,
+            op: None,
+        };
+        // A low picture has room for one line, and prefers the caveats.
+        let (caveats, [reason, so]) = (self.caveats(view), self.reason(view));
+        let nouns = caveats.iter().map(Caveat::noun).collect::<Vec<_>>().join(", ");
+        let (reason, caveats) = match (picture::is_low(room), caveats.is_empty()) {
+            (true, true) => (reason, Vec::new()),
+            (true, false) => (String::new(), vec![format!("Ignores {nouns}")]),
+            (false, _) => (reason + &so, caveats.iter().map(|caveat| caveat.words(view)).collect()),
+        };
+        let (succeeds, is_alarm) = (self.result != Outcome::Unavailable, self.result != Outcome::Fresh);
+        Quorums {
+            replicas: self.replicas.iter().map(replica).collect(),
+            put: succeeds.then_some(put),
+            get: succeeds.then_some(get),
+            disc: node::running_disc,
+            tag: view.word("worst case"),
+            heading: format!("{} {}", if is_alarm { "✕" } else { "✓" }, self.headline()),
+            is_alarm,
+            reason,
+            caveats,
+        }
     }
 
     const fn headline(&self) -> &'static str {
@@ -166,14 +261,21 @@ impl Case {
     }
 
     fn caption(&self, view: &View<'_>) -> Sentence {
-        let (writer, reader) = (Race::WRITER, Race::READER);
+        let Parts { writer, reader, .. } = Parts::of(view);
+        let (writer, reader) = (text::client(&writer), text::client(&reader));
         let (reached, read) = (text::few(view, &self.reached), text::few(view, &self.read));
         let happens = match self.result {
             Outcome::Stale => {
+                let writer = text::client_first(writer);
                 format!("{writer}’s put has reached only {reached} when {reader} reads from {read}.")
             }
             Outcome::Fresh => {
-                format!("{reader} reads {writer}’s put from {}.", text::few(view, &self.in_both()))
+                let put = if reader == writer { "the put".to_owned() } else { format!("{writer}’s put") };
+                format!(
+                    "{} reads {put} from {}.",
+                    text::client_first(reader),
+                    text::few(view, &self.in_both())
+                )
             }
             Outcome::Unavailable => "Add a node, or lower R and W.".to_owned(),
         };
@@ -187,17 +289,16 @@ impl Case {
         let quorum = |name: &str, nodes: &[NodeId]| format!("{name}: {}.", text::nodes(view, nodes));
         let mut lines = vec![format!("{}: {}.", self.headline(), self.reason(view).concat())];
         if self.result != Outcome::Unavailable {
-            let gets =
-                format!("{} puts {}, and {} gets {}.", Race::WRITER, Race::NEW, Race::READER, self.value());
+            let parts = Parts::of(view);
+            let [new, got] = [true, self.result == Outcome::Fresh].map(|is_new| {
+                parts.value(view, is_new, text::LONGEST).unwrap_or_else(|| "nothing".to_owned())
+            });
+            let (writer, reader) = (text::client_first(&parts.writer), text::client(&parts.reader));
+            let gets = format!("{writer} puts {new}, and {reader} gets {got}.");
             lines.extend([quorum("Written", &self.written), quorum("Read", &self.read), gets]);
         }
         lines.extend(self.caveats(view).iter().map(|caveat| format!("{}.", caveat.words(view))));
         lines
-    }
-
-    /// What the get returned.
-    fn value(&self) -> &'static str {
-        if self.result == Outcome::Stale { Race::OLD } else { Race::NEW }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::draw::parts::{fitted, wrapped};
 use crate::mark::{Ink, Lettering, Mark, Point, arrowhead};
+use crate::views::callouts::Subject;
 use crate::{Scene, Size, View, node, text};
 use ringside_core::{Key, NodeId};
 use std::f64::consts::TAU;
@@ -33,7 +34,13 @@ pub(super) fn draw(scene: &Scene<'_>, key: &Key, room: Size) -> (Vec<Mark>, Poin
 }
 
 /// The nodes at these places, the replicas in colour and the others in grey, and a dot for the key.
-fn discs(view: &View<'_>, walk: &[NodeId], place: impl Fn(f64) -> Point, radius: f64, marks: &mut Vec<Mark>) {
+fn discs(
+    view: &View<'_>,
+    (key, walk): (&Key, &[NodeId]),
+    place: impl Fn(f64) -> Point,
+    radius: f64,
+    marks: &mut Vec<Mark>,
+) {
     for (rank, node) in (0..).zip(walk) {
         let at = place(f64::from(rank) + 1.0);
         if rank < view.snapshot.replicas() {
@@ -41,10 +48,12 @@ fn discs(view: &View<'_>, walk: &[NodeId], place: impl Fn(f64) -> Point, radius:
             continue;
         }
         marks.push(Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Hair, 1.5));
+        Subject::Node(*node).pin_disc(view, (at, radius), marks);
         let name = node::name_inside(view, *node, radius);
         marks.extend(name.map(|lettering| Mark::text(at, view.label(*node), lettering, Ink::Muted)));
     }
     marks.push(Mark::circle(place(0.0), 4.5).fill(Ink::Text).line_of(Ink::Ground, 1.5));
+    Subject::Key(key).pin_disc(view, (place(0.0), 4.5), marks);
 }
 
 fn round(view: &View<'_>, (key, walk): (&Key, &[NodeId]), words: &str, centre: Point) -> Vec<Mark> {
@@ -56,7 +65,7 @@ fn round(view: &View<'_>, (key, walk): (&Key, &[NodeId]), words: &str, centre: P
         Mark::circle(centre, RADIUS).line_of(Ink::Hair, 3.0),
         Mark::arc(centre, RADIUS, 0.0, sweep).line_of(Ink::Text, 3.0),
     ];
-    discs(view, walk, |rank| centre.polar(RADIUS, angle(rank)), 14.0, &mut marks);
+    discs(view, (key, walk), |rank| centre.polar(RADIUS, angle(rank)), 14.0, &mut marks);
     let name = fitted(&text::visible(key.as_str()), SMALL.mono().bold(), BESIDE - 20.0);
     marks.push(Mark::text(centre.moved(0.0, -RADIUS - 22.0), name, SMALL.mono().bold(), Ink::Text));
     for (row, line) in (0..).zip(wrapped(words, SMALL, BESIDE - 30.0)) {
@@ -83,6 +92,6 @@ fn unrolled(view: &View<'_>, (key, walk): (&Key, &[NodeId]), above: Size) -> Vec
         Mark::line(place(0.0), place(view.snapshot.replicas().into())).line_of(Ink::Text, 3.0),
         Mark::text(place(0.0).moved(-10.0 - SMALL.width(&words) / 2.0, 0.0), words, SMALL, Ink::Muted),
     ];
-    discs(view, walk, place, 11.0, &mut marks);
+    discs(view, (key, walk), place, 11.0, &mut marks);
     marks
 }

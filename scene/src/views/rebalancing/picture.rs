@@ -7,8 +7,8 @@ use crate::facts::balance::Balance;
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::mark::{Ink, Lettering, Mark, Point, arrowhead};
 use crate::messages::{Course, Stand};
+use crate::narration::label;
 use crate::ring::Layer;
-use crate::text::counted;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::labels::Row;
 use crate::views::ring::places::{self, Named};
@@ -242,7 +242,7 @@ pub(super) fn moving(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
         marks.push(arrowhead(course.control, course.to, 9.0, Ink::Text));
         chip(
             course.at(0.15 + part * 0.7),
-            &counted(keys_in(&message.envelope.message), "key"),
+            &view.count(keys_in(&message.envelope.message), label::KEYS),
             dial.small - 1.0,
             true,
             &mut chips,

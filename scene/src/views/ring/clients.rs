@@ -5,12 +5,12 @@ use super::labels::{Form, Label, Row, Topic};
 use crate::draw::parts::chip_size;
 use crate::facts::answer::{Flaw, Reply};
 use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::narration::shorten;
+use crate::narration::{label, shorten};
 use crate::part::Part;
 use crate::{View, text, verdict};
 use ringside_core::Value;
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Op, OpOutcome, Trace};
+use ringside_sim::{Op, OpOutcome};
 
 /// The default number of characters of a value or key shown beside a client; more are shown where there is room.
 pub(crate) const LETTERS: usize = 14;
@@ -29,11 +29,13 @@ impl Answered {
         let (reply, flaw) = (op.end_by(view.position).and(Reply::of(op))?, verdict::flaw(view, op));
         let words = match reply {
             Reply::Failed | Reply::TimedOut if flaw.is_some() => String::new(),
-            Reply::Failed => Flaw::Failed.word().to_owned(),
-            Reply::TimedOut => Flaw::TimedOut.word().to_owned(),
-            Reply::Written(others) if others.is_empty() => "ok".to_owned(),
-            Reply::Written(others) => format!("ok, returns {}", values(view.trace(), &others, most, "")),
-            Reply::Found(found) => values(view.trace(), &found, most, "not found"),
+            Reply::Failed => view.word(Flaw::Failed.word()),
+            Reply::TimedOut => view.word(Flaw::TimedOut.word()),
+            Reply::Written(others) if others.is_empty() => view.word("ok"),
+            Reply::Written(others) => {
+                view.say("ok, returns {value}", &[&values(view, &others, most, "nothing")])
+            }
+            Reply::Found(found) => values(view, &found, most, "not found"),
         };
         Some(Self { words, flaw })
     }
@@ -43,9 +45,11 @@ impl Answered {
     }
 
     /// The answer with its verdict: `ok`, `milk`, `milk ✕ stale`, `✕ failed`.
-    pub(crate) fn whole(&self) -> String {
-        let words = Some(self.words.clone()).filter(|words| !words.is_empty());
-        words.into_iter().chain(self.flaw.map(Flaw::marked)).collect::<Vec<_>>().join(" ")
+    pub(crate) fn whole(&self, view: &View<'_>) -> String {
+        label::joined(
+            [self.words.clone()].into_iter().chain(self.flaw.map(|flaw| label::marked(view, flaw))),
+            " ",
+        )
     }
 }
 
@@ -90,9 +94,9 @@ fn form(view: &View<'_>, dial: &Dial, op: &Op, detail: Detail) -> Form {
     let bold = Lettering::plain(dial.small).bold();
     let (most, small) =
         (if detail == Detail::Whole { text::LONGEST } else { LETTERS }, Lettering::plain(dial.small - 0.5));
-    let mut rows = vec![Row::text(text::clipped(&op.client, most), bold, Ink::Text)];
+    let mut rows = vec![Row::text(text::clipped(&label::client(view, &op.client), most), bold, Ink::Text)];
     if detail >= Detail::Request {
-        let lines = [request(view, op, most)].into_iter().chain(text::own_level(op));
+        let lines = [request(view, op, most)].into_iter().chain(label::own_level(view, op));
         rows.extend(lines.map(|line| Row::text(line, small, Ink::Muted)));
     }
     let red = |words: String| {
@@ -110,41 +114,46 @@ fn form(view: &View<'_>, dial: &Dial, op: &Op, detail: Detail) -> Form {
             && op.kind.is_write()
             && op.end_by(view.position).is_some_and(|end| end.outcome == OpOutcome::Ok) =>
         {
-            rows.push(Row::text("ok", bold, Ink::Text));
+            rows.push(Row::text(view.word("ok"), bold, Ink::Text));
         }
         None => rows.push(Row::text(words, bold, Ink::Text)),
         Some(flaw) if !flaw.is_alarm() => {
             rows.push(Row::text(words, bold, Ink::Text));
-            rows.extend((detail > Detail::Least).then(|| Row::text(flaw.word(), small, Ink::Muted)));
+            rows.extend(
+                (detail > Detail::Least).then(|| Row::text(view.word(flaw.word()), small, Ink::Muted)),
+            );
         }
-        Some(flaw) if detail == Detail::Least || flaw.is_failure() => rows.push(red(flaw.marked())),
-        Some(flaw) => rows.extend([red(words), Row::text(flaw.marked(), bold, Ink::Alarm)]),
+        Some(flaw) if detail == Detail::Least || flaw.is_failure() => {
+            rows.push(red(label::marked(view, flaw)));
+        }
+        Some(flaw) => rows.extend([red(words), Row::text(label::marked(view, flaw), bold, Ink::Alarm)]),
     }
     Form::of(rows)
 }
 
 /// The request with at most `most` letters of its value or key: `put oat milk`, `get cart`.
 pub(crate) fn request(view: &View<'_>, op: &Op, most: usize) -> String {
-    let object = match &op.kind {
-        OpKind::Put(value) => shorten::value(view.trace(), value.as_str(), most),
-        OpKind::Get | OpKind::Delete => text::clipped(op.key.as_str(), most),
+    let (label, object) = match &op.kind {
+        OpKind::Put(value) => ("put {value}", shorten::value(view.trace(), value.as_str(), most)),
+        OpKind::Get => ("get {key}", text::clipped(op.key.as_str(), most)),
+        OpKind::Delete => ("delete {key}", text::clipped(op.key.as_str(), most)),
     };
-    format!("{} {}", op.kind.name(), text::typed(&object))
+    view.say(label, &[&text::typed(&object)])
 }
 
 /// The request with its per-request consistency level, if it has one: `put oat milk, W = one`.
 pub(crate) fn asked(view: &View<'_>, op: &Op, most: usize) -> String {
-    text::own_level(op)
+    label::own_level(view, op)
         .into_iter()
         .fold(request(view, op, most), |request, level| format!("{request}, {level}"))
 }
 
-/// The value if there is one, `2 siblings` if there are several, or the text `none` if there are none.
-pub(super) fn values(trace: &Trace, values: &[&Value], most: usize, none: &str) -> String {
+/// The value if there is one, `2 siblings` if there are several, or the label `none` if there are none.
+pub(super) fn values(view: &View<'_>, values: &[&Value], most: usize, none: &'static str) -> String {
     match values {
-        [] => none.to_owned(),
-        [value] => text::visible(&shorten::value(trace, value.as_str(), most)),
-        many => format!("{} siblings", many.len()),
+        [] => view.word(none),
+        [value] => text::visible(&shorten::value(view.trace(), value.as_str(), most)),
+        many => view.say_number("{n} siblings", many.len()),
     }
 }
 

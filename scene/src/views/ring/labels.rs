@@ -1,11 +1,13 @@
 //! The labels of nodes and clients. Each has several forms, from terse to full, and gets the fullest that has room.
 
 use super::dial::Dial;
+use crate::View;
 use crate::draw::gaps::Extent;
 use crate::draw::parts::{arrow, transform};
 use crate::draw::placer::Placer;
 use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Shape, Thing};
 use crate::ring::Layer;
+use crate::views::callouts::Subject;
 use ringside_core::{NodeId, RequestId};
 
 /// One row of a label, drawn around the origin.
@@ -55,6 +57,16 @@ impl Row {
         let words = words.into();
         let (width, height) = (lettering.width(&words), lettering.size + 2.5);
         Self { marks: vec![Mark::text(Point::default(), words, lettering, ink)], width, height }
+    }
+
+    pub(crate) const fn width(&self) -> f64 {
+        self.width
+    }
+
+    /// Its marks around a point.
+    pub(crate) fn at(mut self, at: Point) -> Vec<Mark> {
+        transform(&mut self.marks, 1.0, at);
+        self.marks
     }
 }
 
@@ -200,7 +212,14 @@ fn alignment(node: Point, (at, half): Extent) -> (f64, f64) {
 }
 
 /// Places and draws the labels. The arrows of clients go to `lines`.
-pub(super) fn draw(dial: &Dial, placer: &Placer, labels: &[Label], layer: &mut Layer, lines: &mut Vec<Mark>) {
+pub(super) fn draw(
+    view: &View<'_>,
+    dial: &Dial,
+    placer: &Placer,
+    labels: &[Label],
+    layer: &mut Layer,
+    lines: &mut Vec<Mark>,
+) {
     let of = |wanted: fn(Topic) -> bool| {
         (0..labels.len()).filter(|at| wanted(labels[*at].topic)).collect::<Vec<_>>()
     };
@@ -219,6 +238,13 @@ pub(super) fn draw(dial: &Dial, placer: &Placer, labels: &[Label], layer: &mut L
     for (label, place) in labels.iter().zip(placed) {
         if let Some(place) = place {
             label.draw(dial, place, layer, lines);
+            if let Topic::Client { request, .. } = label.topic
+                && let Some(op) = view.trace().op(request)
+            {
+                for subject in [Subject::Client(&op.client), Subject::Op(op)] {
+                    subject.pin(view, (place.0, place.1.half), &mut layer.marks);
+                }
+            }
         }
     }
 }

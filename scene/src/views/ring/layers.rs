@@ -6,6 +6,7 @@ use super::{labels, middle, places};
 use crate::draw::gaps;
 use crate::mark::{Area, Ink, Mark, Thing};
 use crate::values::Values;
+use crate::views::callouts::{self, Subject};
 use crate::{Layout, Size, View, clients, messages, node, part, quorum, reach, walk};
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
@@ -60,6 +61,10 @@ pub fn shape(view: &View<'_>) -> u64 {
     let plan = &view.snapshot.plan;
     let moves = plan.moves().len() as u64;
     let begin = u64::from(plan.epoch()).wrapping_mul(1 << 32).wrapping_add(moves);
+    // The callouts that are due decide how much room the ring has.
+    let begin = callouts::due(view)
+        .iter()
+        .fold(begin, |sum, (index, _)| sum.wrapping_mul(67).wrapping_add(*index as u64 + 1));
     view.snapshot.nodes.iter().fold(begin, |sum, node| {
         // The FNV prime, which scatters the numbers.
         sum.wrapping_mul(0x0100_0000_01b3).wrapping_add(node.state as u64 + 1)
@@ -112,7 +117,7 @@ pub(super) fn still_on(view: &View<'_>, dial: &Dial) -> Layer {
         .flat_map(|(node, radius)| node::labels(view, dial, (node, radius), values.as_ref(), role(node)))
         .collect();
     all.extend(clients::labels(view, dial));
-    labels::draw(dial, &placer, &all, &mut layer, &mut lines);
+    labels::draw(view, dial, &placer, &all, &mut layer, &mut lines);
 
     messages::trails(view, dial, &mut lines);
     walk::spokes(view, dial, &mut lines);
@@ -146,6 +151,8 @@ fn nodes(view: &View<'_>, dial: &Dial, Layer { marks, areas }: &mut Layer) -> Ve
             node::halo(view, dial, node, radius, marks);
             node::disc(view, node, (at, radius), marks);
             drawn.push((node, radius));
+        } else {
+            Subject::Node(node).pin_disc(view, (at, 3.0), marks);
         }
     }
     drawn

@@ -186,7 +186,7 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
         let of_request = chosen.is_some() && message.envelope.message.request() == chosen;
         // Retries to a node that is out of reach would only distract.
         let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
-        of_request || !crowded && arrives && brings(view, message)
+        of_request && !has_just_missed(view, message) || !crowded && arrives && brings(view, message)
     };
     let records = moving.iter().map(|(id, _)| view.trace().message(*id));
     let courses: Vec<Mark> =
@@ -213,6 +213,13 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
     let texts: Vec<_> = standing.iter().chain(&dots).filter_map(gaps::extent).collect();
     marks.extend(gaps::around(&texts, lines));
     marks.append(&mut dots);
+}
+
+/// Whether it is an ack that arrives in the very moment in which its put has ended. It would look like the one that counted.
+fn has_just_missed(view: &View<'_>, message: &MessageRecord) -> bool {
+    message.envelope.message.kind() == Kind::WriteAck
+        && message.travel.is_some_and(|travel| travel.due <= view.now)
+        && view.op().is_some_and(|op| op.end_by(view.position).is_some())
 }
 
 fn marked(view: &View<'_>, id: MessageId) -> bool {
@@ -282,7 +289,7 @@ fn one(
             let beside = at.moved(size + 6.0, 0.0);
             lines.extend(bars(beside));
             if strong {
-                label(layout, placer, beside, "held", marks);
+                label(layout, placer, beside, &view.word("held"), marks);
             }
             at
         }
@@ -313,13 +320,13 @@ fn carried(view: &View<'_>, layout: &Dial, message: &MessageRecord) -> Option<St
 
 /// The caption of a dot: the kind, and for a reply also its value.
 fn caption(view: &View<'_>, message: &MessageRecord) -> String {
-    let kind = text::kind(message.envelope.message.kind());
-    let Message::ReadReply { versions, .. } = &message.envelope.message else { return kind.to_owned() };
+    let kind = view.word(text::kind(message.envelope.message.kind()));
+    let Message::ReadReply { versions, .. } = &message.envelope.message else { return kind };
     format!("{kind}: {}", values_of(view, versions, if versions.is_empty() { "nothing" } else { "deleted" }))
 }
 
-fn values_of(view: &View<'_>, versions: &Siblings, none: &str) -> String {
-    clients::values(view.trace(), &versions.values().collect::<Vec<_>>(), clients::LETTERS, none)
+fn values_of(view: &View<'_>, versions: &Siblings, none: &'static str) -> String {
+    clients::values(view, &versions.values().collect::<Vec<_>>(), clients::LETTERS, none)
 }
 
 /// Writes a caption beside a dot, if there is room for it inside the ring.

@@ -21,8 +21,9 @@ pub mod walk;
 
 use super::{Boards, Row};
 use crate::board::Board;
-use crate::{Scene, Size, text};
+use crate::{Scene, Size, View, text};
 use dial::Dial;
+use ringside_sim::Op;
 
 pub(super) const ROW: Row = Row {
     name: "ring",
@@ -30,6 +31,8 @@ pub(super) const ROW: Row = Row {
     has_low_layout: true,
     size: Size { width: 640.0, height: 480.0 },
     boards: Some(Boards { class: "figure", for_room: Board::for_room, further: None }),
+    // Labels take a margin around the ring, and boxes do not fill the corners.
+    spare: |size| (size.width * size.height - libm::pow(size.width.min(size.height), 2.0) * 1.15) / 3.0,
     base: |scene, size| {
         let (view, dial) = (&scene.view, Dial::of(scene, size));
         [dial.band(view), layers::crowd(view, &dial).marks].concat()
@@ -53,15 +56,7 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
             let cause = if cause.is_empty() { cause } else { format!(": {cause}") };
             lines.extend(verdict.heading.first().map(|heading| format!("{heading}{cause}.")));
         }
-        for op in clients::shown(view) {
-            let answer = clients::Answered::of(view, op, text::LONGEST).map(|answer| answer.whole());
-            lines.push(format!(
-                "{}, {}: {}.",
-                text::client_first(&op.client),
-                clients::asked(view, op, text::LONGEST),
-                answer.as_deref().unwrap_or("pending")
-            ));
-        }
+        lines.extend(clients::shown(view).into_iter().map(|op| told(view, op)));
         for (node, role) in part::roles(view) {
             lines.push(format!("{}: {}.", view.name(node), role.words(view, true).join(", ")));
         }
@@ -78,4 +73,11 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
     }
     lines.extend(places::describe(view));
     lines
+}
+
+/// A request and its answer as a sentence.
+pub(super) fn told(view: &View<'_>, op: &Op) -> String {
+    let answer = clients::Answered::of(view, op, text::LONGEST).map(|answer| answer.whole(view));
+    let (client, asked) = (text::client_first(&op.client), clients::asked(view, op, text::LONGEST));
+    format!("{client}, {asked}: {}.", answer.as_deref().unwrap_or("pending"))
 }

@@ -3,10 +3,12 @@
 use super::labels::{Form, Label, Row, Topic};
 use crate::layout::LETTERED;
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
+use crate::narration::label;
 use crate::palette::{Pattern, pattern};
 use crate::part::Role;
 use crate::ring::CROWD;
 use crate::values::{self, Values};
+use crate::views::callouts::Subject;
 use crate::views::ring::dial::Dial;
 use crate::{View, reach, text};
 use ringside_core::NodeId;
@@ -49,6 +51,7 @@ fn disc_as(
 ) -> bool {
     let name = name_inside(view, node, radius).map(|lettering| (view.label(node), lettering));
     let inside = name.or_else(|| initials_inside(view, node, radius));
+    Subject::Node(node).pin_disc(view, (at, radius), marks);
     if absent {
         marks.push(Mark::circle(at, radius).fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)));
     } else if up {
@@ -94,6 +97,12 @@ pub(crate) fn name_inside(view: &View<'_>, node: NodeId, radius: f64) -> Option<
         inside.size = inside.size.min(radius * 2.7 / view.recording.labels().longest_label() as f64);
         let fits = inside.size >= SMALLEST_LABEL && inside.width(label) <= radius * 1.9;
         return (radius >= LETTERED && fits).then_some(inside);
+    }
+    if view.setup().names.len() <= FEW as usize && view.recording.labels().longest_label() > 1 {
+        // Whole names shrink to one size too, if all of them fit then.
+        let widest = view.setup().nodes().map(|node| inside.width(view.label(node))).fold(0.0, f64::max);
+        let size = inside.size * radius * 1.74 / widest;
+        inside.size = if size >= 11.0 { size.min(inside.size) } else { inside.size };
     }
     (radius >= LETTERED && inside.width(label) <= radius * 1.75).then_some(inside)
 }
@@ -207,6 +216,7 @@ pub(super) fn labels(
     state.extend(
         holding.iter().filter(|_| dial.around).filter_map(|holding| values?.word(view, node, holding, owner)),
     );
+    state.retain(|words| !words.is_empty());
     let joined = state.join(" · ");
     let is_one_line = state.len() > 1 && small.width(&joined) <= dial.orbit.max(120.0);
     let state: Vec<Row> = if is_one_line { vec![line(&joined)] } else { state.iter().map(line).collect() };
@@ -261,15 +271,15 @@ fn words(view: &View<'_>, layout: &Dial, node: NodeId, named: bool) -> Vec<Strin
     // The slash already shows that a node is down, so the word appears only on hover, on selection or for small discs.
     let said = state == NodeState::Down && !pointed && layout.lettered();
     if state != NodeState::Up && !said {
-        words.push(view.condition(node).to_owned());
+        words.push(view.word(view.condition(node)));
     } else if view.selection.node.is_some_and(|selected| reach::is_cut_off(view, selected, node)) {
-        words.push("cut off".to_owned());
+        words.push(view.word("cut off"));
     }
     words.extend(hints(view, node));
 
     if state == NodeState::Up {
         words.extend(
-            view.snapshot.nodes.get(node.index()).filter(|node| node.slow > 1).map(|_| "slow".to_owned()),
+            view.snapshot.nodes.get(node.index()).filter(|node| node.slow > 1).map(|_| view.word("slow")),
         );
         words.extend(clock(view, node));
     }
@@ -282,8 +292,8 @@ fn hints(view: &View<'_>, node: NodeId) -> Option<String> {
     let shown = view.key().map_or(0, |key| kept.of_key(key).count());
     match kept.len() - shown {
         0 => None,
-        1 => Some("1 more hint".to_owned()).filter(|_| shown > 0).or_else(|| Some("1 hint".to_owned())),
-        more => Some(format!("{more} hints")),
+        1 if shown > 0 => Some(view.word("1 more hint")),
+        more => Some(view.count(more, label::HINTS)),
     }
 }
 
@@ -293,7 +303,8 @@ pub(crate) fn clock(view: &View<'_>, node: NodeId) -> Option<String> {
     const MIN_SKEW: u64 = 10_000;
     let (wall, at) = (view.snapshot.nodes.get(node.index())?.wall(view.snapshot.at), view.snapshot.at);
     let (off, sign) = if wall > at { (wall.since(at), '+') } else { (at.since(wall), '−') };
-    (off.as_micros() >= MIN_SKEW).then(|| format!("clock {sign}{}", text::rounded(off)))
+    (off.as_micros() >= MIN_SKEW)
+        .then(|| view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(off))]))
 }
 
 /// Draws the pattern that distinguishes nodes of the same hue. The pattern has the label's colour, so it is faint and stays

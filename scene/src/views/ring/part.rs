@@ -1,8 +1,8 @@
 //! The nodes that took part in a request, and the label for each one's role.
 
+use crate::View;
 use crate::overlap::Overlap;
 use crate::quorum::{Answered, Progress, Slot};
-use crate::{View, text};
 use ringside_core::NodeId;
 use ringside_sim::{Op, OpOutcome};
 
@@ -70,31 +70,33 @@ pub(super) struct Role {
     /// Whether a read repair of the request has reached it.
     is_repaired: bool,
     pub(super) fallback_for: Option<NodeId>,
-    /// For each request: what the node did (`acked`, `answered`), the kind of request, and whether the response counted.
-    did: Vec<(&'static str, &'static str, bool)>,
+    /// For each request: what the node did, the kind of request, and whether the response counted.
+    did: Vec<(Verb, &'static str, bool)>,
 }
+
+/// The labels for a response: in one word, with its request, and if it came too late.
+type Verb = [&'static str; 3];
+const ACKED: Verb = ["acked", "acked the {request}", "acked late"];
+const STORED: Verb = ["stored", "stored the {request}", "stored late"];
+const ANSWERED: Verb = ["answered", "answered the {request}", "answered late"];
 
 impl Role {
     /// A phrase for each role: `coordinator`, `fallback for C`, `acked the put`. If `full` is false, each is one word.
     pub(super) fn words(&self, view: &View<'_>, full: bool) -> Vec<String> {
-        let coordinator = self.coordinates.then(|| "coordinator".to_owned());
+        let coordinator = self.coordinates.then(|| view.word("coordinator"));
         let fallback = self.fallback_for.map(|owner| {
-            if full {
-                format!("fallback for {}", text::labels(view, &[owner]))
-            } else {
-                "fallback".to_owned()
-            }
+            if full { view.say("fallback for {node}", &[view.label(owner)]) } else { view.word("fallback") }
         });
-        let did = self.did.iter().filter_map(|(verb, kind, counted)| match (full, counted) {
-            (true, true) => Some(format!("{verb} the {kind}")),
-            (true, false) => Some(format!("{verb} late")),
-            (false, counted) => counted.then(|| (*verb).to_owned()),
+        let did = self.did.iter().filter_map(|([short, long, late], kind, counted)| match (full, counted) {
+            (true, true) => Some(view.say(long, &[&view.word(kind)])),
+            (true, false) => Some(view.word(late)),
+            (false, counted) => counted.then(|| view.word(short)),
         });
         coordinator
             .into_iter()
             .chain(fallback)
             .chain(did)
-            .chain(self.is_repaired.then(|| "repaired".to_owned()))
+            .chain(self.is_repaired.then(|| view.word("repaired")))
             .collect()
     }
 }
@@ -104,8 +106,8 @@ pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
     let Some(part) = Part::of(view) else { return Vec::new() };
     let mut roles = std::collections::BTreeMap::<NodeId, Role>::new();
     let requests = [
-        (part.put, if view.has_single_copies() { "stored" } else { "acked" }, &part.acked, &part.late.0),
-        (part.get, "answered", &part.answered, &part.late.1),
+        (part.put, if view.has_single_copies() { STORED } else { ACKED }, &part.acked, &part.late.0),
+        (part.get, ANSWERED, &part.answered, &part.late.1),
     ];
     for (op, verb, counted, late) in requests {
         let Some((op, progress)) =

@@ -5,7 +5,9 @@ use super::labels::{Form, Row};
 use crate::draw::placer::Placer;
 use crate::facts::movement::Whereabouts;
 use crate::mark::{Area, Ink, Lettering, Mark, Point, Thing};
+use crate::narration::label;
 use crate::ring::Layer;
+use crate::views::callouts::Subject;
 use crate::{View, node, text};
 use ringside_core::{Key, NodeId, Ring};
 use std::f64::consts::PI;
@@ -28,10 +30,14 @@ pub(crate) struct Named<'a> {
 pub(crate) fn number(ring: &Ring, position: u64) -> Option<String> {
     let options = ring.options();
     let (size, whole) = (options.size()?, options.to_whole(position));
-    Some(match position - options.to_ring(whole) {
-        0 => whole.to_string(),
-        rest => format!("{whole}.{}", ((u128::from(rest) * u128::from(size) * 10) >> 64).clamp(1, 9)),
-    })
+    let (size, unit) = (u128::from(size / options.unit()), options.unit());
+    let is_placed =
+        options.tokens().map(|(_, at)| at).chain(options.keys().map(|(_, at)| at)).any(|at| at == whole);
+    if position == options.to_ring(whole) && (is_placed || whole % unit == 0) {
+        return Some(options.number(whole));
+    }
+    let rest = position - options.to_ring(whole / unit * unit);
+    Some(format!("{}.{}", whole / unit, ((u128::from(rest) * size * 10) >> 64).clamp(1, 9)))
 }
 
 /// The keys that the file places.
@@ -44,26 +50,27 @@ pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
     if view.selection.asked || dial.bare {
         return Vec::new();
     }
-    let labels = |nodes: &[NodeId]| nodes.iter().map(|node| view.label(*node)).collect::<Vec<_>>().join(", ");
-    let forms =
-        [whereabouts(view, key, labels), whereabouts(view, key, |nodes| text::counted(nodes.len(), "node"))];
+    let labels: fn(&View<'_>, &[NodeId]) -> String =
+        |view, nodes| nodes.iter().map(|node| view.label(*node)).collect::<Vec<_>>().join(", ");
+    let forms = [labels, |view, nodes| view.count(nodes.len(), label::NODES)]
+        .map(|names| whereabouts(view, key, names));
     forms.map(|words| Row::text(words, Lettering::plain(dial.small - 1.0), Ink::Muted)).into()
 }
 
 /// `on A and B`, `maps to A`, `deleted` or `lost`.
-fn whereabouts(view: &View<'_>, key: &Key, names: impl Fn(&[NodeId]) -> String) -> String {
+fn whereabouts(view: &View<'_>, key: &Key, names: fn(&View<'_>, &[NodeId]) -> String) -> String {
     match Whereabouts::of(view, key) {
-        Whereabouts::On(nodes) => format!("on {}", names(&nodes)),
-        Whereabouts::MapsTo(nodes) => format!("maps to {}", names(&nodes)),
-        Whereabouts::Deleted => "deleted".to_owned(),
-        Whereabouts::Lost => "lost".to_owned(),
+        Whereabouts::On(nodes) => view.say("on {nodes}", &[&names(view, &nodes)]),
+        Whereabouts::MapsTo(nodes) => view.say("maps to {nodes}", &[&names(view, &nodes)]),
+        Whereabouts::Deleted => view.word("deleted"),
+        Whereabouts::Lost => view.word("lost"),
     }
 }
 
 /// The positions in sentences, for a text alternative.
 pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
     let ring = view.snapshot.plan.ring();
-    let Some(size) = ring.options().size() else { return Vec::new() };
+    let Some(size) = ring.options().size().map(|size| ring.options().number(size)) else { return Vec::new() };
     let at = |position| number(ring, position).unwrap_or_default();
     let tokens =
         ring.tokens().iter().map(|token| format!("{} at {}", view.name(token.node), at(token.position)));
@@ -73,7 +80,7 @@ pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
         text::counted(tokens.len(), "token")
     };
     let key = |key: &Key| {
-        let owners = whereabouts(view, key, |nodes| text::nodes(view, nodes));
+        let owners = whereabouts(view, key, text::nodes);
         let owners = if view.selection.asked { String::new() } else { format!(", {owners}") };
         format!("{} is at {}{owners}.", text::brief(key.as_str()), at(ring.position(key)))
     };
@@ -120,6 +127,7 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: 
     }
     let lettering = Lettering::plain(dial.small - 0.5).mono().bold();
     for (token, radius) in numbered {
+        Subject::Token(token).pin_disc(view, (dial.on_band(token), radius), marks);
         let words = number(ring, token).unwrap_or_default();
         let half = (lettering.width(&words) / 2.0, lettering.size / 2.0);
         // Numbers go inside the ring, since keys and the nodes' values are outside.
@@ -143,6 +151,7 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], placer: &mu
     for named in keys {
         let dot = dial.key_dot(view, named.key);
         layer.marks.push(Mark::circle(dot, radius).fill(Ink::Text).line_of(Ink::Ground, 1.5));
+        Subject::Key(named.key).pin_disc(view, (dot, radius), &mut layer.marks);
         placer.take_disc(dot, radius);
     }
     let (first, others): (Vec<_>, Vec<_>) = keys.iter().partition(|named| named.matters);
@@ -156,7 +165,8 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], placer: &mu
         let row = |words: &str| {
             Row::text(words, if named.matters { lettering.bold() } else { lettering }, Ink::Text)
         };
-        let full = row(&number(ring, position).map_or_else(|| name.clone(), |at| format!("{name} at {at}")));
+        let full = row(&number(ring, position)
+            .map_or_else(|| name.clone(), |at| view.say("{key} at {position}", &[&name, &at])));
         let notes = named.notes.iter().filter(|_| has_room || named.matters);
         let forms = notes
             .map(|note| vec![full.clone(), note.clone()])

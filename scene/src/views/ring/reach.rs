@@ -4,9 +4,11 @@
 use crate::layout::clockwise;
 use crate::mark::{self, Ink, Lettering, Mark, Point, Shape, Stroke};
 use crate::messages::Course;
+use crate::narration::label;
 use crate::views::ring::dial::Dial;
 use crate::{View, text};
 use ringside_core::NodeId;
+use ringside_sim::look::Words;
 use ringside_sim::{LinkState, Loss, MessageRecord, NodeSnapshot};
 use std::f64::consts::TAU;
 
@@ -18,7 +20,7 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
     walls(view, layout, marks);
     let changed: Vec<_> = view.snapshot.changed_links().take(MOST + 1).collect();
     if !changed.is_empty() && changed.len() <= MOST && !view.is_racing() {
-        links(layout, &changed, marks);
+        links(view.words(), layout, &changed, marks);
     }
 }
 
@@ -54,7 +56,7 @@ fn walls(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
 }
 
 /// Draws the links with a changed property.
-fn links(layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], marks: &mut Vec<Mark>) {
+fn links(words: &Words, layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], marks: &mut Vec<Mark>) {
     for ((from, to), state) in changed {
         let both = changed.iter().any(|(ends, other)| *ends == (*to, *from) && other == state);
         if both && from > to {
@@ -71,7 +73,7 @@ fn links(layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], marks: &mut 
             marks.extend(mark::cross(course.at(0.3), 5.0, Ink::Text, 1.0));
             continue;
         }
-        let (words, lettering) = (state_words(state), Lettering::plain(layout.small - 0.5).halo());
+        let (words, lettering) = (state_label(words, state), Lettering::plain(layout.small - 0.5).halo());
         let half = (lettering.width(&words) / 2.0, lettering.size / 2.0 + 2.0);
         let free = |at: &Point| {
             !layout.hides_a_node(*at, half)
@@ -85,17 +87,17 @@ fn links(layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], marks: &mut 
 /// The changes of a link, in a few words: `cut`, `1/2 lost`, `slow`.
 #[must_use]
 pub fn state_words(state: &LinkState) -> String {
+    state_label(&Words::default(), state)
+}
+
+fn state_label(words: &Words, state: &LinkState) -> String {
     if state.cut {
         return "cut".to_owned();
     }
-    let mut words = Vec::new();
-    if let Some(loss) = state.loss {
-        words.push(format!("{}/{} lost", loss.numerator, loss.denominator));
-    }
-    if state.delay.is_some() {
-        words.push("slow".to_owned());
-    }
-    words.join(", ")
+    let loss = state
+        .loss
+        .map(|loss| words.say("{share} lost", &[&format!("{}/{}", loss.numerator, loss.denominator)]));
+    label::joined(loss.into_iter().chain(state.delay.map(|_| words.say("slow", &[]))), ", ")
 }
 
 /// Whether the other node runs, and the network blocks messages between the two in at least one direction.

@@ -5,10 +5,10 @@ use super::labels::Row;
 use crate::draw::advances::MONO;
 use crate::facts::writes::{Defeat, newest};
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke};
-use crate::narration::{shorten, wording};
+use crate::narration::{label, shorten, wording};
 use crate::{View, text};
 use ringside_core::{Content, Key, Kind, NodeId, Siblings};
-use ringside_sim::{Op, Trace};
+use ringside_sim::Op;
 
 /// The key in question, and its newest versions: those that its replicas would agree on.
 #[derive(Clone, Debug)]
@@ -52,7 +52,7 @@ impl Values {
         let is_newest = |request| self.newest.versions().iter().any(|version| version.request == request);
         let versions = kept.versions().iter();
         let versions: Vec<(String, bool)> = versions
-            .map(|version| (content_text(view.trace(), &version.content), is_newest(version.request)))
+            .map(|version| (content_text(view, &version.content), is_newest(version.request)))
             .collect();
         let has = |request| kept.versions().iter().any(|version| version.request == request);
         let behind = self.newest.versions().iter().any(|version| !has(version.request));
@@ -93,16 +93,16 @@ impl Values {
         named: Option<NodeId>,
     ) -> Option<String> {
         if named.is_some_and(|owner| holding.hint_for == [owner]) {
-            return Some("hint".to_owned());
+            return Some(view.word("hint"));
         }
         if !holding.hint_for.is_empty() {
-            return Some(format!("hint for {}", text::labels(view, &holding.hint_for)));
+            return Some(view.say("hint for {node}", &[&label::nodes(view, &holding.hint_for)]));
         }
         // One of several concurrent versions is not stale.
         if view.selection.quiz || holding.versions.iter().any(|(_, newest)| *newest) {
             return None;
         }
-        Some(self.defeat(view, node).map_or("stale", Defeat::words).to_owned())
+        Some(view.word(self.defeat(view, node).map_or("stale", Defeat::words)))
     }
 
     /// Why the node's version loses to the newest one, if the newest does not causally supersede it.
@@ -132,7 +132,7 @@ impl Values {
         let open = view.selection.quiz || view.selection.asked;
         let lacks = !open && self.newest.values().next().is_some() && self.owners.contains(&node);
         lacks.then(|| Holding {
-            versions: vec![("nothing".to_owned(), false)],
+            versions: vec![(view.word("nothing"), false)],
             hint_for: Vec::new(),
             behind: true,
         })
@@ -157,7 +157,7 @@ impl Holding {
 }
 
 /// The substitute for a chip that does not fit: a dot, hollow if the node is stale.
-pub(super) fn dot(view: &View<'_>, holding: &Holding) -> Row {
+pub(crate) fn dot(view: &View<'_>, holding: &Holding) -> Row {
     let dot = Mark::circle(Point::default(), 3.0);
     let dot = if holding.behind && !view.selection.quiz {
         dot.line_of(Ink::Muted, 1.2)
@@ -168,9 +168,9 @@ pub(super) fn dot(view: &View<'_>, holding: &Holding) -> Row {
 }
 
 /// A node's chips side by side, with letters of this size and at most `widest` pixels wide.
-pub(super) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) -> Row {
+pub(crate) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) -> Row {
     let (lettering, tall) = (Lettering::plain(size).mono(), size / 2.0 + 3.0);
-    let chips = fitting(view.trace(), holding, &lettering, widest);
+    let chips = fitting(view, holding, &lettering, widest);
     let whole = chips.iter().map(|(_, _, width)| width + 3.0).sum::<f64>() - 3.0;
     let (mut marks, mut left) = (Vec::new(), -whole / 2.0);
     for (wording, newest, width) in chips {
@@ -188,19 +188,19 @@ pub(super) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) ->
 }
 
 /// The text of a version's chip, before it is cut to fit.
-pub(crate) fn content_text(trace: &Trace, content: &Content) -> String {
+pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
     /// The most characters that fit in any view.
     const MOST: usize = 60;
     match content {
-        Content::Value(value) => text::visible(&shorten::value(trace, value.as_str(), MOST)),
-        Content::Tombstone => "deleted".to_owned(),
+        Content::Value(value) => text::visible(&shorten::value(view.trace(), value.as_str(), MOST)),
+        Content::Tombstone => view.word("deleted"),
     }
 }
 
 /// The chips: the text of each, whether it is filled, and its width. There is one for each version if they fit, else a
 /// single one with their number.
 pub(crate) fn fitting(
-    trace: &Trace,
+    view: &View<'_>,
     holding: &Holding,
     lettering: &Lettering,
     widest: f64,
@@ -214,9 +214,10 @@ pub(crate) fn fitting(
     let each = if count > 1 { widest / count as f64 - 3.0 } else { widest };
     let letters = ((each - PAD) / letter).max(1.0) as usize;
     if count > 1 && (count > MOST || letters < 4) {
-        let words = format!("{count} siblings");
-        let wording = if words.len() as f64 * letter + PAD <= widest { words } else { format!("{count}×") };
-        let width = wording.chars().count() as f64 * letter + PAD;
+        let words = view.say_number("{n} siblings", count);
+        let wording =
+            if text::cells(&words) as f64 * letter + PAD <= widest { words } else { format!("{count}×") };
+        let width = text::cells(&wording) as f64 * letter + PAD;
         return vec![(wording, !holding.behind, width)];
     }
     // A short sibling leaves its room to a longer one.
@@ -224,7 +225,7 @@ pub(crate) fn fitting(
     let whole = cells as f64 * letter + count as f64 * (PAD + 3.0) - 3.0 <= widest;
     let letters = if whole { cells } else { letters };
     let chip = |(wording, newest): &(String, bool)| {
-        let wording = shorten::value(trace, wording, letters);
+        let wording = shorten::value(view.trace(), wording, letters);
         let width = text::cells(&wording) as f64 * letter + PAD;
         (wording, *newest, width)
     };

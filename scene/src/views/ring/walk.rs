@@ -10,6 +10,7 @@ use crate::layout::{Layout, clockwise, direction};
 use crate::mark::{Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
 use crate::ring::Layer;
 use crate::text::{LONGEST, clipped};
+use crate::views::callouts::Subject;
 use ringside_core::order::by_number;
 use ringside_core::ring::Token;
 use ringside_core::{Key, NodeId};
@@ -24,7 +25,7 @@ pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, layer: &mu
     let (drawn, start) = (layer.marks.len(), dial.angle(view.position_of(key)));
     let mut names = [LONGEST, 12, 8, 5].map(|letters| clipped(key.as_str(), letters));
     let (hub, wanted) = if dial.is_seated() {
-        names = [format!("hash({})", names[0]), names[0].clone(), names[1].clone(), names[3].clone()];
+        names = [view.say("hash({key})", &[&names[0]]), names[0].clone(), names[1].clone(), names[3].clone()];
         (along_seats(view, dial, key, &mut layer.marks), start)
     } else {
         along_tokens(view, dial, key, &mut layer.marks);
@@ -32,6 +33,7 @@ pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, layer: &mu
         (dial.centre.polar(dial.band_outer, start), start - 0.8)
     };
     placer.take_marks(&layer.marks[drawn..]);
+    Subject::Key(key).pin_disc(view, (hub, 3.0), &mut layer.marks);
     if !dial.is_seated() && !view.snapshot.plan.moves().is_empty() {
         // Keep labels off the hatching of moving ranges, just outside the band.
         placer.take_arc(dial.centre, (dial.band_outer + 5.0, 3.0), 0.0, TAU);
@@ -110,7 +112,7 @@ pub(super) fn skipped(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: 
             Visit::RackAgain => view.setup().zone(token.node),
             Visit::Replica | Visit::Passed => None,
         };
-        let again = repeated.map(|name| format!("skipped: {} again", clipped(name, 16)));
+        let again = repeated.map(|name| view.say("skipped: {name} again", &[&clipped(name, 16)]));
         let place = |words: String| {
             let half = (lettering.width(&words) / 2.0, lettering.size / 2.0);
             // Try only directions close to straight outwards: further round, the label would seem to belong to a neighbour.
@@ -121,7 +123,7 @@ pub(super) fn skipped(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: 
                 .find(|at| placer.is_free(*at, half))?;
             Some((at, half, words))
         };
-        if let Some((at, half, words)) = again.into_iter().chain(["skipped".to_owned()]).find_map(place) {
+        if let Some((at, half, words)) = again.into_iter().chain([view.word("skipped")]).find_map(place) {
             placer.take(at, half);
             marks.push(Mark::text(at, words, lettering, Ink::Muted));
         }

@@ -7,7 +7,7 @@ use crate::facts::event;
 use crate::facts::movement::keys_in;
 use crate::facts::writes::Defeat;
 use crate::mark::Thing;
-use crate::narration::shorten;
+use crate::narration::{label, shorten};
 use crate::story::requests;
 use crate::values::Holding;
 use crate::{View, text};
@@ -19,7 +19,7 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, What};
 
 /// The lane that the clients of all workloads share.
-const WORKLOAD: &str = "workload";
+pub(super) const WORKLOAD: &str = "workload";
 
 #[derive(Clone)]
 pub(super) struct Arrow<'a> {
@@ -51,6 +51,8 @@ pub(super) struct Label {
     /// Its words, beside the chips; they may be empty.
     pub(super) words: String,
     pub(super) tone: Tone,
+    /// The text of the one chip that stands for more than two siblings.
+    pub(super) crowd: Option<String>,
 }
 
 /// The kind of text in a label, which decides its style.
@@ -112,21 +114,33 @@ pub(super) fn of<'a>(
         label.timestamp.take_if(|_| stamped.contains(&chip));
         stamped.push(chip);
     }
+    for Arrow { label, .. } in &mut arrows {
+        let siblings = label.values.versions.len();
+        label.crowd = (siblings > 2).then(|| view.say_number("{n} siblings", siblings));
+    }
     arrows
 }
 
-/// The label for the event at a position, if it wipes a disk, restores an old snapshot or expires hints.
+/// The label for the event at a position, if it wipes a disk, restores an old snapshot, expires hints or collects the tombstone
+/// of the view's key.
 pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
     let event = event(view.trace(), position)?;
     let expired = event.notes.iter().filter(|note| matches!(note, Note::HintExpired { .. })).count();
     let (node, words) = if let What::Act { act: Act::Wipe(node), .. } = event.what {
-        (node, "disk wiped".to_owned())
+        (node, view.word("disk wiped"))
     } else if let What::Act { act: Act::RestartOld(node), .. } = event.what {
-        (node, "old snapshot restored".to_owned())
+        (node, view.word("old snapshot restored"))
     } else if let What::Woke(node, _) = event.what
         && expired > 0
     {
-        (node, format!("{} expired", text::counted(expired, "hint")))
+        (node, view.count(expired, ["1 hint expired", "{n} hints expired"]))
+    } else if let What::Woke(node, _) = event.what
+        && event
+            .notes
+            .iter()
+            .any(|note| matches!(note, Note::Collected { key, .. } if view.key() == Some(key)))
+    {
+        (node, view.word("tombstone collected"))
     } else {
         return None;
     };
@@ -189,15 +203,16 @@ impl<'a> Labeller<'_, 'a> {
     }
 
     fn request(&self, op: &'a Op) -> Arrow<'a> {
-        let mut words = format!(
-            "{} {}",
-            op.kind.name(),
-            text::visible(&text::clipped(op.key.as_str(), self.letters.clients))
-        );
-        if let OpKind::Put(value) = &op.kind {
-            words = format!("{words} = {}", self.value(value.as_str(), self.letters.clients));
-        }
-        words.extend(text::own_level(op).map(|level| format!(" ({level})")));
+        let (view, letters) = (self.view, self.letters.clients);
+        let key = text::visible(&text::clipped(op.key.as_str(), letters));
+        let mut words = match &op.kind {
+            OpKind::Put(value) => {
+                view.say("put {key} = {value}", &[&key, &self.value(value.as_str(), letters)])
+            }
+            OpKind::Get => view.say("get {key}", &[&key]),
+            OpKind::Delete => view.say("delete {key}", &[&key]),
+        };
+        words.extend(label::own_level(view, op).map(|level| format!(" ({level})")));
         let (thing, at, label) =
             (Thing::Request(op.request), Tick::at(op.start_at), Label::words(words, Tone::Plain));
         Arrow {
@@ -214,13 +229,14 @@ impl<'a> Labeller<'_, 'a> {
     fn answer(&self, op: &'a Op) -> Option<Arrow<'a>> {
         let (view, end) = (self.view, op.end.as_ref()?);
         let (values, words) = match Reply::of(op)? {
-            Reply::Failed => (Vec::new(), "failed"),
-            Reply::TimedOut => (Vec::new(), "timeout"),
-            Reply::Written(others) if others.is_empty() => (others, "ok"),
-            Reply::Written(_) => (end.returned.iter().flat_map(Siblings::values).collect(), "ok"),
-            Reply::Found(found) if found.is_empty() => (found, "not found"),
-            Reply::Found(found) => (found, ""),
+            Reply::Failed => (Vec::new(), Some("failed")),
+            Reply::TimedOut => (Vec::new(), Some("timeout")),
+            Reply::Written(others) if others.is_empty() => (others, Some("ok")),
+            Reply::Written(_) => (end.returned.iter().flat_map(Siblings::values).collect(), Some("ok")),
+            Reply::Found(found) if found.is_empty() => (found, Some("not found")),
+            Reply::Found(found) => (found, None),
         };
+        let words = words.map(|label| view.word(label)).unwrap_or_default();
         let versions = values
             .iter()
             .map(|value| (self.value(value.as_str(), self.letters.clients), !view.selection.quiz))
@@ -246,7 +262,10 @@ impl<'a> Labeller<'_, 'a> {
 
     /// The chips of versions that are written.
     fn written(&self, versions: &Siblings) -> Label {
-        let chip = |content: &Content| (self.value(text::content(content), self.letters.nodes), true);
+        let chip = |content: &Content| match content {
+            Content::Value(value) => (self.value(value.as_str(), self.letters.nodes), true),
+            Content::Tombstone => (self.view.word("deleted"), true),
+        };
         let first = versions.versions().first().and_then(|version| self.view.trace().op(version.request));
         let versions = versions.versions().iter().map(|version| chip(&version.content)).collect();
         let timestamp = first.and_then(|write| text::timestamp(self.view.recording, write));
@@ -258,7 +277,7 @@ impl<'a> Labeller<'_, 'a> {
         let value = if let OpKind::Put(value) = &write.kind {
             self.value(value.as_str(), self.letters.nodes)
         } else {
-            "deleted".to_owned()
+            self.view.word("deleted")
         };
         let values = Holding { versions: vec![(value, is_kept)], behind: !is_kept, ..Holding::default() };
         Label { values, timestamp: text::timestamp(self.view.recording, write), ..Label::default() }
@@ -275,10 +294,10 @@ impl<'a> Labeller<'_, 'a> {
         // A replica that holds nothing for a deleted key is not stale.
         let lacks = newest.values().next().is_some() || held.values().next().is_some();
         if held.versions().is_empty() && !lacks {
-            return label.with("nothing", Tone::Plain);
+            return label.with(view.word("nothing"), Tone::Plain);
         }
         if held.versions().is_empty() {
-            label.values.versions.push(("nothing".to_owned(), false));
+            label.values.versions.push((view.word("nothing"), false));
         }
         if !label.values.behind || !lacks || view.selection.quiz {
             return label;
@@ -288,7 +307,7 @@ impl<'a> Labeller<'_, 'a> {
         let defeat = loser
             .zip(winner)
             .and_then(|(loser, winner)| Defeat::undeserved(&view.recording.write_order(), loser, winner));
-        label.with(defeat.map_or("stale", Defeat::words), Tone::Behind)
+        label.with(view.word(defeat.map_or("stale", Defeat::words)), Tone::Behind)
     }
 
     /// Labels for events without a message: the coordinator's own stale copy, its repair and its hints, and writes that nodes discard.
@@ -298,12 +317,12 @@ impl<'a> Labeller<'_, 'a> {
         let mut arrows = Vec::new();
         if let Some(own) = op.own.as_ref().map(|own| self.read(own)).filter(|own| own.tone == Tone::Behind) {
             let words = if own.timestamp.is_some() { "own copy" } else { "stale copy" };
-            arrows.push(at(coordinator, since, own.with(words, Tone::Behind)));
+            arrows.push(at(coordinator, since, own.with(view.word(words), Tone::Behind)));
             let repair = requests::repairs(view.trace(), op)
                 .into_iter()
                 .find(|(repaired, _)| *repaired == coordinator);
             arrows.extend(repair.map(|(_, position)| {
-                at(coordinator, position, Label::words("read repair", Tone::Mechanism))
+                at(coordinator, position, Label::words(view.word("read repair"), Tone::Mechanism))
             }));
         }
         let hints: Vec<_> = op.hinted.iter().filter(|(hint, _)| hint.holder == coordinator).collect();
@@ -311,7 +330,7 @@ impl<'a> Labeller<'_, 'a> {
             let words = if let [(hint, _)] = together {
                 self.hint_for(hint.owner)
             } else {
-                text::counted(together.len(), "hint")
+                view.count(together.len(), label::HINTS)
             };
             arrows.push(at(coordinator, together[0].1, Label::words(words, Tone::Mechanism)));
         }
@@ -330,7 +349,10 @@ impl<'a> Labeller<'_, 'a> {
             arrows.push(at(
                 discard.node,
                 discard.position,
-                chip.with(format!("{sign}discarded: {}", discard.defeat.words()), tone),
+                chip.with(
+                    sign.to_owned() + &view.say("discarded: {reason}", &[&view.word(discard.defeat.words())]),
+                    tone,
+                ),
             ));
         }
         let mut sent = op.sent.iter().map(|id| view.trace().message(*id));
@@ -348,13 +370,14 @@ impl<'a> Labeller<'_, 'a> {
     }
 
     fn hint_for(&self, owner: NodeId) -> String {
-        format!("hint for {}", self.view.name_within(owner, 12))
+        self.view.say("hint for {node}", &[self.view.name_within(owner, 12)])
     }
 
     fn message(&self, id: MessageId) -> Arrow<'a> {
-        let record = self.view.trace().message(id);
+        let (view, record) = (self.view, self.view.trace().message(id));
         let content = &record.envelope.message;
-        let plain = |words: &str| Label::words(words, Tone::Plain);
+        let plain = |label| Label::words(view.word(label), Tone::Plain);
+        let count = |number, noun| Label::words(view.count(number, noun), Tone::Plain);
         let label = match content {
             Message::Write { versions, hint_for: None, .. } => self.written(versions),
             Message::Write { versions, hint_for: Some(owner), .. } => {
@@ -363,29 +386,31 @@ impl<'a> Labeller<'_, 'a> {
                 label
             }
             Message::ReadReply { versions, .. } => self.read(versions),
-            Message::Repair { versions, .. } => self.written(versions).with("read repair", Tone::Mechanism),
+            Message::Repair { versions, .. } => {
+                self.written(versions).with(view.word("read repair"), Tone::Mechanism)
+            }
             Message::Hint { hints, .. } => match &hints[..] {
                 [(key, versions)] if hint_changed(self.view.trace(), record, key) == Some(false) => {
-                    self.written(versions).with("hint, no change", Tone::Plain)
+                    self.written(versions).with(view.word("hint, no change"), Tone::Plain)
                 }
-                [(_, versions)] => self.written(versions).with("hinted handoff", Tone::Mechanism),
-                many => plain(&text::counted(many.len(), "hint")),
+                [(_, versions)] => self.written(versions).with(view.word("hinted handoff"), Tone::Mechanism),
+                many => count(many.len(), label::HINTS),
             },
             Message::Merkle { comparison, .. } => match comparison {
-                Comparison::Root(_) => Label::words("anti-entropy", Tone::Mechanism),
+                Comparison::Root(_) => Label::words(view.word("anti-entropy"), Tone::Mechanism),
                 Comparison::Children { .. } => plain("hashes"),
                 Comparison::Keys { .. } => plain("keys"),
                 Comparison::Versions { versions, .. } => match &versions[..] {
                     [] => plain("fetch"),
                     [(_, versions)] => self.written(versions),
-                    many => plain(&text::counted(many.len(), "value")),
+                    many => Label::words(view.say_number("{n} values", many.len()), Tone::Plain),
                 },
             },
-            Message::Transfer(_) => plain(&text::counted(keys_in(content), "key")),
+            Message::Transfer(_) => count(keys_in(content), label::KEYS),
             Message::WriteAck { .. }
             | Message::RepairAck { .. }
             | Message::HintAck { .. }
-            | Message::TransferAck { .. } => Label::words("ack", Tone::Ack),
+            | Message::TransferAck { .. } => Label::words(view.word("ack"), Tone::Ack),
             Message::Forward { .. } => plain("forward"),
             Message::NotServed { .. } => plain("not served"),
             Message::Gossip(_) => plain("gossip"),

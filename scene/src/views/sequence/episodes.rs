@@ -4,6 +4,7 @@ use super::arrows::{self, Arrow, Letters};
 use crate::facts::delivery::hint_changed;
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
+use crate::narration::label;
 use crate::story::Subject;
 use crate::{Beat, View};
 use ringside_core::order::by_number;
@@ -226,7 +227,8 @@ impl<'a> Episode<'a> {
             if let (Topic::Rebalance(begun), Some(first)) = (self.topic, arrows.first_mut())
                 && let Some(change) = event(view.trace(), begun).and_then(change_begun)
             {
-                first.label.words = format!("{}: {}", change_name(change), first.label.words);
+                first.label.words =
+                    label::joined([view.word(change_name(change)), first.label.words.clone()], ": ");
             }
             arrows
         })

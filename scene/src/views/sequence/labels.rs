@@ -33,10 +33,8 @@ impl Style {
 
     /// The text of each chip, whether it is filled, and its width. Many siblings share one chip.
     fn chips(self, label: &Label) -> Vec<(String, bool, f64)> {
-        let chips = match &label.values.versions[..] {
-            many @ [_, _, _, ..] => vec![(format!("{} siblings", many.len()), !label.values.behind)],
-            few => few.to_vec(),
-        };
+        let crowd = label.crowd.clone().map(|crowd| vec![(crowd, !label.values.behind)]);
+        let chips = crowd.unwrap_or_else(|| label.values.versions.clone());
         let chip = |(value, fresh): (String, bool)| {
             let words = label.timestamp.iter().fold(value, |value, stamp| format!("{value} @ {stamp}"));
             let width = Lettering::plain(self.size).mono().width(&words) + self.size * 2.0 - 13.0;

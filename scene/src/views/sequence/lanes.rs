@@ -1,11 +1,13 @@
 //! The lanes: the nodes in cluster order, with clients alternately above and below them.
 
-use super::arrows::{Arrow, Role};
+use super::arrows::{Arrow, Role, WORKLOAD};
 use super::episodes::Party;
 use super::labels::Style;
 use crate::draw::parts::{fitted, left};
 use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing};
+use crate::narration::label;
 use crate::ring::Layer;
+use crate::views::callouts::Subject;
 use crate::{Size, View, node, text};
 use ringside_sim::Act;
 
@@ -106,17 +108,18 @@ impl<'a> Lanes<'a> {
         self.step >= 24.0 && view.setup().names.iter().all(|name| text::cells(name) <= 2)
     }
 
-    fn name(&self, view: &View<'a>, party: Party<'a>) -> &'a str {
+    fn name(&self, view: &View<'a>, party: Party<'a>) -> String {
         match party {
-            Party::Client(name) => name,
-            Party::Node(node) if self.shortened => view.label(node),
-            Party::Node(node) => view.name(node),
+            Party::Client(WORKLOAD) => view.word(WORKLOAD),
+            Party::Client(name) => label::client(view, name),
+            Party::Node(node) if self.shortened => view.label(node).to_owned(),
+            Party::Node(node) => view.name(node).to_owned(),
         }
     }
 
     fn width(&self, view: &View<'a>, party: Party<'a>) -> f64 {
         let disc = if matches!(party, Party::Node(_)) { self.lettering.size + 5.0 } else { 0.0 };
-        (self.lettering.width(self.name(view, party)) + disc).max(26.0)
+        (self.lettering.width(&self.name(view, party)) + disc).max(26.0)
     }
 
     pub(super) fn draw_names(&self, view: &View<'a>, layer: &mut Layer) {
@@ -124,15 +127,20 @@ impl<'a> Lanes<'a> {
         let initials = self.has_initials(view);
         for (index, party) in self.parties.iter().enumerate() {
             let (end, name) =
-                (Point::new(right, self.top + self.step * index as f64), self.name(view, *party));
-            let Party::Node(node) = *party else {
-                layer.marks.push(Mark::text(end, fitted(name, lettering, right), lettering, Ink::Text));
-                continue;
+                (Point::new(right, self.top + self.step * index as f64), &self.name(view, *party));
+            let node = match *party {
+                Party::Node(node) => node,
+                Party::Client(client) => {
+                    layer.marks.push(Mark::text(end, fitted(name, lettering, right), lettering, Ink::Text));
+                    Subject::Client(client).pin_text(view, &mut layer.marks);
+                    continue;
+                }
             };
             let radius =
                 if initials { (self.step * 0.42).min(lettering.size + 1.0) } else { lettering.size * 0.45 };
             let centre = end.moved(-radius, 0.0);
             layer.marks.push(Mark::circle(centre, radius).fill(Ink::Node(node)).line_of(Ink::Rim, 1.2));
+            Subject::Node(node).pin_disc(view, (centre, radius), &mut layer.marks);
             layer.marks.push(if initials {
                 Mark::text(centre, name, Lettering::plain(radius.min(12.5)).bold(), Ink::OnNode(node))
             } else {
@@ -144,7 +152,7 @@ impl<'a> Lanes<'a> {
                 let side = if index + 1 == self.parties.len() { -1.0 } else { 1.0 };
                 layer.marks.push(Mark::text(
                     Point::new(3.0, end.y + side * (radius + 8.0)),
-                    clock,
+                    fitted(&clock, left(10.5), self.right / 2.0),
                     left(10.5),
                     Ink::Muted,
                 ));

@@ -29,11 +29,13 @@ pub(super) const ROW: Row = Row {
     title: "Sequence",
     highlight: Highlight::LastArrow,
     has_low_layout: true,
+    has_playhead: true,
     size: SIZE,
     offer: |scene| scene.view.op().is_none().then_some(Experiment::Put),
     still: |scene, size| picture::still(&scene.view, &diagram(scene, size)),
     moving: |scene, size| picture::moving(&scene.view, &diagram(scene, size)),
     describe,
+    omitted: |scene, size| diagram(scene, size).omitted,
     ..Row::BLANK
 };
 
@@ -57,7 +59,7 @@ impl Scene<'_> {
     /// The moment at `x` in the Sequence view of this size.
     #[must_use]
     pub fn time_in_sequence(&self, size: Size, x: f64) -> Time {
-        diagram(self, size).axis.time(x).unwrap_or(self.view.now)
+        diagram(self, crate::StageView::SEQUENCE.inner(self, size)).axis.time(x).unwrap_or(self.view.now)
     }
 }
 
@@ -88,7 +90,7 @@ fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
     match arrow.role {
         Role::Request => format!("{from} to {to}: {content}."),
         Role::Answer(op) => {
-            let answer = clients::Answered::of(view, op, text::LONGEST).map(|answer| answer.whole());
+            let answer = clients::Answered::of(view, op, text::LONGEST).map(|answer| answer.whole(view));
             format!("{from} to {to}: {}.", answer.unwrap_or_default())
         }
         Role::Local => format!("At {from}: {content}."),

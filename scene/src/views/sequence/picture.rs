@@ -4,16 +4,18 @@ mod backdrop;
 
 use super::arrows::{Arrow, Role, Tone};
 use super::diagram::Diagram;
-use super::episodes::Tick;
+use super::episodes::{Party, Tick};
 use super::labels::{Sheet, beside, interrupted};
 use crate::View;
 use crate::draw::gaps::{self, Extent};
 use crate::draw::parts::{first_fitting, left};
 use crate::facts::answer::Flaw;
-use crate::mark::{Area, Ink, Lettering, Mark, Point, Stroke, arrowhead, cross};
+use crate::mark::{Area, Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
 use crate::messages::form;
+use crate::narration::label;
 use crate::ring::Layer;
 use crate::verdict;
+use crate::views::callouts::Subject;
 use ringside_core::Kind;
 use ringside_sim::MessageRecord;
 
@@ -51,6 +53,16 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>) -> Layer {
     picture.draw_bands(&texts, &mut layer.marks);
     for index in 0..diagram.arrows.len() {
         picture.draw_arrow(index, &texts, &mut layer);
+    }
+    for party in &lanes.parties {
+        let point = |at| {
+            Some(Point::new(diagram.axis.playhead(view.recording.position_at(at), at)?, lanes.y(*party)?))
+        };
+        match *party {
+            Party::Node(node) => Subject::Node(node),
+            Party::Client(name) => Subject::Client(name),
+        }
+        .pin_in_time(view, point, &mut layer.marks);
     }
     layer.marks.extend(picture.labels.marks);
     layer.areas.extend(picture.labels.areas);
@@ -292,8 +304,10 @@ impl<'d, 'a> Picture<'d, 'a> {
             let is_flawed = self.flaws[index].is_some_and(Flaw::is_alarm);
             style.draw_chips(self.view, arrow, extent, is_flawed, &mut self.labels.marks);
         } else if self.has_come(arrow.start) {
-            let (words, ink) = failure
-                .map_or_else(|| (arrow.label.words.clone(), ink(arrow)), |flaw| (flaw.marked(), Ink::Alarm));
+            let (words, ink) = failure.map_or_else(
+                || (arrow.label.words.clone(), ink(arrow)),
+                |flaw| (label::marked(self.view, flaw), Ink::Alarm),
+            );
             self.labels.marks.push(Mark::text(extent.0, words, style.lettering(arrow), ink));
         }
         Some(extent)
@@ -305,10 +319,12 @@ impl<'d, 'a> Picture<'d, 'a> {
         let is_answer = matches!(arrow.role, Role::Answer(_));
         let has_one_label = !arrow.label.has_chips() || arrow.label.words.is_empty();
         let (words, lettering, ink) = match self.flaws[index].filter(|flaw| !flaw.is_failure()) {
-            Some(flaw) if flaw.is_alarm() => (flaw.marked(), Lettering::plain(style.size).bold(), Ink::Alarm),
-            Some(flaw) => (flaw.word().to_owned(), Lettering::plain(style.size), Ink::Muted),
+            Some(flaw) if flaw.is_alarm() => {
+                (label::marked(self.view, flaw), Lettering::plain(style.size).bold(), Ink::Alarm)
+            }
+            Some(flaw) => (self.view.word(flaw.word()), Lettering::plain(style.size), Ink::Muted),
             None if is_held(arrow) && has_one_label => {
-                ("held".to_owned(), Lettering::plain(style.size), Ink::Muted)
+                (self.view.word("held"), Lettering::plain(style.size), Ink::Muted)
             }
             None if has_one_label || is_answer => return,
             None => (arrow.label.words.clone(), style.lettering(arrow), ink(arrow)),
@@ -329,6 +345,14 @@ impl<'d, 'a> Picture<'d, 'a> {
         if arrow.is_loss() && begun {
             layer.marks.extend(cross(from, 5.0, Ink::Text, 1.0));
         }
+        if let (Role::Request | Role::Answer(_), Thing::Request(request)) = (arrow.role, &arrow.thing)
+            && let Some(op) = self.view.trace().op(*request).filter(|_| begun)
+        {
+            for at in [along([from, to], 22.0), along([to, from], 22.0)] {
+                Subject::Op(op).pin_disc(self.view, (at, 0.0), &mut layer.marks);
+                Subject::Key(&op.key).pin_disc(self.view, (at, 0.0), &mut layer.marks);
+            }
+        }
         if from == to || !begun && selection.quiz {
             return;
         }
@@ -346,7 +370,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         } else {
             0.18
         };
-        let marked = [selection.hover.clone(), selection.message.map(crate::Thing::Message)]
+        let marked = [selection.hover.clone(), selection.message.map(Thing::Message)]
             .contains(&Some(arrow.thing.clone()));
         let stroke = stroke(arrow, ink, if marked { 2.6 } else { 1.5 });
         let shaft = [from, if lost { to } else { along([to, from], 4.0) }];

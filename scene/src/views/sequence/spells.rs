@@ -1,6 +1,7 @@
 //! The durations of faults: from the action that begins one to the action that ends it.
 
-use crate::{View, text};
+use crate::View;
+use crate::narration::label;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time};
 use ringside_sim::{Act, Trace, What};
@@ -51,14 +52,22 @@ pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
         sides.retain(|side| !side.is_empty());
         for side in &sides {
             let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
-            let others = text::few(view, &others.copied().collect::<Vec<_>>());
-            let words =
-                vec![format!("partitioned from {others}"), "partitioned".to_owned(), "split".to_owned()];
+            let others: Vec<NodeId> = others.copied().collect();
+            let others = if others.len() > 4 {
+                view.count(others.len(), label::NODES)
+            } else {
+                label::names(view, &others)
+            };
+            let words = vec![
+                view.say("partitioned from {nodes}", &[&others]),
+                view.word("partitioned"),
+                view.word("split"),
+            ];
             bands.push(Band { nodes: side.clone(), from, to: None, words, is_partition: true });
         }
     }
     bands.extend(of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| {
-        let (to, words) = (to.map(|to| to.0), vec![what.to_owned()]);
+        let (to, words) = (to.map(|to| to.0), vec![view.word(what)]);
         Band { nodes: vec![node], from: from.0, to, words, is_partition: false }
     }));
     by_number(&mut bands, |band| band.from);

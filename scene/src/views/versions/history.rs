@@ -12,6 +12,7 @@ pub use graph::graph;
 
 use crate::facts::versions::writes;
 use crate::facts::writes::{self as fates, Defeat, Fate, Write};
+use crate::narration::label;
 use crate::{View, text};
 use ringside_core::NodeId;
 use ringside_sim::Op;
@@ -81,11 +82,11 @@ impl Write<'_> {
 
     fn where_it_is(&self, view: &View<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> String {
         match (&*self.held_by, &*self.hinted_by) {
-            ([], []) => "no node has it".to_owned(),
-            (held, []) => format!("at {}", names(view, held)),
-            ([], hinted) => format!("a hint at {}", names(view, hinted)),
+            ([], []) => view.word("no node has it"),
             (held, hinted) => {
-                format!("at {}, a hint at {}", names(view, held), names(view, hinted))
+                let places = [("at {nodes}", held), ("a hint at {nodes}", hinted)].into_iter();
+                let places = places.filter(|(_, nodes)| !nodes.is_empty());
+                label::joined(places.map(|(label, nodes)| view.say(label, &[&names(view, nodes)])), ", ")
             }
         }
     }
@@ -95,17 +96,17 @@ impl Write<'_> {
         let (place, is_held) = (self.where_it_is(view, names), self.held_by.len() + self.hinted_by.len() > 0);
         Some(match self.fate {
             Fate::Current => place,
-            Fate::Won(_) => format!("won, {place}"),
-            Fate::Resurrected => format!("back, {place}"),
-            Fate::Discarded(_) if is_held => format!("loses, still {place}"),
-            Fate::Discarded(defeat) => format!("discarded: {}", defeat.words()),
-            Fate::Collected => "collected".to_owned(),
+            Fate::Won(_) => view.say("won, {place}", &[&place]),
+            Fate::Resurrected => view.say("back, {place}", &[&place]),
+            Fate::Discarded(_) if is_held => view.say("loses, still {place}", &[&place]),
+            Fate::Discarded(defeat) => view.say("discarded: {reason}", &[&view.word(defeat.words())]),
+            Fate::Collected => view.word("collected"),
             Fate::FalseSibling | Fate::Superseded | Fate::Overwritten | Fate::Gone if is_held => {
-                format!("still {place}")
+                view.say("still {place}", &[&place])
             }
-            Fate::Gone if self.is_lost => "lost update".to_owned(),
+            Fate::Gone if self.is_lost => view.word("lost update"),
             Fate::Gone => place,
-            Fate::Overwritten => "overwritten unseen".to_owned(),
+            Fate::Overwritten => view.word("overwritten unseen"),
             Fate::FalseSibling | Fate::Superseded => return None,
         })
     }

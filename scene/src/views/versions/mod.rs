@@ -186,7 +186,7 @@ fn graph(scene: &Scene<'_>, mut versions: Versions, writes: &[Write<'_>], size: 
     };
     let graph = Graph::new(&versions.shown, &cards, size.width / scale);
     let spacing = graph.spacing(room / scale);
-    let mut marks = graph.marks(spacing);
+    let mut marks = graph.marks(&scene.view, spacing);
     transform(&mut marks, scale, Point::new(0.0, head + (room - graph.height(spacing) * scale) / 2.0));
     headline(
         Point::new(size.width / 2.0, head / 2.0),

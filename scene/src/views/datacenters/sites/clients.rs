@@ -6,19 +6,22 @@ use crate::View;
 use crate::clients::{self, Answered, LETTERS};
 use crate::draw::gaps;
 use crate::draw::parts::{first_fitting, fitted};
-use crate::facts::answer::{Failure, Flaw};
+use crate::facts::answer::Failure;
 use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
+use crate::narration::label;
+use crate::views::callouts::Subject;
 
 use crate::quorum::Progress;
 use crate::text;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Level, NodeId};
-use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Act, Op, What};
 
 /// A client in the picture, and its request if that request is shown.
 pub(super) struct Client<'a> {
     pub(super) name: &'a str,
+    /// Its name in the author's words.
+    label: String,
     /// Whether the client's name is drawn. If the scenario has requests of its own, a placeholder client gets only its buttons.
     is_named: bool,
     op: Option<&'a Op>,
@@ -44,7 +47,7 @@ const USUAL: [&str; 4] = ["client", "client 2", "client 3", "client 4"];
 
 /// The requests to draw, oldest first: the view's own and the write shown with it, or else the previous one, if by another
 /// client for the key.
-fn shown<'a>(view: &View<'a>) -> Vec<&'a Op> {
+pub(super) fn shown<'a>(view: &View<'a>) -> Vec<&'a Op> {
     let mut ops = clients::shown(view);
     if let [own] = ops[..] {
         let earlier = view.begun().iter().rev().take(View::RECENT).filter(|op| op.start_at < own.start_at);
@@ -71,6 +74,10 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>) -> Vec<Client<'a>> {
         for (at, op) in theirs.into_iter().enumerate() {
             let known = op.map_or_else(|| idle_client(view, site), |op| Some(&op.client));
             let name = known.unwrap_or(USUAL[number.min(USUAL.len() - 1)]);
+            let label = match (known, number.min(USUAL.len() - 1)) {
+                (None, number @ 1..) => view.say_number("client {n}", number + 1),
+                _ => label::client(view, name),
+            };
             let first = !all.iter().any(|other| other.name == name && other.nodes == site.nodes);
             let Frame { left, top, bottom, .. } = site.frame;
             let (place, room, tall) = if floor.edge > 0.0 {
@@ -82,6 +89,7 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>) -> Vec<Client<'a>> {
             };
             all.push(Client {
                 name,
+                label,
                 is_named: known.is_some() || !has_requests,
                 op,
                 nodes: site.nodes.clone(),
@@ -97,7 +105,7 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>) -> Vec<Client<'a>> {
     let widest = all
         .iter()
         .filter(|client| client.is_named)
-        .map(|client| name(floor).width(client.name))
+        .map(|client| name(floor).width(&client.label))
         .fold(0.0, f64::max);
     for client in &mut all {
         client.after_names = client.at.x + widest.min(client.room - floor.buttons());
@@ -125,15 +133,17 @@ pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, marks: &mut Vec<Mark>, ar
     for client in all(view, floor).into_iter().filter(|client| client.is_named) {
         let room = if floor.edge > 0.0 { client.room - floor.buttons() } else { client.room };
         let name = name(floor);
-        let wording = fitted(client.name, name, room);
+        let wording = fitted(&client.label, name, room);
         let wide = name.width(&wording);
         marks.push(Mark::text(client.at, wording, name, Ink::Text));
+        Subject::Client(client.name).pin_text(view, marks);
         if let Some(op) = client.op {
             if floor.edge > 0.0 {
                 beside(view, floor, op, &client, marks, areas);
             } else {
                 after(view, floor, op, client.at.moved(wide, 0.0), room - wide, marks, areas);
             }
+            Subject::Op(op).pin_text(view, marks);
         }
     }
 }
@@ -171,17 +181,20 @@ fn after(
     let terse = answers
         .first()
         .and_then(|answer| answer.flaw.filter(|flaw| flaw.is_alarm()))
-        .map(Flaw::marked)
+        .map(|flaw| label::marked(view, flaw))
         .or_else(|| {
-            if op.kind.is_write() { Some("ok".to_owned()) } else { Some(answers.last()?.words.clone()) }
+            if op.kind.is_write() { Some(view.word("ok")) } else { Some(answers.last()?.words.clone()) }
         });
-    let answer = first_fitting(answers.iter().map(Answered::whole).chain(terse), small, room);
+    let answer = first_fitting(answers.iter().map(|answer| answer.whole(view)).chain(terse), small, room);
     let both = format!("{request}: {answer}");
     let rows = match answers[..] {
         [] => vec![(request, Ink::Muted)],
         _ if small.width(&both) <= room => vec![(both, ink)],
         _ if floor.above >= floor.small * 2.4 => vec![(request, Ink::Muted), (answer, ink)],
-        _ => vec![(first_fitting([format!("{}: {answer}", op.kind.name()), answer], small, room), ink)],
+        _ => vec![(
+            first_fitting([format!("{}: {answer}", view.word(op.kind.name())), answer], small, room),
+            ink,
+        )],
     };
     let (top, to) = (
         at.moved(0.0, (1.0 - rows.len() as f64) * floor.small * 0.6),
@@ -248,7 +261,7 @@ fn beside(
     let mut rows = Some(answer.words.clone())
         .filter(|words| !words.is_empty())
         .into_iter()
-        .chain(answer.flaw.map(Flaw::marked));
+        .chain(answer.flaw.map(|flaw| label::marked(view, flaw)));
     let (wording, verdict) = (rows.next().unwrap_or_default(), rows.next());
     let (long, half) = (client.distance(next).max(1.0), lettering.width(&wording) / 2.0 + 3.0);
     let middle = Point::new(client.towards(next, (0.5_f64).max((half + 12.0) / long).min(1.0)).x, door);
@@ -263,9 +276,13 @@ fn beside(
 /// Wordings of a request, longest first, with its consistency level if that is per-request or named: `put 1, each-quorum`.
 fn requests(view: &View<'_>, op: &Op) -> Vec<String> {
     let level = view.trace().level(view.setup(), op);
-    let level = if matches!(level, Level::Count(_)) { text::own_level(op) } else { Some(level_name(level)) };
+    let level = if matches!(level, Level::Count(_)) {
+        label::own_level(view, op)
+    } else {
+        Some(label::level(view, level))
+    };
     let forms =
-        LENGTHS.iter().map(|most| clients::request(view, op, *most)).chain([op.kind.name().to_owned()]);
+        LENGTHS.iter().map(|most| clients::request(view, op, *most)).chain([view.word(op.kind.name())]);
     forms
         .map(|request| level.iter().fold(request, |request, level| format!("{request}, {level}")))
         .chain(level.clone())
@@ -275,19 +292,25 @@ fn requests(view: &View<'_>, op: &Op) -> Vec<String> {
 /// Wordings of why a request was refused, longest first.
 fn refusal(view: &View<'_>, op: &Op, failure: Failure) -> Vec<String> {
     let short = match failure {
-        Failure::Refused(Refusal::TooFewThere { centre, have, need }) => view
-            .setup()
-            .centres
-            .get(centre as usize)
-            .map(|centre| format!("{have} of {need} in {}", centre.name)),
-        Failure::Refused(Refusal::TooFewNodes { have, need }) => Some(format!("{have} of {need} available")),
-        Failure::Refused(_)
-        | Failure::NodeDown
-        | Failure::Unanswered
-        | Failure::TooFew { .. }
-        | Failure::NotRepaired { .. } => None,
+        Failure::Refused(Refusal::TooFewThere { centre, have, need }) => {
+            view.setup().centres.get(centre as usize).map(|centre| {
+                view.say(
+                    "{have} of {need} in {datacenter}",
+                    &[&have.to_string(), &need.to_string(), &centre.name],
+                )
+            })
+        }
+        Failure::Refused(Refusal::TooFewNodes { have, need }) => {
+            Some(view.say("{have} of {need} available", &[&have.to_string(), &need.to_string()]))
+        }
+        Failure::NodeDown => Some(view.say("{node} is down", &[view.label(op.via)])),
+        Failure::Refused(_) | Failure::Unanswered | Failure::TooFew { .. } | Failure::NotRepaired { .. } => {
+            None
+        }
     };
-    [failure.clause(view, op, false)].into_iter().chain(short).chain(["refused".to_owned()]).collect()
+    // The whole clause is no label, so it gives way to an author's words.
+    let clause = view.words().replaced().next().is_none().then(|| failure.clause(view, op, false));
+    clause.into_iter().chain(short).chain([view.word("refused")]).collect()
 }
 
 /// The line from a client to the node that receives its request. It enters the first rack at y = `door`, then runs straight
@@ -306,14 +329,21 @@ fn line(floor: &Floor<'_>, op: &Op, client: Point, door: f64) -> Option<Vec<Poin
     Some(vec![client, door, Point::new(door.x + 8.0, lane), Point::new(tip.x, lane), tip])
 }
 
-/// Draws a cell for each replica that was asked, those that answered first, and a bar at the quorum. Returns the x
+/// Whether a node's answer can count for a request. At a local level, only those from the client's datacenter do.
+pub(super) fn can_count(view: &View<'_>, op: &Op, node: NodeId) -> bool {
+    let setup = view.setup();
+    !view.trace().level(setup, op).is_local() || setup.centre(node) == setup.centre(op.via)
+}
+
+/// Draws a cell for each replica whose answer can count, those that answered first, and a bar at the quorum. Returns the x
 /// coordinate after the last cell.
 fn cells(view: &View<'_>, floor: &Floor<'_>, op: &Op, at: Point, marks: &mut Vec<Mark>) -> f64 {
     let Some(progress) = Progress::outline(view, op).filter(|progress| !progress.slots.is_empty()) else {
         return at.x;
     };
     let counted = progress.counted();
-    let count = progress.slots.len();
+    let count =
+        progress.slots.iter().filter(|slot| can_count(view, op, slot.node)).count().max(counted.len()).max(1);
     let wide = ((floor.edge - 34.0) / count as f64 - 2.0).min(floor.small * 1.7);
     let half = (wide / 2.0, floor.small * 0.72);
     let mut x = at.x;

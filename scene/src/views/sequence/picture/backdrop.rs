@@ -113,10 +113,16 @@ impl Picture<'_, '_> {
             lanes.bottom() + style.size * rows,
             (Lettering::plain((style.size - 1.0).max(10.0)), Ink::Muted),
         );
-        for (x, words, position) in self.cuts() {
+        let cuts = self.cuts();
+        for (x, words, position) in cuts.clone() {
             let shown = position <= self.view.position;
             let places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, y));
-            if !self.write(&places, &format!("{words} later"), small, u32::MAX, shown) {
+            let later = self.view.say("{time} later", &[&words]);
+            // Labels with little more than a space between them would read as one.
+            let is_crowded = cuts
+                .iter()
+                .any(|other| other.2 != position && (other.0 - x).abs() < small.0.width(&later) + 10.0);
+            if is_crowded || !self.write(&places, &later, small, u32::MAX, shown) {
                 self.write(&places, &format!("+{words}"), small, u32::MAX, shown);
             }
         }

@@ -6,10 +6,11 @@ use super::{Version, Versions};
 use crate::draw::parts::{fitted, left};
 use crate::facts::writes::{Fate, Write};
 use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead};
-use crate::narration::shorten;
+use crate::narration::{label, shorten};
+use crate::views::callouts::Subject;
 use crate::{Size, View, text};
-use ringside_core::NodeId;
 use ringside_core::order::by_number;
+use ringside_core::{NodeId, RequestId};
 
 const VALUE: Lettering = left(13.0).mono().bold();
 const VECTOR: Lettering = left(12.5).mono();
@@ -30,6 +31,7 @@ pub(crate) struct Card {
     holders: Option<String>,
     pub(crate) fate: Fate,
     is_lost: bool,
+    request: RequestId,
     /// The widths of the value, the vector and the holders. A graph is laid out many times to find what fits.
     widths: [f64; 3],
 }
@@ -56,7 +58,7 @@ struct Row {
 pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Size) {
     let cards = Card::all(view, versions, &versions.writes(view), width);
     let graph = Graph::new(&versions.shown, &cards, width);
-    (graph.marks(SPACING.1), Size { width, height: graph.height(SPACING.1) })
+    (graph.marks(view, SPACING.1), Size { width, height: graph.height(SPACING.1) })
 }
 
 impl Card {
@@ -67,8 +69,11 @@ impl Card {
         if shortened {
             vectors = Vector::all(view, &versions.shown, text::dot_label);
         }
-        let names =
-            if shortened || view.recording.labels().longest_name() > 12 { text::labels } else { text::nodes };
+        let names = if shortened || view.recording.labels().longest_name() > 12 {
+            label::nodes
+        } else {
+            label::names
+        };
         let letters =
             (((width - GAP - PADDING.0 - PADDING.1) / VALUE.width("m")) as usize).clamp(2, text::LONGEST);
         let card = |((version, write), vector): ((&Version, &Write<'_>), Vector)| {
@@ -76,9 +81,9 @@ impl Card {
                 .value
                 .as_ref()
                 .map(|value| text::visible(&shorten::value(view.trace(), value, letters)));
-            let value = value.unwrap_or_else(|| "deleted".to_owned());
+            let value = value.unwrap_or_else(|| view.word("deleted"));
             let holders = write.below(view, names).map(|words| {
-                let counted = |_: &View<'_>, nodes: &[NodeId]| text::counted(nodes.len(), "node");
+                let counted = |view: &View<'_>, nodes: &[NodeId]| view.count(nodes.len(), label::NODES);
                 write.below(view, counted).filter(|_| HOLDERS.width(&words) > width * 0.9).unwrap_or(words)
             });
             let caption = holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders));
@@ -89,6 +94,7 @@ impl Card {
                 holders,
                 fate: write.fate,
                 is_lost: write.is_lost,
+                request: write.op.request,
             }
         };
         versions.shown.iter().zip(writes).zip(vectors).map(card).collect()
@@ -177,7 +183,7 @@ impl<'a> Graph<'a> {
         2.0 + self.rows[..row].iter().map(|row| row.height() + spacing).sum::<f64>()
     }
 
-    pub(crate) fn marks(&self, spacing: f64) -> Vec<Mark> {
+    pub(crate) fn marks(&self, view: &View<'_>, spacing: f64) -> Vec<Mark> {
         let mut places = vec![(0, 0.0, 0.0); self.versions.len()];
         for (index, row) in self.rows.iter().enumerate() {
             row.boxes.iter().for_each(|(at, x, width)| places[*at] = (index, *x, *width));
@@ -204,7 +210,12 @@ impl<'a> Graph<'a> {
             }
         }
         for (at, (row, x, width)) in places.into_iter().enumerate() {
-            self.draw(at, &self.rows[row], Point::new(x, self.top(row, spacing)), width, &mut marks);
+            let (corner, half) =
+                (Point::new(x, self.top(row, spacing)), (width / 2.0, self.rows[row].box_height() / 2.0));
+            self.draw(at, &self.rows[row], corner, width, &mut marks);
+            if let Some(op) = view.trace().op(self.cards[at].request) {
+                Subject::Op(op).pin(view, (corner.moved(half.0, half.1), half), &mut marks);
+            }
         }
         marks
     }

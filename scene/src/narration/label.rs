@@ -1,0 +1,92 @@
+//! Labels that several views put together from the author's [`Words`]. Sentences use `text` instead, and stay in English.
+
+use crate::facts::answer::Flaw;
+use crate::{View, text};
+use ringside_core::{Level, NodeId};
+use ringside_sim::Op;
+use ringside_sim::look::Words;
+use ringside_sim::vocabulary::{LEVELS, level_name};
+
+/// The labels for one, and for any other number.
+pub(crate) type Noun = [&'static str; 2];
+pub(crate) const NODES: Noun = ["1 node", "{n} nodes"];
+pub(crate) const KEYS: Noun = ["1 key", "{n} keys"];
+pub(crate) const HINTS: Noun = ["1 hint", "{n} hints"];
+
+impl<'a> View<'a> {
+    /// The author's replacements of labels.
+    #[must_use]
+    pub fn words(&self) -> &'a Words {
+        &self.recording.file().look().words
+    }
+
+    /// The text of a label without placeholders.
+    pub(crate) fn word(&self, label: &'static str) -> String {
+        self.say(label, &[])
+    }
+
+    /// The text of a label, with a value for each of its placeholders.
+    pub(crate) fn say(&self, label: &'static str, values: &[&str]) -> String {
+        self.words().say(label, values)
+    }
+
+    /// The text of a label whose one placeholder is a number.
+    pub(crate) fn say_number(&self, label: &'static str, number: usize) -> String {
+        self.say(label, &[&text::grouped(number)])
+    }
+
+    pub(crate) fn count(&self, number: usize, [one, many]: Noun) -> String {
+        if number == 1 { self.word(one) } else { self.say_number(many, number) }
+    }
+}
+
+/// `A, B and C`.
+pub(crate) fn list<'a>(view: &View<'_>, items: impl IntoIterator<Item = &'a str>) -> String {
+    match &items.into_iter().collect::<Vec<_>>()[..] {
+        [first @ .., last] if !first.is_empty() => view.say("{first} and {last}", &[&first.join(", "), last]),
+        few => few.concat(),
+    }
+}
+
+/// A list of nodes by their full names.
+pub(crate) fn names(view: &View<'_>, nodes: &[NodeId]) -> String {
+    list(view, nodes.iter().map(|node| view.name(*node)))
+}
+
+/// A list of nodes, with long names shortened.
+pub(crate) fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
+    list(view, nodes.iter().map(|node| view.label(*node)))
+}
+
+/// The parts that are not hidden, with `separator` between them.
+pub(crate) fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
+}
+
+/// A client's name. The default name is a label, and so is that of a workload's clients.
+pub(crate) fn client(view: &View<'_>, name: &str) -> String {
+    match name {
+        text::USUAL_CLIENT => view.word(text::USUAL_CLIENT),
+        _ if text::client(name) != name => view.word("workload"),
+        _ => name.to_owned(),
+    }
+}
+
+pub(crate) fn level(view: &View<'_>, level: Level) -> String {
+    let named = LEVELS.iter().find(|(_, known)| *known == level);
+    named.map_or_else(|| level_name(level), |(name, _)| view.word(name))
+}
+
+/// A request's own level, such as `W = one`; `None` if the cluster's applies.
+pub(crate) fn own_level(view: &View<'_>, op: &Op) -> Option<String> {
+    op.level.map(|own| format!("{} = {}", if op.kind.is_write() { "W" } else { "R" }, level(view, own)))
+}
+
+/// A flaw's word: after a ✕ if it is an alarm, otherwise in parentheses. The ✕ stays where the word is hidden.
+pub(crate) fn marked(view: &View<'_>, flaw: Flaw) -> String {
+    match view.word(flaw.word()) {
+        word if flaw.is_alarm() => joined(["✕".to_owned(), word], " "),
+        word if word.is_empty() => word,
+        word => format!("({word})"),
+    }
+}

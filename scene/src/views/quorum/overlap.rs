@@ -1,0 +1,187 @@
+//! The Overlap view: the Quorum view's drawing for the story's own latest put and get.
+
+use super::picture::{self, Quorums, Replica, Request};
+use crate::clients::{self, Answered};
+use crate::facts::answer::Flaw;
+use crate::facts::race::side_by_side;
+use crate::figure::Highlight;
+use crate::narration::label;
+use crate::part::Part;
+use crate::quorum::{Answered as Response, Progress, Slot};
+use crate::values::{Holding, content_text};
+use crate::verdict::{self, Verdict};
+use crate::views::{Row, layer};
+use crate::{Experiment, Mark, Scene, Size, View, node, spells, text};
+use ringside_core::{NodeId, Rules, Siblings};
+use ringside_sim::trace::OpKind;
+use ringside_sim::{NodeState, Op, OpOutcome};
+
+pub(in crate::views) const ROW: Row = Row {
+    name: "overlap",
+    title: "Overlap",
+    highlight: Highlight::LastRead,
+    has_tab: |_| false,
+    has_low_layout: true,
+    size: Size { width: 720.0, height: 400.0 },
+    empty: |scene| {
+        requests(&scene.view).iter().all(Option::is_none).then_some("there has been no put or get yet")
+    },
+    offer: |scene| scene.view.op().is_none().then_some(Experiment::Put),
+    still: |scene, size| layer(draw(scene, size).unwrap_or_default()),
+    describe,
+    ..Row::BLANK
+};
+
+/// A request, and how far it has come.
+type Asked<'a> = (&'a Op, Option<Progress>);
+
+/// The put and the get: the view's request and, if that is a get, the write before it.
+fn requests<'a>(view: &View<'a>) -> [Option<&'a Op>; 2] {
+    let Some(part) = Part::of(view) else { return [None, None] };
+    let put = clients::shown(view).into_iter().find(|op| op.kind.is_write()).or(part.put);
+    [put.filter(|put| !put.is_preloaded()), part.get]
+}
+
+fn counted(asked: Option<&Asked<'_>>) -> Vec<NodeId> {
+    asked.and_then(|(_, progress)| progress.as_ref()).map(Progress::counted).unwrap_or_default()
+}
+
+fn slots<'p>(asked: Option<&'p Asked<'_>>) -> &'p [Slot] {
+    asked.and_then(|(_, progress)| progress.as_ref()).map_or(&[], |progress| &progress.slots)
+}
+
+fn draw(scene: &Scene<'_>, size: Size) -> Option<Vec<Mark>> {
+    let view = &scene.view;
+    let [put, get] = requests(view).map(|op| op.map(|op| (op, Progress::of(view, op))));
+    let (put, get) = (put.as_ref(), get.as_ref());
+    let (last, _) = get.or(put)?;
+    // Later crashes and repairs would hide what the get found.
+    let position = get.map_or(view.position, |(get, _)| get.start_at);
+    let snapshot = scene.story.snapshot.get([position, 0], || view.recording.snapshot(position));
+    let then = View { snapshot: &snapshot, position, ..*view };
+    let (written, read) = (counted(put), counted(get));
+    let mut nodes = then.snapshot.owners(&last.key);
+    for node in written.iter().chain(&read) {
+        nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
+    }
+    let nodes = side_by_side(&nodes, &written, &read);
+    let replica = |(node, holding): (&NodeId, Holding)| Replica {
+        node: *node,
+        holding,
+        notes: notes(&then, *node, [put, get]),
+        is_in_both: written.contains(node) && read.contains(node),
+    };
+    let is_alarm = verdict::flaw(view, last).is_some_and(Flaw::is_alarm);
+    let heading =
+        Verdict::of(view).and_then(|verdict| verdict.heading.into_iter().next()).unwrap_or_default();
+    let quorums = Quorums {
+        replicas: nodes.iter().zip(holdings(&then, &nodes, last, [put, get])).map(replica).collect(),
+        put: put.map(|(op, _)| request(view, op, written.clone(), size)),
+        get: get.map(|(op, _)| request(view, op, read.clone(), size)),
+        disc: node::labelled_disc,
+        tag: String::new(),
+        heading: if is_alarm { format!("✕ {heading}") } else { heading },
+        is_alarm,
+        reason: verdict::cause(view),
+        caveats: Vec::new(),
+    };
+    Some(picture::draw(&then, &quorums, size, scene.presentation.bare))
+}
+
+fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>, room: Size) -> Request<'a> {
+    let (client, key) = (label::client(view, &op.client), text::brief(op.key.as_str()));
+    let answer = Answered::of(view, op, picture::letters(room));
+    let flaw = answer.as_ref().and_then(|answer| answer.flaw);
+    let answered = match &answer {
+        Some(_) if op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok) => view.word("ok"),
+        answer => answer.as_ref().map(|answer| answer.whole(view)).unwrap_or_default(),
+    };
+    let (words, value, verdict) = match (&op.kind, answer.filter(|answer| !answer.words.is_empty())) {
+        (OpKind::Put(value), _) => (picture::puts(view, &client, value.as_str(), room), None, answered),
+        (OpKind::Delete, _) => (view.say("{client} deletes {key}", &[&client, &key]), None, answered),
+        (OpKind::Get, None) => (view.say("{client} reads {key}", &[&client, &key]), None, answered),
+        (OpKind::Get, Some(answer)) => {
+            let verdict = flaw.map(|flaw| label::marked(view, flaw)).unwrap_or_default();
+            (picture::gets(view, &client), Some(answer.words), verdict)
+        }
+    };
+    let (level, is_alarm) = (view.trace().level(view.setup(), op), flaw.is_some_and(Flaw::is_alarm));
+    Request { nodes, level, words, value, verdict, is_alarm, client: &op.client, op: Some(op) }
+}
+
+/// What each node replied to the get, or else what it held.
+fn holdings(
+    then: &View<'_>,
+    nodes: &[NodeId],
+    last: &Op,
+    [put, get]: [Option<&Asked<'_>>; 2],
+) -> Vec<Holding> {
+    let held = |node: &NodeId| {
+        let reply =
+            slots(get).iter().find(|slot| slot.answerer() == *node).and_then(|slot| slot.versions.clone());
+        let own = then.snapshot.nodes.get(node.index()).and_then(|node| {
+            let hints = node.hints.of_key(&last.key).map(|(_, hint)| &hint.versions);
+            node.store.get(&last.key).into_iter().chain(hints).next().cloned()
+        });
+        reply.or(own).unwrap_or_default()
+    };
+    let held: Vec<Siblings> = nodes.iter().map(held).collect();
+    let acked = put.and_then(|(put, _)| put.end_by(then.position)?.returned.as_ref());
+    let (rules, mut newest) = (Rules::of(&then.snapshot.config), Siblings::new());
+    for versions in held.iter().chain(acked) {
+        rules.merge(&mut newest, versions);
+    }
+    let holding = |held: &Siblings| {
+        let is_newest = |request| newest.versions().iter().any(|version| version.request == request);
+        let versions = held.versions().iter();
+        let mut versions: Vec<_> = versions
+            .map(|version| (content_text(then, &version.content), is_newest(version.request)))
+            .collect();
+        versions.extend(versions.is_empty().then(|| (then.word("nothing"), false)));
+        Holding { behind: !versions.iter().any(|(_, newest)| *newest), versions, hint_for: Vec::new() }
+    };
+    held.iter().map(holding).collect()
+}
+
+/// The words below a node: its condition, and why it is or is not in a quorum.
+fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Asked<'_>>; 2]) -> Vec<String> {
+    let mut notes = Vec::new();
+    let owner = slots(get).iter().chain(slots(put)).find(|slot| slot.fallback == Some(node));
+    notes.extend(owner.map(|slot| then.say("fallback for {node}", &[then.label(slot.node)])));
+    let missed = |(put, _): &Asked<'_>| {
+        let covers = |spell: &spells::Spell| {
+            spell.from.0 <= put.start_at && spell.to.is_none_or(|to| to.0 > put.start_at)
+        };
+        spells::of_nodes(then.trace())
+            .iter()
+            .any(|spell| spell.node == node && spell.what == "down" && covers(spell))
+    };
+    let is_across = |(op, _): &Asked<'_>| then.snapshot.side(op.via) != then.snapshot.side(node);
+    if then.state(node) != NodeState::Up {
+        notes.push(then.word(then.condition(node)));
+    } else if get.or(put).is_some_and(is_across) {
+        notes.push(then.word("cut off"));
+    } else if put.is_some_and(missed) {
+        notes.push(then.word("was down"));
+    } else if slots(put)
+        .iter()
+        .any(|slot| slot.answerer() == node && matches!(slot.answer, Response::Late(_)))
+    {
+        notes.push(then.word("acked late"));
+    }
+    notes
+}
+
+fn describe(scene: &Scene<'_>) -> Vec<String> {
+    let view = &scene.view;
+    let cause = Some(verdict::cause(view)).filter(|cause| !cause.is_empty());
+    let heading = Verdict::of(view).and_then(|verdict| verdict.heading.into_iter().next());
+    let mut lines = vec![format!("{}.", label::joined(heading.into_iter().chain(cause), ": "))];
+    for op in requests(view).into_iter().flatten() {
+        let nodes = counted(Some(&(op, Progress::outline(view, op))));
+        let nodes = if nodes.is_empty() { "no node".to_owned() } else { text::nodes(view, &nodes) };
+        lines.push(super::super::ring::told(view, op));
+        lines.push(format!("{}: {nodes}.", if op.kind.is_write() { "Written" } else { "Read" }));
+    }
+    lines
+}

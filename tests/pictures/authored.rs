@@ -1,0 +1,157 @@
+//! The generated stories as an author would publish them: with callouts, and in other words.
+
+use crate::pictures::layout::{self, ROOMS};
+use crate::pictures::{Findings, SEEDS, story};
+use ringside_scene::{Ink, Mark, Point, Presentation, Scene, Selection, Shape, StageView, Story, View};
+use ringside_sim::{Recording, ScenarioFile, look};
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+const TEXTS: [&str; 4] =
+    ["Look here", "Still has the old value", "Missed the write, and nobody has noticed", "First"];
+
+/// A label with each stretch of its own text changed, and its placeholders kept.
+fn reworded(label: &str, change: fn(&str) -> String) -> String {
+    let parts = label.split_inclusive('}').map(|part| part.split_at(part.find('{').unwrap_or(part.len())));
+    parts.flat_map(|(text, placeholder)| [change(text), placeholder.to_owned()]).collect()
+}
+
+fn with_words(file: &str, change: fn(&str) -> String) -> String {
+    look::labels().fold(format!("{file}\n[words]\n"), |mut file, label| {
+        writeln!(file, "{label:?} = {:?}", reworded(label, change)).expect("a string takes any text");
+        file
+    })
+}
+
+/// The story with two callouts, and each label twice as long.
+fn lengthened(file: &str, seed: usize) -> String {
+    let parsed = ScenarioFile::parse(file).expect("it is valid");
+    let (names, mut file) = (&parsed.setup().names, file.to_owned());
+    let token = parsed.ring_options().tokens().nth(seed % 3).map(|(_, at)| format!("token = {at}"));
+    let op = file.contains("put = ").then(|| "op = \"op1\"".to_owned());
+    let subjects = [
+        Some(format!("node = {:?}", names[seed % names.len()])),
+        token.filter(|_| seed.is_multiple_of(2)).or(op),
+    ];
+    for (subject, text) in subjects.into_iter().flatten().zip(TEXTS.iter().cycle().skip(seed)) {
+        write!(file, "\n[[callout]]\n{subject}\ntext = {text:?}").expect("a string takes any text");
+    }
+    with_words(&file, |text| {
+        text.chars()
+            .flat_map(|letter| std::iter::repeat_n(letter, 1 + usize::from(letter.is_alphabetic())))
+            .collect()
+    })
+}
+
+fn at_the_end(file: &str, mut look: impl FnMut(&Recording, &Scene<'_>)) {
+    let parsed = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
+    let mut run = Recording::open(parsed, Vec::new());
+    run.run_story(4_000);
+    let (story, selection) = (Story::of(&run), &Selection::default());
+    let beats = story.around(run.len()).0;
+    for position in [beats[beats.len() / 2..].first().map_or(0, |beat| beat.position()), run.len()] {
+        let (snapshot, now) = (&run.snapshot(position), run.trace().time_of(position));
+        story.show(&View { recording: &run, snapshot, position, now, selection }, false, |scene| {
+            look(&run, scene);
+        });
+    }
+}
+
+/// What the boxes of callouts cover, and the callouts that had no room.
+fn covered(marks: &[Mark]) -> Vec<String> {
+    let mut faults = Vec::new();
+    for (index, pair) in marks.windows(2).enumerate() {
+        let (Shape::Path { points, closed: true }, Shape::Text { text, .. }) =
+            (&pair[0].shape, &pair[1].shape)
+        else {
+            continue;
+        };
+        if pair[0].fill != Some(Ink::Ground)
+            || text.len() < 4
+            || !TEXTS.iter().any(|own| own.starts_with(text))
+        {
+            continue;
+        }
+        let range = |of: fn(&Point) -> f64| {
+            points.iter().map(of).fold(f64::MAX, f64::min) + 3.0
+                ..points.iter().map(of).fold(f64::MIN, f64::max) - 3.0
+        };
+        let (across, down) = (range(|at| at.x), range(|at| at.y));
+        let is_inside = |at: Point| across.contains(&at.x) && down.contains(&at.y);
+        let middle = Point::new(across.start.midpoint(across.end), down.start.midpoint(down.end));
+        let is_below = |mark: &&Mark| {
+            // The playhead of the Sequence view passes behind callouts.
+            (mark.opacity - 0.7).abs() > 0.01 && layout::points(mark).into_iter().any(is_inside)
+                || mark.reaches_into(middle, middle.x - across.start, middle.y - down.start)
+        };
+        faults.extend(marks[..index].iter().find(is_below).map(|mark| format!("{text:?} covers {mark:?}")));
+    }
+    let is_missing =
+        |mark: &Mark| matches!(&mark.shape, Shape::Text { text, .. } if text.starts_with("ccaalllloouuttss"));
+    faults.extend(marks.iter().any(is_missing).then(|| "a callout has no room".to_owned()));
+    faults
+}
+
+#[test]
+fn generated_stories_stay_legible_with_callouts_and_words_of_twice_the_length() {
+    let (mut findings, mut boxes) = (Findings::default(), 0);
+    for seed in SEEDS.step_by(2) {
+        let file = lengthened(&story::Story::of(seed).file, seed as usize / 2);
+        at_the_end(&file, |run, scene| {
+            findings.place =
+                format!("at {}, in:\n{}", scene.view().now, file.split("[words]").next().unwrap());
+            for shown in StageView::ALL.iter().filter(|shown| shown.empty(scene).is_none()) {
+                let drawn = ROOMS.map(|(room, _)| shown.draw(scene, room).expect("it is not empty").0);
+                for marks in &drawn {
+                    assert_eq!(covered(marks), [""; 0], "{} {}", shown.name(), findings.place);
+                    boxes += marks
+                        .iter()
+                        .filter(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == TEXTS[0]))
+                        .count();
+                }
+                findings.layouts(run, shown.name(), |room| {
+                    drawn[ROOMS.iter().position(|it| it.0 == room).unwrap()].clone()
+                });
+            }
+        });
+    }
+    // Where a label has no shorter form, cutting it is the right thing to do.
+    findings
+        .illegible
+        .retain(|fault| ["collision:", "outside:", "small:"].iter().any(|kind| fault.contains(kind)));
+    findings.illegible.iter().for_each(|fault| println!("illegible: {fault}"));
+    println!("{} of {} figures are illegible", findings.illegible.len(), findings.figures);
+    assert!(findings.illegible.len() * 100 <= findings.figures && boxes > 500, "{boxes}");
+}
+
+#[test]
+fn generated_bare_figures_have_no_english_once_every_label_is_replaced() {
+    let mut bare = Presentation::default();
+    bare.bare = true;
+    let mut english = BTreeSet::new();
+    let course =
+        ringside_sim::scenario::builtins().map(|(_, text)| ScenarioFile::parse(text).unwrap().to_toml());
+    for file in SEEDS.map(|seed| story::Story::of(seed).file).chain(course) {
+        // The author's own words are those in the file's quotes, and in the keys of its tables.
+        let own: String = file.lines().filter(|line| !line.contains("say = ")).collect();
+        at_the_end(&with_words(&file, |text| text.replace(char::is_alphabetic, "ж")), |_, scene| {
+            let pictures =
+                StageView::ALL.iter().filter_map(|shown| shown.draw(&scene.presented(bare), ROOMS[1].0).ok());
+            for mark in pictures.flat_map(|(marks, _)| marks) {
+                let Shape::Text { text, .. } = &mark.shape else { continue };
+                let is_hash = |word: &str| word.chars().all(|digit| digit.is_ascii_hexdigit());
+                let is_generated =
+                    |word: &str| ["filler", "key", "value", "load", "ms", "min"].contains(&word);
+                let is_english = |word: &&str| {
+                    word.len() > 1 && !own.contains(*word) && !is_hash(word) && !is_generated(word)
+                };
+                english.extend(
+                    text.split(|letter: char| !letter.is_ascii_alphabetic())
+                        .find(is_english)
+                        .map(|_| text.clone()),
+                );
+            }
+        });
+    }
+    assert_eq!(english, BTreeSet::new());
+}
