@@ -1,9 +1,12 @@
 //! `ringside render`: a moment of a run as a figure for a document, or its story as an animation.
 
+mod fonts;
 mod gif;
 mod png;
+mod scripts;
 
 use crate::failure::Failure;
+use crate::text::escaped;
 use crate::{input, options, output, print};
 use ringside_scene::StageView;
 use ringside_scene::figure::Request;
@@ -31,7 +34,7 @@ pub(crate) struct Options {
     /// Where a sequence diagram begins, such as 120ms
     #[arg(long, value_name = "TIME")]
     from: Option<String>,
-    #[arg(long, help = format!("One of {}", StageView::names()))]
+    #[arg(long, help = format!("One of {}", StageView::names().replace(" merkle", "\nmerkle")))]
     view: Option<String>,
     /// Also draw the same steps under other settings, such as "r=2 w=2"
     #[arg(long, value_name = "KEYS")]
@@ -39,6 +42,18 @@ pub(crate) struct Options {
     /// Leave out generated headlines, counters, legends and captions
     #[arg(long, value_name = "false", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     bare: Option<String>,
+    /// Draw the scenario's title above the picture
+    #[arg(long, value_name = "false", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    heading: Option<String>,
+    /// Your own text below the picture, in inline Markdown
+    #[arg(long, value_name = "TEXT")]
+    caption: Option<String>,
+    #[arg(
+        long,
+        conflicts_with = "out",
+        help = "Instead of the figure, print a [words] table with each label that it uses"
+    )]
+    words: bool,
     /// Either light or dark
     #[arg(long)]
     theme: Option<String>,
@@ -51,7 +66,7 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
-    let Options { file, at, from, view, versus, bare, theme, size, out } = options;
+    let Options { file, at, from, view, versus, bare, heading, caption, words, theme, size, out } = options;
     let out = output::file("--out", out.as_deref(), &file)?;
     let format = out.map_or(Ok(Format::Svg), Format::of)?;
     let bytes = input::scenario_bytes(&file)?;
@@ -63,6 +78,8 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
         ("view", view),
         ("versus", versus),
         ("bare", bare),
+        ("heading", heading),
+        ("caption", caption),
         ("theme", theme),
         ("size", size),
     ];
@@ -73,14 +90,21 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
     }
     request.single = format == Format::Png;
     let scenario = input::parsed(&file, scenario)?;
-    let svg = |scenario| request.svg(&mut Recording::open(scenario, Vec::new())).map_err(Failure::usage);
-    let Some(out) = out else { return print(&svg(scenario)?) };
+    if words {
+        return print(&request.words(&scenario).map_err(Failure::usage)?);
+    }
+    let svg = || {
+        let mut recording = Recording::open(scenario.clone(), Vec::new());
+        let svg = request.svg(&mut recording).map_err(Failure::usage)?;
+        for warning in request.warnings(&mut recording).map_err(Failure::usage)? {
+            eprintln!("warning: {}", escaped(&warning));
+        }
+        Ok::<_, Failure>(svg)
+    };
+    let Some(out) = out else { return print(&svg()?) };
     let written = match format {
-        Format::Svg => std::fs::write(out, svg(scenario)?),
-        Format::Png => std::fs::write(
-            out,
-            png::encode(&svg(scenario)?, request.size, request.palette.unwrap_or_default())?,
-        ),
+        Format::Svg => std::fs::write(out, svg()?),
+        Format::Png => std::fs::write(out, png::encode(&svg()?, request.size, &scenario.look().lang)?),
         Format::Gif => output::replace(out, &gif::encode(&request, &scenario)?),
     };
     written.map_err(|error| {

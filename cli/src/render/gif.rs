@@ -11,12 +11,13 @@ use ringside_sim::ScenarioFile;
 /// The whole file. It is small, so nothing is written until it is complete.
 pub(super) fn encode(request: &Request, scenario: &ScenarioFile) -> Result<Vec<u8>, Failure> {
     let animation = Animation::new(request, scenario).map_err(Failure::usage)?;
-    let (size, palette) = (animation.size(), request.palette.unwrap_or_default());
+    let size = animation.size();
     let failure = |cause| Failure::usage(format!("the GIF cannot be encoded: {cause}"));
     let mut encoder = Encoder::new(size.width as u16, size.height as u16).map_err(failure)?;
-    let (mut painter, bar) = (Painter::new(), progress::bar(animation.duration_ms().into()));
+    let (mut painter, bar) =
+        (Painter::new(&scenario.look().lang), progress::bar(animation.duration_ms().into()));
     for frame in animation {
-        let image = painter.paint(&frame.svg, Some(size), palette)?;
+        let image = painter.paint(&frame.svg, Some(size))?;
         encoder.add(image.data(), frame.duration_ms).map_err(failure)?;
         bar.set_position(frame.until_ms.into());
     }

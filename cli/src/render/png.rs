@@ -1,41 +1,48 @@
 //! Rasterises a figure with resvg.
 
+use super::fonts::Fonts;
+use super::scripts;
 use crate::failure::Failure;
-use resvg::tiny_skia::{Color, Pixmap, Transform};
-use resvg::usvg::{FontdbResolver, Group, Node, Options, Resolvers, Text, Tree, fontdb};
-use ringside_scene::{Ink, Palette, Rgb, Size};
-use std::collections::BTreeSet;
+use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::{Group, Node, Options, Resolvers, Text, Tree};
+use ringside_scene::Size;
+use std::collections::{BTreeSet, HashMap};
 
 /// Image pixels per figure pixel, unless a size is given.
 const DENSITY: f32 = 2.0;
 
-/// Draws figures, and loads each set of fonts once.
+/// Draws figures.
 pub(super) struct Painter {
-    built_in: FontdbResolver,
-    with_system: FontdbResolver,
+    fonts: Fonts,
+    /// The widths of `<text>` elements, which recur in the frames of a GIF.
+    widths: HashMap<String, f32>,
     /// The characters for which there was no font.
     missing: BTreeSet<char>,
 }
 
 impl Painter {
-    pub(super) fn new() -> Self {
-        Self { built_in: fonts(false), with_system: fonts(true), missing: BTreeSet::new() }
+    /// `lang` is the language of the author's texts, or empty.
+    pub(super) fn new(lang: &str) -> Self {
+        Self { fonts: Fonts::new(lang), widths: HashMap::new(), missing: BTreeSet::new() }
     }
 
-    /// The figure at exactly `size`, with margins in the palette's background.
-    pub(super) fn paint(
-        &mut self,
-        svg: &str,
-        size: Option<Size>,
-        palette: Palette,
-    ) -> Result<Pixmap, Failure> {
-        let mut tree = parse(svg, &self.built_in)?;
-        // System fonts are only a fallback, so that a figure is the same on every machine.
-        if !missing_glyphs(&tree).is_empty() {
-            tree = parse(svg, &self.with_system)?;
-            self.missing.extend(missing_glyphs(&tree).chars());
-        }
-        rasterise(&tree, size, palette)
+    /// The figure at exactly `size`, if it was drawn for one.
+    pub(super) fn paint(&mut self, svg: &str, size: Option<Size>) -> Result<Pixmap, Failure> {
+        let mut width = |text: &str| {
+            if let Some(known) = self.widths.get(text) {
+                return Ok(*known);
+            }
+            let tree = parse(
+                &format!("<svg xmlns=\"http://www.w3.org/2000/svg\" font-family=\"sans-serif\">{text}</svg>"),
+                &self.fonts,
+            )?;
+            let width = texts(tree.root()).first().map_or(0.0, |text| text.bounding_box().width());
+            self.widths.insert(text.to_owned(), width);
+            Ok(width)
+        };
+        let tree = parse(&scripts::split(svg, &mut width)?, &self.fonts)?;
+        self.missing.extend(missing_glyphs(&tree).chars());
+        rasterise(&tree, size)
     }
 
     /// Warns of the characters that were drawn as empty boxes.
@@ -48,54 +55,29 @@ impl Painter {
 }
 
 /// The figure as a PNG.
-pub(super) fn encode(svg: &str, size: Option<Size>, palette: Palette) -> Result<Vec<u8>, Failure> {
-    let mut painter = Painter::new();
-    let image = painter.paint(svg, size, palette)?;
+pub(super) fn encode(svg: &str, size: Option<Size>, lang: &str) -> Result<Vec<u8>, Failure> {
+    let mut painter = Painter::new(lang);
+    let image = painter.paint(svg, size)?;
     painter.finish();
     image.encode_png().map_err(failure)
 }
 
-fn failure(cause: impl std::fmt::Display) -> Failure {
+pub(super) fn failure(cause: impl std::fmt::Display) -> Failure {
     Failure::usage(format!("the picture cannot be drawn: {cause}"))
 }
 
-fn fonts(system_fonts: bool) -> FontdbResolver {
-    FontdbResolver::new(move || {
-        let mut fonts = fontdb::Database::new();
-        for font in [
-            dejavu::sans::regular(),
-            dejavu::sans::bold(),
-            dejavu::sans::oblique(),
-            dejavu::sans::bold_oblique(),
-            dejavu::sans_mono::regular(),
-            dejavu::sans_mono::bold(),
-        ] {
-            fonts.load_font_data(font.to_vec());
-        }
-        if system_fonts {
-            fonts.load_system_fonts();
-        }
-        fonts.set_sans_serif_family("DejaVu Sans");
-        fonts.set_monospace_family("DejaVu Sans Mono");
-        fonts
-    })
-}
-
-fn parse(svg: &str, font: &FontdbResolver) -> Result<Tree, Failure> {
+fn parse(svg: &str, font: &Fonts) -> Result<Tree, Failure> {
     Tree::from_str(svg, &Options::default(), &Resolvers { font, ..Resolvers::default() }).map_err(failure)
 }
 
-fn rasterise(tree: &Tree, size: Option<Size>, palette: Palette) -> Result<Pixmap, Failure> {
+fn rasterise(tree: &Tree, size: Option<Size>) -> Result<Pixmap, Failure> {
     let drawn = tree.size();
     let (width, height) = size.map_or((drawn.width() * DENSITY, drawn.height() * DENSITY), |size| {
         (size.width as f32, size.height as f32)
     });
     let mut image = Pixmap::new(width as u32, height as u32).ok_or_else(|| failure("it has no area"))?;
-    let Rgb(red, green, blue) = palette.rgb(Ink::Ground);
-    image.fill(Color::from_rgba8(red, green, blue, u8::MAX));
-    let scale = (width / drawn.width()).min(height / drawn.height());
-    let (left, top) = ((width - drawn.width() * scale) / 2.0, (height - drawn.height() * scale) / 2.0);
-    resvg::render(tree, Transform::from_scale(scale, scale).post_translate(left, top), &mut image.as_mut());
+    let scale = Transform::from_scale(width / drawn.width(), height / drawn.height());
+    resvg::render(tree, scale, &mut image.as_mut());
     Ok(image)
 }
 
@@ -121,7 +103,7 @@ fn missing_glyphs(tree: &Tree) -> String {
 mod tests {
     use super::*;
     use ringside_scene::mark::Lettering;
-    use ringside_scene::{Mark, Point, Selection, StageView, View, figure, svg};
+    use ringside_scene::{Ink, Mark, Point, Selection, StageView, View, figure, svg};
     use ringside_sim::{Recording, Scenario, scenario::builtin};
 
     fn default_figure(name: &str, shown: StageView) -> String {
@@ -133,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn every_view_shows_its_labels_without_css_or_system_fonts() {
+    fn every_view_shows_its_labels_without_css() {
         let cases = [
             ("stale-read", "Stale read"),
             ("one-site-is-gone", "west"),
@@ -145,14 +127,14 @@ mod tests {
             ("a-node-joins", "has joined"),
             ("unknown-refused", "down"),
             ("overlap", "Puts answered within"),
+            ("stale-read", "written: W"),
         ];
         assert_eq!(cases.len(), StageView::ALL.len());
         for (shown, (name, expected)) in StageView::ALL.iter().zip(cases) {
             let (file, view) = (default_figure(name, *shown), shown.name());
-            let tree = parse(&file, &fonts(false)).unwrap();
-            let blank = parse(&file.replace("<text ", "<text display=\"none\" "), &fonts(false)).unwrap();
-            let [image, blank] =
-                [&tree, &blank].map(|tree| rasterise(tree, None, Palette::default()).unwrap());
+            let tree = parse(&file, &Fonts::new("")).unwrap();
+            let blank = parse(&file.replace("<text ", "<text display=\"none\" "), &Fonts::new("")).unwrap();
+            let [image, blank] = [&tree, &blank].map(|tree| rasterise(tree, None).unwrap());
             assert_eq!(image.data()[..4], [0xfa, 0xf9, 0xf6, 0xff], "{view}: the background is light");
             assert_eq!(missing_glyphs(&tree), "", "{view}");
             let labels = texts(tree.root());
@@ -173,8 +155,9 @@ mod tests {
 
     #[test]
     fn characters_without_a_font_are_found() {
-        let label = Mark::text(Point::new(50.0, 50.0), "молоко 乳", Lettering::plain(12.0), Ink::Text);
+        let label =
+            Mark::text(Point::new(50.0, 50.0), "молоко \u{10fffd}", Lettering::plain(12.0), Ink::Text);
         let file = svg::for_both_themes(&[label], Size { width: 100.0, height: 100.0 }, "");
-        assert_eq!(missing_glyphs(&parse(&file, &fonts(false)).unwrap()), "乳");
+        assert_eq!(missing_glyphs(&parse(&file, &Fonts::new("")).unwrap()), "\u{10fffd}");
     }
 }

@@ -15,6 +15,7 @@ fn table(name: &str) -> String {
         "fixed settings" => settings(&format::fixed()),
         "aliases" => other_spellings(&format::cluster()),
         "ring" => keys(&format::ring()),
+        "callout" => keys(&format::callout()),
         "network" => keys(&format::network()),
         "requests" => actions(&format::requests()),
         "keys of requests" => keys(&format::of_requests()),

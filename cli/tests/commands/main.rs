@@ -1,5 +1,6 @@
 //! The command line as a user runs it. All commands share one test binary, which is linked once.
 
+mod authored;
 mod conventions;
 mod find;
 mod gif;

@@ -1,0 +1,161 @@
+//! `ringside render` with an author's texts, words and colours.
+
+use crate::piped;
+
+const STORY: &str = r#"ringside = 1
+title = "Ein <b>Titel</b>"
+lang = "de"
+data = { x = "alt" }
+cluster = { nodes = 3, r = 1, w = 1, quorum = "strict", hinted_handoff = false }
+step = [
+  { crash = "C" },
+  { put = { id = "w1", key = "x", value = "neu", via = "A", client = "Jürgen" } },
+  { restart = "C" },
+  { get = { key = "x", via = "C", client = "Käthe" }, say = "Die Quoren sind **getrennt**." },
+]
+"#;
+
+fn render(more: &str, options: &[&str]) -> String {
+    let output = piped(&[&["render", "-"], options].concat(), format!("{STORY}{more}").as_bytes());
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("it is text")
+}
+
+fn texts(svg: &str) -> Vec<String> {
+    let document = resvg::usvg::roxmltree::Document::parse(svg).expect("it is XML");
+    let texts = document.descendants().filter(|node| node.has_tag_name("text"));
+    texts
+        .map(|text| text.descendants().filter(|node| node.is_text()).filter_map(|node| node.text()).collect())
+        .collect()
+}
+
+#[test]
+fn the_overlap_view_draws_the_story_and_the_quorum_view_its_worst_case() {
+    let own = texts(&render("", &["--view", "overlap", "--theme", "light"]));
+    for wanted in
+        ["✕ Stale read", "Jürgen puts neu → ok", "written: W = 1", "Käthe gets", "alt", "was down", "✕ stale"]
+    {
+        assert!(own.iter().any(|text| text == wanted), "{wanted} in {own:?}");
+    }
+    let worst = texts(&render("", &["--view", "quorum", "--theme", "light", "--bare"]));
+    for wanted in ["worst case", "Jürgen puts neu → ok", "Käthe gets", "alt"] {
+        assert!(worst.iter().any(|text| text == wanted), "{wanted} in {worst:?}");
+    }
+}
+
+#[test]
+fn an_export_has_the_heading_the_text_of_a_bare_figure_and_the_caption_as_text() {
+    let options = ["--view", "overlap", "--bare", "--heading", "--caption", "Abb. *1* & </text>"];
+    for size in [&[][..], &["--size", "1920x1080"]] {
+        let svg = render("", &[&options[..], size].concat());
+        let texts = texts(&svg);
+        for wanted in ["Ein <b>Titel</b>", "Die Quoren sind getrennt.", "Abb. 1 & </text>"] {
+            assert_eq!(texts.iter().filter(|text| *text == wanted).count(), 1, "{wanted} in {texts:?}");
+        }
+        assert!(svg.contains("xml:lang=\"de\""));
+    }
+    assert!(!texts(&render("", &["--view", "overlap"])).concat().contains("getrennt"));
+}
+
+#[test]
+fn the_table_of_words_is_all_that_a_translation_needs() {
+    let options = ["--view", "spacetime", "--bare", "--theme", "light"];
+    let table = render("", &[&options[..], &["--words"]].concat());
+    assert!(
+        table.starts_with("[words]\n") && table.contains("\ndown = \"down\"\n") && !table.contains("hint"),
+        "{table}"
+    );
+    assert_eq!(
+        render(&table, &options).replace(" data-styled=\"\"", ""),
+        render("", &options).replace(" data-styled=\"\"", "")
+    );
+    let hidden = table.lines().map(|line| {
+        line.split_once("\" = ")
+            .map_or_else(|| line.replace(" = ", " = '' #"), |(label, _)| format!("{label}\" = ''"))
+    });
+    let left = texts(&render(&hidden.collect::<Vec<_>>().join("\n"), &options)).join(" ");
+    assert!(
+        ["put", "get ", "ok", "down", "stale"].iter().all(|word| !left.contains(word))
+            && left.contains("Käthe"),
+        "{left}"
+    );
+    assert!(render("#:player controls=full\n", &["--words"]).contains("\nDelete = \"Delete\"\n"));
+}
+
+#[test]
+fn a_callout_is_there_from_its_moment_until_its_end() {
+    let callout = "[[callout]]\nnode = 'C'\ntext = 'fehlt'\nfrom = 'w1'\nuntil = '50ms'\n";
+    let has = |at| {
+        texts(&render(&format!("until = '1s'\n{callout}"), &["--at", at, "--theme", "dark"]))
+            .contains(&"fehlt".to_owned())
+    };
+    assert_eq!(["0ms", "30ms", "60ms"].map(has), [false, true, false]);
+}
+
+#[test]
+fn an_authors_ground_replaces_the_readers_theme() {
+    let svg = render("[colours]\nground = '#001122'\nnodes.A = '#d62828'", &[]);
+    assert!(
+        svg.contains("<rect width=\"100%\" height=\"100%\" fill=\"#001122\"")
+            && svg.contains("fill=\"#d62828\"")
+    );
+    assert!(!svg.contains("prefers-color-scheme"));
+    assert!(!render("colours.ground = 'none'", &[]).contains("<rect"));
+}
+
+#[test]
+fn each_side_of_a_comparison_has_its_own_callouts() {
+    let callout = |text: &str, side: &str| format!("[[callout]]\nop = 'w1'\ntext = '{text}'\n{side}\n");
+    let callouts =
+        [callout("Links", ""), callout("Rechts", "side = 'right'"), callout("Beide", "side = 'both'")];
+    let counts = |options: &[&str]| {
+        let drawn = texts(&render(
+            &callouts.concat(),
+            &[&["--view", "overlap", "--size", "1400x540"], options].concat(),
+        ));
+        ["Links", "Rechts", "Beide"].map(|wanted| drawn.iter().filter(|text| *text == wanted).count())
+    };
+    assert_eq!((counts(&["--versus", "r=3"]), counts(&[])), ([1, 1, 2], [1, 0, 1]));
+}
+
+#[test]
+fn a_figure_that_leaves_out_requests_and_callouts_warns_and_names_a_size_that_has_them() {
+    let more = "  { get = { key = 'x' } },\n".repeat(5) + "]\n[[callout]]\nop = 'w1'\ntext = 'Hier'";
+    let file = STORY.replace("lang = \"de\"", "").trim_end().trim_end_matches(']').to_owned() + &more;
+    let warning = |size: &str| {
+        let options = ["render", "-", "--view", "spacetime", "--at", "end", "--bare", "--size", size];
+        String::from_utf8(piped(&options, file.as_bytes()).stderr).expect("it is text")
+    };
+    let narrow = warning("640x400");
+    assert!(narrow.contains("1 earlier request and the callout “w1: Hier”; --size "), "{narrow}");
+    let suggested = narrow.split("--size ").nth(1).and_then(|rest| rest.split(' ').next());
+    assert_eq!(warning(suggested.expect("it names a size")), "");
+}
+
+#[test]
+fn a_write_between_datacenters_is_drawn_with_its_value_and_a_collected_tombstone_on_its_lane() {
+    let drawn = |file: &str, options: &[&str], wanted: &str| {
+        let output =
+            piped(&[&["render", "-", "--bare", "--size", "960x540"], options].concat(), file.as_bytes());
+        texts(&String::from_utf8_lossy(&output.stdout)).iter().filter(|text| *text == wanted).count()
+    };
+    let local = "ringside = 1\nnetwork.between.delay = '40ms'\nstep = [{ put = { key = 'k', value = 'pro', via = 'A' } }]\n\
+                 [cluster]\ndatacenters = { east = ['A', 'B'], west = ['C', 'D'] }\nn = { east = 2, west = 2 }\nw = 'local-quorum'";
+    assert_eq!(
+        drawn(local, &["--view", "cluster", "--at", "21ms"], "pro"),
+        4,
+        "two are stored, two in flight"
+    );
+    let deleted = "ringside = 1\ndata.k = 'v'\ncluster = { nodes = 2, n = 2, tombstones = '1s' }\n\
+                   step = [{ delete = { key = 'k' } }, { plus = '5s', get = { key = 'k' } }]";
+    assert_eq!(drawn(deleted, &["--view", "spacetime", "--at", "end"], "tombstone collected"), 2);
+}
+
+#[test]
+fn a_bare_figure_in_another_language_warns_until_all_its_labels_have_words() {
+    let options = ["render", "-", "--view", "overlap", "--bare"];
+    let warning =
+        |file: &str| String::from_utf8(piped(&options, file.as_bytes()).stderr).expect("it is text");
+    assert!(warning(STORY).contains("\"was down\""), "{}", warning(STORY));
+    assert_eq!(warning(&(STORY.to_owned() + &render("", &["--view", "overlap", "--bare", "--words"]))), "");
+}
