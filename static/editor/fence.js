@@ -44,6 +44,29 @@ export function withOptions(text, options) {
 export const atMoment = (text, at) => (at === undefined ? text : withOptions(text, { at, step: undefined }));
 
 /**
+ * The text with those labels of a `[words]` table that it does not have yet; undefined if it has a table in another form.
+ * @param {string} text
+ * @param {string} table What `render --words` prints.
+ */
+export function withWords(text, table) {
+  const lines = text.trimEnd().split("\n");
+  const header = lines.findIndex((line) => /^\s*\[\s*words\s*\]/.test(line));
+  if (header < 0 && /^\s*words\s*[=.]/m.test(text)) return undefined;
+  if (header < 0) {
+    // A pasted fence ends with its own line.
+    lines.splice(/^\s*(```|~~~)/.test(lines.at(-1) ?? "") ? -1 : lines.length, 0, "", table.trimEnd());
+    return `${lines.join("\n")}\n`;
+  }
+  const next = lines.findIndex((line, at) => at > header && /^\s*(\[|```|~~~)/.test(line));
+  const own = lines.slice(header + 1, next < 0 ? undefined : next);
+  const labelOf = (/** @type {string} */ line) => /^\s*(?:"([^"]*)"|'([^']*)'|([\w-]+))\s*=/.exec(line)?.slice(1).join("");
+  const known = new Set(own.map(labelOf));
+  const added = table.split("\n").filter((line) => labelOf(line) && !known.has(labelOf(line)));
+  lines.splice(header + 2 + own.findLastIndex((line) => line.trim()), 0, ...added);
+  return `${lines.join("\n")}\n`;
+}
+
+/**
  * The code block for a Markdown document. Its fence is longer than any in the text.
  * @param {string} text
  */
@@ -68,5 +91,5 @@ export function examplesIn(page) {
  */
 export function fileName(text) {
   const title = /^\s*title\s*=\s*["'](.*)["']/m.exec(text)?.[1];
-  return title?.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.slice(0, 8).join("-") ?? "scenario";
+  return title?.toLowerCase().match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu)?.slice(0, 8).join("-") ?? "scenario";
 }

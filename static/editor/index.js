@@ -7,7 +7,7 @@ import { fetched, messageOf, textOf } from "../embed/files.js";
 import { make } from "../embed/markup.js";
 import { isDark } from "../embed/surroundings.js";
 import { Drafts } from "./drafts.js";
-import { atMoment, examplesIn, fenced, fileName, optionIn, withOptions } from "./fence.js";
+import { atMoment, examplesIn, fenced, fileName, optionIn, withOptions, withWords } from "./fence.js";
 import { Preview } from "./preview.js";
 import { build, button, plain } from "./shell.js";
 import { suggester } from "./suggest.js";
@@ -131,7 +131,7 @@ class Editor {
   }
 
   #listen() {
-    const { pane, current, file, open, copy, exports, cancel, back, view, controls, reset } = this.#parts;
+    const { pane, current, file, open, copy, words, exports, cancel, back, view, controls, reset } = this.#parts;
     for (const tab of pane.all) tab.onclick = () => this.#showPane(tab);
     for (const tab of view.all) tab.onclick = () => this.#setOption("view", tab.value || undefined);
     for (const format of exports) format.onclick = () => this.#attempt(() => this.#export(/** @type {Format} */ (format.value)));
@@ -144,6 +144,7 @@ class Editor {
       if (chosen) this.#attempt(async () => this.#replace(textOf(new Uint8Array(await chosen.slice(0, MOST_BYTES).arrayBuffer()))));
     };
     copy.onclick = () => this.#attempt(() => this.#copy());
+    words.onclick = () => this.#attempt(() => this.#insertWords());
     cancel.onclick = () => this.#exporting?.abort();
     back.onclick = () => this.#show(drafts.back());
     reset.onclick = () => {
@@ -289,11 +290,26 @@ class Editor {
     }
   }
 
+  async #insertWords() {
+    const [{ text, view }, { exported }] = await Promise.all([this.#settled(), import("../export/index.js")]);
+    const fence = withOptions(text, { view, controls: optionIn(text, "controls") ?? "transport" });
+    const table = await (await exported("words", fence, { page: this.#page })).text();
+    const [before, after] = [this.#field.text(), withWords(this.#field.text(), table)];
+    if (after === undefined) throw new Error("write your words as a table under [words] first.");
+    this.#field.replace(after);
+    this.#events.typed();
+    this.#showPane(this.#parts.pane.all[0]);
+    const at = after.search(/\[\s*words/);
+    this.#field.select({ from: at, to: at });
+    this.#say(after.trim() === before.trim() ? "[words] has all labels in use." : 'Change the texts on the right of [words]; "" hides a label.');
+  }
+
   /** @param {Format} format */
   async #export(format) {
     const name = `${fileName(this.#field.text())}.${format}`;
     if (format === "toml") return save(new Blob([this.#field.text()], { type: "application/toml" }), name);
-    const { progress, cancel, room } = this.#parts;
+    const { progress, cancel, room, sizes } = this.#parts;
+    const size = sizes.find((one) => one.ariaPressed === "true")?.value;
     this.#exporting?.abort();
     const exporting = new AbortController();
     this.#exporting = exporting;
@@ -307,7 +323,7 @@ class Editor {
       // A GIF ends at its moment, and the cursor should not cut the story short.
       const fence = { svg: still, png: still, html: text, gif: this.#field.text() }[format];
       const advance = (/** @type {number} */ share) => progress.setAttribute("value", String(share));
-      save(await exported(format, fence, { page: this.#page, dark: isDark(room), signal: exporting.signal, progress: advance }), name);
+      save(await exported(format, fence, { page: this.#page, dark: isDark(room), size, signal: exporting.signal, progress: advance }), name);
       this.#say(`Saved ${name}.`);
     } finally {
       if (this.#exporting === exporting) [this.#exporting, progress.hidden, cancel.hidden] = [undefined, true, true];

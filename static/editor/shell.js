@@ -14,7 +14,7 @@ export const button = (label, attributes = {}) => make("button", { type: "button
 /**
  * A button that opens a list of buttons. It closes after a choice, on Escape, and when the focus leaves.
  * @param {string} label
- * @param {HTMLButtonElement[]} entries
+ * @param {HTMLElement[]} entries
  */
 function menu(label, ...entries) {
   const [opener, list] = [button(label, { "aria-expanded": "false" }), make("div", { class: "menu-panel", hidden: "" }, ...entries)];
@@ -67,10 +67,19 @@ export function build(views) {
   const current = button("The current run");
   const examples = menu("Examples", current);
   const file = make("input", { type: "file", hidden: "" });
+  const words = button("Insert words", { title: "Adds a [words] table with the labels in use, to translate or hide them" });
   const [open, copy] = [button("Open"), button("Copy fence", { class: "primary" })];
   const formats = Object.entries({ svg: "SVG", png: "PNG", gif: "GIF", html: "HTML file", toml: "Scenario file" });
   const exports = formats.map(([value, label]) => button(label, { value }));
-  const tools = make("div", { class: "tools" }, examples.whole, open, file, make("span", { class: "space" }), copy, menu("Export", ...exports).whole);
+  const sizes = [button("Document", { "aria-pressed": "true" }), button("Slide, 1920 × 1080", { value: "1920x1080", "aria-pressed": "false" })];
+  const size = make("div", { class: "sizes", role: "group", "aria-label": "Size" }, ...sizes);
+  size.onclick = (event) => {
+    // The menu stays open for the choice of a format.
+    event.stopPropagation();
+    if (event.target !== size) for (const one of sizes) one.ariaPressed = String(one === event.target);
+  };
+  const saving = menu("Export", size, ...exports).whole;
+  const tools = make("div", { class: "tools" }, examples.whole, open, file, make("span", { class: "space" }), copy, saving);
 
   const field = make("div", { class: "source" });
   const mistake = make("div", { class: "mistake", role: "alert" });
@@ -83,13 +92,13 @@ export function build(views) {
   const room = make("div", { class: "room" });
   const controls = make("select", {}, ...(CHOICES.get("controls") ?? []).map((name) => make("option", {}, name)));
   const [moment, reset] = [make("span", { class: "quiet" }), button("Reset", { "aria-label": "Reset the moment" })];
-  const options = make("div", { class: "options" }, make("label", {}, "Controls ", controls), make("span", { class: "space" }), moment, reset);
+  const options = make("div", { class: "options" }, make("label", {}, "Controls ", controls), words, make("span", { class: "space" }), moment, reset);
   const picture = make("section", { class: "preview", "aria-label": "Picture" }, view.list, room, options);
 
   const pane = tabs("Pane", [["text", "Text"], ["picture", "Picture"]]);
   pane.list.classList.add("halves");
   const all = [pane.list, tools, field, picture, notes];
-  return { all, pane, current, examples, file, open, copy, exports, field, mistake, advice, status, progress, cancel, back, view, room, controls, moment, reset };
+  return { all, pane, current, examples, file, open, copy, words, sizes, exports, field, mistake, advice, status, progress, cancel, back, view, room, controls, moment, reset };
 }
 
 /**

@@ -2,9 +2,9 @@
 
 /** A change of one of these opens another run. */
 export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure"];
-export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare"];
+export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare", "heading"];
 /** These need no value. */
-export const FLAGS = ["autoplay", "bare"];
+export const FLAGS = ["autoplay", "bare", "heading"];
 
 export const CHOICES = new Map([
   ["controls", ["transport", "full", "sliders", "lesson", "none"]],
@@ -27,7 +27,7 @@ export function mistakeIn(name, value) {
   if (name === "speed" && !(Number(value) >= 0.05 && Number(value) <= 100)) return `${wrong} a factor from 0.05 to 100, such as 2`;
   const pixels = Number(/^(\d+)(px)?$/.exec(value)?.[1]);
   if (name === "height" && !(pixels >= 100 && pixels <= 10_000)) return `${wrong} a number of pixels from 100 to 10000, such as 360`;
-  if (name === "bare" && !/^(bare|true|1|false|0)$/.test(value)) return `${wrong} true or false`;
+  if (["bare", "heading"].includes(name) && ![name, "true", "1", "false", "0"].includes(value)) return `${wrong} true or false`;
   return undefined;
 }
 

@@ -4,7 +4,7 @@ import { ATTRIBUTES, FLAGS, RUN, flag, mistakes, option } from "./attributes.js"
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
 import { messageOf } from "./files.js";
-import { make, styled } from "./markup.js";
+import { directionOf, make, styled } from "./markup.js";
 import { build } from "./shell.js";
 import { STYLE, stageHeight } from "./style.js";
 import { fitSlide, isDark, keepInput, prefersStill, watchTheme } from "./surroundings.js";
@@ -128,7 +128,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    */
   attributeChangedCallback(name, before, after) {
     if (!this.#parts || before === after) return;
-    const otherStill = !this.#starting && ["view", "palette", "controls", "bare", "caption"].includes(name);
+    const otherStill = !this.#starting && ["view", "palette", "controls", "bare", "caption", "heading"].includes(name);
     const otherRun = RUN.includes(name) || (name === "controls" && [before, after].includes("lesson"));
     if (otherRun || otherStill) return this.#restart();
     this.#report("");
@@ -280,8 +280,9 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     }));
     signal.throwIfAborted();
     if (file && !this.#live) this.#showFigure(parts, file, name);
-    // Only the simulator reads Markdown.
-    if (!file || this.#isInteractive() || /[*_`]/.test(option(this, "caption") ?? "")) {
+    // Only the simulator reads Markdown, the title, and the author's words and colours.
+    const isStyled = /[*_`]/.test(option(this, "caption") ?? "") || flag(this, "heading") || (file && "styled" in file.figure.dataset);
+    if (!file || this.#isInteractive() || isStyled) {
       await this.#nearViewport(signal);
       signal.throwIfAborted();
       await this.#wake();
@@ -333,6 +334,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   #say(lead, rest, [first, second] = [[[lead, []]], [[rest, []]]]) {
     if (!this.#parts) return;
     this.#parts.words.replaceChildren(make("b", {}, styled(first)), " ", styled(second));
+    this.#parts.words.dir = directionOf(lead + rest);
     this.#fitWords(this.#parts.words);
   }
 

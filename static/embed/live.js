@@ -3,8 +3,9 @@
 import { flag, option } from "./attributes.js";
 import { begin, viewFor } from "./begin.js";
 import { messageOf, scenarioAt } from "./files.js";
+import { PLAIN, applyLook, relabel, wordFor } from "./look.js";
 import { Marks, breath } from "./marks.js";
-import { draw, make, styled } from "./markup.js";
+import { directionOf, draw, make, styled } from "./markup.js";
 import { Panels } from "./panels.js";
 import { prefersStill } from "./surroundings.js";
 
@@ -17,6 +18,7 @@ const viewOf = ({ element, given }) => viewFor((name) => option(element, name), 
 class Run {
   #cluster;
   #host;
+  #look;
   #marks;
   #panels;
   /** @type {number | undefined} The next animation frame. */
@@ -41,7 +43,10 @@ class Run {
     this.#host = host;
     this.#touched = Boolean(option(element, "seed") ?? option(element, "versus")) || !host.given.name;
     this.#shown.position = cluster.state().position;
-    this.#panels = parts.panels && new Panels(parts.panels, (gesture) => this.perform(gesture), (text) => styled(cluster.styled(text)));
+    this.#look = cluster.look();
+    applyLook(parts.player, this.#look);
+    parts.value.defaultValue = wordFor(this.#look, "bread");
+    this.#panels = parts.panels && new Panels(parts.panels, this.#look, (gesture) => this.perform(gesture), (text) => styled(cluster.styled(text)));
     this.#marks = new Marks(cluster, host);
     parts.key.defaultValue = cluster.controls().key;
     this.#mount(parts.drawing);
@@ -98,14 +103,19 @@ class Run {
       // The reader's mistake, such as an empty key, stays until the next caption.
       this.#show();
       this.#shown.caption = "";
-      this.#host.say("That did not work:", messageOf(error));
+      this.#host.say(wordFor(this.#look, "That did not work:"), messageOf(error));
       this.#host.tell("error", { message: messageOf(error) });
     }
   }
 
   /** Draws again, after a change of theme, view, controls or presentation. */
   dress() {
-    this.#cluster.present("bare", flag(this.#host.element, "bare"));
+    const { element, parts } = this.#host;
+    for (const name of ["bare", "heading"]) this.#cluster.present(name, flag(element, name));
+    if (parts.title && flag(element, "heading") !== parts.title.hasChildNodes()) {
+      parts.title.replaceChildren(...(flag(element, "heading") && this.#look.title ? [styled(this.#cluster.styled(this.#look.title))] : []));
+      parts.title.dir = directionOf(this.#look.title);
+    }
     this.#narrate();
     this.#panels?.show(this.#cluster.controls());
     this.#draw();
@@ -116,6 +126,8 @@ class Run {
     this.#marks.stop();
     this.#panels?.close();
     this.#label(false);
+    applyLook(this.#host.parts.player, PLAIN);
+    this.#host.parts.title?.replaceChildren();
     for (const part of [this.#host.parts.drawing, this.#host.parts.setting]) part.style.cssText = "";
     // A listener may have closed it in the middle of a call.
     setTimeout(() => this.#cluster.free());
@@ -170,14 +182,15 @@ class Run {
   /** @param {boolean} playing */
   #label(playing) {
     const { play, words } = this.#host.parts;
-    play.title = playing ? "Pause" : "Play";
-    play.setAttribute("aria-label", play.title);
+    relabel(play, this.#look, playing ? "Pause" : "Play");
+    play.classList.toggle("playing", playing);
     // A screen reader cannot keep up with playback.
     words.setAttribute("aria-live", playing ? "off" : "polite");
   }
 
   #narrate() {
-    const { lead, rest, spans, setting } = this.#cluster.words(viewOf(this.#host));
+    const { lead, rest, spans, setting, own } = this.#cluster.words(viewOf(this.#host));
+    this.#host.parts.words.lang = own ? this.#look.lang || document.documentElement.lang : "en";
     if (this.#host.parts.setting.textContent !== setting) this.#host.parts.setting.textContent = setting;
     this.#host.parts.setting.classList.toggle("skipping", setting.includes("skipping"));
     if (`${lead} ${rest}` !== this.#shown.caption) this.#host.say(lead, rest, spans);
@@ -220,7 +233,7 @@ class Run {
     drawing.style.cssText = "display: grid; grid-template: 100% / 100%;";
     drawing.replaceChildren(picture, buttons);
     const pressed = (/** @type {Event} */ event) => {
-      const label = event.target instanceof Element && event.target.closest("[role=button]")?.getAttribute("aria-label");
+      const label = event.target instanceof Element && event.target.closest("[role=button]")?.getAttribute("data-name");
       if (!label || (event instanceof KeyboardEvent && !["Enter", " "].includes(event.key))) return;
       event.preventDefault();
       event.stopPropagation();

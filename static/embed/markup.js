@@ -26,6 +26,24 @@ export function styled(spans) {
 }
 
 /**
+ * The direction of a text, by most of its letters. `dir="auto"` goes by the first, which may be a node's name.
+ * @param {string} text
+ */
+export function directionOf(text) {
+  const count = (/** @type {RegExp} */ letters) => text.match(letters)?.length ?? 0;
+  return count(/(?=\p{L})[\u0590-\u08ff]/gu) * 2 > count(/\p{L}/gu) ? "rtl" : "ltr";
+}
+
+/**
+ * A paragraph in the direction of its text.
+ * @param {(Node | string)[]} children
+ */
+export function paragraph(...children) {
+  const element = make("p", {}, ...children);
+  return Object.assign(element, { dir: directionOf(element.textContent) });
+}
+
+/**
  * @param {string} outline A path in a square of 16 units.
  * @param {string} name Its class.
  */
@@ -78,14 +96,18 @@ export function draw(parent, svg) {
  */
 export function figureOf(file) {
   // The document's policy may forbid the figure's own styles; figure.css replaces them.
-  const bare = file.replace(/<style>.*?<\/style>/s, "");
+  const bare = file.replace(/<style>.*?<\/style>/s, "").replace(/(<text [^>]*?) style="[^"]*"/g, "$1");
   const figure = trusted(bare, (markup) => new DOMParser().parseFromString(markup, "image/svg+xml").documentElement);
   if (!figure.matches("svg.figure, svg[role=img][viewBox]")) {
     throw new Error("This file is not a Ringside figure: `ringside render` writes one.");
   }
   figure.classList.add("figure");
+  // The player shows the heading and the texts itself, around one of the file's other layouts.
+  const framed = figure.querySelector(".framed");
+  if (framed) figure.removeAttribute("viewBox");
+  framed?.remove();
   for (const element of [figure, ...figure.querySelectorAll("*")]) {
-    if (!/^(svg|title|g|path|circle|rect|text)$/.test(element.localName)) element.remove();
+    if (!/^(svg|title|g|path|circle|rect|text|tspan)$/.test(element.localName)) element.remove();
     for (const name of element.getAttributeNames()) if (/^on|href$/i.test(name)) element.removeAttribute(name);
   }
   return document.adoptNode(figure);

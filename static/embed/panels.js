@@ -1,8 +1,9 @@
 // The controls that follow the run: sliders, nodes, and the step of a lesson.
 
-import { make } from "./markup.js";
+import { relabel, wordFor } from "./look.js";
+import { make, paragraph } from "./markup.js";
 
-/** @import { Controls, Gesture, Lesson, NodeButton, Paragraph, Parts, Slider } from "./types.js" */
+/** @import { Controls, Gesture, Lesson, Look, NodeButton, Paragraph, Parts, Slider } from "./types.js" */
 
 /**
  * @param {Element | undefined} element A slider with its name and value.
@@ -16,6 +17,7 @@ function adjust(element, { value, max, text }) {
 
 export class Panels {
   #parts;
+  #look;
   #perform;
   #markdown;
   /** @type {Map<Element, string>} What each part shows. */
@@ -26,14 +28,17 @@ export class Panels {
 
   /**
    * @param {Parts["panels"]} parts
+   * @param {Look} look
    * @param {(gesture: Gesture) => void} perform
    * @param {(text: string) => HTMLElement} markdown
    */
-  constructor(parts, perform, markdown) {
+  constructor(parts, look, perform, markdown) {
     this.#parts = parts;
+    this.#look = look;
     this.#perform = perform;
     this.#markdown = markdown;
-    parts.lesson.replaceChildren(make("div", { class: "row" }, this.#heading, this.#button("Back", ["back"]), this.#next), this.#step);
+    relabel(this.#step, look, "This step");
+    parts.lesson.replaceChildren(make("div", { class: "row" }, this.#heading, this.#control("Back", ["back"]), this.#next), this.#step);
     parts.nodes.onkeydown = (event) => {
       if (!event.key.startsWith("Arrow")) return;
       const all = [...parts.nodes.querySelectorAll("button")];
@@ -52,10 +57,10 @@ export class Panels {
     quorum.lastElementChild?.replaceChildren(rule);
     if (!lesson) return;
     const { place, title, text, told, question, task, next } = lesson;
-    if (this.#next.textContent !== next) this.#next.textContent = next;
-    this.#step.classList.toggle("told", told && next !== "Skip");
+    if (this.#next.textContent !== wordFor(this.#look, next)) relabel(this.#next, this.#look, next);
+    this.#step.classList.toggle("told", told);
     const begins = this.#fill(this.#heading, place, () => [make("span", { class: "place" }, place), make("b", {}, this.#markdown(title))]);
-    const prose = () => text.map((paragraph) => make("p", {}, this.#markdown(paragraph)));
+    const prose = () => text.map((part) => paragraph(this.#markdown(part)));
     const changes = this.#fill(this.#step, [text, question, task], () => [...prose(), ...this.#question(question), ...this.#task(task)]);
     // In a low frame, the explanation of an answer would appear out of sight.
     if (changes) this.#step.scrollTop = begins ? 0 : this.#step.scrollHeight;
@@ -110,23 +115,35 @@ export class Panels {
   }
 
   /**
+   * A button with a built-in label.
+   * @param {string} english
+   * @param {Gesture} gesture
+   */
+  #control(english, gesture) {
+    const button = this.#button(english, gesture);
+    relabel(button, this.#look, english);
+    return button;
+  }
+
+  /**
    * @param {Slider} slider
    * @param {boolean} previews Whether the picture follows the drag.
    */
   #slider(slider, previews = false) {
     const { name, fixed } = slider;
-    const [input, shown] = [make("input", { type: "range", "aria-label": name, min: "1" }), make("span")];
+    const label = wordFor(this.#look, name) || name;
+    const [input, shown] = [make("input", { type: "range", "aria-label": label, min: "1" }), make("span")];
     input.disabled = Boolean(fixed);
     input.oninput = () => (previews ? this.#perform(["drag", name, input.value]) : shown.replaceChildren(input.value));
     input.onchange = () => this.#perform(["slider", name, input.value]);
-    const element = make("span", { class: "slider", title: fixed ?? "" }, name, input, shown);
+    const element = make("span", { class: "slider", title: fixed ?? "" }, label, input, shown);
     adjust(element, slider);
     return element;
   }
 
-  /** @param {Paragraph} paragraph */
+  /** @param {Paragraph} parts */
   #explained([lead, rest]) {
-    return make("p", {}, make("b", {}, this.#markdown(lead)), " ", this.#markdown(rest));
+    return paragraph(make("b", {}, this.#markdown(lead)), " ", this.#markdown(rest));
   }
 
   /** @param {Lesson["question"]} question */
@@ -148,7 +165,7 @@ export class Panels {
     const controls = [
       ...task.sliders.map((slider) => this.#slider(slider)),
       ...task.actions.map(({ index, label }) => this.#button(label, ["action", String(index)], "primary")),
-      ...(task.done ? [] : [this.#button("Do it for me", ["solve"])]),
+      ...(task.done ? [] : [this.#control("Do it for me", ["solve"])]),
     ];
     return [this.#explained(task.text), make("div", { class: "row actions" }, ...controls, task.note)];
   }

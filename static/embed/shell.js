@@ -1,18 +1,21 @@
-// The elements inside a player.
+// The elements inside a player. `data-label` is the English label by which `[words]` replaces an element's text.
 
 import { icon, make } from "./markup.js";
+
+/** @param {string} label */
+const named = (label) => ({ "aria-label": label, "data-label": label });
 
 /**
  * @param {string} name
  * @param {string} label
  * @param {SVGElement[]} icons
  */
-const button = (name, label, ...icons) => make("button", { type: "button", class: name, "aria-label": label, title: label }, ...icons);
+const button = (name, label, ...icons) => make("button", { type: "button", class: name, ...named(label), title: label }, ...icons);
 
 /** @param {string} label */
 const field = (label) => {
   const name = label.toLowerCase();
-  return make("input", { type: "text", class: name, "aria-label": label, placeholder: name, autocapitalize: "off", spellcheck: "false" });
+  return make("input", { type: "text", class: name, ...named(label), placeholder: name, autocapitalize: "off", spellcheck: "false" });
 };
 
 export function build() {
@@ -21,28 +24,29 @@ export function build() {
   const words = make("p", { class: "words" });
   const stage = make("div", { class: "stage" }, drawing, setting, words);
   const problem = make("p", { class: "problem", role: "alert" });
-  const caption = make("p", { class: "caption" });
+  const [title, caption] = [make("p", { class: "title" }), make("p", { class: "caption", dir: "auto" })];
 
   const [key, value] = [field("Key"), field("Value")];
   value.defaultValue = "bread";
-  const asks = ["Put", "Get", "Delete"].map((name) => make("button", { type: "button", value: name.toLowerCase() }, name));
-  const hint = make("span", { class: "hint" }, "Click a node to crash or restart it");
-  const request = make("div", { class: "row request", role: "group", "aria-label": "Request" }, key, value, ...asks, hint);
+  const asks = ["Put", "Get", "Delete"].map((name) => make("button", { type: "button", value: name.toLowerCase(), "data-label": name }, name));
+  const advice = "Click a node to crash or restart it";
+  const hint = make("span", { class: "hint", "data-label": advice }, advice);
+  const request = make("div", { class: "row request", role: "group", ...named("Request") }, key, value, ...asks, hint);
   const panels = {
-    quorum: make("div", { class: "row quorum", role: "group", "aria-label": "Quorum" }),
-    lesson: make("div", { class: "lesson", role: "group", "aria-label": "Lesson" }),
-    nodes: make("div", { class: "nodes", role: "group", "aria-label": "Nodes" }),
+    quorum: make("div", { class: "row quorum", role: "group", ...named("Quorum") }),
+    lesson: make("div", { class: "lesson", role: "group", ...named("Lesson") }),
+    nodes: make("div", { class: "nodes", role: "group", ...named("Nodes") }),
   };
   drawing.after(panels.nodes);
 
   const play = button("play", "Play", icon("M4 2v12l10-6z", "one"), icon("M3 2h4v12H3zM9 2h4v12H9z", "two"));
   const back = button("back", "Step back", icon("M11 3v10L4 8zM12 3h2v10h-2z"));
   const on = button("on", "Step forward", icon("M5 3v10l7-5zM2 3h2v10H2z"));
-  const timeline = make("input", { type: "range", class: "timeline", "aria-label": "Timeline", min: "0", max: "1", value: "0" });
-  const link = { class: "open", target: "_blank", rel: "noopener", "aria-label": "Open in Ringside" };
+  const timeline = make("input", { type: "range", class: "timeline", ...named("Timeline"), min: "0", max: "1", value: "0" });
+  const link = { class: "open", target: "_blank", rel: "noopener", ...named("Open in Ringside") };
   const open = make("a", link, make("span", {}, "Open in Ringside "), "↗");
   const controls = make("div", { class: "row controls" }, play, back, on, timeline, open);
 
-  const player = make("div", { class: "player" }, problem, panels.quorum, stage, panels.lesson, request, controls, caption);
-  return { player, stage, drawing, setting, words, problem, caption, key, value, asks, request, panels, play, back, on, timeline, open };
+  const player = make("div", { class: "player" }, problem, title, panels.quorum, stage, panels.lesson, request, controls, caption);
+  return { player, stage, drawing, setting, words, problem, title, caption, key, value, asks, request, panels, play, back, on, timeline, open };
 }

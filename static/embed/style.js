@@ -12,7 +12,7 @@ export function stageHeight(stage) {
 
 export const STYLE = `
 :host { display: block; break-inside: avoid; }
-:host([hidden]), [hidden], .problem:empty, .caption:empty, .nodes:empty { display: none !important; }
+:host([hidden]), [hidden], .problem:empty, .title:empty, .caption:empty, .nodes:empty, .unwanted { display: none !important; }
 * { box-sizing: border-box; }
 p { margin: 0; }
 code { font: 0.93em/1 ui-monospace, monospace; font-weight: inherit; }
@@ -31,6 +31,7 @@ code { font: 0.93em/1 ui-monospace, monospace; font-weight: inherit; }
     --alarm: #ff7a6e;
   }
 }
+.player.transparent { background: none; }
 :focus-visible { outline: 2px solid var(--ink); outline-offset: 2px; }
 
 .stage {
@@ -43,6 +44,7 @@ code { font: 0.93em/1 ui-monospace, monospace; font-weight: inherit; }
 .setting { position: absolute; top: -2px; color: var(--quiet); font-size: 12px; pointer-events: none; }
 .words { flex: none; min-height: max(40px, var(--longest, 0px)); max-height: 40%; overflow: auto; overflow-wrap: anywhere; }
 .caption, .hint, .open, .place { color: var(--quiet); font-size: 12px; line-height: 16px; }
+.title { flex: none; font-size: 19px; font-weight: 600; line-height: 26px; text-align: center; overflow-wrap: anywhere; }
 .problem {
   flex: none; padding: 8px 12px; border-left: 3px solid var(--alarm); background: var(--shade);
   font: 13px/19px ui-monospace, monospace; white-space: pre-wrap; overflow-wrap: anywhere;
@@ -58,7 +60,7 @@ button {
 button svg { width: 16px; height: 16px; fill: currentColor; }
 .play, .primary, [value="put"] { border-color: var(--ink); background: var(--ink); color: var(--ground); }
 .play[aria-busy="true"] { background: var(--quiet); }
-.play[aria-label="Play"] .two, .play[aria-label="Pause"] .one { display: none; }
+.play:not(.playing) .two, .playing .one { display: none; }
 input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 [type="text"] {
   max-width: 120px; padding: 0 8px; border: 1px solid var(--edge); border-radius: 6px; background: none; color: inherit;
@@ -108,6 +110,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .bare :is(.setting, .hint, .rule, .open span) { display: none; }
 .bare .open { min-width: 24px; font-size: 16px; text-align: center; }
 .player.bare .words { min-height: var(--longest, 0px); }
+.bare :is(.words, .caption) { text-align: center; text-wrap: balance; }
 .player.failed .stage { height: auto; min-height: 0; }
 .failed .drawing { flex: auto; container-type: normal; cursor: auto; }
 

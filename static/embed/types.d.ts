@@ -47,8 +47,20 @@ export interface Lesson {
   told: boolean;
   question: { ask: string; choices: string[]; chosen: number | null; right: number | null; because: Paragraph | null } | null;
   task: { text: Paragraph; actions: { index: number; label: string }[]; sliders: Slider[]; done: boolean; note: string } | null;
-  /** The label of the button that leads on. */
+  /** The English label of the button that leads on. */
   next: string;
+}
+
+/** What a scenario's `lang`, `[words]` and `[colours]` mean for the controls. */
+export interface Look {
+  lang: string;
+  /** The replaced labels, by their English text. */
+  words: Record<string, string>;
+  /** CSS variables; none unless the author has chosen the ground or the ink. */
+  colours: [name: string, colour: string][];
+  transparent: boolean;
+  /** Inline Markdown. */
+  title: string;
 }
 
 export interface Controls {
@@ -92,7 +104,8 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;
   buttons(width: number, height: number, view: string | undefined, withoutNodes: boolean): string;
   nodes(width: number, height: number, view?: string): NodeButton[];
-  words(view?: string): { lead: string; rest: string; spans: [Span[], Span[]]; setting: string };
+  words(view?: string): { lead: string; rest: string; spans: [Span[], Span[]]; setting: string; own: boolean };
+  look(): Look;
   styled(markdown: string): Span[];
   controls(): Controls;
   perform(gesture: Gesture, still: boolean): boolean;
@@ -118,7 +131,7 @@ export type Parts = ReturnType<typeof import("./shell.js").build>;
 /** The element, as its live run sees it. An element of an earlier release lacks what is optional. */
 export interface Host {
   element: HTMLElement;
-  parts: Omit<Parts, "panels"> & Partial<Pick<Parts, "panels">>;
+  parts: Omit<Parts, "panels" | "title"> & Partial<Pick<Parts, "panels" | "title">>;
   given: Given;
   /** The URL of the hosted page. */
   site?: string;

@@ -66,10 +66,10 @@ async function importMap(site) {
 
 /**
  * @param {Site} site
- * @param {{ fence: string, title: string, options: Partial<Record<string, string>> }} figure `options` are those of
+ * @param {{ fence: string, title: string, lang?: string, options: Partial<Record<string, string>> }} figure `options` are those of
  *   `render`. They win over the `#:player` lines of the fence.
  */
-export async function html(site, { fence, title, options: { size, ...options } }) {
+export async function html(site, { fence, title, lang, options: { size, ...options } }) {
   const [width = "960", height] = size?.split(/[x×]/).map(Number) ?? [];
   const lines = Object.fromEntries(fenceOptions(fence).map(({ name, value }) => [name, value]));
   const given = { ...lines, ...options, ...(height && { height: `${height}` }) };
@@ -84,7 +84,7 @@ export async function html(site, { fence, title, options: { size, ...options } }
   const licences = new TextDecoder().decode(await site.read("licences.txt"));
   const theme = Object.fromEntries(attributes).theme;
   return `<!doctype html>
-<html lang="en">
+<html lang="${escaped(lang || "en")}">
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">

@@ -8,19 +8,19 @@ import { html } from "./html.js";
 /** @typedef {{ glue: string, module: WebAssembly.Module }} Page What static/boot.js has loaded. */
 /** @typedef {<Name extends keyof Calls>(name: Name, ...given: Parameters<Calls[Name]>) => Promise<Awaited<ReturnType<Calls[Name]>>>} Ask */
 
-/** Pixels of a PNG for one of the figure, as in `ringside render`. */
+/** Pixels of a PNG for one of the figure without a size, as in `ringside render`. */
 const DENSITY = 2;
 
 /**
  * The file that `render` writes for this fence, in the browser's fonts.
  *
- * @param {string} format `svg`, `png`, `gif` or `html`.
+ * @param {string} format `svg`, `png`, `gif` or `html`; or `words` for the table of its labels.
  * @param {string} fence A scenario with its `#:player` lines.
- * @param {{ page: Page, dark?: boolean, signal?: AbortSignal, progress?: (share: number) => void }} options `dark` is the
- *   theme where the fence names none. `progress` gets 0 to 1.
+ * @param {{ page: Page, dark?: boolean, size?: string, signal?: AbortSignal, progress?: (share: number) => void }} options `dark` is the
+ *   theme where the fence names none. `size` is that of `render`. `progress` gets 0 to 1.
  * @returns {Promise<Blob>} Rejects with a message for the user, or with the reason of `signal`.
  */
-export async function exported(format, fence, { page, dark = false, signal, progress = () => {} }) {
+export async function exported(format, fence, { page, dark = false, size, signal, progress = () => {} }) {
   signal?.throwIfAborted();
   const named = fenceOptions(fence).findLast(({ name }) => name === "theme")?.value;
   // Only an SVG and a player can follow their reader's theme.
@@ -30,16 +30,17 @@ export async function exported(format, fence, { page, dark = false, signal, prog
   try {
     const ask = asking(worker, signal);
     progress(0);
-    const title = await ask("open", { glue: page.glue, module: page.module }, fence, options.theme);
+    const { title, lang } = await ask("open", { glue: page.glue, module: page.module }, fence, { ...options, size });
     /** @type {Record<string, () => Promise<Blob>>} */
     const formats = {
       svg: async () => new Blob([await ask("svg")], { type: "image/svg+xml" }),
-      png: async () => png(await ask("svg")),
+      png: async () => png(await ask("svg"), size ? 1 : DENSITY),
+      words: async () => new Blob([await ask("words")]),
       gif: () => gif(ask, progress),
       html: async () => {
         // Drawing it finds the mistakes that a reader would meet.
         await ask("svg");
-        return new Blob([await html(siteOf(page, signal), { fence, title, options })], { type: "text/html" });
+        return new Blob([await html(siteOf(page, signal), { fence, title, lang, options })], { type: "text/html" });
       },
     };
     if (!Object.hasOwn(formats, format)) throw new Error(`there is no format "${format}"`);
@@ -118,9 +119,12 @@ async function paint(canvas, svg, density) {
   return context;
 }
 
-/** @param {string} svg */
-async function png(svg) {
-  const { canvas } = await paint(document.createElement("canvas"), svg, DENSITY);
+/**
+ * @param {string} svg
+ * @param {number} density
+ */
+async function png(svg, density) {
+  const { canvas } = await paint(document.createElement("canvas"), svg, density);
   /** @type {Blob | null} */
   const file = await new Promise((resolve) => canvas.toBlob(resolve, "image/png"));
   if (!file) throw new Error("this browser cannot write the PNG");

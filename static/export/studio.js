@@ -5,7 +5,7 @@ import loadEncoder, { Encoder } from "./encoder.js";
 
 /**
  * @typedef {{ take(): [svg: string, duration: number, share: number] | undefined }} Frames See web/src/package.rs.
- * @typedef {{ set(name: string, value: string): void, title(): string, svg(): string, frames(): Frames }} Figure
+ * @typedef {{ set(name: string, value: string): void, title(): string, lang(): string, words(): string, svg(): string, frames(): Frames }} Figure
  * @typedef {typeof calls} Calls
  */
 
@@ -18,20 +18,22 @@ let encoder;
 
 const calls = {
   /**
-   * Returns the scenario's title.
+   * Returns the scenario's title and language.
    * @param {{ glue: string, module: WebAssembly.Module }} page
    * @param {string} fence
-   * @param {string | undefined} theme
+   * @param {Record<string, string | undefined>} options Those of `render`.
    */
-  async open({ glue, module }, fence, theme) {
+  async open({ glue, module }, fence, options) {
     const code = await import(glue);
     await code.default({ module_or_path: module });
     figure = new code.Figure(new TextEncoder().encode(fence));
-    if (theme) figure.set("theme", theme);
-    return figure.title();
+    for (const [name, value] of Object.entries(options)) if (value) figure.set(name, value);
+    return { title: figure.title(), lang: figure.lang() };
   },
 
   svg: () => figure.svg(),
+
+  words: () => figure.words(),
 
   take() {
     frames ??= figure.frames();

@@ -74,3 +74,30 @@ fn a_fence_is_copied_without_clipboard_items() {
     visit.page.button("Copy fence").click();
     visit.page.wait_until("it is copied", "window.copied?.includes('# mine')");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn inserted_words_keep_those_that_are_there_and_a_slide_keeps_its_title_in_its_name() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    let own = "#:player bare\nringside = 1\ntitle = \"पुराना मान\"\n[words]\nok = \"ठीक\"\n\n[[step]]\nput = { key = \"k\", value = \"v\" }";
+    paste(page, own);
+    page.button("Insert words").click();
+    page.wait_until("the words", &format!("{VIEW}.state.doc.toString().includes('Play = ')"));
+    let text = settled(page);
+    assert!(
+        text.contains("[words]\nok = \"ठीक\"\nclient = \"client\"\n") && text.contains("\n\n[[step]]"),
+        "{text}"
+    );
+    assert_eq!(text.matches("\nok = ").count(), 1, "{text}");
+    page.execute(
+        "URL.createObjectURL = (file) => (window.file = file, '#');
+         HTMLAnchorElement.prototype.click = async function () { window.saved = [this.download, (await createImageBitmap(file)).width]; }",
+        &[],
+    );
+    for button in ["Export", "Slide, 1920 × 1080", "PNG"] {
+        page.button(button).click();
+    }
+    page.wait_until("the file", "window.saved !== undefined");
+    assert_eq!(page.execute("return window.saved", &[]), serde_json::json!(["पुराना-मान.png", 1920]));
+}

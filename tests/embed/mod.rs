@@ -1,6 +1,7 @@
 //! Ringside embedded in other documents, as elements, code blocks and frames. As in real use, the document and the page have
 //! different origins.
 
+mod authored;
 mod elements;
 mod frames;
 mod neighbours;

@@ -34,6 +34,7 @@ fn an_authors_lesson_stops_asks_and_explains() {
     let host = Host::with_script(
         r#"<main><h1>Copies</h1><ringside-player controls="lesson" speed="8"><script type="application/toml">
            ringside = 1
+           about = "One write."
            title = "Copies"
            step = [{ at = "1ms", put = { id = "w1", key = "cart", value = "milk" } }]
            [lesson]

@@ -23,5 +23,8 @@ export class Figure {
   constructor(bytes: Uint8Array);
   set(name: string, value: string): void;
   svg(): string;
+  warnings(): string[];
+  words(): string;
   title(): string;
+  lang(): string;
 }

@@ -87,6 +87,28 @@ impl Figure {
         self.0.svg(&mut self.1).map_err(thrown)
     }
 
+    /// The warnings that `ringside render` prints.
+    ///
+    /// # Errors
+    /// Why there is no such figure.
+    pub fn warnings(&mut self) -> Result<Vec<String>, JsError> {
+        self.0.warnings(&mut self.1).map_err(thrown)
+    }
+
+    /// The `[words]` table that `ringside render --words` prints.
+    ///
+    /// # Errors
+    /// Why there is no such figure.
+    pub fn words(&self) -> Result<String, JsError> {
+        self.0.words(self.1.file()).map_err(thrown)
+    }
+
+    /// The language of the author's texts; empty if the file names none.
+    #[must_use]
+    pub fn lang(&self) -> String {
+        self.1.file().look().lang.clone()
+    }
+
     /// The scenario's title, without its Markdown.
     #[must_use]
     pub fn title(&self) -> String {

@@ -19,6 +19,9 @@ Usage: ringside-player COMMAND
     --view VIEW    such as ring, merkle or spacetime
     --versus TEXT  beside the run, the same steps under other settings, such as "r=2 w=2"
     --bare         no generated headlines, counters, legends or captions
+    --heading      the scenario's title above the picture
+    --caption TEXT your own text below the picture
+    --words        instead of the figure, a [words] table with each label that it uses
     --theme NAME   light or dark; by default one file for both
     --size SIZE    in pixels, such as 640x480
     --out FILE     FIGURE.svg, or PLAYER.html for a player that needs no network; by default standard output

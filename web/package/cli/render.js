@@ -9,8 +9,8 @@ import { decode, locate, messageOf, readArguments, readBytes } from "./input.js"
 
 /** @param {string[]} args */
 export async function render(args) {
-  const { options, paths } = readArguments(args, ["at", "from", "view", "versus", "theme", "size", "out"], ["bare"]);
-  const { out = "-", ...drawing } = options;
+  const { options, paths } = readArguments(args, ["at", "from", "view", "versus", "caption", "theme", "size", "out"], ["bare", "heading", "words"]);
+  const { out = "-", words, ...drawing } = options;
   if (paths.length !== 1) throw new Error("render needs one FILE: a scenario, or - for standard input");
   const format = extname(out).toLowerCase();
   if (!["", ".svg", ".html", ".htm"].includes(format)) {
@@ -20,9 +20,15 @@ export async function render(args) {
   const bytes = await located(paths[0], () => readBytes(paths[0]));
   const figure = await located(paths[0], () => new Figure(bytes));
   for (const [name, value = ""] of Object.entries(drawing)) figure.set(name, value);
+  if (words !== undefined) {
+    if (options.out) throw new Error("--words prints a table instead of a figure; leave out --out");
+    process.stdout.write(figure.words());
+    return;
+  }
   // For an HTML file, drawing it finds the mistakes that a reader would meet.
   const svg = figure.svg();
-  const player = () => html(site(), { fence: decode(bytes), title: figure.title(), options: drawing });
+  if (!format.startsWith(".htm")) for (const warning of figure.warnings()) console.error(`warning: ${warning}`);
+  const player = () => html(site(), { fence: decode(bytes), title: figure.title(), lang: figure.lang(), options: drawing });
   if (out === "-") process.stdout.write(svg);
   else writeFileSync(out, format.startsWith(".htm") ? await located(paths[0], player) : svg);
 }

@@ -29,6 +29,8 @@ export interface RingsidePlayerAttributes {
   height?: number | string;
   /** Leaves out generated headlines, counters, legends and captions. */
   bare?: boolean;
+  /** Shows the scenario's title above the picture. */
+  heading?: boolean;
 }
 
 /** The `detail` of each event. */
@@ -50,7 +52,7 @@ export type RingsidePlayerEventMap = {
 
 /** Assigning null removes the attribute. */
 type Reflected = {
-  [Name in Exclude<keyof RingsidePlayerAttributes, "step" | "autoplay" | "bare">]: Required<RingsidePlayerAttributes>[Name] | null;
+  [Name in Exclude<keyof RingsidePlayerAttributes, "step" | "autoplay" | "bare" | "heading">]: Required<RingsidePlayerAttributes>[Name] | null;
 };
 
 type ClusterMethod =
@@ -73,6 +75,7 @@ export interface RingsidePlayer extends HTMLElement, Reflected, Methods {
   text: string | undefined;
   autoplay: boolean;
   bare: boolean;
+  heading: boolean;
   /** Calling it steps forward. Assigning to it sets the attribute `step`. */
   get step(): (n?: number, unit?: StepUnit) => Promise<void>;
   set step(marker: number | string | null);

@@ -4,7 +4,7 @@ import type {
 
 export * from "./scenario.js";
 
-export type View = "ring" | "cluster" | "quorum" | "spacetime" | "merkle" | "gossip" | "rebalancing" | "members" | "versions" | "charts";
+export type View = "ring" | "cluster" | "quorum" | "overlap" | "spacetime" | "merkle" | "gossip" | "rebalancing" | "members" | "versions" | "charts";
 export type StepUnit = "event" | "message" | "request" | "gossip round";
 /** The URL or the bytes of the simulator. */
 export type WasmSource = string | URL | ArrayBuffer | Uint8Array;

@@ -178,10 +178,38 @@ export type Expectation = { at?: Duration } & (
 );
 
 /** Settings can be at the top level or in `cluster`. */
+/** A note in the picture. It has exactly one of the six subjects. */
+export interface Callout {
+  node?: NodeName;
+  /** A token of `ring`, by its position. */
+  token?: number;
+  key?: Content;
+  op?: string;
+  client?: string;
+  datacenter?: string;
+  /** Inline Markdown, at most 200 bytes. */
+  text: string;
+  /** A time, or the id of a request for its end. */
+  from?: string;
+  until?: string;
+  /** The side of a comparison that has it. */
+  side?: "left" | "right" | "both";
+}
+
+/** Hexadecimal colours, such as `"#d62828"`. */
+export interface Colours {
+  nodes?: Record<string, string>;
+  /** `"none"` is transparent. */
+  ground?: string;
+  ink?: string;
+}
+
 export interface Scenario extends ClusterSetup {
   ringside?: 1;
   title?: string;
   about?: string;
+  /** The language of your texts, such as `"de"`. */
+  lang?: string;
   seed?: number;
   until?: Duration;
   /** Keys that are on all their replicas before the first step. */
@@ -193,4 +221,8 @@ export interface Scenario extends ClusterSetup {
   network?: Network;
   step?: Step[];
   expect?: Expectation[];
+  callout?: Callout[];
+  /** Other texts for built-in labels, by their English text. `""` hides one. */
+  words?: Record<string, string>;
+  colours?: Colours;
 }

@@ -374,6 +374,12 @@ impl Class {
         given(&self.0.words(view.as_string().as_deref()))
     }
 
+    /// The scenario's language, words and colours, for the controls.
+    #[must_use]
+    pub fn look(&self) -> JsValue {
+        given(&self.0.look())
+    }
+
     /// The styles of an author's text: `[[text, elements]]`.
     #[must_use]
     #[expect(clippy::unused_self, reason = "a player's parts have the cluster, and not the module")]

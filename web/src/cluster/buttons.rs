@@ -4,10 +4,11 @@ use super::Cluster;
 use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId};
 use ringside_scene::board::Board;
-
+use ringside_scene::mark::Lettering;
 use ringside_scene::sites::{self, Does, Floor, Frame, Handle};
 use ringside_scene::{Size, StageView, View, svg, text};
 use ringside_sim::Act;
+use ringside_sim::look::Words;
 use ringside_sim::trace::OpKind;
 use serde_json::{Map, json};
 
@@ -23,15 +24,16 @@ impl Cluster {
             return String::new();
         }
         let size = Board::for_sites(room).size;
-        let buttons: String = self.view(|view| {
+        let buttons: String = self.scene(|scene| {
+            let (view, size) = (scene.view(), StageView::DATACENTERS.inner(scene, size));
             let handles =
                 if without_nodes { sites::handles(view, &Floor::new(view, size)) } else { all(view, size) };
-            handles.iter().map(button).collect()
+            handles.iter().map(|handle| button(view.words(), handle)).collect()
         });
         let Size { width, height } = size;
         format!(
             "<svg width=\"100%\" height=\"100%\" viewBox=\"0 0 {width} {height}\" role=\"group\" aria-label=\"Cluster\" \
-             pointer-events=\"none\" font-size=\"11.5\" text-anchor=\"middle\">{buttons}</svg>"
+             pointer-events=\"none\" text-anchor=\"middle\">{buttons}</svg>"
         )
     }
 
@@ -86,23 +88,38 @@ fn all(view: &View<'_>, size: Size) -> Vec<Handle> {
     nodes.chain(sites::handles(view, &floor)).collect()
 }
 
-fn button(handle: &Handle) -> String {
+/// A button in the author's words; empty if they hide it. Its English name identifies it.
+fn button(words: &Words, handle: &Handle) -> String {
+    let word = words.word(handle.word());
+    if word.is_empty() {
+        return String::new();
+    }
+    let label = match handle.does {
+        Does::Crash(_) => "Crash {name}",
+        Does::Restart(_) => "Restart {name}",
+        Does::Put(_) => "Put as {name}",
+        Does::Get(_) => "Get as {name}",
+    };
     let Frame { left, top, bottom, .. } = handle.frame;
     let (wide, tall, middle) = (handle.frame.width(), bottom - top, handle.frame.middle());
-    let label = svg::escape(&handle.label());
+    let (name, label) = (svg::escape(&handle.label()), svg::escape(&words.say(label, &[&handle.of])));
     let colours = if handle.has_word {
         "fill=\"var(--ground,#faf9f6)\" stroke=\"var(--edge,#7d8188)\""
     } else {
         "fill=\"transparent\""
     };
     let word = if handle.has_word {
-        let (x, y, word) = (middle.x, middle.y, handle.word());
-        format!("<text x=\"{x:.1}\" y=\"{y:.1}\" dy=\".35em\" fill=\"var(--ink,#14171c)\">{word}</text>")
+        // The estimate of a width is generous, so only a word that exceeds it by far is set smaller.
+        let size = (11.5 * wide * 1.05 / Lettering::plain(11.5).width(word)).min(11.5);
+        let (x, y, word) = (middle.x, middle.y, svg::escape(word));
+        format!(
+            "<text x=\"{x:.1}\" y=\"{y:.1}\" dy=\".35em\" font-size=\"{size:.1}\" fill=\"var(--ink,#14171c)\">{word}</text>"
+        )
     } else {
         String::new()
     };
     format!(
-        "<g role=\"button\" tabindex=\"0\" aria-label=\"{label}\" pointer-events=\"all\"><title>{label}</title>\
+        "<g role=\"button\" tabindex=\"0\" data-name=\"{name}\" aria-label=\"{label}\" pointer-events=\"all\"><title>{label}</title>\
          <rect x=\"{left:.1}\" y=\"{top:.1}\" width=\"{wide:.1}\" height=\"{tall:.1}\" rx=\"5\" {colours}/>{word}</g>"
     )
 }

@@ -65,17 +65,16 @@ impl Cluster {
                         .map(f64::round)
                 });
                 let down = state == NodeState::Down;
-                let does = format!(
-                    "{} {name}",
-                    if selects {
-                        "Select"
-                    } else if down {
-                        "Restart"
-                    } else {
-                        "Crash"
-                    }
-                );
-                let label = format!("Node {name}, {}", state.name());
+                let does = if selects {
+                    "Select {name}"
+                } else if down {
+                    "Restart {name}"
+                } else {
+                    "Crash {name}"
+                };
+                let does = view.words().say(does, &[name]);
+                let label =
+                    view.words().say("Node {node}, {condition}", &[name, view.words().word(state.name())]);
                 (disc.is_some() || discs.is_empty()).then(
                     || json!({ "name": name, "label": label, "does": does, "down": down, "disc": disc }),
                 )

@@ -33,22 +33,28 @@ impl Cluster {
     pub(super) fn lesson(&mut self) -> Option<Json> {
         let count = self.session.lesson()?.stops.len();
         self.check_tasks();
+        let words = &self.session.recording().file().look().words;
         let next = self.session.forward_label(&self.answers, "Start again");
         let Some(step) = self.session.current_step(&self.answers) else {
             self.answers.take(Answer::Reset);
             let about: Vec<&str> = self.session.opened().about.split("\n\n").collect();
-            let place = if count == 1 { "1 step".to_owned() } else { format!("{count} steps") };
+            let place = if count == 1 {
+                words.say("1 step", &[])
+            } else {
+                words.say("{n} steps", &[&count.to_string()])
+            };
             return Some(
-                json!({ "place": place, "title": self.title(), "text": about, "told": true, "next": next }),
+                json!({ "place": place, "title": self.title(), "text": about, "told": !self.session.playing(), "next": next }),
             );
         };
         let (number, stop) = (step.number, step.stop);
         let takeaways = step.takeaways.iter().map(String::as_str);
         let text: Vec<&str> = step.previous_result.into_iter().chain(step.say).chain(takeaways).collect();
         // Whether to hide the narration, which would repeat the text or answer the question.
-        let told = !text.is_empty() || step.is_here && stop.question.is_some();
+        let told = !self.session.playing() && (!text.is_empty() || step.is_here && stop.question.is_some());
+        let place = words.say("Step {n} of {count}", &[&(number + 1).to_string(), &count.to_string()]);
         Some(json!({
-            "place": format!("Step {} of {count}", number + 1), "title": stop.name, "text": text, "told": told, "next": next,
+            "place": place, "title": stop.name, "text": text, "told": told, "next": next,
             "question": stop.question.as_ref().map(|question| self.question(number, question)),
             "task": step.task.map(|task| self.task(task)),
         }))
@@ -68,7 +74,7 @@ impl Cluster {
         let chosen = self.answers.answer(number);
         json!({
             "ask": question.ask, "choices": question.choices, "chosen": chosen, "right": chosen.map(|_| question.answer),
-            "because": chosen.map(|chosen| [LessonStep::verdict(question, chosen), question.because.clone()]),
+            "because": chosen.map(|chosen| [self.session.verdict_on(question, chosen), question.because.clone()]),
         })
     }
 

@@ -189,7 +189,7 @@ impl Cluster {
     }
 
     /// Goes to the moment that the figure of this view shows, unless the clock has another destination. A lesson stays at
-    /// its beginning.
+    /// its beginning if it has an introduction, and otherwise opens at its first stop.
     pub(crate) fn go_to_figure(&mut self, view: Option<&str>) {
         let is_placed = self.destination.is_some() || self.session.comparison().is_some();
         if !is_placed && !self.session.is_seeking() && self.session.lesson().is_none() {
@@ -197,6 +197,8 @@ impl Cluster {
             self.session.go_to_figure(view);
             self.still = Some((self.session.generation(), self.session.position()));
             self.awaited = view.filter(|view| self.scene(|scene| view.empty(scene).is_none()));
+        } else if !is_placed && !self.session.is_seeking() && self.session.opened().about.trim().is_empty() {
+            self.session.next_stop(true);
         }
     }
 

@@ -1,14 +1,14 @@
 //! Pictures and words for the current moment of a run.
 
 use super::Cluster;
-
+use ringside_core::order::inserted;
 use ringside_scene::compare::Pair;
 use ringside_scene::mark::{Anchor, Ink, Lettering, Mark, Point};
 use ringside_scene::markdown::{Styled, plain};
 use ringside_scene::narrate::Sentence;
 
-use ringside_scene::svg::{self, Colours};
-use ringside_scene::{Hues, Palette, Scene, Selection, Size, StageView, Story, View, figure, text};
+use ringside_scene::svg;
+use ringside_scene::{Inks, Palette, Scene, Selection, Size, StageView, Story, View, figure, text};
 
 use serde_json::{Value as Json, json};
 
@@ -54,12 +54,13 @@ impl Cluster {
     /// # Errors
     /// There is no such view.
     pub(crate) fn picture(&self, room: Size, view: Option<&str>, palette: Palette) -> Result<String, String> {
-        let shown = self.shown(view)?;
-        let drawn =
-            |picture, height| self.scene(|scene| element(scene, picture, Size { height, ..room }, palette));
+        let (shown, inks) = (self.shown(view)?, Inks::of(self.session.recording().file(), palette));
+        let drawn = |picture, height| {
+            self.scene(|scene| element(scene, picture, Size { height, ..room }, inks.clone()))
+        };
         let compared = self.pair(|pair| {
             (
-                svg::element(&pair.marks(shown, room), room, "board comparison", colours(palette)),
+                svg::themed_element(&pair.marks(shown, room), room, "board comparison", inks.clone()),
                 pair.describe(shown),
             )
         });
@@ -81,11 +82,24 @@ impl Cluster {
         let described =
             svg::escape(&lines.unwrap_or_else(|| self.scene(|scene| shown.describe(scene))).join(" "));
         Ok(format!(
-            "<svg class=\"{class} live\" width=\"100%\" height=\"100%\" role=\"img\"><title>{title}</title><desc>{described}</desc>{inside}</svg>"
+            "<svg class=\"{class} live\" width=\"100%\" height=\"100%\" role=\"img\"><title>{title}</title><desc lang=\"en\">{described}</desc>{inside}</svg>"
         ))
     }
 
-    /// The text beside the picture, led by what just happened: `{ lead, rest, spans, setting, title }`.
+    /// `Look` of `static/embed/types.d.ts`.
+    pub(crate) fn look(&self) -> Json {
+        let file = self.session.recording().file();
+        let inks = Inks::of(file, Palette::default());
+        let mut colours = if inks.is_fixed() { svg::variables(&inks) } else { Vec::new() };
+        colours.extend(inks.is_fixed().then(|| ("edge", inks.rgb(Ink::Muted).css())));
+        let colours: Json = colours.into_iter().map(|(name, colour)| json!([name, colour])).collect();
+        let words: serde_json::Map<String, Json> =
+            inserted(file.look().words.replaced().map(|(label, text)| (label.to_owned(), json!(text))));
+        json!({ "lang": file.look().lang, "words": words, "colours": colours, "transparent": inks.is_transparent(), "title": self.title() })
+    }
+
+    /// The text beside the picture, led by what just happened: `{ lead, rest, spans, setting, title, own }`. With `own`,
+    /// all of it is the author's.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
         let compared = self.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)));
         let skips = self.session.skipping().map(|span| format!(" · skipping {}", text::rounded(span)));
@@ -94,7 +108,9 @@ impl Cluster {
         let caption = compared.unwrap_or_else(|| self.caption(view));
         let spans = self.scene(|scene| scene.styled(&caption)).map(|part| spans(&part));
         let (Sentence { lead, rest }, title) = (caption, plain(self.title()));
-        json!({ "lead": lead, "rest": rest, "spans": Json::Array(spans.into()), "setting": setting, "title": title })
+        let said = self.scene(|scene| scene.said()).unwrap_or_default();
+        let is_own = said == lead || said == rest && lead.is_empty() || said == format!("{lead} {rest}");
+        json!({ "lead": lead, "rest": rest, "spans": Json::Array(spans.into()), "setting": setting, "title": title, "own": is_own })
     }
 
     fn caption(&self, view: Option<&str>) -> Sentence {
@@ -147,13 +163,8 @@ fn named(name: &str) -> Result<StageView, String> {
     })
 }
 
-/// The host document's CSS variables for the default hues, and otherwise the palette's own colours.
-fn colours(palette: Palette) -> Colours {
-    if palette.hues == Hues::default() { Colours::Variables } else { Colours::Of(palette) }
-}
-
 /// A view as an SVG element that fits `room`. A view with nothing to draw shows the reason.
-fn element(scene: &Scene<'_>, picture: StageView, room: Size, palette: Palette) -> String {
+fn element(scene: &Scene<'_>, picture: StageView, room: Size, inks: Inks) -> String {
     let board = picture.board(room);
     let (marks, size) = if let Some(board) = board {
         Ok((picture.marks(scene, board.size), board.size))
@@ -169,5 +180,5 @@ fn element(scene: &Scene<'_>, picture: StageView, room: Size, palette: Palette) 
         ([0.0, 1.0].into_iter().zip(why.split(": ")).map(line).collect(), room)
     });
     let class = board.map_or(picture.name(), |board| board.name);
-    svg::element(&marks, size, &format!("board {class}"), colours(palette))
+    svg::themed_element(&marks, size, &format!("board {class}"), inks)
 }

@@ -21,9 +21,9 @@ pub(super) struct Opened {
 }
 
 /// The top-level keys of a scenario file. Every other setting belongs to `[cluster]`.
-const OUTSIDE: [&str; 13] = [
+const OUTSIDE: [&str; 18] = [
     "ringside", "title", "about", "seed", "until", "data", "filler", "cluster", "ring", "network", "step",
-    "expect", "lesson",
+    "expect", "lesson", "lang", "callout", "words", "colours", "colors",
 ];
 
 /// Opens a scenario's text, a link, or settings as JSON.

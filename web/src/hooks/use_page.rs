@@ -36,6 +36,11 @@ impl PartialEq for Page {
 }
 
 impl Page {
+    /// The colours of the page's drawings: its palette, with the author's colours of nodes.
+    pub(crate) fn inks(&self) -> ringside_scene::Inks {
+        self.with_view(|view| ringside_scene::Inks::of_nodes(view.recording.file(), self.palette))
+    }
+
     /// Borrows the session.
     pub(crate) fn session(&self) -> Ref<'_, Session> {
         self.handle.read()

@@ -3,7 +3,8 @@
 use js_sys::JsString;
 use ringside_scene::mark::{Anchor, Lettering, Stroke};
 use ringside_scene::svg::{MONO, PLAIN};
-use ringside_scene::{Ink, Mark, Palette, Point, Shape};
+use ringside_scene::{Ink, Inks, Mark, Point, Shape, runs};
+use ringside_sim::look::RIGHT_TO_LEFT;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::f64::consts::{FRAC_PI_2, TAU};
@@ -24,6 +25,14 @@ extern "C" {
 
     #[wasm_bindgen(method, setter)]
     fn set_font(this: &Lettered, font: &JsString);
+
+    #[wasm_bindgen(method, js_name = measureText)]
+    fn measure_text(this: &Lettered, text: &JsString) -> Measured;
+
+    type Measured;
+
+    #[wasm_bindgen(method, getter)]
+    fn width(this: &Measured) -> f64;
 }
 
 thread_local! {
@@ -53,10 +62,10 @@ fn js(text: &str) -> JsString {
 const RIM: f64 = 4.0;
 
 /// Paints the marks in their order.
-pub(super) fn paint(context: &CanvasRenderingContext2d, marks: &[Mark], palette: &Palette, forced: bool) {
+pub(super) fn paint(context: &CanvasRenderingContext2d, marks: &[Mark], inks: &Inks, forced: bool) {
     let painter = Painter {
         context,
-        palette,
+        inks,
         forced,
         filled: Cell::new(None),
         lined: Cell::new(None),
@@ -74,19 +83,22 @@ pub(super) fn paint(context: &CanvasRenderingContext2d, marks: &[Mark], palette:
 
 struct Painter<'a> {
     context: &'a CanvasRenderingContext2d,
-    palette: &'a Palette,
+    inks: &'a Inks,
     /// Whether the visitor's system forces its own colours.
     forced: bool,
     /// The current settings of the context: comparing them costs less than setting them again.
     filled: Cell<Option<Ink>>,
     lined: Cell<Option<Ink>>,
-    set: Cell<Option<Lettering>>,
+    set: Cell<Option<(Lettering, bool)>>,
 }
 
 impl Painter<'_> {
     fn mark(&self, mark: &Mark) {
         match &mark.shape {
-            Shape::Text { at, text, lettering } => self.text(*at, text, *lettering, mark.fill),
+            Shape::Text { at, text, lettering } => match runs::of(text, *lettering) {
+                Some(runs) => self.runs(*at, runs, mark.fill),
+                None => self.text(*at, text, (*lettering, false), mark.fill),
+            },
             Shape::Arc { .. } | Shape::Circle { .. } | Shape::Path { .. } | Shape::Curve { .. } => {
                 self.outline(&mark.shape);
                 if let Some(ink) = mark.fill {
@@ -163,20 +175,46 @@ impl Painter<'_> {
         let _ = self.context.set_line_dash(lengths);
     }
 
-    fn text(&self, at: Point, text: &str, lettering: Lettering, fill: Option<Ink>) {
+    /// Paints the runs of a centred line of a callout.
+    fn runs(&self, at: Point, mut runs: Vec<runs::Run<'_>>, fill: Option<Ink>) {
+        let direction =
+            runs.first().and_then(|run| run.text.chars().next()).filter(|first| *first == RIGHT_TO_LEFT);
+        if direction.is_some() {
+            runs.reverse();
+        }
+        let width = |run: &runs::Run<'_>| {
+            self.font((run.lettering, run.italic));
+            self.context.unchecked_ref::<Lettered>().measure_text(&js(run.text)).width()
+        };
+        let mut x = at.x - runs.iter().map(width).sum::<f64>() / 2.0;
+        for run in &runs {
+            let text: String = direction.into_iter().chain(run.text.chars()).collect();
+            self.text(Point::new(x, at.y), &text, (run.lettering.anchor(Anchor::Start), run.italic), fill);
+            x += width(run);
+        }
+    }
+
+    fn font(&self, font @ (lettering, italic): (Lettering, bool)) {
+        if self.set.replace(Some(font)) == Some(font) {
+            return;
+        }
+        let (style, weight) = (if italic { "italic " } else { "" }, if lettering.bold { 600 } else { 400 });
+        let family = if lettering.mono { MONO } else { PLAIN };
+        self.context
+            .unchecked_ref::<Lettered>()
+            .set_font(&js(&format!("{style}{weight} {}px {family}", lettering.size)));
+        self.context.set_text_baseline("alphabetic");
+        self.context.set_text_align(match lettering.anchor {
+            Anchor::Start => "left",
+            Anchor::Middle => "center",
+            Anchor::End => "right",
+        });
+    }
+
+    fn text(&self, at: Point, text: &str, font @ (lettering, _): (Lettering, bool), fill: Option<Ink>) {
         let (context, lettered) = (self.context, self.context.unchecked_ref::<Lettered>());
         let text = js(text);
-        if self.set.replace(Some(lettering)) != Some(lettering) {
-            let weight = if lettering.bold { 600 } else { 400 };
-            let family = if lettering.mono { MONO } else { PLAIN };
-            lettered.set_font(&js(&format!("{weight} {}px {family}", lettering.size)));
-            context.set_text_baseline("alphabetic");
-            context.set_text_align(match lettering.anchor {
-                Anchor::Start => "left",
-                Anchor::Middle => "center",
-                Anchor::End => "right",
-            });
-        }
+        self.font(font);
         // The same offset as in SVG: a browser's own `middle` baseline is elsewhere.
         let y = at.y + lettering.size * 0.35;
         if lettering.halo {
@@ -207,7 +245,7 @@ impl Painter<'_> {
         if self.forced {
             return system(ink).to_owned();
         }
-        self.palette.rgb(ink).css()
+        self.inks.rgb(ink).css()
     }
 }
 

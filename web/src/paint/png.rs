@@ -1,6 +1,6 @@
 //! Marks as a PNG.
 
-use ringside_scene::{Ink, Mark, Palette, Size};
+use ringside_scene::{Ink, Inks, Mark, Size};
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
@@ -8,16 +8,16 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 const SCALE: f64 = 3.0;
 
 /// A drawing as a `data:` URL; `None` where the browser gives no canvas of that size.
-pub(crate) fn png(marks: &[Mark], size: Size, palette: &Palette) -> Option<String> {
+pub(crate) fn png(marks: &[Mark], size: Size, inks: &Inks) -> Option<String> {
     let canvas = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
     canvas.set_width((size.width * SCALE).round() as u32);
     canvas.set_height((size.height * SCALE).round() as u32);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     context.set_transform(SCALE, 0.0, 0.0, SCALE, 0.0, 0.0).ok()?;
-    context.set_fill_style_str(&palette.rgb(Ink::Ground).css());
+    context.set_fill_style_str(&inks.rgb(Ink::Ground).css());
     context.fill_rect(0.0, 0.0, size.width, size.height);
-    super::canvas::paint(&context, marks, palette, false);
+    super::canvas::paint(&context, marks, inks, false);
     // A canvas that is too large gives a URL without any data.
     canvas.to_data_url().ok().filter(|address| address.starts_with("data:image/png"))
 }

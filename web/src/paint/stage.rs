@@ -5,7 +5,7 @@ use super::surface::Surface;
 use crate::handle::Handle;
 use ringside_core::{Time, hash};
 use ringside_scene::compare::Pair;
-use ringside_scene::{Mark, Palette, Scene, Selection, Size, StageView};
+use ringside_scene::{Inks, Mark, Palette, Scene, Selection, Size, StageView};
 use ringside_sim::lesson::Spot;
 use std::cell::{Cell, RefCell};
 use std::fmt;
@@ -261,7 +261,8 @@ impl Stage {
                 let pair = pair.filter(|_| shown.fixed.is_none());
                 let (size, fit) = (shown.fixed.is_none() && pair.is_none()).then(|| view.fit(room)).unzip();
                 let marks = shown.layer.marks(view, scene, pair, size.unwrap_or(room));
-                shown.surface.paint(&marks, fit, &self.palette.get(), self.forced.get());
+                let inks = Inks::of_nodes(scene.view().recording.file(), self.palette.get());
+                shown.surface.paint(&marks, fit, &inks, self.forced.get());
             }
         }
     }

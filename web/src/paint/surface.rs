@@ -1,6 +1,6 @@
 //! A canvas that has the size of its element and the pixels of its screen.
 
-use ringside_scene::{Fit, Mark, Palette, Size};
+use ringside_scene::{Fit, Inks, Mark, Size};
 use std::cell::Cell;
 use std::fmt;
 use std::rc::Rc;
@@ -72,7 +72,7 @@ impl Surface {
     }
 
     /// Clears the canvas and paints these marks. With `fit`, they are in board coordinates and are scaled to the canvas.
-    pub(crate) fn paint(&self, marks: &[Mark], fit: Option<Fit>, palette: &Palette, forced: bool) {
+    pub(crate) fn paint(&self, marks: &[Mark], fit: Option<Fit>, inks: &Inks, forced: bool) {
         let (size, ratio) = self.fitted.get();
         // A context takes any scale; an error here would mean that it is gone, and then nothing is drawn anyway.
         let _ = self.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
@@ -81,7 +81,7 @@ impl Surface {
             let scale = ratio * scale;
             let _ = self.context.set_transform(scale, 0.0, 0.0, scale, corner.x * ratio, corner.y * ratio);
         }
-        super::canvas::paint(&self.context, marks, palette, forced);
+        super::canvas::paint(&self.context, marks, inks, forced);
     }
 }
 

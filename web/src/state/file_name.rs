@@ -12,7 +12,12 @@ fn scenario(name: Option<&str>, title: &str) -> String {
     if let Some(name) = name {
         return name.to_owned();
     }
-    let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    // A combining mark, such as a virama, has no width and is part of its word.
+    let is_mark =
+        |letter: char| !letter.is_control() && ringside_scene::text::cells(&letter.to_string()) == 0;
+    let words = title
+        .split(|letter: char| !letter.is_alphanumeric() && !is_mark(letter))
+        .filter(|word| !word.is_empty());
     let words: Vec<String> = words.map(lower_case).collect();
     let short: String = words.join("-").chars().take(LONGEST).collect();
     match short.trim_end_matches('-') {
@@ -44,6 +49,7 @@ mod tests {
         let at = Time::from_micros;
         assert_eq!(picture(Some("stale-read"), "A stale read", at(24_000)), "stale-read-24ms");
         assert_eq!(picture(None, "My “first” run!", at(1_500)), "my-first-run-1500us");
+        assert_eq!(scenario(None, "मान पढ़ना, प्रश्न"), "मान-पढ़ना-प्रश्न");
         assert_eq!(scenario(None, "../../etc/passwd"), "etc-passwd");
         assert_eq!(scenario(None, "Чтение: 2"), "чтение-2");
         for nothing in ["", "?", " \n"] {

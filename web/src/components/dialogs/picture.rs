@@ -57,17 +57,18 @@ pub(crate) fn SavePicture() -> Html {
     let shown = match drawn {
         Err(why) => html! { <p>{ sentence(&why) }</p> },
         Ok((marks, size, title)) => {
-            let palette = page.palette;
+            let inks = page.inks();
             let as_svg = {
-                let (marks, title, file) = (marks.clone(), title.clone(), format!("{file}.svg"));
+                let (marks, title, inks, file) =
+                    (marks.clone(), title.clone(), inks.clone(), format!("{file}.svg"));
                 Callback::from(move |_: MouseEvent| {
-                    save(&svg::document(&marks, size, palette, &title), "image/svg+xml", &file);
+                    save(&svg::coloured(&marks, size, inks.clone(), &title), "image/svg+xml", &file);
                 })
             };
             let as_png = {
                 let (marks, file, failed) = (marks.clone(), format!("{file}.png"), failed.setter());
                 Callback::from(move |_: MouseEvent| {
-                    let data = png(&marks, size, &palette);
+                    let data = png(&marks, size, &inks);
                     failed.set(data.is_none());
                     if let Some(data) = data {
                         save_data(&data, &file);

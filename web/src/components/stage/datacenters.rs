@@ -11,7 +11,12 @@ use yew::prelude::*;
 
 /// The buttons of racks, datacenters and clients.
 pub(super) fn buttons(page: &Page, board: Size) -> Html {
-    let handles = page.with_view(|view| sites::handles(view, &Floor::new(view, board)));
+    let handles = page.with_scene(|scene| {
+        sites::handles(
+            scene.view(),
+            &Floor::new(scene.view(), ringside_scene::StageView::DATACENTERS.inner(scene, board)),
+        )
+    });
     let button = |(index, handle): (usize, Handle)| {
         let label = handle.label();
         let press = {

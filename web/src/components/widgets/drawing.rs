@@ -16,5 +16,5 @@ pub(crate) struct DrawingProps {
 pub(crate) fn Drawing(props: &DrawingProps) -> Html {
     let page = use_page();
     // The writer of SVG escapes every text, so nothing that a visitor typed becomes an element.
-    Html::from_html_unchecked(svg::document(&props.marks, props.size, page.palette, &props.title).into())
+    Html::from_html_unchecked(svg::coloured(&props.marks, props.size, page.inks(), &props.title).into())
 }
