@@ -6,7 +6,7 @@ use ringside_scene::StageView;
 use ringside_scene::figure::Request;
 use serde_json::Value;
 
-use super::{read, root};
+use super::{files, read, root};
 
 /// The text of a file from `start` up to `end`.
 fn between(file: &str, start: &str, end: &str) -> String {
@@ -63,8 +63,10 @@ fn render_and_the_types_know_every_attribute_of_a_player() {
 #[test]
 fn both_render_commands_have_the_same_options() {
     let native = between("cli/src/render.rs", "struct Options {", "\n}");
-    let native: BTreeSet<&str> =
-        native.lines().filter_map(|line| Some(line.trim().split_once(": Option<")?.0)).collect();
+    let native: BTreeSet<&str> = native
+        .lines()
+        .filter_map(|line| Some(line.trim().split_once(": Option<").or(line.trim().split_once(": bool"))?.0))
+        .collect();
     assert_eq!(quoted(&between("web/package/cli/render.js", "readArguments(args,", ";"), '"'), native);
 }
 
@@ -83,4 +85,15 @@ fn the_types_declare_every_key_of_a_scenario_file() {
         !alias.is_null() && declared.iter().all(|(_, key)| key["description"] != alias["description"])
     });
     assert_eq!(missing, []);
+}
+
+#[test]
+fn every_label_of_the_table_is_used() {
+    let folders =
+        ["sim/src", "scene/src", "player/src", "web/src", "static/embed"].map(|folder| root().join(folder));
+    let sources =
+        folders.iter().flat_map(|folder| files(folder)).filter(|file| !file.ends_with("look/labels.rs"));
+    let sources: String = sources.map(|file| read(&file)).collect();
+    let unused = ringside_sim::look::labels().filter(|label| !sources.contains(&format!("\"{label}\"")));
+    assert_eq!(unused.collect::<Vec<_>>(), [""; 0]);
 }
