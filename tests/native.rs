@@ -2,6 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod challenges;
 mod find;
 mod model;
 mod mutants;

@@ -14,6 +14,6 @@ mod settings;
 
 pub use events::{lines as trace, write_trace};
 pub use metrics::ms;
-pub use run::{Claimed, Expected, Node, Operation, Refused, Report, Stopped, claims, ops};
+pub use run::{Claimed, Expected, Node, Operation, Refused, Report, Solvable, Stopped, claims, ops};
 pub use schema::schema;
 pub use settings::{file_settings, settings};

@@ -5,13 +5,14 @@ mod stream;
 use crate::events::unwilling;
 use crate::metrics::{Metrics, ms};
 use ringside_core::{Content, Key, NodeId, Siblings, Time};
+use ringside_sim::challenge::Trial;
 use ringside_sim::check::expect::{expect, left};
 use ringside_sim::check::lesson::{Walked, walk_file};
 use ringside_sim::check::words;
 use ringside_sim::refusal::{Refusal, refusals};
 use ringside_sim::trace::OpKind;
 use ringside_sim::warnings::warnings;
-use ringside_sim::{Hinted, Judgement, Op, Recording, Setup, Snapshot, Verdict};
+use ringside_sim::{Hinted, Judgement, Op, Recording, ScenarioFile, Setup, Snapshot, Verdict};
 use serde::Serialize;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,6 +40,9 @@ pub struct Report {
     pub expect: Vec<Expected>,
     /// The stops of its lesson, after playing it with every task done.
     pub lesson: Vec<Stopped>,
+    /// The check of its challenge, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub challenge: Option<Solvable>,
     /// The nodes at the end.
     pub nodes: Vec<Node>,
     keys: BTreeMap<String, BTreeMap<String, Vec<Stored>>>,
@@ -113,6 +117,25 @@ pub struct Stopped {
     pub done: Option<bool>,
     /// The reason, in sentences, where it went wrong.
     pub why: String,
+}
+
+/// The check of a challenge.
+#[derive(Debug, Serialize)]
+#[non_exhaustive]
+pub struct Solvable {
+    /// The settings that its author gives as the solution; null if there is none.
+    pub solution: Option<String>,
+    /// The author's mistake, as a clause; null if there is none.
+    pub mistake: Option<String>,
+}
+
+impl Solvable {
+    /// Checks the challenge of a file; `None` without one.
+    #[must_use]
+    pub fn of(file: &ScenarioFile) -> Option<Self> {
+        let solution = file.challenge()?.solution.as_ref().map(ToString::to_string);
+        Some(Self { solution, mistake: Trial::new(file).and_then(|trial| trial.check(usize::MAX)).err() })
+    }
 }
 
 /// A rejected admin action.
@@ -220,6 +243,7 @@ impl Report {
                 .map(|result| Expected { what: result.what, holds: result.holds, why: result.why })
                 .collect(),
             lesson: walk_file(recording.file()).0.into_iter().enumerate().map(Stopped::of).collect(),
+            challenge: Solvable::of(recording.file()),
             nodes: nodes(&end),
             keys: BTreeMap::new(),
             refused: refusals(setup, recording.trace()).into_iter().map(Refused::of).collect(),
@@ -229,10 +253,13 @@ impl Report {
     }
 
     /// Whether every expectation held or, where there is none, no guaranteed property is violated; and whether its
-    /// lesson can be completed. An incomplete run is never good.
+    /// lesson can be completed and its challenge is right. An incomplete run is never good.
     #[must_use]
     pub fn is_good(&self) -> bool {
-        !self.incomplete && self.expectations_hold() && self.lesson.iter().all(Stopped::is_good)
+        !self.incomplete
+            && self.expectations_hold()
+            && self.lesson.iter().all(Stopped::is_good)
+            && self.challenge.iter().all(|it| it.mistake.is_none())
     }
 
     /// Whether every expectation held or, where there is none, no guaranteed property is violated.

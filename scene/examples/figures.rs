@@ -20,6 +20,10 @@ use std::path::{Path, PathBuf};
 /// The room in which a lesson's still is drawn. The index shows it at half that size.
 const CARD: Size = Size { width: 400.0, height: 280.0 };
 
+/// The lessons that have a second still in the recap, each with its view.
+const FURTHER: [(&str, StageView); 2] =
+    [("write-path", StageView::SEQUENCE), ("vector-clocks", StageView::VERSIONS)];
+
 fn main() -> Result<(), Box<dyn Error>> {
     let mut arguments = std::env::args().skip(1);
     let (what, folder) = (arguments.next(), arguments.next().map(PathBuf::from));
@@ -37,6 +41,11 @@ fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
         fs::write(folder.join("figures").join(format!("{name}.svg")), figure::of(&mut recording))?;
         if !recording.file().takeaways().is_empty() {
             fs::write(folder.join("figures/cards").join(format!("{name}.svg")), card(&mut recording)?)?;
+        }
+        for (_, shown) in FURTHER.iter().filter(|(lesson, _)| *lesson == name) {
+            let spot = figure::moment_for(&mut recording, *shown);
+            let file = format!("figures/cards/{name}-{}.svg", shown.name());
+            fs::write(folder.join(file), still(&recording, *shown, spot)?)?;
         }
     }
     let index = folder.join("index.html");
@@ -57,12 +66,18 @@ fn card(recording: &mut Recording) -> Result<String, String> {
         (![StageView::RING, StageView::VERSIONS].contains(&shown)).then_some((shown, spot?))
     });
     let compared = stops().find_map(|(number, spot)| file.versus_at(number).and(spot));
-    let (shown, Spot { position, at }) = own.unwrap_or((StageView::RING, compared.unwrap_or(point)));
+    let (shown, spot) = own.unwrap_or((StageView::RING, compared.unwrap_or(point)));
+    still(recording, shown, spot)
+}
+
+fn still(recording: &Recording, shown: StageView, Spot { position, at }: Spot) -> Result<String, String> {
     let (snapshot, selection) = (recording.snapshot(position), Selection::default());
     let view = View { recording, snapshot: &snapshot, position, now: at, selection: &selection };
     let mut bare = Presentation::default();
     bare.bare = true;
-    Story::of(recording).show(&view, false, |scene| figure::sized(&scene.presented(bare), shown, CARD, None))
+    let (marks, size) =
+        Story::of(recording).show(&view, false, |scene| shown.draw(&scene.presented(bare), CARD))?;
+    Ok(svg::for_both_themes(&marks, size, &recording.scenario().title))
 }
 
 /// The page with what a first visit sees in the places of its `{{names}}`.

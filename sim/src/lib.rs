@@ -42,6 +42,7 @@
 pub mod act;
 pub mod availability;
 pub mod causality;
+pub mod challenge;
 pub mod check;
 mod claim;
 pub mod explore;

@@ -19,12 +19,13 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const NOTES: &str = "\
-A lesson is played to each of its stops, with every task done.
+A lesson is played to each of its stops, with every task done. A challenge must start unsolved, and its solution
+must be right.
 
 Exit status:
   0  every scenario passed
   1  an expectation failed or, in a scenario without any, a guaranteed property is violated; a run is incomplete;
-     a lesson has a stop that is never reached or a task that fails; or --strict found a failure
+     a lesson has a stop that is never reached or a task that fails; a challenge is wrong; or --strict found a failure
   2  bad input or usage";
 
 /// Run scenarios, and check their expectations and every property

@@ -85,6 +85,18 @@ fn failures(out: &mut String, Checked { recording, report, failure, .. }: &Check
         (all, 0) => line(out, &format!("All {all} stops of the lesson passed.")),
         (all, failed) => line(out, &format!("{failed} of {all} stops of the lesson failed.")),
     }
+    match report
+        .challenge
+        .as_ref()
+        .filter(|challenge| challenge.mistake.is_none())
+        .map(|challenge| &challenge.solution)
+    {
+        Some(Some(solution)) => {
+            line(out, &format!("The challenge starts unsolved, and {solution} solves it."));
+        }
+        Some(None) => line(out, "The challenge has no solution: every choice of its settings was tried."),
+        None => {}
+    }
     let mut alarm = |label: &str, subject: &str, why: &str| {
         line(out, &format!("\n{BAD}{label}:{BAD:#} {}", escaped(subject)));
         sentences(out, why);
@@ -100,6 +112,9 @@ fn failures(out: &mut String, Checked { recording, report, failure, .. }: &Check
     }
     for expected in report.expect.iter().filter(|expected| !expected.holds) {
         alarm("Failed expectation", &expected.what, &expected.why);
+    }
+    for mistake in report.challenge.iter().filter_map(|challenge| challenge.mistake.as_ref()) {
+        alarm("Failed", "the challenge", &format!("{}.", ringside_scene::text::capital(mistake)));
     }
     for stop in failed_stops() {
         alarm("Failed stop", &markdown::plain(&stop.name), &stop.why);

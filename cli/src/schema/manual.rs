@@ -16,6 +16,7 @@ fn table(name: &str) -> String {
         "aliases" => other_spellings(&format::cluster()),
         "ring" => keys(&format::ring()),
         "callout" => keys(&format::callout()),
+        "challenge" => keys(&format::challenge()),
         "network" => keys(&format::network()),
         "requests" => actions(&format::requests()),
         "keys of requests" => keys(&format::of_requests()),

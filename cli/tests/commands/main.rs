@@ -1,6 +1,7 @@
 //! The command line as a user runs it. All commands share one test binary, which is linked once.
 
 mod authored;
+mod challenge;
 mod conventions;
 mod find;
 mod gif;

@@ -24,6 +24,9 @@ impl Report {
         object.serialize_entry("claims", &self.claims)?;
         object.serialize_entry("expect", &self.expect)?;
         object.serialize_entry("lesson", &self.lesson)?;
+        if let Some(challenge) = &self.challenge {
+            object.serialize_entry("challenge", challenge)?;
+        }
         object.serialize_entry("nodes", &self.nodes)?;
         object.serialize_entry("keys", &Keys(recording))?;
         object.serialize_entry("refused", &self.refused)?;

@@ -301,7 +301,13 @@ pub(crate) fn timestamp(recording: &Recording, write: &Op) -> Option<String> {
     let others = near.filter_map(|op| Some(order.timestamp(op)?.as_micros())).filter(|other| *other != own);
     let is_enough = |unit: &u64| others.clone().all(|other| other / unit != own / unit);
     let unit = [1_000, 100, 10].into_iter().find(is_enough).unwrap_or(1);
-    Some(Time::from_micros(own / unit * unit).to_string())
+    let micros = own / unit * unit;
+    if unit == 1_000 || micros < 1_000_000 {
+        return Some(Time::from_micros(micros).to_string());
+    }
+    // In seconds, a time shows no fraction of a millisecond.
+    let millis = format!("{}.{:03}", micros / 1_000, micros % 1_000);
+    Some(format!("{} ms", millis.trim_end_matches('0').trim_end_matches('.')))
 }
 
 /// A request's own level, such as `W = one`; `None` if the cluster's applies.

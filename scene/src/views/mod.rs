@@ -242,7 +242,12 @@ impl StageView {
         }
         let room = at_least_a_speck(room);
         let times = |width: f64, height: f64| (room.width / width).min(room.height / height);
-        let least = if is_narrow(room) { times(360.0, 330.0) } else { times(620.0, 330.0) };
+        let least = match is_narrow(room) {
+            // Scaled down to such a height, the usual layout would be illegible.
+            true if self.0.has_low_layout && room.height < 260.0 => times(360.0, LOW.height),
+            true => times(360.0, 330.0),
+            false => times(620.0, 330.0),
+        };
         let scale = least.clamp(0.01, slide_scale(room));
         (
             Size { width: room.width / scale, height: room.height / scale },

@@ -60,7 +60,7 @@ const LABELS: &[&str] = &[
 
 /// The labels of a player's controls, by the part of the player that has them.
 #[rustfmt::skip]
-const CONTROLS: [(&str, &[&str]); 5] = [
+const CONTROLS: [(&str, &[&str]); 6] = [
     ("transport", &["Play", "Pause", "Step back", "Step forward", "Timeline", "Open in Ringside"]),
     ("sliders", &["Quorum"]),
     ("full", &[
@@ -72,6 +72,11 @@ const CONTROLS: [(&str, &[&str]); 5] = [
         "Lesson", "This step", "1 step", "{n} steps", "Step {n} of {count}", "Back", "Next", "Skip", "Start again", "Right.",
         "Not quite. The answer is “{answer}”.", "Your turn:", "Done.", "Do it for me", "Virtual nodes", "Select {name}",
         "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.",
+    ]),
+    ("challenge", &[
+        "Challenge", "Requirements", "met", "not met", "Watch", "Your settings", "Sloppy quorum", "Conflicts", "Keep siblings",
+        "Last write wins", "Read repair", "Off", "After the answer", "Before the answer", "It cannot be done", "Show a solution",
+        "All requirements are met.", "Not quite: it can be done.", "Right: it cannot be done.", "There is no solution.",
     ]),
 ];
 

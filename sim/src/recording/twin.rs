@@ -103,6 +103,10 @@ impl Twin {
         &self.run
     }
 
+    pub(crate) fn into_run(self) -> Recording {
+        self.run
+    }
+
     /// Runs on to the end, within the same limit of events. Returns whether it got there.
     pub fn finish(&mut self) -> bool {
         self.run.run(self.limit.saturating_sub(self.run.len()))
@@ -148,10 +152,11 @@ impl Twin {
     fn restarted(original: &Recording, versus: &Versus, max_events: u64) -> Self {
         let setup = versus.restarts_from().unwrap_or(original.setup());
         let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
-        let expectations = original.scenario().expectations.clone();
+        let (title, expectations) =
+            (original.scenario().title.clone(), original.scenario().expectations.clone());
         let file = &original.file;
         let file = versus.ring().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring.clone()));
-        let stepless = file.with_scenario(Scenario { setup, expectations, ..Scenario::default() });
+        let stepless = file.with_scenario(Scenario { title, setup, expectations, ..Scenario::default() });
         let mut run = Recording::open(stepless.with_look(file.look().clone()), Vec::new());
         if original.head.remembers_messages() {
             run.head.remember_messages();

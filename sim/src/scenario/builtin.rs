@@ -25,6 +25,10 @@ const NEWER: &[(&str, &str)] = scenarios![
     "compare-and-set",
     "cart-item-returns",
     "five-nodes",
+    "design-cart",
+    "design-account",
+    "design-catalogue",
+    "design-partition",
 ];
 
 /// The name and the file of each built-in scenario that [`Scenario::parse`](super::Scenario::parse) reads.

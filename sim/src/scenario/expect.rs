@@ -4,6 +4,7 @@ use super::action::{self, Scope};
 use super::read::{Item, Read, Table};
 use super::text::{listed, meant, quoted, same_word};
 use super::{Expectation, Expected, format};
+use crate::challenge::Challenge;
 use crate::claim::{Claim, Verdict};
 use crate::trace::{Hinted, OpOutcome};
 use crate::vocabulary::names;
@@ -36,6 +37,27 @@ pub(super) fn untimed(item: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     expected(&table, &keys, known)
 }
 
+/// Reads the need of a challenge. It may name several requests, and its property holds unless it says otherwise.
+pub(super) fn of_need(table: &Table<'_>, known: &Scope<'_>) -> Read<Vec<Expectation>> {
+    const WANTED: &str = "an operation's id, or a list of 1 to 12";
+    let keys = names(&format::expectation());
+    let (subject, at) = (subject(table, &keys)?, table.get("at").map(|item| item.time()).transpose()?);
+    let all = match subject.name() {
+        "op" if !subject.is_text() => {
+            let ops = subject.list(WANTED)?;
+            if !(1..=Challenge::MAX_NEEDS).contains(&ops.len()) {
+                return Err(subject.error(format_args!("\"op\" must be {WANTED}")));
+            }
+            ops.iter().map(|op| operation(table, op, known)).collect::<Read<_>>()?
+        }
+        "claim" if table.get("verdict").is_none() => {
+            vec![Expected::Claim { claim: property(&subject)?, verdict: Verdict::Holds }]
+        }
+        _ => vec![expected(table, &keys, known)?],
+    };
+    Ok(all.into_iter().map(|what| Expectation { at, what }).collect())
+}
+
 /// Reads what is expected from a table that may have these keys.
 fn expected(table: &Table<'_>, keys: &[&'static str], known: &Scope<'_>) -> Read<Expected> {
     let subject = subject(table, keys)?;
@@ -60,8 +82,8 @@ fn subject<'t>(table: &Table<'t>, keys: &[&'static str]) -> Read<Item<'t>> {
         [first, second, ..] => {
             let (first, name) = (first.name(), second.name());
             return Err(second.error(format_args!(
-                "an expectation has one subject, and this one has both \"{first}\" and \"{name}\": give each an \
-                 [[expect]] of its own"
+                "an expectation has one subject, and this one has both \"{first}\" and \"{name}\": give each a \
+                 table of its own"
             )));
         }
     };
@@ -124,6 +146,11 @@ fn hinted(item: &Item<'_>, known: &Scope<'_>) -> Read<Vec<Hinted>> {
 }
 
 fn claim(table: &Table<'_>, subject: &Item<'_>) -> Read<Expected> {
+    let (claim, verdicts) = (property(subject)?, Verdict::ALL.map(|verdict| (verdict.name(), verdict)));
+    Ok(Expected::Claim { claim, verdict: table.need("verdict", "\"holds\"")?.choice(&verdicts)? })
+}
+
+fn property(subject: &Item<'_>) -> Read<Claim> {
     let text = subject.string("a property, such as \"linearizable\"")?;
     let Some(claim) = Claim::ALL.into_iter().find(|claim| same_word(text, claim.name())) else {
         let names = || Claim::ALL.into_iter().map(Claim::name);
@@ -132,9 +159,7 @@ fn claim(table: &Table<'_>, subject: &Item<'_>) -> Read<Expected> {
         return Err(subject
             .error(format_args!("there is no property {}; the properties are {all}{hint}", quoted(text))));
     };
-    let verdicts = Verdict::ALL.map(|verdict| (verdict.name(), verdict));
-    let verdict = table.need("verdict", "\"holds\"")?.choice(&verdicts)?;
-    Ok(Expected::Claim { claim, verdict })
+    Ok(claim)
 }
 
 fn stored(table: &Table<'_>, subject: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {

@@ -6,8 +6,8 @@ use super::read::{Item, Read, Table, grouped, mistake};
 use super::step::{self, MAX_STEPS, Steps};
 use super::text::quoted;
 use super::{
-    Expectation, Extras, Scenario, ScenarioError, ScenarioFile, cluster, expect, format, lesson, look,
-    network, ring, source, typing,
+    Expectation, Extras, Scenario, ScenarioError, ScenarioFile, challenge, cluster, expect, format, lesson,
+    look, network, ring, source, typing,
 };
 use crate::recording::check_value;
 use crate::setup::Setup;
@@ -114,7 +114,7 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
     }
     let until = document.get("until").map(|item| item.span()).transpose()?;
     let (title, about) = (string("title")?, string("about")?);
-    let (steps, written, expectations, lesson) = {
+    let (steps, written, expectations, needs, lesson) = {
         let nodes = Nodes::new(&setup, &extras.ring);
         let Steps { all, written, mut ops } =
             step::steps(&tables(document, "step", MAX_STEPS)?, &setup, &nodes)?;
@@ -122,8 +122,9 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
         let items = tables(document, "expect", expect::MAX_EXPECTATIONS)?;
         let expectations = items.iter().map(|item| expect::expectation(item, &known));
         let expectations = expectations.collect::<Read<Vec<Expectation>>>()?;
+        let needs = document.get("challenge").map(|item| challenge::needs(&item, &known)).transpose()?;
         let lesson = raw_lesson.as_ref().map(|raw| raw.read(&nodes, &mut ops)).transpose()?;
-        (all, written, expectations, lesson)
+        (all, written, expectations, needs, lesson)
     };
     if let Some(raw) = &raw_lesson {
         let cluster = Scenario { setup: setup.clone(), ..Scenario::default() };
@@ -131,6 +132,10 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
     }
     let scenario = Scenario { title, about, setup, until, steps, expectations, lesson };
     extras.look = look::read(document, &scenario, &extras)?;
+    if let Some((item, needs)) = document.get("challenge").zip(needs) {
+        extras.challenge =
+            Some(challenge::read(&item, needs, &ScenarioFile::new(scenario.clone(), extras.clone()))?);
+    }
     Ok((ScenarioFile::new(scenario, extras), written))
 }
 

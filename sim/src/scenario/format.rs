@@ -4,6 +4,7 @@ mod actions;
 
 pub use actions::*;
 
+use crate::challenge::Tunable;
 use crate::claim::{Claim, Verdict};
 use crate::lesson::Lesson;
 use crate::look::Side;
@@ -82,6 +83,13 @@ pub fn file() -> Vec<Key> {
             "",
             "Where playing pauses, what is asked there, and what the visitor does.",
         ),
+        Key::new(
+            "challenge",
+            Shape::Table(challenge),
+            "",
+            "Requirements, and the settings with which a reader meets them.",
+        )
+        .see("challenges"),
         Key::new("callout", Shape::List(&Shape::Table(callout)), "[]", "Your own notes in the picture.")
             .see("callouts"),
         Key::new(
@@ -372,6 +380,33 @@ pub fn lesson() -> Vec<Key> {
         ),
         Key::new("stop", Shape::List(&Shape::Table(stop)), "[]", "Where playing pauses."),
     ]
+}
+
+/// The keys of `[challenge]`.
+#[must_use]
+pub fn challenge() -> Vec<Key> {
+    const TUNE: Shape = Shape::List(&Shape::Words(|| Tunable::ALL.map(Tunable::name).to_vec()));
+    vec![
+        Key::new("tune", TUNE, "[\"r\", \"w\"]", "The settings that the reader may change."),
+        Key::new(
+            "solution",
+            Shape::Text,
+            "\"r=2 w=2\"",
+            "Changes that meet every need, as for `versus`; or `\"none\"`.",
+        ),
+        Key::new("because", Shape::Text, "\"The quorums overlap.\"", "Why that works, and what it costs."),
+        Key::new("need", Shape::List(&Shape::Table(need)), "[]", "The requirements, 1 to 12."),
+    ]
+}
+
+/// The keys of a challenge's need.
+#[must_use]
+pub fn need() -> Vec<Key> {
+    const OPS: Shape = Shape::Any(&[OP, Shape::List(&OP)]);
+    let text =
+        Key::new("text", Shape::Text, "\"No get is stale\"", "What the reader sees, at most 200 bytes.");
+    let widened = |key: Key| if key.name == "op" { Key { shape: OPS, ..key } } else { key };
+    [text].into_iter().chain(expectation().into_iter().map(widened)).collect()
 }
 
 /// The names of the views that a stop can ask for.

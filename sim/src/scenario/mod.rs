@@ -2,6 +2,7 @@
 
 mod action;
 pub mod builtin;
+mod challenge;
 mod cluster;
 mod expect;
 mod fault;

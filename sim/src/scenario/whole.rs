@@ -1,6 +1,7 @@
 //! [`ScenarioFile`]: a [`Scenario`], whose public fields cannot grow, plus all settings that it has no field for.
 
 use super::{Scenario, When};
+use crate::challenge::Challenge;
 use crate::lesson::Lesson;
 use crate::look::{Look, Words};
 use crate::setup::Setup;
@@ -44,6 +45,7 @@ pub(crate) struct Extras {
     pub(crate) filler: u32,
     pub(crate) lesson: LessonExtras,
     pub(crate) look: Look,
+    pub(crate) challenge: Option<Challenge>,
 }
 
 impl Extras {
@@ -85,6 +87,7 @@ impl ScenarioFile {
             (extras.data, extras.filler) = (Vec::new(), 0);
         }
         extras.lesson.fit(scenario.lesson.as_ref());
+        extras.challenge.take_if(|challenge| !challenge.fits(&scenario));
         extras.look = std::mem::take(&mut extras.look).fitted(&scenario, &extras);
         Self { scenario: Arc::new(scenario), extras: Arc::new(extras) }
     }
@@ -123,6 +126,12 @@ impl ScenarioFile {
     #[must_use]
     pub fn look(&self) -> &Look {
         &self.extras.look
+    }
+
+    /// Its design challenge.
+    #[must_use]
+    pub fn challenge(&self) -> Option<&Challenge> {
+        self.extras.challenge.as_ref()
     }
 
     /// A copy with other words.
@@ -164,7 +173,7 @@ impl ScenarioFile {
     }
 
     /// A copy with a changed scenario. Tokens that were chosen for a node are dropped if the node is gone, or if the
-    /// partitioning now decides them. The data is dropped if no node can hold it.
+    /// partitioning now decides them. The data is dropped if no node can hold it, and the challenge if it no longer fits.
     #[must_use]
     pub fn edited(&self, edit: impl FnOnce(&mut Scenario)) -> Self {
         let mut scenario = self.scenario().clone();
@@ -204,7 +213,7 @@ impl ScenarioFile {
 
     /// The scenario, if it represents the whole file; otherwise the first setting that it lacks.
     pub(crate) fn into_scenario(self) -> Result<Scenario, &'static str> {
-        let Extras { ring, data, filler, lesson, look } = &*self.extras;
+        let Extras { ring, data, filler, lesson, look, challenge } = &*self.extras;
         let newer = [
             (ring.size().is_some(), "[ring]"),
             (ring.vnodes().next().is_some(), "\"vnodes\" per node"),
@@ -215,6 +224,7 @@ impl ScenarioFile {
             (!lesson.takeaways.is_empty(), "\"takeaways\""),
             (!lesson.views.is_empty(), "a stop with \"view\""),
             (!lesson.versus.is_empty(), "a stop with \"versus\""),
+            (challenge.is_some(), "[challenge]"),
             (*look != Look::default(), "callouts, words, colours or a language"),
             (self.scenario.steps.iter().any(|step| step.when.pause().is_some()), "a step without a time"),
         ];

@@ -5,6 +5,7 @@
 
 use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
+use crate::challenge::{Challenge, Design, Need, Tunable};
 use crate::lesson::Lesson;
 use crate::look::{Callout, Ground, Look, Side, Target, Words, check_lang};
 use crate::recording::{check_key, check_value};
@@ -28,6 +29,7 @@ enum Setting {
     Salt(u64),
     Thousandths,
     Look(Addition),
+    Challenge(Challenge),
 }
 
 /// A part of a [`Look`].
@@ -56,6 +58,15 @@ variants! {
         10 => Salt(salt),
         11 => Thousandths,
         12 => Look(addition),
+        13 => Challenge(challenge),
+    }
+    Tunable {
+        0 => N,
+        1 => R,
+        2 => W,
+        3 => Quorum,
+        4 => Versions,
+        5 => ReadRepair,
     }
     Addition {
         0 => Lang(tag),
@@ -82,11 +93,14 @@ variants! {
 
 fields! {
     Callout { target, text, from, until, side }
+    Challenge { tune, solution, because, needs }
+    Need { text, expectations }
+    Design { values }
 }
 
 impl Code for Extras {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { ring, data, filler, lesson, look } = self;
+        let Self { ring, data, filler, lesson, look, challenge } = self;
         let mut add = |setting: Setting| setting.write(out);
         ring.size().into_iter().for_each(|size| add(Setting::Size(size)));
         ring.tokens().for_each(|(node, position)| add(Setting::Token(node.to_owned(), position)));
@@ -100,7 +114,8 @@ impl Code for Extras {
         lesson.views.iter().for_each(|(stop, name)| add(Setting::View(*stop, (*name).to_owned())));
         lesson.versus.iter().for_each(|(stop, settings)| add(Setting::Versus(*stop, settings.clone())));
         (ring.unit() > 1).then_some(Setting::Thousandths).into_iter().for_each(&mut add);
-        look.additions().into_iter().map(Setting::Look).for_each(add);
+        look.additions().into_iter().map(Setting::Look).for_each(&mut add);
+        challenge.iter().cloned().map(Setting::Challenge).for_each(add);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
@@ -115,7 +130,7 @@ impl Code for Extras {
 impl Extras {
     /// Adds a setting, within the limits of scenario files.
     fn with(self, setting: Setting) -> Result<Self, String> {
-        let Self { ring, mut data, mut filler, mut lesson, mut look } = self;
+        let Self { ring, mut data, mut filler, mut lesson, mut look, mut challenge } = self;
         let ring = match setting {
             Setting::Size(size) => ring.with_size(size),
             Setting::Token(node, position) => ring.with_token(&node, position),
@@ -153,6 +168,10 @@ impl Extras {
                 look.add(addition)?;
                 Ok(ring)
             }
+            Setting::Challenge(given) => {
+                challenge = Some(given);
+                Ok(ring)
+            }
             Setting::Takeaway(text) => {
                 if lesson.takeaways.len() >= LessonExtras::MAX_TAKEAWAYS {
                     return Err("a lesson has at most 5 takeaways".to_owned());
@@ -170,7 +189,7 @@ impl Extras {
                 Ok(ring)
             }
         };
-        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, filler, lesson, look })
+        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, filler, lesson, look, challenge })
     }
 }
 

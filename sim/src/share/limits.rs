@@ -7,7 +7,9 @@ use crate::delay::{Delay, Delays};
 use crate::lesson::{Lesson, Question, Stop, Task, Way};
 use crate::names::MAX_NAME;
 use crate::recording::{Placed, check_key, check_value};
-use crate::scenario::{Expected, MAX_COUNT, MAX_EXPECTATIONS, MAX_FACTOR, MAX_STEPS, Scenario, Step, When};
+use crate::scenario::{
+    Expected, Extras, MAX_COUNT, MAX_EXPECTATIONS, MAX_FACTOR, MAX_STEPS, Scenario, Step, When,
+};
 use crate::setup::{Ratio, Setup};
 use crate::spelling::value::{MAX_SETTING, MAX_SPAN};
 use crate::workload;
@@ -62,6 +64,13 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
     let mut expected = scenario.expectations.iter();
     expected.try_for_each(|expectation| check_expected(&expectation.what, &scenario.setup, &known))?;
     scenario.lesson.as_ref().map_or(Ok(()), |lesson| check_lesson(lesson, &scenario.setup, &known))
+}
+
+pub(super) fn check_challenge(extras: &Extras, scenario: &Scenario) -> Result<(), Damaged> {
+    within(
+        extras.challenge.iter().all(|challenge| challenge.fits(scenario)),
+        "the challenge does not fit the scenario",
+    )
 }
 
 fn check_lesson(lesson: &Lesson, setup: &Setup, known: &dyn Fn(&str) -> bool) -> Result<(), Damaged> {
@@ -295,7 +304,11 @@ fn check_operation(operation: &Operation) -> Result<(), Damaged> {
     operation.kind.value().map_or(Ok(()), |value| check_value(value.as_str()).map_err(Damaged))
 }
 
-fn check_expected(what: &Expected, setup: &Setup, known: &dyn Fn(&str) -> bool) -> Result<(), Damaged> {
+pub(crate) fn check_expected(
+    what: &Expected,
+    setup: &Setup,
+    known: &dyn Fn(&str) -> bool,
+) -> Result<(), Damaged> {
     match what {
         Expected::Operation { id, replies, hinted, .. } => {
             within(known(id), "an expectation is about an operation that does not exist")?;

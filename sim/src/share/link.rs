@@ -189,7 +189,9 @@ impl FileLink {
         let (name, scenario) = (self.name.clone(), self.file.scenario());
         let changed = name
             .as_deref()
-            .zip(base.filter(|base| base.extras.lesson == self.file.extras.lesson))
+            .zip(base.filter(|base| {
+                base.extras.lesson == self.file.extras.lesson && base.challenge() == self.file.challenge()
+            }))
             .and_then(|(name, base)| Changed::between(name, base.scenario(), scenario));
         let what = match (changed, &scenario.lesson) {
             (Some(changed), _) => What::Changed(changed),
@@ -199,7 +201,7 @@ impl FileLink {
         let (mut bytes, mut extras) = (Vec::new(), Extras::clone(&self.file.extras));
         if matches!(what, What::Changed(_)) {
             // Like the lesson itself, these come from the built-in file, where they may be reworded.
-            extras.lesson = LessonExtras::default();
+            (extras.lesson, extras.challenge) = (LessonExtras::default(), None);
         }
         LinkBytes { what, acts: self.acts.clone(), place: self.place, view: self.view, extras }
             .write(&mut bytes);
@@ -232,11 +234,14 @@ impl FileLink {
                     }
                 });
                 extras.lesson = base.as_ref().map(|file| file.extras.lesson.clone()).unwrap_or_default();
+                extras.challenge = base.as_ref().and_then(|file| file.challenge().cloned());
                 let base = base.map(|file| file.scenario().clone());
                 (Some(changed.name.clone()), changed.apply(base)?)
             }
         };
-        limits::check(&scenario).map_err(invalid)?;
+        limits::check(&scenario)
+            .and_then(|()| limits::check_challenge(&extras, &scenario))
+            .map_err(invalid)?;
         limits::check_acts(&acts, &scenario)
             .map_err(|error| LinkError(format!("it is damaged, or not made by Ringside ({error})")))?;
         if extras.preloads() && !scenario.setup.has_replicas() {

@@ -13,6 +13,8 @@ pub mod link;
 mod settings;
 mod types;
 
+pub(crate) use limits::check_expected;
+
 use crate::check::Judged;
 use crate::lesson::Lesson;
 use crate::recording::Placed;
@@ -76,6 +78,7 @@ impl ScenarioFile {
         let ((scenario, lesson), extras) = read::<((Scenario, Option<Lesson>), Extras)>(bytes)?;
         let scenario = Scenario { lesson, ..scenario };
         limits::check(&scenario)?;
+        limits::check_challenge(&extras, &scenario)?;
         Ok(Self::new(scenario, extras))
     }
 }

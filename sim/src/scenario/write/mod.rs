@@ -3,6 +3,7 @@
 //! Every type is destructured field by field and variant by variant, so the compiler points here when the format grows.
 
 mod act;
+mod challenge;
 mod cluster;
 mod extras;
 mod lesson;
@@ -58,6 +59,9 @@ impl ScenarioFile {
         }
         if let Some(lesson) = lesson {
             lesson::write(&mut out, &mut writer, lesson, self);
+        }
+        if let Some(challenge) = self.challenge() {
+            challenge::write(&mut out, &writer, challenge);
         }
         look::write(&mut out, self);
         out

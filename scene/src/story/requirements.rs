@@ -1,0 +1,170 @@
+//! The requirements of a challenge in words: why each is met or not, and where it fails.
+
+use super::violation::Violation;
+use crate::facts::answer::{self, Failure, Flaw, Reply};
+use crate::facts::cause::Staleness;
+use crate::facts::writes::{Defeat, newest};
+use crate::narration::wording;
+use crate::{Selection, View, text};
+use ringside_core::Versions;
+use ringside_sim::challenge::{Attempt, Challenge, Need, Standing};
+use ringside_sim::{Claim, Expected, Op, OpOutcome, Recording, Verdict};
+use std::ops::RangeInclusive;
+
+/// A requirement, under the reader's settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Requirement {
+    /// The author's text, in inline Markdown.
+    pub text: String,
+    /// Whether it is met.
+    pub is_met: bool,
+    /// Why, as plain text.
+    pub why: String,
+    /// The positions that lead up to its failure; `None` if the run shows none.
+    pub failure: Option<RangeInclusive<u64>>,
+}
+
+impl Requirement {
+    /// All requirements of a challenge, as an attempt meets them.
+    #[must_use]
+    pub fn all(challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
+        let run = &attempt.run;
+        let of = |(need, standing): (&Need, &Standing)| {
+            let (why, failure) = match standing {
+                Standing::Guaranteed(claim, why) => {
+                    (format!("Guaranteed{}: {why}.", conditions(*claim, run)), None)
+                }
+                // The checker counts no write as lost that a later one has overwritten, but a reader may.
+                Standing::NotGuaranteed(why) if run.setup().config.versions == Versions::LastWriteWins => {
+                    (format!("Not guaranteed: {why}."), None)
+                }
+                Standing::NotGuaranteed(why) => {
+                    (format!("Held in this story, but is not guaranteed: {why}."), None)
+                }
+                Standing::Failed { expected, position, why } => {
+                    let (own, positions) = failure(run, expected, *position);
+                    (own.unwrap_or_else(|| why.clone()), positions)
+                }
+                Standing::Held | _ => ("Held in this story.".to_owned(), None),
+            };
+            Self { text: need.text.clone(), is_met: standing.is_met(), why, failure }
+        };
+        challenge.needs.iter().zip(&attempt.needs).map(of).collect()
+    }
+}
+
+/// The faults that void the guarantee of a property, whether or not the story has them.
+fn conditions(claim: Claim, run: &Recording) -> String {
+    let faults: &[&str] = match claim {
+        Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable => {
+            &["a disk is lost", "the ring changes"]
+        }
+        Claim::NoLostWrites | Claim::NoResurrection => &["a disk is lost", "a hint expires"],
+        Claim::CausalSiblings
+        | Claim::UniqueDots
+        | Claim::HintConservation
+        | Claim::RingAgreement
+        | Claim::Convergence => return String::new(),
+    };
+    if run.setup().config.versions == Versions::LastWriteWins {
+        return format!(" unless {}, or a clock is wrong", faults.join(", "));
+    }
+    format!(" unless {}", faults.join(" or "))
+}
+
+/// The positions up to `end`, from before the first request that has a part in it, or else from before the last action.
+fn lead_up(run: &Recording, first: Option<&Op>, end: u64) -> RangeInclusive<u64> {
+    let action = || run.trace().acts.iter().copied().rfind(|position| *position <= end);
+    first.map(|op| op.start_at).or_else(action).unwrap_or(0).min(end).saturating_sub(1)..=end
+}
+
+fn ending_at(run: &Recording, position: u64) -> Option<&Op> {
+    run.trace().requests().iter().find(|op| op.end.as_ref().is_some_and(|end| end.position == position))
+}
+
+/// A sentence about a failed expectation, if there is a plainer one than the checker's, and the positions that show it.
+fn failure(
+    run: &Recording,
+    expected: &Expected,
+    checked: u64,
+) -> (Option<String>, Option<RangeInclusive<u64>>) {
+    match expected {
+        Expected::Operation { id, .. } => {
+            let Some(op) = run.trace().op_named(id) else { return (None, None) };
+            let Some(end) = op.end_by(checked) else { return (None, Some(lead_up(run, Some(op), checked))) };
+            (
+                look(run, end.position, |view| of_request(view, op, expected)),
+                Some(lead_up(run, Some(op), end.position)),
+            )
+        }
+        Expected::Claim { claim, verdict: Verdict::Holds } => {
+            match Violation::find(run, &[*claim], checked) {
+                Some(found) => {
+                    let own = look(run, found.position, |view| of_violation(view, &found));
+                    let first = found.judgement.ops.first().and_then(|id| run.trace().op_named(id));
+                    (own.or(Some(found.judgement.why)), Some(lead_up(run, first, found.position)))
+                }
+                // With nothing to check, the checker says why.
+                None => (run.judge(checked).into_iter().find(|it| it.claim == *claim).map(|it| it.why), None),
+            }
+        }
+        Expected::Claim { .. } => (None, None),
+        Expected::Stored { .. } | Expected::Hints(_) => (None, Some(lead_up(run, None, checked))),
+    }
+}
+
+fn look<T>(recording: &Recording, position: u64, look: impl FnOnce(&View<'_>) -> T) -> T {
+    let (snapshot, selection) = (&recording.snapshot(position), &Selection::default());
+    look(&View { recording, snapshot, position, now: recording.trace().time_of(position), selection })
+}
+
+/// Such as `Bob's put`.
+fn whose(op: &Op) -> String {
+    format!("{}'s {}", text::client_first(&op.client), op.kind.name())
+}
+
+fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
+    let Expected::Operation { outcome, values, replies, .. } = expected else { return None };
+    if let Some(failure) = Failure::of(view.trace(), op) {
+        let did = if Flaw::of(view.recording, op) == Some(Flaw::TimedOut) { "timed out" } else { "failed" };
+        let is_unwanted = outcome.is_none_or(|outcome| outcome == OpOutcome::Ok);
+        return is_unwanted.then(|| format!("{} {did}: {}.", whose(op), failure.clause(view, op, true)));
+    }
+    match (Reply::of(op)?, outcome.unwrap_or(OpOutcome::Ok), values, replies) {
+        (Reply::Found(found), OpOutcome::Ok, Some(wanted), None) => {
+            let wanted = text::list(wanted.iter().map(|value| text::value(view.trace(), value)).collect());
+            Some(format!("{} returned {}, not {wanted}.", whose(op), wording::values(view.trace(), &found)))
+        }
+        (_, OpOutcome::Ok, None, Some(_)) => {
+            Some(format!("{} waited for {}.", whose(op), text::nodes(view, &op.end.as_ref()?.replies)))
+        }
+        _ => None,
+    }
+}
+
+fn of_violation(view: &View<'_>, Violation { judgement, position }: &Violation) -> Option<String> {
+    let (run, trace) = (view.recording, view.trace());
+    if judgement.claim == Claim::NoLostWrites {
+        let lost = trace.op_named(judgement.ops.first()?)?;
+        let kept = newest(view.snapshot, &lost.key);
+        let winner = kept.versions().first().and_then(|version| trace.op(version.request));
+        let cause = winner.and_then(|winner| {
+            Some(Staleness::Outranked(winner, Defeat::undeserved(&run.write_order(), lost, winner)?))
+        });
+        return Some(format!("{} was acknowledged, and then lost{}.", whose(lost), because(view, cause)));
+    }
+    let get = ending_at(run, *position).filter(|op| judgement.ops.contains(&op.id))?;
+    let (Reply::Found(found), Flaw::Stale) = (Reply::of(get)?, Flaw::of(run, get)?) else { return None };
+    let cause = answer::missed(run, get).first().and_then(|write| Staleness::of(view, write, get));
+    Some(format!(
+        "{} returned {}, which is stale{}.",
+        whose(get),
+        wording::values(trace, &found),
+        because(view, cause)
+    ))
+}
+
+fn because(view: &View<'_>, cause: Option<Staleness<'_>>) -> String {
+    cause.map(|cause| format!(": {}", cause.clause(view))).unwrap_or_default()
+}
