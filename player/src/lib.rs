@@ -7,6 +7,7 @@ mod actions;
 mod animation;
 mod answers;
 mod branches;
+mod challenge;
 mod client_groups;
 pub mod clock;
 mod compared;
@@ -37,6 +38,7 @@ mod verdicts;
 
 pub use animation::{Animation, Frame};
 pub use answers::{Answer, Answers};
+pub use challenge::{ChallengeState, Control};
 pub use lesson_step::{LessonStep, TaskState};
 pub use run::{Branch, Fork, label};
 pub use sender::Via;
@@ -74,6 +76,7 @@ pub struct Session {
     remedy: Option<String>,
     /// The way back from hashed rings: see [`Session::placed_ring`].
     placed: Option<ScenarioFile>,
+    challenge: Option<challenge::Trying>,
 }
 
 /// A visitor's request.
@@ -111,7 +114,12 @@ impl Session {
 
     /// Opens a whole file at its beginning, with these manual actions.
     pub fn open(file: ScenarioFile, acts: Vec<Placed>) -> Self {
-        Self::of(Run::new(file, acts, false))
+        let mut session = Self::of(Run::new(file, acts, false));
+        if let Some(Err(why)) = session.opened_file().challenge().is_some().then(|| session.begin_challenge())
+        {
+            session.warn(&format!("The challenge cannot begin: {why}."));
+        }
+        session
     }
 
     fn of(run: Run) -> Self {
@@ -125,6 +133,7 @@ impl Session {
             stop_comparison: StopComparison::default(),
             remedy: None,
             placed: None,
+            challenge: None,
         }
     }
 

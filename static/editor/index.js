@@ -3,6 +3,7 @@
 // The text decides everything but the moment. That also follows the cursor and the player, and enters the fence when it
 // is copied or exported.
 
+import { choosesMoments } from "../embed/attributes.js";
 import { fetched, messageOf, textOf } from "../embed/files.js";
 import { make } from "../embed/markup.js";
 import { isDark } from "../embed/surroundings.js";
@@ -241,7 +242,7 @@ class Editor {
     signal.throwIfAborted();
     const [text, { view, controls, room }] = [this.#field.text(), this.#parts];
     const ownMoment = `${optionIn(text, "at")} ${optionIn(text, "step")}`;
-    if (ownMoment !== this.#ownMoment || optionIn(text, "controls") === "lesson") {
+    if (ownMoment !== this.#ownMoment || choosesMoments(optionIn(text, "controls"))) {
       this.#step = undefined;
       this.#setMoment(undefined);
     }

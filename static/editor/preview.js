@@ -1,5 +1,6 @@
 // The picture beside the text: the player that a reader of the fence gets. A new one replaces the last only once it is drawn.
 
+import { choosesMoments } from "../embed/attributes.js";
 import { define } from "../embed/element.js";
 import { playerFor } from "../embed/fences.js";
 import { open } from "../embed/live.js";
@@ -43,8 +44,8 @@ export class Preview {
     }
     player.className = "";
     for (const other of [...this.#room.children]) if (other !== player) other.remove();
-    // A lesson has its stops, and what a reader does to the run is not in the fence.
-    let isOwn = player.getAttribute("controls") !== "lesson";
+    // What a reader does to the run is not in the fence.
+    let isOwn = !choosesMoments(player.getAttribute("controls"));
     player.addEventListener("change", () => {
       isOwn = false;
     });

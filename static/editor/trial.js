@@ -1,6 +1,6 @@
 // Tries a fence out as a player would open it, without a DOM. A worker does this, so that typing goes on meanwhile.
 
-import { mistakeIn } from "../embed/attributes.js";
+import { choosesMoments, mistakeIn } from "../embed/attributes.js";
 import { AttributeError, applying, begin, viewFor } from "../embed/begin.js";
 import { fenceOptions } from "../embed/fences.js";
 import { messageOf } from "../embed/files.js";
@@ -15,6 +15,8 @@ const HEAVY = 120;
  * @param {EditorCluster} cluster
  */
 function advice(cluster) {
+  const mistake = cluster.challengeMistake();
+  if (mistake) return `The challenge is wrong: ${mistake}.`;
   const refused = cluster.isLarge() ? undefined : cluster.ops().find(({ via, error }) => error?.endsWith(`node ${via} is down`));
   return refused && `The ${refused.kind} went to ${refused.via}, which is down. To ask another node, give it via = "NODE".`;
 }
@@ -44,8 +46,7 @@ export async function attempt(code, { text, at: kept, step, room: [width, height
     const open = () => /** @type {EditorCluster} */ (code.Cluster.open(builtIn ? `#s=${builtIn}` : text, seed));
     cluster = builtIn ? applying("scenario", open) : open();
     pause();
-    // A lesson goes from stop to stop.
-    const hasSteps = step !== undefined && !builtIn && named("controls")?.value !== "lesson";
+    const hasSteps = step !== undefined && !builtIn && !choosesMoments(named("controls")?.value);
     const at = (hasSteps && cluster.stepMoment(text, step)) || kept;
     since = performance.now();
     const attribute = (/** @type {string} */ name) => (name === "at" && at) || named(name)?.value;

@@ -7,10 +7,16 @@ export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "capt
 export const FLAGS = ["autoplay", "bare", "heading"];
 
 export const CHOICES = new Map([
-  ["controls", ["transport", "full", "sliders", "lesson", "none"]],
+  ["controls", ["transport", "full", "sliders", "lesson", "challenge", "none"]],
   ["theme", ["auto", "light", "dark"]],
   ["palette", ["wong", "tol"]],
 ]);
+
+/**
+ * Whether a player with these controls chooses its moments itself: a lesson's stops, or where a challenge fails.
+ * @param {string | null | undefined} controls
+ */
+export const choosesMoments = (controls) => controls === "lesson" || controls === "challenge";
 
 /**
  * What is wrong with a value. An empty value stands for the default.

@@ -41,6 +41,7 @@ export async function begin(cluster, attribute, view, pause) {
   const [at, from, step, controls, versus] = ["at", "from", "step", "controls", "versus"].map(attribute);
   if (from) applying("from", () => cluster.present("from", from));
   if (controls === "lesson") applying("controls", () => cluster.teach());
+  if (controls === "challenge") applying("controls", () => cluster.beginChallenge());
   if (versus) applying("versus", () => cluster.compare(versus));
   if (at) {
     applying("at", () => cluster.beginAt(at));

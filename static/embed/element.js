@@ -1,6 +1,6 @@
 // <ringside-player>: shows a still at once, and hands over to the live run (live.js) when that is needed.
 
-import { ATTRIBUTES, FLAGS, RUN, flag, mistakes, option } from "./attributes.js";
+import { ATTRIBUTES, FLAGS, RUN, choosesMoments, flag, mistakes, option } from "./attributes.js";
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
 import { messageOf } from "./files.js";
@@ -129,7 +129,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   attributeChangedCallback(name, before, after) {
     if (!this.#parts || before === after) return;
     const otherStill = !this.#starting && ["view", "palette", "controls", "bare", "caption", "heading"].includes(name);
-    const otherRun = RUN.includes(name) || (name === "controls" && [before, after].includes("lesson"));
+    const otherRun = RUN.includes(name) || (name === "controls" && [before, after].some(choosesMoments));
     if (otherRun || otherStill) return this.#restart();
     this.#report("");
     this.#dress();
@@ -203,8 +203,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       fitSlide(this, player);
       words.style.removeProperty("--longest");
       this.#fitWords(words);
-      const step = panels.lesson.lastElementChild;
-      const cut = step ? step.scrollHeight - step.clientHeight : 0;
+      const cut = [panels.lesson.lastElementChild, panels.challenge].reduce((sum, part) => sum + (part ? part.scrollHeight - part.clientHeight : 0), 0);
       const natural = Math.round(player.clientHeight - stage.clientHeight + stageHeight(stage) + cut);
       this.#tell("resize", { height: parseInt(option(this, "height") ?? "", 10) || natural });
     };
@@ -223,7 +222,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   }
 
   #isInteractive() {
-    return ["full", "sliders", "lesson"].includes(option(this, "controls") ?? "");
+    return ["full", "sliders", "lesson", "challenge"].includes(option(this, "controls") ?? "");
   }
 
   #dress() {

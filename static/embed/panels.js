@@ -1,5 +1,6 @@
-// The controls that follow the run: sliders, nodes, and the step of a lesson.
+// The controls that follow the run: sliders, nodes, the step of a lesson, and a challenge.
 
+import { ChallengePanel } from "./challenge.js";
 import { relabel, wordFor } from "./look.js";
 import { make, paragraph } from "./markup.js";
 
@@ -20,6 +21,7 @@ export class Panels {
   #look;
   #perform;
   #markdown;
+  #challenge;
   /** @type {Map<Element, string>} What each part shows. */
   #shown = new Map();
   #heading = make("p", { class: "heading" });
@@ -37,6 +39,7 @@ export class Panels {
     this.#look = look;
     this.#perform = perform;
     this.#markdown = markdown;
+    this.#challenge = parts.challenge && new ChallengePanel(parts.challenge, look, perform, markdown);
     relabel(this.#step, look, "This step");
     parts.lesson.replaceChildren(make("div", { class: "row" }, this.#heading, this.#control("Back", ["back"]), this.#next), this.#step);
     parts.nodes.onkeydown = (event) => {
@@ -49,12 +52,14 @@ export class Panels {
   }
 
   /** @param {Controls} controls */
-  show({ sliders, rule, lesson }) {
+  show({ sliders, rule, lesson, challenge }) {
     // The sliders stay in place, since replacing one would end its drag.
     const { quorum } = this.#parts;
     if (!quorum.firstChild) quorum.append(...sliders.map((one) => this.#slider(one, true)), make("span", { class: "rule" }));
     for (const [at, slider] of sliders.entries()) adjust(quorum.children[at], slider);
     quorum.lastElementChild?.replaceChildren(rule);
+    // The element of an earlier release has no part for it.
+    if (challenge) this.#challenge?.show(challenge);
     if (!lesson) return;
     const { place, title, text, told, question, task, next } = lesson;
     if (this.#next.textContent !== wordFor(this.#look, next)) relabel(this.#next, this.#look, next);

@@ -35,6 +35,7 @@ export function build() {
   const panels = {
     quorum: make("div", { class: "row quorum", role: "group", ...named("Quorum") }),
     lesson: make("div", { class: "lesson", role: "group", ...named("Lesson") }),
+    challenge: make("div", { class: "challenge", role: "group", tabindex: "0", ...named("Challenge") }),
     nodes: make("div", { class: "nodes", role: "group", ...named("Nodes") }),
   };
   drawing.after(panels.nodes);
@@ -47,6 +48,6 @@ export function build() {
   const open = make("a", link, make("span", {}, "Open in Ringside "), "↗");
   const controls = make("div", { class: "row controls" }, play, back, on, timeline, open);
 
-  const player = make("div", { class: "player" }, problem, title, panels.quorum, stage, panels.lesson, request, controls, caption);
+  const player = make("div", { class: "player" }, problem, title, panels.quorum, stage, panels.lesson, request, controls, panels.challenge, caption);
   return { player, stage, drawing, setting, words, problem, title, caption, key, value, asks, request, panels, play, back, on, timeline, open };
 }

@@ -95,12 +95,34 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .step .right { display: block; font-weight: 600; }
 .step .right::before { content: "✓ " / ""; }
 
+.challenge {
+  position: relative; flex: 1 1 auto; display: grid; align-content: start; gap: 6px; min-height: 120px; padding: 10px 12px; border-radius: 8px;
+  background: var(--shade); overflow: auto; overflow-wrap: anywhere;
+}
+.challenge .row { flex: 0 1 auto; flex-wrap: wrap; }
+.challenge > .design { gap: 4px 20px; }
+.design .slider { flex: 1 1 25%; }
+.design [type="checkbox"] { flex: none; width: 16px; accent-color: var(--ink); }
+.challenge button:not(.link) { background: var(--ground); }
+.challenge .design [aria-pressed="true"] { border-color: var(--ink); background: var(--ink); color: var(--ground); }
+.requirements { margin: 0; padding: 0; list-style: none; }
+.requirements li { display: grid; grid-template-columns: 18px 1fr; padding-block: 4px; border-top: 1px solid var(--hair); }
+.met::before { content: "✓" / ""; }
+.unmet::before { content: "✕" / ""; }
+.unmet::before, .unmet > b { color: var(--alarm); }
+.why { grid-column: 2; color: var(--quiet); font-size: 13px; }
+.link { display: inline; min-height: 24px; padding: 0 4px; border: 0; text-decoration: underline; }
+.off-screen { position: absolute; clip-path: inset(50%); width: 1px; height: 1px; overflow: hidden; white-space: nowrap; }
+
+.player:not([data-controls="challenge"]) .challenge, .name:has(:empty), .title:not(:empty) ~ .challenge .name,
 .player:not([data-controls="full"], [data-controls="sliders"]) .row.quorum,
 .player:not([data-controls="full"]) .request,
 .player:not([data-controls="lesson"]) .lesson,
 :is([data-controls="none"], [data-controls="sliders"]) :is(.controls, .setting),
-.failed :is(.row.quorum, .request, .lesson, .words, .setting, .back, .on, .timeline, .open) { display: none; }
-:is([data-controls="full"], [data-controls="sliders"], [data-controls="lesson"]) .drawing { cursor: auto; }
+.failed :is(.row.quorum, .request, .lesson, .challenge, .words, .setting, .back, .on, .timeline, .open) { display: none; }
+:is([data-controls="full"], [data-controls="sliders"], [data-controls="lesson"], [data-controls="challenge"]) .drawing { cursor: auto; }
+/* The stage keeps its height, so that a longer reason moves no slider away from the pointer. */
+[data-controls="challenge"] .stage { --tallest: 300px; flex: none; max-height: 46%; }
 [data-controls="lesson"] .stage { --tallest: 340px; flex-shrink: 99; min-height: 150px; }
 /* At a stop, the lesson's text replaces the narration. */
 .player:has(.told) .words { visibility: hidden; }

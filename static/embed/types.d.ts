@@ -51,6 +51,34 @@ export interface Lesson {
   next: string;
 }
 
+export interface Requirement {
+  /** Inline Markdown. */
+  text: string;
+  met: boolean;
+  why: string;
+  /** Whether the run has a moment at which it fails. */
+  fails: boolean;
+}
+
+/** A setting that the reader of a challenge may change. */
+export interface Setting {
+  name: string;
+  label: string;
+  choices: [value: string, label: string][];
+  chosen: number;
+  slider: boolean;
+}
+
+/** Its texts are inline Markdown. */
+export interface Challenge {
+  title: string;
+  about: string[];
+  requirements: Requirement[];
+  controls: Setting[];
+  verdict: Paragraph | null;
+  done: boolean;
+}
+
 /** What a scenario's `lang`, `[words]` and `[colours]` mean for the controls. */
 export interface Look {
   lang: string;
@@ -68,16 +96,17 @@ export interface Controls {
   rule: string;
   key: string;
   lesson: Lesson | null;
+  challenge: Challenge | null;
 }
 
 /** What a reader can do: see web/src/cluster/controls.rs. */
 export type Gesture =
   | ["put", key: string, value: string]
   | ["get" | "delete" | "node" | "button", name: string]
-  | ["action", index: string]
-  | ["slider" | "drag", name: string, value: string]
+  | ["action" | "watch", index: string]
+  | ["slider" | "drag" | "tune", name: string, value: string]
   | ["answer", choice: string]
-  | ["next" | "back" | "solve" | "forward" | "backward"];
+  | ["next" | "back" | "solve" | "impossible" | "solution" | "forward" | "backward"];
 
 type Call = (...given: unknown[]) => unknown;
 export type Moving = "play" | "pause" | "step" | "back";
@@ -99,6 +128,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   goToMarker(number: number): void;
   present(name: string, value: string | boolean): void;
   teach(): void;
+  beginChallenge(): void;
   compare(versus: string): void;
   frame(ms: number): void;
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;

@@ -48,9 +48,9 @@ fn one_key_leads_through_all_essentials_on_a_phone() {
             }
         }
         panel.get("heading", "To remember").wait();
-        page.button("Next lesson").press(keys::ENTER);
+        page.button(if number < 9 { "Next lesson" } else { "Design challenges" }).press(keys::ENTER);
     }
-    page.region("Lesson").get("heading", "Write timeouts").wait();
+    page.region("Challenge").get("heading", "A shopping cart").wait();
     page.button("Lessons").click();
     assert_eq!(cards(&visit), TITLES.map(|title| format!("{title} ✓ done")));
     page.assert_no_errors();

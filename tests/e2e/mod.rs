@@ -2,6 +2,7 @@
 
 mod accessibility;
 mod branches;
+mod challenges;
 mod cluster;
 mod course;
 mod editor;

@@ -10,9 +10,10 @@ fn every_scenario_opens_by_its_link_and_is_the_run_of_the_command_line() {
     let visit = Visit::to("");
     let page = &visit.page;
     for (name, file) in builtins() {
-        // The playground would open without the inspector.
+        // The playground and a challenge would open without the inspector.
         let is_playground = [PLAYGROUND, "playground"].contains(&name);
-        let more = if is_playground { "&stage=explore" } else { "" };
+        let more =
+            if is_playground || native(name).file().challenge().is_some() { "&stage=explore" } else { "" };
         visit.reload_at(&format!("#s={name}{more}"));
         let recording = native(name);
         page.combobox("Scenario").wait_value(name);
@@ -57,7 +58,8 @@ fn every_scenario_opens_from_the_list() {
         }
         let opened = visit.wait_moment(name, |now| now.event == 0 && now.of == recording.len());
         assert_eq!(opened, written(0, recording.len(), ringside_core::Time::from_micros(0)), "{name}");
-        assert!(page.url().ends_with(&format!("#s={name}")), "{} is a link to {name}", page.url());
+        let more = if recording.file().challenge().is_some() { "&stage=explore" } else { "" };
+        assert!(page.url().ends_with(&format!("#s={name}{more}")), "{} is a link to {name}", page.url());
         list.wait_value(name);
         visit.scrub(recording.len() / 2);
         visit.wait_moment(name, |now| now.event == recording.len() / 2);

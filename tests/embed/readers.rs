@@ -192,3 +192,35 @@ fn a_wrong_versus_and_a_view_that_embeds_lack_are_reported() {
     host.wait_text(0, "problem", "versus: r = 9 is more than n = 3");
     host.wait_text(1, "problem", "that view is on the page only");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_teachers_challenge_is_watched_and_solved_in_a_fence() {
+    let host = Host::with_script(
+        r#"<main><h1>Exam</h1><pre><code class="language-ringside">#:player controls=challenge
+ringside = 1
+data.k = "old"
+cluster = { nodes = 3, r = 1, w = 2, quorum = "strict", hinted_handoff = false }
+step = [{ drop = { kind = "write", to = "C" } }, { put = { key = "k", value = "new", via = "A" } }, { get = { key = "k", via = "C" } }]
+words.Watch = "Ansehen"
+[challenge]
+tune = ["r", "read_repair"]
+solution = "r=2"
+because = "Now they **overlap**."
+need = [{ text = "No &lt;i>stale&lt;/i> read", claim = "fresh-reads" }]
+</code></pre></main>"#,
+    );
+    host.wait_text(0, "requirements", "No <i>stale</i> read: not met.");
+    host.wait_text(0, "words", "Stale read");
+    assert_eq!(host.page.accessibility_violations(), Vec::<String>::new());
+    let failure = host.value("players[0].state()")["position"].clone();
+    host.page.button("Ansehen").click();
+    host.wait_pause(0);
+    assert_eq!(host.value("players[0].state()")["position"], failure);
+    host.page.slider("R").press(keys::RIGHT);
+    host.wait_text(0, "challenge", "All requirements are met. Now they overlap.");
+    host.wait_text(0, "requirements", "Guaranteed unless");
+    assert!(host.value("players[0].link()").as_str().is_some_and(|link| link.contains("&tune=r=2+")));
+    assert_eq!(host.page.accessibility_violations(), Vec::<String>::new());
+    host.page.assert_no_errors();
+}

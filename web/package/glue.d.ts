@@ -15,6 +15,7 @@ export class ScenarioFile {
   constructor(bytes: Uint8Array);
   static isLink(text: string): boolean;
   incomplete(): string | undefined;
+  challengeMistake(): string | undefined;
   failedExpectation(): string | undefined;
   free(): void;
 }

@@ -261,9 +261,10 @@ impl Handle {
         !self.0.waiting.borrow().is_empty()
     }
 
-    /// Opens a scenario that is not built in.
+    /// Opens a scenario that is not built in. A challenge opens where it fails.
     pub(crate) fn open(&self, scenario: ScenarioFile) {
-        self.open_with(None, scenario, Vec::new(), Box::new(|_| {}));
+        let show = |session: &mut Session| session.show_attempt();
+        self.open_with(None, scenario, Vec::new(), Box::new(show));
     }
 
     /// Opens a scenario with its manual actions, then calls `then`. The previous session is kept under its scenario's name if it has manual

@@ -42,6 +42,13 @@ impl ScenarioFile {
         incomplete(&self.0)
     }
 
+    /// What is wrong with its challenge, as `ringside run` says it.
+    #[wasm_bindgen(js_name = challengeMistake)]
+    #[must_use]
+    pub fn challenge_mistake(&self) -> Option<String> {
+        ringside_report::Solvable::of(self.0.file())?.mistake
+    }
+
     /// Describes the first expectation that does not hold. A scenario without expectations is not run.
     #[wasm_bindgen(js_name = failedExpectation)]
     pub fn failed_expectation(&mut self) -> Option<String> {

@@ -16,6 +16,10 @@ pub(crate) const ESSENTIALS: [&str; 9] = [
     "gossip",
 ];
 
+/// The design challenges, which follow the essentials.
+pub(crate) const CHALLENGES: [&str; 4] =
+    ["design-cart", "design-account", "design-catalogue", "design-partition"];
+
 /// The lesson to which "New to quorums?" leads.
 pub(crate) const QUORUMS: &str = "quorum-overlap";
 
@@ -83,8 +87,11 @@ pub(crate) fn lessons() -> impl Iterator<Item = &'static str> {
     ESSENTIALS.into_iter().chain(TOPICS.iter().flat_map(|(_, names)| names.iter().copied()))
 }
 
-/// The lesson that follows this one in the index.
+/// The lesson or challenge that follows this lesson.
 pub(crate) fn lesson_after(name: &str) -> Option<&'static str> {
+    if ESSENTIALS.last() == Some(&current(name)) {
+        return Some(CHALLENGES[0]);
+    }
     lessons().skip_while(|lesson| *lesson != current(name)).nth(1)
 }
 
@@ -100,7 +107,11 @@ pub(crate) fn place(name: Option<&str>) -> String {
 /// The workbench's list by groups, with the name and the title of each scenario. Of the superseded ones, it has only the
 /// one that is `open`.
 pub(crate) fn groups(open: Option<&str>) -> Vec<(&'static str, Vec<(String, String)>)> {
-    let mut groups = vec![("Free play", &[PLAYGROUND, "sandbox"][..]), ("The essentials", &ESSENTIALS)];
+    let mut groups = vec![
+        ("Free play", &[PLAYGROUND, "sandbox"][..]),
+        ("The essentials", &ESSENTIALS),
+        ("Design challenges", &CHALLENGES),
+    ];
     groups.extend(TOPICS);
     let is_left = |name: &&str| {
         groups.iter().all(|(_, names)| !names.contains(name))
@@ -160,10 +171,10 @@ mod tests {
     }
 
     #[test]
-    fn next_leads_through_the_essentials_and_on_to_the_topics() {
+    fn next_leads_through_the_essentials_to_the_challenges() {
         assert_eq!(lesson_after("write-path"), Some(QUORUMS));
         assert_eq!(lesson_after("stale-read"), Some("read-path"), "as from its successor");
-        assert_eq!(lesson_after("gossip"), Some("unknown"));
+        assert_eq!(lesson_after("gossip"), Some("design-cart"));
         assert_eq!(lesson_after("puzzle-vanished-eggs"), None);
         assert_eq!(
             [Some(QUORUMS), Some("stale-read"), None].map(place),

@@ -65,6 +65,14 @@ impl Run {
         kept
     }
 
+    /// Replaces the current branch by another run, at its beginning.
+    pub(crate) fn replace(&mut self, name: String, recording: Recording) {
+        self.change(recording);
+        self.branch_mut().name = name;
+        self.move_to(0, 0.0);
+        self.next_generation();
+    }
+
     pub(crate) fn undo(&mut self) -> String {
         let branch = self.branch();
         let acts = branch.recording.acts().len();

@@ -14,7 +14,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 11] = [
+const FIGURES: [(&str, &[&str], &[&str]); 12] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -31,6 +31,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 11] = [
         &["Not shown: 1 earlier request"],
     ),
     ("quiz", &["cart at 5", "tea"], &["Fresh read", "Bob"]),
+    ("challenge", &["milk", "tea", "✕ stale"], &[]),
     ("walk", &["45", "1", "2", "3"], &["4 nodes"]),
     ("clock", &["first", "clock +3 s", "✕ stale"], &[]),
     (

@@ -1,5 +1,6 @@
 //! What a visitor sees on the stage, without a browser.
 
+mod challenges;
 mod common;
 mod comparison;
 mod course;

@@ -81,9 +81,11 @@ function checkScenario(bytes) {
   const scenario = new ScenarioFile(bytes);
   const incomplete = scenario.incomplete();
   const failed = incomplete ? undefined : scenario.failedExpectation();
+  const mistake = incomplete ? undefined : scenario.challengeMistake();
   scenario.free();
   if (incomplete) throw new FailedRun(incomplete);
   if (failed) throw new FailedRun(`an expectation does not hold: ${failed}`);
+  if (mistake) throw new FailedRun(`the challenge is wrong: ${mistake}`);
 }
 
 /** @param {string} text */

@@ -16,7 +16,7 @@ export interface RingsidePlayerAttributes {
   from?: string;
   /** Beside the run, the same steps with these keys of `[cluster]` changed, such as `r=2 w=2`. */
   versus?: string;
-  controls?: "transport" | "full" | "sliders" | "lesson" | "none";
+  controls?: "transport" | "full" | "sliders" | "lesson" | "challenge" | "none";
   theme?: "auto" | "light" | "dark";
   palette?: "wong" | "tol";
   /** A factor on the automatic pace. */

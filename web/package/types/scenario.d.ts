@@ -177,6 +177,21 @@ export type Expectation = { at?: Duration } & (
   | { hints: number }
 );
 
+/** A requirement of a challenge. It may name several requests, and its property holds unless it says otherwise. */
+export type Need = { text: string } & (
+  | Expectation
+  | { at?: Duration; op: string[]; outcome?: Outcome; values?: Content[]; replies?: NodeName[]; hinted?: Hint[] }
+  | { at?: Duration; claim: Property }
+);
+
+export interface Challenge {
+  tune: ("n" | "r" | "w" | "quorum" | "versions" | "read_repair")[];
+  /** Such as `"r=2 w=2"`, or `"none"`. */
+  solution: string;
+  because: string;
+  need: Need[];
+}
+
 /** Settings can be at the top level or in `cluster`. */
 /** A note in the picture. It has exactly one of the six subjects. */
 export interface Callout {
@@ -221,6 +236,7 @@ export interface Scenario extends ClusterSetup {
   network?: Network;
   step?: Step[];
   expect?: Expectation[];
+  challenge?: Challenge;
   callout?: Callout[];
   /** Other texts for built-in labels, by their English text. `""` hides one. */
   words?: Record<string, string>;

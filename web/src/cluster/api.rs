@@ -307,7 +307,23 @@ impl Class {
         self.0.teach().map_err(thrown)
     }
 
-    /// What the sliders and the lesson of an embed show.
+    /// Adds the scenario's challenge to the controls.
+    ///
+    /// # Errors
+    /// The scenario has no challenge, or its story is too long.
+    #[wasm_bindgen(js_name = beginChallenge)]
+    pub fn begin_challenge(&mut self) -> Thrown<()> {
+        self.0.begin_challenge().map_err(thrown)
+    }
+
+    /// What is wrong with the scenario's challenge, as far as two runs show it.
+    #[wasm_bindgen(js_name = challengeMistake)]
+    #[must_use]
+    pub fn challenge_mistake(&self) -> Option<String> {
+        self.0.challenge_mistake()
+    }
+
+    /// What the sliders, the lesson and the challenge of an embed show.
     pub fn controls(&mut self) -> JsValue {
         given(&self.0.controls())
     }

@@ -21,7 +21,7 @@ impl Cluster {
             None => "",
         };
         let sliders = Quorum::ALL.map(|which| self.slider(which));
-        json!({ "sliders": sliders, "rule": rule, "lesson": self.lesson(), "key": self.session.first_key() })
+        json!({ "sliders": sliders, "rule": rule, "lesson": self.lesson(), "challenge": self.challenge(), "key": self.session.first_key() })
     }
 
     pub(super) fn slider(&self, which: Quorum) -> Json {
@@ -94,6 +94,8 @@ impl Cluster {
         if let [way @ ("forward" | "backward")] = *gesture {
             self.session.step_story(way == "forward", self.origin());
             self.tuned = None;
+        } else if let Some(result) = self.perform_in_challenge(gesture, still) {
+            result?;
         } else if self.session.comparison().is_some() {
             return self.perform_compared(gesture);
         } else if let ["drag", name, to] = *gesture {

@@ -4,6 +4,7 @@
 
 mod api;
 mod buttons;
+mod challenge;
 mod controls;
 mod lesson;
 mod marks;
@@ -23,7 +24,7 @@ use ringside_report::{Claimed, Operation};
 use ringside_scene::{Presentation, StageView, figure, text};
 use ringside_sim::check::BreachSearch;
 use ringside_sim::scenario::span;
-use ringside_sim::share::link::{FileLink, Place};
+use ringside_sim::share::link::Place;
 use ringside_sim::{Act, Scenario, Setup};
 use serde_json::{Map, Value as Json, json};
 use source::Opened;
@@ -65,7 +66,7 @@ impl Cluster {
     /// # Errors
     /// Why the input or the seed is invalid, with the same message as the command line.
     pub(crate) fn open(given: &str, seed: Option<&str>) -> Result<Self, String> {
-        let Opened { name, mut scenario, acts, place, versus } = source::open(given)?;
+        let Opened { name, mut scenario, acts, place, versus, tune } = source::open(given)?;
         if let Some(seed) = seed {
             let number = seed.parse().ok().filter(|seed| *seed <= i64::MAX.unsigned_abs());
             let seed = number.ok_or_else(|| {
@@ -87,6 +88,7 @@ impl Cluster {
             answers: Answers::default(),
             violations: RefCell::default(),
         };
+        tune.map_or(Ok(()), |tune| cluster.session.tune_all(&tune)).map_err(|why| format!("tune: {why}"))?;
         versus.map_or(Ok(()), |versus| cluster.compare(&versus)).map(|()| cluster)
     }
 
@@ -189,15 +191,21 @@ impl Cluster {
     }
 
     /// Goes to the moment that the figure of this view shows, unless the clock has another destination. A lesson stays at
-    /// its beginning if it has an introduction, and otherwise opens at its first stop.
+    /// its beginning if it has an introduction, and otherwise opens at its first stop. A challenge opens where it fails.
     pub(crate) fn go_to_figure(&mut self, view: Option<&str>) {
         let is_placed = self.destination.is_some() || self.session.comparison().is_some();
-        if !is_placed && !self.session.is_seeking() && self.session.lesson().is_none() {
+        if is_placed || self.session.is_seeking() {
+            return;
+        }
+        if self.session.challenge().is_some() {
+            self.session.show_attempt();
+            self.still = Some((self.session.generation(), self.session.position()));
+        } else if self.session.lesson().is_none() {
             let view = view.and_then(|name| StageView::named(if name == "both" { "ring" } else { name }));
             self.session.go_to_figure(view);
             self.still = Some((self.session.generation(), self.session.position()));
             self.awaited = view.filter(|view| self.scene(|scene| view.empty(scene).is_none()));
-        } else if !is_placed && !self.session.is_seeking() && self.session.opened().about.trim().is_empty() {
+        } else if self.session.opened().about.trim().is_empty() {
             self.session.next_stop(true);
         }
     }
@@ -311,8 +319,7 @@ impl Cluster {
 
     /// The link that opens this run here: `#v1.…`.
     pub(crate) fn link(&self) -> String {
-        let link = FileLink::to_run(self.name.clone(), self.session.recording(), Some(self.session.place()));
-        link.to_text() + &share::versus(&self.session)
+        share::link(&self.session, self.name.as_deref()).to_text() + &share::settings(&self.session)
     }
 
     /// The digest of the run so far, as 16 hex digits. At the end of the run it equals that of `ringside digest`.

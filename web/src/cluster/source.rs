@@ -18,12 +18,31 @@ pub(super) struct Opened {
     pub(super) place: Option<Place>,
     /// The settings to compare it with.
     pub(super) versus: Option<String>,
+    /// The settings of its challenge.
+    pub(super) tune: Option<String>,
 }
 
 /// The top-level keys of a scenario file. Every other setting belongs to `[cluster]`.
-const OUTSIDE: [&str; 18] = [
-    "ringside", "title", "about", "seed", "until", "data", "filler", "cluster", "ring", "network", "step",
-    "expect", "lesson", "lang", "callout", "words", "colours", "colors",
+const OUTSIDE: [&str; 19] = [
+    "ringside",
+    "title",
+    "about",
+    "seed",
+    "until",
+    "data",
+    "filler",
+    "cluster",
+    "ring",
+    "network",
+    "step",
+    "expect",
+    "lesson",
+    "challenge",
+    "lang",
+    "callout",
+    "words",
+    "colours",
+    "colors",
 ];
 
 /// Opens a scenario's text, a link, or settings as JSON.
@@ -56,24 +75,24 @@ pub(crate) fn fragment(text: &str) -> Option<&str> {
 }
 
 fn without_actions(scenario: ScenarioFile) -> Opened {
-    Opened { name: None, scenario, acts: Vec::new(), place: None, versus: None }
+    Opened { name: None, scenario, acts: Vec::new(), place: None, versus: None, tune: None }
 }
 
 fn linked(fragment: &str) -> Result<Opened, String> {
-    let Route { scenario: name, link, at, versus, notice, .. } = Route::parse(fragment);
+    let Route { scenario: name, link, at, versus, tune, notice, .. } = Route::parse(fragment);
     if let Some(notice) = notice {
         return Err(notice);
     }
     let place = at.map(Place::Moment);
     if let Some(link) = link {
         let place = place.or(link.place);
-        return Ok(Opened { name: link.name, scenario: link.file, acts: link.acts, place, versus });
+        return Ok(Opened { name: link.name, scenario: link.file, acts: link.acts, place, versus, tune });
     }
     let name = name.ok_or("a link begins with #v1. or with #s= and the name of a scenario")?;
     let scenario = scenarios::open(&name).ok_or_else(|| {
         format!("there is no built-in scenario \"{}\"; the page lists them", text::clipped(&name, 40))
     })?;
-    Ok(Opened { name: Some(name), scenario, acts: Vec::new(), place, versus })
+    Ok(Opened { name: Some(name), scenario, acts: Vec::new(), place, versus, tune })
 }
 
 /// The text of a scenario file with these settings.

@@ -5,7 +5,7 @@ use super::dialogs::{
 };
 use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
-use super::lessons::{index::Index, step::Lesson};
+use super::lessons::{challenge::Challenge, index::Index, recap::Recap, step::Lesson};
 use super::opening;
 use super::playground::Playground;
 use super::stage::{narration::Narration, views::StageViews};
@@ -71,13 +71,20 @@ fn layout(page: &Page) -> Html {
             return html! {
                 <div class="page">
                     <Staggered turn=4><Header/></Staggered>
-                    if screen == Screen::Editor { <Editor/> } else { <Index/> }
+                    { match screen {
+                        Screen::Lessons => html! { <Index/> },
+                        Screen::Recap => html! { <Recap/> },
+                        Screen::Editor => html! { <Editor/> },
+                    } }
                     if page.ui.help { <Help/> }
                 </div>
             };
         }
         Mode::Playground => ("main story", html! { <Staggered turn=2><Playground/></Staggered> }),
         Mode::Lesson => ("main story taught", Html::default()),
+        Mode::Challenge => {
+            ("main story taught designing", html! { <Staggered turn=2><Challenge/></Staggered> })
+        }
         Mode::Workbench => (if taught { "main bench taught" } else { "main bench" }, workbench::panels()),
         Mode::Lecture => ("main story", Html::default()),
     };
@@ -94,8 +101,8 @@ fn layout(page: &Page) -> Html {
                 if !lecture { <Staggered turn=0><Transport/></Staggered> }
                 { beside }
             </main>
-            // The playground shows no verdicts.
-            if mode != Mode::Playground { <Checks/> }
+            // The playground shows no verdicts, and a challenge has its own.
+            if !matches!(mode, Mode::Playground | Mode::Challenge) { <Checks/> }
             if page.ui.help { <Help/> }
             if page.ui.sharing { <Share/> }
             if page.ui.embedding { <Embed/> }

@@ -115,6 +115,7 @@ struct Opening {
     stop: Option<usize>,
     look: Look,
     versus: Option<String>,
+    tune: Option<String>,
     notice: Option<String>,
     /// The manual speed; `None` for the automatic pace.
     speed: Option<Speed>,
@@ -128,7 +129,8 @@ impl Opening {
 
     /// Opens what a link asks for. Where that fails, it opens something else and says so in the notice.
     fn asked(fragment: &str) -> Self {
-        let Route { scenario, link, at, stop, depth, view, versus, mut notice } = Route::parse(fragment);
+        let Route { scenario, link, at, stop, depth, view, versus, tune, mut notice } =
+            Route::parse(fragment);
         let (speed, look) = (None, Look::named(depth, view.as_deref()));
         if let Some(name) = view.filter(|_| look.view.is_none() && !look.guarantees) {
             notice.get_or_insert(format!(
@@ -148,6 +150,7 @@ impl Opening {
                 stop,
                 look,
                 versus,
+                tune,
                 notice,
                 speed,
             };
@@ -168,6 +171,7 @@ impl Opening {
             stop,
             look,
             versus,
+            tune,
             notice,
             speed,
         }
@@ -204,12 +208,16 @@ impl Opening {
     /// Once its scenario is open, goes to the moment that the link asks for and shows the notice.
     fn finish(&self, session: &mut Session) {
         set_window_title(&plain(&session.recording().scenario().title));
+        let mistake = self.tune.as_ref().and_then(|tune| session.tune_all(tune).err());
         let go = |session: &mut Session| match self.place {
             Some(Place::Moment(at)) => session.go_to_time(at),
             Some(Place::Event(position)) => session.go_to_event(position),
             None if let Some(stop) = self.stop => session.resume_lesson(stop - 1),
             None if scenarios::is_playground(self.name.as_deref()) && session.comparison().is_none() => {
                 session.play_last_step(media(STILL) || self.notice.is_some());
+            }
+            None if self.look.depth == Depth::Story && self.acts.is_empty() && self.versus.is_none() => {
+                session.show_attempt();
             }
             None => {}
         };
@@ -221,7 +229,8 @@ impl Opening {
             }
         }
         session.set_speed(self.speed);
-        if let Some(notice) = &self.notice {
+        let mistake = mistake.map(|why| format!("The settings of this link cannot be used: {why}."));
+        if let Some(notice) = self.notice.as_ref().or(mistake.as_ref()) {
             session.warn(notice);
         }
     }

@@ -110,6 +110,7 @@ impl Page {
             _ if self.ui.lecture => Mode::Lecture,
             Depth::Explore => Mode::Workbench,
             Depth::Story if self.session().lesson().is_some() => Mode::Lesson,
+            Depth::Story if self.session().challenge().is_some() => Mode::Challenge,
             Depth::Story => Mode::Playground,
         }
     }

@@ -40,6 +40,7 @@ impl Embedded {
         );
         let address = escaped(&address);
         let height = match self.controls {
+            Some("challenge") => 860,
             Some("lesson") => 680,
             Some("full") => 540,
             _ => 400,

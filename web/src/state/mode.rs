@@ -7,6 +7,8 @@ pub(crate) enum Mode {
     Playground,
     /// The current step of a lesson.
     Lesson,
+    /// The requirements and settings of a design challenge.
+    Challenge,
     /// Every control.
     Workbench,
     /// The narration alone, in large type.
@@ -20,6 +22,8 @@ pub(crate) enum Mode {
 pub(crate) enum Screen {
     /// The index of lessons.
     Lessons,
+    /// The takeaways of the course.
+    Recap,
     /// A scenario's text beside its picture.
     Editor,
 }
@@ -28,12 +32,13 @@ impl Screen {
     pub(crate) const fn fragment(self) -> &'static str {
         match self {
             Self::Lessons => "#lessons",
+            Self::Recap => "#recap",
             Self::Editor => "#editor",
         }
     }
 
     /// The screen that a fragment names.
     pub(crate) fn at(fragment: &str) -> Option<Self> {
-        [Self::Lessons, Self::Editor].into_iter().find(|screen| screen.fragment() == fragment)
+        [Self::Lessons, Self::Recap, Self::Editor].into_iter().find(|screen| screen.fragment() == fragment)
     }
 }

@@ -41,9 +41,9 @@ impl Progress {
         self.0.push((name.to_owned(), reached));
     }
 
-    /// The essential to go on with: the first that is not done, from the most recent one on.
+    /// The essential or challenge to go on with: the first that is not done, from the most recent one on.
     pub(crate) fn next(&self) -> Option<&'static str> {
-        let all = scenarios::ESSENTIALS;
+        let all = [&scenarios::ESSENTIALS[..], &scenarios::CHALLENGES].concat();
         let recent = self.0.iter().rev().find_map(|(name, _)| all.iter().position(|known| known == name));
         let (before, after) = all.split_at(recent.unwrap_or(0));
         after.iter().chain(before).copied().find(|name| self.of(name) != Some(Reached::Done))
@@ -84,6 +84,8 @@ mod tests {
         progress.note("merkle-repair", Reached::Step(1));
         assert_eq!(progress.next(), Some("gossip"), "a second look undoes nothing");
         progress.note("gossip", Reached::Done);
+        assert_eq!(progress.next(), Some("design-cart"));
+        scenarios::CHALLENGES.iter().for_each(|name| progress.note(name, Reached::Done));
         assert_eq!(progress.next(), Some("hash-ring"));
         scenarios::ESSENTIALS.iter().for_each(|name| progress.note(name, Reached::Done));
         assert_eq!(progress.next(), None);

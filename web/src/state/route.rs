@@ -1,5 +1,5 @@
-//! The contents of a link's fragment: `#s=<name>`, optionally `&at=120ms`, `&stop=2`, `&stage=story`, `&view=merkle` and `&versus=r=2+w=2`;
-//! or a share link, `#v1.…`.
+//! The contents of a link's fragment: `#s=<name>`, optionally `&at=120ms`, `&stop=2`, `&stage=story`, `&view=merkle`, `&versus=r=2+w=2`
+//! and `&tune=r=1`; or a share link, `#v1.…`.
 
 use super::{Depth, Ui};
 use crate::scenarios;
@@ -26,6 +26,8 @@ pub(crate) struct Route {
     pub(crate) view: Option<String>,
     /// The settings of the right side of a comparison, as they are written.
     pub(crate) versus: Option<String>,
+    /// The settings of a challenge, as they are written.
+    pub(crate) tune: Option<String>,
     /// A sentence about a part that could not be read.
     pub(crate) notice: Option<String>,
 }
@@ -59,6 +61,7 @@ impl Route {
                 // These parts are for an embedded player; the page ignores them.
                 Some(("step", _) | ("view", "both")) => {}
                 Some(("versus", _)) => route.versus = copied::value(fragment, "versus"),
+                Some(("tune", _)) => route.tune = copied::value(fragment, "tune"),
                 Some(("view", name)) => route.view = Some(name.to_owned()),
                 None if part.starts_with('v') => match FileLink::parse(part) {
                     Ok(link) => route.link = Some(Box::new(link)),
@@ -86,7 +89,10 @@ impl Route {
             .link
             .as_ref()
             .map_or(Some(route.scenario.as_deref().unwrap_or(PLAYGROUND)), |link| link.name.as_deref());
-        route.depth = depth.unwrap_or_else(|| Look::usual(name).depth);
+        let is_challenge =
+            route.link.as_ref().is_some_and(|link| link.file.challenge().is_some() && link.acts.is_empty());
+        route.depth =
+            depth.unwrap_or_else(|| if is_challenge { Depth::Story } else { Look::usual(name).depth });
         route
     }
 
@@ -120,7 +126,11 @@ impl Look {
 
     /// The default look of a scenario, for a link that specifies none.
     pub(crate) fn usual(name: Option<&str>) -> Self {
-        Self::named(if scenarios::is_playground(name) { Depth::Story } else { Depth::Explore }, None)
+        let is_challenge = name.is_some_and(|name| scenarios::CHALLENGES.contains(&name));
+        Self::named(
+            if is_challenge || scenarios::is_playground(name) { Depth::Story } else { Depth::Explore },
+            None,
+        )
     }
 
     /// Rewrites a fragment of the scenario `name` with this look's `stage` and `view`.
@@ -132,7 +142,7 @@ impl Look {
         if parts.is_empty() {
             parts.push(format!("s={}", name.unwrap_or(PLAYGROUND)));
         }
-        if self.depth != Self::usual(name).depth {
+        if self.depth != Route::parse(&parts.join("&")).depth {
             parts.push(if self.depth == Depth::Story { "stage=story" } else { "stage=explore" }.to_owned());
         }
         parts.extend(self.view.map(|view| format!("view={}", view.name())));

@@ -16,8 +16,8 @@ struct Shown {
     generation: u64,
     link: FileLink,
     look: Look,
-    /// The part of the fragment that opens its comparison.
-    versus: String,
+    /// The part of the fragment that opens its comparison, or the settings of its challenge.
+    settings: String,
 }
 
 /// Remembers what is on the page, for [`last_shown`].
@@ -25,14 +25,14 @@ pub(crate) fn remember(session: &Session, name: Option<&str>, look: Look) {
     SHOWN.with_borrow_mut(|shown| match shown {
         Some(shown) if shown.generation == session.generation() && shown.link.name.as_deref() == name => {
             shown.link.place = Some(session.place());
-            (shown.look, shown.versus) = (look, versus(session));
+            (shown.look, shown.settings) = (look, settings(session));
         }
         _ => {
             *shown = Some(Shown {
                 generation: session.generation(),
                 link: link(session, name),
                 look,
-                versus: versus(session),
+                settings: settings(session),
             });
         }
     });
@@ -40,24 +40,31 @@ pub(crate) fn remember(session: &Session, name: Option<&str>, look: Look) {
 
 /// The URL fragment that opens the run last shown; `None` if there was none.
 pub(crate) fn last_shown() -> Option<String> {
-    SHOWN.with_borrow(|shown| shown.as_ref().map(|shown| text(&shown.link, shown.look) + &shown.versus))
+    SHOWN.with_borrow(|shown| shown.as_ref().map(|shown| text(&shown.link, shown.look) + &shown.settings))
 }
 
 /// The URL fragment that opens the run on the page. An unchanged built-in scenario goes by its name, which people can
 /// read. `name` is the built-in scenario that the run began with.
 pub(crate) fn fragment(session: &Session, name: Option<&str>, look: Look) -> String {
-    text(&link(session, name), look) + &versus(session)
+    text(&link(session, name), look) + &settings(session)
 }
 
-/// The part of a fragment that opens the session's comparison; empty without one.
-pub(crate) fn versus(session: &Session) -> String {
-    let Some(comparison) = session.comparison() else { return String::new() };
+/// The parts of a fragment that open the reader's settings in a challenge, and the session's comparison; empty without them.
+pub(crate) fn settings(session: &Session) -> String {
+    let tune = session.design().map(|design| format!("&tune={design}")).unwrap_or_default();
+    let versus =
+        session.comparison().map(|comparison| format!("&versus={}", comparison.versus())).unwrap_or_default();
     let escapes = [(" ", "+"), ("\"", "%22"), ("{", "%7B"), ("}", "%7D")];
-    escapes.iter().fold(format!("&versus={}", comparison.versus()), |text, (from, to)| text.replace(from, to))
+    escapes.iter().fold(tune + &versus, |text, (from, to)| text.replace(from, to))
 }
 
-fn link(session: &Session, name: Option<&str>) -> FileLink {
-    FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()))
+/// The link to the run. That of a reader's settings in a challenge has the challenge's own file; see [`settings`].
+pub(crate) fn link(session: &Session, name: Option<&str>) -> FileLink {
+    let mut link = FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()));
+    if session.design().is_some() {
+        (link.file, link.acts) = (session.opened_file().clone(), Vec::new());
+    }
+    link
 }
 
 fn text(link: &FileLink, look: Look) -> String {

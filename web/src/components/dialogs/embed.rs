@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// The option for no fixed view: the embed follows the narration.
 const AUTO: &str = "automatic";
 /// The controls of an embed; the first is the default.
-const CONTROLS: [&str; 5] = ["transport", "full", "sliders", "lesson", "none"];
+const CONTROLS: [&str; 6] = ["transport", "full", "sliders", "lesson", "challenge", "none"];
 
 /// The header's Embed button. When the header is too narrow, the menu has one instead.
 pub(crate) fn embed_button(page: &Page) -> Html {
@@ -185,5 +185,10 @@ fn views() -> Vec<&'static str> {
 }
 
 fn offered(session: &Session) -> Vec<&'static str> {
-    CONTROLS.into_iter().filter(|name| *name != "lesson" || session.lesson().is_some()).collect()
+    let is_offered = |name: &&str| match *name {
+        "lesson" => session.lesson().is_some(),
+        "challenge" => share::link(session, None).file.challenge().is_some(),
+        _ => true,
+    };
+    CONTROLS.into_iter().filter(is_offered).collect()
 }

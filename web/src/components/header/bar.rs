@@ -20,7 +20,8 @@ const OWN: &str = "";
 pub(crate) fn Header() -> Html {
     let page = use_page();
     let mode = page.mode();
-    let is_lessons = matches!(mode, Mode::Lesson | Mode::Screen(Screen::Lessons));
+    let is_lessons =
+        matches!(mode, Mode::Lesson | Mode::Challenge | Mode::Screen(Screen::Lessons | Screen::Recap));
     let [playground, workbench, editor, fewer] = places(&page, &Callback::noop());
     html! {
         <header class="header">

@@ -3,7 +3,7 @@
 use crate::components::dialogs::paste;
 use crate::hooks::Page;
 use crate::judges;
-use crate::state::UiAction;
+use crate::state::{Depth, UiAction};
 use ringside_sim::Scenario;
 use ringside_sim::import::Import;
 use wasm_bindgen::JsCast;
@@ -67,6 +67,9 @@ async fn open(page: &Page, file: &js_sys::Uint8Array) -> Result<(), String> {
     } else {
         let scenario = judges::read(file).await?;
         page.dispatch(UiAction::Opened(None));
+        if scenario.challenge().is_some() {
+            page.dispatch(UiAction::Depth(Depth::Story));
+        }
         page.handle.open(scenario);
     }
     Ok(())

@@ -1,10 +1,10 @@
-//! The index of lessons: the essentials with their stills, then the others by topic.
+//! The index of lessons: the essentials with their stills, the challenges and the recap, then the others by topic.
 
 use super::store;
 use crate::components::opening;
-use crate::scenarios::{self, ESSENTIALS, TOPICS};
-use crate::state::Depth;
+use crate::scenarios::{self, CHALLENGES, ESSENTIALS, TOPICS};
 use crate::state::progress::{Progress, Reached};
+use crate::state::{Depth, Screen};
 use yew::prelude::*;
 
 #[function_component]
@@ -24,11 +24,16 @@ pub(crate) fn Index() -> Html {
         0 => "Nine lessons, about 20 minutes: what a design interview or a first course asks.".to_owned(),
         done => format!("{done} of {} done.", ESSENTIALS.len()),
     };
-    let is_done = |name: &&str| progress.of(name) == Some(Reached::Done);
-    let next = progress.next().or_else(|| scenarios::lessons().find(|name| !is_done(name)));
-    let onward = match next {
-        Some(name) if !progress.is_empty() => (name, "Continue"),
-        _ => (ESSENTIALS[0], "Start"),
+    let (href, onward) = match progress.next() {
+        Some(name) => {
+            let word = if progress.is_empty() { "Start" } else { "Continue" };
+            (link(name, &progress), format!("{word}: {}", scenarios::title(name)))
+        }
+        None => (Screen::Recap.fragment().to_owned(), "Read the recap".to_owned()),
+    };
+    let challenge = |name| {
+        let class = (progress.next() == Some(name)).then_some("next");
+        html! { <li><a {class} href={link(name, &progress)}><b>{ scenarios::title(name) }</b>{ " " }{ state(name, &progress) }</a></li> }
     };
     let topic = |(topic, names): (&'static str, &[&'static str])| {
         let entry = |name: &&'static str| {
@@ -42,9 +47,15 @@ pub(crate) fn Index() -> Html {
             <div class="course-head">
                 <h2>{ "The essentials" }</h2>
                 <p class="quiet">{ summary }</p>
-                <a class="primary" href={link(onward.0, &progress)}>{ format!("{}: {}", onward.1, scenarios::title(onward.0)) }</a>
+                <a class="primary" {href}>{ onward }</a>
             </div>
             <ol class="essentials" aria-label="Essentials">{ for ESSENTIALS.map(|name| card(name, &progress)) }</ol>
+            <h2>{ "Design challenges" }</h2>
+            <p class="quiet">
+                { "Given these requirements, which settings, and at what cost? The course ends with the " }
+                <a class="inline" href={Screen::Recap.fragment()}>{ "Recap" }</a>{ "." }
+            </p>
+            <ol class="essentials challenges" aria-label="Design challenges">{ for CHALLENGES.map(challenge) }</ol>
             <h2>{ "Going deeper" }</h2>
             <div class="topics">{ for TOPICS.map(topic) }</div>
             if !progress.is_empty() {
@@ -73,8 +84,8 @@ fn card(name: &'static str, progress: &Progress) -> Html {
 fn link(name: &str, progress: &Progress) -> String {
     let lesson = opening::link(name, Depth::Story);
     match progress.of(name) {
-        Some(Reached::Step(step)) => format!("{lesson}&stop={step}"),
-        Some(Reached::Done) | None => lesson,
+        Some(Reached::Step(step)) if !CHALLENGES.contains(&name) => format!("{lesson}&stop={step}"),
+        Some(_) | None => lesson,
     }
 }
 
@@ -82,6 +93,7 @@ fn state(name: &str, progress: &Progress) -> Html {
     let stops = scenarios::stops(name);
     let text = match progress.of(name) {
         Some(Reached::Done) => "✓ done".to_owned(),
+        Some(Reached::Step(_)) if CHALLENGES.contains(&name) => "begun".to_owned(),
         Some(Reached::Step(step)) => format!("step {} of {stops}", step.min(stops)),
         None if ESSENTIALS.contains(&name) => format!("{stops} steps"),
         None => return Html::default(),

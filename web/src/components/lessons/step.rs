@@ -190,14 +190,14 @@ fn question(page: &Page, number: usize, question: &Question) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct BecauseProps {
-    verdict: String,
-    because: String,
+pub(super) struct BecauseProps {
+    pub(super) verdict: String,
+    pub(super) because: String,
 }
 
 /// The verdict on an answer, and the reason. It is scrolled into view, since a small window may hide it.
 #[function_component]
-fn Because(props: &BecauseProps) -> Html {
+pub(super) fn Because(props: &BecauseProps) -> Html {
     let told = use_node_ref();
     {
         let told = told.clone();
@@ -283,8 +283,9 @@ impl Onward {
             .then(|| page.ui.scenario.as_deref().map_or(Self::Beginning, after))
     }
 
-    const fn label(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
+            Self::Lesson(name) if scenarios::CHALLENGES.contains(&name) => "Design challenges",
             Self::Lesson(_) => "Next lesson",
             Self::Index => "All lessons",
             Self::Beginning => "Start again",
@@ -316,7 +317,7 @@ fn ending(page: &Page, takeaways: &[String]) -> Html {
             }
             if let Some(next) = name.and_then(scenarios::lesson_after) {
                 <p class="quiet">
-                    if ends_course { { "That was the last of the essentials. " }<a href={Screen::Lessons.fragment()}>{ "Choose a topic" }</a>{ ", or go on. " } }
+                    if ends_course { { "That was the last of the essentials. Four design challenges apply them. " } }
                     { "Up next: " }{ scenarios::title(next) }
                 </p>
             }

@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
     match (page.mode(), page.selection().node) {
         (Mode::Workbench, _) => html! { <NodeActions/> },
-        (Mode::Lesson | Mode::Lecture, _) => Html::default(),
+        (Mode::Lesson | Mode::Challenge | Mode::Lecture, _) => Html::default(),
         _ if empty => Html::default(),
         _ if view == StageView::QUORUM => watch(page),
         _ if view == StageView::REBALANCING => html! { <>{ vnodes(page) }{ offer(page, view) }</> },

@@ -47,7 +47,7 @@ pub(crate) fn Narration() -> Html {
     });
     // Hide the status visually where it is redundant: at a stop the lesson panel says the same, and in the playground or a lesson the
     // caption is enough.
-    let plain = matches!(mode, Mode::Playground | Mode::Lesson) && !page.handle.busy();
+    let plain = matches!(mode, Mode::Playground | Mode::Lesson | Mode::Challenge) && !page.handle.busy();
     let repeats = plain || at_stop && session.status().starts_with("Step ");
     let said = match (session.warns(), repeats) {
         (true, _) => "said warning",

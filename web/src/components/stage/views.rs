@@ -33,8 +33,11 @@ pub(crate) fn StageViews() -> Html {
     } else {
         html! { <Stage/> }
     };
-    // A lesson chooses the view itself.
-    if matches!(page.mode(), Mode::Lesson | Mode::Lecture) && page.ui.view.is_none() && !page.ui.guarantees {
+    // A lesson and a challenge choose the view themselves.
+    if matches!(page.mode(), Mode::Lesson | Mode::Challenge | Mode::Lecture)
+        && page.ui.view.is_none()
+        && !page.ui.guarantees
+    {
         return html! { <div class="theatre">{ stage }</div> };
     }
     let shown = page.view();
@@ -94,7 +97,7 @@ fn Stage() -> Html {
             <div class="stage-bar">
                 <Nodes {size} beside=true/>
                 { bar::controls(&page, view, empty.is_some()) }
-                if view == StageView::DATACENTERS && !matches!(page.mode(), Mode::Lesson | Mode::Lecture) { <Survival/> }
+                if view == StageView::DATACENTERS && !matches!(page.mode(), Mode::Lesson | Mode::Challenge | Mode::Lecture) { <Survival/> }
             </div>
             if view == StageView::RING && !page.ui.lecture { <Legend/> }
         </section>

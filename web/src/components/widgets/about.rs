@@ -8,8 +8,11 @@ use yew::prelude::*;
 pub(crate) fn About() -> Html {
     let page = use_page();
     let session = page.session();
-    let scenario = session.recording().scenario();
-    html! { <>{ for scenario.about.split("\n\n").map(paragraph) }</> }
+    paragraphs(&session.recording().scenario().about)
+}
+
+pub(crate) fn paragraphs(text: &str) -> Html {
+    text.split("\n\n").map(paragraph).collect()
 }
 
 /// The description, folded away, once there is a request for the inspector to show.

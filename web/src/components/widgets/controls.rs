@@ -36,6 +36,9 @@ pub(crate) struct SliderProps {
     /// Whether committing is expensive. A change by keyboard is then committed only after [`PATIENCE`] without another.
     #[prop_or_default]
     pub(crate) patient: bool,
+    /// Whether each value is committed while it is dragged.
+    #[prop_or_default]
+    pub(crate) live: bool,
 }
 
 /// A native range. Dragging only shows the new value; letting go sets it.
@@ -61,8 +64,12 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
     }
     let oninput = {
         let (dragged, preview, committed) = (dragged.clone(), props.preview.clone(), props.value);
+        let live = props.live.then(|| props.commit.clone());
         Callback::from(move |event: InputEvent| {
             let to = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i32;
+            if let Some(commit) = &live {
+                return commit.emit(to);
+            }
             // A drag that comes back to where it began ends without a change event.
             let to = Some(to).filter(|to| *to != committed);
             dragged.set(to);
@@ -101,7 +108,7 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             <input ref={input} type="range" autocomplete="off" aria-label={&props.name} aria-valuetext={words}
                 aria-describedby={props.described_by.clone()}
                 min={props.min.to_string()} max={props.max.to_string()} step="1" value={value.to_string()}
-                {oninput} {onchange} {onkeydown} {onblur}/>
+                {oninput} onchange={(!props.live).then_some(onchange)} {onkeydown} {onblur}/>
         </div>
     }
 }

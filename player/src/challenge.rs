@@ -1,0 +1,250 @@
+//! A reader's work on a design challenge. The page and embeds only lay it out.
+
+use super::Session;
+use super::outcome::Outcome;
+use ringside_scene::{Requirement, text};
+use ringside_sim::ScenarioFile;
+use ringside_sim::challenge::{Attempt, Design, Trial, Tunable};
+use ringside_sim::look::Words;
+
+/// A challenge, and the reader's latest settings.
+#[derive(Debug)]
+pub(crate) struct Trying {
+    trial: Trial,
+    attempt: Attempt,
+    requirements: Vec<Requirement>,
+    answer: Option<Answer>,
+}
+
+/// What a reader has said instead of choosing settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Answer {
+    Impossible,
+    GaveUp,
+}
+
+/// What the panel of a challenge shows.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ChallengeState<'a> {
+    /// The requirements, under the reader's settings.
+    pub requirements: &'a [Requirement],
+    /// A control for each setting that the reader may change.
+    pub controls: Vec<Control>,
+    /// The response to a solution or an answer: a sentence, and the author's explanation if that is due.
+    pub verdict: Option<[&'a str; 2]>,
+    /// Whether the reader has solved it, or knows that nobody can.
+    pub is_done: bool,
+}
+
+/// The control for one setting.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Control {
+    /// The setting.
+    pub tunable: Tunable,
+    /// Its name.
+    pub label: String,
+    /// Its values, each with its label. Those of a slider are the numbers from 1.
+    pub choices: Vec<(String, String)>,
+    /// The index of its present value.
+    pub chosen: usize,
+    /// Whether it is a slider.
+    pub is_slider: bool,
+}
+
+impl Trying {
+    pub(crate) fn new(file: &ScenarioFile) -> Result<Self, String> {
+        let trial = Trial::new(file)?;
+        let attempt = trial.attempt(&trial.start())?;
+        Ok(Self { requirements: Requirement::all(trial.challenge(), &attempt), trial, attempt, answer: None })
+    }
+}
+
+impl Session {
+    /// Begins the file's challenge, unless that is done. Only a scripted session needs this.
+    ///
+    /// # Errors
+    /// A clause that says why: the file has no challenge, or its story is too long.
+    pub fn begin_challenge(&mut self) -> Result<(), String> {
+        if self.challenge.is_none() {
+            self.challenge = Some(Trying::new(self.opened_file())?);
+        }
+        Ok(())
+    }
+
+    /// The state of the challenge; `None` without one.
+    pub fn challenge(&self) -> Option<ChallengeState<'_>> {
+        let Trying { trial, attempt, requirements, answer } = self.challenge.as_ref()?;
+        let (file, challenge) = (self.opened_file(), trial.challenge());
+        let (words, because, is_possible) =
+            (&file.look().words, challenge.because.as_str(), challenge.solution.is_some());
+        let verdict = match answer {
+            // The explanation of an author who says that it cannot be done would be wrong here.
+            _ if attempt.is_solved() => {
+                Some([words.word("All requirements are met."), if is_possible { because } else { "" }])
+            }
+            Some(Answer::Impossible) if is_possible => Some([words.word("Not quite: it can be done."), ""]),
+            Some(Answer::Impossible) => Some([words.word("Right: it cannot be done."), because]),
+            Some(Answer::GaveUp) if !is_possible => Some([words.word("There is no solution."), because]),
+            Some(Answer::GaveUp) | None => None,
+        };
+        let control = |(tunable, value): (Tunable, &str)| {
+            let values = attempt.design.choices(tunable, file.setup());
+            Control {
+                tunable,
+                label: name(tunable, words).to_owned(),
+                chosen: values.iter().position(|choice| choice == value).unwrap_or(0),
+                choices: values.into_iter().map(|value| (value.clone(), label(&value, words))).collect(),
+                is_slider: tunable.is_number(file.setup()),
+            }
+        };
+        let is_done = attempt.is_solved() || answer.is_some() && !is_possible;
+        Some(ChallengeState {
+            requirements,
+            controls: attempt.design.values().map(control).collect(),
+            verdict,
+            is_done,
+        })
+    }
+
+    /// Changes one setting of the challenge, repeats its steps, and shows the result.
+    ///
+    /// # Errors
+    /// A clause that says why the reader cannot choose that value, or why the steps cannot be repeated.
+    pub fn tune(&mut self, tunable: Tunable, value: &str) -> Result<(), String> {
+        let design = self.trying()?.attempt.design.with(tunable, value, self.opened_file().setup())?;
+        self.try_design(&design)
+    }
+
+    /// As [`Session::tune`], for changes to the file's own settings as a link has them: `r=2 w=2`.
+    ///
+    /// # Errors
+    /// As [`Session::tune`]; also if there is no challenge.
+    pub fn tune_all(&mut self, settings: &str) -> Result<(), String> {
+        self.begin_challenge()?;
+        self.try_design(&Design::parse(settings, &self.trying()?.trial.challenge().tune, self.opened_file())?)
+    }
+
+    /// The reader's settings, if the run on the stage is theirs and they are not the file's own.
+    pub fn design(&self) -> Option<&Design> {
+        let Trying { trial, attempt, .. } = self.challenge.as_ref().filter(|_| self.stages_attempt())?;
+        Some(&attempt.design).filter(|design| **design != trial.start())
+    }
+
+    /// Takes the author's solution, or says that there is none.
+    ///
+    /// # Errors
+    /// As [`Session::tune`].
+    pub fn show_solution(&mut self) -> Result<(), String> {
+        match self.trying()?.trial.challenge().solution.clone() {
+            Some(solution) => self.try_design(&solution),
+            None => self.answer_challenge(Answer::GaveUp),
+        }
+    }
+
+    /// Answers that no settings meet the requirements.
+    ///
+    /// # Errors
+    /// There is no challenge.
+    pub fn say_impossible(&mut self) -> Result<(), String> {
+        self.answer_challenge(Answer::Impossible)
+    }
+
+    /// Shows the run under the reader's settings, where the first requirement fails or else at its last answer.
+    pub fn show_attempt(&mut self) {
+        let Some(Trying { attempt, requirements, .. }) = &self.challenge else { return };
+        let failure = requirements.iter().find_map(|requirement| Some(*requirement.failure.as_ref()?.end()));
+        let answers = attempt.run.trace().requests().iter().filter_map(|op| Some(op.end.as_ref()?.position));
+        let position = failure.or_else(|| answers.max()).unwrap_or(attempt.run.len());
+        self.stage_attempt(false);
+        self.go_to(position);
+    }
+
+    /// Plays up to the failure of the requirement with this index. With `still`, it jumps there.
+    pub fn watch(&mut self, index: usize, still: bool) {
+        let requirement = self.challenge.as_ref().and_then(|trying| trying.requirements.get(index));
+        let Some(failure) = requirement.and_then(|requirement| requirement.failure.clone()) else { return };
+        self.stage_attempt(false);
+        self.go_to(if still { *failure.end() } else { *failure.start() });
+        if !still {
+            self.play_to(Outcome::Reached(*failure.end()), Vec::new());
+        }
+    }
+
+    fn trying(&self) -> Result<&Trying, String> {
+        self.challenge.as_ref().ok_or_else(|| "there is no challenge".to_owned())
+    }
+
+    fn answer_challenge(&mut self, answer: Answer) -> Result<(), String> {
+        self.trying()?;
+        self.challenge.iter_mut().for_each(|trying| trying.answer = Some(answer));
+        self.announce_challenge();
+        Ok(())
+    }
+
+    fn try_design(&mut self, design: &Design) -> Result<(), String> {
+        let (attempt, replaces) = (self.trying()?.trial.attempt(design)?, self.stages_attempt());
+        if let Some(trying) = &mut self.challenge {
+            trying.requirements = Requirement::all(trying.trial.challenge(), &attempt);
+            trying.attempt = attempt;
+            // That it cannot be done stays right under other settings.
+            trying.answer.take_if(|_| trying.trial.challenge().solution.is_some());
+        }
+        self.stage_attempt(replaces);
+        self.show_attempt();
+        self.announce_challenge();
+        Ok(())
+    }
+
+    fn announce_challenge(&mut self) {
+        let Some(ChallengeState { requirements, verdict, .. }) = self.challenge() else { return };
+        let met = requirements.iter().filter(|requirement| requirement.is_met).count();
+        let count = || format!("Requirements met: {met} of {}.", requirements.len());
+        self.say(verdict.map_or_else(count, |[lead, _]| lead.to_owned()));
+    }
+
+    fn stages_attempt(&self) -> bool {
+        let (staged, attempt) = (self.recording(), self.challenge.as_ref().map(|trying| &trying.attempt.run));
+        attempt.is_some_and(|run| run.acts() == staged.acts() && run.file() == staged.file())
+    }
+
+    /// Puts the attempt's run on the stage. The run that is there is kept as a branch, unless this `replaces` it.
+    fn stage_attempt(&mut self, replaces: bool) {
+        self.end_comparison();
+        let (Some(Trying { attempt, .. }), is_staged) = (&self.challenge, self.stages_attempt()) else {
+            return;
+        };
+        if is_staged && self.recording().len() >= attempt.run.len() {
+            return;
+        }
+        let (name, run) = (attempt.design.to_string(), attempt.run.clone());
+        if is_staged || replaces || self.run.is_scripted() {
+            self.run.replace(name, run);
+        } else {
+            self.run.restart(name, run);
+        }
+    }
+}
+
+fn name(tunable: Tunable, words: &Words) -> &str {
+    match tunable {
+        Tunable::N => "N",
+        Tunable::R => "R",
+        Tunable::W => "W",
+        Tunable::Quorum => words.word("Sloppy quorum"),
+        Tunable::Versions => words.word("Conflicts"),
+        Tunable::ReadRepair | _ => words.word("Read repair"),
+    }
+}
+
+fn label(value: &str, words: &Words) -> String {
+    match value {
+        "dotted" => words.word("Keep siblings").to_owned(),
+        "last-write-wins" => words.word("Last write wins").to_owned(),
+        "off" => words.word("Off").to_owned(),
+        "async" => words.word("After the answer").to_owned(),
+        "blocking" => words.word("Before the answer").to_owned(),
+        _ => text::capital(value),
+    }
+}

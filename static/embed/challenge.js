@@ -1,0 +1,116 @@
+// The panel of a design challenge: its requirements, and the reader's settings.
+
+import { relabel, wordFor } from "./look.js";
+import { make, paragraph } from "./markup.js";
+
+/** @import { Challenge, Gesture, Look, Requirement, Setting } from "./types.js" */
+
+export class ChallengePanel {
+  #part;
+  #look;
+  #perform;
+  #markdown;
+  /** The state on display. */
+  #shown = "";
+  /** @type {((challenge: Challenge) => void)[]} Elements are updated in place, since replacing one would end a drag or lose the focus. */
+  #updates = [];
+
+  /**
+   * @param {HTMLElement} part
+   * @param {Look} look
+   * @param {(gesture: Gesture) => void} perform
+   * @param {(text: string) => HTMLElement} markdown
+   */
+  constructor(part, look, perform, markdown) {
+    this.#part = part;
+    this.#look = look;
+    this.#perform = perform;
+    this.#markdown = markdown;
+  }
+
+  /** @param {Challenge} challenge */
+  show(challenge) {
+    const key = JSON.stringify(challenge);
+    if (key === this.#shown) return;
+    if (!this.#shown) this.#build(challenge);
+    this.#shown = key;
+    for (const update of this.#updates) update(challenge);
+  }
+
+  /** @param {Challenge} challenge */
+  #build({ title, about, requirements, controls }) {
+    const told = about.filter((text) => text.trim()).map((text) => paragraph(this.#markdown(text)));
+    const list = make("ul", { class: "requirements", "aria-label": wordFor(this.#look, "Requirements") || "Requirements" });
+    list.append(...requirements.map((requirement, at) => this.#requirement(requirement, at)));
+    const settings = make("div", { class: "row design", role: "group", "aria-label": "" });
+    relabel(settings, this.#look, "Your settings");
+    settings.append(...controls.map((setting, at) => this.#setting(setting, at)));
+    const [verdict, ways] = [make("div", { "aria-live": "polite" }), make("div", { class: "row actions" })];
+    ways.append(this.#button("It cannot be done", ["impossible"]), this.#button("Show a solution", ["solution"]));
+    this.#updates.push(({ verdict: said, done }) => {
+      verdict.replaceChildren(...(said ? [paragraph(make("b", {}, said[0]), " ", this.#markdown(said[1]))] : []));
+      if (done && ways.matches(":focus-within")) this.#part.focus({ preventScroll: true });
+      ways.hidden = done;
+    });
+    this.#part.replaceChildren(make("b", { class: "name" }, this.#markdown(title)), ...told, settings, list, verdict, ways);
+  }
+
+  /**
+   * @param {string} english
+   * @param {Gesture} gesture
+   */
+  #button(english, gesture, look = "") {
+    const button = make("button", { type: "button", class: look });
+    relabel(button, this.#look, english);
+    button.onclick = () => this.#perform(gesture);
+    return button;
+  }
+
+  /**
+   * @param {Requirement} requirement
+   * @param {number} at
+   */
+  #requirement({ text }, at) {
+    const [state, reason] = [make("span", { class: "off-screen" }), make("span", { lang: "en" })];
+    const watch = this.#button("Watch", ["watch", String(at)], "link");
+    const item = make("li", {}, make("b", {}, this.#markdown(text), state), make("span", { class: "why" }, reason, " ", watch));
+    this.#updates.push(({ requirements }) => {
+      const { met, why, fails } = requirements[at];
+      item.className = met ? "met" : "unmet";
+      state.textContent = `: ${met ? wordFor(this.#look, "met") : wordFor(this.#look, "not met")}. `;
+      reason.textContent = why;
+      watch.hidden = !fails;
+    });
+    return item;
+  }
+
+  /**
+   * A slider for a number, a checkbox for the sloppy quorum, and otherwise a button for each value.
+   * @param {Setting} setting
+   * @param {number} at
+   */
+  #setting({ name, label, choices, slider }, at) {
+    const tune = (/** @type {string} */ value) => this.#perform(["tune", name, value]);
+    const follow = (/** @type {(setting: Setting) => void} */ update) => this.#updates.push(({ controls }) => update(controls[at]));
+    if (slider) {
+      const [input, shown] = [make("input", { type: "range", "aria-label": label, min: "1" }), make("span")];
+      input.oninput = () => tune(input.value);
+      follow((now) => {
+        Object.assign(input, { max: now.choices.length, value: now.chosen + 1 });
+        shown.textContent = input.value;
+      });
+      return make("span", { class: "slider" }, make("b", {}, label), input, shown);
+    }
+    if (name === "quorum") {
+      const input = make("input", { type: "checkbox" });
+      input.onchange = () => tune(choices[Number(input.checked)][0]);
+      follow(({ chosen }) => Object.assign(input, { checked: chosen === 1 }));
+      return make("label", { class: "row" }, input, label);
+    }
+    const buttons = choices.map(([value, text]) => Object.assign(make("button", { type: "button" }, text), { onclick: () => tune(value) }));
+    follow(({ chosen }) => {
+      for (const [index, button] of buttons.entries()) button.setAttribute("aria-pressed", String(index === chosen));
+    });
+    return make("span", { class: "row", role: "group", "aria-label": label }, label, ...buttons);
+  }
+}

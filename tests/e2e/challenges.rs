@@ -1,0 +1,94 @@
+//! The design challenges, and the recap on which the course ends.
+
+use super::visit::{Visit, assert_in_sight};
+use ringside_tests::browser::{Browser, keys};
+use serde_json::json;
+
+/// Waits until the requirements are met or not, in this order.
+#[track_caller]
+fn wait_met(page: &Browser, wanted: &[bool]) {
+    let met = "[...document.querySelectorAll('[aria-label=Requirements] li')].map((it) => !it.textContent.includes(': not met.'))";
+    page.wait_until(
+        "the requirements have answered",
+        &format!("String({met}) === String({})", json!(wanted)),
+    );
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_challenge_is_solved_by_keyboard_and_survives_a_reload() {
+    let visit = Visit::to("#lessons");
+    let page = &visit.page;
+    page.get("list", "Design challenges").get("link", "A shopping cart").press(keys::ENTER);
+    wait_met(page, &[false, false, false]);
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    page.get("checkbox", "Sloppy quorum").press(" ");
+    wait_met(page, &[true, false, false]);
+    page.get("list", "Requirements").wait_text("Alice's put was acknowledged, and then lost");
+    page.reload();
+    wait_met(page, &[true, false, false]);
+    page.slider("W").press(keys::RIGHT);
+    wait_met(page, &[false, false, false]);
+    page.press(keys::LEFT);
+    page.press(keys::TAB);
+    page.press(keys::TAB);
+    assert_eq!(page.focused().1, "Keep siblings");
+    page.press(keys::ENTER);
+    page.region("Challenge").wait_text("All requirements are met. Each side must");
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    page.button("Next challenge").press(keys::ENTER);
+    page.get("heading", "Account settings").wait();
+    visit.reload_at("#lessons");
+    page.get("link", "A shopping cart ✓ done").wait();
+    page.get("link", "Continue: Account settings").wait();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_challenge_is_solved_on_a_phone_and_its_sliders_stay_in_place() {
+    let visit = Visit::to("#s=design-catalogue");
+    let page = &visit.page;
+    page.resize(390, 844);
+    wait_met(page, &[true, false, true, true]);
+    let place = || page.slider("W").bounds();
+    let before = place();
+    page.slider("R").set_value("1");
+    wait_met(page, &[true, true, true, false]);
+    page.button("To start").click();
+    page.button("Watch").click();
+    page.region("Narration").wait_text("Stale read");
+    page.button("It cannot be done").click();
+    page.region("Challenge").wait_text("Not quite: it can be done.");
+    page.slider("W").set_value("3");
+    page.region("Challenge").wait_text("The writers pay.");
+    assert_eq!(place(), before);
+    [page.slider("W"), page.button("Next challenge")].iter().for_each(assert_in_sight);
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_last_challenge_leads_to_the_recap_which_prints_on_two_sheets() {
+    let visit = Visit::to("#s=design-partition");
+    let page = &visit.page;
+    page.button("It cannot be done").click();
+    page.region("Challenge").wait_text("Right: it cannot be done.");
+    page.button("Recap").click();
+    page.get("heading", "Recap").wait();
+    page.wait_until(
+        "every still is there",
+        "[...document.querySelectorAll('.recap img')].every((it) => it.naturalWidth > 0)",
+    );
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    for (width, height) in [(8.27, 11.69), (8.5, 11.0)] {
+        let pdf = page.cdp("Page.printToPDF", &json!({ "paperWidth": width, "paperHeight": height }));
+        let sheets = page
+            .execute(r"return atob(arguments[0]).match(/\/Type\s*\/Page\b/g).length", &[pdf["data"].clone()]);
+        assert_eq!(sheets, 2, "{width} × {height} inches");
+    }
+    page.get("link", "Quorum overlap").click();
+    page.region("Lesson").wait_text("Lesson 4 of 9");
+    page.assert_no_errors();
+}

@@ -1,0 +1,145 @@
+//! A design challenge: its requirements, the reader's settings, and the way on.
+
+use super::step::Because;
+use super::store;
+use crate::components::opening;
+use crate::components::widgets::about::paragraphs;
+use crate::components::widgets::controls::Slider;
+use crate::components::widgets::markdown::markdown;
+use crate::hooks::{Page, STILL, use_media, use_page};
+use crate::scenarios::{self, CHALLENGES};
+use crate::state::progress::Reached;
+use crate::state::{Depth, Screen, UiAction};
+use ringside_player::{ChallengeState, Control, Session};
+use ringside_scene::Requirement;
+use ringside_scene::markdown::plain;
+use ringside_sim::challenge::Tunable;
+use yew::prelude::*;
+
+#[function_component]
+pub(crate) fn Challenge() -> Html {
+    let (page, still) = (use_page(), use_media(STILL));
+    let session = page.session();
+    let (state, scenario) = (session.challenge(), session.opened());
+    // Until the new scenario has opened, the session still holds the previous one, so compare the titles.
+    let is_open =
+        |name: &&str| page.ui.scenario.as_deref() == Some(name) && scenarios::title(name) == scenario.title;
+    let number = CHALLENGES.iter().position(is_open);
+    use_effect_with((number, state.as_ref().is_some_and(|state| state.is_done)), |(number, is_done)| {
+        if let Some(number) = number {
+            store::note(CHALLENGES[*number], if *is_done { Reached::Done } else { Reached::Step(1) });
+        }
+    });
+    let Some(ChallengeState { requirements, controls, verdict, is_done, .. }) = state else {
+        return Html::default();
+    };
+    let place = number.map(|at| format!(" {} of {}", at + 1, CHALLENGES.len())).unwrap_or_default();
+    let (sliders, others): (Vec<&Control>, Vec<&Control>) =
+        controls.iter().partition(|control| control.is_slider);
+    html! {
+        <section class="challenge" aria-label="Challenge">
+            <div class="challenge-body" role="group" aria-label="The task" tabindex="0" key={scenario.title.clone()}>
+                <div class="challenge-told">
+                    <p class="quiet">{ "Design challenge" }{ place }</p>
+                    if !scenario.title.is_empty() { <h2>{ markdown(&scenario.title) }</h2> }
+                    { paragraphs(&scenario.about) }
+                </div>
+                <ul class="requirements" aria-label="Requirements">
+                    { for requirements.iter().enumerate().map(|(index, one)| requirement(&page, index, one, still)) }
+                </ul>
+                if let Some([lead, because]) = verdict {
+                    <Because key={lead} verdict={lead.to_owned()} because={because.to_owned()}/>
+                }
+            </div>
+            <div class="design" role="group" aria-label="Your settings">
+                <h3 aria-hidden="true">{ "Your settings" }</h3>
+                <div class="quorum">{ for sliders.into_iter().map(|control| slider(&page, control)) }</div>
+                { for others.into_iter().map(|control| choice(&page, control)) }
+            </div>
+            <div class="challenge-ways">
+                if !is_done {
+                    <button type="button" onclick={does(&page, |session, _| session.say_impossible())}>{ "It cannot be done" }</button>
+                    <button type="button" onclick={does(&page, |session, _| session.show_solution())}>{ "Show a solution" }</button>
+                } else if let Some(number) = number {
+                    { onward(number) }
+                }
+            </div>
+        </section>
+    }
+}
+
+/// A callback that works on the challenge, or says why that is impossible.
+fn does<E: 'static>(
+    page: &Page,
+    work: impl Fn(&mut Session, E) -> Result<(), String> + 'static,
+) -> Callback<E> {
+    let page = page.clone();
+    Callback::from(move |event| {
+        page.dispatch(UiAction::NewRun);
+        page.handle.change(|session| {
+            if let Err(why) = work(session, event) {
+                session.warn(&format!("That did not work: {why}."));
+            }
+        });
+    })
+}
+
+fn requirement(page: &Page, index: usize, requirement: &Requirement, still: bool) -> Html {
+    let (class, sign, word) =
+        if requirement.is_met { ("met", "✓", "met") } else { ("unmet", "✕", "not met") };
+    let watch = does(page, move |session, _| {
+        session.watch(index, still);
+        Ok(())
+    });
+    html! {
+        <li {class}>
+            <span class="sign" aria-hidden="true">{ sign }</span>
+            <b>{ markdown(&requirement.text) }<span class="off-screen">{ ": " }{ word }{ ". " }</span></b>
+            <span class="quiet">
+                { &requirement.why }{ " " }
+                if requirement.failure.is_some() {
+                    <button type="button" class="link" aria-description={plain(&requirement.text)} onclick={watch}>{ "Watch" }</button>
+                }
+            </span>
+        </li>
+    }
+}
+
+fn slider(page: &Page, Control { tunable, label, choices, chosen, .. }: &Control) -> Html {
+    let tunable = *tunable;
+    let hints = [(Tunable::N, "replicas"), (Tunable::R, "read quorum"), (Tunable::W, "write quorum")];
+    let hint = hints.into_iter().find(|(of, _)| *of == tunable).map(|(_, hint)| AttrValue::from(hint));
+    let commit = does(page, move |session, to: i32| session.tune(tunable, &to.to_string()));
+    html! { <Slider name={label.clone()} {hint} min=1 max={choices.len() as i32} value={*chosen as i32 + 1} {commit} live=true/> }
+}
+
+/// A checkbox for the sloppy quorum, and otherwise a button for each value.
+fn choice(page: &Page, Control { tunable, label, choices, chosen, .. }: &Control) -> Html {
+    let tunable = *tunable;
+    let choose = |at: usize| {
+        let value = choices[at].0.clone();
+        does(page, move |session, ()| session.tune(tunable, &value))
+    };
+    if tunable == Tunable::Quorum {
+        let onchange = choose(1 - chosen).reform(|_: Event| ());
+        return html! { <label class="sloppy"><input type="checkbox" checked={*chosen == 1} {onchange}/>{ label }</label> };
+    }
+    let button = |(at, (_, text)): (usize, &(String, String))| {
+        let onclick = choose(at).reform(|_: MouseEvent| ());
+        html! { <button type="button" aria-pressed={(at == *chosen).to_string()} {onclick}>{ text }</button> }
+    };
+    html! {
+        <div class="alternatives" role="group" aria-label={label.clone()}>
+            <span class="quiet" aria-hidden="true">{ label }</span>
+            { for choices.iter().enumerate().map(button) }
+        </div>
+    }
+}
+
+/// The button that leads to the next challenge, or from the last to the recap.
+fn onward(number: usize) -> Html {
+    let next = CHALLENGES.get(number + 1);
+    let onclick =
+        move |_| next.map_or_else(|| opening::show(Screen::Recap), |name| opening::go_to(name, Depth::Story));
+    html! { <button type="button" class="primary" data-leads-on="" {onclick}>{ if next.is_some() { "Next challenge" } else { "Recap" } }</button> }
+}
