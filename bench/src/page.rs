@@ -156,17 +156,21 @@ fn drag(page: &Browser, name: &str, values: impl Iterator<Item = u64>) -> Vec<f6
     profiled(page, || numbers(&page.execute_async(SCRIPT, &[json!(name), json!(values.collect::<Vec<_>>())])))
 }
 
-/// Drags N, R and W in the playground. Each move changes the value, so the Quorum view is redrawn.
+/// Drags N, R and W in the playground, and in the challenge with the longest run. Each move changes the value.
 pub(crate) fn sliders(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
-    let page = hooked(&site, "");
-    page.button("Play").wait();
-    let drags = [("N", 5), ("R", 3), ("W", 3)]
-        .map(|(name, most)| drag(&page, name, (0..30).map(|turn| 1 + turn % most)));
-    page.region("Quorum").wait();
-    log("ms", "slider to the Quorum view, median", quantile(&drags.concat(), 0.5));
-    table.add("slider to the Quorum view, p95", quantile(&drags.concat(), 0.95), Some(50.0));
-    page.assert_no_errors();
+    for (fragment, region, answer) in
+        [("", "Quorum", "the Quorum view"), ("#s=design-cart", "Challenge", "a challenge's requirements")]
+    {
+        let page = hooked(&site, fragment);
+        page.button("Play").wait();
+        let drags = [("N", 5), ("R", 3), ("W", 3)]
+            .map(|(name, most)| drag(&page, name, (0..30).map(|turn| 1 + turn % most)));
+        page.region(region).wait();
+        log("ms", &format!("slider to {answer}, median"), quantile(&drags.concat(), 0.5));
+        table.add(format!("slider to {answer}, p95"), quantile(&drags.concat(), 0.95), Some(50.0));
+        page.assert_no_errors();
+    }
 }
 
 /// Drags the timeline all over a run of 100,000 events.
@@ -187,12 +191,23 @@ pub(crate) fn seeks(table: &mut Table) {
     page.assert_no_errors();
 }
 
-/// Types into a scenario of 30 lines in the Editor, and waits after each key for the frame with the new picture.
+/// Types into a scenario of 30 lines in the Editor, without callouts and with ten.
 pub(crate) fn keystrokes(table: &mut Table) {
+    let callout = |node| format!("[[callout]]\nnode = \"{node}\"\ntext = \"A note about node {node}\"\n");
+    keystrokes_before(table, "keystroke to the picture", "");
+    keystrokes_before(
+        table,
+        "the same with ten callouts",
+        &"ABCDEABCDE".chars().map(callout).collect::<String>(),
+    );
+}
+
+/// Waits after each key for the frame with the new picture. `more` follows the steps.
+fn keystrokes_before(table: &mut Table, name: &str, more: &str) {
     let site = Site::start(&dist(), &[]);
     let page = Browser::in_real_time();
     let steps = "[[step]]\nput = { key = \"k\", value = \"v\" }\n[[step]]\nget = { key = \"k\" }\n".repeat(6);
-    let text = format!("title = \"\"\nringside = 1\n[cluster]\nnodes = 5\nr = 1\nw = 1\n{steps}");
+    let text = format!("title = \"\"\nringside = 1\n[cluster]\nnodes = 5\nr = 1\nw = 1\n{steps}{more}");
     let keep = format!("sessionStorage.setItem('ringside-scenario-text', {})", json!(text));
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": keep }));
     page.open(&site.url("#editor"));
@@ -211,8 +226,8 @@ pub(crate) fn keystrokes(table: &mut Table) {
         page.wait_until("the picture has followed", &format!("took.length >= {count}"));
     }
     let took = numbers(&page.execute("return took", &[]));
-    log("ms", "keystroke to the picture, median", quantile(&took, 0.5));
-    table.add("keystroke to the picture, p95", quantile(&took, 0.95), Some(200.0));
+    log("ms", &format!("{name}, median"), quantile(&took, 0.5));
+    table.add(format!("{name}, p95"), quantile(&took, 0.95), Some(120.0));
     page.assert_no_errors();
 }
 
