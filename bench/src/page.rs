@@ -138,7 +138,7 @@ fn add(table: &mut Table, what: &str, times: &[[f64; 2]], budgets: [f64; 2]) {
 /// Drags a slider through `values`. Each time runs from the slider's event to the end of the frame that shows the
 /// answer, so it includes the panels, the browser's layout and the wait for that frame.
 fn drag(page: &Browser, name: &str, values: impl Iterator<Item = u64>) -> Vec<f64> {
-    const SCRIPT: &str = "const [name, values, done] = arguments, slider = document.querySelector(`input[aria-label=${name}]`);
+    const SCRIPT: &str = "const [name, values, done] = arguments, slider = document.querySelector(`input[aria-label='${name}']`);
       const took = [];
       const turn = () => new Promise((go) => { const both = new MessageChannel(); both.port1.onmessage = go; both.port2.postMessage(0); });
       (async () => {
@@ -156,19 +156,23 @@ fn drag(page: &Browser, name: &str, values: impl Iterator<Item = u64>) -> Vec<f6
     profiled(page, || numbers(&page.execute_async(SCRIPT, &[json!(name), json!(values.collect::<Vec<_>>())])))
 }
 
-/// Drags N, R and W in the playground, and in the challenge with the longest run. Each move changes the value.
+/// Drags the playground's sliders, and those of the challenge with the longest run. Each move changes the value.
 pub(crate) fn sliders(table: &mut Table) {
+    const QUORUMS: &[(&str, u64)] = &[("N", 5), ("R", 3), ("W", 3)];
     let site = Site::start(&dist(), &[]);
-    for (fragment, region, answer) in
-        [("", "Quorum", "the Quorum view"), ("#s=design-cart", "Challenge", "a challenge's requirements")]
-    {
+    for (fragment, sliders, region, answer) in [
+        ("", QUORUMS, "Quorum", "the Quorum view"),
+        ("#s=five-nodes&view=rebalancing", &[("Virtual nodes", 64)], "Rebalancing", "the balance of a ring"),
+        ("#s=design-cart", QUORUMS, "Challenge", "a challenge's requirements"),
+    ] {
         let page = hooked(&site, fragment);
         page.button("Play").wait();
-        let drags = [("N", 5), ("R", 3), ("W", 3)]
-            .map(|(name, most)| drag(&page, name, (0..30).map(|turn| 1 + turn % most)));
+        let moves = 90 / sliders.len() as u64;
+        let dragged = |(name, most): &(&str, u64)| drag(&page, name, (0..moves).map(|turn| 1 + turn % most));
+        let took: Vec<f64> = sliders.iter().flat_map(dragged).collect();
         page.region(region).wait();
-        log("ms", &format!("slider to {answer}, median"), quantile(&drags.concat(), 0.5));
-        table.add(format!("slider to {answer}, p95"), quantile(&drags.concat(), 0.95), Some(50.0));
+        log("ms", &format!("slider to {answer}, median"), quantile(&took, 0.5));
+        table.add(format!("slider to {answer}, p95"), quantile(&took, 0.95), Some(50.0));
         page.assert_no_errors();
     }
 }

@@ -76,6 +76,8 @@ pub struct Session {
     remedy: Option<String>,
     /// The way back from hashed rings: see [`Session::placed_ring`].
     placed: Option<ScenarioFile>,
+    /// The generation that [`Session::repeat_with_vnodes`] last made.
+    repeated: Option<u64>,
     challenge: Option<challenge::Trying>,
 }
 
@@ -133,6 +135,7 @@ impl Session {
             stop_comparison: StopComparison::default(),
             remedy: None,
             placed: None,
+            repeated: None,
             challenge: None,
         }
     }

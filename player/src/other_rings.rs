@@ -4,10 +4,16 @@ use super::Session;
 use ringside_sim::{Act, Recording, ScenarioFile, Setup};
 
 impl Session {
-    /// Repeats the run with another number of hashed tokens per node.
+    /// Repeats the run with another number of hashed tokens per node. Consecutive calls, as from a dragged slider, all repeat
+    /// the same run and leave one branch.
     pub fn repeat_with_vnodes(&mut self, vnodes: u32) {
+        if self.repeated == Some(self.generation()) && !self.branch().named {
+            self.playback.halt();
+            self.run.undo();
+        }
         let file = self.recording().file().with_vnodes(vnodes.clamp(1, Setup::MAX_VNODES));
         self.repeat(format!("{} virtual nodes", file.setup().vnodes), file);
+        self.repeated = Some(self.generation());
     }
 
     /// Repeats the run with as many tokens per node, at other hashed positions.

@@ -183,9 +183,14 @@ impl Handle {
         self.change_maybe_slowly(slowly, Self::REPLAYING, Box::new(run));
     }
 
+    /// Whether [`Handle::act_and_replay`] takes noticeably long.
+    pub(crate) fn replays_slowly(&self) -> bool {
+        self.read().returns_slowly() || is_big(self.read().recording().setup())
+    }
+
     /// As [`Handle::act`], for changes that restart the run and replay it up to here.
     pub(crate) fn act_and_replay(&self, act: impl FnOnce(&mut Session) + 'static) {
-        let slowly = self.read().returns_slowly() || is_big(self.read().recording().setup());
+        let slowly = self.replays_slowly();
         let act = |session: &mut Session| {
             session.finish();
             act(session);

@@ -12,7 +12,7 @@ pub struct Branch {
     /// Its name on the page.
     pub name: String,
     /// Whether a visitor has named it.
-    pub(super) named: bool,
+    pub(crate) named: bool,
     pub(super) recording: Recording,
     pub(super) position: u64,
     pub(super) now: f64,

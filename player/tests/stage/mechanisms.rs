@@ -33,6 +33,21 @@ fn hashing_again_draws_another_ring_and_the_placed_one_stays_in_reach() {
 }
 
 #[test]
+fn a_drag_of_the_virtual_nodes_is_one_change() {
+    let [mut dragged, set] = [&[2, 64, 9, 16][..], &[16]].map(|values| {
+        let mut session = playground();
+        jump(&mut session, AddNode);
+        values.iter().for_each(|vnodes| session.repeat_with_vnodes(*vnodes));
+        session
+    });
+    let state =
+        |session: &Session| (session.recording().digest_at(session.position()), session.branches().len());
+    assert_eq!(state(&dragged), state(&set));
+    dragged.undo();
+    assert_eq!(dragged.snapshot().plan.ring().tokens().len(), 6);
+}
+
+#[test]
 fn news_of_a_join_spreads_before_the_ring_changes() {
     let mut session = playground();
     assert!(described(&session, StageView::GOSSIP).contains("know A’s heartbeat"));

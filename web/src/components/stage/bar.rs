@@ -74,7 +74,7 @@ fn vnodes(page: &Page) -> Html {
     };
     let button = |change| repeats(change).reform(|_: MouseEvent| 0);
     // After a reload the session no longer knows the placed ring, but that of the playground is built in.
-    let has_way_back = !is_placed && (page.is_preloaded() || page.session().placed_ring().is_some());
+    let has_way_back = is_placed || page.is_preloaded() || page.session().placed_ring().is_some();
     let back = button(|session, _| {
         if let Some(file) = session.placed_ring().cloned().or_else(|| scenarios::open(PLAYGROUND)) {
             session.repeat_on_ring_of(&file);
@@ -86,9 +86,10 @@ fn vnodes(page: &Page) -> Html {
     html! {
         <>
             <Slider name="Virtual nodes" patient=true min=1 max={VNODES.max(value) as i32} value={value as i32} {words}
-                commit={repeats(Session::repeat_with_vnodes)}/>
+                live={!page.handle.replays_slowly()} commit={repeats(Session::repeat_with_vnodes)}/>
             <button type="button" onclick={button(|session, _| session.hash_again())}>{ "Hash again" }</button>
-            if has_way_back { <button type="button" onclick={back}>{ "Placed ring" }</button> }
+            // If the button appeared during a drag, it would move the slider.
+            if has_way_back { <button type="button" disabled={is_placed} onclick={back}>{ "Placed ring" }</button> }
         </>
     }
 }

@@ -41,7 +41,7 @@ pub(crate) struct SliderProps {
     pub(crate) live: bool,
 }
 
-/// A native range. Dragging only shows the new value; letting go sets it.
+/// A native range. Unless it is `live`, dragging only shows the new value; letting go sets it.
 #[function_component]
 pub(crate) fn Slider(props: &SliderProps) -> Html {
     let dragged = use_state_eq(|| None::<i32>);
