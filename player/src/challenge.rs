@@ -87,7 +87,8 @@ impl Session {
             Some(Answer::Impossible) if is_possible => Some([words.word("Not quite: it can be done."), ""]),
             Some(Answer::Impossible) => Some([words.word("Right: it cannot be done."), because]),
             Some(Answer::GaveUp) if !is_possible => Some([words.word("There is no solution."), because]),
-            Some(Answer::GaveUp) | None => None,
+            Some(Answer::GaveUp) => Some([words.word("The author's solution does not work."), ""]),
+            None => None,
         };
         let control = |(tunable, value): (Tunable, &str)| {
             let values = attempt.design.choices(tunable, file.setup());
@@ -137,10 +138,10 @@ impl Session {
     /// # Errors
     /// As [`Session::tune`].
     pub fn show_solution(&mut self) -> Result<(), String> {
-        match self.trying()?.trial.challenge().solution.clone() {
-            Some(solution) => self.try_design(&solution),
-            None => self.answer_challenge(Answer::GaveUp),
+        if let Some(solution) = self.trying()?.trial.challenge().solution.clone() {
+            self.try_design(&solution)?;
         }
+        self.answer_challenge(Answer::GaveUp)
     }
 
     /// Answers that no settings meet the requirements.

@@ -125,6 +125,8 @@ pub struct Stopped {
 pub struct Solvable {
     /// The settings that its author gives as the solution; null if there is none.
     pub solution: Option<String>,
+    /// All choices of settings that meet every need; null if there are more than 1,000 choices, or the story is too long.
+    pub solutions: Option<Vec<String>>,
     /// The author's mistake, as a clause; null if there is none.
     pub mistake: Option<String>,
 }
@@ -134,7 +136,14 @@ impl Solvable {
     #[must_use]
     pub fn of(file: &ScenarioFile) -> Option<Self> {
         let solution = file.challenge()?.solution.as_ref().map(ToString::to_string);
-        Some(Self { solution, mistake: Trial::new(file).and_then(|trial| trial.check(usize::MAX)).err() })
+        let (mistake, solutions) = match Trial::new(file).map(|trial| (trial.check().err(), trial)) {
+            // The check has tried every choice.
+            Ok((None, _)) if solution.is_none() => (None, Some(Vec::new())),
+            Ok((mistake, trial)) => (mistake, trial.solutions()),
+            Err(mistake) => (Some(mistake), None),
+        };
+        let solutions = solutions.map(|all| all.iter().map(ToString::to_string).collect());
+        Some(Self { solution, solutions, mistake })
     }
 }
 

@@ -52,7 +52,7 @@ const CHALLENGES: [(&str, Rules); 4] = [
         vec![
             Some(is_available),
             is_available.then_some(it.keeps_siblings),
-            Some(it.keeps_siblings && it.answers("ABE", it.w)),
+            Some(it.keeps_siblings && it.w > 1 && it.answers("ABE", it.w)),
         ]
     }),
     ("design-account", |it| {
@@ -116,7 +116,7 @@ fn every_need_agrees_with_the_rules_for_quorums_and_no_settings_solve_two_challe
 fn each_starts_unsolved_at_a_failure_that_can_be_watched_and_its_solution_is_right() {
     for (name, _) in CHALLENGES {
         let (_, trial) = open(name);
-        assert_eq!(trial.check(usize::MAX), Ok(()), "{name}");
+        assert_eq!(trial.check().err(), None, "{name}");
         let start = trial.attempt(&trial.start()).expect("it has been run");
         assert!(Requirement::all(trial.challenge(), &start).iter().any(|it| it.failure.is_some()), "{name}");
     }
@@ -130,7 +130,7 @@ fn only_a_checker_says_guaranteed_and_a_failure_names_its_request() {
         let found = Requirement::all(trial.challenge(), &trial.attempt(&design).expect("it can be repeated"));
         found.into_iter().map(|requirement| requirement.why).collect::<Vec<_>>()
     };
-    assert_eq!(why("design-cart", "")[0], "Bob's put failed: only 1 of 2 replicas are available.");
+    assert_eq!(why("design-cart", "")[0], "Bob's put failed: it needs 2 replicas, and can reach 1.");
     assert_eq!(
         why("design-account", "quorum=strict")[2],
         "Bob's get returned public, which is stale: the quorums did not overlap."
@@ -140,10 +140,27 @@ fn only_a_checker_says_guaranteed_and_a_failure_names_its_request() {
         [
             "Held in this story.",
             "Held in this story.",
-            "Held in this story, but is not guaranteed: R + W did not stay above N."
+            "Not guaranteed, although it held in this story: R + W did not stay above N."
         ]
     );
     assert!(
         why("design-account", "quorum=strict r=2 w=2")[2].starts_with("Guaranteed unless a disk is lost")
+    );
+}
+
+#[test]
+fn a_write_that_survives_a_lost_disk_by_luck_is_not_guaranteed() {
+    let file = "ringside = 1\ncluster = { nodes = 3, r = 3, w = 1, quorum = 'strict' }\n\
+                step = [{ put = { key = 'k', value = 'v', via = 'A' } }, { wipe = 'A' }, { get = { key = 'k', via = 'C' } }]\n\
+                challenge = { tune = ['w'], solution = 'w=2', because = 'b', need = [{ text = 't', claim = 'no-lost-writes' }] }";
+    let file = ScenarioFile::parse(file).expect("it is valid");
+    let solutions = Trial::new(&file).expect("its story is short").solutions().expect("W has three values");
+    assert_eq!(solutions.iter().map(ToString::to_string).collect::<Vec<_>>(), ["w=2", "w=3"]);
+    let svg =
+        ringside_scene::figure::Request::of_file(b"#:player view=ring at=end").expect("they are valid").0;
+    let svg = svg.svg(&mut ringside_sim::Recording::open(file, Vec::new())).expect("it has a figure");
+    assert!(
+        svg.contains("Fresh read") && !svg.contains("overlap at A"),
+        "the wiped node is not why the read is fresh"
     );
 }

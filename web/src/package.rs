@@ -7,6 +7,7 @@ use js_sys::Array;
 use ringside_player::Animation;
 use ringside_scene::figure::Request;
 use ringside_sim::Recording;
+use ringside_sim::challenge::Trial;
 use ringside_sim::check::expect::expect;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -46,7 +47,8 @@ impl ScenarioFile {
     #[wasm_bindgen(js_name = challengeMistake)]
     #[must_use]
     pub fn challenge_mistake(&self) -> Option<String> {
-        ringside_report::Solvable::of(self.0.file())?.mistake
+        let file = self.0.file();
+        file.challenge().and_then(|_| Trial::new(file).and_then(|trial| trial.check()).err())
     }
 
     /// Describes the first expectation that does not hold. A scenario without expectations is not run.

@@ -45,6 +45,10 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     list(&mut out, "Lesson, with every task done", &report.lesson, limit, |out, stop| {
         line(out, &stop_row(stop));
     });
+    let solutions = report.challenge.as_ref().and_then(|it| it.solutions.as_deref()).unwrap_or_default();
+    list(&mut out, "Settings that solve the challenge", solutions, limit, |out, settings| {
+        line(out, &format!("  {settings}"));
+    });
     operations(&mut out, checked, limit);
     nodes(&mut out, report, limit);
     let Report { seed, events, digest, .. } = report;

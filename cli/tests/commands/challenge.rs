@@ -27,5 +27,8 @@ fn a_wrong_solution_fails_the_run_and_a_mistake_is_bad_input() {
     }
     let report: Value =
         serde_json::from_str(&run("r=2 w=2 quorum=strict", &["--json"]).1).expect("it is JSON");
-    assert_eq!(report["challenge"], json!({ "solution": "n=3 r=2 w=2 quorum=strict", "mistake": null }));
+    let [solution, solutions, mistake] =
+        ["solution", "solutions", "mistake"].map(|key| &report["challenge"][key]);
+    assert_eq!((solution, mistake), (&json!("n=3 r=2 w=2 quorum=strict"), &Value::Null));
+    assert_eq!((&solutions[0], solutions.as_array().map(Vec::len)), (solution, Some(10)));
 }

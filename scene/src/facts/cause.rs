@@ -6,6 +6,7 @@ use super::progress::{Answered, Progress, Slot};
 use super::writes::{Defeat, has};
 use crate::View;
 use ringside_core::{Level, NodeId};
+use ringside_sim::check::lost_disks;
 use ringside_sim::{Act, Event, Op, Snapshot, What};
 
 /// Why a get missed a write.
@@ -102,6 +103,15 @@ pub(crate) fn counted(op: &Op) -> &[NodeId] {
 /// The nodes that counted for both a write and a get.
 pub(crate) fn overlap(write: &Op, get: &Op) -> Vec<NodeId> {
     counted(get).iter().copied().filter(|node| counted(write).contains(node)).collect()
+}
+
+/// The nodes of the [`overlap`] that lost no data from their disk meanwhile. Only they explain why a get saw the write.
+pub(crate) fn intact_overlap(view: &View<'_>, write: &Op, get: &Op) -> Vec<NodeId> {
+    let meanwhile = write.start_at..get.end.as_ref().map_or(view.position, |end| end.position);
+    let is_intact = |node: &NodeId| {
+        !lost_disks(view.recording).any(|(position, of)| of == *node && meanwhile.contains(&position))
+    };
+    overlap(write, get).into_iter().filter(is_intact).collect()
 }
 
 /// The fallbacks that counted for a request.

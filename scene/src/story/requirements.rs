@@ -7,7 +7,9 @@ use crate::facts::writes::{Defeat, newest};
 use crate::narration::wording;
 use crate::{Selection, View, text};
 use ringside_core::Versions;
+use ringside_core::node::outbox::Refusal;
 use ringside_sim::challenge::{Attempt, Challenge, Need, Standing};
+use ringside_sim::check::lost_disks;
 use ringside_sim::{Claim, Expected, Op, OpOutcome, Recording, Verdict};
 use std::ops::RangeInclusive;
 
@@ -40,7 +42,7 @@ impl Requirement {
                     (format!("Not guaranteed: {why}."), None)
                 }
                 Standing::NotGuaranteed(why) => {
-                    (format!("Held in this story, but is not guaranteed: {why}."), None)
+                    (format!("Not guaranteed, although it held in this story: {why}."), None)
                 }
                 Standing::Failed { expected, position, why } => {
                     let (own, positions) = failure(run, expected, *position);
@@ -60,6 +62,7 @@ fn conditions(claim: Claim, run: &Recording) -> String {
         Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable => {
             &["a disk is lost", "the ring changes"]
         }
+        Claim::NoLostWrites if lost_disks(run).next().is_some() => &["more disks are lost", "a hint expires"],
         Claim::NoLostWrites | Claim::NoResurrection => &["a disk is lost", "a hint expires"],
         Claim::CausalSiblings
         | Claim::UniqueDots
@@ -105,8 +108,10 @@ fn failure(
                     let first = found.judgement.ops.first().and_then(|id| run.trace().op_named(id));
                     (own.or(Some(found.judgement.why)), Some(lead_up(run, first, found.position)))
                 }
-                // With nothing to check, the checker says why.
-                None => (run.judge(checked).into_iter().find(|it| it.claim == *claim).map(|it| it.why), None),
+                None => {
+                    let unchecked = run.judge(checked).into_iter().find(|it| it.claim == *claim);
+                    (unchecked.map(|it| format!("This run cannot show it. {}", it.why)), None)
+                }
             }
         }
         Expected::Claim { .. } => (None, None),
@@ -129,7 +134,13 @@ fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
     if let Some(failure) = Failure::of(view.trace(), op) {
         let did = if Flaw::of(view.recording, op) == Some(Flaw::TimedOut) { "timed out" } else { "failed" };
         let is_unwanted = outcome.is_none_or(|outcome| outcome == OpOutcome::Ok);
-        return is_unwanted.then(|| format!("{} {did}: {}.", whose(op), failure.clause(view, op, true)));
+        // Beside the slider for N, "1 of 2 replicas" would read as if N were 2.
+        let why = if let Failure::Refused(Refusal::TooFewNodes { have, need }) = failure {
+            format!("it needs {}, and can reach {have}", text::counted(need as usize, "replica"))
+        } else {
+            failure.clause(view, op, true)
+        };
+        return is_unwanted.then(|| format!("{} {did}: {why}.", whose(op)));
     }
     match (Reply::of(op)?, outcome.unwrap_or(OpOutcome::Ok), values, replies) {
         (Reply::Found(found), OpOutcome::Ok, Some(wanted), None) => {

@@ -76,7 +76,7 @@ fn a_mistake_has_its_place_and_says_what_would_be_right() {
 
 #[test]
 fn the_check_finds_each_kind_of_wrong_challenge() {
-    let check = |old, new| Trial::new(&changed(old, new).unwrap()).and_then(|trial| trial.check(usize::MAX));
+    let check = |old, new| Trial::new(&changed(old, new).unwrap()).and_then(|trial| trial.check());
     assert_eq!(check("", ""), Ok(()));
     for (old, new, expected) in [
         ("r = 1, w = 1", "r = 3, w = 1", "already meet every need"),
@@ -110,6 +110,16 @@ fn a_lower_n_lowers_r_and_w_and_datacenters_have_levels() {
     let text = FILE.replace("r = 1,", "datacenters = { east = ['A', 'B'], west = ['C'] }, r = 'local-one',");
     let file = ScenarioFile::parse(&text.replace("r=2 w=2", "r=quorum w=QUORUM")).unwrap();
     let trial = Trial::new(&file).unwrap();
-    assert_eq!((trial.start().to_string().as_str(), trial.check(usize::MAX)), ("r=local-one w=1", Ok(())));
+    assert_eq!((trial.start().to_string().as_str(), trial.check()), ("r=local-one w=1", Ok(())));
     assert!(trial.start().all(file.setup()).iter().all(|design| trial.attempt(design).is_ok()));
+}
+
+#[test]
+fn solutions_are_listed_unless_there_are_too_many_choices() {
+    let count = |nodes: u32| {
+        let text =
+            FILE.replace("r = 1,", &format!("nodes = {nodes}, r = 1,")).replace("tune = [", "tune = ['n', ");
+        Trial::new(&ScenarioFile::parse(&text).unwrap()).unwrap().solutions().map(|all| all.len())
+    };
+    assert_eq!([3, 16].map(count), [Some(1 + 3 + 6), None]);
 }

@@ -1,16 +1,19 @@
 //! Repeats the steps of a challenge under a reader's settings, and checks its needs on that run.
 
 use super::{Challenge, Design, Need};
-use crate::check::{self, Claim, Evidence, Verdict, expect};
+use crate::check::{self, Claim, Evidence, Verdict, expect, words};
 use crate::recording::{Recording, TwinError};
 use crate::scenario::{Expectation, Expected, ScenarioFile};
 use crate::spelling::read::grouped;
 use crate::spelling::text::quoted;
+use crate::trace::OpOutcome;
 use ringside_core::Versions;
 
 /// The most events of a run, and the most events × nodes. A run is repeated whenever a slider moves.
 const MAX_EVENTS: u64 = 20_000;
 const MAX_WORK: u64 = 1_000_000;
+/// The most choices of settings that are tried only to list the solutions.
+const MAX_LISTED: usize = 1_000;
 
 /// A challenge, with the run under its file's own settings.
 #[derive(Clone, Debug)]
@@ -78,12 +81,25 @@ impl Standing {
 
 /// Why the checkers guarantee a property in a run, or what is missing for that.
 fn guarantee(claim: Claim, run: &Recording, position: u64) -> Result<String, String> {
-    // The checker guarantees this of a story whose writes happen not to overlap. That is no merit of the settings.
-    if claim == Claim::NoLostWrites && run.setup().config.versions == Versions::LastWriteWins {
+    let (setup, trace, snapshot) = (run.setup(), run.trace(), &run.snapshot(position));
+    let guaranteed = check::guarantee(claim, Evidence { setup, trace, position, snapshot });
+    if claim != Claim::NoLostWrites {
+        return guaranteed;
+    }
+    // The checker also guarantees this where writes happen not to overlap, or a lost disk happens not to have the only copy.
+    // Neither is a merit of the settings.
+    if setup.config.versions == Versions::LastWriteWins {
         return Err("last-write-wins discards one of two concurrent writes".to_owned());
     }
-    let snapshot = &run.snapshot(position);
-    check::guarantee(claim, Evidence { setup: run.setup(), trace: run.trace(), position, snapshot })
+    let lost = check::lost_disks(run).filter(|(at, _)| *at <= position).count();
+    let ends = trace.requests().iter().filter(|op| op.kind.is_write()).filter_map(|op| op.end_by(position));
+    let copies = ends.filter(|end| end.outcome == OpOutcome::Ok).map(|end| end.replies.len()).min();
+    let Some(copies) = copies.filter(|_| lost > 0) else { return guaranteed };
+    let (nodes, disks) = (words::count(copies, "node", "nodes"), words::count(lost, "disk", "disks"));
+    if copies <= lost {
+        return Err(format!("a write is acknowledged once it is on {nodes}, and the story loses {disks}"));
+    }
+    guaranteed.map(|_| format!("every acknowledged write is on {nodes} or more, and the story loses {disks}"))
 }
 
 impl Attempt {
@@ -130,25 +146,43 @@ impl Trial {
         Ok(Attempt { design: design.clone(), run, needs })
     }
 
+    /// All choices of settings with which a reader solves it; `None` if there are more than 1,000 choices to try.
+    #[must_use]
+    pub fn solutions(&self) -> Option<Vec<Design>> {
+        let mut all = Some(self.start().all(self.original.setup())).filter(|all| all.len() <= MAX_LISTED)?;
+        // A reader cannot choose settings under which the steps cannot be repeated.
+        all.retain(|design| self.attempt(design).is_ok_and(|attempt| attempt.is_solved()));
+        Some(all)
+    }
+
     /// Checks that the file's own settings leave a need unmet, and that its solution meets all. If it has none, all choices
-    /// of settings are tried, but no more than `most`.
+    /// of settings are tried.
     ///
     /// # Errors
     /// The author's mistake, as a clause.
-    pub fn check(&self, most: usize) -> Result<(), String> {
+    pub fn check(&self) -> Result<(), String> {
+        self.check_quickly()?;
+        if self.challenge.solution.is_none() {
+            for design in self.start().all(self.original.setup()) {
+                if self.attempt(&design)?.is_solved() {
+                    return Err(format!("the solution is \"none\", but {design} meets every need"));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The part of [`Trial::check`] that takes two runs. It trusts an author who says that there is no solution.
+    ///
+    /// # Errors
+    /// The author's mistake, as a clause.
+    pub fn check_quickly(&self) -> Result<(), String> {
         if self.attempt(&self.start())?.is_solved() {
             return Err(
                 "the file's own settings already meet every need; begin with settings that do not".to_owned()
             );
         }
-        let Some(solution) = &self.challenge.solution else {
-            for design in self.start().all(self.original.setup()).iter().take(most) {
-                if self.attempt(design)?.is_solved() {
-                    return Err(format!("the solution is \"none\", but {design} meets every need"));
-                }
-            }
-            return Ok(());
-        };
+        let Some(solution) = &self.challenge.solution else { return Ok(()) };
         for (need, standing) in self.challenge.needs.iter().zip(self.attempt(solution)?.needs) {
             let why = match standing {
                 Standing::Guaranteed(..) | Standing::Held => continue,

@@ -35,6 +35,7 @@ pub use crate::claim::{Claim, Verdict};
 pub use breaches::{Breach, BreachSearch, Judged, breaches};
 pub use lineage::{Lineage, WriteOrder};
 pub(crate) use settings::loses_disk;
+pub use settings::lost_disks;
 pub(crate) use timestamps::Clocks;
 pub(crate) use verdict::{Cause, cause, guarantee, is_violated, last_get_shows, needs_messages};
 

@@ -2,6 +2,7 @@
 
 use super::noted::noted;
 use crate::act::Act;
+use crate::recording::Recording;
 use crate::setup::Setup;
 use crate::trace::{Trace, What};
 use ringside_core::{Change, Config, NodeId, Note};
@@ -40,6 +41,14 @@ pub(super) fn quiet(setup: &Setup, trace: &Trace) -> u64 {
     let follow: BTreeSet<NodeId> = follows.map(|(_, node, _)| node).collect();
     let members = setup.names.len().saturating_sub(usize::try_from(setup.joiners).unwrap_or(usize::MAX));
     if n <= setup.config.n || follow.len() >= members { before } else { 0 }
+}
+
+/// The positions of a run's actions through which a disk may lose data, each with its node.
+pub fn lost_disks(run: &Recording) -> impl Iterator<Item = (u64, NodeId)> {
+    run.trace().acts().filter_map(|(position, event)| {
+        let What::Act { act, .. } = &event.what else { return None };
+        Some((position, loses_disk(run.setup(), act)?))
+    })
 }
 
 /// The node whose disk loses data through this action. A crash loses what was not synced.

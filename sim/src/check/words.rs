@@ -86,7 +86,7 @@ pub fn values(returned: &Siblings) -> Vec<String> {
 }
 
 /// `1 get`, `3 gets`.
-pub(super) fn count(number: usize, one: &str, many: &str) -> String {
+pub(crate) fn count(number: usize, one: &str, many: &str) -> String {
     format!("{number} {}", if number == 1 { one } else { many })
 }
 

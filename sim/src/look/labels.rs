@@ -77,6 +77,7 @@ const CONTROLS: [(&str, &[&str]); 6] = [
         "Challenge", "Requirements", "met", "not met", "Watch", "Your settings", "Sloppy quorum", "Conflicts", "Keep siblings",
         "Last write wins", "Read repair", "Off", "After the answer", "Before the answer", "It cannot be done", "Show a solution",
         "All requirements are met.", "Not quite: it can be done.", "Right: it cannot be done.", "There is no solution.",
+        "The author's solution does not work.",
     ]),
 ];
 

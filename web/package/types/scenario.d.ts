@@ -192,7 +192,6 @@ export interface Challenge {
   need: Need[];
 }
 
-/** Settings can be at the top level or in `cluster`. */
 /** A note in the picture. It has exactly one of the six subjects. */
 export interface Callout {
   node?: NodeName;
@@ -219,6 +218,7 @@ export interface Colours {
   ink?: string;
 }
 
+/** Settings can be at the top level or in `cluster`. */
 export interface Scenario extends ClusterSetup {
   ringside?: 1;
   title?: string;

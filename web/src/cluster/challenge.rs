@@ -15,7 +15,7 @@ impl Cluster {
     /// What is wrong with the scenario's challenge, as far as two runs show it.
     pub(crate) fn challenge_mistake(&self) -> Option<String> {
         let file = self.session.opened_file();
-        file.challenge().and_then(|_| Trial::new(file).and_then(|trial| trial.check(0)).err())
+        file.challenge().and_then(|_| Trial::new(file).and_then(|trial| trial.check_quickly()).err())
     }
 
     /// `Challenge` of `static/embed/types.d.ts`.

@@ -1,7 +1,7 @@
 //! The text in the middle of the ring: the progress of the current request, then its outcome and the cause.
 
 use crate::facts::answer::{Failure, Flaw};
-use crate::facts::cause::{Staleness, overlap};
+use crate::facts::cause::{Staleness, intact_overlap};
 use crate::part::Part;
 use crate::quorum::Progress;
 use crate::story::requests::discards;
@@ -124,7 +124,7 @@ fn why_fresh(view: &View<'_>, put: &Op, (get, end): (&Op, &OpEnd)) -> Option<Str
     if let Some(newer) = view.begun().iter().rev().take(View::RECENT).find(concurrent) {
         return Some(format!("a newer {} was still in flight", newer.kind.name()));
     }
-    let both = overlap(put, get);
+    let both = intact_overlap(view, put, get);
     (!both.is_empty()).then(|| format!("the quorums overlap at {}", text::few(view, &both)))
 }
 

@@ -51,11 +51,9 @@ pub(crate) fn Index() -> Html {
             </div>
             <ol class="essentials" aria-label="Essentials">{ for ESSENTIALS.map(|name| card(name, &progress)) }</ol>
             <h2>{ "Design challenges" }</h2>
-            <p class="quiet">
-                { "Given these requirements, which settings, and at what cost? The course ends with the " }
-                <a class="inline" href={Screen::Recap.fragment()}>{ "Recap" }</a>{ "." }
-            </p>
+            <p class="quiet">{ "Given these requirements, which settings, and at what cost?" }</p>
             <ol class="essentials challenges" aria-label="Design challenges">{ for CHALLENGES.map(challenge) }</ol>
+            <p class="to-recap"><a href={Screen::Recap.fragment()}>{ "Recap" }</a>{ ": the whole design on two sheets, to read or print." }</p>
             <h2>{ "Going deeper" }</h2>
             <div class="topics">{ for TOPICS.map(topic) }</div>
             if !progress.is_empty() {
