@@ -155,3 +155,29 @@ fn generated_bare_figures_have_no_english_once_every_label_is_replaced() {
     }
     assert_eq!(english, BTreeSet::new());
 }
+
+#[test]
+fn a_hidden_label_leaves_no_punctuation_in_generated_figures() {
+    let (mut bare, mut dangling) = (Presentation::default(), BTreeSet::new());
+    bare.bare = true;
+    for seed in SEEDS.step_by(2) {
+        // Each story hides another half of the labels.
+        let is_hidden = |(at, _): &(u64, _)| ((at + seed) >> (seed % 5)).is_multiple_of(2);
+        let hidden = (0..).zip(look::labels()).filter(is_hidden).map(|(_, label)| format!("{label:?} = ''"));
+        let file =
+            format!("{}\n[words]\n{}", story::Story::of(seed).file, hidden.collect::<Vec<_>>().join("\n"));
+        at_the_end(&file, |_, scene| {
+            for shown in StageView::ALL {
+                for mark in
+                    shown.draw(&scene.presented(bare), ROOMS[1].0).into_iter().flat_map(|(marks, _)| marks)
+                {
+                    let Shape::Text { text, .. } = &mark.shape else { continue };
+                    if text.trim().trim_matches([',', ':', '·', '=']) != text.trim() || text.contains("()") {
+                        dangling.insert((shown.name(), text.clone()));
+                    }
+                }
+            }
+        });
+    }
+    assert_eq!(dangling, BTreeSet::new());
+}

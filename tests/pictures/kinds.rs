@@ -1,6 +1,7 @@
 //! One story for each kind of explanation, with what its figure must and must not say.
 
 use ringside_scene::figure::Request;
+use ringside_scene::{Selection, StageView, Story, View};
 use ringside_sim::{Recording, ScenarioFile};
 
 const RING: &str =
@@ -219,4 +220,35 @@ fn a_replacement_names_the_dead_node() {
                 { plus = '30s', replace = { dead = 'B', new = 'F' } }, { plus = '1s', get = { key = 'cart' } }]";
     says("view=rebalancing", file, &["F has replaced B|", "!has joined"]);
     says("view=spacetime at=end", file, &["replacement: 1 key|", "hint, no change|", "!hinted handoff"]);
+}
+
+#[test]
+fn a_node_without_a_copy_is_not_called_stale_and_one_that_is_down_says_so() {
+    let file = "RING\ncluster = { quorum = 'strict', hinted_handoff = false, r = 3 }
+        step = [{ crash = 'B' }, { put = { key = 'cart', value = 'tea', via = 'A' } },
+                { at = '2s', restart = 'B' }, { get = { key = 'cart', via = 'C' } }]";
+    says("view=ring at=1500ms", file, &["nothing|down|", "!stale|"]);
+    says("view=spacetime at=end", file, &["nothing|", "!|stale|"]);
+}
+
+#[test]
+fn a_reply_that_has_just_missed_the_quorum_is_not_drawn() {
+    let file = "ringside = 1\ndata.k = 'v'\nstep = [{ get = { key = 'k', via = 'A' } }]
+        cluster = { racks = { a = ['A'], b = ['B'], c = ['C'] }, gossip = 'off', anti_entropy = 'off' }";
+    let mut run = Recording::open(ScenarioFile::parse(file).expect("it is valid"), Vec::new());
+    run.run_to_end();
+    let end = run.trace().requests()[0].end.as_ref().expect("it is answered");
+    for (position, in_flight, drawn) in [(end.position - 1, 2, 2), (end.position, 1, 0)] {
+        let (snapshot, selection) = (&run.snapshot(position), &Selection::default());
+        assert_eq!(snapshot.under_way.len(), in_flight);
+        Story::of(&run).show(
+            &View { recording: &run, snapshot, position, now: end.at, selection },
+            false,
+            |scene| {
+                for shown in [StageView::RING, StageView::DATACENTERS] {
+                    assert_eq!(shown.moving(scene, shown.size()).areas.len(), drawn, "{}", shown.name());
+                }
+            },
+        );
+    }
 }

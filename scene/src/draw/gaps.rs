@@ -45,7 +45,7 @@ impl Line {
     }
 }
 
-/// The marks, with a gap in each line wherever it passes one of the `texts`.
+/// The marks, with a gap in each line or thin arc wherever it passes one of the `texts`.
 pub(crate) fn around(texts: &[Extent], marks: Vec<Mark>) -> Vec<Mark> {
     /// The distance that a line keeps from a text, and the precision of a cut, in pixels.
     const MARGIN: f64 = 2.5;
@@ -56,6 +56,20 @@ pub(crate) fn around(texts: &[Extent], marks: Vec<Mark>) -> Vec<Mark> {
     };
     let mut pieces = Vec::with_capacity(marks.len());
     for mark in marks {
+        if let (&Shape::Arc { centre, inner, outer, start, sweep }, None) = (&mark.shape, mark.fill) {
+            let steps = (outer * sweep / MARGIN).clamp(1.0, 1_000.0) as u32;
+            let angles = (0..=steps).map(|step| start + sweep * f64::from(step) / f64::from(steps));
+            let points: Vec<_> = angles.map(|angle| (angle, centre.polar(outer, angle))).collect();
+            for run in points.split(|point| !free(point)) {
+                if let &[(start, _), .., (end, _)] = run {
+                    pieces.push(Mark {
+                        shape: Shape::Arc { centre, inner, outer, start, sweep: end - start },
+                        ..mark
+                    });
+                }
+            }
+            continue;
+        }
         let Some(line) = Line::of(&mark).filter(|line| !line.points(MARGIN).all(|point| free(&point))) else {
             pieces.push(mark);
             continue;

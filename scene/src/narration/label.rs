@@ -77,9 +77,10 @@ pub(crate) fn level(view: &View<'_>, level: Level) -> String {
     named.map_or_else(|| level_name(level), |(name, _)| view.word(name))
 }
 
-/// A request's own level, such as `W = one`; `None` if the cluster's applies.
+/// A request's own level, such as `W = one`; `None` if the cluster's applies, or if its word is hidden.
 pub(crate) fn own_level(view: &View<'_>, op: &Op) -> Option<String> {
-    op.level.map(|own| format!("{} = {}", if op.kind.is_write() { "W" } else { "R" }, level(view, own)))
+    let own = Some(level(view, op.level?)).filter(|own| !own.is_empty())?;
+    Some(format!("{} = {own}", if op.kind.is_write() { "W" } else { "R" }))
 }
 
 /// A flaw's word: after a ✕ if it is an alarm, otherwise in parentheses. The ✕ stays where the word is hidden.

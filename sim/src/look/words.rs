@@ -49,7 +49,13 @@ impl Words {
             !values.is_empty() && !rest.is_ascii() && is_right_to_left(&without_placeholders(rest));
         while let Some((before, name, after)) = next_placeholder(rest) {
             let value = placeholders(label).zip(values).find(|(known, _)| *known == name);
-            said.extend([before, value.map_or("", |(_, value)| value)]);
+            let value = value.map_or("", |(_, value)| value);
+            // The value may be a hidden label, whose punctuation must not remain.
+            let is_dangling = value.is_empty() && after.is_empty();
+            said.extend([
+                if is_dangling { before.trim_end_matches([' ', ',', ':', '=']) } else { before },
+                value,
+            ]);
             rest = after;
         }
         if is_reversed { format!("{RIGHT_TO_LEFT}{said}{rest}\u{202c}") } else { said + rest }

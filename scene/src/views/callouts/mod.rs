@@ -247,7 +247,8 @@ fn place(mut space: Space, wanted: &[Pinned], picture: &[Mark]) -> Placed {
         placed.cost = placed.cost.max(cost);
         let [from, to] = space::leader(*pin, (at, note.half));
         let leader = Mark::line(from, to).line_of(Ink::Text, 1.1);
-        space.take((at, note.half));
+        // Two boxes that nearly touch would read as one.
+        space.take((at, (note.half.0 + 5.0, note.half.1)));
         space.take_mark(&leader);
         solid.push((at, (note.half.0 - 3.0, note.half.1 - 3.0)));
         leaders.push(leader);

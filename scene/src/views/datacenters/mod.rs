@@ -43,14 +43,17 @@ pub(super) const ROW: Row = Row {
     ..Row::BLANK
 };
 
-/// Each node's ownership share, cached per ring. Empty if the cluster is too large to draw every node.
+/// Each node's ownership share, cached per ring. Empty if the cluster is too large to draw every node, and for equal
+/// shares in a bare picture of a request.
 fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
     let (setup, snapshot) = (scene.view.setup(), scene.view.snapshot);
     if setup.names.len() > sites::MOST {
         return Rc::default();
     }
     let ring = [snapshot.plan.log().len() as u64, snapshot.replicas().into()];
-    scene.story.ownership.get(ring, || Availability::at(setup, snapshot).ownership)
+    let shares = scene.story.ownership.get(ring, || Availability::at(setup, snapshot).ownership);
+    let is_even = shares.windows(2).all(|pair| pair[0].1 == pair[1].1);
+    if is_even && scene.presentation.bare && scene.view.op().is_some() { Rc::default() } else { shares }
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {

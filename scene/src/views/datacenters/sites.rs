@@ -88,7 +88,7 @@ pub(super) fn moving_over(view: &View<'_>, floor: &Floor<'_>, ownership: &[(Node
     let (mut requests, mut carried) = (clients::shown(view), Vec::new());
     requests.extend(view.op());
     requests.retain(|op| view.key() == Some(&op.key));
-    for (id, stand) in messages::under_way(view) {
+    for (id, stand) in messages::visible(view) {
         let message = view.trace().message(id);
         let (from, to) = (message.envelope.from, message.envelope.to);
         let (Some(start), Some(end)) = (floor.node(from), floor.node(to)) else { continue };
@@ -361,11 +361,12 @@ fn caption(
     let (centre, room) = (floor.node(node).filter(|_| floor.disc >= 7.0)?, floor.room(node));
     let lettering = Lettering::plain(floor.small - 1.0);
     let named = node::name_inside(view, node, floor.disc).is_some();
-    let label = if named { String::new() } else { format!("{} · ", view.label(node)) };
+    let name = if named { "" } else { view.label(node) };
     let with_share = |width: f64| {
         let share = share?;
-        [label.clone() + &view.say("owns {share}", &[&share.to_string()]), format!("{label}{share}")]
+        [view.say("owns {share}", &[&share.to_string()]), share.to_string()]
             .into_iter()
+            .map(|share| label::joined([name.to_owned(), share], " · "))
             .find(|words| lettering.width(words) <= width)
     };
     if floor.headroom(rack) < floor.small {

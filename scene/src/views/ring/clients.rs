@@ -143,9 +143,7 @@ pub(crate) fn request(view: &View<'_>, op: &Op, most: usize) -> String {
 
 /// The request with its per-request consistency level, if it has one: `put oat milk, W = one`.
 pub(crate) fn asked(view: &View<'_>, op: &Op, most: usize) -> String {
-    label::own_level(view, op)
-        .into_iter()
-        .fold(request(view, op, most), |request, level| format!("{request}, {level}"))
+    label::joined([request(view, op, most)].into_iter().chain(label::own_level(view, op)), ", ")
 }
 
 /// The value if there is one, `2 siblings` if there are several, or the label `none` if there are none.

@@ -99,7 +99,7 @@ pub(super) fn still_on(view: &View<'_>, dial: &Dial) -> Layer {
     let badges = node::badges(view, dial);
     placer.take_marks(&badges);
     layer.marks.extend(badges);
-    walk::draw(view, dial, &mut placer, &mut layer);
+    walk::draw(view, dial, &mut placer, &mut layer, &mut lines);
     places::numbers(view, dial, &mut placer, &mut layer.marks);
     places::keys(view, dial, &named_keys(view, dial), &mut placer, &mut layer);
     walk::skipped(view, dial, &mut placer, &mut layer.marks);

@@ -17,6 +17,7 @@ use crate::draw::placer::Placer;
 use crate::facts::delivery;
 use crate::layout::Layout;
 use crate::mark::{Area, Ink, Lettering, Mark, Point, Shape, Stroke, Thing, cross};
+use crate::narration::label::joined;
 use crate::{clients, ring, text, values};
 use ringside_core::{Kind, Message, NodeId, Siblings, Time};
 use ringside_sim::{MessageId, MessageRecord};
@@ -171,7 +172,7 @@ pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
 
 /// Draws the messages in flight.
 pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas: &mut Vec<Area>) {
-    let moving = under_way(view);
+    let moving = visible(view);
     if moving.is_empty() {
         return;
     }
@@ -186,7 +187,7 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
         let of_request = chosen.is_some() && message.envelope.message.request() == chosen;
         // Retries to a node that is out of reach would only distract.
         let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
-        of_request && !has_just_missed(view, message) || !crowded && arrives && brings(view, message)
+        of_request || !crowded && arrives && brings(view, message)
     };
     let records = moving.iter().map(|(id, _)| view.trace().message(*id));
     let courses: Vec<Mark> =
@@ -215,11 +216,22 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
     marks.append(&mut dots);
 }
 
-/// Whether it is an ack that arrives in the very moment in which its put has ended. It would look like the one that counted.
-fn has_just_missed(view: &View<'_>, message: &MessageRecord) -> bool {
-    message.envelope.message.kind() == Kind::WriteAck
-        && message.travel.is_some_and(|travel| travel.due <= view.now)
-        && view.op().is_some_and(|op| op.end_by(view.position).is_some())
+/// The messages [`under_way`], without the responses and the futile retries that arrive in the very moment in which the view's
+/// request has ended. A figure shows that moment, and they would seem to have decided the request.
+pub(crate) fn visible(view: &View<'_>) -> Vec<(MessageId, Stand)> {
+    let mut all = under_way(view);
+    let Some(op) = view.op().filter(|op| op.end_by(view.position).is_some_and(|end| end.at == view.now))
+    else {
+        return all;
+    };
+    all.retain(|(id, stand)| {
+        let MessageRecord { envelope, fate, .. } = view.trace().message(*id);
+        let is_futile =
+            envelope.message.request() != Some(op.request) && fate.is_some_and(|fate| fate.lost.is_some());
+        let is_response = matches!(envelope.message.kind(), Kind::WriteAck | Kind::ReadReply);
+        *stand != Stand::Moving(1.0) || !is_response && !is_futile || marked(view, *id)
+    });
+    all
 }
 
 fn marked(view: &View<'_>, id: MessageId) -> bool {
@@ -322,7 +334,7 @@ fn carried(view: &View<'_>, layout: &Dial, message: &MessageRecord) -> Option<St
 fn caption(view: &View<'_>, message: &MessageRecord) -> String {
     let kind = view.word(text::kind(message.envelope.message.kind()));
     let Message::ReadReply { versions, .. } = &message.envelope.message else { return kind };
-    format!("{kind}: {}", values_of(view, versions, if versions.is_empty() { "nothing" } else { "deleted" }))
+    joined([kind, values_of(view, versions, if versions.is_empty() { "nothing" } else { "deleted" })], ": ")
 }
 
 fn values_of(view: &View<'_>, versions: &Siblings, none: &'static str) -> String {

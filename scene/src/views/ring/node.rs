@@ -168,13 +168,16 @@ pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64, ma
 pub(super) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     let key = view.key().filter(|_| dial.around && dial.lettered() && !view.selection.asked);
     let radius = (dial.disc * 0.4).clamp(7.0, 10.0);
+    // A longer name fills its disc, so a badge may then cover only the rim.
+    let least =
+        if view.recording.labels().longest_label() > 2 { dial.disc + radius * 0.85 } else { 0.0 }.max(15.0);
     // Badges go on the outer side of a disc, since messages arrive and leave on the inner side.
     let at = |node| {
         let (hub, outwards) = (dial.node(node), dial.direction(node));
-        let aside = hub.polar((dial.disc + radius * 0.45).max(15.0), outwards + 1.15);
+        let aside = hub.polar((dial.disc + radius * 0.45).max(least), outwards + 1.15);
         let is_free =
             dial.tokens().all(|other| other.at == hub || other.at.distance(aside) > other.radius + radius);
-        if is_free { aside } else { hub.polar((dial.disc + radius * 0.7).max(15.0), outwards) }
+        if is_free { aside } else { hub.polar((dial.disc + radius * 0.7).max(least), outwards) }
     };
     let replicas = key.into_iter().flat_map(|key| view.snapshot.owners(key));
     replicas.zip(1..).flat_map(|(node, number)| badge(at(node), radius, number)).collect()
@@ -268,9 +271,7 @@ fn words(view: &View<'_>, layout: &Dial, node: NodeId, named: bool) -> Vec<Strin
     }
     words.extend(view.setup().zone(node).map(str::to_owned));
     let state = view.state(node);
-    // The slash already shows that a node is down, so the word appears only on hover, on selection or for small discs.
-    let said = state == NodeState::Down && !pointed && layout.lettered();
-    if state != NodeState::Up && !said {
+    if state != NodeState::Up {
         words.push(view.word(view.condition(node)));
     } else if view.selection.node.is_some_and(|selected| reach::is_cut_off(view, selected, node)) {
         words.push(view.word("cut off"));

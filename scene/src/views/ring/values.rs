@@ -102,6 +102,8 @@ impl Values {
         if view.selection.quiz || holding.versions.iter().any(|(_, newest)| *newest) {
             return None;
         }
+        // Beside the chip "nothing", the word would read as "nothing stale".
+        self.write_at(view, node)?;
         Some(view.word(self.defeat(view, node).map_or("stale", Defeat::words)))
     }
 

@@ -7,7 +7,7 @@ use crate::View;
 use crate::draw::placer::Placer;
 use crate::facts::walk::{Visit, visits};
 use crate::layout::{Layout, clockwise, direction};
-use crate::mark::{Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
+use crate::mark::{Area, Ink, Lettering, Mark, Thing, arrowhead};
 use crate::ring::Layer;
 use crate::text::{LONGEST, clipped};
 use crate::views::callouts::Subject;
@@ -19,14 +19,23 @@ use std::f64::consts::TAU;
 /// Radius of a badge, in pixels.
 const BADGE: f64 = 8.5;
 
-/// Draws the walk of the view's key, outside the band.
-pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, layer: &mut Layer) {
+/// Draws the walk of the view's key, outside the band. Its arrows between seats go to `lines`.
+pub(super) fn draw(
+    view: &View<'_>,
+    dial: &Dial,
+    placer: &mut Placer,
+    layer: &mut Layer,
+    lines: &mut Vec<Mark>,
+) {
     let Some(key) = view.key() else { return };
     let (drawn, start) = (layer.marks.len(), dial.angle(view.position_of(key)));
     let mut names = [LONGEST, 12, 8, 5].map(|letters| clipped(key.as_str(), letters));
     let (hub, wanted) = if dial.is_seated() {
         names = [view.say("hash({key})", &[&names[0]]), names[0].clone(), names[1].clone(), names[3].clone()];
-        (along_seats(view, dial, key, &mut layer.marks), start)
+        let dot = dial.key_dot(view, key);
+        lines.extend(along_seats(view, dial, key, placer));
+        layer.marks.push(Mark::circle(dot, dial.small * 0.45).fill(Ink::Text).line_of(Ink::Ground, 1.5));
+        (dot, start)
     } else {
         along_tokens(view, dial, key, &mut layer.marks);
         // The key's label goes counterclockwise, away from the walk.
@@ -75,14 +84,15 @@ fn drawn_visits(view: &View<'_>, key: &Key) -> Vec<(Token, Visit)> {
     visits
 }
 
-/// Draws the key's dot, and arrows from it from token to token. Returns the position of the dot.
-fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, marks: &mut Vec<Mark>) -> Point {
-    let (dot, path) = (dial.key_dot(view, key), dial.band_outer + 10.0);
+/// The arrows from the key's dot, from token to token. A label may interrupt one, but not cover its head.
+fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, placer: &mut Placer) -> Vec<Mark> {
+    let (mut marks, path) = (Vec::new(), dial.band_outer + 10.0);
     let mut arrow = |start: f64, sweep: f64| {
         let on = |back: f64| dial.centre.polar(path, start + sweep - back / path);
         if sweep * path > 14.0 {
             marks.push(Mark::arc(dial.centre, path, start, sweep - 5.0 / path).line_of(Ink::Muted, 1.3));
             marks.push(arrowhead(on(8.0), on(0.0), 8.0, Ink::Muted));
+            placer.take(on(4.0), (1.5, 1.5));
         }
     };
     // The angle of the last stop, and the angle that its disc takes.
@@ -97,8 +107,8 @@ fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, marks: &mut Vec<Mark>) -
         arrow(last.0 + last.1, clockwise(last.0, angle) - last.1 - clear);
         last = (angle, clear);
     }
-    marks.push(Mark::circle(dot, dial.small * 0.45).fill(Ink::Text).line_of(Ink::Ground, 1.5));
-    dot
+    placer.take_marks(&marks);
+    marks
 }
 
 /// Labels the tokens that the walk skips, where there is room outside the ring.

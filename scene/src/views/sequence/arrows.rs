@@ -302,6 +302,10 @@ impl<'a> Labeller<'_, 'a> {
         if !label.values.behind || !lacks || view.selection.quiz {
             return label;
         }
+        // After the chip "nothing", the word would read as "nothing stale".
+        if held.versions().is_empty() {
+            return label.with(String::new(), Tone::Behind);
+        }
         let [loser, winner] =
             [held, newest].map(|versions| view.trace().op(versions.versions().first()?.request));
         let defeat = loser
@@ -316,7 +320,8 @@ impl<'a> Labeller<'_, 'a> {
         let at = |node, position, label| Arrow::local(Thing::Request(op.request), node, position, label);
         let mut arrows = Vec::new();
         if let Some(own) = op.own.as_ref().map(|own| self.read(own)).filter(|own| own.tone == Tone::Behind) {
-            let words = if own.timestamp.is_some() { "own copy" } else { "stale copy" };
+            let is_empty = op.own.as_ref().is_some_and(Siblings::is_empty);
+            let words = if own.timestamp.is_some() || is_empty { "own copy" } else { "stale copy" };
             arrows.push(at(coordinator, since, own.with(view.word(words), Tone::Behind)));
             let repair = requests::repairs(view.trace(), op)
                 .into_iter()

@@ -145,7 +145,7 @@ fn a_stale_answer_is_red_except_during_a_question() {
     let mut run = stale_read(Vec::new());
     let checked = marks(&run, run.end(), FENCE);
     assert_eq!(inks(&checked, "✕ stale"), [Ink::Alarm]);
-    assert_shows(&checked, &["not found", "stale copy", "500 ms later"]);
+    assert_shows(&checked, &["not found", "own copy", "500 ms later"]);
     run.selection.quiz = true;
     let asked = marks(&run, run.end(), FENCE);
     assert_shows(&asked, &["not found", "milk"]);

@@ -186,13 +186,17 @@ fn after(
             if op.kind.is_write() { Some(view.word("ok")) } else { Some(answers.last()?.words.clone()) }
         });
     let answer = first_fitting(answers.iter().map(|answer| answer.whole(view)).chain(terse), small, room);
-    let both = format!("{request}: {answer}");
+    let both = label::joined([request.clone(), answer.clone()], ": ");
     let rows = match answers[..] {
         [] => vec![(request, Ink::Muted)],
         _ if small.width(&both) <= room => vec![(both, ink)],
         _ if floor.above >= floor.small * 2.4 => vec![(request, Ink::Muted), (answer, ink)],
         _ => vec![(
-            first_fitting([format!("{}: {answer}", view.word(op.kind.name())), answer], small, room),
+            first_fitting(
+                [label::joined([view.word(op.kind.name()), answer.clone()], ": "), answer],
+                small,
+                room,
+            ),
             ink,
         )],
     };
@@ -284,7 +288,7 @@ fn requests(view: &View<'_>, op: &Op) -> Vec<String> {
     let forms =
         LENGTHS.iter().map(|most| clients::request(view, op, *most)).chain([view.word(op.kind.name())]);
     forms
-        .map(|request| level.iter().fold(request, |request, level| format!("{request}, {level}")))
+        .map(|request| label::joined([request].into_iter().chain(level.clone()), ", "))
         .chain(level.clone())
         .collect()
 }

@@ -21,8 +21,8 @@ const LINE: f64 = 15.0;
 /// The room between boxes, and inside a box before and after its words.
 const GAP: f64 = 12.0;
 const PADDING: (f64, f64) = (20.0, 7.0);
-/// The least and the most room between rows.
-pub(crate) const SPACING: (f64, f64) = (11.0, 28.0);
+/// The least, the usual and the most room between rows.
+pub(crate) const SPACING: (f64, f64, f64) = (11.0, 28.0, 72.0);
 
 /// The content of a version's box and its caption.
 pub(crate) struct Card {
@@ -176,7 +176,9 @@ impl<'a> Graph<'a> {
 
     /// The row spacing at which the graph fills `height`, within the limits of `SPACING`.
     pub(crate) fn spacing(&self, height: f64) -> f64 {
-        ((height - self.height(0.0)) / (self.rows.len().max(2) - 1) as f64).clamp(SPACING.0, SPACING.1)
+        let (spare, gaps) = (height - self.height(0.0), (self.rows.len().max(2) - 1) as f64);
+        // Beyond the usual spacing, it leaves a margin above and below.
+        (spare / gaps).clamp(SPACING.0, (spare / (gaps + 1.0)).clamp(SPACING.1, SPACING.2))
     }
 
     fn top(&self, row: usize, spacing: f64) -> f64 {
@@ -215,6 +217,10 @@ impl<'a> Graph<'a> {
             self.draw(at, &self.rows[row], corner, width, &mut marks);
             if let Some(op) = view.trace().op(self.cards[at].request) {
                 Subject::Op(op).pin(view, (corner.moved(half.0, half.1), half), &mut marks);
+                // Arrows meet a box in its middle, so a callout points at one of its corners.
+                for across in [2.0, width - 2.0] {
+                    Subject::Op(op).pin_disc(view, (corner.moved(across, 1.0), 0.0), &mut marks);
+                }
             }
         }
         marks
