@@ -44,6 +44,17 @@ export function withOptions(text, options) {
 export const atMoment = (text, at) => (at === undefined ? text : withOptions(text, { at, step: undefined }));
 
 /**
+ * Whether a moment that was chosen for one text still applies after an edit: most lines are left, and so are its own `at` and `step`.
+ * @param {string} before
+ * @param {string} after
+ */
+export function keepsMoment(before, after) {
+  const [lines, now] = [[...new Set(before.split("\n"))], new Set(after.split("\n"))];
+  const isSameStory = lines.filter((line) => now.has(line)).length * 2 >= lines.length;
+  return isSameStory && ["at", "step"].every((name) => optionIn(before, name) === optionIn(after, name));
+}
+
+/**
  * The text with those labels of a `[words]` table that it does not have yet; undefined if it has a table in another form.
  * @param {string} text
  * @param {string} table What `render --words` prints.

@@ -8,7 +8,7 @@ import { fetched, messageOf, textOf } from "../embed/files.js";
 import { make } from "../embed/markup.js";
 import { isDark } from "../embed/surroundings.js";
 import { Drafts } from "./drafts.js";
-import { atMoment, examplesIn, fenced, fileName, optionIn, withOptions, withWords } from "./fence.js";
+import { atMoment, examplesIn, fenced, fileName, keepsMoment, optionIn, withOptions, withWords } from "./fence.js";
 import { Preview } from "./preview.js";
 import { build, button, plain } from "./shell.js";
 import { suggester } from "./suggest.js";
@@ -41,8 +41,8 @@ class Editor {
   #step;
   /** Whether the moment is that of this step. */
   #followsCursor = false;
-  /** The text's own `at` and `step`, to notice when the author changes them. */
-  #ownMoment = "";
+  /** The text that the moment was chosen for. */
+  #drawn = "";
   /** Aborts when the picture that is being made is outdated. */
   #refreshing = new AbortController();
   /** @type {AbortController | undefined} */
@@ -241,12 +241,11 @@ class Editor {
   async #draw(signal) {
     signal.throwIfAborted();
     const [text, { view, controls, room }] = [this.#field.text(), this.#parts];
-    const ownMoment = `${optionIn(text, "at")} ${optionIn(text, "step")}`;
-    if (ownMoment !== this.#ownMoment || choosesMoments(optionIn(text, "controls"))) {
+    if (!keepsMoment(this.#drawn, text) || choosesMoments(optionIn(text, "controls"))) {
       this.#step = undefined;
       this.#setMoment(undefined);
     }
-    this.#ownMoment = ownMoment;
+    this.#drawn = text;
     const asked = optionIn(text, "view")?.toLowerCase();
     view.select(view.all.find((tab) => tab.value === asked || tab.textContent?.toLowerCase() === asked) ?? view.all[0]);
     controls.value = optionIn(text, "controls") ?? "transport";

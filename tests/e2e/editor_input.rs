@@ -101,3 +101,20 @@ fn inserted_words_keep_those_that_are_there_and_a_slide_keeps_its_title_in_its_n
     page.wait_until("the file", "window.saved !== undefined");
     assert_eq!(page.execute("return window.saved", &[]), serde_json::json!(["पुराना-मान.png", 1920]));
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_pasted_story_does_not_inherit_the_moment_of_the_one_before() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    paste(page, OWN);
+    settled(page);
+    page.press(&keys::UP.repeat(2));
+    page.button("Reset the moment").wait();
+    paste(
+        page,
+        "ringside = 1\nstep = [{ at = '5s', put = { key = 'k', value = 'v' } }]\n[cluster]\nnodes = 4",
+    );
+    page.button("Reset the moment").wait_gone();
+    wait_caption(page, "The put succeeded.");
+}
