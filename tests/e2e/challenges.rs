@@ -92,3 +92,28 @@ fn the_last_challenge_leads_to_the_recap_which_prints_on_two_sheets() {
     page.region("Lesson").wait_text("Lesson 4 of 9");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_solved_challenge_is_embedded_and_edited_unsolved() {
+    let visit = Visit::to("#s=design-account");
+    let page = &visit.page;
+    let snippet = |name: &str, part: &str| {
+        page.poll(|| {
+            Some(page.textbox(name).value()).filter(|text| text.contains(part)).ok_or_else(|| part.to_owned())
+        })
+    };
+    page.button("Show a solution").click();
+    wait_met(page, &[true; 3]);
+    page.button("Embed").click();
+    snippet("Element", "<ringside-player scenario=\"design-account\" controls=\"challenge\">");
+    let fence = snippet("Code block", "[challenge]");
+    assert!(fence.contains("#:player controls=challenge\n") && fence.contains("\nr = 1\n"), "{fence}");
+    page.combobox("Controls").choose("transport");
+    snippet("Code block", "\nquorum = \"strict\"\n");
+    assert!(!snippet("Frame", "#v1.").contains("tune="));
+    page.press(keys::ESCAPE);
+    page.button("Editor").click();
+    assert!(fence.contains(super::editor::settled(page).trim()));
+    page.assert_no_errors();
+}

@@ -3,6 +3,7 @@
 use crate::editor::Mounted;
 use crate::hooks::use_page;
 use crate::judges;
+use crate::state::Depth;
 use crate::state::embed::PlayerLine;
 use js_sys::Error;
 use ringside_scene::StageView;
@@ -20,8 +21,12 @@ pub(crate) fn Editor() -> Html {
             let has_run = !page.is_preloaded() || !page.session().recording().acts().is_empty();
             let current_run = move || {
                 let session = page.session();
-                let text = judges::write(session.recording());
-                let line = PlayerLine { view: page.ui.view.map(StageView::name), ..PlayerLine::of(&session) };
+                let (line, run) = PlayerLine::with_run(
+                    &session,
+                    page.ui.depth == Depth::Story && session.challenge().is_some(),
+                );
+                let text = judges::write(&run);
+                let line = PlayerLine { view: page.ui.view.map(StageView::name), ..line };
                 future_to_promise(async move {
                     let text = text.await.map_err(|why| Error::new(&why))?;
                     Ok(line.above(&text).into())

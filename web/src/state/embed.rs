@@ -2,6 +2,11 @@
 
 use ringside_core::{Span, Time};
 use ringside_player::Session;
+use ringside_sim::Recording;
+use std::borrow::Cow;
+
+/// The controls with which an embed shows a challenge, and not a moment of a run.
+pub(crate) const CHALLENGE: &str = "challenge";
 
 /// A run to be embedded.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,7 +45,7 @@ impl Embedded {
         );
         let address = escaped(&address);
         let height = match self.controls {
-            Some("challenge") => 860,
+            Some(CHALLENGE) => 860,
             Some("lesson") => 680,
             Some("full") => 540,
             _ => 400,
@@ -117,6 +122,15 @@ impl PlayerLine {
         let late = Span::from_micros(session.recording().acts().len() as u64);
         let versus = session.comparison().map(|comparison| comparison.versus().to_string());
         Self { at: Some(session.time() + late), versus, ..Self::default() }
+    }
+
+    /// The line and the run for a fence: the session as it stands or, `as_challenge`, its challenge as a reader begins it.
+    pub(crate) fn with_run(session: &Session, as_challenge: bool) -> (Self, Cow<'_, Recording>) {
+        if !as_challenge {
+            return (Self::of(session), Cow::Borrowed(session.recording()));
+        }
+        let run = Recording::open(session.opened_file().clone(), Vec::new());
+        (Self { controls: Some(CHALLENGE), ..Self::default() }, Cow::Owned(run))
     }
 
     /// A scenario's text with this line first.

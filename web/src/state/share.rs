@@ -1,5 +1,6 @@
 //! The link to a run as it stands.
 
+use super::Depth;
 use super::route::Look;
 use crate::scenarios;
 use ringside_core::Time;
@@ -51,11 +52,30 @@ pub(crate) fn fragment(session: &Session, name: Option<&str>, look: Look) -> Str
 
 /// The parts of a fragment that open the reader's settings in a challenge, and the session's comparison; empty without them.
 pub(crate) fn settings(session: &Session) -> String {
-    let tune = session.design().map(|design| format!("&tune={design}")).unwrap_or_default();
-    let versus =
-        session.comparison().map(|comparison| format!("&versus={}", comparison.versus())).unwrap_or_default();
+    let tune = session.design().map(|design| escaped(&format!("&tune={design}")));
+    tune.unwrap_or_default() + &versus(session)
+}
+
+fn versus(session: &Session) -> String {
+    session
+        .comparison()
+        .map(|comparison| escaped(&format!("&versus={}", comparison.versus())))
+        .unwrap_or_default()
+}
+
+fn escaped(settings: &str) -> String {
     let escapes = [(" ", "+"), ("\"", "%22"), ("{", "%7B"), ("}", "%7D")];
-    escapes.iter().fold(tune + &versus, |text, (from, to)| text.replace(from, to))
+    escapes.iter().fold(settings.to_owned(), |text, (from, to)| text.replace(from, to))
+}
+
+/// The fragment for an embed: of the run as it stands or, `as_challenge`, of its challenge as a reader begins it.
+pub(crate) fn embedded(session: &Session, name: Option<&str>, as_challenge: bool) -> String {
+    let mut link = FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()));
+    if !as_challenge {
+        return text(&link, Look::usual(name)) + &versus(session);
+    }
+    (link.file, link.acts, link.place) = (session.opened_file().clone(), Vec::new(), None);
+    text(&link, Look::named(Depth::Story, None))
 }
 
 /// The link to the run. That of a reader's settings in a challenge has the challenge's own file; see [`settings`].
@@ -74,6 +94,7 @@ fn text(link: &FileLink, look: Look) -> String {
             (Some(name), Some(Place::Moment(at))) if link.acts.is_empty() && known(name) => {
                 if at == Time::ZERO { format!("#s={name}") } else { format!("#s={name}&at={}", moment(at)) }
             }
+            (Some(name), None) if link.acts.is_empty() && known(name) => format!("#s={name}"),
             _ => link.to_text(),
         };
     look.written(&text, link.name.as_deref())
@@ -90,7 +111,6 @@ pub(super) fn moment(at: Time) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::Depth;
     use crate::state::route::Route;
     use ringside_core::NodeId;
     use ringside_sim::Act;

@@ -7,9 +7,8 @@ use crate::components::widgets::saving::save;
 use crate::components::workbench::request::sentence;
 use crate::hooks::{Page, use_page};
 use crate::judges;
-use crate::state::embed::{Embedded, PlayerLine, block};
-use crate::state::route::Look;
-use crate::state::{UiAction, file_name, share};
+use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, block};
+use crate::state::{Mode, UiAction, file_name, share};
 use ringside_player::Session;
 use ringside_scene::compare::Pair;
 use ringside_scene::markdown::plain;
@@ -21,7 +20,7 @@ use yew::prelude::*;
 /// The option for no fixed view: the embed follows the narration.
 const AUTO: &str = "automatic";
 /// The controls of an embed; the first is the default.
-const CONTROLS: [&str; 6] = ["transport", "full", "sliders", "lesson", "challenge", "none"];
+const CONTROLS: [&str; 6] = ["transport", "full", "sliders", "lesson", CHALLENGE, "none"];
 
 /// The header's Embed button. When the header is too narrow, the menu has one instead.
 pub(crate) fn embed_button(page: &Page) -> Html {
@@ -35,35 +34,23 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 pub(crate) fn Embed() -> Html {
     let page = use_page();
 
-    let (view, controls) =
-        (use_state_eq(|| page.ui.view.map_or(AUTO, StageView::name)), use_state_eq(|| CONTROLS[0]));
-    let toml = use_state_eq(|| None);
-    let run = use_memo((), |()| {
+    let view = use_state_eq(|| page.ui.view.map_or(AUTO, StageView::name));
+    let controls = use_state_eq(|| if page.mode() == Mode::Challenge { CHALLENGE } else { CONTROLS[0] });
+    let is_challenge = *controls == CHALLENGE;
+    let written = use_written(&page, is_challenge);
+    let run = use_memo(is_challenge, |_| {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         let session = page.session();
         let title = plain(&session.recording().scenario().title);
         Embedded {
             base: Embedded::base(&here),
-            fragment: share::fragment(
-                &session,
-                page.ui.scenario.as_deref(),
-                Look::usual(page.ui.scenario.as_deref()),
-            ),
+            fragment: share::embedded(&session, page.ui.scenario.as_deref(), is_challenge),
             file: format!("{}.svg", file_name::picture(page.ui.scenario.as_deref(), &title, session.time())),
             title: if title.is_empty() { "Ringside".to_owned() } else { title },
             view: None,
             controls: None,
         }
     });
-    {
-        let (toml, page) = (toml.setter(), page.clone());
-        use_effect_with((), move |()| {
-            // Pause, so that the snippets and the figure show the same moment.
-            page.handle.change(Session::pause);
-            let text = judges::write(page.session().recording());
-            spawn_local(async move { toml.set(Some(text.await)) });
-        });
-    }
     let chosen = |of: &'static str, usual: &'static str| (of != usual).then_some(of);
     let run =
         Embedded { view: chosen(*view, AUTO), controls: chosen(*controls, CONTROLS[0]), ..(*run).clone() };
@@ -85,14 +72,18 @@ pub(crate) fn Embed() -> Html {
         html! { <label class="setting"><span aria-hidden="true">{ name }</span><List {name} {options} {value} {choose}/></label> }
     };
     let preview = preview(&run);
-    let line = PlayerLine { view: run.view, controls: run.controls, ..PlayerLine::of(&page.session()) };
-    let fence = toml.as_ref().map_or_else(String::new, |toml| match toml {
-        Ok(text) => block(&line.above(text)),
+    let fence = written.map_or_else(String::new, |(line, toml)| match toml {
+        Ok(text) => block(&PlayerLine { view: run.view, controls: run.controls, ..line }.above(&text)),
         Err(why) => format!("The scenario cannot be written here: {why}"),
     });
+    let about = if is_challenge {
+        "Readers get the challenge unsolved, whatever settings you have tried."
+    } else {
+        "Readers see this moment, and can play the run in place."
+    };
     html! {
         <Dialog class="embed" name="Embed" title="This run in your document" {closed}>
-            <p class="quiet">{ "Readers see this moment, and can play the run in place." }</p>
+            <p class="quiet">{ about }</p>
             <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} ></iframe>
             <div class="embed-choices">
                 { choice("View", views(), &view) }
@@ -101,11 +92,31 @@ pub(crate) fn Embed() -> Html {
 
             <Snippet name="Element" about="For pages that may have scripts." text={run.element()}/>
             <Snippet name="Frame" about="Where scripts are not allowed." text={run.frame()}/>
-            <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={run.markdown()}/>
-            if run.needs_file() { { figure_file(&page, &run, &view) } }
+            // A figure of the run on the stage could give the solution away.
+            if !is_challenge {
+                <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={run.markdown()}/>
+                if run.needs_file() { { figure_file(&page, &run, &view) } }
+            }
             <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={fence}/>
         </Dialog>
     }
+}
+
+/// The `#:player` line and the text of the scenario, once a worker has written it. The worker answers in order.
+#[hook]
+fn use_written(page: &Page, as_challenge: bool) -> Option<(PlayerLine, Result<String, String>)> {
+    let written = use_state_eq(|| None);
+    let (set, page) = (written.setter(), page.clone());
+    use_effect_with(as_challenge, move |_| {
+        set.set(None);
+        // Pause, so that the snippets and the figure show the same moment.
+        page.handle.change(Session::pause);
+        let session = page.session();
+        let (line, run) = PlayerLine::with_run(&session, as_challenge);
+        let text = judges::write(&run);
+        spawn_local(async move { set.set(Some((line, text.await))) });
+    });
+    (*written).clone()
 }
 
 /// The button that saves the figure of this view, or the reason why there is none. `both` uses the scene's best view.
@@ -187,7 +198,7 @@ fn views() -> Vec<&'static str> {
 fn offered(session: &Session) -> Vec<&'static str> {
     let is_offered = |name: &&str| match *name {
         "lesson" => session.lesson().is_some(),
-        "challenge" => share::link(session, None).file.challenge().is_some(),
+        CHALLENGE => session.challenge().is_some(),
         _ => true,
     };
     CONTROLS.into_iter().filter(is_offered).collect()
