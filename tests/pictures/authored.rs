@@ -181,3 +181,20 @@ fn a_hidden_label_leaves_no_punctuation_in_generated_figures() {
     }
     assert_eq!(dangling, BTreeSet::new());
 }
+
+#[test]
+fn the_line_of_a_callout_is_not_swallowed_by_the_label_of_its_subject() {
+    for position in (1..100).step_by(4) {
+        let file = format!(
+            "ringside = 1\nring = {{ tokens = {{ A = 12, B = 35, C = 58 }}, keys = {{ ann = 24, zoe = {position} }} }}
+             callout = [{{ key = 'zoe', text = '{}' }}]",
+            TEXTS[2]
+        );
+        at_the_end(&file, |_, scene| {
+            let marks = StageView::RING.moving(scene, ROOMS[1].0).marks;
+            let lines = marks.iter().filter(|mark| mark.fill.is_none()).map(layout::points);
+            let length: f64 = lines.map(|points| points[0].distance(points[points.len() - 1])).sum();
+            assert!(length >= 12.0, "{length} pixels at {position}");
+        });
+    }
+}

@@ -252,3 +252,10 @@ fn a_reply_that_has_just_missed_the_quorum_is_not_drawn() {
         );
     }
 }
+
+#[test]
+fn a_node_that_is_no_replica_keeps_its_whole_name() {
+    let file =
+        "cluster.n = 1\ndata.k = 'v'\nring = { tokens = { oak = 12, elm = 35, birch = 80 }, keys.k = 5 }";
+    says("view=ring", file, &["birch|", "!bi|"]);
+}

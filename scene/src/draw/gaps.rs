@@ -2,6 +2,9 @@
 
 use crate::mark::{Mark, Point, Shape};
 
+/// The distance that a line keeps from a text, and the precision of a cut, in pixels.
+pub(crate) const MARGIN: f64 = 2.5;
+
 /// A box: its middle, and its half width and half height.
 pub(crate) type Extent = (Point, (f64, f64));
 
@@ -47,8 +50,6 @@ impl Line {
 
 /// The marks, with a gap in each line or thin arc wherever it passes one of the `texts`.
 pub(crate) fn around(texts: &[Extent], marks: Vec<Mark>) -> Vec<Mark> {
-    /// The distance that a line keeps from a text, and the precision of a cut, in pixels.
-    const MARGIN: f64 = 2.5;
     let free = |point: &(f64, Point)| {
         texts.iter().all(|(at, half)| {
             (point.1.y - at.y).abs() > half.1 + MARGIN || (point.1.x - at.x).abs() > half.0 + MARGIN

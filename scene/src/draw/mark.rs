@@ -200,6 +200,12 @@ impl Point {
 }
 
 impl Stroke {
+    /// The lengths of a dash and of a gap, in pixels; `None` for a solid line. With short dashes, a wide line on a slide would look solid.
+    #[must_use]
+    pub fn dashes(&self) -> Option<[f64; 2]> {
+        self.dashed.then_some(if self.width < 2.0 { [4.0, 3.0] } else { [8.0, 6.0] })
+    }
+
     /// A solid line.
     #[must_use]
     pub const fn solid(ink: Ink, width: f64) -> Self {

@@ -324,7 +324,13 @@ impl Writer {
             self.paint("stroke", Some(stroke.ink));
             self.raw(" stroke-linejoin=\"round\"");
             self.attribute("stroke-width", stroke.width);
-            self.raw(if stroke.dashed { " stroke-dasharray=\"4 3\"" } else { " stroke-linecap=\"round\"" });
+            if let Some(dashes) = stroke.dashes() {
+                self.raw(" stroke-dasharray=\"");
+                self.numbers(&dashes);
+                self.raw("\"");
+            } else {
+                self.raw(" stroke-linecap=\"round\"");
+            }
         }
         if opacity < 1.0 {
             self.attribute("opacity", opacity);

@@ -159,9 +159,9 @@ impl Painter<'_> {
         let context = self.context;
         self.line_with(stroke.ink);
         context.set_line_width(stroke.width);
-        if stroke.dashed {
+        if let Some([dash, gap]) = stroke.dashes() {
             context.set_line_cap("butt");
-            self.dashes(&js_sys::Array::of2(&4.into(), &3.into()));
+            self.dashes(&js_sys::Array::of2(&dash.into(), &gap.into()));
             context.stroke();
             self.dashes(&js_sys::Array::new());
             context.set_line_cap("round");

@@ -45,7 +45,9 @@ impl Space {
     pub(super) fn take_mark(&mut self, mark: &Mark) {
         match &mark.shape {
             Shape::Text { .. } => {
-                gaps::extent(mark).into_iter().for_each(|(at, half)| self.take((at, (half.0, half.1 + 1.0))));
+                // A leader that passed nearer to a text would be interrupted.
+                let padded = |(at, half): Extent| (at, (half.0 + gaps::MARGIN, half.1 + gaps::MARGIN));
+                gaps::extent(mark).into_iter().for_each(|text| self.take(padded(text)));
             }
             Shape::Circle { centre, radius } if mark.fill.is_some() => {
                 self.fill((*centre, (*radius, *radius)), SOLID, |at| at.distance(*centre) <= radius + CELL);

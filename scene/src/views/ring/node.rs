@@ -131,6 +131,7 @@ pub(crate) fn slash((at, radius): (Point, f64), marks: &mut Vec<Mark>) {
 }
 
 /// The radius of a node's disc: smaller if the node is not a replica of the current key, holds none of it, and did not get the request.
+/// A disc keeps the size that its name needs.
 pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
     let concerned =
         |key| view.snapshot.owners(key).contains(&node) || view.op().is_some_and(|op| op.via == node);
@@ -142,7 +143,10 @@ pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
         };
         node.zip(view.key()).is_some_and(|(node, key)| of(node, key))
     };
-    if small && !holds() { (layout.disc * 0.72).max(9.0) } else { layout.disc }
+    let reduced = (layout.disc * 0.72).max(9.0);
+    let loses_name =
+        || name_inside(view, node, reduced).is_none() && name_inside(view, node, layout.disc).is_some();
+    if small && !holds() && !loses_name() { reduced } else { layout.disc }
 }
 
 /// Draws the mark around a node that is selected, cut off from the selected node, or joining or leaving.

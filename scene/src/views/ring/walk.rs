@@ -102,7 +102,10 @@ fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, placer: &mut Placer) -> 
         arrow(last.0, 40.0 / path);
     }
     for (token, visit) in visits {
-        let clear = if visit == Visit::Replica { dial.edge() + 5.0 } else { dial.disc * 0.4 } / path;
+        let is_large = dial.tokens().any(|disc| disc.position == token.position && disc.radius >= dial.disc)
+            && super::node::radius(view, dial, token.node) >= dial.disc;
+        let clear =
+            if visit == Visit::Replica || is_large { dial.edge() + 5.0 } else { dial.disc * 0.4 } / path;
         let angle = dial.angle(token.position);
         arrow(last.0 + last.1, clockwise(last.0, angle) - last.1 - clear);
         last = (angle, clear);
