@@ -56,9 +56,9 @@ const CHALLENGES: [(&str, Rules); 4] = [
         ]
     }),
     ("design-account", |it| {
-        let (takes, answers) =
-            (it.answers_without_one(it.w, true), it.n == 1 || it.answers_without_one(it.r, false));
-        vec![Some(takes), Some(answers), Some(answers && it.is_never_stale())]
+        let (takes, answers) = (it.answers_without_one(it.w, true), it.answers_without_one(it.r, false));
+        // A single replica is up again for the second get.
+        vec![Some(takes), Some(answers), Some((answers || it.n == 1) && it.is_never_stale())]
     }),
     ("design-catalogue", |it| {
         vec![
@@ -130,7 +130,7 @@ fn only_a_checker_says_guaranteed_and_a_failure_names_its_request() {
         let found = Requirement::all(trial.challenge(), &trial.attempt(&design).expect("it can be repeated"));
         found.into_iter().map(|requirement| requirement.why).collect::<Vec<_>>()
     };
-    assert_eq!(why("design-cart", "")[0], "Bob's put failed: it needs 2 replicas, and can reach 1.");
+    assert_eq!(why("design-cart", "")[0], "Bob's put failed: only 1 of 2 required replicas is available.");
     assert_eq!(
         why("design-account", "quorum=strict")[2],
         "Bob's get returned public, which is stale: the quorums did not overlap."
@@ -143,6 +143,8 @@ fn only_a_checker_says_guaranteed_and_a_failure_names_its_request() {
             "Not guaranteed, although it held in this story: R + W did not stay above N."
         ]
     );
+    assert!(why("design-account", "n=2 r=2")[1].contains("Only a put turns to a fallback"));
+    assert!(why("design-account", "n=5 r=3 w=3")[2].ends_with("no node is left to be a fallback."));
     assert!(
         why("design-account", "quorum=strict r=2 w=2")[2].starts_with("Guaranteed unless a disk is lost")
     );

@@ -20,7 +20,7 @@ fn a_wrong_solution_fails_the_run_and_a_mistake_is_bad_input() {
         ("R=2, W=2, quorum=strict", 0, "n=3 r=2 w=2 quorum=strict solves it."),
         ("r=2 w=2", 1, "does not meet the need \"No get is stale"),
         ("none", 1, "The solution is \"none\", but n=3 r=2 w=2"),
-        ("versions=lww", 2, ":30:12: solution: the reader cannot change \"versions\""),
+        ("versions=lww", 2, ":31:12: solution: the reader cannot change \"versions\""),
     ] {
         let (found, text) = run(solution, &[]);
         assert!(found == Some(status) && text.contains(expected), "{solution}: {found:?} {text}");

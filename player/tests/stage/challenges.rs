@@ -3,6 +3,7 @@
 use crate::common::{caption, open, watch};
 use ringside_core::NodeId;
 use ringside_player::Session;
+use ringside_scene::StageView;
 use ringside_sim::Act;
 use ringside_sim::challenge::Tunable;
 
@@ -20,6 +21,18 @@ fn watching_plays_from_the_missed_put_to_the_stale_get() {
     let seen = watch(&mut session);
     assert!(seen.iter().any(|seen| seen.caption.contains("put")), "{seen:?}");
     assert!(caption(&session).starts_with("Stale read") && !session.playing());
+}
+
+#[test]
+fn an_overwritten_item_is_shown_among_the_versions_and_its_loss_is_watched_without_the_gets_before_it() {
+    let mut session = open("design-cart");
+    session.tune_all("quorum=sloppy r=1 w=1").expect("they may be tuned");
+    session.watch(1, false);
+    assert_eq!(watch(&mut session).last().map(|seen| seen.view), Some(StageView::VERSIONS));
+    session.tune_all("quorum=sloppy").expect("it may be tuned");
+    session.watch(2, false);
+    let get = session.recording().trace().op_named("bob-looks").expect("it is a step");
+    assert!(session.playing() && get.end_by(session.position()).is_some());
 }
 
 #[test]

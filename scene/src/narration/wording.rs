@@ -29,9 +29,18 @@ impl Flaw {
 impl Failure {
     /// Such as `only 1 of 2 acks`. With `verb` it is a whole clause, for a caption.
     pub(crate) fn clause(self, view: &View<'_>, op: &Op, verb: bool) -> String {
-        let (arrived, available) = if verb { (" arrived", "are available") } else { ("", "available") };
+        let arrived = if verb { " arrived" } else { "" };
         let unit = if op.kind.is_write() { "acks" } else { "replies" };
         let only = |have: u32| if have == 0 { "" } else { "only " };
+        // Without "required", the second number would read as N.
+        let available = |have: u32, need: u32| {
+            let is = match (verb, have) {
+                (false, _) => "",
+                (true, 1) => "is ",
+                (true, _) => "are ",
+            };
+            format!("{}{have} of {need} required replicas {is}available", only(have))
+        };
         match self {
             Self::NodeDown => format!("node {} is down", view.name(op.via)),
             Self::Unanswered => "the client got no answer".to_owned(),
@@ -51,13 +60,11 @@ impl Failure {
             Self::NotRepaired { have, need } => {
                 format!("read repair reached {}{have} of {need} replicas", only(have))
             }
-            Self::Refused(Refusal::TooFewNodes { have, need }) => {
-                format!("{}{have} of {need} replicas {available}", only(have))
-            }
+            Self::Refused(Refusal::TooFewNodes { have, need }) => available(have, need),
             Self::Refused(Refusal::TooFewThere { centre, have, need }) => {
                 let there =
                     view.setup().centres.get(centre as usize).map_or("its datacenter", |centre| &centre.name);
-                format!("{}{have} of {need} replicas {available} in {there}", only(have))
+                format!("{} in {there}", available(have, need))
             }
             Self::Refused(Refusal::ContextOfAnotherKey) => "its context belongs to another key".to_owned(),
             Self::Refused(Refusal::ContextFromNowhere) => {

@@ -6,8 +6,7 @@ use crate::facts::cause::Staleness;
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::wording;
 use crate::{Selection, View, text};
-use ringside_core::Versions;
-use ringside_core::node::outbox::Refusal;
+use ringside_core::{Quorum, Versions};
 use ringside_sim::challenge::{Attempt, Challenge, Need, Standing};
 use ringside_sim::check::lost_disks;
 use ringside_sim::{Claim, Expected, Op, OpOutcome, Recording, Verdict};
@@ -106,6 +105,16 @@ fn failure(
                 Some(found) => {
                     let own = look(run, found.position, |view| of_violation(view, &found));
                     let first = found.judgement.ops.first().and_then(|id| run.trace().op_named(id));
+                    // Unrelated requests on the way would make the reader wait.
+                    let is_direct = |first: &&Op| {
+                        let is_between = |op: &&Op| (first.start_at..found.position).contains(&op.start_at);
+                        run.trace()
+                            .requests()
+                            .iter()
+                            .filter(is_between)
+                            .all(|op| found.judgement.ops.contains(&op.id))
+                    };
+                    let first = first.filter(is_direct);
                     (own.or(Some(found.judgement.why)), Some(lead_up(run, first, found.position)))
                 }
                 None => {
@@ -134,13 +143,18 @@ fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
     if let Some(failure) = Failure::of(view.trace(), op) {
         let did = if Flaw::of(view.recording, op) == Some(Flaw::TimedOut) { "timed out" } else { "failed" };
         let is_unwanted = outcome.is_none_or(|outcome| outcome == OpOutcome::Ok);
-        // Beside the slider for N, "1 of 2 replicas" would read as if N were 2.
-        let why = if let Failure::Refused(Refusal::TooFewNodes { have, need }) = failure {
-            format!("it needs {}, and can reach {have}", text::counted(need as usize, "replica"))
+        let config = &view.snapshot.config;
+        let spares_fallback = matches!(failure, Failure::TooFew { .. })
+            && !op.kind.is_write()
+            && config.quorum == Quorum::Sloppy
+            && (config.n as usize) < view.setup().names.len();
+        let rule = if spares_fallback {
+            " Only a put turns to a fallback when a replica does not answer."
         } else {
-            failure.clause(view, op, true)
+            ""
         };
-        return is_unwanted.then(|| format!("{} {did}: {why}.", whose(op)));
+        return is_unwanted
+            .then(|| format!("{} {did}: {}.{rule}", whose(op), failure.clause(view, op, true)));
     }
     match (Reply::of(op)?, outcome.unwrap_or(OpOutcome::Ok), values, replies) {
         (Reply::Found(found), OpOutcome::Ok, Some(wanted), None) => {

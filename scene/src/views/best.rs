@@ -2,6 +2,7 @@
 
 use crate::facts::answer::Flaw;
 use crate::facts::versions::{Standing, Versions};
+use crate::facts::writes::{self, Fate};
 use crate::story::path::Phase;
 use crate::story::{Subject, stop_at};
 use crate::{Experiment, Performed, Scene, StageView, View};
@@ -82,14 +83,23 @@ fn read_siblings(view: &View<'_>, op: &Op) -> bool {
     !op.kind.is_write() && returned.is_some_and(|found| found.values().count() > 1)
 }
 
-/// Whether a get is fresh although last-write-wins has discarded an acknowledged write. The Ring view would not show that loss.
+/// Whether a get is fresh although last-write-wins has discarded an acknowledged write, or another client has overwritten
+/// the reader's own without seeing it. The Ring view would not show that loss.
 fn read_hides_loss(view: &View<'_>) -> bool {
     let is_fresh = |op: &&Op| {
         !op.kind.is_write() && op.end_by(view.position).is_some() && Flaw::of(view.recording, op).is_none()
     };
     view.snapshot.config.versions == ringside_core::Versions::LastWriteWins
         && view.op().filter(|op| !op.is_of_workload()).filter(is_fresh).is_some_and(|get| {
+            let is_overwritten = || {
+                let (writes, _) = writes::of_key(view, &get.key, 2);
+                writes
+                    .iter()
+                    .rfind(|write| write.op.client == get.client)
+                    .is_some_and(|own| own.fate == Fate::Overwritten)
+            };
             !view.recording.lineage(&get.key, view.position).lost(view.snapshot).is_empty()
+                || is_overwritten()
         })
 }
 

@@ -7,7 +7,7 @@ use crate::scenario::{Expectation, Expected, ScenarioFile};
 use crate::spelling::read::grouped;
 use crate::spelling::text::quoted;
 use crate::trace::OpOutcome;
-use ringside_core::Versions;
+use ringside_core::{Quorum, Versions};
 
 /// The most events of a run, and the most events × nodes. A run is repeated whenever a slider moves.
 const MAX_EVENTS: u64 = 20_000;
@@ -83,6 +83,16 @@ impl Standing {
 fn guarantee(claim: Claim, run: &Recording, position: u64) -> Result<String, String> {
     let (setup, trace, snapshot) = (run.setup(), run.trace(), &run.snapshot(position));
     let guaranteed = check::guarantee(claim, Evidence { setup, trace, position, snapshot });
+    let is_of_reads = matches!(
+        claim,
+        Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable
+    );
+    // The checker blames fallbacks, of which there are none if every node is a replica.
+    if is_of_reads && setup.config.quorum == Quorum::Sloppy && setup.config.n as usize >= setup.names.len() {
+        return guaranteed.map_err(|_| {
+            "only strict quorums count here, even where no node is left to be a fallback".to_owned()
+        });
+    }
     if claim != Claim::NoLostWrites {
         return guaranteed;
     }

@@ -15,16 +15,17 @@ pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
     let mut next = Some(position);
     for _ in 0..=LINKS {
         let Some((here, event)) = next.and_then(|here| Some((here, happened(view, here)?))) else { break };
-        sentences.push(format!("{}{}", at(view, here), origin(&event.what)));
+        sentences.push(format!("{}{}", at(view, here), origin(view, &event.what)));
         next = link(view, here, &mut sentences);
     }
     sentences.reverse();
     sentences
 }
 
-/// A remark on what began a chain. A step of the scenario gets none, since the user may never have seen its file.
-const fn origin(what: &What) -> &'static str {
-    if matches!(what, What::Act { step: None, .. }) {
+/// A remark on what began a chain. A step of the scenario gets none, since the user may never have seen its file. Nor does
+/// an action in a run without steps, which may be repeating the steps of a challenge.
+fn origin(view: &View<'_>, what: &What) -> &'static str {
+    if matches!(what, What::Act { step: None, .. }) && !view.recording.scenario().steps.is_empty() {
         " It was a manual action."
     } else if matches!(what, What::Asked(..)) {
         " The workload made this request."
