@@ -4,6 +4,7 @@ use ringside_scene::Requirement;
 use ringside_sim::ScenarioFile;
 use ringside_sim::challenge::{Design, Trial, Tunable};
 use ringside_sim::scenario::builtin;
+use ringside_sim::share::link::FileLink;
 
 /// Settings for five nodes, whose replicas are the first N of A, B, C, D and E.
 #[derive(Clone, Copy, Debug)]
@@ -119,6 +120,20 @@ fn each_starts_unsolved_at_a_failure_that_can_be_watched_and_its_solution_is_rig
         assert_eq!(trial.check().err(), None, "{name}");
         let start = trial.attempt(&trial.start()).expect("it has been run");
         assert!(Requirement::all(trial.challenge(), &start).iter().any(|it| it.failure.is_some()), "{name}");
+    }
+}
+
+#[test]
+fn the_run_under_a_readers_settings_can_be_shared() {
+    for (name, _) in CHALLENGES {
+        let (file, trial) = open(name);
+        let design = trial.start().with(Tunable::N, "4", file.setup()).expect("there are five nodes");
+        let run = trial.attempt(&design).expect("the steps can be repeated").run;
+        let link =
+            FileLink::parse(&FileLink::to_run(Some(name.to_owned()), &run, None).to_text()).expect(name);
+        let mut opened = ringside_sim::Recording::open(link.file, link.acts);
+        opened.run_on(run.len());
+        assert_eq!(opened.digest_at(run.len()), run.digest_at(run.len()), "{name}");
     }
 }
 

@@ -103,7 +103,10 @@ impl Twin {
         &self.run
     }
 
-    pub(crate) fn into_run(self) -> Recording {
+    /// Its run, without the original's expectations. They name steps that it does not have, so no link or file could hold them.
+    pub(crate) fn into_run(mut self) -> Recording {
+        let file = &self.run.file;
+        self.run.file = file.edited(|scenario| scenario.expectations.clear()).with_look(file.look().clone());
         self.run
     }
 
