@@ -229,6 +229,11 @@ fn keystrokes_before(table: &mut Table, name: &str, more: &str) {
         page.press("x");
         page.wait_until("the picture has followed", &format!("took.length >= {count}"));
     }
+    let typed = page.execute("return sessionStorage.getItem('ringside-scenario-text')", &[]);
+    assert!(
+        typed.as_str().is_some_and(|typed| typed.ends_with(&(steps + more))),
+        "another text was measured: {typed}"
+    );
     let took = numbers(&page.execute("return took", &[]));
     log("ms", &format!("{name}, median"), quantile(&took, 0.5));
     table.add(format!("{name}, p95"), quantile(&took, 0.95), Some(120.0));

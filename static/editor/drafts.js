@@ -20,7 +20,7 @@ export class Drafts {
     try {
       const earlier = sessionStorage.getItem(EARLIER);
       this.earlier = earlier === null ? archived() : JSON.parse(earlier);
-      this.typed = earlier === null ? this.earlier.pop() : (sessionStorage.getItem(TYPED) ?? undefined);
+      this.typed = sessionStorage.getItem(TYPED) ?? (earlier === null ? this.earlier.pop() : undefined);
       this.valid = sessionStorage.getItem(VALID) ?? undefined;
     } catch {
       this.areKept = false;

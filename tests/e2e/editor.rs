@@ -236,7 +236,8 @@ fn a_heavy_scenario_gets_a_still_and_the_next_text_does_not_wait_for_it() {
     page.button("Load the player").wait();
     page.press("\n[[step]]\nworkload = { rate = 1000, keys = 1000, for = \"600s\" }");
     paste(page, OWN);
-    wait_caption(page, "B goes down.");
+    wait_caption(page, "The put succeeded.");
+    page.button("Load the player").wait_gone();
     page.assert_no_errors();
 }
 

@@ -6,6 +6,8 @@ use ringside_tests::browser::{Browser, keys};
 
 /// Reloads the page as a new tab of the same browser.
 fn new_tab(page: &Browser) {
+    // A picture that arrived later would write to the storage again.
+    settled(page);
     page.execute("sessionStorage.clear()", &[]);
     page.reload();
 }
