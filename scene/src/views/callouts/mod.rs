@@ -212,7 +212,9 @@ pub(super) fn draw(scene: &Scene<'_>, picture: &[Mark], size: Size) -> Placed {
     }
     let (small, words) = (Lettering::plain(11.0), |n| scene.view.say_number("callouts not shown: {n}", n));
     let half = (small.width(&words(wanted.len())) / 2.0, 6.0);
-    let at = space.nearest((Point::new(size.width, size.height), (0.0, 0.0)), half).map(|(at, _)| at);
+    let at = space
+        .nearest((Point::new(size.width, size.height), (0.0, 0.0)), half, f64::INFINITY)
+        .map(|(at, _)| at);
     at.into_iter().for_each(|at| space.take((at, half)));
     let (mut placed, corner) =
         (place(space, &wanted, picture), Point::new(size.width - half.0, size.height - half.1));
@@ -237,12 +239,14 @@ fn place(mut space: Space, wanted: &[Pinned], picture: &[Mark]) -> Placed {
         // A less preferred shape must be clearly nearer.
         let shapes =
             pins.iter().flat_map(|pin| (0_u32..).zip(&notes).map(move |(rank, note)| (pin, rank, note)));
-        let found = shapes.filter_map(|(pin, rank, note)| {
-            space.nearest(*pin, note.half).map(|(at, cost)| (cost + 14.0 * f64::from(rank), pin, at, note))
+        let best = shapes.fold(None, |best: Option<(f64, _, _, _)>, (pin, rank, note)| {
+            let (limit, extra) = (best.map_or(f64::INFINITY, |(cost, ..)| cost), 14.0 * f64::from(rank));
+            space
+                .nearest(*pin, note.half, limit - extra)
+                .map(|(at, cost)| (cost + extra, pin, at, note))
+                .or(best)
         });
-        let Some((cost, pin, at, note)) = found.min_by(|one, other| one.0.total_cmp(&other.0)) else {
-            continue;
-        };
+        let Some((cost, pin, at, note)) = best else { continue };
         placed.drawn.push(*index);
         placed.cost = placed.cost.max(cost);
         let [from, to] = space::leader(*pin, (at, note.half));

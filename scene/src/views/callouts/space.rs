@@ -4,6 +4,8 @@ use super::pinned;
 use crate::Size;
 use crate::draw::gaps::{self, Extent, Line};
 use crate::mark::{Ink, Mark, Point, Shape};
+use ringside_core::order::by_number;
+use std::cell::OnceCell;
 use std::f64::consts::TAU;
 
 /// The side of a cell, in pixels.
@@ -12,6 +14,10 @@ const CELL: f64 = 3.0;
 const MARGIN: f64 = 2.5;
 /// The length of a line to a box that has all the room it wants.
 const REACH: f64 = 20.0;
+/// The distance between a leader and a subject that is not a disc.
+const OFF: f64 = 3.0;
+/// The cost of each pixel between the middles of a box and of its subject.
+const APART: f64 = 0.1;
 /// What a cell holds. The number is the cost of a leader's passing through it, in pixels of length.
 const TINT: u8 = 1;
 const LINE: u8 = 6;
@@ -22,12 +28,14 @@ pub(super) struct Space {
     pub(super) size: Size,
     columns: usize,
     cells: Vec<u8>,
+    /// [`Space::sums`], until a cell changes.
+    sums: OnceCell<Vec<u32>>,
 }
 
 impl Space {
     pub(super) fn of(picture: &[Mark], size: Size) -> Self {
         let [columns, rows] = [size.width, size.height].map(|side| cell(side) + 1);
-        let mut space = Self { size, columns, cells: vec![0; columns * rows] };
+        let mut space = Self { size, columns, cells: vec![0; columns * rows], sums: OnceCell::new() };
         for mark in picture {
             match pinned(mark) {
                 Some((_, extent)) => space.fill(extent, LINE, |_| true),
@@ -82,6 +90,7 @@ impl Space {
     }
 
     fn fill(&mut self, (at, half): Extent, with: u8, covers: impl Fn(Point) -> bool) {
+        self.sums.take();
         for row in cell(at.y - half.1)..=cell((at.y + half.1).min(self.size.height)) {
             for column in cell(at.x - half.0)..=cell((at.x + half.0).min(self.size.width)) {
                 if covers(Point::new((column as f64 + 0.5) * CELL, (row as f64 + 0.5) * CELL)) {
@@ -94,59 +103,90 @@ impl Space {
 
     /// For each corner between cells, the number of taken cells above and to the left of it: a summed-area table.
     fn sums(&self) -> Vec<u32> {
-        let mut sums = vec![0; self.columns + 1];
+        let width = self.columns + 1;
+        let mut sums = vec![0; width * (self.cells.len() / self.columns + 1)];
+        let (corners, mut corner) = (&mut sums[..], width);
         for row in self.cells.chunks(self.columns) {
             let mut in_row = 0;
-            sums.push(0);
             for held in row {
-                in_row += u32::from(*held > 0);
-                sums.push(sums[sums.len() - self.columns - 1] + in_row);
+                (in_row, corner) = (in_row + u32::from(*held > 0), corner + 1);
+                corners[corner] = corners[corner - width] + in_row;
             }
+            corner += 1;
         }
         sums
     }
 
-    /// The best free place for a box that points at `pin`, and its cost. That is mostly the length of its leader.
-    pub(super) fn nearest(&self, pin: Extent, half: (f64, f64)) -> Option<(Point, f64)> {
-        let (sums, clear) = (self.sums(), (half.0 + MARGIN, half.1 + MARGIN));
-        let is_free = |at: Point| {
-            let [left, top] = [at.x - clear.0, at.y - clear.1].map(cell);
-            let [right, bottom] = [at.x + clear.0, at.y + clear.1].map(|edge| cell(edge) + 1);
-            let sum = |row: usize, column: usize| sums[row * (self.columns + 1) + column];
-            sum(bottom, right) + sum(top, left) == sum(top, right) + sum(bottom, left)
-        };
-        let along = |clear: f64, side: f64| {
-            (0_u32..)
-                .map(move |step| clear + f64::from(step) * CELL * 2.0)
-                .take_while(move |at| at + clear <= side)
-        };
-        let places = along(clear.1, self.size.height)
-            .flat_map(|y| along(clear.0, self.size.width).map(move |x| Point::new(x, y)));
-        let (middle, mut best) =
-            (Point::new(self.size.width / 2.0, self.size.height / 2.0), None::<(Point, f64)>);
-        for at in places.filter(|at| is_free(*at)) {
-            let [from, to] = leader(pin, (at, half));
-            // The middle of a picture is where its messages fly.
-            let inwards = (distance(pin.0, middle) - distance(at, middle)).max(0.0);
-            let length = distance(from, to);
-            let least =
-                (length - REACH).max((REACH - length) * 3.0) + inwards * 0.6 + distance(pin.0, at) * 0.1;
-            if length > 7.0 && best.is_none_or(|(_, cost)| least < cost) {
-                let cost = least + self.crossed(from, to);
-                best = best.filter(|(_, known)| *known <= cost).or(Some((at, cost)));
+    /// The best free place for a box that points at `pin`, and its cost, if that is below `limit`. The cost is mostly the length
+    /// of its leader.
+    pub(super) fn nearest(&self, pin: Extent, half: (f64, f64), mut limit: f64) -> Option<(Point, f64)> {
+        let sums = &self.sums.get_or_init(|| self.sums())[..];
+        let columns = Stretch::all(self.size.width, half.0, (pin.0.x, pin.1.0));
+        let (middle, mut best) = (Point::new(self.size.width / 2.0, self.size.height / 2.0), None);
+        for row in Stretch::all(self.size.height, half.1, (pin.0.y, pin.1.1)) {
+            let [top, bottom] = row.edges.map(|edge| edge * (self.columns + 1));
+            for &Stretch { middle: x, edges: [left, right], least } in &columns {
+                if least >= limit || row.least >= limit {
+                    break;
+                }
+                if sums[bottom + right] + sums[top + left] != sums[top + right] + sums[bottom + left] {
+                    continue;
+                }
+                let at = Point::new(x, row.middle);
+                let [from, to] = leader(pin, (at, half));
+                // The middle of a picture is where its messages fly.
+                let inwards = (distance(pin.0, middle) - distance(at, middle)).max(0.0);
+                let length = distance(from, to);
+                let direct = (length - REACH).max((REACH - length) * 3.0)
+                    + inwards * 0.6
+                    + distance(pin.0, at) * APART;
+                if length > 7.0
+                    && direct < limit
+                    && let Some(crossed) = self.crossed(from, to, limit - direct)
+                {
+                    limit = direct + crossed;
+                    best = Some((at, limit));
+                }
             }
         }
         best
     }
 
-    /// The cost of what a leader crosses beyond the rim of its subject.
-    fn crossed(&self, from: Point, to: Point) -> f64 {
+    /// The cost of what a leader crosses beyond the rim of its subject, if that is below `limit`.
+    fn crossed(&self, from: Point, to: Point, limit: f64) -> Option<f64> {
         let steps = (distance(from, to) / CELL) as u32;
         let held = |step: u32| {
             let at = from.towards(to, f64::from(step) / f64::from(steps));
             self.cells.get(cell(at.y) * self.columns + cell(at.x)).map_or(0.0, |held| f64::from(*held))
         };
-        (1..steps).map(held).sum()
+        (1..steps).try_fold(0.0, |sum, step| Some(sum + held(step)).filter(|sum| *sum < limit))
+    }
+}
+
+/// A place for a box along one axis.
+struct Stretch {
+    middle: f64,
+    /// The first cell that the box and its margin touch, and the one after the last.
+    edges: [usize; 2],
+    /// No place here costs less.
+    least: f64,
+}
+
+impl Stretch {
+    /// The places along a side, from the nearest to a pin on, so that a search can end early.
+    fn all(side: f64, half: f64, (pin, reach): (f64, f64)) -> Vec<Self> {
+        let clear = half + MARGIN;
+        let middles =
+            (0_u32..).map(|step| clear + f64::from(step) * CELL * 2.0).take_while(|at| at + clear <= side);
+        let stretch = |middle: f64| {
+            let apart = (middle - pin).abs();
+            let least = (apart - half - reach - OFF - REACH).max(0.0) + apart * APART;
+            Self { middle, edges: [cell(middle - clear), cell(middle + clear) + 1], least }
+        };
+        let mut all: Vec<Self> = middles.map(stretch).collect();
+        // The bits of non-negative floats sort like the numbers.
+        by_number(&mut all, |stretch| stretch.least.to_bits());
+        all
     }
 }
 
@@ -158,7 +198,7 @@ pub(super) fn leader((pin, reach): Extent, (at, half): Extent) -> [Point; 2] {
     // The line keeps off the round corners of the box.
     let end = nearest(nearest(pin, at, half).towards(at, 0.04), at, half);
     if (reach.0 - reach.1).abs() > 0.01 {
-        return [nearest(end, pin, (reach.0 + 3.0, reach.1 + 3.0)), end];
+        return [nearest(end, pin, (reach.0 + OFF, reach.1 + OFF)), end];
     }
     [pin.towards(end, (reach.0 / distance(pin, end).max(0.01)).min(1.0)), end]
 }
