@@ -96,7 +96,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .step .right::before { content: "✓ " / ""; }
 
 .challenge {
-  position: relative; flex: 1 1 auto; display: grid; align-content: start; gap: 6px; min-height: 120px; padding: 10px 12px; border-radius: 8px;
+  position: relative; flex: 1 1 auto; display: grid; grid-auto-rows: max-content; gap: 6px; min-height: 120px; padding: 10px 12px; border-radius: 8px;
   background: var(--shade); overflow: auto; overflow-wrap: anywhere;
 }
 .challenge .row { flex: 0 1 auto; flex-wrap: wrap; }

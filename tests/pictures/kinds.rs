@@ -259,3 +259,11 @@ fn a_node_that_is_no_replica_keeps_its_whole_name() {
         "cluster.n = 1\ndata.k = 'v'\nring = { tokens = { oak = 12, elm = 35, birch = 80 }, keys.k = 5 }";
     says("view=ring", file, &["birch|", "!bi|"]);
 }
+
+#[test]
+fn a_link_to_a_node_that_is_down_is_not_called_slow() {
+    let file =
+        "RING\nstep = [{ link = { from = 'B', to = 'A', delay = '30ms' } }, { at = '1s', crash = 'A' }]";
+    says("view=ring at=500ms", file, &["slow|"]);
+    says("view=ring at=end", file, &["!slow|"]);
+}

@@ -18,7 +18,10 @@ const MOST: usize = 48;
 /// Draws the walls of a partition and the changed links.
 pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
     walls(view, layout, marks);
-    let changed: Vec<_> = view.snapshot.changed_links().take(MOST + 1).collect();
+    // The label of a link to a node that is down would read as the reason for its silence.
+    let is_down = |node: NodeId| view.state(node) == ringside_sim::NodeState::Down;
+    let in_use = view.snapshot.changed_links().filter(|((from, to), _)| !is_down(*from) && !is_down(*to));
+    let changed: Vec<_> = in_use.take(MOST + 1).collect();
     if !changed.is_empty() && changed.len() <= MOST && !view.is_racing() {
         links(view.words(), layout, &changed, marks);
     }
