@@ -15,8 +15,6 @@ const HEAVY = 120;
  * @param {EditorCluster} cluster
  */
 function advice(cluster) {
-  const mistake = cluster.challengeMistake();
-  if (mistake) return `The challenge is wrong: ${mistake}.`;
   const refused = cluster.isLarge() ? undefined : cluster.ops().find(({ via, error }) => error?.endsWith(`node ${via} is down`));
   return refused && `The ${refused.kind} went to ${refused.via}, which is down. To ask another node, give it via = "NODE".`;
 }
@@ -53,7 +51,7 @@ export async function attempt(code, { text, at: kept, step, room: [width, height
     const view = viewFor(attribute);
     await begin(cluster, attribute, view, pause);
     pause();
-    const outcome = { at, view: cluster.viewName(view), advice: advice(cluster) };
+    const outcome = { at, view: cluster.viewName(view), advice: [cluster.challengeAdvice(), advice(cluster)].filter(Boolean).join(" ") };
     // On a busy machine, even a small run can take that long once.
     if (longest <= HEAVY || !cluster.isLarge()) return outcome;
     const { lead, rest } = cluster.words(view);

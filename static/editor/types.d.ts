@@ -83,7 +83,7 @@ export type Outcome =
 export interface EditorCluster extends Cluster {
   stepMoment(text: string, step: number): string | undefined;
   ops(): { kind: string; via: string; error?: string | null }[];
-  challengeMistake(): string | undefined;
+  challengeAdvice(): string | undefined;
   isLarge(): boolean;
   viewName(asked: string | undefined): string;
 }

@@ -1,7 +1,7 @@
 //! The design challenges, and the recap on which the course ends.
 
 use super::visit::{Visit, assert_in_sight};
-use ringside_tests::browser::{Browser, keys};
+use ringside_tests::browser::{Browser, Site, dist, keys};
 use serde_json::json;
 
 /// Waits until the requirements are met or not, in this order.
@@ -95,7 +95,7 @@ fn the_last_challenge_leads_to_the_recap_which_prints_on_two_sheets() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_solved_challenge_is_embedded_and_edited_unsolved() {
+fn a_solved_challenge_is_embedded_shared_and_edited_unsolved() {
     let visit = Visit::to("#s=design-account");
     let page = &visit.page;
     let snippet = |name: &str, part: &str| {
@@ -113,7 +113,33 @@ fn a_solved_challenge_is_embedded_and_edited_unsolved() {
     snippet("Code block", "\nquorum = \"strict\"\n");
     assert!(!snippet("Frame", "#v1.").contains("tune="));
     page.press(keys::ESCAPE);
+    page.button("Share").click();
+    snippet("Link", "&tune=");
+    page.get("checkbox", "Link to the unsolved challenge instead").click();
+    page.wait_until(
+        "it has no settings",
+        "document.querySelector('[aria-label=Link]').value.endsWith('#s=design-account')",
+    );
+    page.press(keys::ESCAPE);
     page.button("Editor").click();
     assert!(fence.contains(super::editor::settled(page).trim()));
     page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn in_a_low_frame_the_requirements_stay_below_the_settings() {
+    let (site, page) = (Site::start(&dist(), &[]), Browser::in_real_time());
+    page.resize(390, 500);
+    page.open_raw(&site.url("embed.html#s=design-cart&controls=challenge"));
+    let part = |selector| {
+        format!(
+            "document.querySelector('ringside-player')?.shadowRoot?.querySelector('{selector}')?.getBoundingClientRect()"
+        )
+    };
+    let (last_setting, list) = (part(".design > :last-child"), part(".requirements"));
+    page.wait_until(
+        "they do not overlap",
+        &format!("{list}?.height > 0 && {last_setting}.bottom <= {list}.top"),
+    );
 }

@@ -156,6 +156,14 @@ impl Trial {
         Ok(Attempt { design: design.clone(), run, needs })
     }
 
+    /// About how many events it takes to try all choices of settings.
+    #[must_use]
+    pub fn effort(&self) -> u64 {
+        let (setup, file) = (self.original.setup(), self.original.file());
+        let start = setup.names.len() as u64 * u64::from(setup.vnodes) + u64::from(file.filler());
+        self.start().all(setup).len() as u64 * (start + self.original.len())
+    }
+
     /// All choices of settings with which a reader solves it; `None` if there are more than 1,000 choices to try.
     #[must_use]
     pub fn solutions(&self) -> Option<Vec<Design>> {

@@ -316,11 +316,11 @@ impl Class {
         self.0.begin_challenge().map_err(thrown)
     }
 
-    /// What is wrong with the scenario's challenge, as far as two runs show it.
-    #[wasm_bindgen(js_name = challengeMistake)]
+    /// What is wrong with the scenario's challenge, or which settings solve it.
+    #[wasm_bindgen(js_name = challengeAdvice)]
     #[must_use]
-    pub fn challenge_mistake(&self) -> Option<String> {
-        self.0.challenge_mistake()
+    pub fn challenge_advice(&self) -> Option<String> {
+        self.0.challenge_advice()
     }
 
     /// What the sliders, the lesson and the challenge of an embed show.

@@ -3,6 +3,7 @@
 use super::Cluster;
 use ringside_player::Control;
 use ringside_scene::Requirement;
+use ringside_sim::ScenarioFile;
 use ringside_sim::challenge::{Trial, Tunable};
 use serde_json::{Value as Json, json};
 
@@ -12,10 +13,11 @@ impl Cluster {
         self.session.begin_challenge().map_err(|why| format!("controls=\"challenge\": {why}"))
     }
 
-    /// What is wrong with the scenario's challenge, as far as two runs show it.
-    pub(crate) fn challenge_mistake(&self) -> Option<String> {
+    /// A sentence for the author of the scenario's challenge; `None` without one.
+    pub(crate) fn challenge_advice(&self) -> Option<String> {
         let file = self.session.opened_file();
-        file.challenge().and_then(|_| Trial::new(file).and_then(|trial| trial.check_quickly()).err())
+        file.challenge()
+            .map(|_| advice(file).unwrap_or_else(|mistake| format!("The challenge is wrong: {mistake}.")))
     }
 
     /// `Challenge` of `static/embed/types.d.ts`.
@@ -52,5 +54,46 @@ impl Cluster {
             ["solution"] => self.session.show_solution(),
             _ => return None,
         })
+    }
+}
+
+/// The settings that solve a challenge, since some may do so only by the luck of its story; or the author's mistake.
+fn advice(file: &ScenarioFile) -> Result<String, String> {
+    /// The most events to simulate for each keystroke in the Editor.
+    const EFFORT: u64 = 20_000;
+    const LISTED: usize = 6;
+    let trial = Trial::new(file)?;
+    let Some(solutions) = (trial.effort() <= EFFORT).then(|| trial.solutions()).flatten() else {
+        trial.check_quickly()?;
+        return Ok(
+            "There are too many settings to try here. “ringside run” checks which solve the challenge."
+                .to_owned(),
+        );
+    };
+    trial.check()?;
+    let listed = solutions.iter().take(LISTED).map(ToString::to_string).collect::<Vec<_>>().join("; ");
+    Ok(match solutions.len() {
+        0 => "No settings solve the challenge.".to_owned(),
+        1..=LISTED => format!("The challenge is solved by {listed}."),
+        all => format!("The challenge is solved by {listed}; and {} more.", all - LISTED),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_author_learns_of_all_solutions_or_that_they_were_not_tried() {
+        let advised = |name, old, new| {
+            advice(
+                &ScenarioFile::parse(&ringside_sim::scenario::builtin(name).unwrap().replace(old, new))
+                    .unwrap(),
+            )
+        };
+        let all = advised("design-account", "", "").unwrap();
+        assert!(all.contains("by n=3 r=2 w=2 quorum=strict; ") && all.ends_with("and 4 more."), "{all}");
+        assert!(advised("design-account", "r=2 w=2 quorum=strict", "none").is_err());
+        assert!(advised("design-partition", "", "").unwrap().starts_with("There are too many"));
     }
 }

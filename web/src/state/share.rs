@@ -68,12 +68,15 @@ fn escaped(settings: &str) -> String {
     escapes.iter().fold(settings.to_owned(), |text, (from, to)| text.replace(from, to))
 }
 
-/// The fragment for an embed: of the run as it stands or, `as_challenge`, of its challenge as a reader begins it.
-pub(crate) fn embedded(session: &Session, name: Option<&str>, as_challenge: bool) -> String {
-    let mut link = FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()));
-    if !as_challenge {
-        return text(&link, Look::usual(name)) + &versus(session);
-    }
+/// The fragment for an embed of the run as it stands. Unlike [`fragment`], it holds the run itself also in a challenge.
+pub(crate) fn embedded(session: &Session, name: Option<&str>) -> String {
+    let link = FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()));
+    text(&link, Look::usual(name)) + &versus(session)
+}
+
+/// The fragment that opens the session's challenge as a reader begins it.
+pub(crate) fn unsolved(session: &Session, name: Option<&str>) -> String {
+    let mut link = link(session, name);
     (link.file, link.acts, link.place) = (session.opened_file().clone(), Vec::new(), None);
     text(&link, Look::named(Depth::Story, None))
 }

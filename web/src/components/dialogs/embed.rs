@@ -42,9 +42,10 @@ pub(crate) fn Embed() -> Html {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         let session = page.session();
         let title = plain(&session.recording().scenario().title);
+        let fragment = if is_challenge { share::unsolved } else { share::embedded };
         Embedded {
             base: Embedded::base(&here),
-            fragment: share::embedded(&session, page.ui.scenario.as_deref(), is_challenge),
+            fragment: fragment(&session, page.ui.scenario.as_deref()),
             file: format!("{}.svg", file_name::picture(page.ui.scenario.as_deref(), &title, session.time())),
             title: if title.is_empty() { "Ringside".to_owned() } else { title },
             view: None,

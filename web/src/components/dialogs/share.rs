@@ -23,9 +23,15 @@ pub(crate) fn Share() -> Html {
     let page = use_page();
     let field = use_node_ref();
     let said = use_state_eq(|| "");
-    let link = use_memo((), |()| {
+    let unsolved = use_state_eq(|| false);
+    let link = use_memo(*unsolved, |is_unsolved| {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-        let fragment = share::fragment(&page.session(), page.ui.scenario.as_deref(), Look::of(&page.ui));
+        let (session, name) = (page.session(), page.ui.scenario.as_deref());
+        let fragment = if *is_unsolved {
+            share::unsolved(&session, name)
+        } else {
+            share::fragment(&session, name, Look::of(&page.ui))
+        };
         format!("{}{fragment}", here.split('#').next().unwrap_or_default())
     });
     let closed = {
@@ -61,6 +67,12 @@ pub(crate) fn Share() -> Html {
             <p class="quiet">
                 { "It opens what you see: the scenario, your manual actions and the current time. All of that is in the link itself; nothing is sent anywhere." }
             </p>
+            if page.session().challenge().is_some() {
+                <label class="sloppy">
+                    <input type="checkbox" checked={*unsolved} onchange={move |_| unsolved.set(!*unsolved)}/>
+                    { "Link to the unsolved challenge instead" }
+                </label>
+            }
             <div class="share-row">
                 <input ref={field} type="text" readonly=true aria-label="Link" value={(*link).clone()}/>
                 <button type="button" class="primary" onclick={copy}>{ "Copy link" }</button>
