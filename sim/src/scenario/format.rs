@@ -196,7 +196,8 @@ pub fn ring() -> Vec<Key> {
             "The positions of nodes, with up to three decimals.",
         )
         .or("hashed"),
-        Key::new("keys", Shape::Map(&POSITION), "{ cart = 38 }", "The positions of keys.").or("hashed"),
+        Key::new("keys", Shape::Map(&POSITION), "{ cart = 38 }", "The positions of keys, likewise.")
+            .or("hashed"),
     ]
 }
 
