@@ -2,8 +2,9 @@
 
 /** A number with a unit, such as `"20ms"` or `"1.5s"`. */
 export type Duration = string;
-/** A key or a value of the store. A number stands for its text. */
-export type Content = string | number;
+/** A key or a value of the store: a string, or a number that stands for its text. It is checked only at run time. */
+// biome-ignore lint/suspicious/noExplicitAny: released programs read these fields as strings, and others assign numbers to them
+export type Content = any;
 /** A probability, such as `"1/100"` or `"1%"`. */
 export type Ratio = string;
 /** The name of a node, or its place in a key's preference list, such as `"cart#2"`. */
