@@ -10,7 +10,7 @@ use crate::narrate::Sentence;
 use crate::narration::wording;
 use crate::text::{self, few};
 use ringside_core::ring::Placement;
-use ringside_core::{Config, Kind, Message, NodeId, Note, Quorum, Versions};
+use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, Versions};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
 /// The conclusion that replaces the `usual` caption, from an experiment's last beat on.
@@ -225,15 +225,17 @@ fn cap(view: &View<'_>, [own, other]: [&Op; 2], get: &Op) -> Option<Sentence> {
     if succeeded(view, other).is_none() || !is_apart {
         return split(view, [own, other]);
     }
-    let (side, quorum) = (format!("{}’s side", view.name(get.via)), view.snapshot.config.quorum);
+    let side = format!("{}’s side", view.name(get.via));
     if succeeded(view, get).is_some() {
         answer::missed(view.recording, get).iter().find(|write| write.request == other.request)?;
         let how =
             if fallbacks(view, get).is_empty() { "With this R, it" } else { "With a sloppy quorum, it" };
+        let is_minority = Reach::of(view.snapshot, get, Level::Quorum) != Some(Reach::Enough);
+        let otherwise = if is_minority { "; a strict majority would refuse" } else { "" };
         return Some(Sentence::new(
             format!("CAP: {side} answers, but with an old value."),
             format!(
-                "It misses {}. {how} stays available and gives up consistency; a strict majority would refuse.",
+                "It misses {}. {how} stays available and gives up consistency{otherwise}.",
                 text::written(view.trace(), other)
             ),
         ));
@@ -242,10 +244,7 @@ fn cap(view: &View<'_>, [own, other]: [&Op; 2], get: &Op) -> Option<Sentence> {
         return None;
     }
     let cost = match own.end_by(view.position)?.outcome {
-        OpOutcome::Unknown if quorum == Quorum::Strict => {
-            "Its put timed out, but may still take effect. So even strict quorums are not linearizable."
-        }
-        OpOutcome::Unknown => "Its put timed out, but may still take effect.",
+        OpOutcome::Unknown => "It gives up availability. Its put timed out, but may still take effect.",
         OpOutcome::Ok | OpOutcome::Failed => "It gives up availability.",
     };
     Some(Sentence::new(format!("CAP: {side} refuses the get, rather than answer with an old value."), cost))

@@ -130,10 +130,10 @@ fn exceptions(lab: &Lab, goal: &Goal<'_>) -> Vec<Exception> {
     let late = has_spare_nodes(lab) && (allows(Fault::Partition) || lab.waits.forwards_can_be_late);
     let at_once = [
         (register && goal.writers > 1, "several clients write the key"),
-        (register && goal.loses_messages(setup), "a put can time out and still take effect"),
+        (register && goal.loses_messages(setup), "a put can time out, and the next one then becomes its sibling"),
         (
             register && lab.waits.puts_can_time_out,
-            "the network's own delays can exceed the timeout, and a put that times out can still take effect",
+            "the network's own delays can exceed the timeout, and the put after one that timed out becomes its sibling",
         ),
         (
             stamped && property == Claim::NoLostWrites && goal.writers > 1,
