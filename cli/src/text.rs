@@ -50,12 +50,17 @@ pub(crate) fn cut(text: &str) -> String {
 
 /// Prose, indented and wrapped between words.
 pub(crate) fn sentences(out: &mut String, text: &str) {
-    let mut row = String::from("   ");
-    let text = escaped(text);
-    for word in text.split(' ') {
-        if row.chars().count() + 1 + word.chars().count() > WIDTH && !row.trim().is_empty() {
+    beside(out, "   ", text);
+}
+
+/// Prose that begins to the right of `left`, and is wrapped in that column.
+pub(crate) fn beside(out: &mut String, left: &str, text: &str) {
+    let indent = " ".repeat(left.chars().count());
+    let mut row = left.to_owned();
+    for word in escaped(text).split(' ') {
+        if row.chars().count() + 1 + word.chars().count() > WIDTH && row.chars().count() > indent.len() {
             line(out, &row);
-            row.truncate(3);
+            row.clone_from(&indent);
         }
         row.push(' ');
         row.push_str(word);

@@ -1,7 +1,10 @@
 //! A reader's work on a design challenge. The page and embeds only lay it out.
 
+mod counterexample;
+
 use super::Session;
 use super::outcome::Outcome;
+use counterexample::Counterexamples;
 use ringside_scene::{Requirement, text};
 use ringside_sim::ScenarioFile;
 use ringside_sim::challenge::{Attempt, Design, Trial, Tunable};
@@ -14,6 +17,7 @@ pub(crate) struct Trying {
     attempt: Attempt,
     requirements: Vec<Requirement>,
     answer: Option<Answer>,
+    counterexamples: Counterexamples,
 }
 
 /// What a reader has said instead of choosing settings.
@@ -57,7 +61,8 @@ impl Trying {
     pub(crate) fn new(file: &ScenarioFile) -> Result<Self, String> {
         let trial = Trial::new(file)?;
         let attempt = trial.attempt(&trial.start())?;
-        Ok(Self { requirements: Requirement::all(trial.challenge(), &attempt), trial, attempt, answer: None })
+        let requirements = Requirement::all(trial.challenge(), &attempt);
+        Ok(Self { trial, attempt, requirements, answer: None, counterexamples: Counterexamples::default() })
     }
 }
 
@@ -75,7 +80,7 @@ impl Session {
 
     /// The state of the challenge; `None` without one.
     pub fn challenge(&self) -> Option<ChallengeState<'_>> {
-        let Trying { trial, attempt, requirements, answer } = self.challenge.as_ref()?;
+        let Trying { trial, attempt, requirements, answer, .. } = self.challenge.as_ref()?;
         let (file, challenge) = (self.opened_file(), trial.challenge());
         let (words, because, is_possible) =
             (&file.look().words, challenge.because.as_str(), challenge.solution.is_some());
@@ -163,9 +168,16 @@ impl Session {
     }
 
     /// Plays up to the failure of the requirement with this index. With `still`, it jumps there.
+    ///
+    /// If the requirement holds but is not guaranteed, this begins the search for a counterexample, which plays once
+    /// [`Session::search_on`] has found it.
     pub fn watch(&mut self, index: usize, still: bool) {
         let requirement = self.challenge.as_ref().and_then(|trying| trying.requirements.get(index));
-        let Some(failure) = requirement.and_then(|requirement| requirement.failure.clone()) else { return };
+        let Some(requirement) = requirement.filter(|requirement| requirement.can_be_watched) else { return };
+        let Some(failure) = requirement.failure.clone() else {
+            return self.watch_counterexample(index, still);
+        };
+        self.stop_searching();
         self.stage_attempt(false);
         self.go_to(if still { *failure.end() } else { *failure.start() });
         if !still {
@@ -185,8 +197,10 @@ impl Session {
     }
 
     fn try_design(&mut self, design: &Design) -> Result<(), String> {
-        let (attempt, replaces) = (self.trying()?.trial.attempt(design)?, self.stages_attempt());
+        let attempt = self.trying()?.trial.attempt(design)?;
+        let replaces = self.stages_attempt() || self.stages_counterexample();
         if let Some(trying) = &mut self.challenge {
+            trying.counterexamples = Counterexamples::default();
             trying.requirements = Requirement::all(trying.trial.challenge(), &attempt);
             trying.attempt = attempt;
             // That it cannot be done stays right under other settings.
@@ -220,7 +234,7 @@ impl Session {
             return;
         }
         let (name, run) = (attempt.design.to_string(), attempt.run.clone());
-        if is_staged || replaces || self.run.is_scripted() {
+        if is_staged || replaces || self.stages_counterexample() || self.run.is_scripted() {
             self.run.replace(name, run);
         } else {
             self.run.restart(name, run);

@@ -6,6 +6,7 @@ use super::{rescale, sites};
 use ringside_core::{Config, Level, NodeId};
 use ringside_scene::compare::Comparison;
 use ringside_scene::text;
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
 
 /// One of the three numbers that apply from the next request on.
@@ -54,7 +55,7 @@ impl Quorum {
 
     /// Whether R + W > N. `None` at the level `any`, where only a hint may hold a write and the sum says nothing.
     pub fn overlap(config: &Config) -> Option<bool> {
-        (config.writes() != Level::Any).then_some(config.r + config.w > config.n)
+        (config.writes() != Level::Any).then_some(quorums_overlap(config.n, config.r, config.w))
     }
 
     /// The change that sets this number to `to`. R and W never exceed N.

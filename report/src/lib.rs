@@ -1,6 +1,6 @@
 //! Results as JSON, in the formats that the command line and the JavaScript API share.
 //!
-//! [`Report`] is the object that `ringside run --json` prints. [`ops`] and [`claims`] give two of its parts at any position of a
+//! [`Report`] is the object that `ringside run --json` prints. [`ops`] and [`properties`] give two of its parts at any position of a
 //! run, without later events. [`trace`] lists the run event by event, and [`find`] has the results of `ringside find`.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
@@ -14,6 +14,8 @@ mod settings;
 
 pub use events::{lines as trace, write_trace};
 pub use metrics::ms;
-pub use run::{Claimed, Expected, Node, Operation, Refused, Report, Solvable, Stopped, claims, ops};
+pub use run::{
+    Claimed, Expected, Node, Operation, Property, Refused, Report, Solvable, Stopped, claims, ops, properties,
+};
 pub use schema::schema;
 pub use settings::{file_settings, settings};

@@ -1,6 +1,9 @@
 //! The report of a whole run, and its parts.
 
+mod property;
 mod stream;
+
+pub use property::{Property, properties};
 
 use crate::events::unwilling;
 use crate::metrics::{Metrics, ms};
@@ -35,7 +38,11 @@ pub struct Report {
     pub incomplete: bool,
     ops: Vec<Operation>,
     /// Every property, checked at the end.
+    #[serde(skip)]
     pub claims: Vec<Claimed>,
+    /// The same, each with what the settings guarantee of it.
+    #[serde(rename = "claims")]
+    pub properties: Vec<Property>,
     /// The expectations of the scenario, in file order.
     pub expect: Vec<Expected>,
     /// The stops of its lesson, after playing it with every task done.
@@ -79,13 +86,13 @@ pub struct Operation {
 }
 
 /// A property and its verdict.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Claimed {
     /// Its name, such as `fresh-reads`.
     pub claim: &'static str,
     /// `holds`, `broken` or `not-applicable`.
     pub verdict: &'static str,
-    /// Whether the configuration guarantees it.
+    /// Whether a violation in this run would be a bug. [`Property::guarantee`] says what the settings guarantee.
     pub owed: bool,
     /// Operations in the order of the story, then nodes.
     pub witness: Vec<String>,
@@ -125,7 +132,7 @@ pub struct Stopped {
 pub struct Solvable {
     /// The settings that its author gives as the solution; null if there is none.
     pub solution: Option<String>,
-    /// All choices of settings that meet every need; null if there are more than 1,000 choices, or the story is too long.
+    /// All choices of settings that meet every need; null if there are too many to try, or the story is too long.
     pub solutions: Option<Vec<String>>,
     /// The author's mistake, as a clause; null if there is none.
     pub mistake: Option<String>,
@@ -239,6 +246,7 @@ impl Report {
         let setup = recording.setup();
         let end = recording.snapshot(recording.len());
         let expected = expect(recording).into_iter();
+        let properties = properties(recording, recording.len());
         Self {
             format: FORMAT,
             seed: setup.seed,
@@ -247,7 +255,8 @@ impl Report {
             digest: format!("{:016x}", recording.digest()),
             incomplete: recording.is_cut_short(),
             ops: Vec::new(),
-            claims: claims(recording, recording.len()),
+            claims: properties.iter().map(|property| property.checked.clone()).collect(),
+            properties,
             expect: expected
                 .map(|result| Expected { what: result.what, holds: result.holds, why: result.why })
                 .collect(),
@@ -280,7 +289,7 @@ impl Report {
         self.expect.iter().all(|expected| expected.holds)
     }
 
-    /// The properties that are violated although the configuration guarantees them, whatever the scenario expects.
+    /// The properties that are violated although neither the settings nor a fault explain that, whatever the scenario expects.
     pub fn violated_guarantees(&self) -> impl Iterator<Item = &Claimed> {
         self.claims.iter().filter(|property| property.owed && property.verdict == Verdict::Broken.name())
     }

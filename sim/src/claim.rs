@@ -54,6 +54,11 @@ impl Claim {
         Self::NoResurrection,
     ];
 
+    /// Whether it constrains what gets return.
+    pub(crate) const fn is_about_reads(self) -> bool {
+        matches!(self, Self::FreshReads | Self::ReadYourWrites | Self::MonotonicReads | Self::Linearizable)
+    }
+
     /// Its definition in plain words, as a clause.
     #[must_use]
     pub const fn meaning(self) -> &'static str {

@@ -47,6 +47,7 @@ pub mod check;
 mod claim;
 pub mod explore;
 mod growing;
+pub mod guarantee;
 pub mod hints;
 pub mod import;
 pub mod labels;

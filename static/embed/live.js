@@ -99,6 +99,7 @@ class Run {
     try {
       if (this.#cluster.perform(gesture, prefersStill())) this.#changed();
       else this.#show();
+      if (this.#cluster.isSearching()) this.#search().catch((error) => this.#host.fail(error));
     } catch (error) {
       // The reader's mistake, such as an empty key, stays until the next caption.
       this.#show();
@@ -153,6 +154,13 @@ class Run {
       this.#changed();
       return result;
     };
+  }
+
+  /** Searches for a challenge's counterexample, with room for input, and shows the result. */
+  async #search() {
+    do await breath();
+    while (!this.#host.signal.aborted && this.#cluster.searchOn());
+    if (!this.#host.signal.aborted) this.#changed();
   }
 
   #changed() {

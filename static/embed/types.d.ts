@@ -122,6 +122,8 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   beginAt(when: string): void;
   headOn(): boolean;
   lookAhead(): boolean;
+  isSearching(): boolean;
+  searchOn(): boolean;
   incomplete(): string | undefined;
   checkAhead(): boolean;
   goToFigure(view?: string): void;

@@ -70,6 +70,42 @@ fn a_challenge_is_solved_on_a_phone_and_its_sliders_stay_in_place() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_requirement_that_is_not_guaranteed_plays_a_counterexample() {
+    let visit = Visit::to("#s=design-account&tune=r=2+w=2");
+    let page = &visit.page;
+    page.get("list", "Requirements").wait_text("Not guaranteed, although it held in this story");
+    page.button("Watch").click();
+    page.region("Narration").wait_text("fallback");
+    page.get("checkbox", "Sloppy quorum").click();
+    page.get("list", "Requirements").wait_text("Guaranteed unless a disk is lost or the ring changes");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_embedded_challenge_plays_a_counterexample() {
+    let (site, page) = (Site::start(&dist(), &[]), Browser::in_real_time());
+    page.open_raw(&site.url("embed.html#s=design-account&controls=challenge"));
+    let root = "document.querySelector('ringside-player')?.shadowRoot";
+    page.wait_until("it has its sliders", &format!("{root}?.querySelector('.design input')"));
+    let script = format!(
+        "for (const name of ['R', 'W']) {{
+           const slider = {root}.querySelector(`.design [aria-label=${{name}}]`);
+           slider.value = 2;
+           slider.dispatchEvent(new Event('input'));
+         }}
+         {root}.querySelector('.requirements button:not([hidden])').click();"
+    );
+    page.execute(&script, &[]);
+    page.wait_until(
+        "a fallback is to blame",
+        &format!("/fallback/.test({root}.querySelector('.words').textContent)"),
+    );
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_last_challenge_leads_to_the_recap_which_prints_on_two_sheets() {
     let visit = Visit::to("#s=design-partition");
     let page = &visit.page;

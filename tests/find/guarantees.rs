@@ -7,14 +7,18 @@ use ringside_sim::rng::{Purpose, Rng};
 use ringside_sim::{Claim, Judgement, OpOutcome, Recording, Scenario, Setup, Verdict};
 use std::collections::BTreeSet;
 
-struct Dice(Rng);
+pub(super) struct Dice(Rng);
 
 impl Dice {
+    pub(super) fn of(seed: u64) -> Self {
+        Self(Rng::new(seed, Purpose::Scenario))
+    }
+
     fn pick<'a, T>(&mut self, choices: &'a [T]) -> &'a T {
         &choices[self.0.below(choices.len() as u64) as usize]
     }
 
-    fn cluster(&mut self) -> Setup {
+    pub(super) fn cluster(&mut self) -> Setup {
         let counts = ["r = 1; w = 1", "r = 2; w = 2", "r = 1; w = 3", "r = 3; w = 1", "r = 2; w = 1"];
         let levels = [
             "r = 'local-quorum'; w = 'local-quorum'",
@@ -126,7 +130,7 @@ impl Dice {
 fn no_random_run_violates_a_guaranteed_cell() {
     let mut checked = BTreeSet::new();
     for seed in 0..150 {
-        let mut dice = Dice(Rng::new(seed, Purpose::Scenario));
+        let mut dice = Dice::of(seed);
         let setup = dice.cluster();
         let rows = Claim::ALL.map(|property| search(&setup).row(property));
         for (column, worst) in Fault::ALL.iter().enumerate() {
@@ -155,7 +159,7 @@ fn no_random_run_violates_a_guaranteed_cell() {
 fn no_random_run_violates_a_guaranteed_remedy() {
     let (mut singles, mut pairs) = (0, 0);
     for seed in 0..36 {
-        let mut dice = Dice(Rng::new(1_000 + seed, Purpose::Scenario));
+        let mut dice = Dice::of(1_000 + seed);
         let search = search(&dice.cluster()).with_tries(60);
         let property = Search::PROPERTIES[seed as usize % 6];
         let Some(found) = search.find(property, &mut |_| ()).counterexample else { continue };

@@ -1,6 +1,7 @@
 //! The search for counterexamples finds what is known to be possible, and nothing that is guaranteed.
 
 mod guarantees;
+mod surfaces;
 mod verdicts;
 
 use ringside_core::{Health, Mutant};
@@ -145,7 +146,7 @@ fn what_takes_several_faults_or_a_very_late_message_is_found() {
     let quorum = "preset = 'cassandra'; r = 'QUORUM'; w = 'QUORUM'";
     for (lines, property, fault) in [
         ("preset = 'riak'", Claim::FreshReads, Fault::Timing),
-        (quorum, Claim::FreshReads, Fault::Partition),
+        (quorum, Claim::NoLostWrites, Fault::Partition),
         ("tombstones = 'all-replicas'", Claim::NoResurrection, Fault::Partition),
         ("quorum = 'strict'", Claim::NoResurrection, Fault::Disk),
     ] {
@@ -158,7 +159,7 @@ fn what_takes_several_faults_or_a_very_late_message_is_found() {
 #[test]
 fn a_counterexample_says_when_it_comes_from_a_difference_to_the_store() {
     let difference = |lines, property| found(&cluster(lines), property).difference.unwrap_or_default();
-    assert!(difference("preset = 'cassandra'", Claim::FreshReads).contains("stamps a forwarded write"));
+    assert!(difference("preset = 'cassandra'", Claim::NoLostWrites).contains("stamps a forwarded write"));
     assert!(difference("preset = 'cassandra'", Claim::MonotonicReads).contains("repairs before it answers"));
     assert_eq!(difference("preset = 'cassandra'; r = 'ONE'; w = 'ONE'", Claim::FreshReads), "");
     assert_eq!(difference("quorum = 'strict'", Claim::MonotonicReads), "");

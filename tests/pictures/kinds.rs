@@ -56,7 +56,7 @@ fn last_write_wins_shows_timestamps_and_the_discarded_write() {
         file,
         &["tea @ 5 ms|", "milk @ 502 ms|", "✕ discarded: older timestamp", "clock +500 ms"],
     );
-    says("view=quorum", file, &["a wrong clock can still break this"]);
+    says("view=quorum", file, &["a clock is wrong"]);
     // With correct clocks, a later write by another client overwrites the first. The checker finds nothing lost.
     let overwrite = file.replace("500ms", "0ms").replace("via = 'B' } },", "via = 'B', client = 'Bob' } },");
     says("view=versions at=end", &overwrite, &["1 current version", "overwritten unseen", "!lost"]);

@@ -75,7 +75,7 @@ impl<'a> Reading<'a> {
     }
 
     pub(crate) fn supersedes(&self, later: &Op, earlier: &Op) -> bool {
-        let follows = earlier.end.as_ref().is_some_and(|end| end.position < later.start_at);
+        let follows = later.start_at.checked_sub(1).is_some_and(|before| succeeded(earlier, before));
         earlier.write.is_some_and(|write| later.saw.contains(write)) || self.last_write_wins() && follows
     }
 

@@ -180,7 +180,7 @@ const CAUSES: &[Rule] = &[
             .iter()
             .filter(|op| !op.kind.is_write() && succeeded(op, s.reading.now.position));
         let is_contradicted = !has_faults && gets.into_iter().any(|get| !s.reading.missed(get).is_empty());
-        Some(!is_contradicted || said[0].contains("wrong clock") || said[0].contains("the story uses"))
+        Some(!is_contradicted || said[0].contains("a clock is wrong") || said[0].contains("the story uses"))
     }),
 ];
 

@@ -24,7 +24,9 @@ fn a_violation_that_is_not_guaranteed_against_has_its_reason() {
         let recording = run(file);
         let checked =
             recording.judge(recording.len()).into_iter().find(|checked| checked.claim == claim).unwrap();
-        let explained = checked.why.contains(&format!("It is not guaranteed here: {reason}"));
+        let explained = ["It is not guaranteed here:", "Here,"]
+            .iter()
+            .any(|lead| checked.why.contains(&format!("{lead} {reason}")));
         assert!(explained && !checked.owed, "{file}: {}", checked.why);
     }
 }

@@ -261,6 +261,19 @@ impl Handle {
         }
     }
 
+    /// Spends this frame's time on the search for a counterexample, if there is one.
+    fn search(&self, out_of_time: &impl Fn() -> bool) {
+        if !self.read().is_searching() {
+            return;
+        }
+        while self.0.session.borrow_mut().search_on() {
+            if out_of_time() {
+                return;
+            }
+        }
+        self.publish();
+    }
+
     /// Whether changes are waiting.
     pub(crate) fn busy(&self) -> bool {
         !self.0.waiting.borrow().is_empty()
@@ -347,6 +360,7 @@ impl Handle {
     /// second, one turn per frame. When play stops, all are updated at once.
     pub(crate) fn frame(&self, now_ms: f64, frame_ms: f64, out_of_time: impl Fn() -> bool) {
         self.catch_up();
+        self.search(&out_of_time);
         let was_playing = self.read().playing();
         let mut changed = false;
         // A clock that outruns the simulation stands at the last simulated event, whose snapshot needs no replay.

@@ -3,6 +3,7 @@
 
 use crate::failure::Failure;
 use ringside_core::Level;
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::predict::Model;
 use ringside_sim::vocabulary::{level_name, level_named};
 
@@ -29,7 +30,7 @@ pub(super) fn assumptions(n: u32, [r, w]: [Level; 2]) -> Vec<String> {
 
 /// What follows from R + W > N, if that holds.
 pub(super) fn overlap(n: u32, [r, w]: [Level; 2]) -> &'static str {
-    if r.of(n) + w.of(n) <= n {
+    if !quorums_overlap(n, r.of(n), w.of(n)) {
         ""
     } else if caveat(r).or(caveat(w)).is_some() {
         " R + W > N only as assumed above, so this is no guarantee."

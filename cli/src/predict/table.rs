@@ -3,6 +3,7 @@
 use super::{Options, Quantiles, coordinator_text, pretty, quantile_text};
 use crate::failure::Failure;
 use crate::text;
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::predict::{Grid, Waits};
 use serde::Serialize;
 
@@ -76,7 +77,11 @@ pub(super) fn text(options: &Options, grid: &Grid) -> String {
     };
     let none = || [String::new(), String::new()];
     let missed = |r, w| {
-        if r + w > n { "never".to_owned() } else { format!("{:.2} %", grid.missed(r, w) * 100.0) }
+        if quorums_overlap(n, r, w) {
+            "never".to_owned()
+        } else {
+            format!("{:.2} %", grid.missed(r, w) * 100.0)
+        }
     };
     let mut rows = vec![
         row(

@@ -93,7 +93,9 @@ impl Checked {
         } else if self.report.is_good() {
             for property in self.report.violated_guarantees() {
                 let name = &property.claim;
-                eprintln!("warning: {prefix}{name} is guaranteed here, and violated; --strict fails on this");
+                eprintln!(
+                    "warning: {prefix}{name} is violated, and nothing in the run explains that; --strict fails on this"
+                );
             }
         }
         warn_if_incomplete(&self.recording, prefix);

@@ -1,9 +1,9 @@
 //! The text report of `ringside run`: the verdict first, then what went wrong, then the details.
 
 use super::Checked;
-use crate::text::{BAD, GOOD, NOTICE, cut, escaped, line, section, sentences, table};
+use crate::text::{BAD, GOOD, NOTICE, beside, cut, escaped, line, section, sentences, table};
 use ringside_core::Time;
-use ringside_report::{Report, Stopped};
+use ringside_report::{Claimed, Property, Report, Stopped};
 use ringside_scene::markdown;
 use ringside_sim::check::words;
 use ringside_sim::import::assumed_replication;
@@ -19,9 +19,10 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     let limit = if verbose { usize::MAX } else { MAX_ROWS };
     let mut out = headline(checked, prefix);
     failures(&mut out, checked);
-    for property in &report.claims {
+    for Property { checked: property, guarantee, .. } in &report.properties {
         if property.verdict == Verdict::Broken.name() && !property.owed {
-            line(&mut out, &format!("\n{NOTICE}Violated: {}{NOTICE:#} (not guaranteed)", property.claim));
+            let cause = if guarantee.is_given() { "by an exception" } else { "not guaranteed" };
+            line(&mut out, &format!("\n{NOTICE}Violated: {}{NOTICE:#} ({cause})", property.claim));
             sentences(&mut out, &property.why);
         }
     }
@@ -30,12 +31,12 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
         sentences(out, refused.sentence);
     });
     list(&mut out, "Warnings", &report.warnings, limit, |out, warning| sentences(out, warning));
-    list(&mut out, "Properties", &report.claims, usize::MAX, |out, property| {
-        let verdict = if property.verdict == Verdict::Broken.name() { "violated" } else { property.verdict };
-        let guarantee = if property.owed { "guaranteed" } else { "not guaranteed" };
-        line(out, &format!("  {:<18} {verdict:<15} {guarantee}", property.claim));
+    list(&mut out, "Properties", &report.properties, usize::MAX, |out, property| {
+        let Property { checked: Claimed { claim, verdict, why, .. }, guarantee, .. } = property;
+        let verdict = if *verdict == Verdict::Broken.name() { "violated" } else { verdict };
+        beside(out, &format!("  {claim:<18} {verdict:<15}"), &guarantee.to_string());
         if verbose {
-            sentences(out, &property.why);
+            sentences(out, why);
         }
     });
     list(&mut out, "Expectations", &report.expect, limit, |out, expected| {
@@ -145,7 +146,11 @@ fn reproduced(scenario: &Scenario, report: &Report) -> String {
 
 fn verdict(report: &Report) -> String {
     let failed = report.expect.iter().filter(|expected| !expected.holds).count();
+    let is_excepted = |it: &Property| it.checked.verdict == Verdict::Broken.name() && it.guarantee.is_given();
     match (report.expect.len(), failed) {
+        (0, _) if report.expectations_hold() && report.properties.iter().any(is_excepted) => {
+            "A guaranteed property is violated, but only by one of its exceptions.".to_owned()
+        }
         (0, _) if report.expectations_hold() => "No guaranteed property is violated.".to_owned(),
         (0, _) => "A guaranteed property is violated.".to_owned(),
         (1, 0) => "The expectation holds.".to_owned(),

@@ -4,8 +4,8 @@ use crate::common::{caption, open, watch};
 use ringside_core::NodeId;
 use ringside_player::Session;
 use ringside_scene::StageView;
-use ringside_sim::Act;
 use ringside_sim::challenge::Tunable;
+use ringside_sim::{Act, Claim, ScenarioFile, Verdict};
 
 fn verdict(session: &Session) -> (Option<String>, bool) {
     let state = session.challenge().expect("it is a challenge");
@@ -63,4 +63,68 @@ fn moving_a_slider_keeps_one_branch_and_a_manual_run_is_not_lost() {
     assert_eq!(session.branches().len(), branches + 1);
     session.choose_branch(manual);
     assert_eq!(session.recording().acts().last().map(|placed| &placed.act), Some(&Act::Crash(NodeId(4))));
+}
+
+/// Watches a requirement that holds in its story. Returns the violated properties of the run that is then on the stage.
+fn refute(session: &mut Session, requirement: usize) -> Vec<Claim> {
+    let state = session.challenge().expect("it is a challenge");
+    assert!(state.requirements[requirement].why.starts_with("Not guaranteed"), "{:?}", state.requirements);
+    session.watch(requirement, false);
+    while session.search_on() {}
+    watch(session);
+    let checked = session.recording().judge(session.position()).into_iter();
+    checked.filter(|it| it.verdict == Verdict::Broken).map(|it| it.claim).collect()
+}
+
+#[test]
+fn a_requirement_that_only_held_plays_a_counterexample_with_the_same_key_and_settings() {
+    let mut session = open("design-account");
+    session.tune_all("r=2 w=2").expect("they may be tuned");
+    let config = session.recording().setup().config.clone();
+    assert!(refute(&mut session, 2).contains(&Claim::FreshReads));
+    assert!(caption(&session).contains("Stale read"), "{}", caption(&session));
+    assert_eq!(session.recording().setup().config, config);
+    assert!(session.recording().trace().requests().iter().all(|op| op.key.as_str() == "profile"));
+
+    session.tune(Tunable::Quorum, "strict").expect("it may be tuned");
+    assert!(verdict(&session).1 && session.recording().trace().op_named("visit").is_some());
+    assert_eq!(session.branches().len(), 1);
+}
+
+#[test]
+fn a_counterexample_loses_no_more_disks_than_the_story() {
+    for settings in ["quorum=sloppy w=1", "quorum=strict w=1 r=1", "n=5 w=1"] {
+        let mut session = open("design-cart");
+        session.tune_all(&format!("{settings} versions=dotted")).expect("they may be tuned");
+        assert!(refute(&mut session, 2).contains(&Claim::NoLostWrites), "{settings}");
+        let steps = &session.recording().scenario().steps;
+        assert_eq!(steps.iter().filter(|step| matches!(step.act, Act::Wipe(_))).count(), 1, "{settings}");
+    }
+}
+
+#[test]
+fn without_a_counterexample_the_requirement_says_so() {
+    for (cluster, step, said) in [
+        ("quorum = 'strict'", "{ join = 'F' },", "The search does not try that fault"),
+        ("nodes = 3, tombstones = '12h'", "", "No counterexample was found in"),
+    ] {
+        let file = format!(
+            "ringside = 1\ncluster = {{ {cluster} }}\nstep = [{step} {{ put = {{ key = 'k', value = 'v' }} }}, {{ get.key = 'k' }}]
+            challenge = {{ tune = ['r'], solution = 'none', because = '-', need = [{{ text = 't', claim = 'fresh-reads' }}] }}"
+        );
+        let mut session = Session::open(ScenarioFile::parse(&file).expect("it is valid"), Vec::new());
+        assert!(!refute(&mut session, 0).contains(&Claim::FreshReads));
+        let requirement = &session.challenge().expect("it is a challenge").requirements[0];
+        assert!(requirement.why.contains(said) && !requirement.can_be_watched, "{requirement:?}");
+    }
+}
+
+#[test]
+fn a_change_of_settings_ends_the_search() {
+    let mut session = open("design-account");
+    session.tune_all("r=2 w=2").expect("they may be tuned");
+    session.watch(2, false);
+    assert!(session.is_searching());
+    session.tune(Tunable::W, "3").expect("it may be tuned");
+    assert!(!session.search_on() && session.design().is_some());
 }

@@ -280,3 +280,12 @@ fn a_fallback_is_called_necessary_only_if_the_replicas_could_not_meet_w() {
         );
     }
 }
+
+#[test]
+fn a_strict_split_does_not_blame_a_timeout_for_the_lack_of_linearizability() {
+    let mut session = cluster("quorum = 'strict'");
+    jump(&mut session, Split);
+    let caption = watch(&mut session).pop().expect("something is seen").caption;
+    assert!(caption.contains("refuses the get") && caption.contains("gives up availability"), "{caption}");
+    assert!(!caption.contains("linearizable"), "{caption}");
+}

@@ -21,7 +21,7 @@ impl Report {
         object.serialize_entry("digest", &self.digest)?;
         object.serialize_entry("incomplete", &self.incomplete)?;
         object.serialize_entry("ops", &Operations(recording))?;
-        object.serialize_entry("claims", &self.claims)?;
+        object.serialize_entry("claims", &self.properties)?;
         object.serialize_entry("expect", &self.expect)?;
         object.serialize_entry("lesson", &self.lesson)?;
         if let Some(challenge) = &self.challenge {

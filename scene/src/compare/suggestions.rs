@@ -2,6 +2,7 @@
 
 use super::extent::Extent;
 use ringside_core::{Config, Level, Quorum, Versions};
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus, What};
 
 pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
@@ -57,7 +58,7 @@ fn overlapping(config: &Config) -> ConfigChange {
     }
     let majority = n / 2 + 1;
     let (r, w) = match r.max(w) {
-        _ if r + w > n => (r, w),
+        _ if quorums_overlap(n, r, w) => (r, w),
         larger if larger < majority => (majority, majority),
         _ if r < w => (n + 1 - w, w),
         _ => (r, n + 1 - r),

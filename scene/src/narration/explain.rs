@@ -1,14 +1,35 @@
 //! Explains the settings, in the sentences under the sliders. Each holds for every run with these settings, and names its
 //! exceptions.
 
-use ringside_core::{Config, Detector, Quorum, ReadRepair};
+use ringside_core::{Config, Detector, Level, Quorum, ReadRepair};
+use ringside_sim::guarantee::Settings;
+use ringside_sim::{Claim, Setup};
 
-/// What N, R and W mean for this many members: how many replicas of a key can fail, and whether a get meets every
-/// completed put.
+/// What N, R and W mean for this many members: [`failures`], and then [`freshness`] if every write is synced.
 #[must_use]
 pub fn quorum(config: &Config, members: u32) -> Vec<String> {
+    raised(config, config.n, members)
+}
+
+/// Like `quorum`, but notes that while N is being raised, requests use `in_use` replicas until the new ones are ready.
+#[must_use]
+pub fn raised(config: &Config, in_use: u32, members: u32) -> Vec<String> {
+    let names = (0..members.max(1)).map(|number| number.to_string()).collect();
+    let setup = Setup { names, vnodes: 1, ..Setup::default() };
+    let mut sentences = failures(config, in_use, members);
+    sentences.push(freshness(&Settings::new(&setup, &setup.ring(), config)));
+    sentences
+}
+
+/// How many replicas of a key can fail, with this many members. While N is being raised, requests use `in_use` replicas.
+#[must_use]
+pub fn failures(config: &Config, in_use: u32, members: u32) -> Vec<String> {
     let mut sentences = Vec::new();
     let replicas = config.n.min(members);
+    if in_use < replicas {
+        let copies = amount(in_use, "replica");
+        sentences.push(format!("Until the new replicas are ready, requests use {copies}. Then:"));
+    }
     if replicas < config.n {
         sentences.push(format!(
             "There are only {}, so a key has {}.",
@@ -16,25 +37,40 @@ pub fn quorum(config: &Config, members: u32) -> Vec<String> {
             amount(replicas, "replica")
         ));
     }
-    let fallbacks = has_fallbacks(config, members);
-    if fallbacks {
+    if has_fallbacks(config, members) {
         sentences.extend(sloppy(config, replicas));
     } else {
         sentences.extend(strict(config, replicas));
     }
-    sentences.push(overlap(config, replicas, fallbacks));
     sentences
 }
 
-/// Like `quorum`, but notes that while N is being raised, requests use `in_use` replicas until the new ones are ready.
+/// Such as `R + W > N`. `None` where the sum does not decide whether quorums overlap: with datacenters, or at W = any.
 #[must_use]
-pub fn raised(config: &Config, in_use: u32, members: u32) -> Vec<String> {
-    let mut sentences = quorum(config, members);
-    if in_use < config.n.min(members) {
-        let copies = amount(in_use, "replica");
-        sentences.insert(0, format!("Until the new replicas are ready, requests use {copies}. Then:"));
+pub fn sum_rule(settings: &Settings<'_>) -> Option<String> {
+    let (config, replicas) = (settings.config(), settings.replica_count());
+    let sign = if settings.quorums_overlap() { '>' } else { '≤' };
+    let n = if replicas < config.n { amount(replicas, "replica") } else { "N".to_owned() };
+    (settings.counts_alone_decide() && config.writes() != Level::Any).then(|| format!("R + W {sign} {n}"))
+}
+
+/// Whether a get sees the latest write, and what can keep it from that, as a sentence.
+#[must_use]
+pub fn freshness(settings: &Settings<'_>) -> String {
+    let (config, replicas) = (settings.config(), settings.replica_count());
+    for (request, level) in [("get", config.reads()), ("put", config.writes())] {
+        if settings.counts_alone_decide() && level.of(config.n) > replicas {
+            return format!("Every {request} fails, since a key has only {}.", amount(replicas, "replica"));
+        }
     }
-    sentences
+    let guarantee = settings.guarantee(Claim::FreshReads);
+    match guarantee.fails_if() {
+        Some(_) if !settings.quorums_overlap() => {
+            "A read can miss the latest write, even without faults.".to_owned()
+        }
+        Some(obstacles) => format!("A read can still be stale if {obstacles}."),
+        None => format!("Fresh reads are {guarantee}."),
+    }
 }
 
 /// Whether other nodes can stand in for a key's replicas. If every node is a replica, none is left to do so.
@@ -69,22 +105,6 @@ fn strict(config: &Config, replicas: u32) -> Vec<String> {
         return vec![sentences("gets and puts", "request", need)];
     }
     vec![sentences("gets", "get", need), sentences("puts", "put", config.w)]
-}
-
-/// Whether the replicas that a get asks must include one that acknowledged an earlier put.
-fn overlap(config: &Config, replicas: u32, fallbacks: bool) -> String {
-    if config.r > replicas || config.w > replicas {
-        return "No request can complete, so no quorums overlap.".to_owned();
-    }
-    if config.r + config.w > replicas {
-        let unless = if fallbacks {
-            "a fallback took part, a replica lost data, or the replicas changed in between"
-        } else {
-            "a replica lost data or the replicas changed in between"
-        };
-        return format!("Every get shares a replica with every completed put, unless {unless}.");
-    }
-    format!("A get may miss the newest put: R + W = {} is not more than {replicas}.", (config.r + config.w))
 }
 
 /// The requirements of a sloppy quorum: enough nodes, no matter which. A get uses a fallback only once the coordinator
@@ -171,13 +191,10 @@ mod tests {
             quorum(&config(3, 2, 2), 5),
             [
                 "Any 1 of a key’s 3 replicas can fail; the others still serve gets and puts.",
-                "Every get shares a replica with every completed put, unless a replica lost data or the replicas changed in between."
+                "Fresh reads are guaranteed unless a disk is lost or the ring changes."
             ]
         );
-        assert_eq!(
-            quorum(&config(3, 1, 1), 5)[1],
-            "A get may miss the newest put: R + W = 2 is not more than 3."
-        );
+        assert_eq!(quorum(&config(3, 1, 1), 5)[1], "A read can miss the latest write, even without faults.");
         assert_eq!(
             quorum(&config(3, 1, 3), 5)[..2],
             [
@@ -287,7 +304,7 @@ mod tests {
             [
                 "Once failures are detected, puts and gets succeed while the coordinator reaches any other node.",
                 "With a fallback among them, a get may miss newer writes.",
-                "Every get shares a replica with every completed put, unless a fallback took part, a replica lost data, or the replicas changed in between.",
+                "A read can still be stale if a fallback stands in for a slow or failed replica.",
             ]
         );
         assert_eq!(
@@ -307,18 +324,14 @@ mod tests {
                         let all = quorum(&sloppy(n, r, w), nodes).join(" ");
                         let fallbacks = nodes > n;
                         assert!(!fallbacks || !all.contains("can fail"), "{all}");
-                        assert!(
-                            !all.contains("Every get shares")
-                                || all.contains("unless a fallback") == fallbacks,
-                            "{all}"
-                        );
+                        assert!(!fallbacks || !all.contains("Fresh reads are guaranteed"), "{all}");
                         assert!(fallbacks || !all.contains("fallback"), "there is nobody to be one: {all}");
                         let sentences = quorum(&config(n, r, w), nodes).join(" ");
                         assert!(
                             !sentences.contains("strong") && !sentences.contains("1 replicas"),
                             "{sentences}"
                         );
-                        let promises = sentences.contains("Every get shares");
+                        let promises = sentences.contains("Fresh reads are guaranteed");
                         assert_eq!(promises, r + w > n.min(nodes) && r.max(w) <= nodes, "{sentences}");
                     }
                 }

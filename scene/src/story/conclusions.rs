@@ -11,6 +11,7 @@ use crate::narration::wording;
 use crate::text::{self, few};
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, Versions};
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
 /// The conclusion that replaces the `usual` caption, from an experiment's last beat on.
@@ -78,7 +79,7 @@ fn lacks_nodes(view: &View<'_>, put: &Op) -> bool {
 fn overlaps(view: &View<'_>) -> Option<bool> {
     let Config { n, r, w, read_level, write_level, .. } = view.snapshot.config;
     let counts = read_level.is_none() && write_level.is_none() && n == view.snapshot.replicas();
-    counts.then_some(r + w > n)
+    counts.then_some(quorums_overlap(n, r, w))
 }
 
 fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {

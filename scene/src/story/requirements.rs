@@ -6,9 +6,8 @@ use crate::facts::cause::Staleness;
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::wording;
 use crate::{Selection, View, text};
-use ringside_core::{Quorum, Versions};
+use ringside_core::Versions;
 use ringside_sim::challenge::{Attempt, Challenge, Need, Standing};
-use ringside_sim::check::lost_disks;
 use ringside_sim::{Claim, Expected, Op, OpOutcome, Recording, Verdict};
 use std::ops::RangeInclusive;
 
@@ -24,6 +23,8 @@ pub struct Requirement {
     pub why: String,
     /// The positions that lead up to its failure; `None` if the run shows none.
     pub failure: Option<RangeInclusive<u64>>,
+    /// Whether there is something to watch: its failure in this run, or else a counterexample that is yet to be searched.
+    pub can_be_watched: bool,
 }
 
 impl Requirement {
@@ -31,10 +32,11 @@ impl Requirement {
     #[must_use]
     pub fn all(challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
         let run = &attempt.run;
-        let of = |(need, standing): (&Need, &Standing)| {
+        let of = |(index, need): (usize, &Need)| {
+            let (standing, guarantee) = (&attempt.needs[index], attempt.guarantees[index].as_ref());
             let (why, failure) = match standing {
-                Standing::Guaranteed(claim, why) => {
-                    (format!("Guaranteed{}: {why}.", conditions(*claim, run)), None)
+                Standing::Guaranteed(_, why) if let Some(guarantee) = guarantee => {
+                    (format!("{}: {why}.", text::capital(&guarantee.to_string())), None)
                 }
                 // The checker counts no write as lost that a later one has overwritten, but a reader may.
                 Standing::NotGuaranteed(why) if run.setup().config.versions == Versions::LastWriteWins => {
@@ -47,32 +49,13 @@ impl Requirement {
                     let (own, positions) = failure(run, expected, *position);
                     (own.unwrap_or_else(|| why.clone()), positions)
                 }
-                Standing::Held | _ => ("Held in this story.".to_owned(), None),
+                Standing::Held | Standing::Guaranteed(..) | _ => ("Held in this story.".to_owned(), None),
             };
-            Self { text: need.text.clone(), is_met: standing.is_met(), why, failure }
+            let can_be_watched = failure.is_some() || matches!(standing, Standing::NotGuaranteed(_));
+            Self { text: need.text.clone(), is_met: standing.is_met(), why, failure, can_be_watched }
         };
-        challenge.needs.iter().zip(&attempt.needs).map(of).collect()
+        challenge.needs.iter().enumerate().map(of).collect()
     }
-}
-
-/// The faults that void the guarantee of a property, whether or not the story has them.
-fn conditions(claim: Claim, run: &Recording) -> String {
-    let faults: &[&str] = match claim {
-        Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable => {
-            &["a disk is lost", "the ring changes"]
-        }
-        Claim::NoLostWrites if lost_disks(run).next().is_some() => &["more disks are lost", "a hint expires"],
-        Claim::NoLostWrites | Claim::NoResurrection => &["a disk is lost", "a hint expires"],
-        Claim::CausalSiblings
-        | Claim::UniqueDots
-        | Claim::HintConservation
-        | Claim::RingAgreement
-        | Claim::Convergence => return String::new(),
-    };
-    if run.setup().config.versions == Versions::LastWriteWins {
-        return format!(" unless {}, or a clock is wrong", faults.join(", "));
-    }
-    format!(" unless {}", faults.join(" or "))
 }
 
 /// The positions up to `end`, from before the first request that has a part in it, or else from before the last action.
@@ -143,11 +126,9 @@ fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
     if let Some(failure) = Failure::of(view.trace(), op) {
         let did = if Flaw::of(view.recording, op) == Some(Flaw::TimedOut) { "timed out" } else { "failed" };
         let is_unwanted = outcome.is_none_or(|outcome| outcome == OpOutcome::Ok);
-        let config = &view.snapshot.config;
         let spares_fallback = matches!(failure, Failure::TooFew { .. })
             && !op.kind.is_write()
-            && config.quorum == Quorum::Sloppy
-            && (config.n as usize) < view.setup().names.len();
+            && view.recording.settings(view.snapshot).has_fallbacks();
         let rule = if spares_fallback {
             " Only a put turns to a fallback when a replica does not answer."
         } else {

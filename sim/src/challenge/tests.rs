@@ -123,3 +123,24 @@ fn solutions_are_listed_unless_there_are_too_many_choices() {
     };
     assert_eq!([3, 16].map(count), [Some(1 + 3 + 6), None]);
 }
+
+#[test]
+fn no_solution_is_checked_only_up_to_a_limit() {
+    let check = |cluster: &str| {
+        let text = FILE.replace("r = 1,", &format!("{cluster}, r = 1,")).replace("tune = [", "tune = ['n', ");
+        Trial::new(&ScenarioFile::parse(&text.replace("r=2 w=2", "none")).unwrap())
+            .unwrap()
+            .check()
+            .unwrap_err()
+    };
+    assert_eq!(
+        check("nodes = 16"),
+        "the solution \"none\" cannot be checked: the reader has 1,496 choices of settings, and at most 1,000 are tried; \
+         tune fewer settings, or use fewer nodes"
+    );
+    let large_ring = check("nodes = 13, vnodes = 1024");
+    assert!(
+        large_ring.contains("its 819 choices of settings take more than 5,000,000 events"),
+        "{large_ring}"
+    );
+}

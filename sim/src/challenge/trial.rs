@@ -1,19 +1,19 @@
 //! Repeats the steps of a challenge under a reader's settings, and checks its needs on that run.
 
 use super::{Challenge, Design, Need};
-use crate::check::{self, Claim, Evidence, Verdict, expect, words};
+use crate::check::{Claim, Verdict, expect};
+use crate::guarantee::Guarantee;
 use crate::recording::{Recording, TwinError};
 use crate::scenario::{Expectation, Expected, ScenarioFile};
 use crate::spelling::read::grouped;
 use crate::spelling::text::quoted;
-use crate::trace::OpOutcome;
-use ringside_core::{Quorum, Versions};
 
 /// The most events of a run, and the most events × nodes. A run is repeated whenever a slider moves.
 const MAX_EVENTS: u64 = 20_000;
 const MAX_WORK: u64 = 1_000_000;
-/// The most choices of settings that are tried only to list the solutions.
-const MAX_LISTED: usize = 1_000;
+/// The most choices of settings that are all tried, and the most [effort](Trial::effort) of that.
+const MAX_CHOICES: usize = 1_000;
+const MAX_EFFORT: u64 = 5_000_000;
 
 /// A challenge, with the run under its file's own settings.
 #[derive(Clone, Debug)]
@@ -32,17 +32,20 @@ pub struct Attempt {
     pub run: Recording,
     /// For each need, whether the run meets it.
     pub needs: Vec<Standing>,
+    /// For each need, what the settings guarantee of its property. `None` if it asks for none, or the run violates it.
+    pub guarantees: Vec<Option<Guarantee>>,
 }
 
 /// Whether a run meets a need.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Standing {
-    /// Met: the property holds, and the settings guarantee it. The clause says why.
+    /// Met: the property holds, the settings guarantee it, and the story has none of the exceptions. The clause says why.
     Guaranteed(Claim, String),
     /// Met in this run. That says nothing about other runs.
     Held,
-    /// Not met: the property holds in this run, but the settings do not guarantee it. The clause says what is missing.
+    /// Not met: the property holds in this run, but the settings do not guarantee it or the story has an exception. The clause
+    /// says which.
     NotGuaranteed(String),
     /// Not met: an expectation does not hold.
     Failed {
@@ -62,54 +65,33 @@ impl Standing {
         matches!(self, Self::Guaranteed(..) | Self::Held)
     }
 
-    fn of(need: &Need, run: &Recording) -> Self {
-        let mut standing = Self::Held;
+    fn of(need: &Need, run: &Recording) -> (Self, Option<Guarantee>) {
+        let mut guarantee = None;
         for Expectation { at, what } in &need.expectations {
             let position = at.map_or(run.len(), |at| run.position_at(at));
             let found = expect::at(run, what, position);
             if !found.holds {
-                return Self::Failed { expected: what.clone(), position, why: found.why };
+                return (Self::Failed { expected: what.clone(), position, why: found.why }, None);
             }
             if let Expected::Claim { claim, verdict: Verdict::Holds } = *what {
-                standing = guarantee(claim, run, position)
-                    .map_or_else(Self::NotGuaranteed, |why| Self::Guaranteed(claim, why));
+                guarantee = Some(run.guarantee(claim, &run.snapshot(position)));
             }
         }
-        standing
+        (guarantee.as_ref().map_or(Self::Held, Self::under), guarantee)
     }
-}
 
-/// Why the checkers guarantee a property in a run, or what is missing for that.
-fn guarantee(claim: Claim, run: &Recording, position: u64) -> Result<String, String> {
-    let (setup, trace, snapshot) = (run.setup(), run.trace(), &run.snapshot(position));
-    let guaranteed = check::guarantee(claim, Evidence { setup, trace, position, snapshot });
-    let is_of_reads = matches!(
-        claim,
-        Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable
-    );
-    // The checker blames fallbacks, of which there are none if every node is a replica.
-    if is_of_reads && setup.config.quorum == Quorum::Sloppy && setup.config.n as usize >= setup.names.len() {
-        return guaranteed.map_err(|_| {
-            "only strict quorums count here, even where no node is left to be a fallback".to_owned()
-        });
+    fn under(guarantee: &Guarantee) -> Self {
+        if !guarantee.is_given() {
+            return Self::NotGuaranteed(guarantee.why_not());
+        }
+        match guarantee.exceptions().find(|exception| exception.has_occurred) {
+            Some(exception) => Self::NotGuaranteed(format!(
+                "it can be violated if {}, as happens here",
+                exception.threat.condition()
+            )),
+            None => Self::Guaranteed(guarantee.property(), guarantee.basis().to_owned()),
+        }
     }
-    if claim != Claim::NoLostWrites {
-        return guaranteed;
-    }
-    // The checker also guarantees this where writes happen not to overlap, or a lost disk happens not to have the only copy.
-    // Neither is a merit of the settings.
-    if setup.config.versions == Versions::LastWriteWins {
-        return Err("last-write-wins discards one of two concurrent writes".to_owned());
-    }
-    let lost = check::lost_disks(run).filter(|(at, _)| *at <= position).count();
-    let ends = trace.requests().iter().filter(|op| op.kind.is_write()).filter_map(|op| op.end_by(position));
-    let copies = ends.filter(|end| end.outcome == OpOutcome::Ok).map(|end| end.replies.len()).min();
-    let Some(copies) = copies.filter(|_| lost > 0) else { return guaranteed };
-    let (nodes, disks) = (words::count(copies, "node", "nodes"), words::count(lost, "disk", "disks"));
-    if copies <= lost {
-        return Err(format!("a write is acknowledged once it is on {nodes}, and the story loses {disks}"));
-    }
-    guaranteed.map(|_| format!("every acknowledged write is on {nodes} or more, and the story loses {disks}"))
 }
 
 impl Attempt {
@@ -152,8 +134,8 @@ impl Trial {
     /// A clause that says why the steps cannot be repeated.
     pub fn attempt(&self, design: &Design) -> Result<Attempt, String> {
         let run = if *design == self.start() { self.original.clone() } else { self.repeated(design)? };
-        let needs = self.challenge.needs.iter().map(|need| Standing::of(need, &run)).collect();
-        Ok(Attempt { design: design.clone(), run, needs })
+        let (needs, guarantees) = self.challenge.needs.iter().map(|need| Standing::of(need, &run)).unzip();
+        Ok(Attempt { design: design.clone(), run, needs, guarantees })
     }
 
     /// About how many events it takes to try all choices of settings.
@@ -164,10 +146,10 @@ impl Trial {
         self.start().all(setup).len() as u64 * (start + self.original.len())
     }
 
-    /// All choices of settings with which a reader solves it; `None` if there are more than 1,000 choices to try.
+    /// All choices of settings with which a reader solves it; `None` if there are too many to try.
     #[must_use]
     pub fn solutions(&self) -> Option<Vec<Design>> {
-        let mut all = Some(self.start().all(self.original.setup())).filter(|all| all.len() <= MAX_LISTED)?;
+        let mut all = self.choices().ok()?;
         // A reader cannot choose settings under which the steps cannot be repeated.
         all.retain(|design| self.attempt(design).is_ok_and(|attempt| attempt.is_solved()));
         Some(all)
@@ -177,11 +159,13 @@ impl Trial {
     /// of settings are tried.
     ///
     /// # Errors
-    /// The author's mistake, as a clause.
+    /// The author's mistake, as a clause; also if there are too many choices to try.
     pub fn check(&self) -> Result<(), String> {
         self.check_quickly()?;
         if self.challenge.solution.is_none() {
-            for design in self.start().all(self.original.setup()) {
+            let choices =
+                self.choices().map_err(|why| format!("the solution \"none\" cannot be checked: {why}"))?;
+            for design in choices {
                 if self.attempt(&design)?.is_solved() {
                     return Err(format!("the solution is \"none\", but {design} meets every need"));
                 }
@@ -213,6 +197,26 @@ impl Trial {
             ));
         }
         Ok(())
+    }
+
+    /// All choices of settings, or why they are too many to try.
+    fn choices(&self) -> Result<Vec<Design>, String> {
+        let all = self.start().all(self.original.setup());
+        let count = grouped(all.len() as u64);
+        if all.len() > MAX_CHOICES {
+            let most = grouped(MAX_CHOICES as u64);
+            return Err(format!(
+                "the reader has {count} choices of settings, and at most {most} are tried; tune fewer settings, or use fewer nodes"
+            ));
+        }
+        if self.effort() > MAX_EFFORT {
+            let most = grouped(MAX_EFFORT);
+            return Err(format!(
+                "its {count} choices of settings take more than {most} events; tune fewer settings, shorten the story, or use a \
+                 smaller ring"
+            ));
+        }
+        Ok(all)
     }
 
     fn repeated(&self, design: &Design) -> Result<Recording, String> {

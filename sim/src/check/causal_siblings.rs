@@ -5,7 +5,7 @@
 //! starts on it, what the replica keeps now counts as what it had. Once some node has collected a tombstone, any
 //! replica may lose it: the next write of a node that has forgotten the tombstone replaces it.
 
-use super::guarantees;
+use super::guarantees::Run;
 use super::history::History;
 use super::reached::{Reached, Record};
 use super::words::{content, count, quoted, written};
@@ -42,7 +42,7 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
             ) {
                 // A collected tombstone excuses violations of its own key only.
                 let forgotten = record.collected.contains_key(key);
-                if !forgotten || guarantees::guarantee(Claim::NoResurrection, history, evidence).is_ok() {
+                if !forgotten || Run::new(history, evidence).excuse(Claim::NoResurrection).is_none() {
                     return broken;
                 }
                 let key = quoted(key.as_str());

@@ -6,7 +6,7 @@
 
 mod guarantee;
 
-pub(super) use guarantee::{guarantee, ring_agreement_guarantee};
+pub(super) use guarantee::{hindered_anti_entropy, hindered_gossip};
 
 use super::history::History;
 use super::noted::noted;

@@ -344,7 +344,11 @@ mod tests {
             let mut elsewhere = story();
             elsewhere.act(4, act(elsewhere.node("B")));
             let checked = lost(&elsewhere);
-            assert!(checked.owed && checked.why.contains("It is guaranteed here"), "{}", checked.why);
+            assert!(
+                checked.owed && checked.why.contains("Neither the settings nor a fault"),
+                "{}",
+                checked.why
+            );
             let mut before = Story::new();
             before.act(1, act(before.node("A")));
             before.put("w1", "alice", "A", "milk").at(2, 3).ok();
@@ -395,7 +399,7 @@ mod tests {
         };
         let checked = run("cart#1");
         assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false), "{}", checked.why);
-        assert!(checked.why.contains("It is not guaranteed here: w1 had reached "), "{}", checked.why);
+        assert!(checked.why.contains("unless a disk is lost. Here, w1 had reached "), "{}", checked.why);
         assert!(checked.why.ends_with(", which lost its disk at 50 ms."), "{}", checked.why);
         let checked = run("cart#2");
         assert_eq!((checked.verdict, checked.owed), (Verdict::Holds, true), "{}", checked.why);

@@ -84,8 +84,8 @@ mod tests {
             checked.why,
             "w2 (bob, through B) wrote \"eggs\" to \"cart\", acknowledged at 6 ms. r1 (carol, through C) \
              began at 7 ms, after that, and returned w1's \"milk\", but neither w2's \"eggs\" nor a write \
-             that supersedes it. It is guaranteed here: R + W stayed above N, so every get sees the writes \
-             acknowledged before it."
+             that supersedes it. Neither the settings nor a fault explain that: R + W > N, so every get sees \
+             the writes acknowledged before it."
         );
     }
 

@@ -1,168 +1,235 @@
-//! The guarantees: which properties a configuration must satisfy, and why.
+//! Which of a property's risks have occurred in a run. [`Settings::guarantee`] lists them.
 //!
-//! A property is guaranteed only where it can be proved for all settings in force up to a position.
+//! That answers two questions. A reader asks whether an exception has occurred at all. The checkers ask whether a violation
+//! in this run would be a bug ([`Judgement::owed`](super::Judgement::owed)), and excuse less: a fault counts only if it can
+//! have affected these requests.
 
 use super::history::{History, grouped};
 use super::settings::{configs, loses_disk, quiet};
 use super::{Claim, Evidence, convergence, levels, no_resurrection, timestamps};
-use crate::trace::{Op, OpOutcome, What};
-use ringside_core::{Change, Config, Counters, Note, PendingAcks, Quorum, ReadRepair, StreamFrom, Versions};
+use crate::act::Act;
+use crate::guarantee::{Guarantee, Risk, Settings, Threat};
+use crate::recording::Recording;
+use crate::snapshot::Snapshot;
+use crate::trace::{HintFact, Op, OpOutcome, What};
+use ringside_core::{Change, Config, NodeId, Note, PendingAcks, StreamFrom};
+use std::collections::BTreeSet;
 
-/// Why a property is guaranteed, or what is missing for that: a clause without its full stop.
-pub(super) type Guarantee = Result<String, String>;
+impl Recording {
+    /// All settings that have been in force up to a snapshot of this run, with the levels that its requests chose.
+    #[must_use]
+    pub fn settings<'a>(&'a self, snapshot: &'a Snapshot) -> Settings<'a> {
+        settings(Evidence { setup: self.setup(), trace: self.trace(), position: snapshot.position, snapshot })
+    }
 
-/// Whether a property is guaranteed up to the position of the evidence. Exceptions that only its checker can detect are left
-/// out.
-pub(super) fn guarantee(claim: Claim, history: &History<'_>, evidence: Evidence<'_>) -> Guarantee {
-    let configs = &configs(evidence.setup, evidence.trace, evidence.position);
-    let because = match claim {
-        Claim::FreshReads | Claim::ReadYourWrites => {
-            overlap(evidence, configs)?;
-            replicas_keep(history, evidence, configs)?;
-            if levels::plain(evidence, configs) {
-                "R + W stayed above N, so every get sees the writes acknowledged before it"
-            } else {
-                "the read and write levels overlap, so every get sees the writes acknowledged before it"
+    /// What [those settings](Recording::settings) guarantee of a property, and which exceptions have occurred by then.
+    #[must_use]
+    pub fn guarantee(&self, property: Claim, snapshot: &Snapshot) -> Guarantee {
+        let evidence =
+            Evidence { setup: self.setup(), trace: self.trace(), position: snapshot.position, snapshot };
+        let history = History::new(evidence);
+        let run = Run::new(&history, evidence);
+        let mut guarantee = run.settings.guarantee(property);
+        for exception in guarantee.risks.iter_mut().filter(|risk| !risk.needs_no_fault()) {
+            exception.has_occurred = run.has_occurred(self, property, exception);
+        }
+        guarantee
+    }
+}
+
+fn settings(evidence: Evidence<'_>) -> Settings<'_> {
+    let Evidence { setup, trace, position, snapshot } = evidence;
+    let requests = trace.ops.iter().take_while(|op| op.start_at <= position);
+    Settings::of_run(setup, snapshot, configs(setup, trace, position), requests)
+}
+
+/// A run up to the position of its evidence.
+pub(super) struct Run<'a> {
+    history: &'a History<'a>,
+    evidence: Evidence<'a>,
+    pub(super) settings: Settings<'a>,
+}
+
+impl<'a> Run<'a> {
+    pub(super) fn new(history: &'a History<'a>, evidence: Evidence<'a>) -> Self {
+        Self { history, evidence, settings: settings(evidence) }
+    }
+
+    /// What may explain a violation in this run, as a clause. `None` if nothing does, except for the faults that the property's
+    /// own checker traces to the data that they affected.
+    pub(super) fn excuse(&self, property: Claim) -> Option<String> {
+        self.settings.guarantee(property).risks.iter().find_map(|risk| self.excuse_for(property, risk))
+    }
+
+    fn excuse_for(&self, property: Claim, risk: &Risk) -> Option<String> {
+        let (evidence, settings) = (self.evidence, &self.settings);
+        let when = |applies: bool, clause: &str| applies.then(|| clause.to_owned());
+        match risk.threat {
+            Threat::Fallback
+            | Threat::ChangedN
+            | Threat::UnrepairedRead
+            | Threat::PlainVectors
+            | Threat::NoSiblings
+            | Threat::PrunedVector
+            | Threat::PrunedCounter
+            | Threat::NoAntiEntropy
+            | Threat::NoGossip => Some(risk.reason.to_owned()),
+            Threat::NoOverlap => {
+                when(settings.counts_alone_decide() || !levels::overlap(evidence, settings), risk.reason)
+            }
+            Threat::NarrowRepair => when(
+                settings.counts_alone_decide() || !levels::gets_share_one_level(evidence, settings),
+                risk.reason,
+            ),
+            Threat::HintAck => when(levels::read_a_write_at_any(evidence, settings), risk.reason),
+            Threat::PurgedCounter => when(property != Claim::Convergence || collected(evidence), risk.reason),
+            Threat::ConcurrentWrites => when(!in_sequence(self.history), risk.reason),
+            Threat::TimedOutPut => when(self.has_timed_out_write(), "a write timed out"),
+            Threat::UnseenPut => when(
+                !self.has_one_writer_per_key(),
+                "the writes of a key did not come from one client, each acknowledged before the next",
+            ),
+            Threat::LateWrite => timestamps::late_write(self.history, evidence.position),
+            Threat::WrongClock => timestamps::wrong_clock(self.history, evidence.position),
+            Threat::EqualTimestamps => timestamps::tie(self.history, evidence.position),
+            Threat::LostDisks(_) | Threat::UnsyncedCrashes(_) => {
+                lost_data(evidence).filter(|_| property.is_about_reads())
+            }
+            Threat::CollectedTombstone if property == Claim::NoResurrection => {
+                no_resurrection::unsafe_collection(evidence, &settings.configs)
+            }
+            Threat::CollectedTombstone => {
+                when(property.is_about_reads() && collected(evidence), "a tombstone was collected")
+            }
+            Threat::RingChange => self.ring_change(property),
+            Threat::LastingFault if property == Claim::Convergence => {
+                convergence::hindered_anti_entropy(evidence, settings.config())
+            }
+            Threat::LastingFault => convergence::hindered_gossip(evidence, settings.config()),
+            // `LastingFault` counts the exchanges that this run has time for.
+            Threat::RareExchanges => None,
+            Threat::ExpiredHint | Threat::ForgottenRing | Threat::StuckHint => None,
+        }
+    }
+
+    fn ring_change(&self, property: Claim) -> Option<String> {
+        let (evidence, configs) = (self.evidence, &self.settings.configs);
+        if property.is_about_reads() {
+            moved(evidence, configs).then(|| "ranges moved to other replicas".to_owned())
+        } else if property == Claim::Convergence {
+            let clause = "without gossip, nodes with different membership views never agree";
+            (!evidence.snapshot.members_become_known()).then(|| clause.to_owned())
+        } else {
+            unsafe_move(evidence, configs).filter(|_| property != Claim::NoResurrection)
+        }
+    }
+
+    /// Whether an exception has occurred, whatever it affected.
+    #[expect(
+        clippy::wildcard_enum_match_arm,
+        reason = "the other threats excuse a violation whenever they occur"
+    )]
+    fn has_occurred(&self, recording: &Recording, property: Claim, risk: &Risk) -> bool {
+        let Evidence { trace, position, snapshot, .. } = self.evidence;
+        let ring_has_changed =
+            || notes(self.evidence).any(|(_, note)| matches!(note, Note::ChangeBegun { .. }));
+        match risk.threat {
+            Threat::LostDisks(disks) => self.lost_disks().len() >= disks as usize,
+            Threat::UnsyncedCrashes(nodes) => {
+                let crashed = self.unsynced_crashes(recording);
+                !crashed.is_empty() && crashed.union(&self.lost_disks()).count() >= nodes as usize
+            }
+            Threat::ForgottenRing => lost_data(self.evidence).is_some() && ring_has_changed(),
+            Threat::RingChange => ring_has_changed(),
+            Threat::CollectedTombstone => collected(self.evidence),
+            Threat::ExpiredHint => {
+                trace.hints.iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
+            }
+            Threat::StuckHint => snapshot.over && snapshot.nodes.iter().any(|node| !node.hints.is_empty()),
+            _ => self.excuse_for(property, risk).is_some(),
+        }
+    }
+
+    /// The nodes whose disks were wiped, restored from a snapshot, or given up with the node.
+    fn lost_disks(&self) -> BTreeSet<NodeId> {
+        let mut nodes = BTreeSet::new();
+        for (_, act) in actions(self.evidence) {
+            if let Act::Wipe(node) | Act::RestartOld(node) = act {
+                nodes.insert(*node);
             }
         }
-        Claim::MonotonicReads => {
-            same_replicas(configs)?;
-            replicas_keep(history, evidence, configs)?;
-            return forward(evidence, configs).map(|how| format!("quorums are strict, and {how}"));
-        }
-        Claim::Linearizable => {
-            overlap(evidence, configs)?;
-            replicas_keep(history, evidence, configs)?;
-            let how = forward(evidence, configs)?;
-            if history.latest_wins() {
-                return Ok(format!("timestamps order all writes, quorums overlap, and {how}"));
+        for (_, note) in notes(self.evidence) {
+            if let Note::ChangeBegun { change, .. } = note {
+                nodes.extend(change.dead());
             }
-            complete(configs)?;
-            let several =
-                "the writes of a key did not come from one client, each acknowledged before the next";
-            require(register(&History::new(evidence)), several)?;
-            return Ok(format!("each key has one writer, quorums overlap, and {how}"));
         }
-        // The checker excuses a tombstone that was lost by a fault.
-        Claim::NoResurrection => {
-            one_each(configs)?;
-            let because = no_resurrection::guarantee(evidence, configs)?;
-            if history.latest_wins() {
-                timestamps::in_order(history, evidence.position)?;
-            } else {
-                dotted(configs).and(complete(configs))?;
+        nodes
+    }
+
+    /// The nodes that crashed with keys or hints that they had not synced.
+    fn unsynced_crashes(&self, recording: &Recording) -> BTreeSet<NodeId> {
+        let mut nodes = BTreeSet::new();
+        for (position, act) in actions(self.evidence) {
+            if let Act::Crash(id) = act
+                && !nodes.contains(id)
+                && let Some(node) = recording.snapshot(position - 1).nodes.get(id.index())
+                && (node.store != node.durable.keys || node.hints != node.durable.hints)
+            {
+                nodes.insert(*id);
             }
-            because
         }
-        // The checker excuses losses due to faults, write by write.
-        Claim::NoLostWrites if history.latest_wins() => {
-            timestamps::in_order(history, evidence.position)?;
-            require(in_sequence(history), "the last write wins, even over writes it had not seen")?;
-            ranges_move_safely(evidence, configs)?;
-            "each write of a key began after the one before it had ended, so the later one wins"
-        }
-        Claim::NoLostWrites => {
-            safe(evidence, configs)?;
-            "a write stays on disk until a newer write supersedes it"
-        }
-        // The checker excuses writes that come back after a collected tombstone, key by key.
-        Claim::CausalSiblings => {
-            safe(evidence, configs)?;
-            "dotted version vectors record exactly which writes they cover"
-        }
-        Claim::UniqueDots => {
-            dots(configs)?;
-            "each start of a node is a new actor, and an actor counts its writes"
-        }
-        Claim::HintConservation => "a hint is deleted only once its owner has it",
-        Claim::RingAgreement => return convergence::ring_agreement_guarantee(evidence, configs),
-        Claim::Convergence => {
-            // Merkle trees would miss a repeated dot.
-            if collected(evidence) {
-                dots(configs)?;
-            }
-            one_each(configs)?;
-            return convergence::guarantee(evidence, configs);
-        }
-    };
-    Ok(because.to_owned())
+        nodes
+    }
+
+    fn has_timed_out_write(&self) -> bool {
+        self.stored_writes().any(|write| self.outcome(write) == Some(OpOutcome::Unknown))
+    }
+
+    /// Whether each key has a single writer, which waits for each write and has seen it before the next.
+    fn has_one_writer_per_key(&self) -> bool {
+        let in_turn = |earlier: &Op, later: &Op| {
+            let has_ended = earlier.end_by(later.start_at.saturating_sub(1)).is_some();
+            let is_seen = earlier.write.is_some_and(|write| later.saw.contains(write));
+            // That the write after a timeout has not seen it is a threat of its own.
+            let has_timed_out = self.outcome(earlier) == Some(OpOutcome::Unknown);
+            earlier.client == later.client && has_ended && (is_seen || has_timed_out)
+        };
+        let by_key = grouped(self.stored_writes(), |op| &op.key);
+        by_key.values().all(|writes| writes.windows(2).all(|pair| in_turn(pair[0], pair[1])))
+    }
+
+    /// The puts and deletes that have begun, and have not been refused.
+    fn stored_writes(&self) -> impl Iterator<Item = &'a Op> {
+        let begun = self.evidence.trace.ops.iter().take_while(|op| op.start_at <= self.evidence.position);
+        begun.filter(|op| op.kind.is_write() && self.outcome(op) != Some(OpOutcome::Failed))
+    }
+
+    fn outcome(&self, op: &Op) -> Option<OpOutcome> {
+        op.end_by(self.evidence.position).map(|end| end.outcome)
+    }
 }
 
-/// Checks one condition of a guarantee. `otherwise` is the reason that a reader is given.
-pub(super) fn require(met: bool, otherwise: &str) -> Result<(), String> {
-    if met { Ok(()) } else { Err(otherwise.to_owned()) }
-}
-
-/// Checks that all settings use safe versioning rules. The error names the first unsafe one.
-pub(super) fn safe_rules(configs: &[Config]) -> Result<(), String> {
-    dotted(configs)?;
-    complete(configs)?;
-    dots(configs)
-}
-
-/// Checks that every version is identified by a dot of its own.
-fn dotted(configs: &[Config]) -> Result<(), String> {
-    let says = |versions| match versions {
-        Versions::Dotted => None,
-        Versions::Plain => Some("a plain version vector cannot tell siblings apart"),
-        Versions::LastWriteWins => Some("the last write wins, even over writes it had not seen"),
-    };
-    configs.iter().find_map(|config| says(config.versions)).map_or(Ok(()), |why| Err(why.to_owned()))
-}
-
-/// Checks that nothing makes a version look newer or older than it is, and that no range moved without its writes.
-fn safe(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
-    safe_rules(configs)?;
-    ranges_move_safely(evidence, configs)
-}
-
-pub(super) fn ranges_move_safely(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
-    let unsafe_move =
+/// A clause, if ranges have begun to move under settings that can leave their writes behind.
+pub(super) fn unsafe_move(evidence: Evidence<'_>, configs: &[Config]) -> Option<String> {
+    let is_unsafe =
         |config: &Config| config.pending_acks == PendingAcks::Count || config.stream_from == StreamFrom::Any;
-    let begun = |note: &Note| matches!(note, Note::ChangeBegun { .. });
-    match noted(evidence).find(|(_, note)| begun(note)) {
-        Some((position, _)) if configs.iter().any(unsafe_move) => {
-            let at = evidence.trace.time_of(position);
-            Err(format!("at {at} ranges began to move, perhaps without all their writes"))
-        }
-        Some(_) | None => Ok(()),
-    }
+    let (position, _) = notes(evidence).find(|(_, note)| matches!(note, Note::ChangeBegun { .. }))?;
+    let at = evidence.trace.time_of(position);
+    configs
+        .iter()
+        .any(is_unsafe)
+        .then(|| format!("at {at} ranges began to move, perhaps without all their writes"))
 }
 
-/// Checks that no version vector is truncated. A truncated one lets ancestors return beside their descendants.
-fn complete(configs: &[Config]) -> Result<(), String> {
-    match configs.iter().find(|config| config.clock_limit > 0) {
-        None => Ok(()),
-        Some(config) => Err(format!("a version vector keeps at most {} entries", config.clock_limit)),
-    }
-}
-
-/// Checks that every dot names one write.
-fn dots(configs: &[Config]) -> Result<(), String> {
-    if configs.iter().any(|config| config.counters == Counters::PerKey) {
-        return Err("a per-key counter restarts once the key is purged".to_owned());
-    }
-    Ok(())
-}
-
-/// Checks that every dot names one write as long as no key is forgotten as a whole.
-fn one_each(configs: &[Config]) -> Result<(), String> {
-    let cut = |_| "a per-key counter restarts once its entry is pruned from the version vector".to_owned();
-    complete(configs).or_else(|_| dots(configs)).map_err(cut)
-}
-
-/// Checks that no disk has lost any data.
-pub(super) fn durable(evidence: Evidence<'_>) -> Result<(), String> {
-    let Evidence { setup, trace, position, .. } = evidence;
-    let mut acts = trace.acts().take_while(|(at, _)| *at <= position);
-    let lost = acts
-        .any(|(_, event)| matches!(&event.what, What::Act { act, .. } if loses_disk(setup, act).is_some()));
-    require(!lost, "a node lost data from its disk")
+/// A clause, if any disk may have lost data.
+pub(super) fn lost_data(evidence: Evidence<'_>) -> Option<String> {
+    let has_lost = actions(evidence).any(|(_, act)| loses_disk(evidence.setup, act).is_some());
+    has_lost.then(|| "a node lost data from its disk".to_owned())
 }
 
 /// Whether a tombstone has been collected. A node without it answers a get as if the key had never been written.
 fn collected(evidence: Evidence<'_>) -> bool {
-    noted(evidence).any(|(_, note)| matches!(note, Note::Collected { .. }))
+    notes(evidence).any(|(_, note)| matches!(note, Note::Collected { .. }))
 }
 
 /// Whether a range has moved. Nodes learn of a change one by one. Until then they ask the previous owners. A raise of N moves
@@ -170,7 +237,7 @@ fn collected(evidence: Evidence<'_>) -> bool {
 fn moved(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     let counts = configs.iter().any(|config| config.pending_acks == PendingAcks::Count);
     let quiet = quiet(evidence.setup, evidence.trace);
-    noted(evidence).any(|(position, note)| {
+    notes(evidence).any(|(position, note)| {
         let (Note::Switched { change, .. } | Note::ChangeBegun { change, .. }) = note else { return false };
         let early = position <= quiet && matches!(change, Change::Replicas(_));
         // With `PendingAcks::Count`, puts count the new owners while the range is still moving.
@@ -178,90 +245,27 @@ fn moved(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     })
 }
 
-/// All notes up to the position of the evidence, each with its position.
-fn noted(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Note)> {
-    let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
-    let events = (1..).zip(evidence.trace.events.iter().take(happened));
-    events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)))
-}
-
-/// Checks that every get asks a holder of each put acknowledged before it. A get waits for the current R, but a put may have
-/// waited for any earlier W.
-fn overlap(evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
-    let plain = levels::plain(evidence, configs);
-    let mut least_w = u32::MAX;
-    let overlaps = |config: &Config| {
-        least_w = least_w.min(config.w);
-        config.r + least_w > config.n
-    };
-    same_replicas(configs)?;
-    if plain {
-        require(configs.iter().all(overlaps), "R + W did not stay above N")
-    } else {
-        require(levels::overlap(evidence, configs), "the read and write levels do not overlap")
-    }
-}
-
-/// Checks that all requests count the answers of the same N nodes.
-fn same_replicas(configs: &[Config]) -> Result<(), String> {
-    let strict = configs.iter().all(|config| config.quorum == Quorum::Strict);
-    require(strict, "sloppy quorums need not have a replica in common")?;
-    require(configs.iter().all(|config| config.n == configs[0].n), "N changed during the run")
-}
-
-/// Checks that a replica which had a write keeps answering with it, or with a newer one.
-fn replicas_keep(history: &History<'_>, evidence: Evidence<'_>, configs: &[Config]) -> Result<(), String> {
-    if history.latest_wins() {
-        timestamps::in_order(history, evidence.position)?;
-    } else {
-        dotted(configs)?;
-    }
-    one_each(configs)?;
-    durable(evidence)?;
-    require(!collected(evidence), "a tombstone was collected")?;
-    require(!moved(evidence, configs), "ranges moved to other replicas")
-}
-
-/// Checks that every get reaches a replica with what an earlier one returned, and says how. Blocking read repair leaves that
-/// on N − R + 1 replicas, which is enough unless R falls.
-fn forward(evidence: Evidence<'_>, configs: &[Config]) -> Result<&'static str, String> {
-    let blocking = configs.iter().all(|config| config.read_repair == ReadRepair::Blocking);
-    if !blocking && levels::gets_wait_for_all(evidence, configs) {
-        return Ok("every get waits for all replicas");
-    }
-    let enough = if levels::plain(evidence, configs) {
-        configs.windows(2).all(|pair| pair[0].r <= pair[1].r)
-    } else {
-        levels::gets_share_one_level(evidence, configs)
-    };
-    require(blocking, "read repair is not blocking")?;
-    require(
-        enough,
-        "read repair updates only enough replicas for gets at the same level, in the same datacenter",
-    )?;
-    Ok("read repair is blocking")
-}
-
-/// Whether each write began after the one before it on its key had ended.
+/// Whether each write began after the client of the one before it on its key had its answer, or had given up.
 fn in_sequence(history: &History<'_>) -> bool {
     let in_turn = |pair: &[&Op]| pair[0].end_by(pair[1].start_at.saturating_sub(1)).is_some();
     grouped(history.writes(), |op| &op.key).values().all(|writes| writes.windows(2).all(in_turn))
 }
 
-/// Whether each key has a single writer, which waits for each write and has seen it before the next.
-fn register(history: &History<'_>) -> bool {
-    let outcome = |op: &Op| op.end_by(history.position).map(|end| end.outcome);
-    let stored = |op: &&Op| op.kind.is_write() && outcome(op) != Some(OpOutcome::Failed);
-    let writes = grouped(history.ops.iter().copied().filter(stored), |op| &op.key);
-    writes.values().all(|writes| {
-        let in_turn = |pair: &[&Op]| {
-            let (earlier, later) = (pair[0], pair[1]);
-            let ended = earlier.end_by(history.position).is_some_and(|end| end.position < later.start_at);
-            let seen = history.write(earlier).is_some_and(|write| later.saw.contains(write));
-            earlier.client == later.client && ended && seen
-        };
-        writes.iter().all(|op| outcome(op) != Some(OpOutcome::Unknown)) && writes.windows(2).all(in_turn)
-    })
+/// All notes up to the position of the evidence, each with its position.
+fn notes(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Note)> {
+    let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
+    let events = (1..).zip(evidence.trace.events.iter().take(happened));
+    events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)))
+}
+
+/// The same of all actions.
+fn actions(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Act)> {
+    let events = evidence.trace.acts().take_while(move |(position, _)| *position <= evidence.position);
+    events.filter_map(
+        |(position, event)| {
+            if let What::Act { act, .. } = &event.what { Some((position, act)) } else { None }
+        },
+    )
 }
 
 #[cfg(test)]

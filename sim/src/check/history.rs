@@ -29,7 +29,7 @@ pub(super) struct History<'a> {
 }
 
 /// The writes of a key that some operations supersede. B supersedes A if B saw A or, under last-write-wins, if B began
-/// after A had ended.
+/// after A had been acknowledged.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Superseded {
     seen: Writes,
@@ -183,9 +183,11 @@ impl<'a> History<'a> {
         self.setup.config.versions == Versions::LastWriteWins
     }
 
-    /// The position at which an operation ended, or `u64::MAX` if it had not.
-    fn ended(&self, op: &'_ Op) -> u64 {
-        op.end_by(self.position).map_or(u64::MAX, |end| end.position)
+    /// The position at which a write was acknowledged, or `u64::MAX`. One that timed out has not ended: it may take effect at
+    /// any later time.
+    fn ended(&self, write: &'_ Op) -> u64 {
+        let end = write.end_by(self.position).filter(|end| end.outcome == OpOutcome::Ok);
+        end.map_or(u64::MAX, |end| end.position)
     }
 
     /// The first get to end of those that missed a write which was due when they began. All dues and gets are of one key (and,

@@ -41,7 +41,7 @@ impl Recording {
 }
 
 impl WriteOrder<'_> {
-    /// Whether `later` saw `earlier` or, under last-write-wins, began after it had ended.
+    /// Whether `later` saw `earlier` or, under last-write-wins, began after it had been acknowledged.
     #[must_use]
     pub fn supersedes(&self, later: &Op, earlier: &Op) -> bool {
         self.0.is_superseded(earlier, &self.0.superseded_by(std::iter::once(later)))

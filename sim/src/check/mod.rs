@@ -37,12 +37,14 @@ pub use lineage::{Lineage, WriteOrder};
 pub(crate) use settings::loses_disk;
 pub use settings::lost_disks;
 pub(crate) use timestamps::Clocks;
-pub(crate) use verdict::{Cause, cause, guarantee, is_violated, last_get_shows, needs_messages};
+pub(crate) use verdict::{Cause, cause, is_violated, last_get_shows, needs_messages};
 
+use crate::guarantee::Guarantee;
 use crate::recording::Recording;
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::{Op, Trace};
+use guarantees::Run;
 use history::History;
 use reason::Reason;
 use ringside_core::NodeId;
@@ -55,7 +57,8 @@ pub struct Judgement {
     pub claim: Claim,
     /// The outcome.
     pub verdict: Verdict,
-    /// Whether this configuration guarantees the property.
+    /// Whether a violation in this run would be a bug: neither its settings nor its faults could explain one. Other runs with
+    /// these settings may violate the property; [`Recording::guarantee`] says what the settings guarantee.
     pub owed: bool,
     /// The names of the operations that show the verdict, in the order of invocation.
     pub ops: Vec<String>,
@@ -96,27 +99,32 @@ struct Finding {
 #[must_use]
 pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     let history = History::new(evidence);
+    let run = Run::new(&history, evidence);
     let check = |claim| {
         let Finding { claim, verdict, ops, nodes, mut why, excuse, shown } =
             finding(claim, &history, evidence);
-        let guarantee = match (shown, excuse) {
+        let excuse = match shown {
             // Settings and faults after the violation had no part in it.
-            (Some((position, reason)), _) => {
-                guarantees::guarantee(claim, &history, Evidence { position, ..evidence })
-                    .map_err(|missing| reason.map_or(missing, |reason| reason.clause(&history)))
-            }
-            (None, Some(excuse)) => Err(excuse),
-            (None, None) => guarantees::guarantee(claim, &history, evidence),
+            Some((position, reason)) => Run::new(&history, Evidence { position, ..evidence })
+                .excuse(claim)
+                .map(|general| reason.map_or(general, |reason| reason.clause(&history))),
+            None => excuse.or_else(|| run.excuse(claim)),
         };
         if verdict == Verdict::Broken {
-            why.push_str(&match &guarantee {
-                Ok(because) => format!(" It is guaranteed here: {because}."),
-                Err(missing) => format!(" It is not guaranteed here: {missing}."),
-            });
+            why = format!("{why} {}", standing(&run.settings.guarantee(claim), excuse.as_deref()));
         }
-        Judgement { claim, verdict, owed: guarantee.is_ok(), ops, nodes, why }
+        Judgement { claim, verdict, owed: excuse.is_none(), ops, nodes, why }
     };
     Claim::ALL.into_iter().map(check).collect()
+}
+
+/// What the settings guarantee of a violated property, and what explains the violation, as sentences.
+fn standing(guarantee: &Guarantee, excuse: Option<&str>) -> String {
+    match excuse {
+        Some(excuse) if guarantee.is_given() => format!("It is {guarantee}. Here, {excuse}."),
+        Some(excuse) => format!("It is not guaranteed here: {excuse}."),
+        None => format!("Neither the settings nor a fault explain that: {}.", guarantee.basis()),
+    }
 }
 
 fn finding<'a>(claim: Claim, history: &History<'a>, evidence: Evidence<'a>) -> Finding {

@@ -213,7 +213,7 @@ mod tests {
         story.hint(4, "D", "A", HintFact::Expired);
         let checked = story.checked(Claim::NoLostWrites);
         assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, false), "{}", checked.why);
-        let told = "It is not guaranteed here: w1 had reached D, where the hint for \"cart\" that it kept for A has expired.";
+        let told = "Here, w1 had reached D, where the hint for \"cart\" that it kept for A has expired.";
         assert!(checked.why.ends_with(told), "{}", checked.why);
         let mut story = Story::new();
         story.put("w1", "alice", "A", "milk").at(1, 3).ok();

@@ -9,7 +9,7 @@
 //! the old value gains nothing.
 
 use super::copies::Copies;
-use super::guarantees::{durable, ranges_move_safely, require};
+use super::guarantees::{lost_data, unsafe_move};
 use super::history::{History, collections, grouped};
 use super::no_lost_writes;
 use super::reached::{Gain, Record};
@@ -97,7 +97,7 @@ fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Opt
     let configs = configs(evidence.setup, evidence.trace, evidence.position);
     let rule = || super::reason::rule(history, evidence.position).map(|reason| reason.clause(history));
     let excuse = Copies::of(history, evidence, &lost).excuse(delete);
-    let excuse = excuse.or_else(rule).or_else(|| ranges_move_safely(evidence, &configs).err());
+    let excuse = excuse.or_else(rule).or_else(|| unsafe_move(evidence, &configs));
     let ops: Vec<&Op> = [put, delete].into_iter().chain(get).collect();
     Some(Finding::broken(Claim::NoResurrection, &ops, vec![node], why).excused(excuse))
 }
@@ -177,19 +177,18 @@ fn broken(history: &History<'_>, evidence: Evidence<'_>, gain: &Gain<'_>, delete
     Finding::broken(Claim::NoResurrection, &[gain.op, delete], vec![gain.node], why)
 }
 
-/// Why deleted data is guaranteed not to come back, or why it may.
-pub(super) fn guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Result<&'static str, String> {
-    let grace = configs.iter().any(|config| matches!(config.tombstones, Tombstones::Grace(_)));
-    require(!grace, "a grace period may end before every replica has the tombstone")?;
-    let Some((first, ..)) = collections(evidence).next() else {
-        return Ok("no tombstone was collected");
-    };
-    durable(evidence)?;
-    require(!older_messages(evidence, first), "a message older than a collection arrived after it")?;
-    require(!outsiders(evidence, first), "a node that was not a member brought back its data")?;
-    Ok(
-        "a tombstone is collected only when every owner has it, and no node holds a hint or a request for its key",
-    )
+/// Why the collection of a tombstone may bring deleted data back in this run, as a clause.
+pub(super) fn unsafe_collection(evidence: Evidence<'_>, configs: &[Config]) -> Option<String> {
+    if configs.iter().any(|config| matches!(config.tombstones, Tombstones::Grace(_))) {
+        return Some("a grace period may end before every replica has the tombstone".to_owned());
+    }
+    let (first, ..) = collections(evidence).next()?;
+    let when = |applies: bool, clause: &str| applies.then(|| clause.to_owned());
+    lost_data(evidence)
+        .or_else(|| {
+            when(older_messages(evidence, first), "a message older than a collection arrived after it")
+        })
+        .or_else(|| when(outsiders(evidence, first), "a node that was not a member brought back its data"))
 }
 
 /// Whether a message that was sent before a collection brought versions of that key after it. Every replay counts.

@@ -45,42 +45,57 @@ impl Clocks {
     }
 }
 
-/// Checks that every write up to a position got its timestamp from a correct clock while its client waited, and that no two
-/// of a key are equal. Then a write always wins over those that it supersedes.
-pub(super) fn in_order(history: &History<'_>, position: u64) -> Result<(), String> {
+/// A write with the node and the position at which it got its timestamp.
+struct Stamped<'a> {
+    op: &'a Op,
+    node: NodeId,
+    position: u64,
+}
+
+/// The first thing up to a position that can make a write lose to one that it follows, as a clause.
+pub(super) fn disorder(history: &History<'_>, position: u64) -> Option<String> {
+    wrong_clock(history, position)
+        .or_else(|| late_write(history, position))
+        .or_else(|| tie(history, position))
+}
+
+pub(super) fn wrong_clock(history: &History<'_>, position: u64) -> Option<String> {
+    let is_wrong = |write: &Stamped<'_>| {
+        let now = history.trace.time_of(write.position);
+        history.clocks.rank(history.trace, write.op).is_some_and(|(stamp, _)| stamp != now)
+    };
+    let Stamped { op, node, .. } = stamped(history, position).into_iter().find(is_wrong)?;
+    let name = history.setup.name(node);
+    Some(format!("the last write wins, and {} got its timestamp from the wrong clock of {name}", op.id))
+}
+
+pub(super) fn late_write(history: &History<'_>, position: u64) -> Option<String> {
+    let is_late =
+        |write: &Stamped<'_>| !write.op.is_preloaded() && write.op.end_by(write.position - 1).is_some();
+    let write = stamped(history, position).into_iter().find(is_late)?;
+    let at = history.trace.time_of(write.position);
+    Some(format!(
+        "the last write wins, and {} got its timestamp at {at}, after it had timed out",
+        write.op.id
+    ))
+}
+
+pub(super) fn tie(history: &History<'_>, position: u64) -> Option<String> {
+    let time = |write: &Stamped<'_>| history.trace.time_of(write.position);
+    let by_key = grouped(stamped(history, position).into_iter(), |write| &write.op.key);
+    // One node orders its own writes by its counter.
+    let mut pairs = by_key.values().flat_map(|writes| writes.windows(2));
+    let tie = pairs.find(|pair| time(&pair[0]) == time(&pair[1]) && pair[0].node != pair[1].node)?;
+    Some(format!("the last write wins, and {} and {} have the same timestamp", tie[0].op.id, tie[1].op.id))
+}
+
+/// The writes that have a timestamp at a position, in the order in which they got it.
+fn stamped<'a>(history: &History<'a>, position: u64) -> Vec<Stamped<'a>> {
     let stamped = history.writes().filter_map(|op| {
         let (dot, at) = op.dot.filter(|(_, at)| *at <= position)?;
-        Some((op, dot.actor.node, at))
+        Some(Stamped { op, node: dot.actor.node, position: at })
     });
-    let mut stamped: Vec<(&Op, NodeId, u64)> = stamped.collect();
-    by_number(&mut stamped, |(.., at)| *at);
-    let time = |at: u64| history.trace.time_of(at);
-    for &(op, node, at) in &stamped {
-        if history.clocks.rank(history.trace, op).is_some_and(|(stamp, _)| stamp != time(at)) {
-            let name = history.setup.name(node);
-            return Err(format!(
-                "the last write wins, and {} got its timestamp from the wrong clock of {name}",
-                op.id
-            ));
-        }
-        if !op.is_preloaded() && op.end_by(at - 1).is_some() {
-            return Err(format!(
-                "the last write wins, and {} got its timestamp at {}, after it had timed out",
-                op.id,
-                time(at)
-            ));
-        }
-    }
-    for writes in grouped(stamped.into_iter(), |(op, ..)| &op.key).values() {
-        // One node orders its own writes by its counter.
-        if let Some(tie) =
-            writes.windows(2).find(|two| time(two[0].2) == time(two[1].2) && two[0].1 != two[1].1)
-        {
-            return Err(format!(
-                "the last write wins, and {} and {} have the same timestamp",
-                tie[0].0.id, tie[1].0.id
-            ));
-        }
-    }
-    Ok(())
+    let mut stamped: Vec<Stamped<'a>> = stamped.collect();
+    by_number(&mut stamped, |write| write.position);
+    stamped
 }

@@ -3,8 +3,8 @@
 use super::history::{History, Missed};
 use super::reason::Reason;
 use super::{
-    Claim, Evidence, Verdict, finding, fresh_reads, guarantees, linearizable, monotonic_reads,
-    no_lost_writes, read_your_writes,
+    Claim, Evidence, Verdict, finding, fresh_reads, linearizable, monotonic_reads, no_lost_writes,
+    read_your_writes,
 };
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
@@ -90,9 +90,4 @@ pub(crate) fn cause(claim: Claim, evidence: Evidence<'_>) -> Cause {
         reason: found.shown.and_then(|(_, reason)| reason).as_ref().map(discriminant),
         excused: found.excuse.is_some(),
     }
-}
-
-/// Why the settings and faults of a run guarantee a property, or why not.
-pub(crate) fn guarantee(claim: Claim, evidence: Evidence<'_>) -> Result<String, String> {
-    guarantees::guarantee(claim, &History::new(evidence), evidence)
 }

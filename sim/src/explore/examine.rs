@@ -146,6 +146,7 @@ fn first_failure(recording: &Recording, judgements: &[Judgement], thorough: bool
     // A run that has used up its memory has none left for a second copy of the cluster.
     let thorough = thorough && !recording.is_cut_short();
     owed_and_broken(judgements)
+        .or_else(|| outside_the_exceptions(recording, judgements))
         .or_else(|| unrest(recording).map(Break::Unrest))
         .or_else(|| contradiction(recording, judgements).map(|why| Break::Claim(Claim::NoLostWrites, why)))
         .or_else(|| if thorough { repeats_and_seeks(recording) } else { None })
@@ -154,6 +155,15 @@ fn first_failure(recording: &Recording, judgements: &[Judgement], thorough: bool
 fn owed_and_broken(judgements: &[Judgement]) -> Option<Break> {
     let broken = judgements.iter().find(|checked| checked.owed && checked.verdict == Verdict::Broken)?;
     Some(Break::Claim(broken.claim, broken.why.clone()))
+}
+
+/// A violation of a property that the settings guarantee, although none of its exceptions has occurred.
+fn outside_the_exceptions(recording: &Recording, judgements: &[Judgement]) -> Option<Break> {
+    let mut violated = judgements.iter().filter(|checked| checked.verdict == Verdict::Broken).peekable();
+    violated.peek()?;
+    let end = recording.snapshot(recording.len());
+    let broken = violated.find(|checked| recording.guarantee(checked.claim, &end).is_intact())?;
+    Some(Break::Claim(broken.claim, format!("{} That is none of those exceptions.", broken.why)))
 }
 
 fn repeats_and_seeks(recording: &Recording) -> Option<Break> {

@@ -79,8 +79,12 @@ const OLDER: &[(&str, &str)] = scenarios![
 ];
 
 /// Earlier editions of built-in scenarios, with other settings or steps. Only links that were made from them read them.
-const EARLIER: &[(&str, &str)] =
-    scenarios!["five-nodes" in "earlier", "load-balance" in "earlier", "sloppy-quorum" in "earlier",];
+const EARLIER: &[(&str, &str)] = scenarios![
+    "five-nodes" in "earlier",
+    "load-balance" in "earlier",
+    "sloppy-quorum" in "earlier",
+    "design-cart" in "earlier",
+];
 
 /// The earlier editions of the built-in scenario of that name.
 pub(crate) fn earlier(name: &str) -> impl Iterator<Item = super::ScenarioFile> {
@@ -110,6 +114,7 @@ mod tests {
             "#v1.p.AQpmaXZlLW5vZGVz6-Wh1AQAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGOzcy-w",
             "#v1.p.AQxsb2FkLWJhbGFuY2Wmk-ayBQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVateDuBw",
             "#v1.p.AQ1zbG9wcHktcXVvcnVt9NvxuwsAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawwSD3s",
+            "#v1.p.AQtkZXNpZ24tY2FydLOlppULAAAAAQAAAABkAQFBCgEBQh4BAUMyAQFERgEBRVoDBGNhcnRjDE9_6w",
         ];
         for (link, (name, _)) in links.into_iter().zip(super::EARLIER) {
             assert_eq!(Some(FileLink::parse(link).unwrap().file), super::earlier(name).next(), "{name}");

@@ -48,11 +48,24 @@ export interface Operation {
 export interface PropertyResult {
   claim: Property;
   verdict: Verdict;
-  /** Whether the configuration guarantees the property. */
+  /** Whether a violation in this run would be a bug. `unless` says what the settings guarantee. */
   owed: boolean;
   /** Operation ids, then nodes. */
   witness: string[];
   why: string;
+}
+
+/** Something that can violate a guaranteed property. */
+export interface Exception {
+  /** The mildest class of `ringside find` that can bring it about; null if that does not try it by default. */
+  fault: "loss" | "partition" | "crash" | "clock" | "disk" | null;
+  /** Such as "a disk is lost". */
+  text: string;
+}
+
+export interface CheckedProperty extends PropertyResult {
+  /** The exceptions to its guarantee; null if the settings do not guarantee the property. */
+  unless: Exception[] | null;
 }
 
 /** A stop of a lesson, or a step with a `say` text. */
@@ -90,7 +103,7 @@ export class Cluster {
   /** The requests that have started by now. */
   ops(): Operation[];
   /** Checks every property at the current moment. */
-  claims(): PropertyResult[];
+  claims(): CheckedProperty[];
   /** The markers among the events simulated so far. */
   markers(): Marker[];
   /** The violations among the events simulated so far. */

@@ -234,6 +234,19 @@ impl Class {
         self.0.look_ahead()
     }
 
+    /// Whether a challenge is searching for a counterexample.
+    #[wasm_bindgen(js_name = isSearching)]
+    #[must_use]
+    pub fn is_searching(&self) -> bool {
+        self.0.session.is_searching()
+    }
+
+    /// Does a short part of that search, and says whether there is more to do.
+    #[wasm_bindgen(js_name = searchOn)]
+    pub fn search_on(&mut self) -> bool {
+        self.0.session.search_on()
+    }
+
     /// Says where the run ended, if the part that is simulated has reached the memory limit.
     #[must_use]
     pub fn incomplete(&self) -> Option<String> {

@@ -23,7 +23,7 @@ impl Cluster {
     /// `Challenge` of `static/embed/types.d.ts`.
     pub(super) fn challenge(&self) -> Option<Json> {
         let state = self.session.challenge()?;
-        let requirement = |it: &Requirement| json!({ "text": it.text, "met": it.is_met, "why": it.why, "fails": it.failure.is_some() });
+        let requirement = |it: &Requirement| json!({ "text": it.text, "met": it.is_met, "why": it.why, "fails": it.can_be_watched });
         let control = |it: &Control| {
             let choices: Json = it.choices.iter().map(|(value, label)| json!([value, label])).collect();
             json!({ "name": it.tunable.name(), "label": it.label, "choices": choices, "chosen": it.chosen, "slider": it.is_slider })

@@ -4,7 +4,8 @@ use super::Cluster;
 use ringside_core::NodeId;
 use ringside_core::order::inserted;
 use ringside_player::Quorum;
-use ringside_scene::{Size, ring, text};
+use ringside_scene::{Size, explain, ring, text};
+use ringside_sim::guarantee::Settings;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Act, NodeState};
 use serde_json::{Map, Value as Json, json};
@@ -12,14 +13,9 @@ use serde_json::{Map, Value as Json, json};
 impl Cluster {
     /// `Controls` of `static/embed/types.d.ts`.
     pub(crate) fn controls(&mut self) -> Json {
-        let config = self.session.shown_config();
-        let rule = match Quorum::overlap(&config) {
-            // With datacenters, R + W says nothing about the overlap of local levels.
-            _ if !self.session.recording().setup().centres.is_empty() => "",
-            Some(true) => "R + W > N",
-            Some(false) => "R + W ≤ N",
-            None => "",
-        };
+        let (config, snapshot) = (self.session.shown_config(), self.session.snapshot());
+        let settings = Settings::at(self.session.recording().setup(), &snapshot, &config);
+        let rule = explain::sum_rule(&settings).unwrap_or_default();
         let sliders = Quorum::ALL.map(|which| self.slider(which));
         json!({ "sliders": sliders, "rule": rule, "lesson": self.lesson(), "challenge": self.challenge(), "key": self.session.first_key() })
     }

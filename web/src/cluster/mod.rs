@@ -20,7 +20,7 @@ use ringside_core::{Key, NodeId};
 use ringside_player::Answers;
 use ringside_player::Session;
 use ringside_player::units::Unit;
-use ringside_report::{Claimed, Operation};
+use ringside_report::{Operation, Property};
 use ringside_scene::{Presentation, StageView, figure, text};
 use ringside_sim::check::BreachSearch;
 use ringside_sim::scenario::span;
@@ -313,8 +313,8 @@ impl Cluster {
     }
 
     /// The verdict on every property at this position.
-    pub(crate) fn claims(&self) -> Vec<Claimed> {
-        ringside_report::claims(self.session.recording(), self.session.position())
+    pub(crate) fn claims(&self) -> Vec<Property> {
+        ringside_report::properties(self.session.recording(), self.session.position())
     }
 
     /// The link that opens this run here: `#v1.…`.

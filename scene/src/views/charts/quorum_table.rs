@@ -4,6 +4,7 @@
 use crate::explain::{gets_need, has_fallbacks, notices_failures};
 use crate::text;
 use ringside_core::{Config, Span};
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Delay, Delays, Scenario, Setup};
 
 /// The model's predictions for all R and W of one N.
@@ -95,7 +96,7 @@ impl<'a> QuorumTable<'a> {
     /// Whether a get may miss the put before it although nothing fails.
     #[must_use]
     pub fn may_miss(&self, r: u32, w: u32) -> bool {
-        r + w <= self.replicas()
+        !quorums_overlap(self.replicas(), r, w)
     }
 
     /// How often a get misses the preceding put: `3 %`, `never`.

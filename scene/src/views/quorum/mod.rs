@@ -14,10 +14,11 @@ use crate::narration::{label, shorten};
 use crate::values::Holding;
 use crate::{Experiment, Scene, Size, View, node, text};
 use picture::{Quorums, Replica, Request};
-use ringside_core::{Config, Key, Level, NodeId, Quorum, Versions};
+use ringside_core::{Key, Level, NodeId};
+use ringside_sim::guarantee::{Guarantee, Risk, Settings, Threat};
 use ringside_sim::race::Race;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Act, OperationKind};
+use ringside_sim::{Act, Claim, OperationKind};
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -45,11 +46,11 @@ pub(super) const ROW: Row = Row {
 };
 
 /// A reason why the story's actual requests can have another outcome than the picture shows.
-#[derive(PartialEq)]
 enum Caveat {
-    Fallback,
-    Clocks,
-    PlainVectors,
+    /// The settings let it break a fresh read without any fault.
+    Obstacle(Risk),
+    /// The exceptions of `fresh-reads`.
+    Exceptions(Guarantee),
     /// The per-request consistency levels that the story uses. The flag is true for a write level.
     Levels(Vec<(bool, Level)>),
 }
@@ -60,9 +61,14 @@ impl Caveat {
             format!("{} = {}", if *writes { "W" } else { "R" }, level_name(*level))
         };
         match self {
-            Self::Fallback => "Sloppy quorum: a fallback can still break this".to_owned(),
-            Self::Clocks => "Last write wins: a wrong clock can still break this".to_owned(),
-            Self::PlainVectors => "Plain vectors can still drop a concurrent write".to_owned(),
+            Self::Obstacle(Risk { threat: Threat::Fallback, .. }) => {
+                "Sloppy quorum: a fallback can still break this".to_owned()
+            }
+            Self::Obstacle(risk) => format!("Not guaranteed: {}", risk.reason),
+            Self::Exceptions(guarantee) if guarantee.is_given() => text::capital(&guarantee.to_string()),
+            Self::Exceptions(guarantee) => {
+                format!("It can also break if {}", guarantee.unless().unwrap_or_default())
+            }
             Self::Levels(own) => {
                 let config = &view.snapshot.config;
                 let [r, w] = [(false, config.reads()), (true, config.writes())].map(|level| setting(&level));
@@ -76,13 +82,22 @@ impl Caveat {
         }
     }
 
-    /// The short name of the caveat, for the one-line list in a low picture.
-    const fn noun(&self) -> &'static str {
+    /// Its short name, for the one-line list in a low picture.
+    fn noun(&self) -> Option<&'static str> {
         match self {
-            Self::Fallback => "fallbacks",
-            Self::Clocks => "clocks",
-            Self::PlainVectors => "concurrent writes",
-            Self::Levels(_) => "the story’s levels",
+            Self::Obstacle(risk) => Some(match risk.threat {
+                Threat::Fallback => "fallbacks",
+                Threat::HintAck => "hints",
+                Threat::PlainVectors => "concurrent writes",
+                Threat::CollectedTombstone => "collected tombstones",
+                Threat::LateWrite => "late writes",
+                Threat::PrunedCounter | _ => "reused counters",
+            }),
+            // The caption says that no node fails, which leaves the clocks.
+            Self::Exceptions(guarantee) => {
+                guarantee.exceptions().any(|risk| risk.threat == Threat::WrongClock).then_some("clocks")
+            }
+            Self::Levels(_) => Some("the story’s levels"),
         }
     }
 }
@@ -104,6 +119,10 @@ fn other_levels(view: &View<'_>) -> Vec<(bool, Level)> {
         levels.extend(Some((writes, own)).filter(|level| !is_same && !levels.contains(level)));
     }
     levels
+}
+
+fn settings<'a>(view: &View<'a>) -> Settings<'a> {
+    Settings::at(view.setup(), view.snapshot, &view.snapshot.config)
 }
 
 /// The key whose replicas are drawn.
@@ -190,8 +209,8 @@ impl Case {
         };
         // A low picture has room for one line, and prefers the caveats.
         let (caveats, [reason, so]) = (self.caveats(view), self.reason(view));
-        let nouns = caveats.iter().map(Caveat::noun).collect::<Vec<_>>().join(", ");
-        let (reason, caveats) = match (picture::is_low(room), caveats.is_empty()) {
+        let nouns = caveats.iter().filter_map(Caveat::noun).collect::<Vec<_>>().join(", ");
+        let (reason, caveats) = match (picture::is_low(room), nouns.is_empty()) {
             (true, true) => (reason, Vec::new()),
             (true, false) => (String::new(), vec![format!("Ignores {nouns}")]),
             (false, _) => (reason + &so, caveats.iter().map(|caveat| caveat.words(view)).collect()),
@@ -235,26 +254,24 @@ impl Case {
         [reason, so.to_owned()]
     }
 
-    /// What the picture assumes, besides that no node fails.
+    /// What the picture assumes.
     fn caveats(&self, view: &View<'_>) -> Vec<Caveat> {
-        let config: &Config = &view.snapshot.config;
-        let has_spares = view.snapshot.plan.members().len() > self.replicas.len();
-        let fallbacks_count = config.quorum == Quorum::Sloppy || config.writes() == Level::Any;
-        let threats = [
-            (has_spares && fallbacks_count, Caveat::Fallback),
-            (config.versions == Versions::LastWriteWins, Caveat::Clocks),
-            (config.versions == Versions::Plain, Caveat::PlainVectors),
-        ];
-        let threats = threats.into_iter().filter(|(applies, _)| *applies && self.result == Outcome::Fresh);
-        let own = Some(other_levels(view)).filter(|levels| !levels.is_empty()).map(Caveat::Levels);
-        own.into_iter().chain(threats.map(|(_, caveat)| caveat)).collect()
+        let own = Some(other_levels(view)).filter(|levels| !levels.is_empty());
+        let mut caveats = Vec::from_iter(own.map(Caveat::Levels));
+        if self.result == Outcome::Fresh {
+            let guarantee = settings(view).guarantee(Claim::FreshReads);
+            caveats.extend(guarantee.obstacles().copied().map(Caveat::Obstacle));
+            caveats.push(Caveat::Exceptions(guarantee));
+        }
+        caveats
     }
 
     /// Whether one partition can demonstrate the fallback caveat: each side needs a replica, and enough nodes for its quorum.
     fn shows_fallback(&self, view: &View<'_>) -> bool {
         let (config, members) = (&view.snapshot.config, view.snapshot.plan.members().len());
         let counts = config.read_level.or(config.write_level).is_none() && view.setup().centres.is_empty();
-        self.caveats(view).contains(&Caveat::Fallback)
+        self.result == Outcome::Fresh
+            && settings(view).has_fallbacks()
             && counts
             && self.replicas.len() > 1
             && (config.r + config.w) as usize <= members
@@ -280,8 +297,10 @@ impl Case {
             Outcome::Unavailable => "Add a node, or lower R and W.".to_owned(),
         };
         let sentence = Sentence::new("The worst case while no node fails.", happens);
+        // The picture lists the exceptions.
         self.caveats(view)
             .iter()
+            .filter(|caveat| !matches!(caveat, Caveat::Exceptions(_)))
             .fold(sentence, |sentence, caveat| sentence.and(&format!("{}.", caveat.words(view))))
     }
 
@@ -345,18 +364,18 @@ mod tests {
     }
 
     #[test]
-    fn an_overlap_that_a_fallback_can_break_says_so() {
-        for (cluster, warns) in [
-            ("", true),
-            ("quorum = 'strict'", false),
-            ("nodes = 3", false),
-            ("quorum = 'strict'\nr = 3\nw = 'any'", true),
+    fn a_fresh_read_comes_with_what_can_break_it() {
+        let guaranteed = "Guaranteed unless a disk is lost or the ring changes.";
+        for (cluster, caveat) in [
+            ("", "a fallback can still break this. It can also break if a disk is lost or the ring changes."),
+            ("quorum = 'strict'", guaranteed),
+            ("nodes = 3", guaranteed),
+            ("quorum = 'strict'\nr = 3\nw = 'any'", "Not guaranteed: at W = any, a hint can acknowledge"),
+            ("quorum = 'strict'\nversions = 'lww'\nsync = '1s'", "its timeout, a clock is wrong, or"),
+            ("versions = 'lww'\ntombstones = '2s'", "once its tombstone is collected. It can also"),
         ] {
             let text = shown(cluster);
-            assert!(
-                text.starts_with("The read is fresh") && text.contains("fallback") == warns,
-                "{cluster}: {text}"
-            );
+            assert!(text.starts_with("The read is fresh") && text.contains(caveat), "{cluster}: {text}");
         }
     }
 

@@ -1,40 +1,20 @@
-//! The conditions under which convergence and ring agreement are guaranteed: after the last fault, any two nodes must be
-//! expected to complete so many exchanges that at least one is practically certain.
-//!
-//! A run lasts at most an hour after its last step. If exchanges are rare, or few of them complete, two replicas may by chance
-//! never have compared all they hold within that hour. Then nothing is guaranteed. The expected number of completed exchanges
-//! follows from the interval, the number of peers and the share of messages that arrive.
+//! Whether the faults that last until the end of a run leave its nodes enough time to converge and to agree on the ring.
 
 use super::super::Evidence;
-use super::super::guarantees::Guarantee;
 use super::super::history::History;
 use super::super::settings::configs;
 use crate::act::{Act, Matcher};
 use crate::delay::Delay;
-use crate::setup::{Network, Ratio};
+use crate::guarantee::exchanges::{FINAL_HOUR, Links, retries_are_slow, suspicions_last};
+use crate::setup::{Network, Ratio, Setup};
 use crate::snapshot::Snapshot;
 use crate::trace::{Loss, What};
-use ringside_core::node::batch::LONGEST_WAIT;
 use ringside_core::{Config, Kind, NodeId, Note, Span, Time};
 use std::collections::BTreeMap;
-
-/// How long a run goes on after its last step, at most.
-const LASTS: Span = Span::from_secs(3_600);
-/// The least expected number of completed exchanges between two nodes. Then at least one completes with a probability
-/// above 1 - exp(-12).
-const ENOUGH: u64 = 12;
-/// Messages of an exchange that goes all the way down: the root, four levels of children, keys, and versions both ways.
-const MESSAGES: u64 = 8;
-/// Messages of a gossip round: what is known, what is new, and what is new the other way.
-const ROUND: u64 = 3;
-/// A million, since shares are in millionths.
-const ALL: u64 = 1_000_000;
 
 /// The faults that last until the end.
 struct LastingFaults {
     network: Network,
-    /// The delay between datacenters, if it differs from that within one.
-    between: Option<Delay>,
     links: BTreeMap<(NodeId, NodeId), (Option<Ratio>, Option<Delay>)>,
     slow: BTreeMap<NodeId, u32>,
     holds: Vec<Matcher>,
@@ -46,106 +26,58 @@ struct LastingFaults {
     changed: Time,
 }
 
-/// Guarantees convergence if exchanges continue for long enough, and enough of their messages arrive.
-pub(in crate::check) fn guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Guarantee {
-    let interval = configs.last().and_then(|config| config.anti_entropy);
-    let Some(interval) = interval else {
-        return Err(
-            "without anti-entropy, a replica never gets what writes, repairs and hints failed to deliver"
-                .to_owned(),
-        );
-    };
-    if !evidence.snapshot.members_become_known() {
-        return Err("without gossip, nodes with different membership views never agree".to_owned());
+/// Why two replicas may not compare their keys before the run ends, although anti-entropy is on.
+pub(in crate::check) fn hindered_anti_entropy(evidence: Evidence<'_>, config: &Config) -> Option<String> {
+    let (every, rest) = (config.anti_entropy?, LastingFaults::of(evidence));
+    if rest.holds_back(&[Kind::Merkle, Kind::Hint, Kind::HintAck, Kind::Gossip]) {
+        return Some("messages that synchronize replicas are held back and were never released".to_owned());
     }
-    let rest = LastingFaults::of(evidence);
-    if rest
-        .holds
-        .iter()
-        .any(|hold| holds_back(hold, &[Kind::Merkle, Kind::Hint, Kind::HintAck, Kind::Gossip]))
-    {
-        return Err("messages that synchronize replicas are held back and were never released".to_owned());
-    }
-    let Some(Exchanges { times, left, lost }) = rest.exchanges(interval, MESSAGES) else {
-        return Err("messages may be so slow that no exchange completes within an hour".to_owned());
-    };
-    let others = others(evidence);
-    if times / others < ENOUGH && times / peers(evidence).max(1) < ENOUGH {
-        let lost = if lost { ", and some of its messages lost" } else { "" };
-        return Err(format!(
-            "with an exchange every {interval}{lost}, two replicas may by chance not meet in the {left} after the last fault or membership change"
-        ));
-    }
-    Ok(format!("every {interval}, each node compares its replicas with those of a peer"))
+    let (left, ring) = (rest.time_left(), evidence.snapshot.plan.ring());
+    (!rest.links(evidence.setup).compare_replicas(left, every, ring, evidence.snapshot.config.n)).then(|| {
+        format!(
+            "with an exchange every {every} over these links, two replicas may by chance not meet in the {left} after the last \
+             fault or membership change"
+        )
+    })
 }
 
-/// Why a hint may outlast the run although its owner is in reach: retries are paced by the timeout.
+/// Why two members may not gossip before the run ends, although gossip is on.
+pub(in crate::check) fn hindered_gossip(evidence: Evidence<'_>, config: &Config) -> Option<String> {
+    let (every, rest) = (config.gossip?, LastingFaults::of(evidence));
+    if rest.holds_back(&[Kind::Gossip]) {
+        return Some("gossip is held back and was never released".to_owned());
+    }
+    let left = rest.time_left();
+    (!rest.links(evidence.setup).spread_gossip(left, every, evidence.snapshot.plan.ring())).then(|| {
+        format!(
+            "with gossip every {every} over these links, two nodes may by chance not meet in the {left} after the last fault or \
+             membership change"
+        )
+    })
+}
+
+/// Why a hint may outlast the run although its owner is in reach.
 pub(super) fn slow_retries(history: &History<'_>) -> Option<String> {
     let configs = configs(history.setup, history.trace, history.position);
     let timeout = configs.iter().map(|config| config.timeout).max()?;
-    (timeout.times(LONGEST_WAIT * ENOUGH) > LASTS).then(|| {
+    retries_are_slow(timeout).then(|| {
         format!("with a timeout of {timeout}, hints are retried too rarely to arrive within an hour of the last fault")
     })
 }
 
-/// Why a hint may never have been sent: its holder suspects the owner, and only gossip ends a suspicion.
+/// Why a hint may never have been sent: its holder suspects the owner.
 pub(super) fn lasting_suspicion(snapshot: &Snapshot, holder: NodeId, owner: NodeId) -> Option<String> {
-    let others = snapshot.plan.members().len().saturating_sub(1).max(1) as u64;
-    let every = snapshot.config.gossip.filter(|every| every.times(ENOUGH * others) > LASTS)?;
+    let every =
+        snapshot.config.gossip.filter(|every| suspicions_last(*every, snapshot.plan.members().len()))?;
     let detector = &snapshot.nodes.get(holder.index())?.mind.as_ref()?.detector;
     (!detector.believes_up(snapshot.at, owner))
         .then(|| format!("with gossip every {every}, the holder of the hint still suspects its owner"))
-}
-
-/// Guarantees ring agreement if gossip continues for long enough, and enough of it arrives.
-pub(in crate::check) fn ring_agreement_guarantee(evidence: Evidence<'_>, configs: &[Config]) -> Guarantee {
-    let interval = configs.last().and_then(|config| config.gossip);
-    let Some(interval) = interval else {
-        return Err("without gossip, no other node learns of a membership change".to_owned());
-    };
-    let rest = LastingFaults::of(evidence);
-    if rest.holds.iter().any(|hold| holds_back(hold, &[Kind::Gossip])) {
-        return Err("gossip is held back and was never released".to_owned());
-    }
-    match rest.exchanges(interval, ROUND) {
-        Some(met) if met.times / others(evidence) >= ENOUGH => {
-            Ok("gossip spreads every membership change to all reachable nodes".to_owned())
-        }
-        Some(Exchanges { left, .. }) => Err(format!(
-            "gossip is so infrequent that two nodes may by chance not meet in the {left} after the last fault or membership change"
-        )),
-        None => Err("gossip may be so slow that none arrives within an hour".to_owned()),
-    }
-}
-
-/// How many other members a node has, at least 1.
-fn others(evidence: Evidence<'_>) -> u64 {
-    evidence.snapshot.plan.ring().members().len().saturating_sub(1).max(1) as u64
-}
-
-/// The exchanges that a node can be expected to have with random peers until the hour is over.
-struct Exchanges {
-    /// How many exchanges the node completes, whether it or its peer began them.
-    times: u64,
-    /// The time that is left for them.
-    left: Span,
-    /// Whether some exchanges do not complete.
-    lost: bool,
-}
-
-/// The largest number of peers with which any node shares keys. A node draws one of them for each exchange.
-fn peers(evidence: Evidence<'_>) -> u64 {
-    let snapshot = evidence.snapshot;
-    let ring = snapshot.plan.ring();
-    let of = |node: &NodeId| ring.peers(*node, snapshot.config.n).len() as u64;
-    ring.members().iter().map(of).max().unwrap_or(0)
 }
 
 impl LastingFaults {
     fn of(evidence: Evidence<'_>) -> Self {
         let mut rest = Self {
             network: evidence.setup.network.clone(),
-            between: evidence.setup.between,
             links: BTreeMap::new(),
             slow: BTreeMap::new(),
             holds: Vec::new(),
@@ -198,59 +130,23 @@ impl LastingFaults {
         }
     }
 
-    /// The expected exchanges of a node if each node draws a peer every `interval`, and an exchange takes this many
-    /// messages. `None` if too many messages may come too late.
-    fn exchanges(&self, interval: Span, messages: u64) -> Option<Exchanges> {
-        let left = (self.last + LASTS).since(self.dropped.max(self.changed).max(self.last));
-        // Exchanges begin in the first seven eighths of the time. The last eighth is for the last one to complete.
-        let arrive = self.arrive(Span::from_micros(left.as_micros() / 8 / messages), messages)?;
-        let rounds = left.as_micros() / 8 * 7 / interval.as_micros().max(1);
-        Some(Exchanges { times: rounds.saturating_mul(2 * arrive) / ALL, left, lost: arrive < ALL })
+    /// What remains of the final hour after the last fault or membership change.
+    fn time_left(&self) -> Span {
+        (self.last + FINAL_HOUR).since(self.dropped.max(self.changed).max(self.last))
     }
 
-    /// How many of a million exchanges complete if each message of an exchange must arrive within `way`. `None` if too
-    /// many messages may come too late.
-    fn arrive(&self, way: Span, messages: u64) -> Option<u64> {
-        let slowest = self.slow.values().copied().max().unwrap_or(1);
-        let factor = u64::from(slowest).saturating_mul(u64::from(slowest)).max(1);
-        let way = Span::from_micros(way.as_micros() / factor);
-        let delays = self
-            .links
-            .values()
-            .filter_map(|link| link.1)
-            .chain([self.network.delay.other])
-            .chain(self.between);
-        let late = delays.map(|delay| late(delay, way)).try_fold(0, |most, late| Some(late?.max(most)))?;
-        let losses = self.links.values().filter_map(|link| link.0).chain([self.network.loss]);
-        let lost = losses.map(millionths).max().unwrap_or(0);
-        let arrives = (ALL - lost) * (ALL - late) / ALL;
-        Some((0..messages).fold(ALL, |all, _| all * arrives / ALL))
-    }
-}
-
-/// Whether this may hold back messages of these kinds.
-fn holds_back(matcher: &Matcher, kinds: &[Kind]) -> bool {
-    matcher.kind.is_none_or(|kind| kinds.contains(&kind))
-}
-
-fn millionths(loss: Ratio) -> u64 {
-    (u64::from(loss.numerator) * ALL / u64::from(loss.denominator).max(1)).min(ALL)
-}
-
-/// How many of a million messages take longer than `way`. `None` if too many may.
-fn late(delay: Delay, way: Span) -> Option<u64> {
-    let (way, micros) = (way.as_micros(), |span: Span| span.as_micros());
-    match delay {
-        Delay::Fixed(span) | Delay::Uniform { high: span, .. } => (micros(span) <= way).then_some(0),
-        // Two in a billion take longer than 20 times the mean.
-        Delay::Exponential { mean } => (micros(mean).saturating_mul(20) <= way).then_some(1),
-        // The share that takes longer than 100 times the minimum is 1 in 10 for an alpha of 1/2, 1 in 100 for 1, and so
-        // on.
-        Delay::Pareto { min, alpha_thousandths } => {
-            let rare = if alpha_thousandths >= 1_000 { ALL / 100 } else { ALL / 10 };
-            (alpha_thousandths >= 500 && micros(min).saturating_mul(100) <= way).then_some(rare)
+    fn links(&self, setup: &Setup) -> Links {
+        let mut links = Links::of(setup, &self.network);
+        for (loss, delay) in self.links.values() {
+            links.losses.extend(*loss);
+            links.delays.extend(*delay);
         }
-        Delay::Preset(_) => (way >= micros(Span::from_secs(10))).then_some(ALL / 1_000),
+        Links { slowest: self.slow.values().copied().max().unwrap_or(1), ..links }
+    }
+
+    /// Whether messages of these kinds may be held back.
+    fn holds_back(&self, kinds: &[Kind]) -> bool {
+        self.holds.iter().any(|hold| hold.kind.is_none_or(|kind| kinds.contains(&kind)))
     }
 }
 

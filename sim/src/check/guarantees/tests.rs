@@ -1,7 +1,7 @@
 use super::*;
 use crate::act::{Act, ConfigChange};
 use crate::check::story::Story;
-use ringside_core::{NodeId, Span};
+use ringside_core::{Counters, Quorum, ReadRepair, Span, Versions};
 
 fn owed(story: &Story) -> Vec<&'static str> {
     let checked = story.all().into_iter();

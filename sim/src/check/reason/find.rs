@@ -5,11 +5,14 @@ use super::super::copies::synced;
 use super::super::history::{History, Missed};
 use super::super::noted::noted;
 use super::super::settings::{configs, loses_disk};
-use super::super::{guarantees, timestamps};
+use super::super::timestamps;
 use super::{Reason, local};
 use crate::act::Act;
+use crate::guarantee::Threat;
 use crate::trace::{Op, OpEnd, OpOutcome, What};
-use ringside_core::{Change, Message, NodeId, Note, ReadRepair, RequestId, Siblings};
+use ringside_core::{
+    Change, Config, Counters, Message, NodeId, Note, ReadRepair, RequestId, Siblings, Versions,
+};
 
 /// A request that has ended, as its coordinator saw it.
 struct Part<'a> {
@@ -47,10 +50,19 @@ pub(in crate::check) fn apart(history: &History<'_>, one: &Op, other: &Op) -> Op
 
 /// The unsafe versioning rule in force by then, if there was one.
 pub(in crate::check) fn rule(history: &History<'_>, position: u64) -> Option<Reason> {
-    let stamps = history.latest_wins().then(|| timestamps::in_order(history, position).err()).flatten();
-    stamps
-        .or_else(|| guarantees::safe_rules(&configs(history.setup, history.trace, position)).err())
-        .map(Reason::Rule)
+    let configs = configs(history.setup, history.trace, position);
+    let ever = |test: fn(&Config) -> bool| configs.iter().any(test);
+    let threat = match history.setup.config.versions {
+        Versions::LastWriteWins if let Some(disorder) = timestamps::disorder(history, position) => {
+            return Some(Reason::Rule(disorder));
+        }
+        Versions::LastWriteWins => Threat::NoSiblings,
+        Versions::Plain => Threat::PlainVectors,
+        Versions::Dotted if ever(|config| config.clock_limit > 0) => Threat::PrunedVector,
+        Versions::Dotted if ever(|config| config.counters == Counters::PerKey) => Threat::PurgedCounter,
+        Versions::Dotted => return None,
+    };
+    Some(Reason::Rule(threat.reason().to_owned()))
 }
 
 /// Why a get missed a write that was acknowledged before the get began.

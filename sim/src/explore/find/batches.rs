@@ -21,10 +21,10 @@ const HITS: usize = 8;
 /// How many batches after the first hit are searched for the others.
 const PATIENCE: u64 = 16;
 
-struct Batch {
+pub(super) struct Batch {
     number: u64,
-    runs: u64,
-    hit: Option<Hit>,
+    pub(super) runs: u64,
+    pub(super) hit: Option<Hit>,
 }
 
 /// What the threads share.
@@ -95,7 +95,7 @@ impl Search {
     }
 
     /// Runs plans until the first hit.
-    fn batch(&self, lab: &Lab, goal: Goal<'_>, number: u64) -> Batch {
+    pub(super) fn batch(&self, lab: &Lab, goal: Goal<'_>, number: u64) -> Batch {
         let class = goal.faults.last().map_or("", |fault| fault.name());
         let mut draw = Draw { lab, goal, rng: Rng::named(self.seed, &format!("find {class} {number}")) };
         let (mut runs, mut work, mut depth) = (0, 0, 0);

@@ -75,7 +75,8 @@ fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
         request(CLIENTS[0], via, put()),
     ));
     plan.push(Move::new(Wait::Concurrent, request(CLIENTS[1], via, OperationKind::Get)));
-    let goal = Goal { property: Claim::FreshReads, faults: &[], writers: 1, delays_forwards: false };
+    let goal =
+        Goal { property: Claim::FreshReads, faults: &[], writers: 1, delays_forwards: false, most_wipes: 0 };
     let ops = lab.run(&goal, &plan, Detail::Requests, 0).trace.ops;
     [0, 1].map(|at| ops.get(at).is_some_and(succeeded))
 }

@@ -1,19 +1,22 @@
 //! Runs plans on the fast path: no checkpoints, no digest, and only the records that one checker needs.
 
-use super::plan::{KEY, Move, Waits};
+use super::cast::Cast;
+use super::plan::{Move, Waits};
 use super::{Fault, Goal};
 use crate::act::Act;
 use crate::check::{self, Claim, Evidence};
+use crate::guarantee::{Guarantee, Settings};
 use crate::scenario::{Scenario, ScenarioFile};
 use crate::setup::Setup;
 use crate::trace::{Op, OpKind, OpOutcome, Trace};
 use crate::world::{Detail, World};
-use ringside_core::{Key, NodeId, Siblings};
+use ringside_core::{NodeId, Siblings};
 
 /// A run is given up after this many events.
 const MOST_EVENTS: u64 = 20_000;
 
 /// A cluster at its start, from which any number of runs begin.
+#[derive(Debug)]
 pub(super) struct Lab {
     pub(super) setup: Setup,
     /// The setup with the options of its ring.
@@ -21,6 +24,7 @@ pub(super) struct Lab {
     /// The lengths of the waits on this cluster.
     pub(super) waits: Waits,
     pub(super) replicas: Vec<NodeId>,
+    cast: Cast,
     start: World,
 }
 
@@ -56,14 +60,22 @@ pub(super) fn succeeded(op: &Op) -> bool {
 }
 
 impl Lab {
-    pub(super) fn new(cluster: ScenarioFile) -> Self {
+    pub(super) fn new(cluster: ScenarioFile, cast: Cast) -> Self {
         let (start, setup) = (World::open(&cluster).0, cluster.setup().clone());
-        let replicas = start.snapshot().owners(&Key::new(KEY));
-        Self { waits: Waits::of(&setup), setup, cluster, replicas, start }
+        let replicas = start.snapshot().owners(&cast.key);
+        Self { waits: Waits::of(&setup), setup, cluster, replicas, cast, start }
+    }
+
+    pub(super) fn guarantee(&self, property: Claim) -> Guarantee {
+        Settings::new(&self.setup, self.start.plan().ring(), &self.setup.config).guarantee(property)
     }
 
     pub(super) fn scenario(&self, plan: &[Move]) -> Scenario {
-        Scenario { setup: self.setup.clone(), steps: self.waits.steps(plan), ..Scenario::default() }
+        Scenario {
+            setup: self.setup.clone(),
+            steps: self.waits.steps(plan, &self.cast),
+            ..Scenario::default()
+        }
     }
 
     /// Runs a plan until its verdict stands. `luck` above 0 gives the network other random delays.
@@ -94,7 +106,9 @@ impl Lab {
             && plan.iter().any(|step| matches!(step.act, Act::Slow { .. }));
         // A request may also fail if the search has slowed nothing down.
         let is_slowed = plan.iter().any(|step| matches!(step.act, Act::Slow { .. } | Act::Link(_)));
+        let wipes = plan.iter().filter(|step| matches!(step.act, Act::Wipe(_))).count();
         let counts = events < MOST_EVENTS
+            && wipes <= goal.most_wipes
             && (goal.loses_messages(&self.setup) || !is_slowed || trace.ops.iter().all(succeeded))
             && (goal.faults.contains(&Fault::Partition) || !cut_off);
         Trial { world, trace, events, counts, stale: stale.unwrap_or_default() }

@@ -11,15 +11,16 @@
 //! ```
 
 mod batches;
+mod cast;
 mod changes;
 mod cost;
 mod delays;
 mod difference;
 mod draw;
-mod faults;
 mod lab;
 mod plan;
 mod polish;
+mod refutation;
 mod remedy;
 mod rules;
 mod story;
@@ -27,7 +28,8 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-pub use faults::Fault;
+pub use crate::guarantee::Fault;
+pub use refutation::Refutation;
 pub use remedy::Remedy;
 pub use table::{Cell, Row};
 
@@ -36,6 +38,7 @@ use crate::scenario::{Scenario, ScenarioFile};
 use crate::setup::Setup;
 use crate::trace::Op;
 use crate::world::Detail;
+use cast::Cast;
 use lab::Lab;
 use plan::{Move, Waits};
 
@@ -54,6 +57,7 @@ pub struct Search {
     tries: u64,
     seed: u64,
     jobs: u32,
+    cast: Cast,
 }
 
 /// The result of a search for one property.
@@ -102,6 +106,8 @@ struct Goal<'a> {
     writers: usize,
     /// Whether it aims at forwarded writes that arrive after their timeout.
     delays_forwards: bool,
+    /// The most disks that a run may lose.
+    most_wipes: usize,
 }
 
 impl Goal<'_> {
@@ -159,6 +165,7 @@ impl Search {
             tries: Self::TRIES,
             seed: 0,
             jobs: 1,
+            cast: Cast::default(),
         })
     }
 
@@ -249,24 +256,7 @@ impl Search {
     fn best(&self, goal: Goal<'_>, progress: &mut dyn FnMut(u64)) -> Found {
         let (property, column) = (goal.property, goal.faults.len() - 1);
         let (runs, hits) = self.hits(goal, progress);
-        let cluster = self.origin.cluster(self.setup.clone());
-        let confirmed = |plan: Vec<Move>| {
-            let narrated = story::narrate(&cluster, &plan, Waits::of(&self.setup).steps(&plan), property);
-            let story::Narrated { scenario, ops, judgement, story, difference } =
-                narrated.filter(|narrated| narrated.judgement.verdict == Verdict::Broken)?;
-            let fault = self.faults[self.mildest(property, &plan, column)];
-            Some(Counterexample {
-                property,
-                fault,
-                scenario,
-                story,
-                why: judgement.why,
-                difference,
-                plan,
-                ops,
-                cluster: cluster.clone(),
-            })
-        };
+        let confirmed = |plan| self.confirmed(property, plan, column);
         // With the real periods, the last read may miss the damage that it showed with the short ones.
         let mut counterexample = None;
         for (answer, found) in hits.into_iter().filter_map(|hit| Some((hit.answer, confirmed(hit.plan)?))) {
@@ -276,6 +266,18 @@ impl Search {
             counterexample.get_or_insert(found);
         }
         Found { runs, counterexample }
+    }
+
+    /// The counterexample, if a hit of this column still violates the property in a full run with the real periods.
+    fn confirmed(&self, property: Claim, plan: Vec<Move>, column: usize) -> Option<Counterexample> {
+        let cluster = self.origin.cluster(self.setup.clone());
+        let steps = Waits::of(&self.setup).steps(&plan, &self.cast);
+        let story::Narrated { scenario, ops, judgement, story, difference } =
+            story::narrate(&cluster, &plan, steps, property)
+                .filter(|narrated| narrated.judgement.verdict == Verdict::Broken)?;
+        let fault = self.faults[self.mildest(property, &plan, column)];
+        let why = judgement.why;
+        Some(Counterexample { property, fault, scenario, story, why, difference, plan, ops, cluster })
     }
 
     /// The first column that allows a plan. Shrinking may have removed the fault that led to it.
@@ -290,10 +292,10 @@ impl Search {
     }
 
     fn lab(&self, setup: Setup) -> Lab {
-        Lab::new(self.origin.cluster(setup))
+        Lab::new(self.origin.cluster(setup), self.cast.clone())
     }
 
     const fn goal<'a>(&self, property: Claim, faults: &'a [Fault]) -> Goal<'a> {
-        Goal { property, faults, writers: self.writers, delays_forwards: true }
+        Goal { property, faults, writers: self.writers, delays_forwards: true, most_wipes: usize::MAX }
     }
 }

@@ -1,16 +1,16 @@
 //! A candidate run: requests and faults in order. Its waits are symbolic, and get their lengths from a configuration.
 
-use crate::act::{Act, Operation, OperationKind};
-use crate::delay::Delay;
+use super::cast::Cast;
+use crate::act::{Act, Operation};
+use crate::guarantee::fault::longest_wait;
 use crate::rng::Rng;
 use crate::scenario::{Step, When};
 use crate::setup::Setup;
 use crate::vocabulary::lasting;
-use ringside_core::{Detector, Span, Time, Tombstones, Value};
+use ringside_core::{Detector, Span, Time, Tombstones};
 
-/// The key that all requests are about.
+/// The key that all requests are about, unless a [`Cast`] has another.
 pub(super) const KEY: &str = "cart";
-const VALUES: [&str; 4] = ["milk", "eggs", "bread", "tea"];
 
 /// What passes before a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,10 +54,6 @@ pub(super) struct Waits {
     /// A delay that few messages exceed.
     pub(super) hop: Span,
     pub(super) timeout: Span,
-    /// Whether the network's own delays can make a put time out.
-    pub(super) puts_can_time_out: bool,
-    /// Whether they can keep a forwarded request in flight until its client has given up.
-    pub(super) forwards_can_be_late: bool,
     detection: Option<Span>,
     grace: Option<Span>,
     hint_window: Option<Span>,
@@ -66,9 +62,6 @@ pub(super) struct Waits {
 }
 
 impl Waits {
-    /// The most events of one wait in a cluster of up to five nodes.
-    const EVENTS: u64 = 80_000;
-
     pub(super) fn of(setup: &Setup) -> Self {
         let (config, delays) = (&setup.config, setup.network.delay);
         let mut rng = Rng::named(0, "hop");
@@ -84,30 +77,13 @@ impl Waits {
             Detector::Timeout(limit) => Some(limit + every.times(2)),
             Detector::Off => None,
         });
-        let (day, nodes) = (Span::from_secs(86_400), setup.names.len() as u64);
-        let rounds =
-            |every: Option<Span>| every.map_or(0, |every| day.as_micros() / every.as_micros().max(1));
-        let events_a_day = nodes
-            * (rounds(config.gossip) * (1 + 3 * u64::from(config.gossip_fanout))
-                + rounds(config.anti_entropy) * 3);
-        // Gossip messages grow with the cluster.
-        let longest = day.as_micros() * Self::EVENTS / events_a_day.saturating_mul(nodes.div_ceil(8)).max(1);
-        let between = setup.between.filter(|_| setup.centres.len() > 1);
-        let slowest =
-            |leg: Delay| between.into_iter().chain([leg]).map(longest_draw).max().unwrap_or_default();
-        let (forward, round_trip) = (slowest(delays.other), slowest(delays.write) + slowest(delays.ack));
-        // A client waits twice as long as a coordinator.
-        let patience = config.timeout.times(2);
         Self {
-            puts_can_time_out: round_trip > config.timeout || forward + round_trip > patience,
-            forwards_can_be_late: forward > patience,
             hop: rounded(high.max().unwrap_or_default().max(Span::from_micros(1))),
             timeout: config.timeout,
             detection,
             grace: if let Tombstones::Grace(grace) = config.tombstones { Some(grace) } else { None },
             hint_window: config.hinted_handoff.then_some(config.hint_window),
-            // Several waits must fit into the longest run of a scenario file.
-            longest: Span::from_micros(longest.min(day.as_micros() / 4)),
+            longest: longest_wait(setup, config),
         }
     }
 
@@ -162,7 +138,7 @@ impl Waits {
     }
 
     /// The plan as steps of a scenario. Requests get their names and values here, so that these have no gaps.
-    pub(super) fn steps(&self, plan: &[Move]) -> Vec<Step> {
+    pub(super) fn steps(&self, plan: &[Move], cast: &Cast) -> Vec<Step> {
         let (mut when, mut pending) = (When::At(Time::ZERO + Span::from_millis(1)), None);
         let (mut writes, mut gets) = (0, 0);
         let step = |next: &Move| {
@@ -171,9 +147,6 @@ impl Waits {
                 when = When::After { op, plus: Span::ZERO };
             }
             if let Act::Operation(request) = &mut act {
-                if let OperationKind::Put { value, .. } = &mut request.kind {
-                    *value = Value::new(VALUES[writes % VALUES.len()]);
-                }
                 // Two writes of one microsecond would tie under last-write-wins.
                 if request.kind.is_write() && writes > 0 {
                     wait = wait.max(Span::from_micros(100));
@@ -189,14 +162,9 @@ impl Waits {
             }
             Step { when: when.clone(), act, say: None }
         };
-        plan.iter().map(step).collect()
-    }
-}
-
-fn longest_draw(delay: Delay) -> Span {
-    match delay {
-        Delay::Fixed(longest) | Delay::Uniform { high: longest, .. } => longest,
-        Delay::Exponential { .. } | Delay::Pareto { .. } | Delay::Preset(_) => Delay::LONGEST,
+        let mut steps: Vec<Step> = plan.iter().map(step).collect();
+        cast.assign(&mut steps);
+        steps
     }
 }
 

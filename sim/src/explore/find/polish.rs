@@ -9,7 +9,7 @@ use crate::check::{self, Cause, Claim};
 use crate::delay::Delay;
 use crate::setup::Setup;
 use crate::trace::Op;
-use ringside_core::{Kind, Span};
+use ringside_core::{Kind, Siblings, Span, Versions};
 
 use crate::world::Detail;
 
@@ -192,11 +192,25 @@ fn shows(draw: &Draw<'_>, plan: &[Move], trial: &Trial) -> bool {
             reads && values > 1 || shows(Claim::FreshReads) || shows(Claim::MonotonicReads)
         }
         // A write that is made only after the read can cause a loss that the read does not show.
-        Claim::NoLostWrites => shows(Claim::FreshReads) && made_before_the_last(&trial.trace.ops),
+        Claim::NoLostWrites => {
+            let may_be_displaced = reads && draw.lab.setup.config.versions == Versions::LastWriteWins;
+            (shows(Claim::FreshReads) || may_be_displaced && lacks_the_last_acknowledged(&trial.trace.ops))
+                && made_before_the_last(&trial.trace.ops)
+        }
         Claim::NoResurrection => shows(Claim::FreshReads) && values > 0,
         Claim::CausalSiblings => reads,
         Claim::UniqueDots | Claim::HintConservation | Claim::RingAgreement | Claim::Convergence => true,
     }
+}
+
+/// Whether the last request returned another write than the last one to succeed before it. Under last-write-wins, that is no
+/// stale read if the two writes were concurrent.
+fn lacks_the_last_acknowledged(ops: &[Op]) -> bool {
+    let Some((get, earlier)) = ops.split_last() else { return false };
+    let acknowledged = earlier.iter().filter(|op| op.kind.is_write() && succeeded(op));
+    let ended = acknowledged.filter_map(|op| Some((op.end_by(get.start_at)?.position, op.request)));
+    let returned = get.end.iter().flat_map(|end| &end.returned).flat_map(Siblings::versions);
+    ended.max().is_some_and(|(_, last)| returned.into_iter().all(|version| version.request != last))
 }
 
 fn made_before_the_last(ops: &[Op]) -> bool {

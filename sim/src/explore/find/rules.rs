@@ -1,19 +1,14 @@
-//! Decides whether a property is guaranteed for every run that a search could generate.
-//!
-//! The checkers decide that for one run only. So they are given a run with requests in every datacenter and the worst allowed
-//! fault. Whatever they excuse case by case is either ruled out here for the whole fault class, or stated as an assumption.
+//! Decides whether a property is guaranteed for every run that a search could generate: whether its faults can bring about
+//! none of the property's risks. The others become assumptions.
 
-use super::draw::{CLIENTS, put, request};
 use super::lab::Lab;
-use super::plan::{Move, Wait};
+use super::plan::Wait;
 use super::{Fault, Goal};
-use crate::act::{Act, OperationKind};
-use crate::check::{self, Claim, Evidence};
+use crate::check::Claim;
+use crate::guarantee::{Guarantee, Risk, Threat};
 use crate::preset::Store;
-use crate::spelling::value::MAX_SPAN;
 use crate::vocabulary::lasting;
-use crate::world::Detail;
-use ringside_core::{Counters, Level, NodeId, Quorum, ReadRepair, Tombstones, Versions};
+use ringside_core::{ReadRepair, Tombstones};
 
 /// What the rules say about one goal.
 pub(super) struct Ruling {
@@ -25,181 +20,97 @@ pub(super) struct Ruling {
     pub(super) unsearchable: Option<String>,
 }
 
-/// A way in which a property can fail, and the period that has to pass for it.
-type Exception = (&'static str, Option<Wait>);
+pub(super) const NO_CHANGES: &str = "The search makes no membership changes.";
 
 pub(super) fn ruling(lab: &Lab, goal: &Goal<'_>) -> Ruling {
-    let denied =
-        |why: String, unsearchable| Ruling { guarantee: Err(why), assumptions: Vec::new(), unsearchable };
-    let because = match of_the_checker(lab, goal) {
-        Ok(because) => because,
-        Err(why) => {
-            return denied(why, (goal.property == Claim::RingAgreement).then(|| NO_CHANGES.to_owned()));
-        }
-    };
-    let out_of_reach = |(_, wait): &Exception| lab.waits.out_of_reach((*wait)?);
-    let exceptions = exceptions(lab, goal);
-    if let Some(exception) = exceptions.iter().find(|one| out_of_reach(one).is_none()).or(exceptions.first())
-    {
-        return denied(exception.0.to_owned(), out_of_reach(exception));
+    let guarantee = lab.guarantee(goal.property);
+    let possible = || guarantee.risks.iter().filter(|risk| can_cause(goal, risk));
+    let searchable = possible().find(|risk| out_of_reach(lab, goal, risk).is_none());
+    if let Some(risk) = searchable.or_else(|| possible().next()) {
+        let unsearchable = out_of_reach(lab, goal, risk);
+        return Ruling { guarantee: Err(risk.reason.to_owned()), assumptions: Vec::new(), unsearchable };
     }
-    let assumptions = assumptions(lab, goal);
+    let (basis, assumptions) = (guarantee.basis(), assumptions(lab, goal, &guarantee));
     let because = if assumptions.is_empty() {
-        because
+        basis.to_owned()
     } else {
-        format!("{because}. This assumes that {}", assumptions.join("; "))
+        format!("{basis}. This assumes that {}", assumptions.join("; "))
     };
     Ruling { guarantee: Ok(because), assumptions, unsearchable: None }
 }
 
 /// A period that matters to the property, and that is too long to search: a sentence.
 pub(super) fn blind_spot(lab: &Lab, goal: &Goal<'_>) -> Option<String> {
-    exceptions(lab, goal).into_iter().find_map(|(_, wait)| lab.waits.out_of_reach(wait?))
+    let guarantee = lab.guarantee(goal.property);
+    guarantee.risks.iter().filter(|risk| can_cause(goal, risk)).find_map(|risk| out_of_reach(lab, goal, risk))
 }
 
-pub(super) const NO_CHANGES: &str = "The search makes no membership changes.";
-
-fn of_the_checker(lab: &Lab, goal: &Goal<'_>) -> Result<String, String> {
-    let setup = &lab.setup;
-    let entries = setup.centres.iter().filter_map(|centre| centre.nodes.first().copied()).chain([NodeId(0)]);
-    let requests = entries
-        .flat_map(|via| [request(CLIENTS[0], via, put()), request(CLIENTS[1], via, OperationKind::Get)]);
-    let faults = [(Fault::Crash, Act::Crash(NodeId(0))), (Fault::Disk, Act::Wipe(NodeId(0)))].into_iter();
-    let faults = faults.filter(|(fault, _)| goal.faults.contains(fault)).map(|(_, act)| act);
-    let plan: Vec<Move> = requests.chain(faults).map(|act| Move::new(Wait::Answer, act)).collect();
-    let trial = lab.run(&Goal { property: Claim::FreshReads, ..*goal }, &plan, Detail::Data, 0);
-    // The collection of tombstones is among the exceptions.
-    let mut setup = setup.clone();
-    setup.config.tombstones = Tombstones::Keep;
-    lab.examine(&trial, |evidence| check::guarantee(goal.property, Evidence { setup: &setup, ..evidence }))
+fn can_cause(goal: &Goal<'_>, risk: &Risk) -> bool {
+    if matches!(risk.threat, Threat::ConcurrentWrites | Threat::UnseenPut) {
+        return goal.writers > 1;
+    }
+    risk.is_within(goal.faults)
 }
 
-const fn is_about_reads(property: Claim) -> bool {
-    matches!(
-        property,
-        Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable
-    )
+/// Why the search cannot bring a risk about, although its faults could: a sentence.
+fn out_of_reach(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
+    if goal.property == Claim::RingAgreement {
+        Some(NO_CHANGES.to_owned())
+    } else if risk.threat == Threat::CollectedTombstone {
+        lab.waits.out_of_reach(Wait::Grace)
+    } else if risk.threat == Threat::ExpiredHint {
+        lab.waits.out_of_reach(Wait::HintWindow)
+    } else {
+        None
+    }
 }
 
-const fn is_about_losses(property: Claim) -> bool {
-    matches!(property, Claim::NoLostWrites | Claim::NoResurrection)
+fn assumptions(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> Vec<String> {
+    let mut all: Vec<String> =
+        guarantee.risks.iter().filter_map(|risk| assumption(lab, goal, risk)).collect();
+    all.extend(idealisations(lab, goal, guarantee).map(str::to_owned));
+    all
 }
 
-fn rests_on_timestamps(lab: &Lab, property: Claim) -> bool {
-    lab.setup.config.versions == Versions::LastWriteWins
-        && (is_about_reads(property) || is_about_losses(property))
-}
-
-/// Whether some node is no replica of the key, and so forwards requests or stands in for one.
-fn has_spare_nodes(lab: &Lab) -> bool {
-    lab.setup.names.len() > lab.replicas.len()
-}
-
-/// The grace period, if a guarantee may assume that it has not ended: it is longer than any step of a scenario can wait.
-fn outlasting_grace(lab: &Lab, property: Claim) -> Option<String> {
-    let Tombstones::Grace(grace) = lab.setup.config.tombstones else { return None };
-    (grace > MAX_SPAN && (is_about_reads(property) || property == Claim::CausalSiblings))
-        .then(|| lasting(grace))
-}
-
-/// Whether a write can be acknowledged by hints alone, which then expire.
-fn loses_hints(lab: &Lab, goal: &Goal<'_>) -> bool {
+/// The assumption that a risk does not occur. `None` where the table itself says so: by a later column, or by its fixed members.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other risks need a worse fault, or another member")]
+fn assumption(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
     let config = &lab.setup.config;
-    let counts_hints =
-        config.writes() == Level::Any || config.quorum == Quorum::Sloppy && has_spare_nodes(lab);
-    let hints_expire = goal.loses_messages(&lab.setup) || lab.waits.span(Wait::HintWindow).is_some();
-    is_about_losses(goal.property) && counts_hints && hints_expire
+    let fixed = match risk.threat {
+        Threat::ConcurrentWrites | Threat::UnseenPut => {
+            "one client writes each key, and waits for each write"
+        }
+        Threat::TimedOutPut => "no request times out",
+        Threat::EqualTimestamps => "clocks are exact, and no two writes of a key share a microsecond",
+        Threat::LateWrite if risk.fault.is_some() => "no message takes longer than the timeout",
+        Threat::LastingFault => "messages are no longer slowed down or dropped in the final hour",
+        Threat::CollectedTombstone if let Tombstones::Grace(grace) = config.tombstones => {
+            return Some(format!(
+                "no tombstone has been collected, which happens {} after a delete",
+                lasting(grace)
+            ));
+        }
+        Threat::ExpiredHint if goal.loses_messages(&lab.setup) => {
+            return Some(format!("no outage outlasts the hint window of {}", lasting(config.hint_window)));
+        }
+        _ => return None,
+    };
+    Some(fixed.to_owned())
 }
 
-/// The hint window, if `no-resurrection` may assume that it does not end. For `no-lost-writes` that would beg the question.
-fn outlasting_hint_window(lab: &Lab, goal: &Goal<'_>) -> Option<String> {
-    let is_long = lab.waits.out_of_reach(Wait::HintWindow).is_some();
-    (goal.property == Claim::NoResurrection && is_long && loses_hints(lab, goal))
-        .then(|| lasting(lab.setup.config.hint_window))
-}
-
-fn exceptions(lab: &Lab, goal: &Goal<'_>) -> Vec<Exception> {
-    let (setup, config, property) = (&lab.setup, &lab.setup.config, goal.property);
-    let allows = |fault| goal.faults.contains(&fault);
-    let (stamped, losses) = (rests_on_timestamps(lab, property), is_about_losses(property));
-    let register = property == Claim::Linearizable && !stamped;
-    let collects = config.tombstones != Tombstones::Keep;
-    let resurrects = collects
-        && (is_about_reads(property) || matches!(property, Claim::CausalSiblings | Claim::NoResurrection))
-        && outlasting_grace(lab, property).is_none();
-    let late = has_spare_nodes(lab) && (allows(Fault::Partition) || lab.waits.forwards_can_be_late);
-    let at_once = [
-        (register && goal.writers > 1, "several clients write the key"),
-        (register && goal.loses_messages(setup), "a put can time out, and the next one then becomes its sibling"),
-        (
-            register && lab.waits.puts_can_time_out,
-            "the network's own delays can exceed the timeout, and the put after one that timed out becomes its sibling",
-        ),
-        (
-            stamped && property == Claim::NoLostWrites && goal.writers > 1,
-            "the last write wins, even over a concurrent one",
-        ),
-        (
-            stamped && late,
-            "a forwarded write that arrives after its timeout gets a later timestamp than newer writes",
-        ),
-        (stamped && allows(Fault::Clock), "a wrong clock can give an older write the later timestamp"),
-        (losses && allows(Fault::Crash) && setup.sync.is_some(), "a crash loses what is not synced yet"),
-        (losses && allows(Fault::Disk), "every disk with a copy can be lost"),
-        (
-            property == Claim::Convergence && collects && config.counters == Counters::PerKey,
-            "a per-key counter restarts once the key is purged",
-        ),
-    ];
-    let later = [
-        (resurrects, "deleted data can come back once its tombstone is collected", Wait::Grace),
-        (
-            loses_hints(lab, goal) && outlasting_hint_window(lab, goal).is_none(),
-            "hints count towards W, and they expire",
-            Wait::HintWindow,
-        ),
-    ];
-    let at_once = at_once.into_iter().filter_map(|(applies, why)| applies.then_some((why, None)));
-    at_once
-        .chain(later.into_iter().filter_map(|(applies, why, wait)| applies.then_some((why, Some(wait)))))
-        .collect()
-}
-
-fn assumptions(lab: &Lab, goal: &Goal<'_>) -> Vec<String> {
-    let (config, property) = (&lab.setup.config, goal.property);
-    let stamped = rests_on_timestamps(lab, property);
-    let register = property == Claim::Linearizable && !stamped;
-    let repairs = matches!(property, Claim::MonotonicReads | Claim::Linearizable)
+/// Settings on which a guarantee rests, and which a real store may not have.
+fn idealisations(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> impl Iterator<Item = &'static str> {
+    let (config, is_cassandra) = (&lab.setup.config, Store::of(&lab.setup) == Some(Store::Cassandra));
+    let needs_disks = guarantee.risks.iter().any(|risk| matches!(risk.threat, Threat::LostDisks(_)));
+    let synced = if is_cassandra {
+        "every write is synced before it is acknowledged, unlike with a periodic commit log"
+    } else {
+        "every write is synced before it is acknowledged"
+    };
+    let synced = (needs_disks && goal.faults.contains(&Fault::Crash)).then_some(synced);
+    let needs_repair = matches!(goal.property, Claim::MonotonicReads | Claim::Linearizable)
         && config.read_repair == ReadRepair::Blocking;
-    let is_cassandra = Store::of(&lab.setup) == Some(Store::Cassandra);
-    let crashes =
-        (is_about_reads(property) || is_about_losses(property)) && goal.faults.contains(&Fault::Crash);
-    let all = [
-        (
-            register || stamped && property == Claim::NoLostWrites,
-            "one client writes each key, and waits for each write",
-        ),
-        (register, "no request times out"),
-        (stamped, "clocks are exact, and no two writes of a key share a microsecond"),
-        (stamped && has_spare_nodes(lab), "no message takes longer than the timeout"),
-        (crashes && !is_cassandra, "every write is synced before it is acknowledged"),
-        (
-            crashes && is_cassandra,
-            "every write is synced before it is acknowledged, unlike with a periodic commit log",
-        ),
-        (
-            repairs && is_cassandra && !super::changes::reads_a_quorum(config),
-            "read repair also blocks a read of less than a quorum, unlike Cassandra's",
-        ),
-        (
-            matches!(property, Claim::Convergence | Claim::RingAgreement),
-            "messages are no longer slowed down or dropped in the final hour",
-        ),
-    ];
-    let grace = outlasting_grace(lab, property)
-        .map(|grace| format!("no tombstone has been collected, which happens {grace} after a delete"));
-    let window = outlasting_hint_window(lab, goal)
-        .map(|window| format!("no outage outlasts the hint window of {window}"));
-    let fixed = all.into_iter().filter(|(applies, _)| *applies).map(|(_, what)| what.to_owned());
-    fixed.chain(grace).chain(window).collect()
+    let repaired = (needs_repair && is_cassandra && !super::changes::reads_a_quorum(config))
+        .then_some("read repair also blocks a read of less than a quorum, unlike Cassandra's");
+    synced.into_iter().chain(repaired)
 }

@@ -1,6 +1,6 @@
 //! Replays a violating plan with a full trace, and narrates it.
 
-use super::plan::{KEY, Move, Wait, Waits};
+use super::plan::{Move, Wait, Waits};
 use crate::act::{Act, Matcher};
 use crate::check::{Claim, Judgement, words};
 use crate::recording::Recording;
@@ -116,10 +116,11 @@ const fn opening(wait: Wait, overlaps: bool) -> &'static str {
 }
 
 fn request(setup: &Setup, op: &Op) -> String {
+    let key = op.key.as_str();
     let does = match &op.kind {
-        OpKind::Get => format!("reads {KEY}"),
-        OpKind::Put(value) => format!("writes {KEY} = {}", value.as_str()),
-        OpKind::Delete => format!("deletes {KEY}"),
+        OpKind::Get => format!("reads {key}"),
+        OpKind::Put(value) => format!("writes {key} = {}", value.as_str()),
+        OpKind::Delete => format!("deletes {key}"),
     };
     let datacenter = setup.centre(op.via).map(|name| format!(" in {name}")).unwrap_or_default();
     format!("{} {does} through {}{datacenter}", capital(&op.client), setup.name(op.via))

@@ -12,10 +12,10 @@ use crate::hooks::{Page, use_page};
 use crate::paint::after_layout;
 use crate::search::{Progress, Running};
 use crate::state::UiAction;
-use ringside_core::{Level, Quorum};
 use ringside_report::find::{Row, Status};
 use ringside_scene::text;
 use ringside_sim::explore::find::{Fault, Search};
+use ringside_sim::guarantee::{Settings, Threat};
 use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
 use ringside_sim::share::link::FileLink;
 use ringside_sim::vocabulary::level_name;
@@ -97,17 +97,16 @@ fn summary(Setup { names, config, .. }: &Setup) -> String {
 }
 
 /// Whether fresh reads fail because the quorum is sloppy, although R + W > N.
-fn fallbacks_break_overlap(Setup { names, config, centres, .. }: &Setup, rows: &[Row]) -> bool {
-    let levels = [config.reads(), config.writes()];
-    let local =
-        centres.len() > 1 && levels.iter().any(|level| matches!(level, Level::LocalOne | Level::LocalQuorum));
-    let overlap = !local && levels.iter().map(|level| level.of(config.n)).sum::<u32>() > config.n;
+fn fallbacks_break_overlap(setup: &Setup, rows: &[Row]) -> bool {
     let fresh_reads = rows.iter().find(|row| row.property == Claim::FreshReads);
     // Worse faults lose or reorder writes, which violates the property under strict quorums too.
     let violated = fresh_reads
         .and_then(table::first_violated)
         .is_some_and(|column| Fault::ALL[column] <= Fault::Partition);
-    config.quorum == Quorum::Sloppy && names.len() > config.n as usize && overlap && violated
+    violated && {
+        let guarantee = Settings::new(setup, &setup.ring(), &setup.config).guarantee(Claim::FreshReads);
+        guarantee.obstacles().map(|risk| risk.threat).eq([Threat::Fallback])
+    }
 }
 
 /// A counterexample to put on the stage.

@@ -4,6 +4,7 @@ use crate::components::stage::why::{Of, Why};
 use crate::hooks::use_page;
 use ringside_player::Session;
 use ringside_scene::text;
+use ringside_sim::guarantee::Guarantee;
 use ringside_sim::{Claim, Judgement, Verdict};
 use yew::prelude::*;
 
@@ -12,7 +13,11 @@ pub(crate) fn Properties() -> Html {
     let page = use_page();
     let session = page.session();
     let (judged, over) = session.judgements();
-    let property = |claim| property(claim, judged.iter().find(|judgement| judgement.claim == claim), over);
+    let snapshot = session.snapshot();
+    let settings = session.recording().settings(&snapshot);
+    let property = |claim| {
+        property(&settings.guarantee(claim), judged.iter().find(|judgement| judgement.claim == claim), over)
+    };
     html! {
         <div class="properties" aria-busy={(!session.is_judged()).then_some("true")}>
             <h2>{ "Properties so far" }</h2>
@@ -27,7 +32,8 @@ pub(crate) fn Properties() -> Html {
     }
 }
 
-fn property(claim: Claim, judgement: Option<&Judgement>, over: bool) -> Html {
+fn property(guarantee: &Guarantee, judgement: Option<&Judgement>, over: bool) -> Html {
+    let claim = guarantee.property();
     let words = text::property(claim);
     let (verdict, alarm) = match judgement.map(|judgement| judgement.verdict) {
         Some(Verdict::Broken) => ("violated", true),
@@ -35,7 +41,6 @@ fn property(claim: Claim, judgement: Option<&Judgement>, over: bool) -> Html {
         Some(Verdict::Holds | Verdict::NotApplicable) | None => ("not violated so far", false),
     };
     let why = judgement.map_or("Not checked yet.", |judgement| &judgement.why);
-    let owed = judgement.map(|judgement| if judgement.owed { "guaranteed" } else { "not guaranteed" });
     html! {
         <li key={claim.name()}>
             <details>
@@ -45,9 +50,8 @@ fn property(claim: Claim, judgement: Option<&Judgement>, over: bool) -> Html {
                 </summary>
                 <p>{ why }</p>
                 if alarm { <Why of={Of::Property(claim)}/> }
-                if let Some(owed) = owed {
-                    <p class="quiet">{ format!("This configuration: {owed}.") }</p>
-                }
+                // The explanation of a violation says this already.
+                if !alarm { <p class="quiet">{ format!("With these settings, it is {guarantee}.") }</p> }
             </details>
         </li>
     }

@@ -97,7 +97,7 @@ fn requirement(page: &Page, index: usize, requirement: &Requirement, still: bool
             <b>{ markdown(&requirement.text) }<span class="off-screen">{ ": " }{ word }{ ". " }</span></b>
             <span class="quiet">
                 { &requirement.why }{ " " }
-                if requirement.failure.is_some() {
+                if requirement.can_be_watched {
                     <button type="button" class="link" aria-description={plain(&requirement.text)} onclick={watch}>{ "Watch" }</button>
                 }
             </span>

@@ -8,10 +8,11 @@ use crate::components::widgets::controls::Slider;
 use crate::hooks::{Page, use_media, use_page};
 use crate::state::{Mode, UiAction};
 
-use ringside_core::{Config, Versions};
+use ringside_core::Config;
 use ringside_player::Quorum;
-use ringside_scene::StageView;
 use ringside_scene::survival::survive;
+use ringside_scene::{StageView, explain};
+use ringside_sim::guarantee::Settings;
 use ringside_sim::{ConfigChange, NodeState};
 use yew::prelude::*;
 
@@ -25,14 +26,17 @@ pub(crate) fn QuorumControls() -> Html {
     let (config, shown) = (&session.tuned_config(), session.shown_config());
     // The R and W sliders only count answers, from any datacenter, so levels need lists instead.
     let levels = levels::are_in_use(&page);
+    let settings = Settings::at(setup, &snapshot, &shown);
     let meaning = if levels && !setup.centres.is_empty() {
         let is_degraded = snapshot.nodes.iter().any(|node| node.state == NodeState::Down);
         let condition = if is_degraded { "If no node were down: " } else { "" };
-        help::explained(&[condition, &survive(setup, snapshot.plan.ring(), config).join(" ")].concat())
+        let survives = survive(setup, snapshot.plan.ring(), config).join(" ");
+        help::explained(&format!("{} {condition}{survives}", explain::freshness(&settings)))
     } else if let Some(why) = session.awaited_replicas() {
         html! { <><b>{ "N is rising." }</b>{ " " }{ why }</> }
     } else {
-        overlap_summary(&shown)
+        let rule = explain::sum_rule(&settings).unwrap_or_else(|| "W is any".to_owned());
+        html! { <><b>{ rule }{ "." }</b>{ " " }{ explain::freshness(&settings) }</> }
     };
     html! {
         <>
@@ -96,20 +100,4 @@ pub(super) fn answers(page: &Page) -> bool {
         page.dispatch(UiAction::View(Some(StageView::QUORUM)));
     }
     turns || page.ui.view == Some(StageView::QUORUM)
-}
-
-fn overlap_summary(config: &Config) -> Html {
-    let (rule, consequence) = match Quorum::overlap(config) {
-        None => ("W is any.", "A hint can acknowledge a write that no read sees yet."),
-        Some(false) => ("R + W ≤ N.", "A read can miss the latest write, even without faults."),
-        Some(true) if config.n == 1 => ("R + W > N.", "Each key has one copy, so no node may fail."),
-        Some(true) if config.versions != Versions::Dotted => {
-            ("R + W > N.", "Quorums overlap, but these version rules can lose writes.")
-        }
-        Some(true) if config.quorum == ringside_core::Quorum::Strict => {
-            ("R + W > N.", "Reads see writes made at this W, unless a disk loses them.")
-        }
-        Some(true) => ("R + W > N.", "Reads see the latest write unless nodes fail or lag."),
-    };
-    html! { <><b>{ rule }</b>{ " " }{ consequence }</> }
 }

@@ -33,7 +33,7 @@ pub(crate) fn TradeOffs() -> Html {
     let (snapshot, config) = (page.session().snapshot(), page.session().shown_config());
     let members = snapshot.plan.members().len() as u32;
     let in_use = page.session().replicas_in_use();
-    let explained = help::explained(&explain::raised(&config, in_use, members).join(" "));
+    let explained = help::explained(&explain::failures(&config, in_use, members).join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
             <QuorumTable handle={page.handle.clone()} {config} {members} delays={snapshot.network.delay}/>

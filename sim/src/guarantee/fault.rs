@@ -1,7 +1,10 @@
-//! The classes of faults that a search may inject.
+//! The classes of faults that a search may inject, and how long it can let them last.
 
 use crate::act::{Act, LinkChange};
-use ringside_core::Span;
+use crate::setup::Setup;
+use ringside_core::{Config, Span};
+
+pub(crate) const DAY: Span = Span::from_secs(86_400);
 
 /// A class of faults. The order is from mild to severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,7 +54,7 @@ impl Fault {
 
     /// The class of a step that the search has drawn. Requests and recoveries have none.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the search draws no other faults")]
-    pub(super) fn of(act: &Act, timeout: Span) -> Option<Self> {
+    pub(crate) fn of(act: &Act, timeout: Span) -> Option<Self> {
         match act {
             Act::Link(LinkChange { delay: Some(delay), .. }) if delay.median() > timeout => {
                 Some(Self::Partition)
@@ -67,7 +70,22 @@ impl Fault {
     }
 
     /// Whether it can keep a message from ever arriving.
-    pub(super) const fn loses_messages(self) -> bool {
+    pub(crate) const fn loses_messages(self) -> bool {
         !matches!(self, Self::Timing | Self::Clock)
     }
+}
+
+/// The longest wait whose background traffic can be simulated and played.
+pub(crate) fn longest_wait(setup: &Setup, config: &Config) -> Span {
+    /// The most events of one wait in a cluster of up to five nodes.
+    const EVENTS: u64 = 80_000;
+    let nodes = setup.founding().count() as u64;
+    let rounds = |every: Option<Span>| every.map_or(0, |every| DAY.as_micros() / every.as_micros().max(1));
+    let per_node =
+        rounds(config.gossip) * (1 + 3 * u64::from(config.gossip_fanout)) + rounds(config.anti_entropy) * 3;
+    let events_a_day = per_node.saturating_mul(nodes);
+    // Gossip messages grow with the cluster.
+    let longest = DAY.as_micros() * EVENTS / events_a_day.saturating_mul(nodes.div_ceil(8)).max(1);
+    // Several waits must fit into the longest run of a scenario file.
+    Span::from_micros(longest.min(DAY.as_micros() / 4))
 }

@@ -1,0 +1,113 @@
+//! Finds and plays another story, in which the reader's settings violate a requirement that they do not guarantee.
+
+use super::Trying;
+use crate::Session;
+use ringside_scene::text;
+use ringside_sim::explore::find::{Found, Refutation};
+use ringside_sim::{Recording, ScenarioFile};
+use std::collections::BTreeMap;
+
+/// The searches under the reader's present settings.
+#[derive(Debug, Default)]
+pub(super) struct Counterexamples {
+    running: Option<Box<Search>>,
+    /// By the index of their requirement.
+    found: BTreeMap<usize, ScenarioFile>,
+}
+
+#[derive(Debug)]
+struct Search {
+    refutation: Refutation,
+    requirement: usize,
+    /// Whether the counterexample is to open at its violation, instead of playing up to it.
+    still: bool,
+    /// The run that was on the stage. If the reader has gone on to another one, nothing plays.
+    generation: u64,
+}
+
+impl Session {
+    /// Whether [`Session::watch`] has begun a search that is not over.
+    pub fn is_searching(&self) -> bool {
+        self.challenge.as_ref().is_some_and(|trying| trying.counterexamples.running.is_some())
+    }
+
+    /// Does a short part of that search. At its end, it plays the counterexample or says that there is none. Returns whether
+    /// there is more to do.
+    pub fn search_on(&mut self) -> bool {
+        let Some(Trying { counterexamples, .. }) = &mut self.challenge else { return false };
+        let Some(mut search) = counterexamples.running.take() else { return false };
+        if search.generation != self.run.generation() {
+            return false;
+        }
+        let Some(Found { runs, counterexample, .. }) = search.refutation.advance() else {
+            counterexamples.running = Some(search);
+            return true;
+        };
+        if let Some(found) = counterexample {
+            let words = self.run.file().look().words.clone();
+            counterexamples.found.insert(search.requirement, found.file().with_words(words));
+            self.watch_counterexample(search.requirement, search.still);
+        } else if runs == 0 {
+            self.give_up(
+                search.requirement,
+                "The search does not try that fault, so it has no counterexample.",
+            );
+        } else {
+            let runs = text::grouped(runs as usize);
+            self.give_up(
+                search.requirement,
+                &format!("No counterexample was found in {runs} runs. That is not a proof."),
+            );
+        }
+        false
+    }
+
+    pub(super) fn watch_counterexample(&mut self, requirement: usize, still: bool) {
+        self.stop_searching();
+        let generation = self.generation();
+        let Some(Trying { attempt, counterexamples, .. }) = &mut self.challenge else { return };
+        if let Some(file) = counterexamples.found.get(&requirement).cloned() {
+            return self.play_counterexample(file, still);
+        }
+        let Some(guarantee) = &attempt.guarantees[requirement] else { return };
+        match Refutation::new(&attempt.run, guarantee) {
+            Ok(refutation) => {
+                counterexamples.running =
+                    Some(Box::new(Search { refutation, requirement, still, generation }));
+                self.say("Searching for a counterexample …");
+            }
+            Err(why) => self.give_up(requirement, &format!("There is no counterexample to watch: {why}.")),
+        }
+    }
+
+    pub(super) fn stop_searching(&mut self) {
+        self.challenge.iter_mut().for_each(|trying| trying.counterexamples.running = None);
+    }
+
+    pub(super) fn stages_counterexample(&self) -> bool {
+        let staged = self.recording();
+        let mut found = self.challenge.iter().flat_map(|trying| trying.counterexamples.found.values());
+        staged.acts().is_empty() && found.any(|file| file == staged.file())
+    }
+
+    fn play_counterexample(&mut self, file: ScenarioFile, still: bool) {
+        self.end_comparison();
+        let (name, run) = ("counterexample".to_owned(), Recording::open(file, Vec::new()));
+        if self.stages_attempt() || self.stages_counterexample() || self.run.is_scripted() {
+            self.run.replace(name, run);
+        } else {
+            self.run.restart(name, run);
+        }
+        self.play_steps(still);
+    }
+
+    /// Says beside a requirement why it has nothing to watch.
+    fn give_up(&mut self, requirement: usize, sentences: &str) {
+        if let Some(trying) = &mut self.challenge {
+            let requirement = &mut trying.requirements[requirement];
+            requirement.why = format!("{} {sentences}", requirement.why);
+            requirement.can_be_watched = false;
+        }
+        self.say(sentences);
+    }
+}

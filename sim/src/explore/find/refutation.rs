@@ -1,0 +1,120 @@
+//! Searches for a run that shows why another run's guarantee is missing or void. It works in short steps, so that a page stays
+//! responsive.
+
+use super::cast::Cast;
+use super::lab::Lab;
+use super::plan::Waits;
+use super::polish::Hit;
+use super::{Counterexample, Fault, Found, Goal, Search};
+use crate::check::Claim;
+use crate::guarantee::{Guarantee, Threat};
+use crate::recording::Recording;
+
+/// The batches that are searched for each class of faults.
+const BATCHES: u64 = 20;
+/// The batches after the first hit in which a better story may turn up.
+const PATIENCE: u64 = 3;
+
+/// A search in progress. Its counterexample has no exception that the original run lacks, since that would break the property
+/// under good settings too.
+#[derive(Debug)]
+pub struct Refutation {
+    search: Search,
+    lab: Lab,
+    guarantee: Guarantee,
+    /// The class that is being searched, as an index into those of the search.
+    column: usize,
+    batch: u64,
+    /// The batch before which this class ends.
+    end: u64,
+    runs: u64,
+    best: Option<(Hit, Counterexample)>,
+}
+
+impl Refutation {
+    /// `guarantee` is [that of the run](Recording::guarantee).
+    ///
+    /// # Errors
+    /// The cluster is too large or too busy to search.
+    pub fn new(run: &Recording, guarantee: &Guarantee) -> Result<Self, String> {
+        let occurred = || guarantee.exceptions().filter(|exception| exception.has_occurred);
+        let mut faults = vec![Fault::Timing, Fault::Loss, Fault::Partition];
+        faults.extend(occurred().filter_map(|exception| exception.fault));
+        let needs_two_writers = guarantee.property() == Claim::NoLostWrites && !guarantee.is_given()
+            || occurred().any(|exception| exception.threat == Threat::UnseenPut);
+        let search =
+            Search::of(run.file())?.with_faults(&faults).with_writers(1 + u32::from(needs_two_writers));
+        let search = Search { cast: Cast::of(run.trace()), ..search };
+        let lab = search.lab(Waits::of(&search.setup).abridge(&search.setup));
+        let mut refutation = Self {
+            search,
+            lab,
+            guarantee: guarantee.clone(),
+            column: 0,
+            batch: 0,
+            end: BATCHES,
+            runs: 0,
+            best: None,
+        };
+        refutation.skip_guaranteed_classes();
+        Ok(refutation)
+    }
+
+    /// Searches a few dozen runs, or returns the result.
+    pub fn advance(&mut self) -> Option<Found> {
+        if self.batch == self.end && self.best.is_none() {
+            (self.column, self.batch) = (self.column + 1, 0);
+            self.skip_guaranteed_classes();
+        }
+        if self.batch == self.end || self.column >= self.search.faults.len() {
+            let counterexample = self.best.as_ref().map(|(_, found)| found.clone());
+            return Some(Found { runs: self.runs, counterexample });
+        }
+        let batch = self.search.batch(&self.lab, self.goal(), self.batch);
+        self.runs += batch.runs;
+        self.batch += 1;
+        if let Some(hit) = batch.hit {
+            self.consider(hit);
+        }
+        None
+    }
+
+    fn goal(&self) -> Goal<'_> {
+        let goal = self.search.goal(self.guarantee.property(), &self.search.faults[..=self.column]);
+        let disks = self.guarantee.exceptions().find_map(|exception| {
+            if let Threat::LostDisks(disks) = exception.threat { Some(disks as usize) } else { None }
+        });
+        Goal { most_wipes: disks.unwrap_or(usize::MAX), ..goal }
+    }
+
+    /// Moves on to the first class that can bring about an obstacle, or an exception of the original run.
+    fn skip_guaranteed_classes(&mut self) {
+        let (faults, guarantee) = (&self.search.faults, &self.guarantee);
+        let can_violate = |column: &usize| {
+            let mut occurred = guarantee.exceptions().filter(|exception| exception.has_occurred);
+            !guarantee.is_given()
+                || occurred.any(|it| it.threat == Threat::UnseenPut || it.is_within(&faults[..=*column]))
+        };
+        self.column = (self.column..faults.len()).find(can_violate).unwrap_or(faults.len());
+    }
+
+    fn consider(&mut self, hit: Hit) {
+        let timeout = self.search.setup.config.timeout;
+        if self.best.as_ref().is_some_and(|(best, _)| best.rank(timeout) <= hit.rank(timeout)) {
+            return;
+        }
+        let found = self.search.confirmed(self.guarantee.property(), hit.plan.clone(), self.column);
+        if let Some(found) = found.filter(|found| self.has_no_further_exception(found)) {
+            self.end = self.end.min(self.batch + PATIENCE);
+            self.best = Some((hit, found));
+        }
+    }
+
+    fn has_no_further_exception(&self, found: &Counterexample) -> bool {
+        let mut run = Recording::open(found.file(), Vec::new());
+        run.run_to_end();
+        let is_known = |threat| self.guarantee.exceptions().any(|it| it.threat == threat && it.has_occurred);
+        let guarantee = run.guarantee(found.property, &run.snapshot(run.len()));
+        guarantee.exceptions().all(|exception| !exception.has_occurred || is_known(exception.threat))
+    }
+}

@@ -1,0 +1,140 @@
+use crate::{Claim, Recording, ScenarioFile};
+
+const STRICT: &str = "quorum = 'strict'";
+const TWO_DATACENTERS: &str =
+    "datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }\nn = { east = 3, west = 3 }";
+const READS_HOLD: &str = "guaranteed unless a disk is lost or the ring changes";
+
+/// The guarantee at the end of a put and these steps. The key's replicas are the first of A to E.
+fn after(property: Claim, cluster: &[&str], steps: &str) -> String {
+    let ring = "ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys.k = 99 }";
+    let has_nodes = cluster.iter().any(|line| line.starts_with("nodes") || line.starts_with("datacenters"));
+    let text = format!(
+        "ringside = 1\n{}\nstep = [{{ put = {{ key = 'k', value = 'v', via = 'A' }} }}, {steps}]\n[cluster]\n{}",
+        if has_nodes { "" } else { ring },
+        cluster.join("\n")
+    );
+    let mut run = Recording::open(ScenarioFile::parse(&text).unwrap(), Vec::new());
+    run.run_to_end();
+    run.guarantee(property, &run.snapshot(run.len())).to_string()
+}
+
+fn of(property: Claim, cluster: &[&str]) -> String {
+    after(property, cluster, "")
+}
+
+#[test]
+fn a_sloppy_quorum_is_blamed_only_where_a_node_can_stand_in() {
+    let blamed = "not guaranteed: sloppy quorums need not have a replica in common";
+    assert_eq!(of(Claim::FreshReads, &["nodes = 4"]), blamed);
+    assert_eq!(of(Claim::FreshReads, &["nodes = 3"]), READS_HOLD);
+    assert_eq!(
+        after(Claim::FreshReads, &["nodes = 3"], "{ join = 'D' }, { plus = '20s', leave = 'D' }"),
+        blamed
+    );
+    // A node in a datacenter without replicas stores hints, but does not count.
+    let idle = "datacenters = { east = ['A', 'B', 'C'], west = ['D'] }\nn = { east = 3, west = 0 }";
+    assert_eq!(of(Claim::FreshReads, &[idle]), READS_HOLD);
+    assert!(!of(Claim::NoLostWrites, &["nodes = 3"]).contains("hint"));
+}
+
+#[test]
+fn levels_must_overlap_from_every_datacenter_and_for_every_request() {
+    let disjoint = "not guaranteed: the read and write levels need not overlap";
+    assert_eq!(
+        of(Claim::FreshReads, &[TWO_DATACENTERS, "r = 'local-quorum'", "w = 'local-quorum'"]),
+        disjoint
+    );
+    assert_eq!(
+        of(Claim::FreshReads, &[TWO_DATACENTERS, "r = 'local-quorum'", "w = 'each-quorum'"]),
+        READS_HOLD
+    );
+    assert_eq!(after(Claim::FreshReads, &[STRICT], "{ get = { key = 'k', r = 'one' } }"), disjoint);
+}
+
+#[test]
+fn quorums_overlap_among_the_replicas_that_exist() {
+    assert_eq!(of(Claim::FreshReads, &["nodes = 2", "n = 3", "r = 2", "w = 1"]), READS_HOLD);
+    assert_eq!(
+        of(Claim::FreshReads, &["nodes = 3", "n = 3", "r = 2", "w = 1"]),
+        "not guaranteed: R + W is not more than N"
+    );
+}
+
+#[test]
+fn an_exception_about_disks_says_how_many_and_whether_so_many_were_lost() {
+    let lost = |w, steps| after(Claim::NoLostWrites, &[STRICT, w], steps);
+    assert_eq!(lost("w = 1", ""), "guaranteed unless a disk is lost");
+    assert_eq!(lost("w = 1", "{ wipe = 'A' }"), "guaranteed unless a disk is lost (occurred)");
+    let (unharmed, harmed) =
+        ("guaranteed unless 2 disks are lost or", "guaranteed unless 2 disks are lost (occurred)");
+    assert!(lost("w = 2", "{ wipe = 'A' }, { wipe = 'A' }").starts_with(unharmed));
+    assert!(lost("w = 2", "{ wipe = 'A' }, { wipe = 'B' }").starts_with(harmed));
+    assert!(
+        lost("w = 2", "{ wipe = 'A' }, { crash = 'B' }, { plus = '20s', remove = 'B' }").starts_with(harmed)
+    );
+    assert_eq!(
+        after(Claim::FreshReads, &[STRICT, "r = 3"], "{ wipe = 'A' }"),
+        "guaranteed unless 2 disks are lost or the ring changes"
+    );
+}
+
+#[test]
+fn a_crash_is_an_exception_only_with_unsynced_writes() {
+    let lost = |steps| after(Claim::NoLostWrites, &[STRICT, "w = 1", "sync = '1s'"], steps);
+    assert_eq!(
+        lost("{ crash = 'A' }"),
+        "guaranteed unless a node crashes with unsynced writes (occurred) or a disk is lost"
+    );
+    assert_eq!(
+        lost("{ plus = '2s', crash = 'A' }"),
+        "guaranteed unless a node crashes with unsynced writes or a disk is lost"
+    );
+}
+
+#[test]
+fn last_write_wins_loses_concurrent_writes_and_reads_rest_on_its_timestamps() {
+    let cluster = [STRICT, "versions = 'lww'"];
+    assert_eq!(
+        of(Claim::NoLostWrites, &cluster),
+        "not guaranteed: last-write-wins discards one of two concurrent writes"
+    );
+    assert_eq!(
+        of(Claim::FreshReads, &cluster),
+        "guaranteed unless a disk is lost, the ring changes, a write arrives after its timeout, a clock is wrong, or two \
+         writes get the same timestamp"
+    );
+}
+
+#[test]
+fn every_missing_condition_is_named() {
+    assert_eq!(
+        of(Claim::Linearizable, &["r = 1"]),
+        "not guaranteed: sloppy quorums need not have a replica in common; R + W is not more than N; read repair is not \
+         blocking"
+    );
+    let single_copy = of(Claim::Linearizable, &[STRICT, "read_repair = 'blocking'"]);
+    assert!(single_copy.contains("a put times out (the next one becomes its sibling)"), "{single_copy}");
+}
+
+#[test]
+fn a_write_that_timed_out_has_not_ended_for_any_checker() {
+    let text = "ringside = 1
+        ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys.k = 99 }
+        cluster = { gossip = 'off', anti_entropy = 'off', quorum = 'strict', versions = 'lww' }
+        step = [{ link = { from = 'D', to = 'A', delay = '1s' } },
+                { at = '2ms', put = { key = 'k', value = 'milk', via = 'D' } },
+                { at = '600ms', put = { key = 'k', value = 'eggs', via = 'A' } },
+                { at = '2s', get = { key = 'k', via = 'A' } }]";
+    let mut run = Recording::open(ScenarioFile::parse(text).unwrap(), Vec::new());
+    run.run_to_end();
+    let violated = run.judge(run.len()).into_iter().filter(|it| it.verdict == crate::Verdict::Broken);
+    let violated: Vec<Claim> = violated.map(|it| it.claim).collect();
+    assert_eq!(
+        violated,
+        [Claim::NoLostWrites, Claim::CausalSiblings],
+        "milk is concurrent with eggs, and displaces it"
+    );
+    let reads = run.guarantee(Claim::FreshReads, &run.snapshot(run.len())).to_string();
+    assert!(reads.contains("a write arrives after its timeout (occurred)"), "{reads}");
+}
