@@ -65,6 +65,7 @@ fn main() -> ExitCode {
     if wanted("seeks") {
         page::seeks(&mut table);
         page::sliders(&mut table);
+        page::counterexamples(&mut table);
     }
     if wanted("editor") {
         page::keystrokes(&mut table);

@@ -177,6 +177,32 @@ pub(crate) fn sliders(table: &mut Table) {
     }
 }
 
+/// Clicks *Watch* at requirements that hold in their story, but are not guaranteed.
+pub(crate) fn counterexamples(table: &mut Table) {
+    const SCRIPT: &str = "const done = arguments[0], began = performance.now();
+        [...document.querySelectorAll('.requirements button')].pop().click();
+        (function look() {
+            if (document.querySelector('button[aria-label=Pause]')) done([performance.now() - began]);
+            else setTimeout(look, 10);
+        })();";
+    let site = Site::start(&dist(), &[]);
+    let watch = |fragment: &str| {
+        let page = hooked(&site, fragment);
+        page.get("list", "Requirements").wait_text("Not guaranteed");
+        let took = numbers(&page.execute_async(SCRIPT, &[]))[0];
+        log("ms", fragment, took);
+        page.assert_no_errors();
+        took
+    };
+    let fragments = [
+        "#s=design-account&tune=r=2+w=2",
+        "#s=design-cart&tune=quorum=sloppy+w=1+versions=dotted",
+        "#s=design-cart&tune=quorum=strict+r=1+w=1+versions=dotted",
+    ];
+    let slowest = fragments.into_iter().map(watch).fold(0.0, f64::max);
+    table.add("*Watch* until a counterexample plays, slowest of three", slowest, Some(1_000.0));
+}
+
 /// Drags the timeline all over a run of 100,000 events.
 pub(crate) fn seeks(table: &mut Table) {
     let site = Site::start(&dist(), &[]);

@@ -75,7 +75,7 @@ fn a_requirement_that_is_not_guaranteed_plays_a_counterexample() {
     let page = &visit.page;
     page.get("list", "Requirements").wait_text("Not guaranteed, although it held in this story");
     page.button("Watch").click();
-    page.region("Narration").wait_text("fallback");
+    page.region("Narration").wait_text("Violated: fresh reads");
     page.get("checkbox", "Sloppy quorum").click();
     page.get("list", "Requirements").wait_text("Guaranteed unless a disk is lost or the ring changes");
     page.assert_no_errors();
@@ -98,8 +98,8 @@ fn an_embedded_challenge_plays_a_counterexample() {
     );
     page.execute(&script, &[]);
     page.wait_until(
-        "a fallback is to blame",
-        &format!("/fallback/.test({root}.querySelector('.words').textContent)"),
+        "the get is stale",
+        &format!("/Violated/.test({root}.querySelector('.words').textContent)"),
     );
     page.assert_no_errors();
 }

@@ -45,7 +45,7 @@ impl Session {
         };
         if let Some(found) = counterexample {
             let words = self.run.file().look().words.clone();
-            counterexamples.found.insert(search.requirement, found.file().with_words(words));
+            counterexamples.found.insert(search.requirement, introduced(&found.file().with_words(words)));
             self.watch_counterexample(search.requirement, search.still);
         } else if runs == 0 {
             self.give_up(
@@ -110,4 +110,13 @@ impl Session {
         }
         self.say(sentences);
     }
+}
+
+/// The counterexample, with a first caption that says that it is not the challenge's own story.
+fn introduced(file: &ScenarioFile) -> ScenarioFile {
+    file.edited(|scenario| {
+        if let Some(say) = scenario.steps.first_mut().and_then(|step| step.say.as_mut()) {
+            *say = format!("**Another story, with your settings.** {say}");
+        }
+    })
 }

@@ -2,7 +2,7 @@
 
 use super::{Challenge, Design, Need};
 use crate::check::{Claim, Verdict, expect};
-use crate::guarantee::Guarantee;
+use crate::guarantee::{Guarantee, Threat};
 use crate::recording::{Recording, TwinError};
 use crate::scenario::{Expectation, Expected, ScenarioFile};
 use crate::spelling::read::grouped;
@@ -80,17 +80,24 @@ impl Standing {
         (guarantee.as_ref().map_or(Self::Held, Self::under), guarantee)
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the other exceptions speak for themselves")]
     fn under(guarantee: &Guarantee) -> Self {
         if !guarantee.is_given() {
             return Self::NotGuaranteed(guarantee.why_not());
         }
-        match guarantee.exceptions().find(|exception| exception.has_occurred) {
-            Some(exception) => Self::NotGuaranteed(format!(
-                "it can be violated if {}, as happens here",
-                exception.threat.condition()
-            )),
-            None => Self::Guaranteed(guarantee.property(), guarantee.basis().to_owned()),
-        }
+        let Some(exception) = guarantee.exceptions().find(|exception| exception.has_occurred) else {
+            return Self::Guaranteed(guarantee.property(), guarantee.basis().to_owned());
+        };
+        let effect = match exception.threat {
+            Threat::LostDisks(_) | Threat::UnsyncedCrashes(_) if guarantee.property().is_about_reads() => {
+                "and the quorums may share no other replica"
+            }
+            Threat::LostDisks(_) | Threat::UnsyncedCrashes(_) => {
+                "and an acknowledged write may be on no other node"
+            }
+            _ => "which can violate it",
+        };
+        Self::NotGuaranteed(format!("{}, {effect}", exception.threat.condition()))
     }
 }
 

@@ -38,6 +38,11 @@ pub(super) struct Hit {
 }
 
 impl Hit {
+    /// As [`Hit::rank`], for a reader to whom a short story matters more than mild faults.
+    pub(super) fn length(&self) -> impl Ord + use<> {
+        (self.flaws, self.plan.len())
+    }
+
     /// The better story has the lower rank.
     pub(super) fn rank(&self, timeout: Span) -> impl Ord + use<> {
         let faults = || self.plan.iter().filter_map(|step| Fault::of(&step.act, timeout));

@@ -13,7 +13,7 @@ use crate::recording::Recording;
 /// The batches that are searched for each class of faults.
 const BATCHES: u64 = 20;
 /// The batches after the first hit in which a better story may turn up.
-const PATIENCE: u64 = 3;
+const PATIENCE: u64 = 6;
 
 /// A search in progress. Its counterexample has no exception that the original run lacks, since that would break the property
 /// under good settings too.
@@ -22,8 +22,9 @@ pub struct Refutation {
     search: Search,
     lab: Lab,
     guarantee: Guarantee,
-    /// The class that is being searched, as an index into those of the search.
-    column: usize,
+    /// The classes that remain to be searched, as indices into those of the search. The last is next, since worse faults make
+    /// shorter stories: one partition does the work of several slow links.
+    columns: Vec<usize>,
     batch: u64,
     /// The batch before which this class ends.
     end: u64,
@@ -46,64 +47,56 @@ impl Refutation {
             Search::of(run.file())?.with_faults(&faults).with_writers(1 + u32::from(needs_two_writers));
         let search = Search { cast: Cast::of(run.trace()), ..search };
         let lab = search.lab(Waits::of(&search.setup).abridge(&search.setup));
-        let mut refutation = Self {
+        let can_violate = |column: &usize| {
+            let classes = &search.faults[..=*column];
+            !guarantee.is_given()
+                || occurred().any(|it| it.threat == Threat::UnseenPut || it.is_within(classes))
+        };
+        let columns = (0..search.faults.len()).filter(can_violate).collect();
+        Ok(Self {
             search,
             lab,
             guarantee: guarantee.clone(),
-            column: 0,
+            columns,
             batch: 0,
             end: BATCHES,
             runs: 0,
             best: None,
-        };
-        refutation.skip_guaranteed_classes();
-        Ok(refutation)
+        })
     }
 
     /// Searches a few dozen runs, or returns the result.
     pub fn advance(&mut self) -> Option<Found> {
         if self.batch == self.end && self.best.is_none() {
-            (self.column, self.batch) = (self.column + 1, 0);
-            self.skip_guaranteed_classes();
+            self.columns.pop();
+            self.batch = 0;
         }
-        if self.batch == self.end || self.column >= self.search.faults.len() {
+        let Some(&column) = self.columns.last().filter(|_| self.batch < self.end) else {
             let counterexample = self.best.as_ref().map(|(_, found)| found.clone());
             return Some(Found { runs: self.runs, counterexample });
-        }
-        let batch = self.search.batch(&self.lab, self.goal(), self.batch);
+        };
+        let batch = self.search.batch(&self.lab, self.goal(column), self.batch);
         self.runs += batch.runs;
         self.batch += 1;
         if let Some(hit) = batch.hit {
-            self.consider(hit);
+            self.consider(hit, column);
         }
         None
     }
 
-    fn goal(&self) -> Goal<'_> {
-        let goal = self.search.goal(self.guarantee.property(), &self.search.faults[..=self.column]);
+    fn goal(&self, column: usize) -> Goal<'_> {
+        let goal = self.search.goal(self.guarantee.property(), &self.search.faults[..=column]);
         let disks = self.guarantee.exceptions().find_map(|exception| {
             if let Threat::LostDisks(disks) = exception.threat { Some(disks as usize) } else { None }
         });
         Goal { most_wipes: disks.unwrap_or(usize::MAX), ..goal }
     }
 
-    /// Moves on to the first class that can bring about an obstacle, or an exception of the original run.
-    fn skip_guaranteed_classes(&mut self) {
-        let (faults, guarantee) = (&self.search.faults, &self.guarantee);
-        let can_violate = |column: &usize| {
-            let mut occurred = guarantee.exceptions().filter(|exception| exception.has_occurred);
-            !guarantee.is_given()
-                || occurred.any(|it| it.threat == Threat::UnseenPut || it.is_within(&faults[..=*column]))
-        };
-        self.column = (self.column..faults.len()).find(can_violate).unwrap_or(faults.len());
-    }
-
-    fn consider(&mut self, hit: Hit) {
-        let timeout = self.search.setup.config.timeout;
-        if self.best.as_ref().is_some_and(|(best, _)| best.rank(timeout) <= hit.rank(timeout)) {
+    fn consider(&mut self, hit: Hit, column: usize) {
+        if self.best.as_ref().is_some_and(|(best, _)| best.length() <= hit.length()) {
             return;
         }
-        let found = self.search.confirmed(self.guarantee.property(), hit.plan.clone(), self.column);
+        let found = self.search.confirmed(self.guarantee.property(), hit.plan.clone(), column);
         if let Some(found) = found.filter(|found| self.has_no_further_exception(found)) {
             self.end = self.end.min(self.batch + PATIENCE);
             self.best = Some((hit, found));
