@@ -130,7 +130,14 @@ fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
     } else {
         format!("{}, and {}", succeed("puts", puts), succeed("gets", gets).as_str())
     };
-    let mut sentences = vec![format!("Once failures are detected, {succeed}.")];
+    // Read repair does not update fallbacks.
+    let repair = match (replicas + 1).checked_sub(config.r) {
+        Some(holders @ 1..) if config.read_repair == ReadRepair::Blocking => {
+            format!(", except that blocking read repair can need {holders} of the key’s own replicas")
+        }
+        Some(_) | None => String::new(),
+    };
+    let mut sentences = vec![format!("Once failures are detected, {succeed}{repair}.")];
     if config.n > 1 {
         sentences.push("With a fallback among them, a get may miss newer writes.".to_owned());
     }
@@ -143,7 +150,7 @@ pub const fn read_repair(mode: ReadRepair) -> &'static str {
     match mode {
         ReadRepair::Async => "After a get, the stale replicas it found are repaired.",
         ReadRepair::Blocking => {
-            "A get answers only after enough replicas hold its result that no later get can miss it."
+            "A get answers only after so many replicas hold its result that any R of them include one."
         }
         ReadRepair::Off => "A get does not repair stale replicas.",
     }
@@ -312,6 +319,8 @@ mod tests {
             "Once failures are detected, puts succeed while the coordinator reaches any 2 other nodes, and \
              gets succeed while the coordinator is up."
         );
+        let blocking = Config { read_repair: ReadRepair::Blocking, ..sloppy(3, 2, 2) };
+        assert!(quorum(&blocking, 5)[0].ends_with("can need 2 of the key’s own replicas."));
         assert_eq!(quorum(&sloppy(3, 2, 2), 3), quorum(&config(3, 2, 2), 3), "nobody is left to stand in");
     }
 

@@ -2,7 +2,7 @@
 
 use crate::explain::{gets_need, notices_failures};
 use crate::text::capital;
-use ringside_core::{Config, Level, Quorum, Ring};
+use ringside_core::{Config, Level, Quorum, ReadRepair, Ring};
 use ringside_sim::Setup;
 use ringside_sim::setup::Centre;
 
@@ -24,8 +24,14 @@ pub fn survive(setup: &Setup, ring: &Ring, config: &Config) -> Vec<String> {
     }
     let datacenters: Vec<Datacenter<'_>> =
         centres.into_iter().map(|centre| Datacenter::new(ring, config, centre)).collect();
+    // Read repair does not update fallbacks, so they cannot replace the replicas that it waits for.
+    let for_gets: Vec<Datacenter<'_>> = if config.read_repair == ReadRepair::Blocking {
+        datacenters.iter().map(|datacenter| Datacenter { fallbacks: 0, ..*datacenter }).collect()
+    } else {
+        datacenters.clone()
+    };
     let gets = |one| {
-        clause(&datacenters, one, config.reads(), |need, copies| gets_need(config.read_repair, need, copies))
+        clause(&for_gets, one, config.reads(), |need, copies| gets_need(config.read_repair, need, copies))
     };
     let puts = |one| clause(&datacenters, one, config.writes(), |need, _| need);
     let mut sentences = if gets("request") == puts("request") {
@@ -41,6 +47,7 @@ pub fn survive(setup: &Setup, ring: &Ring, config: &Config) -> Vec<String> {
 }
 
 /// A datacenter that holds copies.
+#[derive(Clone, Copy)]
 struct Datacenter<'a> {
     name: &'a str,
     /// The number of copies of a key that the datacenter is configured to hold.
@@ -87,12 +94,20 @@ fn clause(
         }
     };
     let [gone, others @ ..] = datacenters else { return nodes };
-    let Some(other) = others.first() else { return nodes };
-    let goes_on = level.is_local() || (!per_datacenter && spare(n) >= gone.copies);
-    let then = if goes_on {
-        format!("clients in {} are still served", other.name)
-    } else {
-        format!("no {one} succeeds")
+    if others.is_empty() {
+        return nodes;
+    }
+    let missing = gone.copies + others.iter().map(|other| other.lacks).sum::<u32>();
+    let is_served = |other: &&Datacenter<'_>| {
+        if level.is_local() {
+            spare(other.copies) >= other.lacks
+        } else {
+            !per_datacenter && spare(n) >= missing
+        }
+    };
+    let then = match others.iter().find(is_served) {
+        Some(other) => format!("clients in {} are still served", other.name),
+        None => format!("no {one} succeeds"),
     };
     format!("{nodes}; with all of {} gone, {then}", gone.name)
 }
@@ -156,6 +171,23 @@ mod tests {
             ["All of a key’s 6 copies must be up; with all of east gone, no request succeeds."]
         );
         assert!(survive(&Setup::default(), &Setup::default().ring(), &Config::default()).is_empty());
+    }
+
+    #[test]
+    fn a_datacenter_with_too_few_nodes_serves_nobody_and_fallbacks_do_not_help_a_blocking_repair() {
+        let told = |lines: &str| {
+            let file = format!("ringside = 1\n[cluster]\nr = 'local-quorum'\nw = 'local-quorum'\n{lines}");
+            let setup = Scenario::parse(&file).unwrap().setup;
+            survive(&setup, &setup.ring(), &setup.config).join(" ")
+        };
+        let lacking = told("n = { east = 3, west = 3 }\ncentres = { east = ['A', 'B', 'C'], west = ['D'] }");
+        assert!(lacking.ends_with("with all of east gone, no request succeeds."), "{lacking}");
+        let blocking =
+            told("read_repair = 'blocking'\nn = { east = 3 }\ncentres.east = ['A', 'B', 'C', 'D', 'E']");
+        assert!(
+            blocking.starts_with("Gets: any 1 node of each datacenter may fail. Puts: any 3 nodes"),
+            "{blocking}"
+        );
     }
 
     #[test]

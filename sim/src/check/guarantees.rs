@@ -90,6 +90,7 @@ impl<'a> Run<'a> {
                 "the writes of a key did not come from one client, each acknowledged before the next",
             ),
             Threat::LateWrite => timestamps::late_write(self.history, evidence.position),
+            Threat::RepeatedWrite => repeated_write(evidence),
             Threat::WrongClock => timestamps::wrong_clock(self.history, evidence.position),
             Threat::EqualTimestamps => timestamps::tie(self.history, evidence.position),
             Threat::LostDisks(_) | Threat::UnsyncedCrashes(_) => {
@@ -225,6 +226,18 @@ pub(super) fn unsafe_move(evidence: Evidence<'_>, configs: &[Config]) -> Option<
 pub(super) fn lost_data(evidence: Evidence<'_>) -> Option<String> {
     let has_lost = actions(evidence).any(|(_, act)| loses_disk(evidence.setup, act).is_some());
     has_lost.then(|| "a node lost data from its disk".to_owned())
+}
+
+/// A clause, if a node has made a second version for one request.
+pub(super) fn repeated_write(evidence: Evidence<'_>) -> Option<String> {
+    let trace = evidence.trace;
+    trace.again.first_key_value()?;
+    notes(evidence).find_map(|(position, note)| {
+        let Note::Minted { request, dot, .. } = note else { return None };
+        let op = trace.op(*request).filter(|_| trace.again.contains_key(&(*request, *dot)))?;
+        let (node, at) = (evidence.setup.name(dot.actor.node), trace.time_of(position));
+        Some(format!("{node} had lost its record of {}, and wrote it again at {at}", op.id))
+    })
 }
 
 /// Whether a tombstone has been collected. A node without it answers a get as if the key had never been written.

@@ -9,7 +9,7 @@
 //! the old value gains nothing.
 
 use super::copies::Copies;
-use super::guarantees::{lost_data, unsafe_move};
+use super::guarantees::{lost_data, repeated_write, unsafe_move};
 use super::history::{History, collections, grouped};
 use super::no_lost_writes;
 use super::reached::{Gain, Record};
@@ -97,6 +97,7 @@ fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Opt
     let configs = configs(evidence.setup, evidence.trace, evidence.position);
     let rule = || super::reason::rule(history, evidence.position).map(|reason| reason.clause(history));
     let excuse = Copies::of(history, evidence, &lost).excuse(delete);
+    let excuse = excuse.or_else(|| repeated_write(evidence).filter(|_| history.latest_wins()));
     let excuse = excuse.or_else(rule).or_else(|| unsafe_move(evidence, &configs));
     let ops: Vec<&Op> = [put, delete].into_iter().chain(get).collect();
     Some(Finding::broken(Claim::NoResurrection, &ops, vec![node], why).excused(excuse))

@@ -94,7 +94,7 @@ impl<'a> Settings<'a> {
     /// Whether a sloppy quorum has a node that can count in place of a replica.
     #[must_use]
     pub fn has_fallbacks(&self) -> bool {
-        self.ever(|config| config.quorum == Quorum::Sloppy && self.replicas(config).has_fallbacks())
+        self.ever(|config| config.quorum == Quorum::Sloppy) && self.has_spare_nodes()
     }
 
     pub(super) fn ever(&self, test: impl Fn(&Config) -> bool) -> bool {
@@ -111,8 +111,13 @@ impl<'a> Settings<'a> {
     pub(super) fn hints_acknowledge(&self) -> bool {
         self.ever(|config| {
             let is_any = config.writes() == Level::Any || self.own_writes.contains(&Level::Any);
-            is_any && config.hinted_handoff && self.replicas(config).has_fallbacks()
+            is_any && config.hinted_handoff && self.has_spare_nodes()
         })
+    }
+
+    /// An earlier N counts too: requests use it until the new replicas have their data.
+    fn has_spare_nodes(&self) -> bool {
+        self.ever(|config| self.replicas(config).has_fallbacks())
     }
 
     /// Whether some node forwards writes to a replica.

@@ -215,6 +215,11 @@ impl Row<'_> {
             self.add(Threat::UnsyncedCrashes(disks), Some(Fault::Crash));
         }
         self.add(Threat::LostDisks(disks), Some(Fault::Disk));
+        // For reads that rest on a single disk, the exceptions above cover it.
+        let is_covered = disks == 1 && self.property.is_about_reads();
+        if self.last_write_wins() && self.settings.forwards() && !is_covered {
+            self.add(Threat::RepeatedWrite, NOT_TRIED);
+        }
         disks
     }
 

@@ -138,3 +138,22 @@ fn a_write_that_timed_out_has_not_ended_for_any_checker() {
     let reads = run.guarantee(Claim::FreshReads, &run.snapshot(run.len())).to_string();
     assert!(reads.contains("a write arrives after its timeout (occurred)"), "{reads}");
 }
+
+#[test]
+fn one_lost_disk_is_enough_if_its_node_repeats_a_forwarded_write() {
+    let steps = "{ put = { key = 'k', value = 'w', via = 'E' } }, { delete = { key = 'k', via = 'A' } }, { wipe = 'A' },
+        { replay = { kind = 'forward', to = 'A' } }, { get = { key = 'k', via = 'B' } }";
+    for property in [Claim::FreshReads, Claim::NoResurrection] {
+        let said = after(property, &[STRICT, "versions = 'lww'", "r = 3", "w = 3"], steps);
+        assert!(
+            said.contains("3 disks are lost, a node loses data and repeats a forwarded write (occurred)"),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn fallbacks_count_while_n_rises_to_all_nodes() {
+    let rises = "{ set.n = 5 }, { set.quorum = 'sloppy' }";
+    assert!(after(Claim::NoLostWrites, &[STRICT], rises).contains("a hint expires"));
+}

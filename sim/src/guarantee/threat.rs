@@ -34,6 +34,8 @@ pub enum Threat {
     UnseenPut,
     /// A write gets its timestamp after its client has given up.
     LateWrite,
+    /// A node that has lost data gets a forwarded write again, and gives it a new timestamp.
+    RepeatedWrite,
     /// A write gets its timestamp from a wrong clock.
     WrongClock,
     /// Two nodes give writes of a key the same timestamp.
@@ -86,6 +88,7 @@ impl Threat {
             Self::TimedOutPut => "a put times out (the next one becomes its sibling)",
             Self::UnseenPut => "a key has a second writer or a put without context",
             Self::LateWrite => "a write arrives after its timeout",
+            Self::RepeatedWrite => "a node loses data and repeats a forwarded write",
             Self::WrongClock => "a clock is wrong",
             Self::EqualTimestamps => "two writes get the same timestamp",
             Self::ForgottenRing => "a node loses data around a ring change",
@@ -125,6 +128,7 @@ impl Threat {
             Self::LateWrite => {
                 "a forwarded write that arrives after its timeout gets a later timestamp than newer writes"
             }
+            Self::RepeatedWrite => "a node that has lost data can give an old write a new timestamp",
             Self::WrongClock => "a wrong clock can give an older write the later timestamp",
             Self::EqualTimestamps => "two writes can get the same timestamp",
             Self::UnsyncedCrashes(_) => "a crash loses what is not synced yet",

@@ -3,7 +3,7 @@
 
 use crate::explain::{gets_need, has_fallbacks, notices_failures};
 use crate::text;
-use ringside_core::{Config, Span};
+use ringside_core::{Config, ReadRepair, Span};
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Delay, Delays, Scenario, Setup};
 
@@ -69,7 +69,12 @@ impl<'a> QuorumTable<'a> {
     /// How many nodes may be down for a get that waits for `r` answers: `1 may be down`.
     #[must_use]
     pub fn get_spares(&self, r: u32) -> String {
-        self.spares(gets_need(self.config.read_repair, r, self.replicas()))
+        let need = gets_need(self.config.read_repair, r, self.replicas());
+        // Read repair does not update fallbacks, so they cannot replace the replicas that it waits for.
+        if self.config.read_repair == ReadRepair::Blocking && notices_failures(self.config) {
+            return self.spare_replicas(self.replicas().saturating_sub(need));
+        }
+        self.spares(need)
     }
 
     /// How many nodes may be down for a put that waits for `w` acks.
@@ -80,16 +85,19 @@ impl<'a> QuorumTable<'a> {
 
     /// How many nodes may be down if `need` must respond: replicas of the key or, with a sloppy quorum and failure detection, any nodes.
     fn spares(&self, need: u32) -> String {
-        let replicas = self.replicas();
         let fallbacks = has_fallbacks(self.config, self.members);
         if fallbacks && notices_failures(self.config) {
             return format!("{} of {} may fail", self.members.saturating_sub(need), self.members);
         }
-        match replicas.saturating_sub(need) {
-            // No fallback replaces a replica whose failure is not detected.
-            spare if spare > 0 && !fallbacks => format!("{spare} may be down"),
-            _ if replicas == 1 => "must be up".to_owned(),
-            _ => "all must be up".to_owned(),
+        // No fallback replaces a replica whose failure is not detected.
+        self.spare_replicas(if fallbacks { 0 } else { self.replicas().saturating_sub(need) })
+    }
+
+    fn spare_replicas(&self, spare: u32) -> String {
+        match spare {
+            0 if self.replicas() == 1 => "must be up".to_owned(),
+            0 => "all must be up".to_owned(),
+            _ => format!("{spare} may be down"),
         }
     }
 

@@ -85,7 +85,9 @@ impl Change {
             Self::Dotted => "Clients must merge the siblings of concurrent writes.",
             Self::PerActor => "Counters grow faster.",
             Self::Sync => "Real disks take time to sync, which is not simulated.",
-            Self::Blocking => "A get that finds a stale replica waits for its repair.",
+            Self::Blocking => {
+                "A get waits until N − R + 1 replicas hold its result, and fails if they cannot."
+            }
             Self::Strict => "Fallbacks no longer answer for slow or unreachable replicas.",
             Self::WholeVectors => "Version vectors grow without limit.",
             Self::KeepTombstones => "Tombstones take space for ever.",

@@ -49,7 +49,7 @@ pub(crate) const TERMS: [(&str, &str); 24] = [
     ("Merkle tree", "Hashes of hashes over many keys: where two are equal, all keys below are equal."),
     ("siblings", "Concurrent versions of a key: neither has seen the other, so both are kept."),
     ("concurrent", "Two writes are concurrent if neither had seen the other."),
-    ("version vector", "For each writer, how many of its writes a version has seen."),
+    ("version vector", "For each coordinator, the counter of its latest write that a version has seen."),
     ("context", "What a client has seen of a key; a put that carries it supersedes that."),
     ("tombstone", "The version that a delete leaves, so that older versions do not come back."),
     ("virtual node", "One of a node’s many positions on the ring."),
