@@ -17,8 +17,14 @@ use ringside_core::ring::RingOptions;
 use ringside_core::{Counters, Versions};
 
 const TIME: Shape = Shape::Form("a duration, such as \"250ms\"");
-const NODE: Shape =
-    Shape::Form("a node's name, such as \"A\", or its place on a key's walk, such as \"cart#1\"");
+/// A node's name that is a whole number needs no quotes.
+const NUMBERED: Shape = Shape::Number(0, i64::MAX.unsigned_abs());
+const NAME: Shape = Shape::Any(&[Shape::Text, NUMBERED]);
+const NAMES: Shape = Shape::List(&NAME);
+const NODE: Shape = Shape::Any(&[
+    Shape::Form("a node's name, such as \"A\", or its place on a key's walk, such as \"cart#1\""),
+    NUMBERED,
+]);
 const NODES: Shape = Shape::List(&NODE);
 const RATIO: Shape = Shape::Form("a ratio, such as \"1/100\" or \"1%\"");
 const DELAY: Shape = Shape::Form(
@@ -115,10 +121,10 @@ pub fn cluster() -> Vec<Key> {
 /// The keys of `[cluster]` that no step can change.
 #[must_use]
 pub fn fixed() -> Vec<Key> {
-    const NODES: Shape = Shape::Any(&[Shape::Number(1, Setup::MAX_NODES as u64), Shape::List(&Shape::Text)]);
+    const NODES: Shape = Shape::Any(&[Shape::Number(1, Setup::MAX_NODES as u64), NAMES]);
     const PRESET: Shape = Shape::Words(|| Store::WORDS.map(|(name, _)| name).to_vec());
     const TOKENS: Shape = Shape::Number(1, Setup::MAX_VNODES as u64);
-    const RACKS: Shape = Shape::Map(&Shape::Any(&[Shape::Text, Shape::List(&Shape::Text)]));
+    const RACKS: Shape = Shape::Map(&Shape::Any(&[Shape::Text, NAMES]));
     const RING: Shape = Shape::Any(&[Shape::Words(|| vec!["tokens", "even"]), Shape::Table(partitions)]);
     vec![
         Key::new("nodes", NODES, "5", "How many nodes, or their names."),
@@ -139,7 +145,7 @@ pub fn fixed() -> Vec<Key> {
             .see("racks"),
         Key::new(
             "centres",
-            Shape::Map(&Shape::List(&Shape::Text)),
+            Shape::Map(&NAMES),
             "{ east = [\"A\", \"B\", \"C\"], west = [\"D\", \"E\"] }",
             "The nodes of each datacenter.",
         )

@@ -46,7 +46,7 @@ impl<'s> Nodes<'s> {
 
     fn find(&self, item: &Item<'_>, own: Option<&Key>) -> Read<NodeId> {
         let text =
-            item.string("a node's name, such as \"A\", or a place on a key's walk, such as \"cart#1\"")?;
+            item.node_name("a node's name, such as \"A\", or a place on a key's walk, such as \"cart#1\"")?;
         if let Some(node) = self.by_name.get(text) {
             return Ok(*node);
         }
@@ -69,7 +69,7 @@ impl<'s> Nodes<'s> {
 
     /// The nodes that a name stands for: one, or all of a datacenter or a zone.
     pub(super) fn resolve_group(&self, item: &Item<'_>) -> Read<Vec<NodeId>> {
-        let group = item.string("a node's name, such as \"A\"").map(|name| self.setup.group(name))?;
+        let group = item.node_name("a node's name, such as \"A\"").map(|name| self.setup.group(name))?;
         if group.is_empty() { self.resolve(item).map(|node| vec![node]) } else { Ok(group) }
     }
 

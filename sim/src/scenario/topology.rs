@@ -48,7 +48,7 @@ fn name_by_tokens(placed: &[(usize, Item<'_>)], setup: &mut Setup, later: &[Item
             );
             return Err(entry.key_error(*start, message));
         }
-        if later.iter().all(|item| item.string("").ok() != Some(name)) {
+        if later.iter().all(|item| item.node_name("").ok() != Some(name)) {
             setup.names.push(name.to_owned());
         }
     }
@@ -61,12 +61,12 @@ fn name_by_tokens(placed: &[(usize, Item<'_>)], setup: &mut Setup, later: &[Item
 
 /// Without `nodes`, the initial members are the nodes of the datacenters that no step adds later.
 fn name_by_datacenters(item: &Item<'_>, setup: &mut Setup, later: &[Item<'_>]) -> Read<()> {
-    let later = later.iter().map(|item| item.string("a node's name")).collect::<Read<Vec<&str>>>()?;
+    let later = later.iter().map(|item| item.node_name("a node's name")).collect::<Read<Vec<&str>>>()?;
     let later: BTreeSet<&str> = ringside_core::order::inserted(later);
     let (mut founders, mut defaults, mut others) = (Vec::new(), 0, false);
     for (_, datacenter) in item.entries(DATACENTERS)? {
         for element in datacenter.list(NODES)? {
-            let name = element.string("a node's name")?;
+            let name = element.node_name("a node's name")?;
             defaults += usize::from(setup.node(name).is_some());
             if !later.contains(name) {
                 others |= setup.node(name).is_none();
@@ -99,7 +99,7 @@ fn distinct_names(item: &Item<'_>, elements: Vec<Item<'_>>) -> Read<Vec<String>>
     let mut seen = BTreeSet::new();
     let mut names = Vec::new();
     for element in elements {
-        let name = element.short_string("a node's name", MAX_NAME)?;
+        let name = element.short_node_name(MAX_NAME)?;
         check_name(&element, name)?;
         if !seen.insert(name) {
             return Err(
@@ -114,7 +114,7 @@ fn distinct_names(item: &Item<'_>, elements: Vec<Item<'_>>) -> Read<Vec<String>>
 /// Adds the nodes that join later, in the order of the steps, after the initial ones.
 pub(super) fn joiners(items: &[Item<'_>], setup: &mut Setup) -> Read<()> {
     for item in items {
-        let name = item.short_string("a node's name", MAX_NAME)?;
+        let name = item.short_node_name(MAX_NAME)?;
         if name.contains('#') || setup.names.iter().any(|known| known == name) {
             continue;
         }
@@ -185,7 +185,7 @@ fn datacenters(item: &Item<'_>, setup: &Setup) -> Read<Vec<Centre>> {
 }
 
 fn listed_node(item: &Item<'_>, setup: &Setup) -> Read<NodeId> {
-    let name = item.string("a node's name, such as \"A\"")?;
+    let name = item.node_name("a node's name, such as \"A\"")?;
     setup.node(name).ok_or_else(|| {
         item.error(format_args!("there is no node {}; {}", quoted(name), known_nodes(name, setup)))
     })

@@ -86,6 +86,20 @@ impl<'t> Item<'t> {
         Ok(self.text[self.start..].split(|letter| !is_its(letter)).next().unwrap_or_default())
     }
 
+    /// The name of a node: a text, or a whole number, which stands for its digits.
+    pub(crate) fn node_name(&self, wanted: impl Display) -> Read<&'t str> {
+        let name = self.content(wanted)?;
+        if self.is_text() || name.bytes().all(|byte| byte.is_ascii_digit()) {
+            return Ok(name);
+        }
+        Err(self.error(format_args!("as a node's name, this number needs quotes: write {}", quoted(name))))
+    }
+
+    /// The name of a node, of at most `limit` bytes.
+    pub(crate) fn short_node_name(&self, limit: usize) -> Read<&'t str> {
+        self.within(self.node_name("a node's name")?, limit)
+    }
+
     /// A key or a value of the store, of at most `limit` bytes.
     pub(crate) fn short_content(&self, wanted: impl Display, limit: usize) -> Read<&'t str> {
         self.within(self.content(wanted)?, limit)

@@ -6,7 +6,7 @@ export type Duration = string;
 export type Content = string | number;
 /** A probability, such as `"1/100"` or `"1%"`. */
 export type Ratio = string;
-/** The name of a node, or its place in a key's preference list, such as `"cart#2"`. */
+/** The name of a node, or its place in a key's preference list, such as `"cart#2"`. Write a numbered node as `"234"`. */
 export type NodeName = string;
 export type ReadLevel = number | "one" | "quorum" | "all" | "local-one" | "local-quorum" | "each-quorum";
 export type WriteLevel = ReadLevel | "any";

@@ -258,3 +258,24 @@ fn every_built_in_scenario_is_right_and_has_a_title() {
     }
     assert_eq!(builtin("no-such-scenario"), None);
 }
+
+#[test]
+fn a_whole_number_names_a_node_with_or_without_quotes() {
+    let clusters = [
+        "cluster = { nodes = [<1>, <20>, <300>], racks = { r1 = [<1>, <20>] } }",
+        "cluster.datacenters = { east = [<1>, <4>, <5>], west = [<20>, <300>] }",
+        "ring.tokens = { 1 = 10, 20 = 20, 300 = 30, 4 = 40, 5 = 50 }",
+    ];
+    let rest = "step = [
+        { put = { id = 'w', key = 'k', value = 'v', via = <20> } }, { partition = [[<1>], [<20>]] }, { crash = <300> },
+        { link = { from = <1>, to = <20>, cut = true } }, { hold = { from = <1> } }, { restart = { node = <300> } },
+        { join = <4> }, { leave = <20> }, { replace = { dead = <300>, new = <5> } },
+    ]
+    expect = [{ op = 'w', replies = [<1>, <20>] }, { key = 'k', node = <1>, values = [] }]
+    callout = [{ node = <300>, text = 'here' }]";
+    for cluster in clusters {
+        let file = format!("ringside = 1\n{cluster}\n{rest}");
+        let read = |quote| crate::ScenarioFile::parse(&file.replace(['<', '>'], quote)).unwrap();
+        assert_eq!(read(""), read("'"), "{cluster}");
+    }
+}
