@@ -33,9 +33,9 @@ impl Labels {
         let beginning = |name: &&str| name.chars().take(SHORT - 1).chain(['…']).collect();
         let labels = (1..=4)
             .find_map(|parts| accept(long.iter().map(|name| ending(name, parts).to_owned()).collect(), SHORT))
-            .or_else(|| accept(differing_parts(&long, |letter| SEPARATORS.contains(&letter)), SHORT))
+            .or_else(|| accept(differing_parts(&long, words), SHORT))
             .or_else(|| accept(long.iter().map(beginning).collect(), SHORT))
-            .or_else(|| accept(differing_parts(&long, |_| true), usize::MAX))
+            .or_else(|| accept(differing_parts(&long, letters_and_numbers), usize::MAX))
             .unwrap_or_else(|| names.to_vec());
         let longest = |texts: &[String]| texts.iter().map(|text| text.chars().count()).max().unwrap_or(0);
         Self {
@@ -73,6 +73,7 @@ impl Labels {
 }
 
 /// The first character of each label with its last if that is a number or a part of its own, else its first two or last two.
+/// Initials never cut a number, since `13` for `123` would read as another node.
 fn initials(labels: &[String]) -> Vec<String> {
     let letters: Vec<Vec<char>> =
         labels.iter().map(|label| label.trim_matches(SEPARATORS).chars().collect()).collect();
@@ -88,11 +89,38 @@ fn initials(labels: &[String]) -> Vec<String> {
         |label| label[label.len().saturating_sub(2)..].to_vec(),
     ];
     let of_all = |choice: Choice| letters.iter().map(|label| String::from_iter(choice(label))).collect();
-    choices
-        .into_iter()
-        .map(of_all)
-        .find(|all: &Vec<String>| distinct(all.iter()) == all.len())
-        .unwrap_or_default()
+    let are_clear = |all: &Vec<String>| {
+        distinct(all.iter()) == all.len()
+            && all.iter().zip(labels).all(|(initials, label)| keeps_numbers(initials, label))
+    };
+    choices.into_iter().map(of_all).find(are_clear).unwrap_or_default()
+}
+
+/// Whether each number in a short form is a whole number of the full text, leading zeros aside.
+fn keeps_numbers(short: &str, full: &str) -> bool {
+    numbers(short).all(|number| numbers(full).any(|whole| whole == number))
+}
+
+fn numbers(text: &str) -> impl Iterator<Item = &str> {
+    let runs = text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty());
+    runs.map(|digits| digits.trim_start_matches('0'))
+}
+
+/// The parts of a name, each with the separator that ends it.
+fn words(name: &str) -> Vec<&str> {
+    name.split_inclusive(SEPARATORS).collect()
+}
+
+/// The characters of a name, with each run of digits as one part.
+fn letters_and_numbers(mut name: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    while let Some(first) = name.chars().next() {
+        let digits = name.bytes().take_while(u8::is_ascii_digit).count();
+        let (part, rest) = name.split_at(digits.max(first.len_utf8()));
+        parts.push(part);
+        name = rest;
+    }
+    parts
 }
 
 fn distinct<T: Ord>(items: impl Iterator<Item = T>) -> usize {
@@ -109,8 +137,8 @@ fn ending(name: &str, parts: usize) -> &str {
 }
 
 /// Splits the names into columns, and greedily keeps those that distinguish the most names.
-fn differing_parts(names: &[&str], ends_part: fn(char) -> bool) -> Vec<String> {
-    let rows: Vec<Vec<&str>> = names.iter().map(|name| name.split_inclusive(ends_part).collect()).collect();
+fn differing_parts(names: &[&str], split: fn(&str) -> Vec<&str>) -> Vec<String> {
+    let rows: Vec<Vec<&str>> = names.iter().map(|name| split(name)).collect();
     let labels = |columns: &BTreeSet<usize>| -> Vec<String> {
         let joined =
             |row: &Vec<&str>| columns.iter().map(|at| *row.get(*at).unwrap_or(&"…")).collect::<String>();
@@ -155,6 +183,7 @@ mod tests {
             ),
             ("frankfurt singapore", "frankf… singap…"),
             ("eastcassandra1 eastcassandra2 westcassandra1", "e1 e2 w1"),
+            ("cassandra101 cassandra102 cassandra201", "101 102 201"),
         ] {
             let names: Vec<String> = names.split(' ').map(str::to_owned).collect();
             assert_eq!(Labels::of(&names).labels.join(" "), labels);
@@ -180,5 +209,9 @@ mod tests {
         assert_eq!(of(&["oslo", "rome"]), ["os", "ro"]);
         assert_eq!(of(&["db-11", "db-21"]), ["11", "21"]);
         assert_eq!(of(&["db-a-x", "db-b-x"]), ["none", "none"]);
+        assert_eq!(of(&["123", "234"]), ["none", "none"]);
+        assert_eq!(of(&["cass-1", "cass-12"]), ["none", "none"]);
+        assert_eq!(of(&["cass-11", "cass-12"]), ["11", "12"]);
+        assert_eq!(of(&["node-01", "node-02"]), ["n1", "n2"]);
     }
 }
