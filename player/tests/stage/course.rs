@@ -80,7 +80,7 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
             &["A holds 209 keys, 105 before. B holds 88 keys. C holds 109 keys. D holds 94 keys."],
         ),
         ("load-balance", 2, &["132 before", "80 before", "95 before", "112 before", "0 keys, 81 before"]),
-        ("load-balance", 3, &["moves 21 %", "would move 79 %"]),
+        ("load-balance", 3, &["moves 21 %", "would move 77 %"]),
         ("write-path", 2, &["put milk: ok", "C holds nothing"]),
         (
             "quorum-overlap",

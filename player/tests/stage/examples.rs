@@ -166,7 +166,7 @@ fn rebalancing_names_the_keys_that_move_and_says_when_even_spacing_moved_the_tok
     let data: String = (0..50).map(|key| format!("data.k{key} = 'a'\n")).collect();
     let (said, drawn) =
         caption(&format!("cluster.nodes = 4\ncluster.vnodes = 1\ncluster.partitioning = 'even'\n{data}"));
-    assert!(said.contains("Even spacing moved every token"), "{said}");
+    assert!(said.contains("Even spacing also moved tokens of other nodes"), "{said}");
     assert!(
         drawn.iter().any(|text| text == "Even spacing")
             && drawn.iter().all(|text| text != "Consistent hashing")

@@ -1,5 +1,7 @@
-//! How evenly hashed tokens divide a ring: the largest share of a node over the fair share, on one ring and on all rings.
+//! How evenly hashed tokens divide a ring: the largest share over the fair share, on one ring and on all rings.
+//! A node's share is the part of the ring for which it is the first replica.
 
+use ringside_core::NodeId;
 use ringside_core::order::by_number;
 use ringside_core::ring::{PER_MILLION, Placement, Ring};
 use ringside_sim::rng::{Purpose, Rng};
@@ -19,10 +21,13 @@ pub(crate) struct Balance {
     pub(crate) tokens: usize,
     pub(crate) is_placed: bool,
     /// The largest share over the fair share.
-    pub(crate) fullest: f64,
+    pub(crate) largest: f64,
+    /// The node with the largest share, and that share in percent.
+    pub(crate) node: NodeId,
+    pub(crate) percent: usize,
 }
 
-/// [`Balance::fullest`] on all hashed rings with 1, 2, 4, … tokens per member: its 10th, 50th and 90th percentile.
+/// [`Balance::largest`] on all hashed rings with 1, 2, 4, … tokens per member: its 10th, 50th and 90th percentile.
 #[derive(Debug)]
 pub(crate) struct Curve(pub(crate) Vec<[f64; 3]>);
 
@@ -39,14 +44,23 @@ impl Balance {
             && ring.members().iter().all(|node| ring.tokens_of(*node).count() == tokens);
         let placed =
             is_uniform.then(|| ring.tokens().iter().filter(|token| is_placed(token.position)).count())?;
-        let fullest = ring.balance().max_over_mean() as f64 / PER_MILLION as f64;
+        let balance = ring.balance();
+        let largest = balance.max_over_mean() as f64 / PER_MILLION as f64;
+        let (node, share) = *balance.shares().iter().max_by_key(|(_, share)| *share)?;
         [0, ring.tokens().len()].contains(&placed).then_some(Self {
             members,
             tokens,
             is_placed: placed > 0,
-            fullest,
+            largest,
+            node,
+            percent: percent(share),
         })
     }
+}
+
+/// A share of the ring, rounded to a whole percentage.
+pub(crate) const fn percent(share: u128) -> usize {
+    ((share * 100 + Ring::WHOLE / 2) / Ring::WHOLE) as usize
 }
 
 impl Curve {
@@ -60,11 +74,11 @@ impl Curve {
             for sum in &mut sums {
                 *sum -= libm::log((0..added).map(|_| rng.unit()).product::<f64>().max(f64::MIN_POSITIVE));
             }
-            let fullest = |ring: &[f64]| {
+            let largest = |ring: &[f64]| {
                 ring.iter().copied().fold(0.0, f64::max) * members as f64 / ring.iter().sum::<f64>()
             };
-            let mut all: Vec<f64> = sums.chunks(members).map(fullest).collect();
-            by_number(&mut all, |fullest| (fullest * 1e6) as u64);
+            let mut all: Vec<f64> = sums.chunks(members).map(largest).collect();
+            by_number(&mut all, |largest| (largest * 1e6) as u64);
             [10, 50, 90].map(|percent| all[RINGS * percent / 100])
         };
         Self((0..=DOUBLINGS).map(percentiles).collect())
@@ -81,7 +95,6 @@ impl Curve {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_core::NodeId;
 
     #[test]
     fn eight_of_ten_hashed_rings_lie_in_the_band() {
@@ -93,7 +106,7 @@ mod tests {
                 let ring = |salt| Ring::new(Placement::Random, 1 << doubling, salt, &names[..members]);
                 let [low, _, high] = curve.0[doubling];
                 let inside = (0..400)
-                    .filter(|salt| (low..=high).contains(&Balance::of(&ring(*salt)).unwrap().fullest));
+                    .filter(|salt| (low..=high).contains(&Balance::of(&ring(*salt)).unwrap().largest));
                 assert!((280..=355).contains(&inside.count()), "{members} members, 2^{doubling} tokens");
             }
             assert!(curve.0.windows(2).all(|pair| pair[1][1] < pair[0][1]), "more tokens are more even");

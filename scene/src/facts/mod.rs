@@ -3,8 +3,10 @@
 pub(crate) mod answer;
 pub(crate) mod balance;
 pub(crate) mod cause;
+pub(crate) mod client;
 pub(crate) mod delivery;
 pub(crate) mod exchange;
+pub(crate) mod modulo;
 pub(crate) mod movement;
 pub(crate) mod news;
 pub mod progress;

@@ -1,12 +1,17 @@
 //! The keys that one membership change moves, counted when it begins.
 
-use super::event;
+use super::modulo::Slots;
+use super::walk::Strategy;
+use super::{event, writes};
 use crate::View;
+use ringside_core::config::StreamFrom;
+use ringside_core::node::plan::Plan;
 use ringside_core::order::by_number;
 use ringside_core::ring::Placement;
-use ringside_core::{Change, Key, Message, Move, NodeId, Note, Ring, Transfer};
+use ringside_core::{Change, Content, Key, Message, Move, NodeId, Note, Ring, Siblings, Transfer};
 use ringside_sim::{Act, NodeSnapshot, OperationKind, Recording};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// The most keys that are drawn as dots. Beyond that the dots are a sample.
 pub(crate) const DOTS: usize = 340;
@@ -35,23 +40,45 @@ pub(crate) struct Movement {
     pub(crate) stranded: Vec<Key>,
     /// The number of all copies.
     pub(crate) total: usize,
-    /// The copies that would move if a key lived on node `hash mod nodes` and the nodes after it.
-    modulo: usize,
+    /// The copies that get a new node. Those of stranded keys do, although nothing moves.
+    reassigned: usize,
+    pub(crate) modulo: Modulo,
     /// The number of keys. In a story without writes, the placed keys count.
     pub(crate) keys: usize,
     /// Whether any key is stored.
     pub(crate) has_data: bool,
     /// The moves of the placed keys, and of all others if they are few.
     pub(crate) named: Vec<(Key, Vec<Move>)>,
-    /// Whether the tokens are evenly spaced, and so all laid out again for the new number of members.
+    placement: Placement,
+    /// That of the ring after the change.
+    pub(crate) strategy: Strategy,
+    /// Whether even spacing shifts tokens of the members that stay.
     pub(crate) respaces: bool,
-    /// The number of members before and after the change.
-    pub(crate) members: [usize; 2],
     /// Keys that are spread evenly around the ring, in ring order.
     pub(crate) samples: Vec<Sample>,
 }
 
-/// The copies of one key after the change, in the order of its preference list: each with its node if it moves there.
+/// The same change under `hash mod nodes`.
+#[derive(Debug, Default)]
+pub(crate) struct Modulo {
+    pub(crate) before: Slots,
+    pub(crate) after: Slots,
+    /// The replication factor.
+    pub(crate) n: u32,
+    /// The number of all copies.
+    total: usize,
+    /// The copies that get a new node.
+    reassigned: usize,
+}
+
+/// The percentage of all copies that get a new node.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Shares {
+    pub(crate) ring: usize,
+    pub(crate) modulo: usize,
+}
+
+/// The copies of one key after the change, in the order of its preference list: each with its node if that is new.
 #[derive(Debug)]
 pub(crate) struct Sample {
     pub(crate) key: Key,
@@ -79,15 +106,21 @@ impl Movement {
         }
         let (plan, n) = (&snapshot.plan, snapshot.plan.replicas());
         movement.receivers = plan.receivers();
-        let (old, new) = (plan.ring(), plan.next_ring().unwrap_or(plan.ring()));
-        movement.respaces = old.placement() == Placement::Even && old.members().len() != new.members().len();
+        let old = &*ring_before(recording, begun, plan, movement.epoch);
+        let new = plan.next_ring().unwrap_or(plan.ring());
+        movement.placement = old.placement();
+        movement.strategy = Strategy::of(new);
+        movement.respaces = respaces(old, new);
+        let earlier = plan.log().get(..movement.epoch.saturating_sub(1) as usize).unwrap_or(plan.log());
+        let before = Slots::of(recording.setup(), earlier);
+        let after = movement.change.iter().fold(before.clone(), Slots::after);
         let dead = match &movement.change {
             Some(Change::Remove(nodes)) => nodes.clone(),
             Some(Change::Replace { dead, .. }) => vec![*dead],
             Some(Change::Join(_) | Change::Leave(_) | Change::Replicas(_)) | None => Vec::new(),
         };
         // What remains on the disk of a former member is no part of the cluster.
-        let is_member = |node: &&NodeSnapshot| plan.has(node.id) || dead.contains(&node.id);
+        let is_member = |node: &&NodeSnapshot| plan.has(node.id) || before.members().contains(&node.id);
         let members = snapshot.nodes.iter().filter(is_member);
         movement.before =
             snapshot.nodes.iter().map(|node| if is_member(&node) { node.store.len() } else { 0 }).collect();
@@ -111,7 +144,7 @@ impl Movement {
         let few =
             keys.iter().copied().filter(|key| keys.len() <= NAMED && placed().all(|placed| placed != *key));
         movement.named = placed().chain(few).map(|key| (key.clone(), moving(key).to_vec())).collect();
-        movement.members = [old, new].map(|ring| ring.members().len());
+        movement.modulo = Modulo { before, after, n, ..Modulo::default() };
         let moves: Vec<_> = keys.iter().map(|key| (*key, moving(key))).collect();
         movement.count(moves, [old, new], n);
         movement
@@ -125,23 +158,19 @@ impl Movement {
         for (key, moves) in keys {
             let position = old.position(key);
             self.copies.extend(moves.iter().map(|moved| (key.clone(), moved.to)));
-            let replicas = new.preference_at(position, n);
+            let (previous, replicas) = (old.preference_at(position, n), new.preference_at(position, n));
+            let ring: Vec<_> =
+                replicas.iter().map(|node| (!previous.contains(node)).then_some(*node)).collect();
+            self.reassigned += ring.iter().flatten().count();
             let givers = moves.iter().filter_map(|moved| moved.from);
             let released = givers.filter(|node| new.members().contains(node) && !replicas.contains(node));
             self.released.extend(released.map(|node| (key.clone(), node)));
             self.total += replicas.len();
-            let is_new = |node: &NodeId| !by_modulo(old, position, n).any(|had| had == *node);
-            let modulo = || by_modulo(new, position, n).map(|node| Some(node).filter(is_new));
-            self.modulo += modulo().flatten().count();
+            let modulo = self.modulo.count(key);
             let (best, off) =
                 (&mut nearest[(position / slot) as usize], (position % slot).abs_diff(slot / 2));
             if best.as_ref().is_none_or(|(known, _)| off < *known) {
-                let ring =
-                    replicas.iter().map(|node| moves.iter().any(|moved| moved.to == *node).then_some(*node));
-                *best = Some((
-                    off,
-                    Sample { key: key.clone(), ring: ring.collect(), modulo: modulo().collect() },
-                ));
+                *best = Some((off, Sample { key: key.clone(), ring, modulo }));
             }
         }
         self.samples = nearest.into_iter().flatten().map(|(_, sample)| sample).collect();
@@ -163,6 +192,18 @@ impl Movement {
         self.copies.iter().filter(|(key, to)| holds(view, *to, key)).count()
     }
 
+    /// Whether some copy that has yet to move can reach its new owner.
+    pub(crate) fn can_stream(&self, view: &View<'_>) -> bool {
+        let snapshot = view.snapshot;
+        let is_open = |moved: &Move| match (snapshot.config.stream_from, moved.from) {
+            (StreamFrom::Giver, Some(from)) => snapshot.reachable(from, moved.to),
+            _ => moved.owners.iter().any(|owner| snapshot.reachable(*owner, moved.to)),
+        };
+        let mut outstanding = self.copies.iter().filter(|(key, to)| !holds(view, *to, key));
+        outstanding
+            .any(|(key, to)| snapshot.plan.moving(key).iter().any(|moved| moved.to == *to && is_open(moved)))
+    }
+
     /// Whether a previous owner still has a copy that it is no replica of any more.
     pub(crate) fn awaits_cleanup(&self, view: &View<'_>) -> bool {
         self.released.iter().any(|(key, node)| holds(view, *node, key))
@@ -182,22 +223,62 @@ impl Movement {
 
     /// The name of the token placement method, for captions.
     pub(crate) const fn method(&self) -> &'static str {
-        if self.respaces { "even spacing" } else { "consistent hashing" }
+        match self.placement {
+            Placement::Even => "even spacing",
+            Placement::Random | Placement::Partitions(_) => "consistent hashing",
+        }
     }
 
-    /// The percentage of all copies that moves: on the ring, and with `hash mod nodes`. `None` for too few keys.
-    pub(crate) fn shares(&self) -> Option<[usize; 2]> {
-        let share = |moved: usize| (moved * 100 + self.total / 2) / self.total.max(1);
-        (self.keys >= ENOUGH_TO_COMPARE).then(|| [self.copies.len(), self.modulo].map(share))
+    /// `None` for too few keys.
+    pub(crate) fn shares(&self) -> Option<Shares> {
+        let percent = |part: usize, total: usize| (part * 100 + total / 2) / total.max(1);
+        (self.keys >= ENOUGH_TO_COMPARE).then(|| Shares {
+            ring: percent(self.reassigned, self.total),
+            modulo: percent(self.modulo.reassigned, self.modulo.total),
+        })
     }
+}
+
+impl Modulo {
+    /// Counts the copies of a key, and returns each with its node if that is new.
+    fn count(&mut self, key: &Key) -> Vec<Option<NodeId>> {
+        let is_new = |node: &NodeId| self.before.replicas(key, self.n).all(|had| had != *node);
+        let copies: Vec<_> = self.after.replicas(key, self.n).map(|node| Some(node).filter(is_new)).collect();
+        self.total += copies.len();
+        self.reassigned += copies.iter().flatten().count();
+        copies
+    }
+}
+
+/// The ring before the change that leads to `epoch`. `plan` is the one at `begun`, where that change begins.
+fn ring_before(recording: &Recording, begun: u64, plan: &Plan, epoch: u32) -> Arc<Ring> {
+    if plan.epoch() < epoch {
+        return Arc::clone(plan.ring());
+    }
+    // A change with nothing to stream takes effect as it begins, possibly in the event that completes the one before it.
+    let earlier = recording.snapshot(begun.saturating_sub(1)).plan;
+    let completed = earlier.next_ring().filter(|_| earlier.epoch() + 1 < epoch);
+    Arc::clone(completed.unwrap_or(earlier.ring()))
+}
+
+fn respaces(old: &Ring, new: &Ring) -> bool {
+    let is_shifted =
+        |node: &NodeId| new.members().contains(node) && old.tokens_of(*node).ne(new.tokens_of(*node));
+    old.placement() == Placement::Even && old.members().iter().any(is_shifted)
+}
+
+/// The number of ranges that these moves are about. A range has a move for each of its new owners.
+pub(crate) fn ranges_in(moves: &[Move]) -> usize {
+    moves.chunk_by(|one, next| one.end == next.end).count()
 }
 
 /// Where a key is.
 #[derive(Debug)]
 pub(crate) enum Whereabouts {
-    /// These nodes store a value of the key, replicas first. If no node stores one, these hold it as a hint.
-    /// In a story without writes, they are the key's replicas.
+    /// These nodes store a value of the key, replicas first. In a story without writes, they are the key's replicas.
     On(Vec<NodeId>),
+    /// No node stores a value, but these hold a hint with one that the replicas will keep.
+    Hinted(Vec<NodeId>),
     /// The key is not stored, and these nodes are its replicas.
     MapsTo(Vec<NodeId>),
     Deleted,
@@ -207,16 +288,26 @@ pub(crate) enum Whereabouts {
 impl Whereabouts {
     pub(crate) fn of(view: &View<'_>, key: &Key) -> Self {
         let owners = view.snapshot.owners(key);
-        let with_values = || view.snapshot.copies(key).filter(|(.., kept)| kept.values().next().is_some());
-        let only_hints = with_values().all(|(_, hint_for, _)| hint_for.is_some());
-        let counted = with_values().filter(|(_, hint_for, _)| hint_for.is_some() == only_hints);
-        let mut holders: Vec<NodeId> = counted.map(|(node, ..)| node).collect();
-        holders.dedup();
-        by_number(&mut holders, |node| {
-            owners.iter().position(|owner| owner == node).unwrap_or(owners.len()) as u64
+        let holders = |counts: &dyn Fn(Option<NodeId>, &Siblings) -> bool| {
+            let copies = view.snapshot.copies(key).filter(|(_, hint_for, kept)| counts(*hint_for, kept));
+            let mut nodes: Vec<NodeId> = copies.map(|(node, ..)| node).collect();
+            nodes.dedup();
+            by_number(&mut nodes, |node| {
+                owners.iter().position(|owner| owner == node).unwrap_or(owners.len()) as u64
+            });
+            nodes
+        };
+        let storing = holders(&|hint_for, kept| hint_for.is_none() && kept.values().next().is_some());
+        if !storing.is_empty() {
+            return Self::On(storing);
+        }
+        let newest = writes::newest(view.snapshot, key);
+        let hinting = holders(&|_, kept| {
+            let mut values = kept.versions().iter().filter(|version| version.content != Content::Tombstone);
+            values.any(|version| newest.versions().contains(version))
         });
-        if !holders.is_empty() {
-            return Self::On(holders);
+        if !hinting.is_empty() {
+            return Self::Hinted(hinting);
         }
         let lineage = view.recording.lineage(key, view.position);
         if view.snapshot.copies(key).next().is_some()
@@ -246,13 +337,6 @@ fn is_without_writes(recording: &Recording) -> bool {
 
 pub(crate) fn holds(view: &View<'_>, node: NodeId, key: &Key) -> bool {
     view.snapshot.nodes.get(node.index()).is_some_and(|node| node.store.get(key).is_some())
-}
-
-fn by_modulo(ring: &Ring, position: u64, n: u32) -> impl Iterator<Item = NodeId> {
-    let members = ring.members();
-    let first =
-        (ring.options().to_whole(position) / ring.options().unit() % members.len().max(1) as u64) as usize;
-    (0..members.len().min(n as usize)).map(move |next| members[(first + next) % members.len()])
 }
 
 /// How many keys a message streams to a new owner.

@@ -17,6 +17,31 @@ pub(crate) enum News {
     Heartbeat(Pulse),
 }
 
+/// How many random peers a node gossips with in a round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fanout {
+    Exactly(u32),
+    /// Some node considers fewer peers than this up.
+    UpTo(u32),
+}
+
+impl Fanout {
+    pub(crate) fn of(view: &View<'_>) -> Self {
+        let fanout = view.snapshot.config.gossip_fanout;
+        let has_enough = |node: &NodeSnapshot| {
+            let peers =
+                node.beliefs(view.now).filter(|peer| peer.member != node.id && peer.status != Status::Left);
+            peers.filter(|peer| peer.up).nth(fanout as usize - 1).is_some()
+        };
+        // A node that considers no peer up still tries one.
+        if fanout <= 1 || view.snapshot.nodes.iter().filter(|node| view.is_up(node.id)).all(has_enough) {
+            Self::Exactly(fanout)
+        } else {
+            Self::UpTo(fanout)
+        }
+    }
+}
+
 impl News {
     /// A recent heartbeat of a member. It stays the same for enough rounds to reach most nodes; `None` before the first.
     pub(crate) fn heartbeat(view: &View<'_>, member: NodeId) -> Option<Self> {

@@ -1,10 +1,11 @@
 //! The version history of a key: which write had seen which, and which nodes hold each version.
 
-use super::writes::{self, Fate, Write};
+use super::writes::{self, Defeat, Fate, Write};
 use crate::View;
 use ringside_core::{Dot, Key, NodeId, Siblings};
-use ringside_sim::Op;
+use ringside_sim::causality::Writes;
 use ringside_sim::trace::OpKind;
+use ringside_sim::{Op, Recording};
 use std::collections::BTreeMap;
 
 /// How many of the latest writes are drawn.
@@ -112,6 +113,80 @@ impl Versions {
     #[must_use]
     pub fn err(&self) -> bool {
         self.shown.iter().any(|version| version.is_back || !version.forgotten.is_empty())
+    }
+}
+
+/// Why several versions of a key are siblings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Conflict {
+    /// No writer had seen another's version.
+    Concurrent,
+    /// One version supersedes another, but the clocks of the replicas do not show that.
+    Undetected,
+}
+
+impl Conflict {
+    /// `None` for fewer than two versions.
+    pub(crate) fn among(recording: &Recording, siblings: &Siblings) -> Option<Self> {
+        let writes =
+            || siblings.versions().iter().filter_map(|version| recording.trace().op(version.request));
+        // One set of all that they saw, since a workload can make thousands of siblings.
+        let mut seen = Writes::new();
+        writes().for_each(|write| seen.join(&write.saw));
+        let is_any_seen = writes().filter_map(|write| write.write).any(|write| seen.contains(write));
+        (siblings.versions().len() > 1).then_some(if is_any_seen {
+            Self::Undetected
+        } else {
+            Self::Concurrent
+        })
+    }
+}
+
+/// The most important fact about the writes of a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Summary {
+    /// This many writes violate `no-lost-writes`.
+    Lost(usize, Loss),
+    Siblings(usize, Conflict),
+    /// The one current version had been deleted.
+    Resurrected,
+    /// No version is left, since the last one was a tombstone that has been collected.
+    Collected,
+    /// The key has this many current versions, at most one.
+    Settled(usize),
+}
+
+/// How the lost writes of a key were lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Loss {
+    Discarded(Defeat),
+    OnNoDisk,
+    /// Not all in the same way, as far as the latest writes show.
+    Various,
+}
+
+impl Summary {
+    /// `latest` are the key's latest writes. The counts include earlier ones.
+    pub(crate) fn of(view: &View<'_>, key: &Key, latest: &[Write<'_>]) -> Self {
+        let loss = |write: &Write<'_>| {
+            if let Fate::Discarded(defeat) = write.fate { Loss::Discarded(defeat) } else { Loss::OnNoDisk }
+        };
+        let losses: Vec<Loss> = latest.iter().filter(|write| write.is_lost).map(loss).collect();
+        if let Some(first) = losses.first() {
+            let lost = view.recording.lineage(key, view.position).lost(view.snapshot).len();
+            let are_alike = losses.len() == lost && losses.iter().all(|loss| loss == first);
+            return Self::Lost(lost, if are_alike { *first } else { Loss::Various });
+        }
+        let newest = writes::newest(view.snapshot, key);
+        let current = newest.versions().len();
+        match Conflict::among(view.recording, &newest) {
+            Some(conflict) => Self::Siblings(current, conflict),
+            None if latest.iter().any(|write| write.fate == Fate::Resurrected) => Self::Resurrected,
+            None if current == 0 && latest.last().is_some_and(|last| last.fate == Fate::Collected) => {
+                Self::Collected
+            }
+            None => Self::Settled(current),
+        }
     }
 }
 

@@ -2,7 +2,40 @@
 
 use crate::View;
 use ringside_core::Key;
-use ringside_core::ring::Token;
+use ringside_core::ring::{Placement, Ring, Token};
+
+/// The rule by which a ring chooses the replicas of a key.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Strategy {
+    /// The next nodes clockwise, each of which has one token.
+    #[default]
+    NextNodes,
+    /// Likewise, but the walk skips further tokens of a node.
+    DistinctNodes,
+    /// The owners of the next fixed partitions.
+    NextPartitions,
+    /// A node of each rack comes before a second node of any.
+    Racks,
+    /// Each datacenter has its own number of replicas.
+    Datacenters,
+}
+
+impl Strategy {
+    pub(crate) fn of(ring: &Ring) -> Self {
+        let members = ring.members();
+        if ring.centres().len() > 1 {
+            Self::Datacenters
+        } else if members.windows(2).any(|pair| ring.zone(pair[0]) != ring.zone(pair[1])) {
+            Self::Racks
+        } else if matches!(ring.placement(), Placement::Partitions(_)) {
+            Self::NextPartitions
+        } else if ring.tokens().len() > members.len() {
+            Self::DistinctNodes
+        } else {
+            Self::NextNodes
+        }
+    }
+}
 
 /// What the walk does at a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

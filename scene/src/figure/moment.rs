@@ -309,7 +309,7 @@ mod tests {
         for (name, view, caption) in [
             ("adding-nodes", StageView::REBALANCING, "has joined"),
             ("deleted-data-comes-back", StageView::MERKLE, "that differed"),
-            ("unknown-refused", StageView::GOSSIP, "now consider"),
+            ("unknown-refused", StageView::GOSSIP, "is now suspected"),
         ] {
             let mut recording = Recording::new(scenario(name));
             let spot = moment_for(&mut recording, view);

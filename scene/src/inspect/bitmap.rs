@@ -47,10 +47,6 @@ impl Bitmap {
             about: Vec::new(),
         };
         let up: Vec<bool> = nodes.iter().map(ringside_sim::NodeSnapshot::runs).collect();
-        // No node has beliefs about a machine that has never been a member.
-        let known =
-            |of: NodeId| nodes.iter().any(|node| node.mind.is_some() && node.members.get(of).is_some());
-        let known: Vec<bool> = view.setup().nodes().map(known).collect();
         let downs = up.iter().filter(|up| !**up).count();
         let mut about = vec![0_u32; nodes.len()];
         for (row, node) in nodes.iter().enumerate() {
@@ -66,8 +62,9 @@ impl Bitmap {
                 continue;
             }
             // A belief is wrong if it marks a running node as down, or a node that is not running as up.
-            for of in (0..nodes.len()).filter(|of| known[*of] && up[*of] == down[*of]) {
-                if of != row {
+            // A node has no belief about one that it has not heard of.
+            for of in (0..nodes.len()).filter(|of| up[*of] == down[*of]) {
+                if of != row && node.members.get(NodeId(of as u32)).is_some() {
                     map.wrong[row / each * side + of / each] += 1;
                     about[of] += 1;
                     map.differ += 1;

@@ -68,11 +68,12 @@ impl Suspicion {
             return format!("No node suspects {}.", names.1);
         }
         let head = format!("{} has the highest phi for {}: {phi}", names.0, names.1);
+        let threshold = |limit: f64| crate::text::thousandths(libm::round(limit * 1_000.0) as u32);
         match self.limit {
             Some(limit) if now >= limit => {
-                format!("{head}, above the threshold of {}.", (limit as u64))
+                format!("{head}, above the threshold of {}.", threshold(limit))
             }
-            Some(limit) => format!("{head}; at {} it is suspected.", (limit as u64)),
+            Some(limit) => format!("{head}; at {} it is suspected.", threshold(limit)),
             None => format!("{head}; here a fixed timeout decides."),
         }
     }

@@ -1,6 +1,7 @@
 //! Labels that several views put together from the author's [`Words`]. Sentences use `text` instead, and stay in English.
 
 use crate::facts::answer::Flaw;
+use crate::facts::client::Client;
 use crate::{View, text};
 use ringside_core::{Level, NodeId};
 use ringside_sim::Op;
@@ -65,10 +66,10 @@ pub(crate) fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -
 
 /// A client's name. The default name is a label, and so is that of a workload's clients.
 pub(crate) fn client(view: &View<'_>, name: &str) -> String {
-    match name {
-        text::USUAL_CLIENT => view.word(text::USUAL_CLIENT),
-        _ if text::client(name) != name => view.word("workload"),
-        _ => name.to_owned(),
+    match Client::of(name) {
+        Client::Usual => view.word("client"),
+        Client::OfWorkload => view.word("workload"),
+        Client::Named => name.to_owned(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Text formatting that several views share: names of versions, lists and values.
 
 use crate::View;
+use crate::facts::client::Client;
 use ringside_core::node::membership::{Fact, Known};
 use ringside_core::{Content, Dot, Exchange, Kind, NodeId, Pulse, Siblings, Span, Time};
 use ringside_sim::check::words;
@@ -108,12 +109,10 @@ pub(crate) fn dot_label(view: &View<'_>, version: Dot) -> String {
 /// workload is `a client`.
 #[must_use]
 pub fn client(name: &str) -> &str {
-    if name == USUAL_CLIENT {
-        "the client"
-    } else if name.starts_with("load") && name.contains("-client") {
-        "a client"
-    } else {
-        name
+    match Client::of(name) {
+        Client::Usual => "the client",
+        Client::OfWorkload => "a client",
+        Client::Named => name,
     }
 }
 
@@ -128,9 +127,6 @@ pub fn client_first(name: &str) -> String {
 pub fn property(claim: Claim) -> String {
     claim.name().replace('-', " ")
 }
-
-/// The default name of a client.
-pub(crate) const USUAL_CLIENT: &str = "client";
 
 /// A list inside a sentence: `A, B and C`; `nothing` when it is empty.
 #[must_use]

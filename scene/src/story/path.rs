@@ -6,6 +6,7 @@ use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::delivery;
 use crate::facts::progress::Progress;
+use crate::facts::walk::Strategy;
 use crate::narrate::Sentence;
 use crate::text::{self, few};
 use ringside_core::{Kind, NodeId, ReadRepair, Span};
@@ -224,13 +225,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
                 why_it(view, op)
             ),
         ),
-        Phase::Preference => Sentence::new(
-            lead,
-            format!(
-                "The key’s hash is a position on the ring. Its N = {} replicas follow clockwise.",
-                replicas.len()
-            ),
-        ),
+        Phase::Preference => Sentence::new(lead, placement(view, replicas.len())),
         Phase::FanOut
             if replicas
                 .iter()
@@ -251,6 +246,15 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
             Sentence::new(lead, "The coordinator compares all replies, and sends the newest version back.")
         }
     })
+}
+
+fn placement(view: &View<'_>, n: usize) -> String {
+    let rule = match Strategy::of(view.snapshot.plan.ring()) {
+        Strategy::NextNodes | Strategy::DistinctNodes | Strategy::NextPartitions => "follow clockwise",
+        Strategy::Racks => "are spread over the racks",
+        Strategy::Datacenters => "are chosen per datacenter",
+    };
+    format!("The key’s hash is a position on the ring. Its N = {n} replicas {rule}.")
 }
 
 /// The headline for the phases before the request begins, shown instead of its quorum.

@@ -37,6 +37,12 @@ impl Workload {
     /// The most requests of one workload.
     pub const MAX_OPERATIONS: u64 = 1_000_000;
 
+    /// Whether the name identifies a client of a workload, as `load1-client2` does.
+    #[must_use]
+    pub fn is_client(name: &str) -> bool {
+        parse_numbers(name, "-client").is_some()
+    }
+
     /// The number of requests that it produces.
     #[must_use]
     pub fn operations(&self) -> u64 {
@@ -102,7 +108,11 @@ fn numbered(text: &str, mut number: u64) -> String {
 
 /// The numbers of the workload and the request that a name stands for, both from 1; `None` if it is no such name.
 pub(crate) fn parse_name(name: &str) -> Option<(u32, u64)> {
-    let (load, number) = name.strip_prefix("load")?.split_once('-')?;
+    parse_numbers(name, "-")
+}
+
+fn parse_numbers(name: &str, separator: &str) -> Option<(u32, u64)> {
+    let (load, number) = name.strip_prefix("load")?.split_once(separator)?;
     let proper = |digits: &str| digits.bytes().all(|byte| byte.is_ascii_digit()) && !digits.starts_with('0');
     if proper(load) && proper(number) { Some((load.parse().ok()?, number.parse().ok()?)) } else { None }
 }
@@ -235,6 +245,7 @@ mod tests {
         assert_eq!(ops.len(), 6);
         assert!(ops.iter().all(|op| op.via.0 < 5));
         assert_eq!(ops[2].client, "load1-client1");
+        assert!(ops.iter().all(|op| Workload::is_client(&op.client)));
         let OperationKind::Put { value, .. } = &ops[5].kind else { panic!("all are puts") };
         assert_eq!(value.as_str(), "load1-6");
         let mut gets =

@@ -1,6 +1,7 @@
 //! Sentences about membership changes and range transfers.
 
 use super::Sentence;
+use crate::facts::movement::ranges_in;
 use crate::{View, text};
 use ringside_core::{Change, Message, Move, NodeId, Note, Transfer};
 use ringside_sim::check::words::unwilling;
@@ -125,7 +126,7 @@ fn moving(view: &View<'_>, moves: &[Move]) -> String {
     let mut to = BTreeSet::new();
     to.extend(moves.iter().map(|moved| moved.to));
     let to: Vec<NodeId> = to.into_iter().collect();
-    match moves.len() {
+    match ranges_in(moves) {
         0 => "No range moves.".to_owned(),
         1 => format!("One range moves to {}.", text::nodes(view, &to)),
         ranges => format!("{ranges} ranges move to {}.", text::nodes(view, &to)),

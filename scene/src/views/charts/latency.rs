@@ -197,10 +197,13 @@ pub(crate) fn picture(view: &View<'_>, size: Size) -> Option<Vec<Mark>> {
     let config = &view.snapshot.config;
     let predicted = match unpredictable(view.setup()) {
         Some(why) => Err(why.to_owned()),
+        None if view.snapshot.plan.ring().replicas(view.snapshot.replicas()) < config.n => {
+            Err("a key has fewer than N replicas".to_owned())
+        }
         None => model(view.snapshot.network.delay, config.n, config.r, config.w).map(predicted),
     };
     let legend = match &predicted {
-        Ok(_) => "Solid: measured. Dashed: predicted.".to_owned(),
+        Ok(_) => "Solid: measured. Dashed: predicted, without faults or forwarding.".to_owned(),
         Err(why) => format!("Measured. No prediction: {why}"),
     };
     let predicted = predicted.unwrap_or_default();

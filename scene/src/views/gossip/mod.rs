@@ -6,7 +6,7 @@ mod picture;
 
 use super::{Experiment, Row, layer};
 use crate::facts::event;
-use crate::facts::news::News;
+use crate::facts::news::{Fanout, News};
 use crate::figure::Highlight;
 use crate::narrate::Sentence;
 use crate::story::Subject;
@@ -55,6 +55,8 @@ struct Suspicion {
 /// The state of one node's failure detector.
 struct Observer {
     node: NodeId,
+    /// Whether it has heard of the member at all. Otherwise it has no belief.
+    is_aware: bool,
     up: bool,
     /// Whether it has the news.
     knows: bool,
@@ -109,6 +111,7 @@ impl Suspicion {
             let detector = &node.mind.as_ref().filter(|_| node.id != member && view.is_up(node.id))?.detector;
             Some(Observer {
                 node: node.id,
+                is_aware: node.members.get(member).is_some(),
                 up: detector.believes_up(view.now, member),
                 knows: news.is_some_and(|news| news.is_known(member, node)),
                 silence: detector
@@ -180,15 +183,19 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let (view, found) = (&scene.view, Suspicion::of(scene)?);
     let name = view.name(found.member);
     if let Some((know, news)) = found.spread(view, name) {
-        return Some(Sentence::new(
-            format!("Gossip: {know} of {} know {news}.", text::counted(found.observers.len(), "node")),
-            if found.observers.len() <= picture::FEW {
-                "In each round, every node swaps news with a random peer. An arrow shows who told whom."
-            } else {
-                "In each round, every node swaps news with a random peer."
-            },
-        ));
+        let lead = format!("Gossip: {know} of {} know {news}.", text::counted(found.observers.len(), "node"));
+        let peers = match Fanout::of(view) {
+            Fanout::Exactly(1) => "a random peer".to_owned(),
+            Fanout::Exactly(peers) => format!("{peers} random peers"),
+            Fanout::UpTo(peers) => format!("up to {peers} random peers"),
+        };
+        let arrows = if found.observers.len() <= picture::FEW { "An arrow shows who told whom." } else { "" };
+        return Some(
+            Sentence::new(lead, format!("In each round, a node swaps news with {peers}.")).and(arrows),
+        );
     }
+    let is_cut_off =
+        found.observers.iter().all(|observer| !view.snapshot.passes(found.member, observer.node));
     let (lead, rest) = match (found.suspects, view.runs(found.member)) {
         _ if view.snapshot.config.failure_detector == Detector::Off => {
             ("The failure detector is off.".to_owned(), "Every node counts as up.")
@@ -196,18 +203,22 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         _ if view.state(found.member) == NodeState::Left => {
             (format!("{name} {}.", text::condition(view, found.member)), "")
         }
+        (0, true) if is_cut_off => {
+            (format!("No node suspects {name}."), "But its heartbeats cannot get through.")
+        }
         (0, true) => (
-            format!("Every node considers {name} up."),
+            format!("No node suspects {name}."),
             "Gossip spreads its heartbeats, and each new one resets the suspicion.",
         ),
-        (0, false) => {
-            (format!("{name}’s heartbeats have stopped."), "Each node’s suspicion rises with the silence.")
+        (0, false) => (format!("{name}’s heartbeats have stopped."), "Suspicion rises with the silence."),
+        (_, true) => (
+            format!("{name} is suspected, although it is running."),
+            "Its heartbeats have not arrived in time.",
+        ),
+        (all, false) if all == found.observers.len() => {
+            (format!("All running nodes now consider {name} down."), "")
         }
-        (_, true) => {
-            (format!("{name} is suspected, although it is running."), "Its heartbeats have not got through.")
-        }
-        (all, false) if all == found.observers.len() => (format!("All nodes now consider {name} down."), ""),
-        (_, false) => (format!("Some nodes now consider {name} down."), "Each decides for itself."),
+        (_, false) => (format!("{name} is now suspected, but not by all."), "Each decides for itself."),
     };
     Some(Sentence::new(lead, rest))
 }
@@ -215,6 +226,9 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
 fn describe(scene: &Scene<'_>) -> Vec<String> {
     let (view, Some(found)) = (&scene.view, Suspicion::of(scene)) else { return Vec::new() };
     let line = |observer: &Observer| {
+        if !observer.is_aware {
+            return format!("{} has not heard of {}.", view.name(observer.node), view.name(found.member));
+        }
         let belief = format!(
             "{} considers {} {}",
             view.name(observer.node),

@@ -57,7 +57,7 @@ pub(super) fn draw(scene: &Scene<'_>, found: &Suspicion, size: Size) -> Vec<Mark
         };
         let longer = if text::cells(&hollow) > text::cells(&filled) { &hollow } else { &filled };
         let half = chip_size(longer, dial.small - 0.5);
-        for observer in &found.observers {
+        for observer in found.observers.iter().filter(|observer| observer.is_aware || found.news.is_some()) {
             let at = placer.place(
                 (dial.node(observer.node), dial.disc + 5.0),
                 dial.direction(observer.node),

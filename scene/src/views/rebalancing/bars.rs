@@ -3,11 +3,12 @@
 use super::loads;
 use crate::View;
 use crate::draw::parts::{bar, first_fitting, left};
+use crate::facts::balance::percent;
 use crate::facts::movement::{Movement, Phase};
 use crate::mark::{Ink, Mark, Point, Stroke};
 use crate::text::grouped;
 use crate::views::split::{Panel, bar_label};
-use ringside_core::{NodeId, Ring};
+use ringside_core::NodeId;
 
 /// A bar for each node's keys, with its length before the change dashed.
 pub(super) fn per_node(view: &View<'_>, movement: Option<&Movement>, panel: &Panel, marks: &mut Vec<Mark>) {
@@ -21,14 +22,12 @@ pub(super) fn per_node(view: &View<'_>, movement: Option<&Movement>, panel: &Pan
     bars(view, (["Keys per node", "Keys"], note, ""), loads, panel, marks);
 }
 
-/// A bar for each node's share of the ring, which is what the curve of all rings is about.
+/// A bar for each node's share of the ring as first replica, which is what the curve of all rings is about.
 pub(super) fn ring_shares(view: &View<'_>, panel: &Panel, marks: &mut Vec<Mark>) {
-    let percent = |(node, share): &(_, u128)| {
-        let percent = ((share * 100 + Ring::WHOLE / 2) / Ring::WHOLE) as usize;
-        (*node, percent, percent)
-    };
-    let shares = view.snapshot.plan.ring().balance().shares().iter().map(percent).collect();
-    bars(view, (["Share of the ring", "Share"], String::new(), " %"), shares, panel, marks);
+    let balance = view.snapshot.plan.ring().balance();
+    let shares = balance.shares().iter().map(|(node, share)| (*node, percent(*share), percent(*share)));
+    let titles = ["Share as first replica", "First replica"];
+    bars(view, (titles, String::new(), " %"), shares.collect(), panel, marks);
 }
 
 /// Draws a bar for each node, from its number before and now, under the first of the titles that fits.

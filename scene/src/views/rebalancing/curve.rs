@@ -23,14 +23,18 @@ fn tenths(number: f64) -> String {
 }
 
 pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
-    let (own, typical) = (tenths(balance.fullest), tenths(curve(scene, balance).typical(balance.tokens)));
+    let own = format!(
+        "{} is the first replica for {} % of the ring, {} times its fair share.",
+        scene.view.name(balance.node),
+        balance.percent,
+        tenths(balance.largest)
+    );
+    let typical = tenths(curve(scene, balance).typical(balance.tokens));
     if balance.is_placed {
         let tokens = counted(balance.tokens, "hashed token");
         return Sentence::new(
             "These tokens were placed by hand.",
-            format!(
-                "The fullest node has {own} times its fair share. With {tokens} each, {typical} is typical."
-            ),
+            format!("{own} With {tokens} each, a maximum of {typical} is typical."),
         );
     }
     let single = tenths(curve(scene, balance).typical(1));
@@ -38,24 +42,27 @@ pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
         if balance.tokens > 1 { format!(", and with {}, {typical}", balance.tokens) } else { String::new() };
     Sentence::new(
         "More tokens, or virtual nodes, even out the luck of the hash.",
-        format!(
-            "The fullest node has {own} times its fair share. With 1 token each, {single} is typical{more}."
-        ),
+        format!("{own} With 1 token each, a maximum of {single} is typical{more}."),
     )
 }
 
 pub(super) fn draw(scene: &Scene<'_>, balance: Balance, panel: &Panel) -> Vec<Mark> {
     let (curve, Size { width, height }) = (curve(scene, balance), panel.size);
     let title = left(if height < 200.0 { 12.5 } else { 15.0 }).bold();
-    let titles = ["The fullest node, against its fair share", "Fullest node / fair share"].map(str::to_owned);
+    let titles = [
+        "Largest share as first replica / fair share",
+        "First replica: largest / fair share",
+        "First replica: max / fair",
+    ]
+    .map(str::to_owned);
     let mut marks =
         vec![Mark::text(Point::new(0.0, 9.0), first_fitting(titles, title, width), title, Ink::Text)];
     let (first, last, top, bottom) = (30.0, width - 14.0, 30.0, height - 36.0);
-    let most = curve.0[0][2].max(balance.fullest);
-    let at = |doubling: f64, fullest: f64| {
+    let most = curve.0[0][2].max(balance.largest);
+    let at = |doubling: f64, largest: f64| {
         Point::new(
             first + (last - first) * doubling / f64::from(DOUBLINGS),
-            bottom - (bottom - top) * (fullest - 1.0) / (most - 1.0),
+            bottom - (bottom - top) * (largest - 1.0) / (most - 1.0),
         )
     };
     let line = |percentile: usize| -> Vec<Point> {
@@ -83,7 +90,7 @@ pub(super) fn draw(scene: &Scene<'_>, balance: Balance, panel: &Panel) -> Vec<Ma
         let place = Point::new(width, top + 13.0 * f64::from(row));
         marks.push(Mark::text(place, words, SMALL.anchor(Anchor::End), Ink::Muted));
     }
-    let dot = at(libm::log2(balance.tokens as f64), balance.fullest);
+    let dot = at(libm::log2(balance.tokens as f64), balance.largest);
     let placed = if height < 200.0 { "placed" } else { "placed by hand" };
     let (words, bold) = (if balance.is_placed { placed } else { "this ring" }, Lettering::plain(12.0).bold());
     let mut placer = Placer::new(panel.size, (Point::default(), 0.0, 0.0));

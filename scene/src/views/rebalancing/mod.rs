@@ -9,13 +9,13 @@ use super::ring::places;
 use super::{Experiment, Row, layer};
 use crate::facts::actions;
 use crate::facts::balance::Balance;
-use crate::facts::movement::{Movement, NAMED, Phase};
+use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
 use crate::figure::Highlight;
 use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::text::{self, counted, few, grouped, labels};
 use crate::{Scene, View};
-use ringside_core::{Change, NodeId};
+use ringside_core::{Change, Key, NodeId};
 use ringside_sim::Act;
 use std::rc::Rc;
 
@@ -151,20 +151,26 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             Sentence::new(
                 format!(
                     "{}{with} will move to {}.",
-                    counted(movement.ranges.len(), "range"),
+                    counted(ranges_in(&movement.ranges), "range"),
                     few(view, &movement.receivers)
                 ),
                 if movement.respaces {
-                    "Even spacing moves every token."
+                    "Even spacing also moves tokens of other nodes."
                 } else {
-                    "All other ranges keep their replicas."
+                    "No other range moves."
                 },
             )
         }
-        Phase::Pending if movement.arrived(view) < movement.copies.len() => {
+        Phase::Pending if movement.arrived(view) == movement.copies.len() => {
+            Sentence::new(format!("{receivers} received {keys}."), "The ring has not switched yet.")
+        }
+        Phase::Pending if movement.can_stream(view) => {
             Sentence::new(format!("The previous owners stream {keys} to {receivers}."), "")
         }
-        Phase::Pending => Sentence::new(format!("{receivers} received {keys}."), "The ring switches next."),
+        Phase::Pending => Sentence::new(
+            format!("{receivers} received {} of {keys}.", grouped(movement.arrived(view))),
+            "A previous or new owner is unreachable.",
+        ),
     })
 }
 
@@ -175,15 +181,21 @@ fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) 
         (Some((keys, way)), _) => {
             format!("{} of {keys} moved{way}", if movement.copies.len() == 1 { "a copy" } else { "copies" })
         }
-        (None, Some([ring, _])) => format!("{ring} % of the data moved"),
-        (None, None) if movement.copies.is_empty() => "no key moved".to_owned(),
-        (None, None) => format!("{} of {} moved", movement.copies.len(), copies(movement, movement.total)),
+        (None, Some(Shares { ring, .. })) if movement.stranded.is_empty() => {
+            format!("{ring} % of the data moved")
+        }
+        (None, _) if movement.copies.is_empty() => "no key moved".to_owned(),
+        (None, _) => {
+            format!("{} of {} moved", grouped(movement.copies.len()), copies(movement, movement.total))
+        }
     };
     let rest = match (&movement.stranded[..], movement.shares()) {
         ([key], _) => format!("No other node had a copy of {}.", text::brief(key.as_str())),
         (many @ [_, ..], _) => format!("No other node had a copy of {}.", counted(many.len(), "key")),
-        _ if movement.respaces => "Even spacing moved every token; consistent hashing would not.".to_owned(),
-        (_, Some([_, modulo])) => format!("With hash mod nodes, {modulo} % would have."),
+        _ if movement.respaces => {
+            "Even spacing also moved tokens of other nodes; consistent hashing would not.".to_owned()
+        }
+        (_, Some(Shares { modulo, .. })) => format!("With hash mod nodes, {modulo} % would have."),
         _ if (1..movement.keys).contains(&movement.moved().len()) => {
             "All other keys stay where they are.".to_owned()
         }
@@ -203,7 +215,13 @@ fn moved_keys(view: &View<'_>, movement: &Movement) -> Option<(String, String)> 
         Some(from) => format!(", from {} to {}", view.name(from), view.name(first.to)),
         None => String::new(),
     };
-    Some((text::list(keys.iter().map(|key| text::brief(key.as_str())).collect()), way))
+    Some((text::list(keys.into_iter().map(key_name).collect()), way))
+}
+
+/// A key that is a number is called a key, since `200 moved` would read as a count.
+fn key_name(key: &Key) -> String {
+    let name = text::brief(key.as_str());
+    if name.bytes().all(|byte| byte.is_ascii_digit()) { format!("key {name}") } else { name }
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
@@ -215,11 +233,12 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
         let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
         lines.push(format!("{} holds {}{earlier}.", view.name(node), counted(now, "key")));
     }
-    if let Some(movement) = movement {
-        if let Some([ring, modulo]) = movement.shares() {
+    if let Some(movement) = movement.filter(|movement| movement.phase(view) != Phase::Aborted) {
+        if let Some(Shares { ring, modulo }) = movement.shares() {
             let method = text::capital(movement.method());
+            let verb = if movement.stranded.is_empty() { "move" } else { "reassign" };
             lines.push(format!(
-                "{method} moves {ring} % of the copies; hash mod nodes would move {modulo} %."
+                "{method} {verb}s {ring} % of the copies; hash mod nodes would {verb} {modulo} %."
             ));
         }
         for (key, moves) in movement.named.iter().filter(|(_, moves)| !moves.is_empty()).take(places::MOST) {

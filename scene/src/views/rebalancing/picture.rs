@@ -218,10 +218,11 @@ fn dots(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
     };
     let copies: usize = view.snapshot.nodes.iter().map(|node| node.store.len()).sum();
     let every = copies.div_ceil(DOTS * view.snapshot.replicas().max(1) as usize).max(1);
+    let ring = view.snapshot.plan.ring();
     for node in &view.snapshot.nodes {
         let sample = node.store.iter().take(node.store.len().div_ceil(every)).map(|(key, _)| key);
-        let first =
-            sample.filter(|key| view.snapshot.plan.ring().owner(view.position_of(key)) == Some(node.id));
+        // The owner of a position is no replica if its datacenter has none.
+        let first = sample.filter(|key| ring.first_three(view.position_of(key)).first() == Some(&node.id));
         marks.extend(first.map(|key| Mark::circle(place(key), radius).fill(Ink::Node(node.id))));
     }
 }

@@ -35,7 +35,7 @@ fn of_nodes() -> Vec<Entry> {
     vec![
         (
             vec![arc(0, -0.44), arc(1, 0.02)],
-            "Ranges of keys, coloured as their first replica. The next replicas follow clockwise.",
+            "Ranges of keys, coloured as their first replica. The next replicas follow clockwise, as racks and datacenters allow.",
         ),
         (node::badge(MIDDLE, 9.0, 1).into(), "A replica's place in the key's preference list."),
         (vec![disc(5.0)], "Small: has no copy of the key."),

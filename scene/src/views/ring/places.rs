@@ -57,10 +57,11 @@ pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
     forms.map(|words| Row::text(words, Lettering::plain(dial.small - 1.0), Ink::Muted)).into()
 }
 
-/// `on A and B`, `maps to A`, `deleted` or `lost`.
+/// `on A and B`, `a hint at D`, `maps to A`, `deleted` or `lost`.
 fn whereabouts(view: &View<'_>, key: &Key, names: fn(&View<'_>, &[NodeId]) -> String) -> String {
     match Whereabouts::of(view, key) {
         Whereabouts::On(nodes) => view.say("on {nodes}", &[&names(view, &nodes)]),
+        Whereabouts::Hinted(nodes) => view.say("a hint at {nodes}", &[&names(view, &nodes)]),
         Whereabouts::MapsTo(nodes) => view.say("maps to {nodes}", &[&names(view, &nodes)]),
         Whereabouts::Deleted => view.word("deleted"),
         Whereabouts::Lost => view.word("lost"),

@@ -7,7 +7,8 @@ mod tests;
 
 use super::{Experiment, Row, layer};
 use crate::draw::parts::{fitted, headline, is_narrow, transform};
-use crate::facts::writes::{self, Fate, Write};
+use crate::facts::versions::{Conflict, Loss, Summary};
+use crate::facts::writes::{self, Write};
 use crate::figure::Highlight;
 use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::narrate::Sentence;
@@ -67,26 +68,33 @@ fn current(writes: &[Write<'_>]) -> usize {
 }
 
 fn summary(scene: &Scene<'_>, writes: &[Write<'_>]) -> [String; 2] {
-    let key = scene.view.key().map(|key| text::brief(key.as_str())).unwrap_or_default();
-    let any = |fate| writes.iter().any(|write| write.fate == fate);
-    let lost: Vec<&Write<'_>> = writes.iter().filter(|write| write.is_lost).collect();
-    let has = match (lost.len(), current(writes)) {
-        (0, many @ 2..) if any(Fate::FalseSibling) => format!("{many} siblings"),
-        (0, many @ 2..) => format!("{many} concurrent versions"),
-        (0, few) => text::counted(few, "current version"),
-        (lost, _) => text::counted(lost, "lost write"),
-    };
-    let why = match (&lost[..], current(writes)) {
-        ([Write { fate: Fate::Discarded(defeat), .. }], _) => {
-            format!("acknowledged, but discarded: {}", defeat.words())
+    let key = &writes[0].op.key;
+    let current = |versions| text::counted(versions, "current version");
+    let (has, why) = match Summary::of(&scene.view, key, writes) {
+        Summary::Lost(lost, loss) => {
+            let how = match loss {
+                Loss::Discarded(defeat) => format!("discarded: {}", defeat.words()),
+                Loss::OnNoDisk => "then on no disk".to_owned(),
+                Loss::Various => "not kept".to_owned(),
+            };
+            (text::counted(lost, "lost write"), format!("acknowledged, but {how}"))
         }
-        ([_, ..], _) => "acknowledged, but then on no disk".to_owned(),
-        (_, 2..) if any(Fate::FalseSibling) => "the replicas cannot tell which write saw which".to_owned(),
-        (_, 2..) => "their writers did not see each other".to_owned(),
-        _ if writes[0].timestamp.is_some() => "the latest timestamp wins".to_owned(),
-        _ => "a write supersedes the versions that it saw".to_owned(),
+        Summary::Siblings(many, Conflict::Undetected) => {
+            (format!("{many} siblings"), "the replicas cannot tell which write saw which".to_owned())
+        }
+        Summary::Siblings(many, Conflict::Concurrent) => {
+            (format!("{many} concurrent versions"), "their writers did not see each other".to_owned())
+        }
+        Summary::Resurrected => (current(1), "it was deleted, but the tombstone was collected".to_owned()),
+        Summary::Collected => (current(0), "its tombstone was collected".to_owned()),
+        Summary::Settled(versions) if writes[0].timestamp.is_some() => {
+            (current(versions), "the latest timestamp wins".to_owned())
+        }
+        Summary::Settled(versions) => {
+            (current(versions), "a write supersedes the versions that it saw".to_owned())
+        }
     };
-    [format!("{key} has {has}"), why]
+    [format!("{} has {has}", text::brief(key.as_str())), why]
 }
 
 /// Explains a counter that is higher than the number of the key's writes.
@@ -104,14 +112,15 @@ fn counter(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
         .filter(is_node)
         .find(|dot| dot.counter > writes)?;
     let (name, node) = (text::dot_label(&scene.view, dot), scene.view.label(dot.actor.node));
-    Some(format!("{name} is {node}’s write no. {}, counting all keys.", dot.counter))
+    let since = if dot.actor.boot > 0 { " since a restart" } else { "" };
+    Some(format!("{name} is {node}’s write no. {}{since}, counting all keys.", dot.counter))
 }
 
 /// The lines below the graph.
 fn notes(versions: &Versions, cards: &[Card], counter: Option<&String>) -> Vec<String> {
     let dot = cards.iter().rev().find_map(|card| card.vector.dot.as_ref());
     let notes = [
-        dot.map(|dot| format!("+ {dot}: it did not see that node’s previous write.")),
+        dot.map(|dot| format!("+ {dot}: its context lacks that node’s previous write.")),
         counter.cloned(),
         (cards.iter().any(|card| card.vector.has_forgotten()))
             .then(|| "Struck out: seen, but the replicas cannot tell.".to_owned()),
