@@ -7,6 +7,7 @@
 )]
 
 mod authored;
+mod balance;
 mod drawn;
 mod kinds;
 mod layout;
@@ -142,7 +143,7 @@ impl Findings {
     /// Checks a sentence by the first rule for its kind.
     fn check(&mut self, sentence: &str, subject: &Subject<'_>) {
         let sentence = self.forgery.map_or_else(|| sentence.to_owned(), |forge| forge(sentence));
-        let mut rules = rules::RULES.into_iter().flatten();
+        let mut rules = rules::RULES.into_iter().chain(balance::RULES).flatten();
         let Some((pattern, is_true, said)) =
             rules.find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
         else {

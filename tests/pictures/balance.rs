@@ -1,0 +1,137 @@
+//! What the Rebalancing, Gossip and Versions views state, on generated rings and in one story for each kind of mistake.
+
+mod cases;
+mod gossip;
+mod placement;
+mod rebalancing;
+mod rings;
+mod versions;
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use ringside_scene::{Scene, Selection, Shape, Size, StageView, Story, View};
+use ringside_sim::{Recording, ScenarioFile};
+
+use super::reading::Reading;
+use super::statement::{Rule, Subject, parts};
+
+pub(crate) const RULES: [&[Rule]; 5] =
+    [rebalancing::CHANGES, rebalancing::MODULO, rebalancing::SHARES, gossip::RULES, versions::RULES];
+
+const SEEDS: Range<u64> = 0..120;
+const VIEWS: [StageView; 3] = [StageView::REBALANCING, StageView::GOSSIP, StageView::VERSIONS];
+/// Large enough for the longest form of every text.
+const ROOM: Size = Size { width: 1500.0, height: 700.0 };
+
+/// Changes what a figure says before it is checked.
+type Forgery = fn(&str) -> String;
+
+#[derive(Default)]
+struct Findings {
+    untrue: Vec<String>,
+    /// The patterns of the rules that were applied.
+    checked: BTreeSet<&'static str>,
+    /// The statements of the last moment.
+    last: Vec<String>,
+    forgery: Option<Forgery>,
+}
+
+impl Findings {
+    /// Checks a story at every beat, and at its end.
+    fn examine(&mut self, file: &str) {
+        let parsed = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
+        let mut run = Recording::open(parsed, Vec::new());
+        run.run_story(8_000);
+        let (story, selection) = (Story::of(&run), &Selection::default());
+        let beats = story.around(run.len()).0.iter().map(|beat| beat.position());
+        for position in beats.chain([run.len()]) {
+            let (reading, now) = (&Reading::at(&run, position), run.trace().time_of(position));
+            let view = View { recording: &run, snapshot: &reading.now, position, now, selection };
+            story.show(&view, false, |scene| {
+                let subject =
+                    Subject { reading, op: scene.view().op(), key: scene.view().key(), other: None };
+                let statements = statements(scene);
+                for statement in &statements {
+                    if !self.is_true(statement, &subject) {
+                        self.untrue
+                            .push(format!("{statement:?} at {now}, after {position} events, in:\n{file}"));
+                    }
+                }
+                self.last = statements;
+            });
+        }
+    }
+
+    /// By the first rule for its kind. A statement without a rule passes.
+    fn is_true(&mut self, statement: &str, subject: &Subject<'_>) -> bool {
+        let statement = self.forgery.map_or_else(|| statement.to_owned(), |forge| forge(statement));
+        for (pattern, rule) in RULES.into_iter().flatten() {
+            if let Some(said) = parts(pattern, &statement) {
+                self.checked.insert(pattern);
+                return rule(subject, &said) == Some(true);
+            }
+        }
+        true
+    }
+}
+
+/// The sentences of the captions, the lines of the text alternatives, and the drawn texts.
+fn statements(scene: &Scene<'_>) -> Vec<String> {
+    let mut all = Vec::new();
+    for shown in VIEWS.iter().filter(|shown| shown.empty(scene).is_none()) {
+        let caption = shown.caption(scene).whole();
+        all.extend(caption.split_inclusive(". ").map(|sentence| sentence.trim_end().to_owned()));
+        all.extend(shown.describe(scene));
+        for mark in shown.marks(scene, ROOM) {
+            if let Shape::Text { text, .. } = mark.shape {
+                all.push(text);
+            }
+        }
+    }
+    all
+}
+
+/// The number at the beginning of `1,200 keys`.
+fn number(text: &str) -> Option<usize> {
+    text.split(' ').next()?.replace(',', "").parse().ok()
+}
+
+#[test]
+fn generated_rings_are_described_truthfully() {
+    let mut findings = Findings::default();
+    SEEDS.for_each(|seed| findings.examine(&rings::story(seed)));
+    cases::RARE.iter().for_each(|file| findings.examine(&format!("ringside = 1\n{file}")));
+    findings.untrue.iter().for_each(|fault| println!("untrue: {fault}"));
+    assert_eq!(findings.untrue.len(), 0);
+    let patterns = RULES.into_iter().flatten().map(|(pattern, _)| pattern);
+    let unused: Vec<_> = patterns.filter(|pattern| !findings.checked.contains(*pattern)).collect();
+    assert!(unused.is_empty(), "no figure has these sentences; has their wording changed? {unused:?}");
+}
+
+#[test]
+fn wrong_facts_about_rings_are_noticed() {
+    let forgeries: [(&str, Forgery); 6] = [
+        ("racks as successors", |said| {
+            said.replace("spread over the racks", "on the next 3 nodes clockwise")
+        }),
+        ("another fanout", |said| said.replace("with 3 random peers", "with a random peer")),
+        ("the baseline as the ring", |said| said.replace("% would move", "% moved")),
+        ("another first replica", |said| said.replace("A is the first replica", "B is the first replica")),
+        ("a lost copy as moved", |said| said.replace("% reassigned", "% moved")),
+        ("a false sibling as concurrent", |said| {
+            said.replace(
+                "the replicas cannot tell which write saw which",
+                "their writers did not see each other",
+            )
+        }),
+    ];
+    for (what, forgery) in forgeries {
+        let is_noticed = |seed| {
+            let mut findings = Findings { forgery: Some(forgery), ..Findings::default() };
+            findings.examine(&rings::story(seed));
+            !findings.untrue.is_empty()
+        };
+        assert!(SEEDS.into_iter().any(is_noticed), "{what}");
+    }
+}

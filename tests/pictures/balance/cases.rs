@@ -1,0 +1,217 @@
+//! One story for each kind of false statement, with what its figures must and must not say.
+
+use ringside_scene::figure::Request;
+use ringside_sim::{Recording, ScenarioFile};
+
+use super::{Findings, number};
+
+const HINTED: &str = "ring = { tokens = { A = 10, B = 40, C = 70 }, keys = { k = 5 } }
+    cluster = { gossip = 'off', anti_entropy = 'off', quorum = 'strict', r = 1, w = 1 }
+    step = [{ hold = { kind = 'hint' } }, { partition = [['A']] }, { put = { key = 'k', value = 'v', via = 'A' } },
+            { plus = '1s', heal = true }, { delete = { key = 'k', via = 'B' } }]";
+
+const ONLY_A_HINT: &str = "ring = { tokens = { A = 10, B = 40 }, keys = { k = 5 } }
+    cluster = { gossip = '100ms', failure_detector = 'timeout 500ms', n = 1 }
+    step = [{ crash = 'A' }, { plus = '1s', put = { key = 'k', value = 'v', via = 'B' } }]";
+
+const STALLED: &str = "filler = 100\ncluster = { nodes = 4, gossip = '200ms' }
+    step = [{ hold = { kind = 'transfer' } }, { join = 'E' }, { plus = '2s', partition = [['E']] }]";
+
+/// A is cut off before E asks to join.
+const UNHEARD: &str = "cluster = { nodes = 4, gossip = '200ms' }
+    step = [{ partition = [['A']] }, { join = 'E' }, { plus = '2s', crash = 'E' }, { plus = '10s', note = true }]";
+
+/// A is cut off, but not suspected yet.
+const CUT_OFF: &str =
+    "cluster.nodes = 3\nstep = [{ pause = 'A' }, { partition = [['A']] }, { resume = 'A' }]";
+
+const RESURRECTED: &str = "cluster = { nodes = 3, quorum = 'strict', hinted_handoff = false, anti_entropy = 'off', tombstones = '1s' }
+    data.k = 'v'
+    step = [{ partition = [['C']] }, { delete = { key = 'k', via = 'A' } }, { plus = '5s', note = true }]";
+
+/// Stories for sentences that generated ones hardly ever have.
+pub(super) const RARE: [&str; 11] = [
+    HINTED,
+    ONLY_A_HINT,
+    STALLED,
+    UNHEARD,
+    RESURRECTED,
+    "cluster = { nodes = 3, tombstones = '1s' }\ndata.k = 'v'\nstep = [{ delete = { key = 'k' } }, { plus = '5s', note = true }]",
+    "cluster = { nodes = 3, failure_detector = 'off' }\nstep = [{ crash = 'A' }]",
+    CUT_OFF,
+    "filler = 100\ncluster = { nodes = 4, gossip = '200ms' }
+    step = [{ hold = { kind = 'transfer' } }, { join = 'E' }, { plus = '2s', abort = 'E' }, { plus = '2s', note = true }]",
+    "filler = 60\ncluster = { nodes = 6, n = 6, gossip = '200ms' }\nstep = [{ join = 'G' }]",
+    "cluster = { nodes = 1, n = 1 }
+    step = [{ crash = 'A' }, { restart = 'A' }, { put = { key = 'x', value = 'a' } }, { put = { key = 'k', value = 'b' } }]",
+];
+
+/// The statements at the end of a story, all of which follow the rules.
+#[track_caller]
+fn statements(file: &str) -> Vec<String> {
+    let mut findings = Findings::default();
+    findings.examine(&format!("ringside = 1\n{file}"));
+    assert_eq!(findings.untrue, [""; 0]);
+    findings.last
+}
+
+/// Words after `!` must be absent.
+#[track_caller]
+fn contains(text: &str, expected: &[&str]) {
+    for words in expected {
+        let holds =
+            words.strip_prefix('!').map_or_else(|| text.contains(words), |absent| !text.contains(absent));
+        assert!(holds, "{words}: {text}");
+    }
+}
+
+#[track_caller]
+fn says(file: &str, expected: &[&str]) {
+    contains(&statements(file).join("|"), expected);
+}
+
+fn svg(options: &str, file: &str) -> String {
+    let file = format!("#:player {options}\nringside = 1\n{file}");
+    let (request, _) = Request::of_file(file.as_bytes()).expect("the options are valid");
+    let parsed = ScenarioFile::parse(&file).unwrap_or_else(|error| panic!("{error}"));
+    request.svg(&mut Recording::open(parsed, Vec::new())).expect("there is a figure")
+}
+
+/// The percentage that is drawn before these words.
+#[track_caller]
+fn share(statements: &[String], words: &str) -> usize {
+    let found = statements.iter().find_map(|text| number(text.strip_suffix(words)?));
+    found.unwrap_or_else(|| panic!("{words}: {statements:?}"))
+}
+
+#[test]
+fn gossip_names_its_fanout() {
+    let file =
+        "cluster = { nodes = 6, gossip = '200ms', gossip_fanout = 3 }\nstep = [{ at = '1s', join = 'G' }]";
+    says(file, &["with 3 random peers.", "!a random peer"]);
+    says(&file.replace("nodes = 6", "nodes = 2"), &["with up to 3 random peers."]);
+}
+
+#[test]
+fn gossip_spreads_no_heartbeats_of_a_node_that_is_cut_off() {
+    says(CUT_OFF, &["No node suspects A.", "cannot get through", "!Gossip spreads its heartbeats"]);
+}
+
+#[test]
+fn a_node_has_no_belief_about_one_that_it_has_not_heard_of() {
+    says(UNHEARD, &["A has not heard of E.", "!A considers E up", "!E is up"]);
+    // The Members view has no sentence about it either.
+    contains(&svg("view=members at=end", UNHEARD), &["A is up; ", "!consider it up"]);
+}
+
+#[test]
+fn copies_follow_clockwise_only_without_racks_datacenters_and_partitions() {
+    let layouts = [
+        ("vnodes = 1", "on the next 3 nodes clockwise"),
+        ("vnodes = 8", "on the next 3 distinct nodes clockwise"),
+        ("racks = { r1 = ['A', 'B', 'C', 'G'], r2 = ['D', 'E'], r3 = ['F'] }", "spread over the racks"),
+        ("datacenters = { east = ['A', 'B', 'C', 'G'], west = ['D', 'E', 'F'] }", "placed per datacenter"),
+        ("partitioning = { partitions = 32 }", "on the owners of the next partitions"),
+    ];
+    for (layout, words) in layouts {
+        let cluster = format!("cluster = {{ nodes = 6, n = 3, gossip = '200ms', {layout} }}");
+        says(&format!("filler = 100\n{cluster}\nstep = [{{ join = 'G' }}]"), &[words]);
+    }
+}
+
+#[test]
+fn the_largest_share_names_its_measure() {
+    let file = "filler = 1000\ncluster = { nodes = 3, n = 3, vnodes = 1 }";
+    let measure = "A is the first replica for 53 % of the ring, 1.6 times its fair share.";
+    says(file, &[measure, "|Share as first replica|", "|53 %|", "Largest share as first replica", "!ullest"]);
+}
+
+#[test]
+fn a_hint_is_no_copy() {
+    says(HINTED, &["k is at 5, deleted.", "!on A"]);
+    says(ONLY_A_HINT, &["k is at 5, a hint at B.", "!on B"]);
+}
+
+#[test]
+fn a_stalled_change_streams_nothing() {
+    says(STALLED, &["E received 0 of ", "!owners stream"]);
+}
+
+#[test]
+fn a_leave_that_moves_nothing_still_changes_the_modulus() {
+    let file = "filler = 100\ncluster = { nodes = 3, n = 3, gossip = '200ms' }\nstep = [{ leave = 'C' }]";
+    says(
+        file,
+        &["mod 3 → mod 2", "all nodes store all keys", "C holds 0 keys, 100 before.", "!assigned again"],
+    );
+}
+
+#[test]
+fn a_replacement_takes_the_slot_of_the_dead_node() {
+    let file = "filler = 1000\ncluster = { nodes = 5, n = 1, vnodes = 8, gossip = '200ms' }
+        step = [{ crash = 'A' }, { plus = '5s', replace = { dead = 'A', new = 'F' } }]";
+    let said = statements(file);
+    contains(&said.join("|"), &["mod 5 → mod 5", "F takes the slot of A", "no key moved", "!assigned again"]);
+    assert!((16..=24).contains(&share(&said, "% would be")));
+    assert!((16..=24).contains(&share(&statements(&file.replace("n = 1", "n = 3")), "% would move")));
+}
+
+#[test]
+fn the_size_of_a_ring_does_not_change_hash_mod_nodes() {
+    for size in [8, 100] {
+        let file = format!(
+            "filler = 1000\ncluster = {{ n = 1, gossip = '200ms' }}\nstep = [{{ join = 'E' }}]
+            ring = {{ size = {size}, tokens = {{ A = 0, B = 2, C = 4, D = 6, E = 7 }} }}"
+        );
+        assert!((76..=84).contains(&share(&statements(&file), "% would move")));
+    }
+}
+
+#[test]
+fn siblings_are_concurrent_only_if_no_writer_saw_another() {
+    let file = "ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { k = 99 } }
+        cluster = { gossip = 'off', quorum = 'strict', versions = 'plain' }
+        step = [{ put = { key = 'k', value = 'milk', via = 'A', client = 'Alice' } },
+                { put = { key = 'k', value = 'tea', via = 'B', client = 'Bob' } },
+                { put = { key = 'k', value = 'eggs', via = 'A', client = 'Alice' } },
+                { get = { key = 'k', via = 'A', client = 'Bob' } }]";
+    says(file, &["k has 3 siblings", "the replicas cannot tell which write saw which"]);
+}
+
+#[test]
+fn versions_counts_and_explains_all_writes_of_a_key() {
+    let blind: String = (0..30)
+        .map(|value| format!("{{ put = {{ key = 'k', value = {value}, context = 'none' }} }},"))
+        .collect();
+    says(&format!("cluster = {{ nodes = 1, n = 1 }}\nstep = [{blind}]"), &["k has 30 concurrent versions"]);
+    let skewed = "cluster = { nodes = 3, versions = 'lww' }
+        step = [{ skew = { node = 'A', by = '1s' } }, { put = { key = 'k', value = 'a', via = 'A' } },
+                { put = { key = 'k', value = 'b', via = 'B' } }, { put = { key = 'k', value = 'c', via = 'B' } },
+                { put = { key = 'k', value = 'd', via = 'B', client = 'Bob' } }]";
+    says(skewed, &["acknowledged, but discarded: older timestamp", "!on no disk"]);
+    says(RESURRECTED, &["it was deleted, but the tombstone was collected"]);
+}
+
+#[test]
+fn a_number_is_never_shortened_to_another_number() {
+    let file = "data = { 120 = 'a', 200 = 'b', 505 = 'c' }\ncluster.n = 1\nstep = [{ leave = 234 }]
+        [ring]\nsize = 512\nkeys = { 120 = 120, 200 = 200, 505 = 505 }
+        tokens = { 1 = 1, 12 = 12, 123 = 123, 234 = 234, 345 = 345, 456 = 456, 501 = 501 }";
+    let expected = [">345<", "key 200 moved, from 234 to 345", "!>13<", "!>24<", "!>35<", "!>46<", "!>51<"];
+    contains(&svg("view=rebalancing at=end", file), &expected);
+}
+
+#[test]
+fn a_client_keeps_a_name_that_resembles_those_of_a_workload() {
+    let file = "step = [{ put = { key = 'k', value = 'v', client = 'load-balancer-client' } }]";
+    for view in ["view=ring at=end", "view=spacetime at=end", "view=quorum"] {
+        contains(&svg(view, file), &["load-balancer", "!workload", "!A client", "!a client"]);
+    }
+}
+
+#[test]
+fn charts_predict_nothing_for_fewer_replicas_than_n() {
+    let file = "cluster = { nodes = 2, n = 3 }\nstep = [{ put = { key = 'k', value = 'v' } }]";
+    contains(&svg("view=charts at=end", file), &["No prediction: a key has fewer than N replicas"]);
+    contains(&svg("view=charts at=end", &file.replace("nodes = 2", "nodes = 3")), &["Dashed: predicted"]);
+}

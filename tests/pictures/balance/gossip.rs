@@ -1,0 +1,128 @@
+//! The sentences of the Gossip view, and what makes each true.
+
+use ringside_core::{Detector, NodeId, Note, Status};
+use ringside_sim::{NodeSnapshot, NodeState};
+
+use super::number;
+use crate::pictures::statement::{Rule, Subject, parts};
+
+pub(super) const RULES: &[Rule] = &[
+    ("Gossip: {} of {} know {}.", knows),
+    ("{} of {} know {}.", knows),
+    ("In each round, a node swaps news with a random peer.", |s, _| {
+        Some(s.reading.now.config.gossip_fanout == 1)
+    }),
+    ("In each round, a node swaps news with up to {} random peers.", |s, said| {
+        Some(number(said[0])? == s.reading.now.config.gossip_fanout as usize)
+    }),
+    ("In each round, a node swaps news with {} random peers.", |s, said| {
+        let (now, fanout) = (&s.reading.now, number(said[0])?);
+        let peers = |node: &NodeSnapshot| {
+            let others = node.members.iter().map(|(peer, _)| peer).filter(|peer| *peer != node.id);
+            others
+                .filter(|peer| node.members.status(*peer) != Status::Left && !suspects(s, node.id, *peer))
+                .count()
+        };
+        let mut gossipers = now.nodes.iter().filter(|node| node.runs() && node.state != NodeState::Left);
+        Some(fanout == now.config.gossip_fanout as usize && gossipers.all(|node| peers(node) >= fanout))
+    }),
+    ("No node suspects {}.", |s, said| Some(suspicions(s, s.node(said[0])?) == 0)),
+    ("But its heartbeats cannot get through.", |s, _| {
+        let is_cut_off = |node| observers(s, node).all(|other| !s.reading.now.passes(node, other.id));
+        Some(s.reading.run.setup().nodes().any(is_cut_off))
+    }),
+    ("Gossip spreads its heartbeats, and each new one resets the suspicion.", |s, _| {
+        let is_connected = |node| observers(s, node).any(|other| s.reading.now.reachable(node, other.id));
+        Some(s.reading.run.setup().nodes().any(is_connected))
+    }),
+    ("Its heartbeats have not arrived in time.", |s, _| {
+        let mut beliefs = s.reading.now.nodes.iter().flat_map(|node| node.beliefs(s.reading.now.at));
+        Some(beliefs.any(|belief| {
+            runs(s, belief.member) && belief.silence.is_some_and(|(silent, limit)| silent >= limit)
+        }))
+    }),
+    ("{}’s heartbeats have stopped.", |s, said| Some(!runs(s, s.node(said[0])?))),
+    ("{} is suspected, although it is running.", |s, said| {
+        let member = s.node(said[0])?;
+        Some(runs(s, member) && suspicions(s, member) > 0)
+    }),
+    ("All running nodes now consider {} down.", |s, said| {
+        let member = s.node(said[0])?;
+        Some(suspicions(s, member) == observers(s, member).count())
+    }),
+    ("{} is now suspected, but not by all.", |s, said| {
+        let member = s.node(said[0])?;
+        Some((1..observers(s, member).count()).contains(&suspicions(s, member)))
+    }),
+    ("{} of {} suspect {}. {}", |s, said| {
+        let member = s.node(said[2])?;
+        let has_crashed = s.reading.now.nodes[member.index()].state == NodeState::Down;
+        Some(
+            number(said[0])? == suspicions(s, member)
+                && number(said[1])? == observers(s, member).count()
+                && has_crashed == said[3].ends_with("has crashed."),
+        )
+    }),
+    ("{} considers {} {}, {}", |s, said| {
+        Some(suspects(s, s.node(said[0])?, s.node(said[1])?) == (said[2] == "down"))
+    }),
+    ("{} has not heard of {}.", |s, said| {
+        Some(s.reading.now.nodes[s.node(said[0])?.index()].members.get(s.node(said[1])?).is_none())
+    }),
+    ("The failure detector is off.", |s, _| Some(s.reading.now.config.failure_detector == Detector::Off)),
+];
+
+fn runs(s: &Subject<'_>, node: NodeId) -> bool {
+    s.reading.now.nodes[node.index()].runs()
+}
+
+/// The running nodes other than a member, without those that have left.
+fn observers<'a>(s: &Subject<'a>, member: NodeId) -> impl Iterator<Item = &'a NodeSnapshot> {
+    s.reading
+        .now
+        .nodes
+        .iter()
+        .filter(move |node| node.id != member && node.runs() && node.state != NodeState::Left)
+}
+
+fn suspects(s: &Subject<'_>, observer: NodeId, member: NodeId) -> bool {
+    let now = &s.reading.now;
+    now.nodes[observer.index()].beliefs(now.at).any(|belief| belief.member == member && !belief.up)
+}
+
+fn suspicions(s: &Subject<'_>, member: NodeId) -> usize {
+    observers(s, member).filter(|observer| suspects(s, observer.id, member)).count()
+}
+
+/// `2 of 5 know that F wants to join`.
+fn knows(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
+    let now = &s.reading.now;
+    let counts = |member: NodeId, has_news: &dyn Fn(&NodeSnapshot) -> bool| {
+        let informed = observers(s, member).filter(|node| has_news(node)).count();
+        Some(number(said[0])? == informed && number(said[1])? == observers(s, member).count())
+    };
+    if let Some(news) = parts("{}’s heartbeat {}", said[2]) {
+        let (member, heartbeat) = (s.node(news[0])?, number(news[1])?);
+        let own = now.nodes[member.index()].beliefs(now.at).find(|belief| belief.member == member)?.pulse;
+        return counts(member, &|node| {
+            let pulse =
+                node.beliefs(now.at).find(|belief| belief.member == member).map(|belief| belief.pulse);
+            pulse.is_some_and(|pulse| pulse.boot == own.boot && pulse.heartbeat as usize >= heartbeat)
+        });
+    }
+    let wish = parts("that {} wants to {}", said[2]);
+    let news = wish.clone().or_else(|| parts("of {}’s {}", said[2]))?;
+    let (member, joins) = (s.node(news[0])?, news[1] == "join");
+    let has_taken_effect = now.plan.has(member) == joins;
+    let has_asked = s
+        .reading
+        .events()
+        .flat_map(|(_, event)| &event.notes)
+        .any(|note| matches!(note, Note::Wished { .. }));
+    let statuses = if joins { [Status::Joining, Status::Up] } else { [Status::Leaving, Status::Left] };
+    Some(
+        has_asked
+            && wish.is_none() == has_taken_effect
+            && counts(member, &|node| statuses.contains(&node.members.status(member)))?,
+    )
+}
