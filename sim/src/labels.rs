@@ -86,7 +86,10 @@ fn initials(labels: &[String]) -> Vec<String> {
             _ => label.iter().take(2).copied().collect(),
         },
         |label| label.iter().take(2).copied().collect(),
-        |label| label[label.len().saturating_sub(2)..].to_vec(),
+        |label| match label {
+            [.., before, last] if SEPARATORS.contains(before) => vec![*last],
+            _ => label[label.len().saturating_sub(2)..].to_vec(),
+        },
     ];
     let of_all = |choice: Choice| letters.iter().map(|label| String::from_iter(choice(label))).collect();
     let are_clear = |all: &Vec<String>| {
@@ -210,7 +213,7 @@ mod tests {
         assert_eq!(of(&["db-11", "db-21"]), ["11", "21"]);
         assert_eq!(of(&["db-a-x", "db-b-x"]), ["none", "none"]);
         assert_eq!(of(&["123", "234"]), ["none", "none"]);
-        assert_eq!(of(&["cass-1", "cass-12"]), ["none", "none"]);
+        assert_eq!(of(&["cass-1", "cass-12"]), ["1", "12"]);
         assert_eq!(of(&["cass-11", "cass-12"]), ["11", "12"]);
         assert_eq!(of(&["node-01", "node-02"]), ["n1", "n2"]);
     }

@@ -275,7 +275,7 @@ fn a_whole_number_names_a_node_with_or_without_quotes() {
     callout = [{ node = <300>, text = 'here' }]";
     for cluster in clusters {
         let file = format!("ringside = 1\n{cluster}\n{rest}");
-        let read = |quote| crate::ScenarioFile::parse(&file.replace(['<', '>'], quote)).unwrap();
+        let read = |quote| ScenarioFile::parse(&file.replace(['<', '>'], quote)).unwrap();
         assert_eq!(read(""), read("'"), "{cluster}");
     }
 }
