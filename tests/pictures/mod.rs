@@ -14,12 +14,13 @@ mod reading;
 mod rules;
 mod statement;
 mod story;
+mod unchecked;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use ringside_scene::compare::{Comparison, Progress};
-use ringside_scene::{Mark, Scene, Selection, StageView, Story, View};
+use ringside_scene::{Mark, Scene, Selection, StageView, Story, View, why};
 use ringside_sim::{Recording, ScenarioFile};
 
 use layout::ROOMS;
@@ -53,6 +54,8 @@ struct Findings {
     figures: usize,
     /// How often each kind of sentence was checked.
     checked: BTreeMap<&'static str, usize>,
+    /// How often each kind of sentence had no rule.
+    unchecked: BTreeMap<String, usize>,
     /// The story and the moment that are being examined.
     place: String,
     forgery: Option<Forgery>,
@@ -105,6 +108,9 @@ impl Findings {
         if let Some(path) = scene.path() {
             path.lines[..=path.current].iter().for_each(|line| self.check(line, &subject));
         }
+        if let Some(op) = op {
+            why::answer(scene.view(), op).iter().for_each(|line| self.check(line, &subject));
+        }
         for fault in drawn::untrue(scene, &subject) {
             self.untrue.push(format!("{fault} {}", self.place));
         }
@@ -146,6 +152,7 @@ impl Findings {
         let Some((pattern, is_true, said)) =
             rules.find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
         else {
+            *self.unchecked.entry(unchecked::kind(&sentence, subject.reading.run)).or_default() += 1;
             return;
         };
         *self.checked.entry(pattern).or_default() += 1;
@@ -174,7 +181,8 @@ impl Findings {
 
 fn examine(seeds: Range<u64>, lays_out: bool, forgery: Option<Forgery>) -> Findings {
     let mut findings = Findings { forgery, ..Findings::default() };
-    for story in seeds.map(story::Story::of) {
+    let repairs = seeds.clone().step_by(2).map(story::Story::of_repairs);
+    for story in seeds.map(story::Story::of).chain(repairs) {
         findings.examine(&story.file, story.versus, lays_out);
     }
     findings
@@ -189,7 +197,10 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
     });
     let mut findings = examine(seeds, true, None);
     RARE.iter().for_each(|file| findings.examine(file, "w=1", true));
-    let Findings { untrue, illegible, figures, checked, .. } = findings;
+    let Findings { untrue, illegible, figures, checked, unchecked, .. } = findings;
+    for (kind, count) in &unchecked {
+        println!("unchecked: {count:6} × {kind}");
+    }
     untrue.iter().for_each(|fault| println!("untrue: {fault}"));
     illegible.iter().for_each(|fault| println!("illegible: {fault}"));
     let statements: usize = checked.values().sum();

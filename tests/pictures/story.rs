@@ -52,6 +52,20 @@ const PLOTS: [&[&str]; 11] = [
     &["put X one", "race Y one"],
     &["put X one", "crash X", "remove X", "get one"],
 ];
+/// Stories in which replicas merge writes that conflict, or data whose tombstone is gone. `wait` outlasts a tombstone, and
+/// `overlap` is a put that begins while the previous one is in flight.
+const REPAIRS: [&[&str]; 10] = [
+    &["skew X", "partition X", "put X one", "put Y one", "heal", "get Y one", "get"],
+    &["skew X", "partition X", "put X one", "put Y one", "heal", "repair X", "get"],
+    &["skew X", "partition X", "put X one", "delete Y one", "heal", "get Y all"],
+    &["skew X", "partition X", "put X one", "put Y one", "heal", "leave X", "get"],
+    &["skew X", "put X", "overlap Y", "get"],
+    &["put Y", "partition X", "put X all", "get Y", "get X one"],
+    &["put all", "crash X", "delete Y one", "wait", "restart X", "repair X", "get"],
+    &["put all", "crash X", "delete Y one", "wait", "restart X", "get Y all"],
+    &["put all", "crash X", "delete Y one", "wait", "restart X", "leave X", "get"],
+    &["partition X", "put X one", "put Y one", "heal", "repair Y", "get"],
+];
 const CLIENTS: [&str; 3] = ["Alice", "Bob", "Carol"];
 
 /// A scenario file, and settings to compare it with.
@@ -75,6 +89,15 @@ struct Author {
 
 impl Story {
     pub(crate) fn of(seed: u64) -> Self {
+        Self::with_plot(seed, |author| if author.below(4) == 0 { &[] } else { author.pick(&PLOTS) })
+    }
+
+    /// A story about repairs and handoffs.
+    pub(crate) fn of_repairs(seed: u64) -> Self {
+        Self::with_plot(seed, |author| author.pick(&REPAIRS))
+    }
+
+    fn with_plot(seed: u64, choose: fn(&mut Author) -> &'static [&'static str]) -> Self {
         let mut author = Author {
             seed,
             draws: 0,
@@ -95,8 +118,11 @@ impl Story {
         } else {
             String::new()
         };
-        let plot = if author.below(4) == 0 { &[] } else { author.pick(&PLOTS) };
-        let cluster = author.cluster(plot.contains(&"skew X"));
+        let plot = choose(&mut author);
+        let mut cluster = author.cluster(plot.contains(&"skew X"));
+        if plot.contains(&"wait") {
+            cluster += "tombstones = \"2s\"\nhint_window = \"1s\"\n";
+        }
         let cast = [author.member(), author.member()];
         let mut steps: Vec<String> = plot.iter().map(|line| author.plotted(line, cast)).collect();
         for _ in steps.len()..3 + author.below(6) {
@@ -205,6 +231,8 @@ impl Author {
         match words[0] {
             "put" | "get" | "delete" => self.request(words[0], self.keys[0], node, level),
             "race" => format!("{}, after = \"op1\"", self.request("get", self.keys[0], node, level)),
+            "overlap" => format!("{}, plus = \"1ms\"", self.request("put", self.keys[0], node, level)),
+            "wait" => "plus = \"6s\", note = true".to_owned(),
             fault => self.fault(fault, node),
         }
     }

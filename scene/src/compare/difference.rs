@@ -136,7 +136,7 @@ fn overlap_decides(runs: Runs<'_>, gets: [&Op; 2], stale: usize) -> bool {
     let overlaps = at_the_end(runs[fresh], gets[fresh], |view| {
         let (write, get) = (view.trace().op_named(&write.id)?, gets[fresh]);
         let sizes = cause::counted(write).len() + cause::counted(get).len();
-        Some(sizes > view.snapshot.replicas() as usize && !cause::overlap(write, get).is_empty())
+        Some(sizes > view.snapshot.replicas() as usize && !cause::intact_overlap(view, write, get).is_empty())
     });
     is_disjoint == Some(true) && overlaps == Some(true)
 }

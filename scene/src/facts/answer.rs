@@ -1,6 +1,8 @@
 //! What a client received, and what is wrong with it. Every view, caption, chapter and comparison takes this from here.
 
-use super::{before, event};
+use super::writes::includes;
+use super::{before, event, succeeded};
+use crate::View;
 use ringside_core::node::outbox::{Outcome, Refusal};
 use ringside_core::{Content, Siblings, Value, Version};
 use ringside_sim::trace::{OpEnd, OpKind};
@@ -174,12 +176,44 @@ pub(crate) fn last_write<'a>(trace: &'a Trace, get: &'a Op) -> Option<&'a Op> {
     Some(last)
 }
 
-/// Whether an answer contains `write`, or a write that supersedes it. An empty answer reflects a delete.
-fn reflects(recording: &Recording, end: &OpEnd, write: &Op) -> bool {
-    let order = recording.write_order();
-    write.kind == OpKind::Delete && versions(end).is_empty()
-        || writers(recording.trace(), end)
-            .any(|found| found.request == write.request || order.supersedes(found, write))
+/// The write that a get is compared with. Its verdict, the cause and the drawing of the quorums all refer to this one.
+pub(crate) fn counterpart<'a>(view: &View<'a>, get: &'a Op) -> Option<&'a Op> {
+    let last = last_write(view.trace(), get);
+    if get.end_by(view.position).is_some() {
+        let missed = missed(view.recording, get).first().copied();
+        if let Some(write) = missed.or_else(|| returned_unacknowledged(view.recording, get, last)) {
+            return Some(write);
+        }
+    }
+    let latest = before(view.trace(), &get.key, get.start_at).find(|op| op.kind.is_write());
+    let failed =
+        latest.filter(|write| write.end_by(view.position).is_some() && !succeeded(write, view.position));
+    // A failed write is shown only where the verdict says nothing about one that succeeded.
+    let verdict_needs_last = || {
+        last.is_some_and(|last| !last.is_preloaded())
+            && matches!(Flaw::of(view.recording, get), None | Some(Flaw::Stale | Flaw::MissedTombstone))
+    };
+    failed.filter(|_| !verdict_needs_last()).or(last)
+}
+
+/// The latest write in a get's answer, if it had not succeeded when the get began. One that had timed out by then must also
+/// supersede the `last` write that had succeeded.
+fn returned_unacknowledged<'a>(recording: &'a Recording, get: &'a Op, last: Option<&Op>) -> Option<&'a Op> {
+    let write = writers(recording.trace(), get.end.as_ref()?).max_by_key(|write| write.request)?;
+    let is_pending = write.start_at < get.start_at && write.end_by(get.start_at).is_none();
+    let has_timed_out = write.end_by(get.start_at).is_some() && !succeeded(write, get.start_at);
+    let is_newer = last.is_none_or(|last| recording.write_order().supersedes(write, last));
+    (is_pending || has_timed_out && is_newer).then_some(write)
+}
+
+/// Whether versions include `write`, or a write that supersedes it. No versions at all reflect a delete.
+pub(crate) fn reflect(recording: &Recording, versions: &Siblings, write: &Op) -> bool {
+    write.kind == OpKind::Delete && versions.is_empty() || includes(recording, versions, write)
+}
+
+/// Whether an answer's versions [`reflect`] a write.
+pub(crate) fn reflects(recording: &Recording, end: &OpEnd, write: &Op) -> bool {
+    reflect(recording, end.returned.as_ref().unwrap_or(&Siblings::new()), write)
 }
 
 /// Whether `get` misses a write that the previous get had returned. Such a write need not have succeeded yet.

@@ -1,12 +1,14 @@
 //! The causes of an answer. Each is given only if the run shows it.
 
-use super::answer::writers;
+use super::answer::{reflect, reflects, writers};
 use super::delivery::discards;
 use super::progress::{Answered, Progress, Slot};
 use super::writes::{Defeat, has};
+use super::{before, event, succeeded};
 use crate::View;
-use ringside_core::{Level, NodeId};
+use ringside_core::{Level, NodeId, Note};
 use ringside_sim::check::lost_disks;
+use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, Event, Op, Snapshot, What};
 
 /// Why a get missed a write.
@@ -16,6 +18,8 @@ pub(crate) enum Staleness<'a> {
     Outranked(&'a Op, Defeat),
     /// A reply had the write, and merging the replies dropped it.
     Merged,
+    /// The write is a delete. A replica that replied had collected its tombstone, and the get returned the deleted data.
+    Collected,
     /// This replica acked the write, and its disk was wiped afterwards.
     Wiped(NodeId),
     /// This replica acked the write, and replied without it.
@@ -45,6 +49,13 @@ impl<'a> Staleness<'a> {
         let replies = || read.slots.iter().filter(|slot| counts(slot));
         if replies().any(|slot| slot.versions.as_ref().is_some_and(|versions| has(versions, write))) {
             return Some(Self::Merged);
+        }
+        let is_deleted = |found: &Op| found.kind != OpKind::Delete && order.supersedes(write, found);
+        if write.kind == OpKind::Delete
+            && writers(view.trace(), end).any(is_deleted)
+            && collectors(view, write, end.position).any(|node| counted(get).contains(&node))
+        {
+            return Some(Self::Collected);
         }
         let acked = acked_before(view, write, get);
         let written = Progress::outline(view, write).filter(|_| !write.is_preloaded());
@@ -80,6 +91,59 @@ impl<'a> Staleness<'a> {
     }
 }
 
+/// How a get that is not stale relates to the write that it is compared with.
+#[derive(Clone, Debug)]
+pub(crate) enum Freshness<'a> {
+    /// The write was still in flight when the get began.
+    Concurrent,
+    /// The write had timed out, and the get returned it.
+    TookEffect,
+    /// Under last-write-wins, the get returned this concurrent write instead.
+    Displaced(&'a Op, Defeat),
+    /// This later write was in flight during the get.
+    NewerInFlight(&'a Op),
+    /// See [`intact_overlap`].
+    Overlap(Vec<NodeId>),
+}
+
+impl<'a> Freshness<'a> {
+    /// `None` if none of these holds, or the get has not ended.
+    pub(crate) fn of(view: &View<'a>, write: &'a Op, get: &'a Op) -> Option<Self> {
+        let (order, end) = (view.recording.write_order(), get.end_by(view.position)?);
+        if write.end_by(get.start_at).is_none() {
+            return Some(Self::Concurrent);
+        }
+        if !succeeded(write, get.start_at) {
+            let is_returned = end.returned.as_ref().is_some_and(|found| has(found, write));
+            return is_returned.then_some(Self::TookEffect);
+        }
+        if !reflects(view.recording, end, write) {
+            let displaces = |winner| Some(Self::Displaced(winner, Defeat::of(&order, write, winner)?));
+            return writers(view.trace(), end).find_map(displaces);
+        }
+        let is_newer = |op: &&Op| {
+            op.kind.is_write() && op.start_at > write.start_at && op.end_by(get.start_at).is_none()
+        };
+        if let Some(newer) = before(view.trace(), &get.key, end.position).find(is_newer) {
+            return Some(Self::NewerInFlight(newer));
+        }
+        let both = intact_overlap(view, write, get);
+        (!both.is_empty()).then_some(Self::Overlap(both))
+    }
+}
+
+/// The nodes that had collected the tombstone of a delete at a position.
+fn collectors<'v>(view: &'v View<'_>, delete: &'v Op, until: u64) -> impl Iterator<Item = NodeId> + 'v {
+    let collects = |note: &Note| matches!(note, Note::Collected { versions, .. } if has(versions, delete));
+    let events = (delete.start_at..=until).filter_map(|position| event(view.trace(), position));
+    events.filter(move |event| event.notes.iter().any(collects)).filter_map(|event| {
+        if let What::Delivered(id) = event.what {
+            return Some(view.trace().message(id).envelope.to);
+        }
+        if let What::Woke(node, _) = event.what { Some(node) } else { None }
+    })
+}
+
 const fn counts(slot: &Slot) -> bool {
     matches!(slot.answer, Answered::Counted(..))
 }
@@ -105,13 +169,25 @@ pub(crate) fn overlap(write: &Op, get: &Op) -> Vec<NodeId> {
     counted(get).iter().copied().filter(|node| counted(write).contains(node)).collect()
 }
 
-/// The nodes of the [`overlap`] that lost no data from their disk meanwhile. Only they explain why a get saw the write.
+/// The nodes of the [`overlap`] that explain why a get saw a write: the write had succeeded before the get began, and they
+/// lost no data from their disks meanwhile, and replied with it.
 pub(crate) fn intact_overlap(view: &View<'_>, write: &Op, get: &Op) -> Vec<NodeId> {
-    let meanwhile = write.start_at..get.end.as_ref().map_or(view.position, |end| end.position);
+    let Some(end) = get.end.as_ref().filter(|end| reflects(view.recording, end, write)) else {
+        return Vec::new();
+    };
+    let Some(read) = Progress::of(view, get).filter(|_| succeeded(write, get.start_at)) else {
+        return Vec::new();
+    };
+    let meanwhile = write.start_at..end.position;
     let is_intact = |node: &NodeId| {
         !lost_disks(view.recording).any(|(position, of)| of == *node && meanwhile.contains(&position))
     };
-    overlap(write, get).into_iter().filter(is_intact).collect()
+    let replied_with_it = |node: &NodeId| {
+        let slot = read.slots.iter().find(|slot| slot.answerer() == *node);
+        slot.and_then(|slot| slot.versions.as_ref())
+            .is_some_and(|reply| reflect(view.recording, reply, write))
+    };
+    overlap(write, get).into_iter().filter(is_intact).filter(replied_with_it).collect()
 }
 
 /// The fallbacks that counted for a request.

@@ -99,6 +99,29 @@ pub(crate) fn discards<'a>(recording: &'a Recording, op: &'a Op) -> Vec<Discard<
     all
 }
 
+/// The replicas that a get's read repair updates, each with the position at which it does. The coordinator repairs its own
+/// copy without a message.
+pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
+    /// The most events that are searched: a coordinator that crashes never finishes.
+    const SEARCHED: u64 = 2_000;
+    let Some((coordinator, since)) = op.coordinator.filter(|_| !op.kind.is_write()) else {
+        return Vec::new();
+    };
+    let events = (since..since + SEARCHED).map_while(|position| Some((position, event(trace, position)?)));
+    let notes = events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)));
+    let open = notes
+        .take_while(|(_, note)| !matches!(note, Note::Finished { request, .. } if *request == op.request));
+    let own = open.filter(|(_, note)| matches!(note, Note::Repairs { request, to, .. } if (*request, *to) == (op.request, coordinator)));
+    let sent = op
+        .sent
+        .iter()
+        .map(|id| trace.message(*id))
+        .filter(|sent| sent.envelope.message.kind() == Kind::Repair);
+    let others = sent
+        .filter_map(|sent| Some((sent.envelope.to, sent.fate.filter(|fate| fate.lost.is_none())?.position)));
+    own.map(|(position, _)| (coordinator, position)).chain(others).collect()
+}
+
 /// Whether a node merged versions in the event that leads to a position, and its store stayed as it was.
 pub(crate) fn changed_nothing(trace: &Trace, position: u64) -> bool {
     let notes = event(trace, position).map_or(&[][..], |event| &event.notes);

@@ -5,6 +5,7 @@ pub(crate) mod balance;
 pub(crate) mod cause;
 pub(crate) mod delivery;
 pub(crate) mod exchange;
+pub(crate) mod harm;
 pub(crate) mod movement;
 pub(crate) mod news;
 pub mod progress;
@@ -14,7 +15,7 @@ pub(crate) mod walk;
 pub(crate) mod writes;
 
 use ringside_core::Key;
-use ringside_sim::{Act, Event, Op, Recording, Trace};
+use ringside_sim::{Act, Event, Op, OpOutcome, Recording, Trace};
 
 /// The maximum number of earlier requests to search, where searching the whole run would take too long for one frame.
 const SEARCHED: usize = 256;
@@ -28,6 +29,11 @@ pub(crate) fn event(trace: &Trace, position: u64) -> Option<&Event> {
 fn before<'a>(trace: &'a Trace, key: &'a Key, position: u64) -> impl Iterator<Item = &'a Op> + Clone {
     let begun = &trace.ops[..trace.ops.partition_point(|op| op.start_at < position)];
     begun.iter().rev().take(SEARCHED * 8).filter(move |op| op.key == *key).take(SEARCHED)
+}
+
+/// Whether a request had succeeded at a position.
+pub(crate) fn succeeded(op: &Op, position: u64) -> bool {
+    op.end_by(position).is_some_and(|end| end.outcome == OpOutcome::Ok)
 }
 
 /// The steps of a run's scenario and its manual actions, whether or not they have happened.

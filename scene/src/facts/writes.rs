@@ -4,7 +4,7 @@ use crate::View;
 use ringside_core::version::Rules;
 use ringside_core::{Key, NodeId, Siblings, Time};
 use ringside_sim::check::WriteOrder;
-use ringside_sim::{Op, Snapshot};
+use ringside_sim::{Op, Recording, Snapshot, Trace};
 
 /// A put or delete that has made a version.
 #[derive(Clone, Debug)]
@@ -81,13 +81,23 @@ pub(crate) fn has(versions: &Siblings, write: &Op) -> bool {
     versions.versions().iter().any(|version| version.request == write.request)
 }
 
+/// The writes that made these versions.
+pub(crate) fn made<'a>(trace: &'a Trace, versions: &Siblings) -> impl Iterator<Item = &'a Op> {
+    versions.versions().iter().filter_map(|version| trace.op(version.request))
+}
+
+/// Whether one of these versions is that of a write, or of one that supersedes it.
+pub(crate) fn includes(recording: &Recording, versions: &Siblings, write: &Op) -> bool {
+    let order = recording.write_order();
+    has(versions, write) || made(recording.trace(), versions).any(|found| order.supersedes(found, write))
+}
+
 /// The latest writes of a key, at most `most`, in the order of invocation; and the number of earlier ones.
 pub(crate) fn of_key<'a>(view: &View<'a>, key: &'a Key, most: usize) -> (Vec<Write<'a>>, usize) {
     let (lineage, order) = (view.recording.lineage(key, view.position), view.recording.write_order());
     let (all, lost): (Vec<&Op>, _) = (lineage.writes().collect(), lineage.lost(view.snapshot));
     let (earlier, newest) = (all.len().saturating_sub(most), newest(view.snapshot, key));
-    let current: Vec<&Op> =
-        newest.versions().iter().filter_map(|version| view.trace().op(version.request)).collect();
+    let current: Vec<&Op> = made(view.trace(), &newest).collect();
     let write = |op: &&'a Op| {
         let holders = |as_hint: bool| {
             let copies = view

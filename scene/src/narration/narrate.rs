@@ -14,6 +14,7 @@ mod tombstones;
 pub use lists::{nodes, requests, under_way};
 pub use members::waits;
 
+use crate::facts::harm::Harm;
 use crate::{View, text};
 use ringside_core::{Kind, NodeId, Note, Wake};
 use ringside_sim::{Act, Event, Op, What};
@@ -142,7 +143,13 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
         What::Asked(operation, request) => requests::asked(view, event, operation, Some(*request)),
         What::Delivered(id) => {
             let record = view.trace().message(*id);
-            let words = messages::delivered(view, event, record);
+            let usual = messages::delivered(view, event, record);
+            let words = match Harm::of_message(view, record).map(|harm| harm.sentence(view)) {
+                // The coordinator repairs its own copy when a reply arrives, and the reply may also answer the client.
+                Some(harm) if record.envelope.message.kind() == Kind::ReadReply => usual.and(&harm.whole()),
+                Some(harm) => harm,
+                None => usual,
+            };
             let to = record.envelope.to;
             words.and(&handoff::more(view, event, to)).and(&beliefs::changed(view, event, to))
         }

@@ -2,6 +2,7 @@
 
 mod answer;
 mod chain;
+mod missed;
 
 #[cfg(test)]
 mod tests;

@@ -1,12 +1,14 @@
 //! The words for the facts about an answer: the same in every view, caption and comparison.
 
 use crate::facts::answer::{Failure, Flaw};
-use crate::facts::cause::Staleness;
+use crate::facts::cause::{Freshness, Staleness};
+use crate::facts::harm::{Effect, Harm, Mechanism};
 use crate::facts::progress::Progress;
 use crate::facts::writes::Defeat;
+use crate::narrate::Sentence;
 use crate::{View, text};
 use ringside_core::node::outbox::Refusal;
-use ringside_core::{Level, Value};
+use ringside_core::{Level, RequestId, Value};
 use ringside_sim::{Op, Trace};
 
 impl Flaw {
@@ -82,19 +84,24 @@ impl Defeat {
             Self::Covered => "a vector covers it",
         }
     }
+
+    /// Why replicas prefer the `winner`, such as `tea has a later timestamp`.
+    pub(crate) fn clause(self, winner: &str) -> String {
+        match self {
+            Self::OlderTimestamp => format!("{winner} has a later timestamp"),
+            Self::Tie => format!("{winner} won a tie of timestamps"),
+            Self::Covered => format!("the version vector of {winner} covers it"),
+        }
+    }
 }
 
 impl Staleness<'_> {
     /// The cause of a stale read as a clause, such as `the quorums did not overlap`.
     pub(crate) fn clause(self, view: &View<'_>) -> String {
         match self {
-            Self::Outranked(winner, Defeat::Tie) => {
-                format!("{} won a tie of timestamps", text::written(view.trace(), winner))
-            }
-            Self::Outranked(winner, _) => {
-                format!("{} has a later timestamp", text::written(view.trace(), winner))
-            }
+            Self::Outranked(winner, defeat) => defeat.clause(&text::written(view.trace(), winner)),
             Self::Merged => "the merge discarded the write".to_owned(),
+            Self::Collected => "the tombstone was collected".to_owned(),
             Self::Wiped(node) => format!("{} acked the write, then lost its disk", view.label(node)),
             Self::NotKept(node) => format!("{} acked the write, but did not keep it", view.label(node)),
             Self::FallbackWrote(_) => "a fallback took the write".to_owned(),
@@ -103,6 +110,75 @@ impl Staleness<'_> {
             Self::ReplicasChanged => "the replicas had changed".to_owned(),
         }
     }
+}
+
+impl Freshness<'_> {
+    /// The remark on a fresh read of `write` as a clause, such as `the quorums overlap at B`.
+    pub(crate) fn clause(&self, view: &View<'_>, write: &Op) -> String {
+        let kind = write.kind.name();
+        match self {
+            Self::Concurrent => format!("concurrent with the {kind}"),
+            Self::TookEffect => format!("the {kind} timed out, but took effect"),
+            Self::Displaced(winner, defeat) => {
+                let (winner, loser) =
+                    (text::written(view.trace(), winner), text::written(view.trace(), write));
+                let how = if *defeat == Defeat::Tie { "in a tie of timestamps" } else { "by its timestamp" };
+                format!("{winner} displaced {loser} {how}")
+            }
+            Self::NewerInFlight(newer) => format!("a newer {} was still in flight", newer.kind.name()),
+            Self::Overlap(both) => format!("the quorums overlap at {}", text::few(view, both)),
+        }
+    }
+}
+
+impl Mechanism {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::ReadRepair => "Read repair",
+            Self::Handoff => "Hinted handoff",
+            Self::AntiEntropy => "Anti-entropy",
+            Self::Transfer => "A range transfer",
+        }
+    }
+}
+
+impl Harm {
+    /// What the mechanism did, without a full stop: `Read repair discarded milk at B: tea has a later timestamp`.
+    pub(crate) fn line(&self, view: &View<'_>) -> String {
+        let (mechanism, nodes) = (self.mechanism.name(), text::few(view, &self.nodes));
+        let write = written(view, self.write);
+        match self.effect {
+            Effect::Discarded { winner, defeat, .. } => {
+                format!("{mechanism} discarded {write} at {nodes}: {}", defeat.clause(&written(view, winner)))
+            }
+            Effect::Resurrected => format!("{mechanism} brought the deleted {write} back to {nodes}"),
+        }
+    }
+
+    /// Its [`line`](Self::line), and what that means for clients.
+    pub(crate) fn sentence(&self, view: &View<'_>) -> Sentence {
+        let write = written(view, self.write);
+        let consequence = match self.effect {
+            Effect::Discarded { is_lost: true, .. } => format!("Although acknowledged, {write} is lost."),
+            Effect::Discarded { is_lost: false, .. } => "The discarded write was acknowledged.".to_owned(),
+            Effect::Resurrected => String::new(),
+        };
+        Sentence::new(format!("{}.", self.line(view)), consequence)
+    }
+
+    /// The result in a few words, for a headline: `milk is lost`.
+    pub(crate) fn outcome(&self, view: &View<'_>) -> String {
+        let write = written(view, self.write);
+        match self.effect {
+            Effect::Discarded { is_lost: true, .. } => format!("{write} is lost"),
+            Effect::Discarded { is_lost: false, .. } => format!("{write} is discarded"),
+            Effect::Resurrected => format!("the deleted {write} is back"),
+        }
+    }
+}
+
+fn written(view: &View<'_>, write: RequestId) -> String {
+    view.trace().op(write).map(|write| text::written(view.trace(), write)).unwrap_or_default()
 }
 
 /// Values in a sentence: `nothing`, `milk and tea`, or their number if they are many.

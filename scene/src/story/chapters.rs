@@ -2,8 +2,9 @@
 //! wide.
 
 use super::waypoints::Waypoint;
-use super::{Beat, Story, Subject, answers, event, requests};
+use super::{Beat, Story, Subject, answers, event};
 use crate::facts::answer::Flaw;
+use crate::facts::delivery;
 use crate::text;
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::SETTINGS;
@@ -217,5 +218,5 @@ fn repairs(recording: &Recording, beat: &Beat) -> bool {
     let (Subject::Request(request), trace) = (beat.subject, recording.trace()) else { return false };
     trace
         .op(request)
-        .is_some_and(|op| op.end_by(beat.position - 1).is_some() && !requests::repairs(trace, op).is_empty())
+        .is_some_and(|op| op.end_by(beat.position - 1).is_some() && !delivery::repairs(trace, op).is_empty())
 }

@@ -6,6 +6,7 @@ use crate::View;
 use crate::facts::answer::{self, Flaw, Reply, writers};
 use crate::facts::cause::{self, Reach, Staleness, fallbacks};
 use crate::facts::delivery;
+use crate::facts::harm::Harm;
 use crate::narrate::Sentence;
 use crate::narration::wording;
 use crate::text::{self, few};
@@ -26,7 +27,7 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
         return match Flaw::of(view.recording, get) {
             Some(_) if is_answered => Some(stale(view, put, get)),
             Some(_) if is_over => Some(repaired(view, get)),
-            None if is_over => Some(fresh(view, put, get)),
+            None if is_over => fresh(view, put, get),
             Some(_) | None => None,
         };
     }
@@ -35,7 +36,7 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
     }
     let leading = |lead: &str| Some(Sentence::new(lead, usual.whole()));
     match (experiment.kind, &ops[..], scene.beat.subject) {
-        _ if !is_over => None,
+        _ if !is_over || scene.harm().is_some() => None,
         (Experiment::Crash, [put], _) => crashed(view, put, usual),
         (Experiment::Restart, ..) => restarted(view, experiment),
         (Experiment::Split, [one, other], _) => split(view, [one, other]),
@@ -107,6 +108,9 @@ fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
 }
 
 fn repaired(view: &View<'_>, get: &Op) -> Sentence {
+    if let Some(harm) = Harm::of_read_repair(view, get) {
+        return harm.sentence(view);
+    }
     let updated = requests::repaired(view, get);
     let lead = if updated.is_empty() {
         "No read repair took place.".to_owned()
@@ -126,22 +130,29 @@ fn repaired(view: &View<'_>, get: &Op) -> Sentence {
     )
 }
 
-fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
+/// `None` unless the get returned the put, and its read repair did no harm.
+fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Option<Sentence> {
+    let is_returned = writers(view.trace(), get.end.as_ref()?).any(|write| write.request == put.request);
+    if !is_returned || Harm::of_read_repair(view, get).is_some() {
+        return None;
+    }
     let (writer, reader) = (text::client(&put.client), text::client_first(&get.client));
-    let both = cause::overlap(put, get);
-    if both.is_empty() {
-        return Sentence::new(
+    if cause::overlap(put, get).is_empty() {
+        return Some(Sentence::new(
             format!("{reader} read {writer}’s put."),
             "The quorums did not overlap: it arrived in time.",
-        );
+        ));
     }
+    let both = cause::intact_overlap(view, put, get);
+    both.first()?;
     let rule = match (overlaps(view), view.snapshot.config.quorum) {
         (Some(true), Quorum::Strict) => "With R + W > N, every read quorum meets every write quorum.",
         (Some(true), Quorum::Sloppy) => "R + W > N ensures this unless a fallback stands in.",
         (Some(false), _) => "With R + W ≤ N, that is not guaranteed.",
         (None, _) => "",
     };
-    Sentence::new(format!("Quorum overlap: {reader} read {writer}’s put from {}.", few(view, &both)), rule)
+    let lead = format!("Quorum overlap: {reader} read {writer}’s put from {}.", few(view, &both));
+    Some(Sentence::new(lead, rule))
 }
 
 fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
@@ -172,6 +183,14 @@ fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
 
 fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
     let trace = view.trace();
+    let merges_hints = |position: &u64| {
+        let notes = event(trace, *position).map_or(&[][..], |event| &event.notes);
+        notes.iter().any(|note| matches!(note, Note::HintMerged { .. }))
+    };
+    let handoffs: Vec<u64> = (experiment.begins..=experiment.ends).filter(merges_hints).collect();
+    if let Some(harm) = Harm::in_events(view, &handoffs) {
+        return Some(harm.sentence(view));
+    }
     let replayed = (experiment.begins..experiment.ends).filter_map(|position| {
         let event = event(trace, position)?;
         event.notes.iter().find(|note| matches!(note, Note::HintMerged { changed: true, .. }))?;
@@ -254,6 +273,9 @@ fn cap(view: &View<'_>, [own, other]: [&Op; 2], get: &Op) -> Option<Sentence> {
 /// The repair that a get makes after a lost write, while it is in flight and once it has arrived.
 fn read_repair(view: &View<'_>, get: &Op) -> Option<Sentence> {
     succeeded(view, get)?;
+    if let Some(harm) = Harm::of_read_repair(view, get) {
+        return Some(harm.sentence(view));
+    }
     let sent = delivery::sent(view, get, Kind::Repair).next()?;
     let mut replies = delivery::sent(view, get, Kind::ReadReply);
     let reply = replies.find(|reply| reply.envelope.from == sent.envelope.to)?;

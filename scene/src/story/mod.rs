@@ -30,6 +30,7 @@ use crate::facts::answer::Flaw;
 use crate::facts::balance::Curve;
 use crate::facts::event;
 use crate::facts::exchange::{Replicas, exchange_of};
+use crate::facts::harm::Harm;
 use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use reader::Reader;
@@ -55,6 +56,7 @@ pub struct Story {
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
     pub(crate) curve: Memo<Curve, usize>,
     pub(crate) snapshot: Memo<ringside_sim::Snapshot>,
+    harm: Memo<Option<Harm>, Beat>,
     pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
 }
 
@@ -108,6 +110,7 @@ impl Story {
             movement: Memo(RefCell::new(None)),
             curve: Memo(RefCell::new(None)),
             snapshot: Memo(RefCell::new(None)),
+            harm: Memo(RefCell::new(None)),
             race: Memo(RefCell::new(None)),
         };
         story.extend(recording);

@@ -5,6 +5,7 @@ use super::{Scene, Subject, answers, requests};
 use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::delivery;
+use crate::facts::harm::Harm;
 use crate::facts::progress::Progress;
 use crate::narrate::Sentence;
 use crate::text::{self, few};
@@ -76,7 +77,7 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
     if !writes && end.outcome == OpOutcome::Ok {
         let last_reply = arrivals(|kind| kind == Kind::ReadReply).chain([end.position]).max();
         phases.extend(
-            requests::repairs(trace, op)
+            delivery::repairs(trace, op)
                 .into_iter()
                 .map(|(_, at)| at)
                 .max()
@@ -197,6 +198,7 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
             "Read repair is off".to_owned()
         }
         Phase::Repair if !is_reached => "Read repair, if a replica is stale".to_owned(),
+        Phase::Repair if let Some(harm) = Harm::of_read_repair(view, op) => harm.line(view),
         Phase::Repair if repaired(view, op).is_empty() => "No read repair took place".to_owned(),
         Phase::Repair => format!("Read repair updated {}", names(&repaired(view, op))),
     }
@@ -246,6 +248,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
             Sentence::new(lead, format!("{acks} acked{so_far}."))
         }
         Phase::Answer => return None,
+        Phase::Repair if let Some(harm) = Harm::of_read_repair(view, op) => harm.sentence(view),
         Phase::Repair if repaired(view, op).is_empty() => Sentence::new(lead, ""),
         Phase::Repair => {
             Sentence::new(lead, "The coordinator compares all replies, and sends the newest version back.")

@@ -3,12 +3,13 @@
 use crate::facts::answer::{self, Failure, Flaw, Reply};
 use crate::facts::cause::Staleness;
 use crate::facts::delivery::{self, Discard};
+use crate::facts::harm::Harm;
 use crate::facts::progress::Progress;
 use crate::facts::writes::Defeat;
 use crate::narrate::Sentence;
 use crate::narration::wording;
 use crate::{View, text};
-use ringside_core::{Kind, Level, Message, NodeId, Note, Value};
+use ringside_core::{Kind, Level, Message, NodeId, Value};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Fate, Op, OpEnd, Trace};
@@ -152,7 +153,12 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
     let (flaw, found) = (Flaw::of(view.recording, op), wording::values(view.trace(), values));
     let found =
         if (2..=3).contains(&values.len()) { format!("{} siblings: {found}", values.len()) } else { found };
+    let missed = answer::missed(view.recording, op).first().copied();
+    let cause = missed.and_then(|write| Staleness::of(view, write, op));
     let lead = match flaw {
+        Some(Flaw::Stale) if matches!(cause, Some(Staleness::Collected)) => {
+            format!("Deleted data came back: the get returned {found}.")
+        }
         Some(Flaw::Stale) => format!("Stale read: the get returned {found}."),
         Some(Flaw::MissedTombstone) => {
             format!("The get returned {found}, as expected, but missed the tombstone.")
@@ -160,12 +166,14 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
         Some(Flaw::Older) => format!("The get returned {found}, which is older than the last read."),
         Some(Flaw::Failed | Flaw::TimedOut) | None => format!("The get returned {found}."),
     };
+    if let Some(harm) = Harm::of_read_repair(view, op) {
+        return Sentence::new(lead, harm.sentence(view).whole());
+    }
     if values.len() > 1 && flaw.is_none() {
         return Sentence::new(lead, "No version vector covers another. Put a merged value to resolve them.");
     }
-    let missed = answer::missed(view.recording, op);
-    if let Some(write) = missed.first()
-        && let Some(cause @ Staleness::Outranked(..)) = Staleness::of(view, write, op)
+    if let Some(write) = missed
+        && let Some(cause @ (Staleness::Outranked(..) | Staleness::Collected)) = cause
     {
         return Sentence::new(
             lead,
@@ -182,33 +190,9 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
     Sentence::new(lead, met(view, op, end)).and(&repair)
 }
 
-/// The replicas that a get's read repair updates, each with the position at which it does. The coordinator repairs its own
-/// copy without a message.
-pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
-    /// The most events that are searched: a coordinator that crashes never finishes.
-    const SEARCHED: u64 = 2_000;
-    let Some((coordinator, since)) = op.coordinator.filter(|_| !op.kind.is_write()) else {
-        return Vec::new();
-    };
-    let events =
-        (since..since + SEARCHED).map_while(|position| Some((position, super::event(trace, position)?)));
-    let notes = events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)));
-    let mut open = notes
-        .take_while(|(_, note)| !matches!(note, Note::Finished { request, .. } if *request == op.request));
-    let own = open.find(|(_, note)| matches!(note, Note::Repairs { request, to, .. } if (*request, *to) == (op.request, coordinator)));
-    let sent = op
-        .sent
-        .iter()
-        .map(|id| trace.message(*id))
-        .filter(|sent| sent.envelope.message.kind() == Kind::Repair);
-    let others = sent
-        .filter_map(|sent| Some((sent.envelope.to, sent.fate.filter(|fate| fate.lost.is_none())?.position)));
-    own.map(|(position, _)| (coordinator, position)).into_iter().chain(others).collect()
-}
-
 /// The replicas that a get's read repair has updated so far.
 pub(crate) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
-    let mut nodes: Vec<NodeId> = repairs(view.trace(), op)
+    let mut nodes: Vec<NodeId> = delivery::repairs(view.trace(), op)
         .into_iter()
         .filter(|(_, at)| *at <= view.position && !delivery::changed_nothing(view.trace(), *at))
         .map(|(node, _)| node)

@@ -5,6 +5,7 @@ use super::reader::request_of;
 use super::{Beat, Presentation, Story, Subject, Waypoint, message_of};
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
+use crate::facts::harm::Harm;
 use crate::{Selection, View};
 use ringside_core::{Key, Kind, Message, RequestId};
 use ringside_sim::lesson::{Spot, Stop};
@@ -122,6 +123,20 @@ impl<'a> Scene<'a> {
     pub(crate) fn latest<T>(&self, wanted: impl Fn(Subject) -> Option<T>) -> Option<T> {
         let earlier = self.story.around(self.view.position).0;
         earlier.iter().chain([&self.beat]).rev().find_map(|beat| wanted(beat.subject))
+    }
+
+    /// The harm that the beat's handoff, exchange or membership change has done by then.
+    pub(crate) fn harm(&self) -> Option<Harm> {
+        let then = View { position: self.beat.position, ..self.view };
+        let find = || match self.beat.subject {
+            Subject::Handoff(id) => Harm::of_message(&then, then.trace().message(id)),
+            Subject::Exchange(root) => {
+                Harm::of_exchange(&then, &Exchange::of(then.trace(), root, then.position))
+            }
+            Subject::Rebalance(begun) => Harm::of_transfers(&then, begun),
+            Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Suspicion(_) => None,
+        };
+        self.story.harm.get(self.beat, find).as_ref().clone()
     }
 
     /// Whether a view adds its explanation, such as the rule for comparing vectors.

@@ -108,7 +108,11 @@ impl Scene<'_> {
                 self.action().and_then(|act| fault(&then, act)).or_else(|| more_replicas(&then))
             }
         };
-        caption.unwrap_or_else(|| narrate::sentence(&then))
+        let caption = caption.unwrap_or_else(|| narrate::sentence(&then));
+        match self.harm() {
+            Some(harm) => Sentence::new(caption.lead, harm.sentence(&then).whole()),
+            None => caption,
+        }
     }
 
     /// The subject in a few words, and a line below them. `None` for a request, whose quorum is the headline.
@@ -122,7 +126,8 @@ impl Scene<'_> {
         }
         let ends = |id: MessageId, between: &str| {
             let envelope = &view.trace().message(id).envelope;
-            format!("{} {between} {}", view.label(envelope.from), view.label(envelope.to))
+            let outcome = self.harm().map(|harm| format!(": {}", harm.outcome(view))).unwrap_or_default();
+            format!("{} {between} {}{outcome}", view.label(envelope.from), view.label(envelope.to))
         };
         let condition = |node| format!("{} {}", view.label(node), text::condition(view, node));
         let down = || view.setup().nodes().filter(|node| view.state(*node) == NodeState::Down);

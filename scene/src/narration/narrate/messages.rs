@@ -2,6 +2,7 @@
 
 use super::requests::{client_result, named, repairs, taken};
 use super::{Sentence, count, handoff};
+use crate::facts::delivery::discards;
 use crate::quorum::{Progress, Slot};
 use crate::{View, text};
 use ringside_core::{Ignored, Kind, Message, NodeId, Note, Siblings};
@@ -18,6 +19,12 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
     match &envelope.message {
         Message::Write { key, versions, .. } if kept_as_hint(event) => {
             handoff::kept(view, event, to, (&text::typed(key.as_str()), versions)).unwrap_or_default()
+        }
+        Message::Write { key, versions, .. } if op.is_some_and(|op| is_discarded_now(view, op)) => {
+            Sentence::new(
+                format!("{to} discards {} = {}.", text::typed(key.as_str()), text::values(view, versions)),
+                "Its own version wins under last-write-wins; it still sends an ack.",
+            )
         }
         Message::Hint { .. } => handoff::home(view, event, record),
         Message::HintAck { .. } => handoff::acknowledged(view, event, record),
@@ -59,6 +66,10 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
             Sentence::new(format!("{to} knows that {from} is repaired."), "").and(&words)
         }
     }
+}
+
+fn is_discarded_now(view: &View<'_>, write: &Op) -> bool {
+    discards(view.recording, write).iter().any(|discard| discard.position == view.position)
 }
 
 fn kept_as_hint(event: &Event) -> bool {
@@ -173,7 +184,7 @@ fn finished(view: &View<'_>, event: &Event, op: Option<&Op>) -> String {
     let all =
         event.notes.iter().any(|note| matches!(note, Note::Finished { silent, .. } if silent.is_empty()));
     match op.filter(|_| all) {
-        Some(op) if op.kind.is_write() => {
+        Some(op) if op.kind.is_write() && discards(view.recording, op).is_empty() => {
             let slots = Progress::outline(view, op).map_or_else(Vec::new, |progress| progress.slots);
             if slots.iter().any(|slot| slot.fallback.is_some()) {
                 return handed_in(view, &slots);

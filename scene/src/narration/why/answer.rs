@@ -1,11 +1,12 @@
-//! Why a request got its answer: which node decided, by which setting, which nodes were missing, and which newer write
-//! was not seen.
+//! Why a request got its answer: which node decided, by which setting, which nodes were missing, and what it returned.
 
-use super::{aside, at, chain, held_since};
+use super::{aside, at, chain, held_since, missed};
+use crate::facts::answer::Failure;
+use crate::facts::delivery::discards;
+use crate::facts::writes::made;
 use crate::quorum::{Answered, Progress, Slot};
 use crate::{View, text};
-use ringside_core::version::Rules;
-use ringside_core::{Dot, Kind, Level, NodeId, Note, Siblings, Versions};
+use ringside_core::{Kind, Level, NodeId, Note, Siblings, Versions};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome};
@@ -27,7 +28,7 @@ pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
     if let Some(end) = end.filter(|end| end.outcome == OpOutcome::Ok && op.kind == OpKind::Get) {
         let returned = end.returned.clone().unwrap_or_default();
         outcome.push(chosen(&then, &progress, &returned));
-        missed(&then, op, &progress, &returned, &mut causes);
+        causes.extend(missed::of(&then, op, &progress));
     }
     if let Some(end) = end.filter(|end| end.refused().is_some()) {
         causes.extend(believed_down(view, &progress, end));
@@ -64,7 +65,7 @@ fn setting(view: &View<'_>, op: &Op, need: u32) -> String {
 }
 
 /// `2 acks`, `1 answer`.
-fn answers(op: &Op, number: u32) -> String {
+pub(super) fn answers(op: &Op, number: u32) -> String {
     let one = if op.kind.is_write() { " ack" } else { " answer" };
     format!("{}{one}{}", number.to_string().as_str(), if number == 1 { "" } else { "s" })
 }
@@ -128,14 +129,23 @@ fn short(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec<Stri
     }
     let mut sentences = vec![if progress.crashed {
         format!("{name} coordinated the request, and crashed before it could answer.")
+    } else if let Some(failure @ (Failure::NotRepaired { .. } | Failure::Unanswered)) =
+        Failure::of(view.trace(), op)
+    {
+        format!("{name} coordinated the request, but {}.", failure.clause(view, op, true))
     } else {
         let so_many = format!("{}: {name} needed {needs}, and had {have}", setting(view, op, progress.need));
         format!("{so_many} when its timeout of {limit} expired.")
     }];
     sentences.extend(missing(view, op, progress));
     if end.outcome == OpOutcome::Unknown {
-        let stored: Vec<NodeId> =
-            progress.slots.iter().filter(|slot| came(slot)).map(Slot::answerer).collect();
+        let discards = discards(view.recording, op);
+        // A coordinator that discards a write sends the winner instead, and no node ever has the write.
+        let has_kept = |node: &NodeId| {
+            !discards.iter().any(|discard| [*node, progress.coordinator].contains(&discard.node))
+        };
+        let acked = progress.slots.iter().filter(|slot| came(slot)).map(Slot::answerer);
+        let stored: Vec<NodeId> = acked.filter(has_kept).collect();
         sentences.push(if stored.is_empty() {
             "The outcome is unknown, not failed: an unacknowledged write may still have landed.".to_owned()
         } else {
@@ -154,112 +164,22 @@ fn chosen(view: &View<'_>, progress: &Progress, returned: &Siblings) -> String {
     match (from.len(), returned.versions().len()) {
         (_, 0) | (0, _) => "None of the nodes that answered held anything for the key.".to_owned(),
         (1, 1) => format!("{} held {values}: that is the answer.", text::nodes(view, &from)),
+        (_, 1) if view.snapshot.config.versions == Versions::LastWriteWins => {
+            format!("Of the versions that {} held, {values} wins by its timestamp.", text::nodes(view, &from))
+        }
         (_, 1) => format!("The newest version that {} held is {values}.", text::nodes(view, &from)),
-        _ => {
+        _ if are_concurrent(view, returned) => {
             format!("It returns siblings, {values}: their puts were concurrent.")
         }
-    }
-}
-
-/// The newest acknowledged write that the answer does not show, the nodes that had it, and why that did not help.
-fn missed(view: &View<'_>, op: &Op, progress: &Progress, returned: &Siblings, sentences: &mut Vec<String>) {
-    let Some((write, end)) = newest_missed(view, op, returned) else { return };
-    let Some((dot, _)) = write.dot else { return };
-    let began = view.recording.snapshot(op.start_at);
-    let rules = Rules::of(&began.config);
-    let holds = |node: &&ringside_sim::NodeSnapshot| node.held(rules, &op.key).clock().covers(dot);
-    let holders: Vec<NodeId> = began.nodes.iter().filter(holds).map(|node| node.id).collect();
-    let what = if let OpKind::Put(value) = &write.kind {
-        format!("The put of {}", text::value(view.trace(), value.as_str()))
-    } else {
-        "The delete".to_owned()
-    };
-    let acknowledged = end.at.to_string();
-    sentences.push(if holders.is_empty() {
-        format!("{what} was acknowledged at {acknowledged}, but when the get began no node held it.")
-    } else {
-        let only = if holders.len() == 1 { "only on " } else { "on " };
-        let on = text::nodes(view, &holders);
-        format!(
-            "{what}, a newer write, was acknowledged at {acknowledged}, but was {only}{on} when \
-                 the get began."
-        )
-    });
-    let lacking = progress.slots.iter().filter(|slot| counted(slot)).map(Slot::answerer);
-    let lacking = lacking.filter(|node| !holders.contains(node));
-    sentences.extend(lacking.filter_map(|node| lacked(view, write, dot, node, op.start_at)));
-    let held = !holders.is_empty();
-    let others: Vec<NodeId> = holders.into_iter().filter(|node| !progress.counted().contains(node)).collect();
-    let moving = |node: &NodeId| on_its_way(view, op, (progress.coordinator, *node));
-    let (moving, others): (Vec<NodeId>, Vec<NodeId>) = others.into_iter().partition(moving);
-    if !moving.is_empty() {
-        let (who, enough) = (text::nodes(view, &moving), answers(op, progress.need));
-        let verb = if moving.len() == 1 { " was asked, too, but " } else { " were asked, too, but " };
-        sentences.push(format!("{who}{verb}{enough} came sooner, and that was enough."));
-    }
-    sentences.extend(others.iter().take(2).map(|node| absent(view, op, progress, *node)));
-    let (config, need) = (&began.config, progress.need);
-    let acks = progress_of(view, write, end).map_or(config.w, |write| write.need);
-    let replicas = progress.slots.len() as u32;
-    if need + acks <= replicas && held && !write.is_preloaded() {
-        let sum = format!("{need} + {acks}");
-        sentences.push(format!(
-            "R + W = {sum} is not more than N = {replicas}: a get may miss every node that has it."
-        ));
-    }
-}
-
-/// Why a node lacked a write when a get began: the write had not arrived, was dropped on arrival, or was removed since.
-fn lacked(view: &View<'_>, write: &Op, dot: Dot, node: NodeId, began: u64) -> Option<String> {
-    let name = view.name(node);
-    let (coordinator, _) = write.coordinator?;
-    let came = if node == coordinator
-        || write.is_preloaded() && write.end.iter().any(|end| end.replies.contains(&node))
-    {
-        write.dot.map(|(_, minted)| minted)?
-    } else {
-        let record = sent(view, write, Kind::Write, (coordinator, node)).last()?;
-        match record.fate.filter(|fate| fate.position <= began && fate.lost.is_none()) {
-            Some(fate) => fate.position,
-            None => return Some(format!("{name} did not have it: {}.", state(view, record, began))),
+        _ => {
+            format!("It returns siblings, {values}: their version vectors do not show that one saw another.")
         }
-    };
-    let holds = |position: u64| {
-        let then = view.recording.snapshot(position);
-        let node = then.nodes.get(node.index());
-        node.is_some_and(|node| node.held(Rules::of(&then.config), &write.key).clock().covers(dot))
-    };
-    if !holds(came) {
-        let why = match view.snapshot.config.versions {
-            Versions::LastWriteWins => "its own version had a later timestamp, so it dropped this write",
-            Versions::Dotted | Versions::Plain => "it arrived, but was not stored",
-        };
-        return Some(format!("{name} did not have it: {why}."));
     }
-    // The node had it at one position and lacks it at the other, so a binary search finds an event that removed it.
-    let (mut had, mut lacks) = (came, began);
-    while had + 1 < lacks {
-        let middle = had.midpoint(lacks);
-        *(if holds(middle) { &mut had } else { &mut lacks }) = middle;
-    }
-    Some(format!("{name} did not have it any more{}.", aside(view, lacks)))
 }
 
-fn progress_of(view: &View<'_>, op: &Op, end: &OpEnd) -> Option<Progress> {
-    Progress::outline(&View { position: end.position, ..*view }, op)
-}
-
-fn newest_missed<'a>(view: &View<'a>, op: &Op, returned: &Siblings) -> Option<(&'a Op, &'a OpEnd)> {
-    let writes = view.trace().ops.iter().filter(|write| write.kind.is_write() && write.key == op.key);
-    let acknowledged = writes.filter_map(|write| {
-        let end = write.end_by(op.start_at).filter(|end| end.outcome == OpOutcome::Ok)?;
-        let (dot, _) = write.dot?;
-        // A write that began after this one had ended supersedes it, even if the clocks do not say so.
-        let after = returned.versions().iter().filter_map(|version| view.trace().op(version.request));
-        let superseded = after.into_iter().any(|other| other.start_at >= end.position);
-        (!returned.clock().covers(dot) && !superseded).then_some((write, end))
-    });
-    acknowledged.max_by_key(|(_, end)| end.position)
+fn are_concurrent(view: &View<'_>, versions: &Siblings) -> bool {
+    let (order, writes) = (view.recording.write_order(), || made(view.trace(), versions));
+    writes().all(|one| !writes().any(|other| order.supersedes(one, other)))
 }
 
 /// The fallbacks, the replicas they stood in for, and why.
@@ -289,7 +209,7 @@ fn not_waited_for(view: &View<'_>, progress: &Progress) -> Option<String> {
 }
 
 /// Why a node has not answered by now.
-fn absent(view: &View<'_>, op: &Op, progress: &Progress, node: NodeId) -> String {
+pub(super) fn absent(view: &View<'_>, op: &Op, progress: &Progress, node: NodeId) -> String {
     let name = view.name(node);
     let there = (progress.coordinator, node);
     let kind = if op.kind.is_write() { Kind::Write } else { Kind::Read };
@@ -320,7 +240,7 @@ fn absent(view: &View<'_>, op: &Op, progress: &Progress, node: NodeId) -> String
 }
 
 /// Whether the read to `node`, or its reply, is still in flight.
-fn on_its_way(view: &View<'_>, op: &Op, (coordinator, node): (NodeId, NodeId)) -> bool {
+pub(super) fn on_its_way(view: &View<'_>, op: &Op, (coordinator, node): (NodeId, NodeId)) -> bool {
     let reads = sent(view, op, Kind::Read, (coordinator, node));
     reads.chain(sent(view, op, Kind::ReadReply, (node, coordinator))).any(|record| {
         let over = record.fate.is_some_and(|fate| fate.position <= view.position);
@@ -329,7 +249,7 @@ fn on_its_way(view: &View<'_>, op: &Op, (coordinator, node): (NodeId, NodeId)) -
 }
 
 /// The messages of a request of one kind on one link that had been sent by now.
-fn sent<'a>(
+pub(super) fn sent<'a>(
     view: &View<'a>,
     op: &Op,
     kind: Kind,
@@ -348,7 +268,7 @@ fn sent<'a>(
 }
 
 /// The state of a message at a position, as the end of a sentence: `the write to C was held back`.
-fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> String {
+pub(super) fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> String {
     let kind = text::kind(record.envelope.message.kind());
     let (from, to) = (view.name(record.envelope.from), view.name(record.envelope.to));
     let what = format!("the {kind} from {from} to {to}");

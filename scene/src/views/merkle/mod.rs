@@ -7,6 +7,7 @@ mod trees;
 
 use super::{Experiment, Row, layer};
 use crate::facts::exchange::{Exchange, Replicas};
+use crate::facts::harm::Harm;
 use crate::figure::Highlight;
 use crate::narrate::Sentence;
 use crate::story::Subject;
@@ -107,7 +108,10 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             )
         }
     };
-    Some(Sentence::new(lead, rest))
+    Some(match Harm::of_exchange(view, &exchange) {
+        Some(harm) => Sentence::new(lead, harm.sentence(view).whole()),
+        None => Sentence::new(lead, rest),
+    })
 }
 
 fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! The Overlap view: the Quorum view's drawing for the story's own latest put and get.
 
 use super::picture::{self, Quorums, Replica, Request};
-use crate::clients::{self, Answered};
+use crate::clients::Answered;
 use crate::facts::answer::Flaw;
 use crate::facts::race::side_by_side;
 use crate::figure::Highlight;
@@ -35,11 +35,10 @@ pub(in crate::views) const ROW: Row = Row {
 /// A request, and how far it has come.
 type Asked<'a> = (&'a Op, Option<Progress>);
 
-/// The put and the get: the view's request and, if that is a get, the write before it.
+/// The put and the get: the view's request and, if that is a get, the write that it is compared with.
 fn requests<'a>(view: &View<'a>) -> [Option<&'a Op>; 2] {
     let Some(part) = Part::of(view) else { return [None, None] };
-    let put = clients::shown(view).into_iter().find(|op| op.kind.is_write()).or(part.put);
-    [put.filter(|put| !put.is_preloaded()), part.get]
+    [part.put.filter(|put| !put.is_preloaded()), part.get]
 }
 
 fn counted(asked: Option<&Asked<'_>>) -> Vec<NodeId> {

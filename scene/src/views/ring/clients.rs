@@ -155,19 +155,8 @@ pub(super) fn values(view: &View<'_>, values: &[&Value], most: usize, none: &'st
     }
 }
 
-/// The requests whose clients are drawn: the view's own and, if that is a get, the last write before it. That write may have
-/// failed, so it need not be the one that the get is compared with.
+/// The requests whose clients are drawn: the view's own and, if that is a get, the write that it is compared with.
 pub(crate) fn shown<'a>(view: &View<'a>) -> Vec<&'a Op> {
     let Some(part) = Part::of(view) else { return Vec::new() };
-    let failed = part.get.and_then(|get| {
-        let mut earlier = view.begun().iter().rev().take(View::RECENT);
-        let last =
-            earlier.find(|op| op.kind.is_write() && op.key == get.key && op.start_at < get.start_at)?;
-        last.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok).then_some(last)
-    });
-    part.get
-        .into_iter()
-        .chain(failed.or(part.put))
-        .filter(|op| !op.is_of_workload() && !op.is_preloaded())
-        .collect()
+    part.get.into_iter().chain(part.put).filter(|op| !op.is_of_workload() && !op.is_preloaded()).collect()
 }

@@ -50,6 +50,7 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let mut lines = Vec::new();
     if let Some([heading, _]) = scene.headline() {
         lines.push(format!("{heading}."));
+        lines.extend(scene.harm().map(|harm| format!("{}.", harm.line(view))));
     } else {
         if let Some(verdict) = verdict::Verdict::of(view) {
             let cause = verdict::cause(view);

@@ -1,7 +1,7 @@
 //! The overlap strip. Two rows of replicas show which of them acknowledged the last put and which answered this get;
 //! bars join those that did both. This comes from the run, not from arithmetic.
 
-use crate::facts::answer::{last_write, missed};
+use crate::facts::answer::counterpart;
 use crate::facts::cause::acked_before;
 use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::quorum::Progress;
@@ -13,7 +13,8 @@ use ringside_sim::Op;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Overlap<'a> {
     /// The write to compare with: a put or delete that had succeeded when the get began and that the get missed; else the
-    /// in-flight write whose value the get returned; else the last write that had succeeded.
+    /// unacknowledged write whose value the get returned; else the last write that had succeeded. A write that failed just
+    /// before takes its place if there is no such write, or the get failed or went back.
     pub put: &'a Op,
     /// The get.
     pub get: &'a Op,
@@ -41,8 +42,7 @@ impl<'a> Overlap<'a> {
         let selected = view.op().filter(|op| !op.kind.is_write() && op.key == *key);
         let get = selected
             .or_else(|| view.begun().iter().rev().find(|op| !op.kind.is_write() && op.key == *key))?;
-        let missed = get.end_by(view.position).and_then(|_| missed(view.recording, get).first().copied());
-        let put = missed.or_else(|| pending_put(view, get)).or_else(|| last_write(view.trace(), get))?;
+        let put = counterpart(view, get)?;
         let (progress, acks) = (Progress::outline(view, get)?, acked_before(view, put, get));
         let answers = progress.counted();
         let mut nodes: Vec<NodeId> = progress.slots.iter().map(|slot| slot.node).collect();
@@ -79,17 +79,6 @@ impl<'a> Overlap<'a> {
         };
         format!("{names} had acknowledged the {kind} before this get, and {whose} counted.")
     }
-}
-
-/// The write that was still pending when the get began, and whose value the get returned.
-fn pending_put<'a>(view: &View<'a>, get: &Op) -> Option<&'a Op> {
-    let found = get.end_by(view.position)?.returned.as_ref()?;
-    let returned = |op: &&Op| {
-        let dots = found.versions().iter().map(|version| version.dot);
-        op.key == get.key && op.dot.is_some_and(|(dot, _)| dots.into_iter().any(|found| found == dot))
-    };
-    let put = view.begun().iter().rev().find(returned)?;
-    (put.start_at < get.start_at && put.end_by(get.start_at).is_none()).then_some(put)
 }
 
 /// Draws the strip from the left edge: a row for the put, a row for the get, and a bar for each node that took part in both.

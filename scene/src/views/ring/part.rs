@@ -1,7 +1,9 @@
 //! The nodes that took part in a request, and the label for each one's role.
 
 use crate::View;
-use crate::overlap::Overlap;
+use crate::facts::answer::counterpart;
+use crate::facts::cause::acked_before;
+use crate::facts::harm::Harm;
 use crate::quorum::{Answered, Progress, Slot};
 use ringside_core::NodeId;
 use ringside_sim::{Op, OpOutcome};
@@ -42,10 +44,8 @@ impl<'a> Part<'a> {
                 ..Self::default()
             });
         }
-        let before = Overlap::of(view).filter(|overlap| overlap.get.request == op.request);
-        let acked = before.iter().flat_map(|overlap| &overlap.cells);
-        let mut acked: Vec<NodeId> = acked.filter(|cell| cell.acked).map(|cell| cell.node).collect();
-        let put = before.map(|overlap| overlap.put);
+        let put = counterpart(view, op);
+        let mut acked = put.map(|put| acked_before(view, put, op)).unwrap_or_default();
         let later = put.and_then(|put| Progress::outline(view, put));
         // A put that was still in flight had not yet collected its quorum.
         if put.is_some_and(|put| put.end_by(op.start_at).is_none()) {
@@ -67,8 +67,8 @@ fn came_but(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeId> {
 #[derive(Default)]
 pub(super) struct Role {
     coordinates: bool,
-    /// Whether a read repair of the request has reached it.
-    is_repaired: bool,
+    /// The label for a read repair of the request that has reached it.
+    repair: Option<&'static str>,
     pub(super) fallback_for: Option<NodeId>,
     /// For each request: what the node did, the kind of request, and whether the response counted.
     did: Vec<(Verb, &'static str, bool)>,
@@ -96,7 +96,7 @@ impl Role {
             .into_iter()
             .chain(fallback)
             .chain(did)
-            .chain(self.is_repaired.then(|| view.word("repaired")))
+            .chain(self.repair.map(|label| view.word(label)))
             .collect()
     }
 }
@@ -134,8 +134,12 @@ pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
             roles.entry(*node).or_default().did.push((verb, op.kind.name(), counted.contains(node)));
         }
     }
-    for node in part.get.into_iter().flat_map(|get| crate::story::requests::repaired(view, get)) {
-        roles.entry(node).or_default().is_repaired = true;
+    if let Some(get) = part.get {
+        let harmed = Harm::of_read_repair(view, get).map(|harm| harm.nodes).unwrap_or_default();
+        for node in crate::story::requests::repaired(view, get) {
+            let label = if harmed.contains(&node) { "read repair" } else { "repaired" };
+            roles.entry(node).or_default().repair = Some(label);
+        }
     }
     roles.into_iter().collect()
 }

@@ -1,14 +1,14 @@
 //! The text in the middle of the ring: the progress of the current request, then its outcome and the cause.
 
 use crate::facts::answer::{Failure, Flaw};
-use crate::facts::cause::{Staleness, intact_overlap};
+use crate::facts::cause::{Freshness, Staleness};
+use crate::facts::harm::Harm;
 use crate::part::Part;
 use crate::quorum::Progress;
 use crate::story::requests::discards;
 use crate::{View, text};
 use ringside_core::NodeId;
 use ringside_sim::Op;
-use ringside_sim::trace::OpEnd;
 use ringside_sim::vocabulary::level_name;
 
 /// The words in the middle.
@@ -75,6 +75,9 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
     match (flaw(view, op), op.end_by(view.position)) {
         (Some(Flaw::Failed), _) => vec![format!("The {kind} failed"), "Failed".to_owned()],
         (Some(Flaw::TimedOut), _) => vec![format!("The {kind} timed out"), "Timeout".to_owned()],
+        (Some(Flaw::Stale), _) if matches!(staleness(view, part), Some(Staleness::Collected)) => {
+            said(&["Deleted data came back", "Stale read", "Stale"])
+        }
         (Some(Flaw::Stale), _) => said(&["Stale read", "Stale"]),
         (Some(Flaw::MissedTombstone), _) => {
             said(&["The get missed the tombstone", "Missed the tombstone", "Missed it"])
@@ -96,7 +99,7 @@ pub(crate) fn cause(view: &View<'_>) -> String {
             Some(Flaw::Failed | Flaw::TimedOut) => {
                 Some(Failure::of(view.trace(), op)?.clause(view, op, false))
             }
-            Some(Flaw::Stale) => Some(Staleness::of(view, part.put?, op)?.clause(view)),
+            Some(Flaw::Stale) => Some(staleness(view, &part)?.clause(view)),
             Some(Flaw::MissedTombstone) => Some("its answer is the expected one".to_owned()),
             Some(Flaw::Older) => Some("it missed a write that the last get saw".to_owned()),
             None if op.kind.is_write() => {
@@ -104,28 +107,20 @@ pub(crate) fn cause(view: &View<'_>) -> String {
                 Some(format!("{} discarded {own}: {}", view.label(discard.node), discard.defeat.words()))
             }
             None => {
-                why_fresh(view, part.put.filter(|put| !put.is_preloaded())?, (op, op.end_by(view.position)?))
+                op.end_by(view.position)?;
+                if let Some(harm) = Harm::of_read_repair(view, op) {
+                    return Some(format!("after read repair, {}", harm.outcome(view)));
+                }
+                let write = part.put.filter(|put| !put.is_preloaded())?;
+                Some(Freshness::of(view, write, op)?.clause(view, write))
             }
         }
     };
     words().unwrap_or_default()
 }
 
-fn why_fresh(view: &View<'_>, put: &Op, (get, end): (&Op, &OpEnd)) -> Option<String> {
-    if put.end_by(get.start_at).is_none() {
-        return Some(format!("concurrent with the {}", put.kind.name()));
-    }
-    let concurrent = |op: &&Op| {
-        op.kind.is_write()
-            && op.key == get.key
-            && op.start_at < end.position
-            && op.end_by(get.start_at).is_none()
-    };
-    if let Some(newer) = view.begun().iter().rev().take(View::RECENT).find(concurrent) {
-        return Some(format!("a newer {} was still in flight", newer.kind.name()));
-    }
-    let both = intact_overlap(view, put, get);
-    (!both.is_empty()).then(|| format!("the quorums overlap at {}", text::few(view, &both)))
+fn staleness<'a>(view: &View<'a>, part: &Part<'a>) -> Option<Staleness<'a>> {
+    Staleness::of(view, part.put?, part.get?)
 }
 
 #[cfg(test)]

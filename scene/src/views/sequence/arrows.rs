@@ -2,13 +2,12 @@
 
 use super::episodes::{Party, Tick};
 use crate::facts::answer::{Reply, last_write};
-use crate::facts::delivery::{carried, discards, hint_changed};
+use crate::facts::delivery::{carried, discards, hint_changed, repairs};
 use crate::facts::event;
 use crate::facts::movement::keys_in;
 use crate::facts::writes::Defeat;
 use crate::mark::Thing;
 use crate::narration::{label, shorten};
-use crate::story::requests;
 use crate::values::Holding;
 use crate::{View, text};
 use ringside_core::node::anti_entropy::Comparison;
@@ -323,9 +322,7 @@ impl<'a> Labeller<'_, 'a> {
             let is_empty = op.own.as_ref().is_some_and(Siblings::is_empty);
             let words = if own.timestamp.is_some() || is_empty { "own copy" } else { "stale copy" };
             arrows.push(at(coordinator, since, own.with(view.word(words), Tone::Behind)));
-            let repair = requests::repairs(view.trace(), op)
-                .into_iter()
-                .find(|(repaired, _)| *repaired == coordinator);
+            let repair = repairs(view.trace(), op).into_iter().find(|(repaired, _)| *repaired == coordinator);
             arrows.extend(repair.map(|(_, position)| {
                 at(coordinator, position, Label::words(view.word("read repair"), Tone::Mechanism))
             }));

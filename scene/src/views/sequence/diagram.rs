@@ -31,6 +31,8 @@ const LONGER: [Letters; 4] = [
 pub(super) enum Window {
     /// The latest episodes. If this topic is not among them, the diagram begins with it.
     Latest(Option<Topic>),
+    /// Like `Latest`, but without the other handoffs. That leaves room for the writes that explain what this one destroyed.
+    Handoff(Topic),
     /// The first episodes that begin between two moments.
     Between(Time, Time),
 }
@@ -78,10 +80,15 @@ impl<'a> Diagram<'a> {
         let source = |position, topic, limits: Range<u64>| {
             let mut episodes = episodes::near(view, beats, position, topic);
             episodes.retain(|episode| limits.contains(&episode.start));
+            if let Window::Handoff(shown) = window {
+                episodes
+                    .retain(|episode| episode.topic == shown || !matches!(episode.topic, Topic::Round(_)));
+            }
             Source { view, size, episodes, bands: spells::bands(view), limits, letters }
         };
         let topic = match window {
             Window::Latest(topic) => topic,
+            Window::Handoff(topic) => Some(topic),
             Window::Between(from, to) => {
                 let first = trace.events.partition_point(|event| event.at < from) as u64 + 1;
                 let last = trace.events.partition_point(|event| event.at <= to) as u64;

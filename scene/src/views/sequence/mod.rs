@@ -48,9 +48,10 @@ fn diagram<'a>(scene: &Scene<'a>, size: Size) -> Diagram<'a> {
         scene.exact && scene.action().is_none() && !matches!(scene.beat.subject, Subject::Request(_));
     let message = view.selection.message.or_else(|| episodes::last_message(view).filter(|_| stepped));
     let topic = message.map(|id| Topic::of_message(view.trace(), id)).or(Topic::of(scene.beat.subject));
-    let window = match scene.presentation.from {
-        Some(from) => Window::Between(from, view.recording.ended()),
-        None => Window::Latest(topic),
+    let window = match (scene.presentation.from, topic) {
+        (Some(from), _) => Window::Between(from, view.recording.ended()),
+        (None, Some(handoff @ Topic::Round(_))) if scene.harm().is_some() => Window::Handoff(handoff),
+        (None, _) => Window::Latest(topic),
     };
     Diagram::new(view, scene.story.beats(), size, window)
 }

@@ -1,0 +1,260 @@
+//! What a repair, a handoff or a transfer destroyed. Replicas merge whatever they receive, so these mechanisms also spread a
+//! write that wins without superseding, and data whose tombstone is gone.
+
+use super::delivery::{carried, repairs};
+use super::exchange::Exchange;
+use super::writes::{Defeat, made};
+use super::{SEARCHED, before, event, succeeded};
+use crate::View;
+use ringside_core::{Config, Counters, Key, Kind, Message, NodeId, Note, RequestId, Siblings, Versions};
+use ringside_sim::trace::OpKind;
+use ringside_sim::{Cursor, MessageRecord, Op, Snapshot, Trace, What};
+
+/// The most merges that are examined for one episode. Each takes two snapshots.
+const EXAMINED: usize = 16;
+
+/// The damage that one episode did to one write.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Harm {
+    pub(crate) mechanism: Mechanism,
+    /// The write that was discarded, or that came back.
+    pub(crate) write: RequestId,
+    pub(crate) effect: Effect,
+    /// The nodes at which that happened.
+    pub(crate) nodes: Vec<NodeId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mechanism {
+    ReadRepair,
+    Handoff,
+    AntiEntropy,
+    Transfer,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Effect {
+    /// An acknowledged write gave way to one that does not supersede it.
+    Discarded {
+        winner: RequestId,
+        defeat: Defeat,
+        /// Whether it violates `no-lost-writes` by now.
+        is_lost: bool,
+    },
+    /// A node gained a put that an acknowledged delete supersedes, and whose tombstone was collected or lost.
+    Resurrected,
+}
+
+/// A node merges versions of a key into its store.
+struct Merge<'a> {
+    mechanism: Mechanism,
+    position: u64,
+    node: NodeId,
+    key: &'a Key,
+    /// The writes that it is offered.
+    offered: Vec<&'a Op>,
+}
+
+impl Harm {
+    /// The harm of a get's read repair so far.
+    pub(crate) fn of_read_repair(view: &View<'_>, get: &Op) -> Option<Self> {
+        let mut positions: Vec<u64> = repairs(view.trace(), get).into_iter().map(|(_, at)| at).collect();
+        ringside_core::order::by_number(&mut positions, |position| *position);
+        Self::in_events(view, &positions)
+    }
+
+    /// The harm of one message, once it has arrived.
+    pub(crate) fn of_message(view: &View<'_>, message: &MessageRecord) -> Option<Self> {
+        Self::in_events(view, &[message.fate?.position])
+    }
+
+    /// The harm of an anti-entropy exchange so far.
+    pub(crate) fn of_exchange(view: &View<'_>, exchange: &Exchange) -> Option<Self> {
+        let fates = exchange.messages.iter().filter_map(|id| view.trace().message(*id).fate);
+        Self::in_events(view, &fates.map(|fate| fate.position).collect::<Vec<_>>())
+    }
+
+    /// The harm of the latest transfers since the position `begun`.
+    pub(crate) fn of_transfers(view: &View<'_>, begun: u64) -> Option<Self> {
+        let is_transfer = |position: &u64| {
+            delivered(view.trace(), *position)
+                .is_some_and(|sent| sent.envelope.message.kind() == Kind::Transfer)
+        };
+        let first = begun.max(view.position.saturating_sub(16 * SEARCHED as u64));
+        Self::in_events(view, &(first..=view.position).filter(is_transfer).collect::<Vec<_>>())
+    }
+
+    /// The first harm in the events that lead to these positions. Those beyond the view's position are ignored.
+    pub(crate) fn in_events(view: &View<'_>, positions: &[u64]) -> Option<Self> {
+        if positions.is_empty() {
+            return None;
+        }
+        let keys = recently_written(view);
+        let past = positions.iter().filter(|position| **position <= view.position);
+        let merges = past.flat_map(|position| Merge::at(view.trace(), *position, &keys));
+        let mut cursor = Cursor::default();
+        let mut first: Option<Self> = None;
+        for merge in merges.filter(|merge| merge.may_harm(view)).take(EXAMINED) {
+            let earlier = view.recording.snapshot_from(&mut cursor, merge.position - 1);
+            let later = view.recording.snapshot_from(&mut cursor, merge.position);
+            let Some(harm) = merge.harm(view, &earlier, &later) else { continue };
+            let first = first.get_or_insert_with(|| harm.clone());
+            if first.write == harm.write && !first.nodes.contains(&merge.node) {
+                first.nodes.push(merge.node);
+            }
+        }
+        first
+    }
+}
+
+impl<'a> Merge<'a> {
+    /// The merges of these keys in the event that leads to a position.
+    fn at(trace: &'a Trace, position: u64, keys: &[&'a Key]) -> Vec<Self> {
+        let Some(sent) = delivered(trace, position) else { return Vec::new() };
+        let (node, message) = (sent.envelope.to, &sent.envelope.message);
+        let mechanism = match message.kind() {
+            Kind::Repair => Mechanism::ReadRepair,
+            Kind::Hint => Mechanism::Handoff,
+            Kind::Merkle => Mechanism::AntiEntropy,
+            Kind::Transfer => Mechanism::Transfer,
+            Kind::ReadReply => return Self::own_repair(trace, position, node).into_iter().collect(),
+            Kind::Write
+            | Kind::WriteAck
+            | Kind::Read
+            | Kind::Forward
+            | Kind::RepairAck
+            | Kind::Gossip
+            | Kind::HintAck
+            | Kind::TransferAck
+            | Kind::Collect
+            | Kind::CollectAck => return Vec::new(),
+        };
+        let merge = |key: &&'a Key| {
+            let offered = made(trace, carried(message, key)?).collect();
+            Some(Self { mechanism, position, node, key, offered })
+        };
+        keys.iter().filter_map(merge).collect()
+    }
+
+    /// The coordinator of a get repairs its own copy without a message, from the replies that have arrived.
+    fn own_repair(trace: &'a Trace, position: u64, node: NodeId) -> Option<Self> {
+        let get = event(trace, position)?.notes.iter().find_map(|note| {
+            let Note::Repairs { request, to, .. } = note else { return None };
+            trace.op(*request).filter(|_| *to == node)
+        })?;
+        let mut offered = Vec::new();
+        for sent in get.sent.iter().map(|id| trace.message(*id)) {
+            if let Message::ReadReply { versions, .. } = &sent.envelope.message {
+                offered.extend(made(trace, versions));
+            }
+        }
+        Some(Self { mechanism: Mechanism::ReadRepair, position, node, key: &get.key, offered })
+    }
+
+    /// A quick test that spares most merges their snapshots. It is true of every merge that does harm.
+    fn may_harm(&self, view: &View<'a>) -> bool {
+        let order = view.recording.write_order();
+        let conflict = |one: &Op, other: &Op| {
+            let is_undeserved = |loser: &Op, winner: &Op| {
+                succeeded(loser, view.position) && Defeat::undeserved(&order, loser, winner).is_some()
+            };
+            is_undeserved(one, other) || is_undeserved(other, one)
+        };
+        let writes = before(view.trace(), self.key, self.position).filter(|op| op.dot.is_some());
+        has_unsafe_vectors(&view.snapshot.config)
+            || self.offered.iter().any(|offered| {
+                writes.clone().any(|write| conflict(write, offered))
+                    || self.deletes_of(view, offered).next().is_some()
+            })
+    }
+
+    /// `earlier` and `later` are the snapshots on either side of the merge.
+    fn harm(&self, view: &View<'a>, earlier: &Snapshot, later: &Snapshot) -> Option<Harm> {
+        let stored = |snapshot: &Snapshot| -> Vec<&'a Op> {
+            let versions = snapshot.nodes.get(self.node.index()).and_then(|node| node.store.get(self.key));
+            versions.into_iter().flat_map(|versions: &Siblings| made(view.trace(), versions)).collect()
+        };
+        let (held, kept) = (stored(earlier), stored(later));
+        let harm = |write: &Op, effect| Harm {
+            mechanism: self.mechanism,
+            write: write.request,
+            effect,
+            nodes: vec![self.node],
+        };
+        // The sender of a hint or a transfer gives up its own copy, so it also matters if the receiver drops that.
+        let is_moved = matches!(self.mechanism, Mechanism::Handoff | Mechanism::Transfer);
+        let at_stake = held.iter().chain(self.offered.iter().filter(|_| is_moved));
+        let mut dropped = at_stake.filter(|write| !is_among(write, &kept));
+        let mut gained = kept.iter().filter(|write| !is_among(write, &held));
+        dropped.find_map(|write| Some(harm(write, self.discard(view, write, &kept)?))).or_else(|| {
+            gained.find(|put| self.resurrects(view, put, later)).map(|put| harm(put, Effect::Resurrected))
+        })
+    }
+
+    /// How a dropped write lost to what the node `kept`. `None` if it was not acknowledged, or is superseded anyway.
+    fn discard(&self, view: &View<'a>, write: &Op, kept: &[&Op]) -> Option<Effect> {
+        let order = view.recording.write_order();
+        let requests = before(view.trace(), self.key, view.position + 1);
+        let acknowledged = requests.filter(|op| op.kind.is_write() && succeeded(op, view.position));
+        let is_superseded =
+            kept.iter().copied().chain(acknowledged).any(|later| order.supersedes(later, write));
+        if is_superseded || !succeeded(write, view.position) {
+            return None;
+        }
+        let winner = kept.first()?;
+        let is_covered = has_unsafe_vectors(&view.snapshot.config);
+        let defeat = Defeat::of(&order, write, winner).or(is_covered.then_some(Defeat::Covered))?;
+        // A caption's view may hold the snapshot of a later position.
+        let now = view.recording.snapshot(view.position);
+        let is_lost = is_among(write, &view.recording.lineage(self.key, view.position).lost(&now));
+        Some(Effect::Discarded { winner: winner.request, defeat, is_lost })
+    }
+
+    fn resurrects(&self, view: &View<'a>, put: &Op, then: &Snapshot) -> bool {
+        self.deletes_of(view, put).any(|delete| {
+            let lineage = view.recording.lineage(self.key, self.position);
+            lineage.is_collected(delete) || is_among(delete, &lineage.lost(then))
+        })
+    }
+
+    /// The deletes that supersede a put, and had been acknowledged before the merge.
+    fn deletes_of<'s>(&'s self, view: &'s View<'a>, put: &'s Op) -> impl Iterator<Item = &'s Op> {
+        let order = view.recording.write_order();
+        before(view.trace(), self.key, self.position).filter(move |op| {
+            op.kind == OpKind::Delete
+                && put.kind != OpKind::Delete
+                && succeeded(op, self.position)
+                && order.supersedes(op, put)
+        })
+    }
+}
+
+/// The message that the event at a position delivers.
+fn delivered(trace: &Trace, position: u64) -> Option<&MessageRecord> {
+    let What::Delivered(id) = event(trace, position)?.what else { return None };
+    Some(trace.message(id))
+}
+
+/// The keys of the latest puts and deletes. Data that was only preloaded has no second write to conflict with.
+fn recently_written<'a>(view: &View<'a>) -> Vec<&'a Key> {
+    let mut keys = Vec::new();
+    for write in view.begun().iter().rev().take(SEARCHED).filter(|op| op.kind.is_write()) {
+        if !keys.contains(&&write.key) {
+            keys.push(&write.key);
+        }
+    }
+    keys
+}
+
+/// Whether a version vector can cover a write that its own write did not see.
+fn has_unsafe_vectors(config: &Config) -> bool {
+    match config.versions {
+        Versions::LastWriteWins => false,
+        Versions::Plain => true,
+        Versions::Dotted => config.clock_limit > 0 || config.counters == Counters::PerKey,
+    }
+}
+
+fn is_among(write: &Op, writes: &[&Op]) -> bool {
+    writes.iter().any(|other| other.request == write.request)
+}

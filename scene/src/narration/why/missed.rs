@@ -1,0 +1,133 @@
+//! Why a get did not return an acknowledged write. The checkers decide which write that is.
+
+use super::answer::{absent, answers, on_its_way, sent, state};
+use super::aside;
+use crate::facts::answer::{counterpart, missed};
+use crate::facts::cause::{Freshness, Staleness};
+use crate::facts::delivery::discards;
+use crate::facts::progress::Progress;
+use crate::facts::writes::{Defeat, includes, made};
+use crate::{View, text};
+use ringside_core::version::Rules;
+use ringside_core::{Kind, NodeId};
+use ringside_sim::trace::OpKind;
+use ringside_sim::{Op, Snapshot};
+
+/// The write that a get missed, the nodes that had it, and why that did not help. Empty if there is no such write.
+pub(super) fn of<'a>(view: &View<'a>, get: &'a Op, read: &Progress) -> Vec<String> {
+    let Some(write) = missed(view.recording, get).first().copied() else {
+        return displaced(view, get).into_iter().collect();
+    };
+    let began = view.recording.snapshot(get.start_at);
+    let holders: Vec<NodeId> =
+        view.setup().nodes().filter(|node| holds(view, &began, *node, write)).collect();
+    let mut sentences = vec![whereabouts(view, write, get, &holders)];
+    let lacking = read.counted().into_iter().filter(|node| !holders.contains(node));
+    sentences.extend(lacking.filter_map(|node| lacked(view, write, node, get.start_at)));
+    sentences.extend(uncounted(view, get, read, &holders));
+    match Staleness::of(view, write, get) {
+        Some(cause @ (Staleness::Outranked(..) | Staleness::Merged | Staleness::Collected)) => {
+            sentences.push(format!("The get missed it, since {}.", cause.clause(view)));
+        }
+        Some(Staleness::NoOverlap) if !holders.is_empty() => sentences.extend(too_few(view, write, read)),
+        Some(_) | None => {}
+    }
+    sentences
+}
+
+/// A get that is not stale may still lack an acknowledged write, if a concurrent one has won over it.
+fn displaced<'a>(view: &View<'a>, get: &'a Op) -> Option<String> {
+    let write = counterpart(view, get)?;
+    let Freshness::Displaced(winner, defeat) = Freshness::of(view, write, get)? else { return None };
+    let why = defeat.clause(&text::written(view.trace(), winner));
+    Some(format!("{} was acknowledged, but a concurrent write displaced it: {why}.", named(view, write)))
+}
+
+/// `The put of milk`, `The delete`.
+fn named(view: &View<'_>, write: &Op) -> String {
+    let OpKind::Put(value) = &write.kind else { return "The delete".to_owned() };
+    format!("The put of {}", text::value(view.trace(), value.as_str()))
+}
+
+/// Whether a node has a write, or one that supersedes it, in its data or in a hint.
+fn holds(view: &View<'_>, then: &Snapshot, node: NodeId, write: &Op) -> bool {
+    let held = then.nodes.get(node.index()).map(|node| node.held(Rules::of(&then.config), &write.key));
+    held.is_some_and(|held| includes(view.recording, &held, write))
+}
+
+fn whereabouts(view: &View<'_>, write: &Op, get: &Op, holders: &[NodeId]) -> String {
+    let what = named(view, write);
+    let acknowledged = write.end.as_ref().map_or(write.start, |end| end.at);
+    if holders.is_empty() {
+        return format!("{what} was acknowledged at {acknowledged}, but when the get began no node held it.");
+    }
+    let order = view.recording.write_order();
+    let mut returned =
+        get.end.iter().flat_map(|end| &end.returned).flat_map(|found| made(view.trace(), found));
+    let newer = if returned.any(|found| order.supersedes(write, found)) { ", a newer write," } else { "" };
+    let only = if holders.len() == 1 { "only on" } else { "on" };
+    let holders = text::nodes(view, holders);
+    format!("{what}{newer} was acknowledged at {acknowledged}, but was {only} {holders} when the get began.")
+}
+
+/// Why a node lacked a write when a get began: the write had not arrived, was dropped on arrival, or was removed since.
+fn lacked(view: &View<'_>, write: &Op, node: NodeId, began: u64) -> Option<String> {
+    let name = view.name(node);
+    let (coordinator, _) = write.coordinator?;
+    let discards = discards(view.recording, write);
+    if node != coordinator && discards.iter().any(|discard| discard.node == coordinator) {
+        let coordinator = view.name(coordinator);
+        return Some(format!("{name} did not have it: the coordinator {coordinator} had discarded it."));
+    }
+    let came = if node == coordinator
+        || write.is_preloaded() && write.end.iter().any(|end| end.replies.contains(&node))
+    {
+        write.dot.map(|(_, minted)| minted)?
+    } else {
+        let record = sent(view, write, Kind::Write, (coordinator, node)).last()?;
+        match record.fate.filter(|fate| fate.position <= began && fate.lost.is_none()) {
+            Some(fate) => fate.position,
+            None => return Some(format!("{name} did not have it: {}.", state(view, record, began))),
+        }
+    };
+    let holds = |position: u64| holds(view, &view.recording.snapshot(position), node, write);
+    if !holds(came) {
+        let why = match discards.iter().find(|discard| discard.node == node).map(|discard| discard.defeat) {
+            Some(Defeat::OlderTimestamp) => "its own version had a later timestamp, so it dropped this write",
+            Some(Defeat::Tie) => "its own version won a tie of timestamps, so it dropped this write",
+            Some(Defeat::Covered) | None => "it arrived, but was not stored",
+        };
+        return Some(format!("{name} did not have it: {why}."));
+    }
+    // The node had it at one position and lacks it at the other, so a binary search finds an event that removed it.
+    let (mut had, mut lacks) = (came, began);
+    while had + 1 < lacks {
+        let middle = had.midpoint(lacks);
+        *(if holds(middle) { &mut had } else { &mut lacks }) = middle;
+    }
+    Some(format!("{name} did not have it any more{}.", aside(view, lacks)))
+}
+
+/// Why the nodes that had the write did not count for the get.
+fn uncounted(view: &View<'_>, get: &Op, read: &Progress, holders: &[NodeId]) -> Vec<String> {
+    let others = holders.iter().filter(|node| !read.counted().contains(node));
+    let (slow, silent): (Vec<NodeId>, Vec<NodeId>) =
+        others.partition(|node| on_its_way(view, get, (read.coordinator, **node)));
+    let mut sentences = Vec::new();
+    if !slow.is_empty() {
+        let (who, enough) = (text::nodes(view, &slow), answers(get, read.need));
+        let were = if slow.len() == 1 { "was" } else { "were" };
+        sentences.push(format!("{who} {were} asked, too, but {enough} came sooner, and that was enough."));
+    }
+    sentences.extend(silent.iter().take(2).map(|node| absent(view, get, read, *node)));
+    sentences
+}
+
+/// Says that the two requests waited for too few replicas to be sure of a common one, if they did.
+fn too_few(view: &View<'_>, write: &Op, read: &Progress) -> Option<String> {
+    let written = Progress::outline(view, write).filter(|_| !write.is_preloaded())?;
+    let (r, w, n) = (read.need, written.need, read.slots.len() as u32);
+    (r + w <= n).then(|| {
+        format!("R + W = {r} + {w} is not more than N = {n}: a get may miss every node that has it.")
+    })
+}
