@@ -10,7 +10,7 @@ use super::reading::{succeeded, value};
 use super::statement::Subject;
 
 /// Large enough for every label.
-const ROOM: Size = Size { width: 1400.0, height: 900.0 };
+pub(crate) const ROOM: Size = Size { width: 1400.0, height: 900.0 };
 
 pub(crate) fn untrue(scene: &Scene<'_>, subject: &Subject<'_>) -> Vec<String> {
     let ring = StageView::RING.marks(scene, ROOM);
@@ -31,7 +31,7 @@ pub(crate) fn untrue(scene: &Scene<'_>, subject: &Subject<'_>) -> Vec<String> {
     faults
 }
 
-fn texts(marks: &[Mark]) -> impl Iterator<Item = (&str, Point)> {
+pub(crate) fn texts(marks: &[Mark]) -> impl Iterator<Item = (&str, Point)> {
     marks.iter().filter_map(|mark| {
         if let Shape::Text { at, text, .. } = &mark.shape { Some((text.as_str(), *at)) } else { None }
     })

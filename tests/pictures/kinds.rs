@@ -7,9 +7,14 @@ use ringside_sim::{Recording, ScenarioFile};
 const RING: &str =
     "ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { cart = 99, user = 40 } }";
 
+/// A story as a whole file. `RING` in it stands for a placed ring of five nodes.
+pub(crate) fn complete(story: &str) -> String {
+    format!("ringside = 1\n{}", story.replace("RING", RING))
+}
+
 /// The drawn texts and the caption of a figure, each followed by `|`.
 fn figure(options: &str, file: &str) -> String {
-    let file = format!("#:player {options}\nringside = 1\n{}", file.replace("RING", RING));
+    let file = format!("#:player {options}\n{}", complete(file));
     let (mut request, _) = Request::of_file(file.as_bytes()).expect("the options are valid");
     request.set("size", "1500x600").expect("it is a size");
     let parsed = ScenarioFile::parse(&file).unwrap_or_else(|error| panic!("{error}"));
@@ -23,7 +28,7 @@ fn figure(options: &str, file: &str) -> String {
 
 /// Words after `!` must be absent.
 #[track_caller]
-fn says(options: &str, file: &str, expected: &[&str]) {
+pub(crate) fn says(options: &str, file: &str, expected: &[&str]) {
     let figure = figure(options, file);
     for words in expected {
         let holds =

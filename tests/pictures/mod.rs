@@ -8,13 +8,18 @@
 
 mod authored;
 mod drawn;
+mod explanations;
 mod kinds;
 mod layout;
+mod merges;
+mod overlap;
 mod reading;
+mod repairs;
 mod rules;
 mod statement;
 mod story;
 mod unchecked;
+mod verdicts;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -25,7 +30,7 @@ use ringside_sim::{Recording, ScenarioFile};
 
 use layout::ROOMS;
 use reading::{Reading, value};
-use statement::{Subject, parts};
+use statement::{Rule, Subject, parts};
 
 /// The seeds of `cargo xtask test`.
 const SEEDS: Range<u64> = 0..160;
@@ -108,10 +113,15 @@ impl Findings {
         if let Some(path) = scene.path() {
             path.lines[..=path.current].iter().for_each(|line| self.check(line, &subject));
         }
+        let mut faults = drawn::untrue(scene, &subject);
+        faults.extend(overlap::untrue(scene, &subject));
+        faults.extend(repairs::untold(scene, &then));
         if let Some(op) = op {
-            why::answer(scene.view(), op).iter().for_each(|line| self.check(line, &subject));
+            let why = why::answer(scene.view(), op);
+            why.iter().for_each(|line| self.check(line, &subject));
+            faults.extend(explanations::misjudged(&why, &subject));
         }
-        for fault in drawn::untrue(scene, &subject) {
+        for fault in faults {
             self.untrue.push(format!("{fault} {}", self.place));
         }
     }
@@ -148,11 +158,12 @@ impl Findings {
     /// Checks a sentence by the first rule for its kind.
     fn check(&mut self, sentence: &str, subject: &Subject<'_>) {
         let sentence = self.forgery.map_or_else(|| sentence.to_owned(), |forge| forge(sentence));
-        let mut rules = rules::RULES.into_iter().flatten();
         let Some((pattern, is_true, said)) =
-            rules.find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
+            all_rules().find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
         else {
-            *self.unchecked.entry(unchecked::kind(&sentence, subject.reading.run)).or_default() += 1;
+            for kind in unchecked::kinds(&sentence, subject.reading.run) {
+                *self.unchecked.entry(kind).or_default() += 1;
+            }
             return;
         };
         *self.checked.entry(pattern).or_default() += 1;
@@ -179,6 +190,12 @@ impl Findings {
     }
 }
 
+/// The first rule that fits a sentence checks it, so specific patterns come before general ones.
+fn all_rules() -> impl Iterator<Item = &'static Rule> {
+    let specific = explanations::RULES.into_iter().chain([repairs::RULES, verdicts::RULES]);
+    specific.chain(rules::RULES).chain([verdicts::COMPARISONS]).flatten()
+}
+
 fn examine(seeds: Range<u64>, lays_out: bool, forgery: Option<Forgery>) -> Findings {
     let mut findings = Findings { forgery, ..Findings::default() };
     let repairs = seeds.clone().step_by(2).map(story::Story::of_repairs);
@@ -197,6 +214,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
     });
     let mut findings = examine(seeds, true, None);
     RARE.iter().for_each(|file| findings.examine(file, "w=1", true));
+    merges::files().iter().for_each(|file| findings.examine(file, "r=2 w=2", true));
     let Findings { untrue, illegible, figures, checked, unchecked, .. } = findings;
     for (kind, count) in &unchecked {
         println!("unchecked: {count:6} × {kind}");
@@ -210,12 +228,8 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         illegible.len()
     );
     assert!(untrue.is_empty() && illegible.len() * 100 <= figures);
-    let unused: Vec<_> = rules::RULES
-        .into_iter()
-        .flatten()
-        .map(|rule| rule.0)
-        .filter(|pattern| !checked.contains_key(pattern))
-        .collect();
+    let unused: Vec<_> =
+        all_rules().map(|rule| rule.0).filter(|pattern| !checked.contains_key(pattern)).collect();
     // Other seeds may lack a rare sentence.
     assert!(
         chosen.is_ok() || unused.is_empty(),
@@ -225,11 +239,21 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
 
 #[test]
 fn wrong_facts_are_noticed() {
-    let forgeries: [(&str, Forgery); 6] = [
+    let forgeries: [(&str, Forgery); 9] = [
         ("a stale read as fresh", |said| said.replace("Stale read: the get", "The get")),
         ("a winner as superseded", |said| said.replace(": current, won by its timestamp", ": superseded")),
         ("an overwrite as lost", |said| said.replace(": superseded;", ": lost;")),
         ("another cause", |said| said.replace("the quorums did not overlap", "a fallback took the write")),
+        ("another mechanism", |said| said.replace("Hinted handoff discarded", "Anti-entropy discarded")),
+        ("a collection as a replica's fault", |said| {
+            said.replace(
+                "Deleted data came back: the tombstone was collected",
+                "Stale read: the quorums did not overlap",
+            )
+        }),
+        ("a concurrent write as newer", |said| {
+            said.replace("tea was acknowledged at", "tea, a newer write, was acknowledged at")
+        }),
         ("another receiver", |said| said.replace("sends it to B", "sends it to A")),
         ("different answers as the same", |said| {
             said.replace("The answers differ", "No difference for clients")

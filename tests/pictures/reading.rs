@@ -84,18 +84,65 @@ impl<'a> Reading<'a> {
         if self.last_write_wins() { self.outranks(one, other) } else { self.supersedes(one, other) }
     }
 
-    /// The writes that had succeeded before a get began, and that its answer does not reflect.
+    /// The nodes that have collected the tombstone of a delete.
+    pub(crate) fn collectors(&self, delete: &Op) -> Vec<NodeId> {
+        let collects = |note: &Note| match note {
+            Note::Collected { versions, .. } => self.writers(Some(versions)).contains(&delete),
+            _ => false,
+        };
+        let events = self.events().filter(|(_, event)| event.notes.iter().any(collects));
+        let nodes = events.filter_map(|(_, event)| match event.what {
+            What::Woke(node, _) => Some(node),
+            What::Delivered(id) => Some(self.run.trace().message(id).envelope.to),
+            _ => None,
+        });
+        nodes.collect()
+    }
+
+    /// The writes that a get returned, and the deletes that it returns by omission: their tombstones had been collected, and
+    /// it has nothing that they deleted.
+    fn answer(&self, get: &Op) -> Vec<&'a Op> {
+        let returned = self.returned(get);
+        let is_implied = |delete: &&Op| {
+            value(delete).is_none()
+                && !returned.iter().any(|found| self.supersedes(delete, found))
+                && get
+                    .end
+                    .iter()
+                    .any(|end| !Self::at(self.run, end.position - 1).collectors(delete).is_empty())
+        };
+        let implied: Vec<&Op> = self.writes(&get.key).into_iter().filter(is_implied).collect();
+        [returned, implied].concat()
+    }
+
+    /// Whether a get returned a write, or one that supersedes it.
+    pub(crate) fn reflects(&self, get: &Op, write: &Op) -> bool {
+        self.answer(get).iter().any(|found| *found == write || self.supersedes(found, write))
+    }
+
+    /// The writes that had succeeded before a get began, and that its answer neither reflects nor displaces.
     pub(crate) fn missed(&self, get: &Op) -> Vec<&'a Op> {
-        let reflects = |found: &Op, write: &Op| {
+        let answer = self.answer(get);
+        let excuses = |found: &Op, write: &Op| {
             found.request == write.request
                 || self.supersedes(found, write)
                 || self.outranks(found, write) && !self.supersedes(write, found)
         };
         let mut writes = self.writes(&get.key);
         writes.retain(|write| {
-            succeeded(write, get.start_at) && !self.returned(get).iter().any(|found| reflects(found, write))
+            succeeded(write, get.start_at) && !answer.iter().any(|found| excuses(found, write))
         });
         writes
+    }
+
+    /// Whether a write has succeeded, and no disk has it although nothing has superseded it.
+    pub(crate) fn is_lost(&self, write: &Op) -> bool {
+        let nodes = self.run.setup().nodes().filter(|node| self.counts(*node, &write.key));
+        let kept: Vec<&Op> = nodes.flat_map(|node| self.kept(node, &write.key)).collect();
+        let stands = |later: &&Op| succeeded(later, self.now.position) || kept.contains(later);
+        succeeded(write, self.now.position)
+            && !kept.contains(&write)
+            && !self.writes(&write.key).into_iter().filter(stands).any(|later| self.supersedes(later, write))
     }
 
     /// Whether the checker reports a lost write, and one of those that it names.

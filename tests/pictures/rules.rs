@@ -137,14 +137,6 @@ const CAUSES: &[Rule] = &[
     ("Stale read: the replicas had changed.", |s, _| {
         stale(s, |write, get| s.reading.preference(write) != s.reading.preference(get))
     }),
-    ("Stale read: {} acked the write, but did not keep it.", |s, said| {
-        let node = s.node(said[0])?;
-        stale(s, |write, get| {
-            replies(get).contains(&node)
-                && s.reading.is_sent(write)
-                && !s.reading.returned(get).iter().any(|found| s.reading.outranks(found, write))
-        })
-    }),
     ("Stale read: {} acked the write, then lost its disk.", |s, said| {
         let node = s.node(said[0])?;
         stale(s, |write, get| {
@@ -196,24 +188,6 @@ const PATHS: &[Rule] = &[
     ("{} reads, and asks {}", |s, said| sends(s, said[0], said[1])),
     ("{} asks the replicas {}", |s, said| {
         s.are(said[1], &[s.reading.fan_out(s.op?), vec![s.node(said[0])?]].concat())
-    }),
-    ("Read repair updated {}", |s, said| {
-        let (get, reading) = (s.op?, s.reading);
-        s.all(said[0].trim_end_matches('.'), |node| match reading.delivery(get, Kind::Repair, node) {
-            Some(at) => reading.changes(at, node, &get.key),
-            None => {
-                let repairs = |note: &Note| matches!(note, Note::Repairs { request, to, .. } if (*request, *to) == (get.request, node));
-                let mut events = reading.events().filter(|(_, event)| event.notes.iter().any(repairs));
-                events.any(|(at, _)| reading.changes(at, node, &get.key))
-            }
-        })
-    }),
-    ("{} now has the write{} it missed.", |s, said| {
-        let (node, (_, event)) = (s.node(said[0])?, s.reading.events().last()?);
-        let key = event.notes.iter().find_map(|note| {
-            if let Note::HintMerged { key, changed: true, .. } = note { Some(key) } else { None }
-        })?;
-        Some(s.reading.changes(s.reading.now.position, node, key))
     }),
 ];
 
@@ -376,6 +350,7 @@ fn version(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
         "superseded" => !is_current && writes.iter().any(|later| reading.supersedes(later, write)),
         "lost" => !is_current && succeeded(write, reading.now.position) && reading.reported_lost().is_some(),
         "discarded" => !is_current && writes.iter().any(|other| reading.outranks(other, write)),
+        "collected" => !reading.collectors(write).is_empty(),
         "gone" => !kept.contains(&write),
         _ => false,
     };

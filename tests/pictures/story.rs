@@ -58,7 +58,7 @@ const REPAIRS: [&[&str]; 10] = [
     &["skew X", "partition X", "put X one", "put Y one", "heal", "get Y one", "get"],
     &["skew X", "partition X", "put X one", "put Y one", "heal", "repair X", "get"],
     &["skew X", "partition X", "put X one", "delete Y one", "heal", "get Y all"],
-    &["skew X", "partition X", "put X one", "put Y one", "heal", "leave X", "get"],
+    &["skew X", "partition X", "put X one", "put Y one", "heal", "crash Y", "remove Y"],
     &["skew X", "put X", "overlap Y", "get"],
     &["put Y", "partition X", "put X all", "get Y", "get X one"],
     &["put all", "crash X", "delete Y one", "wait", "restart X", "repair X", "get"],

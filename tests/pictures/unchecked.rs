@@ -10,8 +10,8 @@ const NODE: &str = "‹node›";
 const VALUE: &str = "‹value›";
 const NUMBER: &str = "‹n›";
 
-/// A sentence with placeholders for its names, values and numbers. A list of them counts as one.
-pub(crate) fn kind(sentence: &str, run: &Recording) -> String {
+/// The sentences of a text, with placeholders for their names, values and numbers. A list of equal items counts as one.
+pub(crate) fn kinds(text: &str, run: &Recording) -> Vec<String> {
     let (setup, ops) = (run.setup(), &run.trace().ops);
     let mut names: Vec<(&str, &str)> = Vec::new();
     for node in setup.nodes() {
@@ -21,11 +21,11 @@ pub(crate) fn kind(sentence: &str, run: &Recording) -> String {
         names.extend([(op.key.as_str(), "‹key›"), (op.client.as_str(), "‹client›")]);
         names.extend(value(op).map(|value| (value, VALUE)));
     }
-    // A name or a value that is a number cannot be told from one.
+    // Values that are numbers count as numbers.
     names.retain(|(name, _)| !name.chars().all(|letter| letter.is_ascii_digit()));
     names.sort_by_key(|(name, _)| Reverse(name.len()));
 
-    let (mut kind, mut rest) = (String::new(), sentence);
+    let (mut kind, mut rest) = (String::new(), text);
     while !rest.is_empty() {
         let (placeholder, length) = first_word(rest, &names);
         kind.push_str(placeholder.unwrap_or(&rest[..length]));
@@ -39,7 +39,12 @@ pub(crate) fn kind(sentence: &str, run: &Recording) -> String {
             }
         }
     }
-    kind
+    let without_repeats = |sentence: &str| {
+        let mut items: Vec<&str> = sentence.trim_end_matches('.').split(", ").collect();
+        items.dedup();
+        items.join(", ")
+    };
+    kind.split(". ").map(without_repeats).collect()
 }
 
 /// The placeholder for the beginning of a text, if it needs one, and the length of that beginning in bytes.

@@ -145,8 +145,8 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
             let record = view.trace().message(*id);
             let usual = messages::delivered(view, event, record);
             let words = match Harm::of_message(view, record).map(|harm| harm.sentence(view)) {
-                // The coordinator repairs its own copy when a reply arrives, and the reply may also answer the client.
-                Some(harm) if record.envelope.message.kind() == Kind::ReadReply => usual.and(&harm.whole()),
+                // A reply that makes the coordinator repair its own copy may also answer the client.
+                Some(harm) if !event.answers.is_empty() => usual.and(&harm.whole()),
                 Some(harm) => harm,
                 None => usual,
             };

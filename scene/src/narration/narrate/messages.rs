@@ -63,7 +63,7 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
             .and(&super::members::news(view, event, envelope.to)),
         Message::RepairAck { .. } => {
             let words = op.and_then(|op| client_result(view, event, op)).unwrap_or_default();
-            Sentence::new(format!("{to} knows that {from} is repaired."), "").and(&words)
+            Sentence::new(format!("{to} knows that {from} has merged the repair."), "").and(&words)
         }
     }
 }
@@ -275,7 +275,7 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         Kind::Hint => format!(" {from} keeps its hints, and will send them again."),
         Kind::HintAck => format!(" {to} keeps its hints, and will send them again."),
         Kind::Transfer | Kind::TransferAck => " It will be sent again.".to_owned(),
-        Kind::RepairAck => format!(" {from} is repaired, but {to} does not know that."),
+        Kind::RepairAck => format!(" {from} has merged the repair, but {to} does not know that."),
         Kind::Collect | Kind::CollectAck => {
             " It will be sent again, and nothing is purged until then.".to_owned()
         }

@@ -220,12 +220,12 @@ pub(super) fn absent(view: &View<'_>, op: &Op, progress: &Progress, node: NodeId
             format!("{name} was not asked.")
         };
     };
-    let arrived = asked.fate.filter(|fate| fate.position <= view.position);
-    if arrived.is_none_or(|fate| fate.lost.is_some()) {
+    if !has_arrived(view, asked) {
         return text::capital(&format!("{}, so {name} could not answer.", state(view, asked, view.position)));
     }
     let kind = if op.kind.is_write() { Kind::WriteAck } else { Kind::ReadReply };
     match sent(view, op, kind, (node, progress.coordinator)).last() {
+        Some(reply) if has_arrived(view, reply) => format!("{name} answered, but that did not count."),
         Some(reply) => {
             let state = state(view, reply, view.position);
             format!("{name} was asked, but {state}.")
@@ -237,6 +237,10 @@ pub(super) fn absent(view: &View<'_>, op: &Op, progress: &Progress, node: NodeId
             }
         },
     }
+}
+
+fn has_arrived(view: &View<'_>, message: &MessageRecord) -> bool {
+    message.fate.is_some_and(|fate| fate.position <= view.position && fate.lost.is_none())
 }
 
 /// Whether the read to `node`, or its reply, is still in flight.
@@ -299,6 +303,9 @@ fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
             && record.envelope.message.request() == Some(op.request)
     });
     match forward {
+        Some(record) if has_arrived(view, record) => {
+            sentences.push(format!("{via} forwarded the request to {}.", view.name(record.envelope.to)));
+        }
         Some(record) => {
             let state = state(view, record, view.position);
             sentences.push(format!("{via} forwarded the request, but {state}."));

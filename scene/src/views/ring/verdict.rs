@@ -76,7 +76,7 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
         (Some(Flaw::Failed), _) => vec![format!("The {kind} failed"), "Failed".to_owned()],
         (Some(Flaw::TimedOut), _) => vec![format!("The {kind} timed out"), "Timeout".to_owned()],
         (Some(Flaw::Stale), _) if matches!(staleness(view, part), Some(Staleness::Collected)) => {
-            said(&["Deleted data came back", "Stale read", "Stale"])
+            said(&["Deleted data came back", "Resurrected data", "Stale"])
         }
         (Some(Flaw::Stale), _) => said(&["Stale read", "Stale"]),
         (Some(Flaw::MissedTombstone), _) => {

@@ -1,0 +1,200 @@
+//! Rules for what is said of read repair, hinted handoff, anti-entropy and range transfers.
+
+use ringside_core::{Envelope, Key, Kind, Message, NodeId, Note, Transfer};
+use ringside_scene::Scene;
+use ringside_sim::{MessageId, Op, What};
+
+use super::reading::{Reading, succeeded, value};
+use super::statement::{Rule, Subject};
+use super::verdicts::wins;
+
+/// The messages whose arrival can repair a replica. A coordinator repairs its own copy when a reply arrives.
+const READ_REPAIR: &[Kind] = &[Kind::Repair, Kind::ReadReply];
+
+pub(crate) const RULES: &[Rule] = &[
+    ("Read repair discarded {} at {}: {}", |s, said| Some(discarded(s, READ_REPAIR, said))),
+    ("Hinted handoff discarded {} at {}: {}", |s, said| Some(discarded(s, &[Kind::Hint], said))),
+    ("Anti-entropy discarded {} at {}: {}", |s, said| Some(discarded(s, &[Kind::Merkle], said))),
+    ("A range transfer discarded {} at {}: {}", |s, said| Some(discarded(s, &[Kind::Transfer], said))),
+    ("{} brought the deleted {} back to {}", |s, said| {
+        let kinds = match said[0] {
+            "Read repair" => READ_REPAIR,
+            "Hinted handoff" => &[Kind::Hint],
+            "Anti-entropy" => &[Kind::Merkle],
+            "A range transfer" => &[Kind::Transfer],
+            _ => return None,
+        };
+        let put = *s.writes(said[1]).first()?;
+        s.all(said[2].trim_end_matches('.'), |node| {
+            arrivals(s.reading, kinds, node).any(|arrival| arrival.resurrects(put))
+        })
+    }),
+    ("Although acknowledged, {} is lost.", |s, said| {
+        Some(s.writes(said[0]).iter().any(|write| is_lost(s, write)))
+    }),
+    ("The discarded write was acknowledged.", |s, _| {
+        let mut positions = s.reading.events().map(|(position, _)| position);
+        Some(positions.any(|position| Arrival::at(s.reading, position).is_some_and(|it| it.does_harm())))
+    }),
+    ("Fresh read: after read repair, {}.", |s, said| {
+        let (shown, fate) = said[0].rsplit_once(" is ")?;
+        let (get, writes) = (s.op?, s.writes(shown));
+        let is_harmed = |write: &&Op| {
+            let is_discarded = of_get(s.reading, get).any(|arrival| arrival.discards(write));
+            is_discarded && (fate == "lost") == is_lost(s, write)
+        };
+        Some(s.reading.missed(get).is_empty() && writes.iter().any(is_harmed))
+    }),
+    ("Read repair updated {}", |s, said| {
+        let get = s.op?;
+        let is_harmless = of_get(s.reading, get).all(|arrival| !arrival.does_harm());
+        let is_updated = |node| {
+            let mut there = of_get(s.reading, get).filter(|arrival| arrival.envelope.to == node);
+            there.any(|arrival| s.reading.changes(arrival.position, node, &get.key))
+        };
+        Some(is_harmless && s.all(said[0].trim_end_matches('.'), is_updated)?)
+    }),
+    ("{} sent {} {}the {} that differed.", |s, said| {
+        let (from, to) = (s.node(said[0])?, s.node(said[1])?);
+        let sends = |note: &Note| matches!(note, Note::KeysSent { to: receiver, .. } if *receiver == to);
+        let is_from_there = |id: &MessageId| s.reading.run.trace().message(*id).envelope.from == from;
+        let mut events = s.reading.events().map(|(_, event)| event);
+        Some(events.any(|event| event.notes.iter().any(sends) && event.sent.iter().any(is_from_there)))
+    }),
+    ("No read repair took place", |s, _| {
+        let get = s.op?;
+        Some(!of_get(s.reading, get).any(|it| s.reading.changes(it.position, it.envelope.to, &get.key)))
+    }),
+    ("{} now has the write{} it missed.", |s, said| {
+        let arrival = Arrival::at(s.reading, s.reading.now.position)?;
+        let node = s.node(said[0])?;
+        let is_changed = keys(s.reading).any(|key| s.reading.changes(arrival.position, node, key));
+        Some(is_changed && !arrival.does_harm())
+    }),
+    ("That changed nothing at {}.", |s, said| {
+        let arrival = Arrival::at(s.reading, s.reading.now.position)?;
+        let node = s.node(said[0])?;
+        let is_changed = keys(s.reading).any(|key| s.reading.changes(arrival.position, node, key));
+        Some(!is_changed && !arrival.does_harm())
+    }),
+];
+
+/// A fault if the beat's own event does harm, and its caption is silent about that. `reading` is at the beat.
+pub(crate) fn untold(scene: &Scene<'_>, reading: &Reading<'_>) -> Option<String> {
+    let arrival = Arrival::at(reading, reading.now.position)?;
+    let caption = scene.caption().whole();
+    let is_told = caption.contains(" discarded ") || caption.contains(" brought the deleted ");
+    (arrival.does_harm() && !is_told).then(|| format!("{caption:?} leaves out the harm"))
+}
+
+/// The arrival of a message that can repair a replica.
+struct Arrival<'a> {
+    reading: &'a Reading<'a>,
+    position: u64,
+    envelope: &'a Envelope,
+}
+
+impl<'a> Arrival<'a> {
+    fn at(reading: &'a Reading<'a>, position: u64) -> Option<Self> {
+        let (_, event) = reading.events().find(|(at, _)| *at == position)?;
+        let What::Delivered(id) = event.what else { return None };
+        let envelope = &reading.run.trace().message(id).envelope;
+        let repairs_itself = |note: &Note| matches!(note, Note::Repairs { to, .. } if *to == envelope.to);
+        let can_repair = match envelope.message.kind() {
+            Kind::Repair | Kind::Hint | Kind::Merkle | Kind::Transfer => true,
+            Kind::ReadReply => event.notes.iter().any(repairs_itself),
+            _ => false,
+        };
+        can_repair.then_some(Self { reading, position, envelope })
+    }
+
+    fn stored_before(&self, key: &Key) -> Vec<&'a Op> {
+        Reading::at(self.reading.run, self.position - 1).stored(self.envelope.to, key)
+    }
+
+    fn stored_after(&self, key: &Key) -> Vec<&'a Op> {
+        Reading::at(self.reading.run, self.position).stored(self.envelope.to, key)
+    }
+
+    /// Whether the message hands this write over, so that its sender will delete it.
+    fn hands_over(&self, write: &Op) -> bool {
+        let (Message::Hint { hints: keys, .. }
+        | Message::Transfer(Transfer::Batch { keys, .. } | Transfer::Owed { keys, .. })) =
+            &self.envelope.message
+        else {
+            return false;
+        };
+        keys.iter().any(|(_, versions)| self.reading.writers(Some(versions)).contains(&write))
+    }
+
+    /// Whether the receiver prefers another write to this one, which is acknowledged and not superseded.
+    fn discards(&self, write: &Op) -> bool {
+        let reading = self.reading;
+        let writes = reading.writes(&write.key);
+        if !succeeded(write, reading.now.position)
+            || !writes.iter().any(|other| reading.outranks(other, write))
+        {
+            return false;
+        }
+        let kept = self.stored_after(&write.key);
+        let counts = |later: &&&Op| succeeded(later, reading.now.position) || kept.contains(later);
+        kept.iter().any(|winner| reading.outranks(winner, write))
+            && !writes.iter().filter(counts).any(|later| reading.supersedes(later, write))
+            && (self.hands_over(write) || self.stored_before(&write.key).contains(&write))
+    }
+
+    /// Whether the receiver gains this put, although it was deleted and the tombstone is gone.
+    fn resurrects(&self, put: &Op) -> bool {
+        let reading = self.reading;
+        let deletes_it = |delete: &&Op| {
+            value(delete).is_none() && succeeded(delete, self.position) && reading.supersedes(delete, put)
+        };
+        let is_gone = |delete: &Op| {
+            let then = Reading::at(reading.run, self.position);
+            !then.collectors(delete).is_empty() || then.is_lost(delete)
+        };
+        value(put).is_some()
+            && reading.writes(&put.key).into_iter().filter(deletes_it).any(is_gone)
+            && self.stored_after(&put.key).contains(&put)
+            && !self.stored_before(&put.key).contains(&put)
+    }
+
+    fn does_harm(&self) -> bool {
+        let mut writes = self.reading.run.trace().ops.iter().filter(|op| op.dot.is_some());
+        writes.any(|write| self.discards(write) || self.resurrects(write))
+    }
+}
+
+fn keys<'a>(reading: &Reading<'a>) -> impl Iterator<Item = &'a Key> + use<'a> {
+    reading.run.trace().ops.iter().map(|op| &op.key)
+}
+
+fn all<'a>(reading: &'a Reading<'a>) -> impl Iterator<Item = Arrival<'a>> {
+    reading.events().filter_map(|(position, _)| Arrival::at(reading, position))
+}
+
+fn arrivals<'a>(
+    reading: &'a Reading<'a>,
+    kinds: &'a [Kind],
+    node: NodeId,
+) -> impl Iterator<Item = Arrival<'a>> {
+    all(reading).filter(move |it| it.envelope.to == node && kinds.contains(&it.envelope.message.kind()))
+}
+
+/// The arrivals of a get's read repair.
+fn of_get<'a>(reading: &'a Reading<'a>, get: &'a Op) -> impl Iterator<Item = Arrival<'a>> {
+    all(reading).filter(|arrival| arrival.envelope.message.request() == Some(get.request))
+}
+
+/// `said` has the write, the nodes and the reason.
+fn discarded(s: &Subject<'_>, kinds: &[Kind], said: &[&str]) -> bool {
+    let is_true = |write: &&Op| {
+        let discards = |node| arrivals(s.reading, kinds, node).any(|arrival| arrival.discards(write));
+        s.all(said[1], discards) == Some(true) && wins(s, said[2].trim_end_matches('.'), write)
+    };
+    s.writes(said[0]).iter().any(is_true)
+}
+
+fn is_lost(s: &Subject<'_>, write: &Op) -> bool {
+    s.reading.is_lost(write) && s.reading.reported_lost().is_some()
+}
