@@ -27,10 +27,11 @@ const OUTCOMES: &[Rule] = &[
     ("{} was down, so the request had no coordinator.", |s, said| {
         fails(s, &format!("node {} is down", said[0]))
     }),
-    ("The outcome is unknown, not failed: the write is on {}, and is not rolled back.", |s, said| {
+    ("The outcome is unknown, not failed: {}.", |s, said| {
         let (put, end) = (s.op?, s.op?.end.as_ref()?);
         let had_it = |node| (put.start_at..=end.position).any(|at| holds(s.reading, at, node, put));
-        Some(end.outcome == OpOutcome::Unknown && s.all(said[0], had_it)?)
+        let stored = parts("the write is on {}, and is not rolled back", said[0]);
+        Some(end.outcome == OpOutcome::Unknown && stored.map_or(Some(true), |said| s.all(said[0], had_it))?)
     }),
     ("None of the nodes that answered held anything for the key.", |s, _| {
         Some(s.reading.returned(s.op?).is_empty())

@@ -58,6 +58,7 @@ pub(crate) fn files() -> Vec<String> {
         &WRONG_CLOCK.replace("LAST", "{ repair = 'B' }"),
         &WRONG_CLOCK.replace("LAST", REMOVAL),
         &COLLECTED.replace("LAST", REPAIR_AND_GET),
+        &COLLECTED.replace("LAST", "{ plus = '5s', get = { key = 'cart', via = 'A', r = 1 } }"),
     ];
     stories.map(complete).into()
 }
@@ -132,7 +133,7 @@ fn anti_entropy_and_transfers_that_destroy_a_write_say_so() {
         &WRONG_CLOCK.replace("LAST", "{ repair = 'B' }"),
         &["Anti-entropy discarded new at"],
     );
-    says("at=end", &WRONG_CLOCK.replace("LAST", REMOVAL), &["A range transfer discarded new at"]);
+    says("view=rebalancing", &WRONG_CLOCK.replace("LAST", REMOVAL), &["A range transfer discarded new at"]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Rules for what is said of read repair, hinted handoff, anti-entropy and range transfers.
 
-use ringside_core::{Envelope, Key, Kind, Message, NodeId, Note, Transfer};
+use ringside_core::{Envelope, Key, Kind, Message, NodeId, Note, RequestId, Transfer};
 use ringside_scene::Scene;
 use ringside_sim::{MessageId, Op, What};
 
@@ -8,25 +8,22 @@ use super::reading::{Reading, succeeded, value};
 use super::statement::{Rule, Subject};
 use super::verdicts::wins;
 
-/// The messages whose arrival can repair a replica. A coordinator repairs its own copy when a reply arrives.
-const READ_REPAIR: &[Kind] = &[Kind::Repair, Kind::ReadReply];
-
 pub(crate) const RULES: &[Rule] = &[
-    ("Read repair discarded {} at {}: {}", |s, said| Some(discarded(s, READ_REPAIR, said))),
-    ("Hinted handoff discarded {} at {}: {}", |s, said| Some(discarded(s, &[Kind::Hint], said))),
-    ("Anti-entropy discarded {} at {}: {}", |s, said| Some(discarded(s, &[Kind::Merkle], said))),
-    ("A range transfer discarded {} at {}: {}", |s, said| Some(discarded(s, &[Kind::Transfer], said))),
+    ("Read repair discarded {} at {}: {}", |s, said| Some(discarded(s, Kind::Repair, said))),
+    ("Hinted handoff discarded {} at {}: {}", |s, said| Some(discarded(s, Kind::Hint, said))),
+    ("Anti-entropy discarded {} at {}: {}", |s, said| Some(discarded(s, Kind::Merkle, said))),
+    ("A range transfer discarded {} at {}: {}", |s, said| Some(discarded(s, Kind::Transfer, said))),
     ("{} brought the deleted {} back to {}", |s, said| {
-        let kinds = match said[0] {
-            "Read repair" => READ_REPAIR,
-            "Hinted handoff" => &[Kind::Hint],
-            "Anti-entropy" => &[Kind::Merkle],
-            "A range transfer" => &[Kind::Transfer],
+        let kind = match said[0] {
+            "Read repair" => Kind::Repair,
+            "Hinted handoff" => Kind::Hint,
+            "Anti-entropy" => Kind::Merkle,
+            "A range transfer" => Kind::Transfer,
             _ => return None,
         };
         let put = *s.writes(said[1]).first()?;
         s.all(said[2].trim_end_matches('.'), |node| {
-            arrivals(s.reading, kinds, node).any(|arrival| arrival.resurrects(put))
+            arrivals(s.reading, kind, node).any(|arrival| arrival.resurrects(put))
         })
     }),
     ("Although acknowledged, {} is lost.", |s, said| {
@@ -35,6 +32,12 @@ pub(crate) const RULES: &[Rule] = &[
     ("The discarded write was acknowledged.", |s, _| {
         let mut positions = s.reading.events().map(|(position, _)| position);
         Some(positions.any(|position| Arrival::at(s.reading, position).is_some_and(|it| it.does_harm())))
+    }),
+    ("Fresh read: after read repair, the deleted {} is back.", |s, said| {
+        let (get, put) = (s.op?, *s.writes(said[0]).first()?);
+        Some(
+            s.reading.missed(get).is_empty() && of_get(s.reading, get).any(|arrival| arrival.resurrects(put)),
+        )
     }),
     ("Fresh read: after read repair, {}.", |s, said| {
         let (shown, fate) = said[0].rsplit_once(" is ")?;
@@ -49,7 +52,7 @@ pub(crate) const RULES: &[Rule] = &[
         let get = s.op?;
         let is_harmless = of_get(s.reading, get).all(|arrival| !arrival.does_harm());
         let is_updated = |node| {
-            let mut there = of_get(s.reading, get).filter(|arrival| arrival.envelope.to == node);
+            let mut there = of_get(s.reading, get).filter(|arrival| arrival.node == node);
             there.any(|arrival| s.reading.changes(arrival.position, node, &get.key))
         };
         Some(is_harmless && s.all(said[0].trim_end_matches('.'), is_updated)?)
@@ -63,7 +66,7 @@ pub(crate) const RULES: &[Rule] = &[
     }),
     ("No read repair took place", |s, _| {
         let get = s.op?;
-        Some(!of_get(s.reading, get).any(|it| s.reading.changes(it.position, it.envelope.to, &get.key)))
+        Some(!of_get(s.reading, get).any(|it| s.reading.changes(it.position, it.node, &get.key)))
     }),
     ("{} now has the write{} it missed.", |s, said| {
         let arrival = Arrival::at(s.reading, s.reading.now.position)?;
@@ -87,40 +90,49 @@ pub(crate) fn untold(scene: &Scene<'_>, reading: &Reading<'_>) -> Option<String>
     (arrival.does_harm() && !is_told).then(|| format!("{caption:?} leaves out the harm"))
 }
 
-/// The arrival of a message that can repair a replica.
+/// An event that can repair a replica.
 struct Arrival<'a> {
     reading: &'a Reading<'a>,
     position: u64,
-    envelope: &'a Envelope,
+    node: NodeId,
+    kind: Kind,
+    request: Option<RequestId>,
+    /// `None` if a coordinator repairs its own copy.
+    message: Option<&'a Message>,
 }
 
 impl<'a> Arrival<'a> {
     fn at(reading: &'a Reading<'a>, position: u64) -> Option<Self> {
-        let (_, event) = reading.events().find(|(at, _)| *at == position)?;
+        let (trace, (_, event)) = (reading.run.trace(), reading.events().find(|(at, _)| *at == position)?);
+        for note in &event.notes {
+            if let Note::Repairs { request, to: node, .. } = *note
+                && trace.op(request)?.coordinator?.0 == node
+            {
+                let request = Some(request);
+                return Some(Self { reading, position, node, kind: Kind::Repair, request, message: None });
+            }
+        }
         let What::Delivered(id) = event.what else { return None };
-        let envelope = &reading.run.trace().message(id).envelope;
-        let repairs_itself = |note: &Note| matches!(note, Note::Repairs { to, .. } if *to == envelope.to);
-        let can_repair = match envelope.message.kind() {
-            Kind::Repair | Kind::Hint | Kind::Merkle | Kind::Transfer => true,
-            Kind::ReadReply => event.notes.iter().any(repairs_itself),
-            _ => false,
-        };
-        can_repair.then_some(Self { reading, position, envelope })
+        let Envelope { to: node, ref message, .. } = trace.message(id).envelope;
+        let (kind, request) = (message.kind(), message.request());
+        let can_repair = matches!(kind, Kind::Repair | Kind::Hint | Kind::Merkle | Kind::Transfer);
+        can_repair.then_some(Self { reading, position, node, kind, request, message: Some(message) })
     }
 
     fn stored_before(&self, key: &Key) -> Vec<&'a Op> {
-        Reading::at(self.reading.run, self.position - 1).stored(self.envelope.to, key)
+        Reading::at(self.reading.run, self.position - 1).stored(self.node, key)
     }
 
     fn stored_after(&self, key: &Key) -> Vec<&'a Op> {
-        Reading::at(self.reading.run, self.position).stored(self.envelope.to, key)
+        Reading::at(self.reading.run, self.position).stored(self.node, key)
     }
 
     /// Whether the message hands this write over, so that its sender will delete it.
     fn hands_over(&self, write: &Op) -> bool {
-        let (Message::Hint { hints: keys, .. }
-        | Message::Transfer(Transfer::Batch { keys, .. } | Transfer::Owed { keys, .. })) =
-            &self.envelope.message
+        let Some(
+            Message::Hint { hints: keys, .. }
+            | Message::Transfer(Transfer::Batch { keys, .. } | Transfer::Owed { keys, .. }),
+        ) = self.message
         else {
             return false;
         };
@@ -173,23 +185,19 @@ fn all<'a>(reading: &'a Reading<'a>) -> impl Iterator<Item = Arrival<'a>> {
     reading.events().filter_map(|(position, _)| Arrival::at(reading, position))
 }
 
-fn arrivals<'a>(
-    reading: &'a Reading<'a>,
-    kinds: &'a [Kind],
-    node: NodeId,
-) -> impl Iterator<Item = Arrival<'a>> {
-    all(reading).filter(move |it| it.envelope.to == node && kinds.contains(&it.envelope.message.kind()))
+fn arrivals<'a>(reading: &'a Reading<'a>, kind: Kind, node: NodeId) -> impl Iterator<Item = Arrival<'a>> {
+    all(reading).filter(move |it| it.node == node && it.kind == kind)
 }
 
 /// The arrivals of a get's read repair.
 fn of_get<'a>(reading: &'a Reading<'a>, get: &'a Op) -> impl Iterator<Item = Arrival<'a>> {
-    all(reading).filter(|arrival| arrival.envelope.message.request() == Some(get.request))
+    all(reading).filter(|arrival| arrival.request == Some(get.request))
 }
 
 /// `said` has the write, the nodes and the reason.
-fn discarded(s: &Subject<'_>, kinds: &[Kind], said: &[&str]) -> bool {
+fn discarded(s: &Subject<'_>, kind: Kind, said: &[&str]) -> bool {
     let is_true = |write: &&Op| {
-        let discards = |node| arrivals(s.reading, kinds, node).any(|arrival| arrival.discards(write));
+        let discards = |node| arrivals(s.reading, kind, node).any(|arrival| arrival.discards(write));
         s.all(said[1], discards) == Some(true) && wins(s, said[2].trim_end_matches('.'), write)
     };
     s.writes(said[0]).iter().any(is_true)

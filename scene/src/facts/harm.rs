@@ -110,6 +110,9 @@ impl Harm {
 impl<'a> Merge<'a> {
     /// The merges of these keys in the event that leads to a position.
     fn at(trace: &'a Trace, position: u64, keys: &[&'a Key]) -> Vec<Self> {
+        if let Some(own) = Self::own_repair(trace, position) {
+            return vec![own];
+        }
         let Some(sent) = delivered(trace, position) else { return Vec::new() };
         let (node, message) = (sent.envelope.to, &sent.envelope.message);
         let mechanism = match message.kind() {
@@ -117,10 +120,10 @@ impl<'a> Merge<'a> {
             Kind::Hint => Mechanism::Handoff,
             Kind::Merkle => Mechanism::AntiEntropy,
             Kind::Transfer => Mechanism::Transfer,
-            Kind::ReadReply => return Self::own_repair(trace, position, node).into_iter().collect(),
             Kind::Write
             | Kind::WriteAck
             | Kind::Read
+            | Kind::ReadReply
             | Kind::Forward
             | Kind::RepairAck
             | Kind::Gossip
@@ -137,10 +140,12 @@ impl<'a> Merge<'a> {
     }
 
     /// The coordinator of a get repairs its own copy without a message, from the replies that have arrived.
-    fn own_repair(trace: &'a Trace, position: u64, node: NodeId) -> Option<Self> {
-        let get = event(trace, position)?.notes.iter().find_map(|note| {
+    fn own_repair(trace: &'a Trace, position: u64) -> Option<Self> {
+        let (get, node) = event(trace, position)?.notes.iter().find_map(|note| {
             let Note::Repairs { request, to, .. } = note else { return None };
-            trace.op(*request).filter(|_| *to == node)
+            let get = trace.op(*request)?;
+            let (coordinator, _) = get.coordinator?;
+            (*to == coordinator).then_some((get, coordinator))
         })?;
         let mut offered = Vec::new();
         for sent in get.sent.iter().map(|id| trace.message(*id)) {

@@ -145,7 +145,7 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
             let record = view.trace().message(*id);
             let usual = messages::delivered(view, event, record);
             let words = match Harm::of_message(view, record).map(|harm| harm.sentence(view)) {
-                // A reply that makes the coordinator repair its own copy may also answer the client.
+                // A message that makes the coordinator repair its own copy may also answer the client.
                 Some(harm) if !event.answers.is_empty() => usual.and(&harm.whole()),
                 Some(harm) => harm,
                 None => usual,

@@ -109,8 +109,10 @@ impl Scene<'_> {
             }
         };
         let caption = caption.unwrap_or_else(|| narrate::sentence(&then));
-        match self.harm() {
-            Some(harm) => Sentence::new(caption.lead, harm.sentence(&then).whole()),
+        match self.harm().map(|harm| harm.sentence(&then).whole()) {
+            // The rest of a rebalancing's caption may report another loss.
+            Some(harm) if matches!(self.beat.subject, Subject::Rebalance(_)) => caption.and(&harm),
+            Some(harm) => Sentence::new(caption.lead, harm),
             None => caption,
         }
     }

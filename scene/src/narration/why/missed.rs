@@ -8,7 +8,6 @@ use crate::facts::delivery::discards;
 use crate::facts::progress::Progress;
 use crate::facts::writes::{Defeat, includes, made};
 use crate::{View, text};
-use ringside_core::version::Rules;
 use ringside_core::{Kind, NodeId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Snapshot};
@@ -51,8 +50,10 @@ fn named(view: &View<'_>, write: &Op) -> String {
 
 /// Whether a node has a write, or one that supersedes it, in its data or in a hint.
 fn holds(view: &View<'_>, then: &Snapshot, node: NodeId, write: &Op) -> bool {
-    let held = then.nodes.get(node.index()).map(|node| node.held(Rules::of(&then.config), &write.key));
-    held.is_some_and(|held| includes(view.recording, &held, write))
+    let Some(disk) = then.nodes.get(node.index()) else { return false };
+    let hints = disk.hints.of_key(&write.key).map(|(_, hint)| &hint.versions);
+    let mut copies = disk.store.get(&write.key).into_iter().chain(hints);
+    copies.any(|copy| includes(view.recording, copy, write))
 }
 
 fn whereabouts(view: &View<'_>, write: &Op, get: &Op, holders: &[NodeId]) -> String {
