@@ -47,6 +47,12 @@ const BOTH_SIDES_WRITE: &str = "RING
             { put = { key = 'cart', value = 'tea', via = 'B', client = 'Bob' } },
             { get = { key = 'cart', via = 'B', client = 'Carol' } }]";
 
+/// A put whose writes are slow.
+const SLOW_PUT: &str = "RING
+    cluster = { gossip = 'off', anti_entropy = 'off', quorum = 'strict', r = 1, w = 1 }
+    step = [{ link = { from = 'A', to = 'B', delay = '20ms' } }, { link = { from = 'A', to = 'C', delay = '40ms' } },
+            { at = '5ms', put = { key = 'cart', value = 'milk', via = 'A' } }, LAST]";
+
 /// These stories as whole files, so that the rules check all their statements too.
 pub(crate) fn files() -> Vec<String> {
     let stories = [
@@ -54,6 +60,10 @@ pub(crate) fn files() -> Vec<String> {
         CONCURRENT_PUTS,
         HINTS_ON_BOTH_SIDES,
         BOTH_SIDES_WRITE,
+        &SLOW_PUT.replace("LAST", "{ after = 'op1', get = { key = 'cart', via = 'C' } }"),
+        &SLOW_PUT
+            .replace("w = 1", "w = 2")
+            .replace("LAST", "{ at = '7ms', get = { key = 'cart', via = 'A' } }"),
         &WRONG_CLOCK.replace("LAST", GET),
         &WRONG_CLOCK.replace("LAST", "{ repair = 'B' }"),
         &WRONG_CLOCK.replace("LAST", REMOVAL),
