@@ -11,6 +11,7 @@ use crate::narration::wording;
 use crate::story::violation;
 use crate::{Selection, View, text};
 use ringside_core::{Quorum, Span};
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::{Op, OpOutcome, Recording, Versus, What};
 
@@ -135,8 +136,8 @@ fn overlap_decides(runs: Runs<'_>, gets: [&Op; 2], stale: usize) -> bool {
         at_the_end(run, get, |view| Some(matches!(Staleness::of(view, write, get)?, Staleness::NoOverlap)));
     let overlaps = at_the_end(runs[fresh], gets[fresh], |view| {
         let (write, get) = (view.trace().op_named(&write.id)?, gets[fresh]);
-        let sizes = cause::counted(write).len() + cause::counted(get).len();
-        Some(sizes > view.snapshot.replicas() as usize && !cause::overlap(write, get).is_empty())
+        let (r, w) = (cause::counted(get).len() as u32, cause::counted(write).len() as u32);
+        Some(quorums_overlap(view.snapshot.replicas(), r, w) && !cause::intact_overlap(view, write, get).is_empty())
     });
     is_disjoint == Some(true) && overlaps == Some(true)
 }

@@ -6,12 +6,13 @@ use crate::View;
 use crate::facts::answer::{self, Flaw, Reply, writers};
 use crate::facts::cause::{self, Reach, Staleness, fallbacks};
 use crate::facts::delivery;
+use crate::facts::harm::Harm;
 use crate::narrate::Sentence;
 use crate::narration::wording;
 use crate::text::{self, few};
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, Versions};
-use ringside_sim::guarantee::quorums_overlap;
+use ringside_sim::guarantee::{Settings, quorums_overlap};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
 /// The conclusion that replaces the `usual` caption, from an experiment's last beat on.
@@ -27,7 +28,7 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
         return match Flaw::of(view.recording, get) {
             Some(_) if is_answered => Some(stale(view, put, get)),
             Some(_) if is_over => Some(repaired(view, get)),
-            None if is_over => Some(fresh(view, put, get)),
+            None if is_over => fresh(view, put, get),
             Some(_) | None => None,
         };
     }
@@ -36,7 +37,7 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
     }
     let leading = |lead: &str| Some(Sentence::new(lead, usual.whole()));
     match (experiment.kind, &ops[..], scene.beat.subject) {
-        _ if !is_over => None,
+        _ if !is_over || scene.harm().is_some() => None,
         (Experiment::Crash, [put], _) => crashed(view, put, usual),
         (Experiment::Restart, ..) => restarted(view, experiment),
         (Experiment::Split, [one, other], _) => split(view, [one, other]),
@@ -75,10 +76,11 @@ fn lacks_nodes(view: &View<'_>, put: &Op) -> bool {
         && (view.snapshot.config.quorum == Quorum::Strict || !has_enough_nodes(view, put))
 }
 
-/// Whether R + W > N; `None` where levels or datacenters decide.
+/// Whether R + W > N; `None` where levels decide, or a key has fewer than N replicas.
 fn overlaps(view: &View<'_>) -> Option<bool> {
     let Config { n, r, w, read_level, write_level, .. } = view.snapshot.config;
-    let counts = read_level.is_none() && write_level.is_none() && n == view.snapshot.replicas();
+    let replicas = view.snapshot.plan.ring().replicas(view.snapshot.replicas());
+    let counts = read_level.is_none() && write_level.is_none() && n == replicas;
     counts.then_some(quorums_overlap(n, r, w))
 }
 
@@ -108,6 +110,9 @@ fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
 }
 
 fn repaired(view: &View<'_>, get: &Op) -> Sentence {
+    if let Some(harm) = Harm::of_read_repair(view, get) {
+        return harm.sentence(view);
+    }
     let updated = requests::repaired(view, get);
     let lead = if updated.is_empty() {
         "No read repair took place.".to_owned()
@@ -127,22 +132,31 @@ fn repaired(view: &View<'_>, get: &Op) -> Sentence {
     )
 }
 
-fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
+/// `None` unless the get returned the put, and its read repair did no harm.
+fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Option<Sentence> {
+    let is_returned = writers(view.trace(), get.end.as_ref()?).any(|write| write.request == put.request);
+    if !is_returned || Harm::of_read_repair(view, get).is_some() {
+        return None;
+    }
     let (writer, reader) = (text::client(&put.client), text::client_first(&get.client));
-    let both = cause::overlap(put, get);
-    if both.is_empty() {
-        return Sentence::new(
+    if cause::overlap(put, get).is_empty() {
+        return Some(Sentence::new(
             format!("{reader} read {writer}’s put."),
             "The quorums did not overlap: it arrived in time.",
-        );
+        ));
     }
-    let rule = match (overlaps(view), view.snapshot.config.quorum) {
-        (Some(true), Quorum::Strict) => "With R + W > N, every read quorum meets every write quorum.",
-        (Some(true), Quorum::Sloppy) => "R + W > N ensures this unless a fallback stands in.",
-        (Some(false), _) => "With R + W ≤ N, that is not guaranteed.",
-        (None, _) => "",
+    let both = cause::intact_overlap(view, put, get);
+    both.first()?;
+    let rule = match overlaps(view) {
+        Some(true) if Settings::at(view.setup(), view.snapshot, &view.snapshot.config).has_fallbacks() => {
+            "R + W > N ensures this unless a fallback stands in."
+        }
+        Some(true) => "With R + W > N, every read quorum meets every write quorum.",
+        Some(false) => "With R + W ≤ N, that is not guaranteed.",
+        None => "",
     };
-    Sentence::new(format!("Quorum overlap: {reader} read {writer}’s put from {}.", few(view, &both)), rule)
+    let lead = format!("Quorum overlap: {reader} read {writer}’s put from {}.", few(view, &both));
+    Some(Sentence::new(lead, rule))
 }
 
 fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
@@ -173,6 +187,14 @@ fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
 
 fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
     let trace = view.trace();
+    let merges_hints = |position: &u64| {
+        let notes = event(trace, *position).map_or(&[][..], |event| &event.notes);
+        notes.iter().any(|note| matches!(note, Note::HintMerged { .. }))
+    };
+    let handoffs: Vec<u64> = (experiment.begins..=experiment.ends).filter(merges_hints).collect();
+    if let Some(harm) = Harm::in_events(view, &handoffs) {
+        return Some(harm.sentence(view));
+    }
     let replayed = (experiment.begins..experiment.ends).filter_map(|position| {
         let event = event(trace, position)?;
         event.notes.iter().find(|note| matches!(note, Note::HintMerged { changed: true, .. }))?;
@@ -254,6 +276,9 @@ fn cap(view: &View<'_>, [own, other]: [&Op; 2], get: &Op) -> Option<Sentence> {
 /// The repair that a get makes after a lost write, while it is in flight and once it has arrived.
 fn read_repair(view: &View<'_>, get: &Op) -> Option<Sentence> {
     succeeded(view, get)?;
+    if let Some(harm) = Harm::of_read_repair(view, get) {
+        return Some(harm.sentence(view));
+    }
     let sent = delivery::sent(view, get, Kind::Repair).next()?;
     let mut replies = delivery::sent(view, get, Kind::ReadReply);
     let reply = replies.find(|reply| reply.envelope.from == sent.envelope.to)?;

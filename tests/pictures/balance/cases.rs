@@ -176,6 +176,8 @@ fn siblings_are_concurrent_only_if_no_writer_saw_another() {
                 { put = { key = 'k', value = 'eggs', via = 'A', client = 'Alice' } },
                 { get = { key = 'k', via = 'A', client = 'Bob' } }]";
     says(file, &["k has 3 siblings", "the replicas cannot tell which write saw which"]);
+    says(file, &["The replicas cannot tell which write saw which.", "!covers another"]);
+    says(&file.replace("plain", "dotted"), &["No version vector covers another."]);
 }
 
 #[test]

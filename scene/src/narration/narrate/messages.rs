@@ -2,6 +2,7 @@
 
 use super::requests::{client_result, named, repairs, taken};
 use super::{Sentence, count, handoff};
+use crate::facts::delivery::discards;
 use crate::quorum::{Progress, Slot};
 use crate::{View, text};
 use ringside_core::{Ignored, Kind, Message, NodeId, Note, Siblings};
@@ -18,6 +19,12 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
     match &envelope.message {
         Message::Write { key, versions, .. } if kept_as_hint(event) => {
             handoff::kept(view, event, to, (&text::typed(key.as_str()), versions)).unwrap_or_default()
+        }
+        Message::Write { key, versions, .. } if op.is_some_and(|op| is_discarded_now(view, op)) => {
+            Sentence::new(
+                format!("{to} discards {} = {}.", text::typed(key.as_str()), text::values(view, versions)),
+                "Its own version wins under last-write-wins; it still sends an ack.",
+            )
         }
         Message::Hint { .. } => handoff::home(view, event, record),
         Message::HintAck { .. } => handoff::acknowledged(view, event, record),
@@ -56,9 +63,13 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
             .and(&super::members::news(view, event, envelope.to)),
         Message::RepairAck { .. } => {
             let words = op.and_then(|op| client_result(view, event, op)).unwrap_or_default();
-            Sentence::new(format!("{to} knows that {from} is repaired."), "").and(&words)
+            Sentence::new(format!("{to} knows that {from} has merged the repair."), "").and(&words)
         }
     }
+}
+
+fn is_discarded_now(view: &View<'_>, write: &Op) -> bool {
+    discards(view.recording, write).iter().any(|discard| discard.position == view.position)
 }
 
 fn kept_as_hint(event: &Event) -> bool {
@@ -173,7 +184,7 @@ fn finished(view: &View<'_>, event: &Event, op: Option<&Op>) -> String {
     let all =
         event.notes.iter().any(|note| matches!(note, Note::Finished { silent, .. } if silent.is_empty()));
     match op.filter(|_| all) {
-        Some(op) if op.kind.is_write() => {
+        Some(op) if op.kind.is_write() && discards(view.recording, op).is_empty() => {
             let slots = Progress::outline(view, op).map_or_else(Vec::new, |progress| progress.slots);
             if slots.iter().any(|slot| slot.fallback.is_some()) {
                 return handed_in(view, &slots);
@@ -264,7 +275,7 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         Kind::Hint => format!(" {from} keeps its hints, and will send them again."),
         Kind::HintAck => format!(" {to} keeps its hints, and will send them again."),
         Kind::Transfer | Kind::TransferAck => " It will be sent again.".to_owned(),
-        Kind::RepairAck => format!(" {from} is repaired, but {to} does not know that."),
+        Kind::RepairAck => format!(" {from} has merged the repair, but {to} does not know that."),
         Kind::Collect | Kind::CollectAck => {
             " It will be sent again, and nothing is purged until then.".to_owned()
         }
