@@ -7,7 +7,7 @@ mod rebalancing;
 mod rings;
 mod versions;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use ringside_scene::{Scene, Selection, Shape, Size, StageView, Story, View};
@@ -15,6 +15,7 @@ use ringside_sim::{Recording, ScenarioFile};
 
 use super::reading::Reading;
 use super::statement::{Rule, Subject, parts};
+use super::unchecked;
 
 pub(crate) const RULES: [&[Rule]; 5] =
     [rebalancing::CHANGES, rebalancing::MODULO, rebalancing::SHARES, gossip::RULES, versions::RULES];
@@ -32,6 +33,8 @@ struct Findings {
     untrue: Vec<String>,
     /// The patterns of the rules that were applied.
     checked: BTreeSet<&'static str>,
+    /// How often each kind of statement had no rule.
+    unchecked: BTreeMap<String, usize>,
     /// The statements of the last moment.
     last: Vec<String>,
     forgery: Option<Forgery>,
@@ -72,6 +75,12 @@ impl Findings {
                 return rule(subject, &said) == Some(true);
             }
         }
+        // Other views' sentences have their rules elsewhere.
+        if super::all_rules().all(|(pattern, _)| parts(pattern, &statement).is_none()) {
+            for kind in unchecked::kinds(&statement, subject.reading.run) {
+                *self.unchecked.entry(kind).or_default() += 1;
+            }
+        }
         true
     }
 }
@@ -102,6 +111,7 @@ fn generated_rings_are_described_truthfully() {
     let mut findings = Findings::default();
     SEEDS.for_each(|seed| findings.examine(&rings::story(seed)));
     cases::RARE.iter().for_each(|file| findings.examine(&format!("ringside = 1\n{file}")));
+    findings.unchecked.iter().for_each(|(kind, count)| println!("unchecked: {count:>6} × {kind}"));
     findings.untrue.iter().for_each(|fault| println!("untrue: {fault}"));
     assert_eq!(findings.untrue.len(), 0);
     let patterns = RULES.into_iter().flatten().map(|(pattern, _)| pattern);

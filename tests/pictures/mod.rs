@@ -13,6 +13,7 @@ mod explanations;
 mod kinds;
 mod layout;
 mod merges;
+mod outlooks;
 mod overlap;
 mod reading;
 mod repairs;
@@ -159,8 +160,9 @@ impl Findings {
     /// Checks a sentence by the first rule for its kind.
     fn check(&mut self, sentence: &str, subject: &Subject<'_>) {
         let sentence = self.forgery.map_or_else(|| sentence.to_owned(), |forge| forge(sentence));
-        let Some((pattern, is_true, said)) =
-            all_rules().chain(balance::RULES.into_iter().flatten()).find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
+        let Some((pattern, is_true, said)) = all_rules()
+            .chain(balance::RULES.into_iter().flatten())
+            .find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
         else {
             for kind in unchecked::kinds(&sentence, subject.reading.run) {
                 *self.unchecked.entry(kind).or_default() += 1;
@@ -194,7 +196,7 @@ impl Findings {
 /// The first rule that fits a sentence checks it, so specific patterns come before general ones.
 fn all_rules() -> impl Iterator<Item = &'static Rule> {
     let specific = explanations::RULES.into_iter().chain([repairs::RULES, verdicts::RULES]);
-    specific.chain(rules::RULES).chain([verdicts::COMPARISONS]).flatten()
+    specific.chain(rules::RULES).chain([verdicts::COMPARISONS, outlooks::RULES]).flatten()
 }
 
 fn examine(seeds: Range<u64>, lays_out: bool, forgery: Option<Forgery>) -> Findings {

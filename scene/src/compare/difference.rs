@@ -11,8 +11,8 @@ use crate::narration::wording;
 use crate::story::violation;
 use crate::{Selection, View, text};
 use ringside_core::{Quorum, Span};
-use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::check::{Claim, Verdict};
+use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Op, OpOutcome, Recording, Versus, What};
 
 type Runs<'a> = [&'a Recording; 2];
@@ -137,7 +137,10 @@ fn overlap_decides(runs: Runs<'_>, gets: [&Op; 2], stale: usize) -> bool {
     let overlaps = at_the_end(runs[fresh], gets[fresh], |view| {
         let (write, get) = (view.trace().op_named(&write.id)?, gets[fresh]);
         let (r, w) = (cause::counted(get).len() as u32, cause::counted(write).len() as u32);
-        Some(quorums_overlap(view.snapshot.replicas(), r, w) && !cause::intact_overlap(view, write, get).is_empty())
+        Some(
+            quorums_overlap(view.snapshot.replicas(), r, w)
+                && !cause::intact_overlap(view, write, get).is_empty(),
+        )
     });
     is_disjoint == Some(true) && overlaps == Some(true)
 }

@@ -13,6 +13,7 @@ use crate::narrate::Sentence;
 use crate::story::Subject;
 use crate::text::counted;
 use crate::{Scene, text};
+use ringside_core::Counters;
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -89,10 +90,13 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         _ if !exchange.sent.is_empty() => {
             (format!("{one} and {other} exchange the {sent} that differed."), "")
         }
-        (Some(level), _) if level.different == 0 && exchange.levels.len() == 1 => (
-            format!("The root hashes of {one} and {other} match."),
-            "One hash shows that all their shared keys are equal.",
-        ),
+        (Some(level), _) if level.different == 0 && exchange.levels.len() == 1 => {
+            let rest = match view.snapshot.config.counters {
+                Counters::PerActor => "One hash shows that all their shared keys are equal.",
+                Counters::PerKey => "With per-key counters, two different writes can have the same hash.",
+            };
+            (format!("The root hashes of {one} and {other} match."), rest)
+        }
         _ if over => (format!("{one} and {other} no longer differ."), "The keys arrived by another way."),
         _ if exchange.levels.len() == 1 => (format!("The roots of {one} and {other} differ."), ""),
         (Some(level), _) => {
