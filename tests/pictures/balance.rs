@@ -69,8 +69,10 @@ impl Findings {
     /// By the first rule for its kind. A statement without a rule passes.
     fn is_true(&mut self, statement: &str, subject: &Subject<'_>) -> bool {
         let statement = self.forgery.map_or_else(|| statement.to_owned(), |forge| forge(statement));
+        // A caption may have a drawn clause as a sentence.
+        let clause = statement.trim_end_matches('.').to_lowercase();
         for (pattern, rule) in RULES.into_iter().flatten() {
-            if let Some(said) = parts(pattern, &statement) {
+            if let Some(said) = parts(pattern, &statement).or_else(|| (*pattern == clause).then(Vec::new)) {
                 self.checked.insert(pattern);
                 return rule(subject, &said) == Some(true);
             }

@@ -22,6 +22,8 @@ pub(super) const CHANGES: &[Rule] = &[
     ("{}: {} moved.", |s, said| {
         if is_done(s, said[0])? { counts_moved(s, said[1]) } else { counts_arrived(s, said[1]) }
     }),
+    ("{} cop{} moved", |s, said| is_moved_count(s, &format!("{} cop{}", said[0], said[1]))),
+    ("{} key{} moved", |s, said| is_moved_count(s, &format!("{} key{}", said[0], said[1]))),
     ("{} range{} will move to {}.", |s, said| {
         let change = latest(s)?;
         let ranges: BTreeSet<u64> = change.planned.iter().map(|moved| moved.end).collect();
@@ -222,6 +224,11 @@ fn is_done(s: &Subject<'_>, heading: &str) -> Option<bool> {
 }
 
 /// `6 copies`, or `6 of 39 copies`.
+/// The count below the ring's heading: of all moves, or of those that have arrived.
+fn is_moved_count(s: &Subject<'_>, count: &str) -> Option<bool> {
+    Some(counts_moved(s, count)? || counts_arrived(s, count)?)
+}
+
 fn counts_moved(s: &Subject<'_>, count: &str) -> Option<bool> {
     let change = latest(s)?;
     let is_total_right =

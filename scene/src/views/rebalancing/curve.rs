@@ -53,6 +53,7 @@ pub(super) fn draw(scene: &Scene<'_>, balance: Balance, panel: &Panel) -> Vec<Ma
         "Largest share as first replica / fair share",
         "First replica: largest / fair share",
         "First replica: max / fair",
+        "Max / fair share",
     ]
     .map(str::to_owned);
     let mut marks =
