@@ -30,5 +30,6 @@ fn a_wrong_solution_fails_the_run_and_a_mistake_is_bad_input() {
     let [solution, solutions, mistake] =
         ["solution", "solutions", "mistake"].map(|key| &report["challenge"][key]);
     assert_eq!((solution, mistake), (&json!("n=3 r=2 w=2 quorum=strict"), &Value::Null));
-    assert_eq!((&solutions[0], solutions.as_array().map(Vec::len)), (solution, Some(10)));
+    // Ten are strict. Six are sloppy with N = 5, which leaves no node to be a fallback.
+    assert_eq!((&solutions[0], solutions.as_array().map(Vec::len)), (solution, Some(16)));
 }

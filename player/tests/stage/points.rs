@@ -75,7 +75,7 @@ fn each_point_is_true_of_its_settings() {
         (
             "quorum = 'strict'",
             &[Split],
-            "refuses the get, rather than answer with an old value. Its put timed out",
+            "refuses the get, rather than answer with an old value. It gives up availability. Its put timed out",
         ),
         ("quorum = 'strict'", &[Split, Heal], "A put that timed out took effect"),
         ("quorum = 'strict'\nr = 1", &[Split], "It misses jam. With this R"),
