@@ -92,7 +92,7 @@ mod tests {
             )
         };
         let all = advised("design-account", "", "").unwrap();
-        assert!(all.contains("by n=3 r=2 w=2 quorum=strict; ") && all.ends_with("and 4 more."), "{all}");
+        assert!(all.contains("by n=3 r=2 w=2 quorum=strict; ") && all.ends_with("and 10 more."), "{all}");
         assert!(advised("design-account", "r=2 w=2 quorum=strict", "none").is_err());
         assert!(advised("design-partition", "", "").unwrap().starts_with("There are too many"));
     }
