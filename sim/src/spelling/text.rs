@@ -50,33 +50,10 @@ pub(crate) fn meant<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Opt
     };
     let lower = word.to_ascii_lowercase();
     known
-        .map(|candidate| (distance(&lower, &candidate.to_ascii_lowercase()), candidate))
+        .map(|candidate| (strsim::osa_distance(&lower, &candidate.to_ascii_lowercase()), candidate))
         .filter(likely)
         .min_by_key(|&(distance, _)| distance)
         .map(|(_, candidate)| candidate)
-}
-
-/// The edit distance between two words. Exchanging two neighbours counts as one edit.
-fn distance(one: &str, other: &str) -> usize {
-    let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
-    let width = other.len() + 1;
-    let mut before_last: Vec<usize> = Vec::new();
-    let mut last: Vec<usize> = (0..width).collect();
-    for row in 1..=one.len() {
-        let mut current = vec![row];
-        for column in 1..width {
-            let same = one[row - 1] == other[column - 1];
-            let mut best =
-                (last[column - 1] + usize::from(!same)).min(last[column] + 1).min(current[column - 1] + 1);
-            if row > 1 && column > 1 && one[row - 1] == other[column - 2] && one[row - 2] == other[column - 1]
-            {
-                best = best.min(before_last[column - 2] + 1);
-            }
-            current.push(best);
-        }
-        before_last = std::mem::replace(&mut last, current);
-    }
-    last[width - 1]
 }
 
 #[cfg(test)]
