@@ -2,6 +2,7 @@
 
 use super::Session;
 use super::run::AT_ONCE;
+use crate::status::{Status, StatusKind};
 use ringside_core::Key;
 use ringside_scene::markdown;
 use ringside_sim::Act;
@@ -113,10 +114,11 @@ impl Session {
         };
         let name = markdown::plain(&stop.name);
         let stands = if name.ends_with(['?', '!', '.']) { "" } else { "." };
-        self.say(format!("Step {} of {}: {name}{stands}{what}", number + 1, lesson.stops.len()));
+        let sentence = format!("Step {} of {}: {name}{stands}{what}", number + 1, lesson.stops.len());
+        self.status = Status::new(StatusKind::Stop, sentence);
         // The stop interrupted playback to an action's outcome, so append that action's status.
         if let Some(aim) = self.playback.take_aim() {
-            self.say(format!("{} {}", self.status(), aim.said).trim_end().to_owned());
+            self.status = self.status.take().followed_by(aim.said);
         }
         if let Some(Err(why)) = self.stop_comparison.at(&self.run).as_deref() {
             self.warn(&format!("This step has no comparison: {why}."));

@@ -43,6 +43,7 @@ pub use lesson_step::{LessonStep, TaskState};
 pub use run::{Branch, Fork, label};
 pub use sender::Via;
 pub use settings::Quorum;
+pub use status::StatusKind;
 pub use verdicts::{Moment, Question};
 
 use clock::Speed;
@@ -186,17 +187,22 @@ impl Session {
 
     /// The status line.
     pub fn status(&self) -> &str {
-        self.status.text()
+        &self.status.text
+    }
+
+    /// What the status line begins with.
+    pub const fn status_kind(&self) -> StatusKind {
+        self.status.kind
     }
 
     /// Warns that something could not be opened.
     pub fn warn(&mut self, notice: &str) {
-        self.status.warn(notice);
+        self.status = Status::new(StatusKind::Warning, notice);
     }
 
     /// Whether the status line still shows the warning.
     pub fn warns(&self) -> bool {
-        self.status.warns()
+        self.status.kind == StatusKind::Warning
     }
 
     /// Sets the status line.

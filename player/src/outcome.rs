@@ -3,6 +3,7 @@
 use super::Session;
 use super::playback::Aim;
 use super::run::{AT_ONCE, FARTHEST};
+use crate::status::Status;
 use ringside_core::{Kind, Note, RequestId, Span, Time};
 use ringside_scene::absence::Backlog;
 use ringside_scene::{Performed, text};
@@ -165,7 +166,7 @@ impl Session {
                 Some(to) => self.go_to(to),
                 None => match self.awaited_replicas() {
                     Some(why) => self.warn(&format!("N is not {} yet. {why}", now.config.n)),
-                    None => self.say(said),
+                    None => self.status = said,
                 },
             }
         } else if !self.playing() {
@@ -228,7 +229,7 @@ impl Session {
         let recording = self.recording();
         let shows = outcome.position(recording);
         let at_once = shows.is_some_and(|to| outcome.time(recording, to) <= self.time());
-        self.say(if said.is_empty() { outcome.awaited().to_owned() } else { said.clone() });
+        self.status = if said.text.is_empty() { Status::plain(outcome.awaited()) } else { said.clone() };
         self.playback.play_to(&self.run, Aim { outcome, said, then });
         if at_once {
             self.arrive();
@@ -248,7 +249,7 @@ impl Session {
         let stop = self.run.stop_on_the_way(at.as_micros() as f64).filter(|_| at > self.time());
         if let Some((number, spot)) = stop {
             self.pause_at(number, spot);
-            self.say(format!("{} {said}", self.status()).trim_end().to_owned());
+            self.status = self.status.take().followed_by(said);
             return;
         }
         let told = self.ended_as(&outcome, to);
@@ -258,7 +259,7 @@ impl Session {
             self.go_to(to);
         }
         self.playback.halt();
-        self.say([told.unwrap_or_default(), said].join(" ").trim().to_owned());
+        self.status = Status::plain(told.unwrap_or_default()).followed_by(said);
         if !then.is_empty() {
             self.perform(then);
         }

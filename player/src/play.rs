@@ -7,6 +7,7 @@ use super::destination::To;
 use super::outcome::{Outcome, how_it_ended};
 use super::run::BEYOND;
 use super::units::Unit;
+use crate::status::Status;
 use ringside_core::{RequestId, Span};
 use ringside_scene::Performed;
 use ringside_sim::{OpOutcome, Standstill, What};
@@ -90,9 +91,9 @@ impl Session {
         }
         self.run.move_to(reached.max(before), now);
         let breach = self.breach_between(before, self.position());
-        let said = breach.or_else(|| self.outcome_between(before, self.position()));
+        let said = breach.or_else(|| self.outcome_between(before, self.position()).map(Status::plain));
         if let Some(said) = &said {
-            self.say(said);
+            self.status = said.clone();
         }
         if let Some((number, spot)) = stop {
             // A property may have been violated on the way without having been reported yet.
@@ -100,7 +101,7 @@ impl Session {
             let broken = self.breach_between(last.map_or(0, |last| last.position), spot.position);
             self.pause_at(number, spot);
             if let Some(said) = broken.or(said) {
-                self.say(format!("{said} {}", self.status()));
+                self.status = said.followed_by(self.status.take());
             }
             return;
         }
@@ -119,7 +120,7 @@ impl Session {
         let before = self.position();
         self.arrive();
         if let Some(breach) = self.breach_between(before, self.position()) {
-            self.say(format!("{breach} {}", self.status()));
+            self.status = breach.followed_by(self.status.take());
         }
     }
 

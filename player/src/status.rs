@@ -1,33 +1,69 @@
 //! The status line.
 
+/// What a status line begins with, which decides how it is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StatusKind {
+    /// What a control did, or how a request ended.
+    #[default]
+    Plain,
+    /// Something that could not be done or opened.
+    Warning,
+    /// A property that has just been violated.
+    Violation,
+    /// The number and name of a lesson's stop.
+    Stop,
+}
+
 /// What the last control did, or the last notable event while playing.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Status {
-    text: String,
-    /// The last warning. It is shown more prominently, until another text replaces it.
-    warning: String,
+    pub(crate) kind: StatusKind,
+    pub(crate) text: String,
 }
 
 impl Status {
-    pub(crate) fn text(&self) -> &str {
-        &self.text
+    pub(crate) fn new(kind: StatusKind, text: impl Into<String>) -> Self {
+        let text = text.into();
+        Self { kind: if text.is_empty() { StatusKind::Plain } else { kind }, text }
+    }
+
+    pub(crate) fn plain(text: impl Into<String>) -> Self {
+        Self::new(StatusKind::Plain, text)
     }
 
     pub(crate) fn say(&mut self, text: impl Into<String>) {
-        self.text = text.into();
+        *self = Self::plain(text);
     }
 
-    pub(crate) fn warn(&mut self, warning: &str) {
-        warning.clone_into(&mut self.warning);
-        self.say(warning);
+    /// Clears the status, and returns it.
+    pub(crate) fn take(&mut self) -> Self {
+        std::mem::take(self)
     }
 
-    pub(crate) fn warns(&self) -> bool {
-        !self.warning.is_empty() && self.warning == self.text
+    /// Both in one line, of the first one's kind. An empty status is left out.
+    pub(crate) fn followed_by(self, next: Self) -> Self {
+        if self.text.is_empty() {
+            next
+        } else if next.text.is_empty() {
+            self
+        } else {
+            Self { kind: self.kind, text: format!("{} {}", self.text, next.text) }
+        }
     }
+}
 
-    /// Clears the status, and returns its text.
-    pub(crate) fn take(&mut self) -> String {
-        std::mem::take(&mut self.text)
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_has_the_kind_of_its_first_sentence_whatever_its_words() {
+        let stop = || Status::new(StatusKind::Stop, "Step 1 of 2: Quorums.");
+        let line = Status::plain("Step on it: ok.").followed_by(stop());
+        assert_eq!((line.kind, &*line.text), (StatusKind::Plain, "Step on it: ok. Step 1 of 2: Quorums."));
+        for line in [Status::default().followed_by(stop()), stop().followed_by(Status::default())] {
+            assert_eq!((line.kind, line.text), (StatusKind::Stop, stop().text));
+        }
     }
 }

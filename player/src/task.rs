@@ -93,7 +93,7 @@ impl Session {
         self.set_vnodes(vnodes);
         let said = self.status.take();
         self.go_to_stop(number);
-        self.say(said);
+        self.status = said;
     }
 
     /// Goes to where these requests are answered, or stops before the next stop if that comes first.

@@ -2,6 +2,7 @@
 //! last answer and knows what to ask next.
 
 use super::Session;
+use crate::status::{Status, StatusKind};
 use ringside_scene::text;
 use ringside_sim::{Breach, Judged, Judgement, share};
 
@@ -128,9 +129,10 @@ impl Session {
     }
 
     /// A sentence about a property that is violated after position `before` and up to `after`.
-    pub(super) fn breach_between(&self, before: u64, after: u64) -> Option<String> {
+    pub(super) fn breach_between(&self, before: u64, after: u64) -> Option<Status> {
         let mut breaches = self.verdicts.of(self.generation())?.breaches.iter();
         let Breach { claim, .. } = breaches.find(|breach| (before + 1..=after).contains(&breach.position))?;
-        Some(format!("✕ The property {} is violated.", text::property(*claim)))
+        let sentence = format!("✕ The property {} is violated.", text::property(*claim));
+        Some(Status::new(StatusKind::Violation, sentence))
     }
 }

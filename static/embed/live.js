@@ -197,10 +197,10 @@ class Run {
   }
 
   #narrate() {
-    const { lead, rest, spans, setting, own } = this.#cluster.words(viewOf(this.#host));
+    const { lead, rest, spans, setting, skipping, own } = this.#cluster.words(viewOf(this.#host));
     this.#host.parts.words.lang = own ? this.#look.lang || document.documentElement.lang : "en";
     if (this.#host.parts.setting.textContent !== setting) this.#host.parts.setting.textContent = setting;
-    this.#host.parts.setting.classList.toggle("skipping", setting.includes("skipping"));
+    this.#host.parts.setting.classList.toggle("skipping", skipping);
     if (`${lead} ${rest}` !== this.#shown.caption) this.#host.say(lead, rest, spans);
     this.#shown.caption = `${lead} ${rest}`;
     // The element writes the author's caption as it is.

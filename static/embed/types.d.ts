@@ -136,7 +136,14 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;
   buttons(width: number, height: number, view: string | undefined, withoutNodes: boolean): string;
   nodes(width: number, height: number, view?: string): NodeButton[];
-  words(view?: string): { lead: string; rest: string; spans: [Span[], Span[]]; setting: string; own: boolean };
+  words(view?: string): {
+    lead: string;
+    rest: string;
+    spans: [Span[], Span[]];
+    setting: string;
+    skipping: boolean;
+    own: boolean;
+  };
   look(): Look;
   styled(markdown: string): Span[];
   controls(): Controls;

@@ -9,6 +9,7 @@ use crate::clock::{self, Speed};
 use crate::destination::To;
 use crate::outcome::Outcome;
 use crate::run::Run;
+use crate::status::Status;
 use pace::Pace;
 use ringside_core::{Span, Time};
 use ringside_scene::Waypoint;
@@ -44,7 +45,7 @@ pub(crate) struct Playback {
 pub(crate) struct Aim {
     pub(crate) outcome: Outcome,
     /// The status that the action left, which is shown again at the outcome.
-    pub(crate) said: String,
+    pub(crate) said: Status,
     /// The actions of a task that are performed there.
     pub(crate) then: Vec<Deed>,
 }

@@ -98,19 +98,29 @@ impl Cluster {
         json!({ "lang": file.look().lang, "words": words, "colours": colours, "transparent": inks.is_transparent(), "title": self.title() })
     }
 
-    /// The text beside the picture, led by what just happened: `{ lead, rest, spans, setting, title, own }`. With `own`,
-    /// all of it is the author's.
+    /// The text beside the picture, led by what just happened: `{ lead, rest, spans, setting, skipping, title, own }`.
+    /// With `own`, all of it is the author's.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
         let compared = self.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)));
         let skips = self.session.skipping().map(|span| format!(" · skipping {}", text::rounded(span)));
-        let setting = self.view(figure::setting) + &skips.unwrap_or_default();
-        let setting = if self.presentation.bare || compared.is_some() { "" } else { &setting };
+        let has_setting = !self.presentation.bare && compared.is_none();
+        let is_skipping = has_setting && skips.is_some();
+        let setting =
+            if has_setting { self.view(figure::setting) + &skips.unwrap_or_default() } else { String::new() };
         let caption = compared.unwrap_or_else(|| self.caption(view));
         let spans = self.scene(|scene| scene.styled(&caption)).map(|part| spans(&part));
         let (Sentence { lead, rest }, title) = (caption, plain(self.title()));
         let said = self.scene(|scene| scene.said()).unwrap_or_default();
         let is_own = said == lead || said == rest && lead.is_empty() || said == format!("{lead} {rest}");
-        json!({ "lead": lead, "rest": rest, "spans": Json::Array(spans.into()), "setting": setting, "title": title, "own": is_own })
+        json!({
+            "lead": lead,
+            "rest": rest,
+            "spans": Json::Array(spans.into()),
+            "setting": setting,
+            "skipping": is_skipping,
+            "title": title,
+            "own": is_own,
+        })
     }
 
     fn caption(&self, view: Option<&str>) -> Sentence {

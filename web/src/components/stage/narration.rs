@@ -7,8 +7,8 @@ use crate::components::header::lecture;
 use crate::components::widgets::markdown::styled;
 use crate::hooks::use_page;
 use crate::state::Mode;
+use ringside_player::StatusKind;
 use ringside_scene::absence;
-
 use ringside_sim::warnings::{differences, obstacles};
 use yew::prelude::*;
 
@@ -37,8 +37,7 @@ pub(crate) fn Narration() -> Html {
     });
     let sentence = sentence.and(&missed);
     let long = (sentence.lead.len() + sentence.rest.len() > LONG).then_some("long");
-    let alarm = |text: &str| text.starts_with('✕').then_some("alarm");
-    let class = alarm(&sentence.lead);
+    let class = sentence.lead.starts_with('✕').then_some("alarm");
     let [lead, rest] = page.with_scene(|scene| scene.styled(&sentence));
     let sentence = html! { <><b {class}>{ styled(&lead, |text| text.into()) }</b>{ " " }{ styled(&rest, help::explained) }</> };
     let playing = session.playing();
@@ -48,12 +47,13 @@ pub(crate) fn Narration() -> Html {
     // Hide the status visually where it is redundant: at a stop the lesson panel says the same, and in the playground or a lesson the
     // caption is enough.
     let plain = matches!(mode, Mode::Playground | Mode::Lesson | Mode::Challenge) && !page.handle.busy();
-    let repeats = plain || at_stop && session.status().starts_with("Step ");
-    let said = match (session.warns(), repeats) {
-        (true, _) => "said warning",
-        (false, true) => "said off-screen",
-        (false, false) => "said",
+    let said = match session.status_kind() {
+        StatusKind::Warning => "said warning",
+        StatusKind::Stop if at_stop => "said off-screen",
+        _ if plain => "said off-screen",
+        _ => "said",
     };
+    let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
     // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
     let step = session.current_step(&page.ui.answers);
     let is_told =
@@ -67,7 +67,7 @@ pub(crate) fn Narration() -> Html {
             if playing { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
             <p class="status" role="status">
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
-                <span class={classes!(said, alarm(session.status()))}>{ session.status() }</span>
+                <span class={classes!(said, alarm)}>{ session.status() }</span>
                 if !playing && !page.is_preloaded() {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }
