@@ -8,22 +8,25 @@ mod request;
 mod screen;
 
 pub use markers::{END, marker, markers, time_named};
-pub(crate) use moment::Highlight;
 pub use moment::{moment, moment_for};
 pub use request::Request;
 pub use screen::{Screen, Shot};
 
-use crate::board::Board;
 use crate::compare::Pair;
+use crate::draw::board::Board;
+use crate::draw::inks::Inks;
+use crate::draw::mark::{Mark, Point};
+use crate::draw::palette::Palette;
 use crate::draw::parts::transform;
-use crate::mark::{Mark, Point};
-use crate::markdown::Styled;
-use crate::svg::{self, Paint};
-use crate::{Inks, Palette, Scene, Selection, Size, StageView, Story, View, markdown, narrate};
+use crate::draw::svg::{self, Paint};
+use crate::narration::markdown::{self, Styled};
+use crate::narration::{narrate, text};
+use crate::story::{Scene, Story};
+use crate::views::StageView;
+use crate::{Selection, Size, View};
 use frame::Frame;
 use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
-use ringside_sim::vocabulary::level_name;
 
 /// The size of a figure that is drawn on boards.
 const SIZE: Size = Size { width: 640.0, height: 400.0 };
@@ -145,9 +148,7 @@ pub fn marks(view: &View<'_>, board: &Board) -> Vec<Mark> {
 /// The quorum settings that are shown beside the ring: `N 3 · R 2 · W 2`, `N 6 · R local-quorum · W 4`.
 #[must_use]
 pub fn setting(view: &View<'_>) -> String {
-    let config = &view.snapshot.config;
-    let (r, w) = (level_name(config.reads()), level_name(config.writes()));
-    format!("N {} · R {r} · W {w}", view.snapshot.replicas())
+    text::setting(view)
 }
 
 /// Any view of a moment as a standalone file for both themes. The ring and the datacenters are 640 × 400 pixels unless shown
@@ -272,7 +273,8 @@ fn captioned(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_sim::{ScenarioFile, scenario::builtins};
+    use ringside_sim::ScenarioFile;
+    use ringside_sim::scenario::builtins;
 
     #[test]
     fn every_built_in_scenario_has_a_figure_of_its_own() {

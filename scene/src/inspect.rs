@@ -9,9 +9,10 @@ pub mod table;
 pub use beliefs::{BeliefRow, beliefs};
 pub use matrix::{Cell, MOST_IN_MATRIX, Matrix, Word, matrix};
 
-use crate::messages::Stand;
-use crate::quorum::{Answered, Progress, Slot};
-use crate::{View, narrate, text};
+use crate::View;
+use crate::facts::progress::{Answered, Progress, Slot};
+use crate::narration::{narrate, text};
+use crate::views::ring::messages::Stand;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Context, Key, NodeId, RequestId, Siblings, Span, Time};
 use ringside_sim::trace::OpKind;

@@ -1,54 +1,82 @@
-//! Checks the order of the layers: `facts` <- `story` <- `views`.
+//! Checks that each module imports only from the layers below it, and by the real paths.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').filter(|word| !word.is_empty())
+/// The modules, from the bottom up. Those of one layer may import from each other.
+const LAYERS: [&[&str]; 7] = [
+    &["facts"],
+    &["draw", "narration"],
+    &["story"],
+    &["inspect", "views"],
+    &["compare", "pictures", "svg"],
+    &["figure"],
+    &["layers", "lib", "testing"],
+];
+/// The types that the crate's root defines. Its other names are re-exports for other crates.
+const OF_THE_ROOT: [&str; 3] = ["Selection", "Size", "View"];
+
+fn layer(module: &str) -> Option<usize> {
+    LAYERS.iter().position(|modules| modules.contains(&module))
 }
 
-/// A module's name, and the names under which the crate's root imports or re-exports its items.
-fn names_of(module: &'static str) -> Vec<&'static str> {
-    let imports = include_str!("lib.rs").split("use ").skip(1).filter_map(|rest| rest.split(';').next());
-    let own = imports.filter(|import| words(import).next() == Some(module));
-    own.flat_map(|import| import.split(',')).filter_map(|item| words(item).last()).chain([module]).collect()
+fn first_word(text: &str) -> Option<&str> {
+    text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').find(|word| !word.is_empty())
 }
 
-/// The names that a file takes from the crate's root, outside its tests and comments.
-fn taken_from_root(source: &str, root: &str) -> Vec<String> {
+/// The names that follow `root` in a file's paths, outside its tests and comments.
+fn taken_from(root: &str, source: &str) -> Vec<String> {
     let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
     let code: String = code.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
     let items = code.split(root).skip(1).flat_map(|path| match path.strip_prefix('{') {
         Some(group) => group.split(';').next().unwrap_or_default().split(',').collect(),
         None => vec![path],
     });
-    items.filter_map(|item| words(item).next()).map(str::to_owned).collect()
+    items.filter_map(first_word).map(str::to_owned).collect()
 }
 
-fn assert_avoids(folder: &Path, depth: usize, forbidden: &[&str]) {
-    for entry in fs::read_dir(folder).expect("the folder exists") {
-        let path = entry.expect("the folder is readable").path();
-        if path.is_dir() {
-            assert_avoids(&path, depth + 1, forbidden);
-        } else if !path.ends_with("tests.rs") {
-            let source = fs::read_to_string(&path).expect("the file is text");
-            let supers = "super::".repeat(depth + usize::from(!path.ends_with("mod.rs")));
-            for name in ["crate::", &supers].into_iter().flat_map(|root| taken_from_root(&source, root)) {
-                assert!(
-                    !forbidden.contains(&&*name),
-                    "{} imports `{name}` from a higher layer",
-                    path.display()
-                );
-            }
-        }
+/// What is wrong with the imports of a file. Its path is relative to `src/`.
+fn mistakes(path: &Path, source: &str) -> Vec<String> {
+    let module = path.to_str().and_then(first_word).expect("the path is text");
+    let own = layer(module).unwrap_or_else(|| panic!("add `{module}` to LAYERS"));
+    let depth = path.components().count() - usize::from(path.ends_with("mod.rs"));
+    let mut names = taken_from("crate::", source);
+    names.extend(taken_from(&"super::".repeat(depth), source));
+    names.retain(|name| !OF_THE_ROOT.contains(&name.as_str()));
+    let mistake = |name: &String| match layer(name) {
+        Some(other) if other <= own => None,
+        Some(_) => Some(format!("{} imports `{name}`, a higher layer", path.display())),
+        None => Some(format!("{} imports the re-export `{name}`; use its real path", path.display())),
+    };
+    names.iter().filter_map(mistake).collect()
+}
+
+fn files(path: PathBuf) -> Vec<PathBuf> {
+    if !path.is_dir() {
+        return vec![path];
     }
+    let entries = fs::read_dir(path).expect("the folder is readable");
+    entries.flat_map(|entry| files(entry.expect("the folder is readable").path())).collect()
 }
 
 #[test]
-fn no_layer_imports_from_a_higher_one() {
-    let (views, story) = (names_of("views"), names_of("story"));
-    assert!(views.contains(&"StageView") && views.contains(&"ring") && story.contains(&"Scene"));
+fn every_file_imports_from_lower_layers_by_their_real_paths() {
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    assert_avoids(&sources.join("story"), 1, &views);
-    assert_avoids(&sources.join("facts"), 1, &[views, story].concat());
+    let mut found = Vec::new();
+    for file in files(sources.clone()) {
+        if !file.ends_with("tests.rs") && file != sources.join("layers.rs") {
+            let source = fs::read_to_string(&file).expect("the file is text");
+            found.extend(mistakes(file.strip_prefix(&sources).expect("it is a source"), &source));
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn a_higher_layer_and_a_re_export_are_noticed() {
+    let count = |path: &str, source| mistakes(Path::new(path), source).len();
+    assert_eq!(count("draw/parts.rs", "use crate::{Size, facts};"), 0);
+    assert_eq!(count("draw/parts.rs", "use crate::views::ring;"), 1);
+    assert_eq!(count("views/mod.rs", "use super::figure;"), 1);
+    assert_eq!(count("views/ring/walk.rs", "use crate::{Mark, View, text};"), 2);
 }

@@ -16,14 +16,15 @@ mod layers;
 mod narration;
 pub mod pictures;
 mod story;
+pub mod svg;
 #[cfg(test)]
 mod testing;
 mod views;
 
 pub use board::{Board, Fit};
 pub use draw::inks::Inks;
-pub use draw::{board, hit, mark, palette, runs, scale, svg};
-pub use facts::progress as quorum;
+pub use draw::{board, hit, mark, palette, runs, scale};
+pub use facts::{progress as quorum, spells};
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, why};
@@ -40,13 +41,12 @@ pub use views::merkle::exchange;
 pub use views::ring::{
     band, layers as ring, layout, legend, messages, overlap, part, reach, stretch, values, verdict, walk,
 };
-pub use views::sequence::{spacetime, spells};
+pub use views::sequence::spacetime;
 pub use views::versions::history as versions;
 
 use ringside_core::{Key, NodeId, RequestId, Span, Time};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Snapshot, Trace, What};
-use views::ring::{clients, node};
 
 /// A run at one position and one moment, with a selection.
 #[derive(Clone, Copy, Debug)]

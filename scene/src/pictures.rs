@@ -2,7 +2,10 @@
 
 #![expect(deprecated, reason = "this module implements and tests the deprecated type")]
 
-use crate::{Mark, Size, StageView, Story, View};
+use crate::draw::mark::Mark;
+use crate::story::Story;
+use crate::views::StageView;
+use crate::{Size, View};
 use ringside_sim::Setup;
 
 /// A view that can be drawn by itself.

@@ -1,6 +1,6 @@
 //! Small runs for the tests of this crate.
 
-use crate::mark::{Anchor, Mark, Shape};
+use crate::draw::mark::{Anchor, Mark, Shape};
 use crate::{Selection, View};
 use ringside_core::{Config, Key, Kind, NodeId, Span, Time, Value};
 use ringside_sim::{

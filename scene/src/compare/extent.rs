@@ -1,6 +1,7 @@
 //! Finds the latest story of a run: an experiment, the manual actions since the last experiment, or else the scenario.
 
-use crate::{Performed, Story, text};
+use crate::narration::text;
+use crate::story::{Performed, Story};
 use ringside_core::Config;
 use ringside_sim::{Act, NodeState, Placed, Recording, What};
 
@@ -55,8 +56,12 @@ impl Extent {
         let ops = run.trace().requests().iter().filter(|op| (begins..=last).contains(&op.start_at));
         let answered = ops.filter_map(|op| Some(op.end.as_ref()?.position)).fold(last, u64::max);
         let violation = story.violation().filter(|_| steps.is_empty());
-        let words =
-            story.around(until).0.iter().map(crate::Beat::position).rfind(|position| !is_manual(*position));
+        let words = story
+            .around(until)
+            .0
+            .iter()
+            .map(crate::story::Beat::position)
+            .rfind(|position| !is_manual(*position));
         let is_experiment = Performed::latest(run, last).is_some_and(|experiment| experiment.ends == last);
         let ends =
             violation.or(words.filter(|_| !is_experiment)).map_or(answered, |words| words.max(answered));

@@ -14,9 +14,9 @@ pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
 use crate::facts::answer::Flaw;
-use crate::narrate::Sentence;
-use crate::story::{Chapter, Timeline, chapters, requests};
-use crate::{Scene, Selection, Story, View};
+use crate::narration::narrate::Sentence;
+use crate::story::{Chapter, Scene, Story, Timeline, chapters, requests};
+use crate::{Selection, View};
 use extent::Extent;
 use ringside_core::order::by_number;
 use ringside_core::{Config, RequestId, Span};
@@ -313,7 +313,7 @@ fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
                 act,
                 Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
             );
-        let is_shown = is_fault && crate::Performed::race_until(left, position).is_none();
+        let is_shown = is_fault && crate::story::Performed::race_until(left, position).is_none();
         is_shown.then_some(([position, twin.action(position)?], None))
     };
     let mut outcomes: Vec<([u64; 2], Option<[RequestId; 2]>)> = acts().filter_map(outcome).collect();

@@ -1,11 +1,13 @@
 //! The two sides of a comparison in one picture: side by side, or stacked where the room is narrow.
 
 use super::sides::Side;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::draw::parts::{self, left, transform};
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
-use crate::narrate::Sentence;
-use crate::views::slide_scale;
-use crate::{Presentation, Scene, Size, StageView, figure, text};
+use crate::narration::narrate::Sentence;
+use crate::narration::text;
+use crate::story::{Presentation, Scene};
+use crate::views::{StageView, slide_scale};
+use crate::{Size, figure};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;

@@ -1,7 +1,7 @@
 //! Names each side of a comparison by the settings in which the two differ.
 
 use super::Extent;
-use crate::text;
+use crate::narration::text;
 use ringside_sim::vocabulary::{SETTINGS, Words};
 use ringside_sim::{ConfigChange, Recording, Versus};
 use std::fmt;

@@ -1,7 +1,9 @@
 //! The comparison at a stop of a lesson.
 
 use super::{Comparison, Pair, Progress};
-use crate::{Presentation, Selection, StageView, Story, View};
+use crate::story::{Presentation, Story};
+use crate::views::StageView;
+use crate::{Selection, View};
 use ringside_sim::{Recording, Snapshot, What};
 
 /// A scenario's steps up to a position, beside the same steps under other settings. It leaves out manual actions, so that

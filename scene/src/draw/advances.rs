@@ -1,7 +1,7 @@
 //! Glyph widths of DejaVu Sans, the font of PNG figures. The usual browser fonts are narrower, so texts that do not overlap
 //! in DejaVu Sans do not overlap in a browser either.
 
-use crate::text::cells;
+use crate::narration::text::cells;
 
 /// The width of a monospaced letter, as a share of the font size.
 pub(crate) const MONO: f64 = 0.602;

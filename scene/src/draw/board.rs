@@ -2,7 +2,7 @@
 //! exactly like the live picture that replaces it.
 
 use crate::Size;
-use crate::mark::{Area, Point};
+use crate::draw::mark::{Area, Point};
 
 /// One size of the drawing, in its own pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -1,6 +1,6 @@
 //! Interrupts lines where they would cross a text. Labels avoid lines where they can; this covers the rest.
 
-use crate::mark::{Mark, Point, Shape};
+use crate::draw::mark::{Mark, Point, Shape};
 
 /// The distance that a line keeps from a text, and the precision of a cut, in pixels.
 pub(crate) const MARGIN: f64 = 2.5;

@@ -1,6 +1,6 @@
 //! Hit testing: finds the thing under the pointer.
 
-use crate::mark::{Area, Point, Thing};
+use crate::draw::mark::{Area, Point, Thing};
 
 /// The thing at `at`: the nearest area within reach, or the upper one of two that are equally near. A finger is less
 /// exact than a mouse, so it gets `slack` pixels more.

@@ -1,7 +1,7 @@
 //! A [`Palette`] with the colours of a scenario file's `[colours]`.
 
-use crate::mark::Ink;
-use crate::palette::{Palette, Rgb, Theme};
+use crate::draw::mark::Ink;
+use crate::draw::palette::{Palette, Rgb, Theme};
 use ringside_core::NodeId;
 use ringside_sim::ScenarioFile;
 use ringside_sim::look::Ground;

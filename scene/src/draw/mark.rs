@@ -269,7 +269,7 @@ impl Lettering {
         }
         self.size
             * if self.mono {
-                crate::text::cells(text) as f64 * advances::MONO
+                crate::narration::text::cells(text) as f64 * advances::MONO
             } else {
                 advances::width(text, self.bold)
             }

@@ -2,6 +2,7 @@
 
 pub(crate) mod advances;
 pub mod board;
+pub(crate) mod chip;
 pub(crate) mod gaps;
 pub mod hit;
 pub(crate) mod inks;
@@ -11,4 +12,4 @@ pub(crate) mod parts;
 pub(crate) mod placer;
 pub mod runs;
 pub mod scale;
-pub mod svg;
+pub(crate) mod svg;

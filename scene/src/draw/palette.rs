@@ -3,7 +3,7 @@
 //! Hue identifies a node and means nothing else, so the sets leave out the reds (a failure) and black (text). Their
 //! order makes neighbours round the circle differ most in greyscale, for every number of nodes.
 
-use crate::mark::Ink;
+use crate::draw::mark::Ink;
 use ringside_core::NodeId;
 
 /// Light or dark.

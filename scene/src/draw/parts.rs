@@ -1,7 +1,8 @@
 //! Small drawing elements that several views share.
 
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, arrowhead};
-use crate::{Size, text, values};
+use crate::Size;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, arrowhead};
+use crate::narration::text;
 
 /// Plain left-aligned lettering.
 pub(crate) const fn left(size: f64) -> Lettering {
@@ -83,16 +84,6 @@ pub(crate) fn headline(
         marks.push(Mark::text(at, fitted(&line, lettering, width), lettering.halo(), ink).commentary());
         y += height(lettering);
     }
-}
-
-/// The half width and half height of a [`chip`].
-pub(crate) fn chip_size(words: &str, size: f64) -> (f64, f64) {
-    (Lettering::plain(size).mono().width(words) / 2.0 + 5.0, size / 2.0 + 4.0)
-}
-
-/// Draws a chip, a small box with a value or a message: filled if it is current, else hollow and dashed.
-pub(crate) fn chip(at: Point, words: &str, size: f64, filled: bool, marks: &mut Vec<Mark>) {
-    values::chip(at, chip_size(words, size), (words, filled, false), Lettering::plain(size).mono(), marks);
 }
 
 /// A horizontal bar from the middle of its left end.

@@ -2,7 +2,7 @@
 
 use super::gaps::{self, Extent, Line};
 use crate::Size;
-use crate::mark::{Mark, Point, Shape};
+use crate::draw::mark::{Mark, Point, Shape};
 use std::f64::consts::TAU;
 
 /// The distance between the points that stand for a line, in pixels. No label fits between two of them.

@@ -3,7 +3,7 @@
 //! [`Shape::Text`](crate::Shape::Text) cannot get a field for them, and a mark for each style would leave gaps, since widths
 //! are only estimated. So the text has a noncharacter from U+FDD0 on before each run, whose low bits are the style.
 
-use crate::mark::Lettering;
+use crate::draw::mark::Lettering;
 
 pub(crate) const CODE: u8 = 1;
 pub(crate) const EMPHASIS: u8 = 2;

@@ -1,12 +1,13 @@
-//! Marks as SVG text: figures for documents, and the same picture as the page's canvas.
+//! The SVG writer.
 //!
 //! A file draws correctly from its attributes alone. librsvg, CairoSVG and resvg lack CSS variables, media queries or
 //! `paint-order`, so CSS only adds the dark theme.
 
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, Stroke};
-use crate::palette::{Palette, Theme};
-use crate::{Inks, Size, View, ring, runs};
-use ringside_core::Time;
+use crate::draw::inks::Inks;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, Stroke};
+use crate::draw::palette::{Palette, Theme};
+use crate::draw::runs;
+use crate::{Size, View};
 use std::f64::consts::TAU;
 
 /// How a drawing names its colours.
@@ -169,29 +170,6 @@ pub fn escape(text: &str) -> String {
     let mut svg = Writer::default();
     svg.escaped(text);
     svg.out
-}
-
-/// The ring as an SVG document.
-#[must_use]
-pub fn ring_svg(view: &View<'_>, size: Size, palette: Palette) -> String {
-    let layout = ring::layout(view, size);
-    let mut marks = ring::band(view, &layout).marks;
-    marks.extend(ring::crowd(view, &layout).marks);
-    marks.extend(ring::still(view, &layout).marks);
-    marks.extend(ring::moving(view, &layout).marks);
-    document(&marks, size, palette, &crate::narrate::sentence(view).whole())
-}
-
-/// The space-time diagram of a window of time as an SVG document.
-#[must_use]
-#[deprecated(note = "use `figure::sized` with `StageView::SEQUENCE`")]
-#[expect(deprecated, reason = "`spacetime` is deprecated with it")]
-pub fn spacetime_svg(view: &View<'_>, size: Size, window: (Time, Time), palette: Palette) -> String {
-    use crate::spacetime;
-    let chart = spacetime::Chart::new(view, size, window);
-    let mut marks = spacetime::still(view, &chart).marks;
-    marks.extend(spacetime::moving(view, &chart).marks);
-    document(&marks, size, palette, &crate::narrate::sentence(view).whole())
 }
 
 fn themed_name(ink: Ink) -> Option<&'static str> {
@@ -463,7 +441,7 @@ impl Writer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mark::Lettering;
+    use crate::draw::mark::Lettering;
 
     fn svg(mark: Mark) -> String {
         document(&[mark], Size { width: 10.0, height: 10.0 }, Palette::default(), "a < b")

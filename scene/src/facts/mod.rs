@@ -12,6 +12,8 @@ pub(crate) mod movement;
 pub(crate) mod news;
 pub mod progress;
 pub(crate) mod race;
+pub mod spells;
+pub(crate) mod transit;
 pub(crate) mod versions;
 pub(crate) mod walk;
 pub(crate) mod writes;

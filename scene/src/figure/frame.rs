@@ -1,10 +1,11 @@
 //! The author's texts around a picture: the heading above it, and the `say` text and the caption below.
 
+use crate::Size;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{enlarge, transform};
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::markdown::Styled;
+use crate::narration::markdown::Styled;
+use crate::story::Scene;
 use crate::views::slide_scale;
-use crate::{Scene, Size};
 
 /// The distance between lines, as a multiple of the font size.
 const LINE: f64 = 1.3;

@@ -2,10 +2,11 @@
 
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
-use crate::story::Subject;
 use crate::story::violation::{self, Violation};
-use crate::views::sequence;
-use crate::{Beat, Scene, Selection, StageView, Story, View};
+use crate::story::{Beat, Scene, Story, Subject};
+use crate::views::highlight::Highlight;
+use crate::views::{StageView, sequence};
+use crate::{Selection, View};
 use ringside_core::{Note, Versions};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
@@ -18,26 +19,6 @@ const MAX_EVENTS: u64 = 20_000;
 const MAX_WORK: u64 = 1_000_000;
 /// The most moments of one kind for which a snapshot is taken.
 const MAX_CANDIDATES: usize = 16;
-
-/// The moment that a view prefers when it is not the best view of the run's main moment.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Highlight {
-    /// The run's main moment: the view has no preference of its own.
-    Point,
-    /// The end of the first anti-entropy exchange, preferably one that repairs a key.
-    Exchange,
-    /// The first suspicion, preferably a false one.
-    Suspicion,
-    /// The outcome of the first membership change.
-    Rebalancing,
-    /// A violation, or else the last write of the key.
-    LastWrite,
-    LastAnswer,
-    /// The answer to the last get, or else the last answer.
-    LastRead,
-    /// The end of the sequence diagram.
-    LastArrow,
-}
 
 /// The moment that a run's figure shows, best seen in [`Scene::best_view`]. It is the first of these that the run has: a
 /// lesson's measurement, a violated property, a membership change, a false suspicion, a failed request, a repair by
@@ -273,7 +254,8 @@ impl<'a> Search<'a> {
 mod tests {
     use super::*;
     use crate::figure;
-    use ringside_sim::{Scenario, scenario::builtin};
+    use ringside_sim::Scenario;
+    use ringside_sim::scenario::builtin;
 
     fn scenario(name: &str) -> Scenario {
         Scenario::parse(builtin(name).unwrap()).unwrap()

@@ -3,8 +3,12 @@
 use super::frame::Frame;
 use super::{captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, time_named};
 use crate::compare::{Comparison, Pair, Progress};
-use crate::markdown::Styled;
-use crate::{Hues, Palette, Presentation, Scene, Selection, Size, StageView, Story, Theme, View, text};
+use crate::draw::palette::{Hues, Palette, Theme};
+use crate::narration::markdown::Styled;
+use crate::narration::text;
+use crate::story::{Presentation, Scene, Story};
+use crate::views::StageView;
+use crate::{Selection, Size, View};
 use ringside_core::Time;
 use ringside_sim::lesson::Spot;
 use ringside_sim::look::Look;

@@ -2,11 +2,15 @@
 
 use super::Request;
 use super::frame::Frame;
+use crate::Size;
 use crate::compare::Pair;
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
-use crate::markdown::Styled;
-use crate::svg::{self, Paint};
-use crate::{Inks, Palette, Presentation, Scene, Size, StageView};
+use crate::draw::inks::Inks;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point};
+use crate::draw::palette::Palette;
+use crate::draw::svg::{self, Paint};
+use crate::narration::markdown::Styled;
+use crate::story::{Presentation, Scene};
+use crate::views::StageView;
 
 /// The size of an animation, unless another is asked for.
 const SIZE: Size = Size { width: 720.0, height: 450.0 };

@@ -1,6 +1,7 @@
 //! A node's beliefs about the others, as rows of a table.
 
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::NodeId;
 use ringside_sim::snapshot::Belief;
 

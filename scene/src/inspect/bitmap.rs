@@ -1,7 +1,7 @@
 //! The belief matrix of a cluster too large for a table, as a grid of squares and a few sentences. Each row is a group of
 //! observers, and each column a group of observed nodes. The sentences name the nodes about which most beliefs are wrong.
 
-use crate::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
@@ -103,7 +103,7 @@ impl Bitmap {
         let (left, top) = (1.0, 20.0);
         let edge = ((width - 2.0) / self.side as f64).min(12.0);
         let size = Size { width: width.max(1.0), height: top + edge * self.side as f64 + 2.0 };
-        let label = Lettering::plain(12.0).anchor(crate::mark::Anchor::Start);
+        let label = Lettering::plain(12.0).anchor(crate::draw::mark::Anchor::Start);
         let (first, last) = (view.setup().nodes().next(), view.setup().nodes().last());
         let ends = first.zip(last).map(|(first, last)| {
             view.say(

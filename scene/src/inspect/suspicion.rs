@@ -1,7 +1,7 @@
 //! One node's suspicion of another over time: a line chart of phi, with the threshold.
 
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::scale::Scale;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::scale::Scale;
 use crate::{Size, View};
 use ringside_core::config::Detector;
 use ringside_core::{NodeId, Span, Time};
@@ -68,7 +68,7 @@ impl Suspicion {
             return format!("No node suspects {}.", names.1);
         }
         let head = format!("{} has the highest phi for {}: {phi}", names.0, names.1);
-        let threshold = |limit: f64| crate::text::thousandths(libm::round(limit * 1_000.0) as u32);
+        let threshold = |limit: f64| crate::narration::text::thousandths(libm::round(limit * 1_000.0) as u32);
         match self.limit {
             Some(limit) if now >= limit => {
                 format!("{head}, above the threshold of {}.", threshold(limit))

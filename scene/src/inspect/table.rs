@@ -1,8 +1,8 @@
 //! Draws the belief matrix: a row of true states, then a row for each observer.
 
 use super::Matrix;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::{first_fitting, fitted};
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::views::callouts::Subject;
 use crate::{Size, View};
 

@@ -3,8 +3,10 @@
 //! This compares what the node stores with the newest versions of its keys on any node, which no node itself can do. It looks
 //! at every key, so use it only while playback is paused.
 
+use crate::View;
+use crate::facts::spells;
 use crate::facts::writes::newest;
-use crate::{View, narrate, spells, text};
+use crate::narration::{narrate, text};
 use ringside_core::version::Rules;
 use ringside_core::{Content, Key, NodeId, Note, Siblings, Time};
 use ringside_sim::{Act, Event, NodeSnapshot, Recording, Snapshot, What};

@@ -1,8 +1,9 @@
 //! Labels that several views put together from the author's [`Words`]. Sentences use `text` instead, and stay in English.
 
+use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::client::Client;
-use crate::{View, text};
+use crate::narration::text;
 use ringside_core::{Level, NodeId};
 use ringside_sim::Op;
 use ringside_sim::look::Words;

@@ -4,9 +4,9 @@
 //! The rules are those of CommonMark, but only ASCII counts as punctuation. Otherwise `**` would not work beside the
 //! punctuation of Chinese and Japanese, which have no spaces.
 
+use crate::draw::mark::Lettering;
 use crate::draw::runs::{self, CODE, EMPHASIS, STRONG};
-use crate::mark::Lettering;
-use crate::text::cells;
+use crate::narration::text::cells;
 use ringside_sim::look::{RIGHT_TO_LEFT, is_right_to_left};
 use std::ops::Range;
 

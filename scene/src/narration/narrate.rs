@@ -14,8 +14,9 @@ mod tombstones;
 pub use lists::{nodes, requests, under_way};
 pub use members::waits;
 
+use crate::View;
 use crate::facts::harm::Harm;
-use crate::{View, text};
+use crate::narration::text;
 use ringside_core::{Kind, NodeId, Note, Wake};
 use ringside_sim::{Act, Event, Op, What};
 

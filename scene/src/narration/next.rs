@@ -1,8 +1,9 @@
 //! What can happen next at the view's moment: messages that may arrive in any order, timers that will go off, and steps
 //! of the scenario.
 
-use crate::messages::{Stand, under_way};
-use crate::{View, text};
+use crate::View;
+use crate::facts::transit::{Stand, under_way};
+use crate::narration::text;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time, Wake};
 use ringside_sim::{MessageId, NodeState, What, When};

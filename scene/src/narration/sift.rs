@@ -221,7 +221,7 @@ impl Sifted {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::narrate;
+    use crate::narration::narrate;
     use crate::testing::{Run, get, key, put, setup, walk};
 
     fn run() -> Run {

@@ -1,7 +1,7 @@
 //! Sentences about the failures that a cluster with datacenters survives: how many nodes of each, and a whole datacenter.
 
-use crate::explain::{gets_need, notices_failures};
-use crate::text::capital;
+use crate::narration::explain::{gets_need, notices_failures};
+use crate::narration::text::capital;
 use ringside_core::{Config, Level, Quorum, ReadRepair, Ring};
 use ringside_sim::Setup;
 use ringside_sim::setup::Centre;

@@ -240,6 +240,17 @@ pub fn thousandths(number: u32) -> String {
     if digits.is_empty() { whole } else { format!("{whole}.{digits}") }
 }
 
+/// The quorum settings: `N 3 · R 2 · W 2`.
+pub(crate) fn setting(view: &View<'_>) -> String {
+    let config = &view.snapshot.config;
+    format!(
+        "N {} · R {} · W {}",
+        view.snapshot.replicas(),
+        level_name(config.reads()),
+        level_name(config.writes())
+    )
+}
+
 /// The width of a text in letters: East Asian characters and emoji count as two, and combining marks as none.
 #[must_use]
 pub fn cells(text: &str) -> usize {

@@ -7,7 +7,8 @@ mod missed;
 #[cfg(test)]
 mod tests;
 
-use crate::{View, narrate};
+use crate::View;
+use crate::narration::narrate;
 use ringside_sim::{Act, Judgement, MessageRecord, Op, What};
 
 /// The most sentences in an answer to a "why".

@@ -1,12 +1,13 @@
 //! The words for the facts about an answer: the same in every view, caption and comparison.
 
+use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::cause::{Freshness, Staleness};
 use crate::facts::harm::{Effect, Harm, Mechanism};
 use crate::facts::progress::Progress;
 use crate::facts::writes::Defeat;
-use crate::narrate::Sentence;
-use crate::{View, text};
+use crate::narration::narrate::Sentence;
+use crate::narration::text;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Level, RequestId, Value};
 use ringside_sim::{Op, Trace};

@@ -2,8 +2,7 @@
 
 use super::Scene;
 use crate::facts::answer::{Flaw, Reply};
-use crate::narration::wording;
-use crate::text;
+use crate::narration::{text, wording};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Recording, Trace};
 

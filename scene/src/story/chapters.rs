@@ -5,7 +5,7 @@ use super::waypoints::Waypoint;
 use super::{Beat, Story, Subject, answers, event};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery;
-use crate::text;
+use crate::narration::text;
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, Op, Recording, Trace, What};

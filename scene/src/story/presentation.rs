@@ -1,7 +1,8 @@
 //! An author's choices of how a figure or an embed presents a run.
 
 use super::Scene;
-use crate::{Mark, text};
+use crate::draw::mark::Mark;
+use crate::narration::text;
 use ringside_core::Time;
 use ringside_sim::scenario::span;
 

@@ -1,5 +1,6 @@
 //! The caption of a request: its progress, and its effect on the replicas.
 
+use crate::View;
 use crate::facts::answer::{self, Failure, Flaw, Reply};
 use crate::facts::cause::Staleness;
 use crate::facts::delivery::{self, Discard};
@@ -7,9 +8,8 @@ use crate::facts::harm::Harm;
 use crate::facts::progress::Progress;
 use crate::facts::versions::Conflict;
 use crate::facts::writes::Defeat;
-use crate::narrate::Sentence;
-use crate::narration::wording;
-use crate::{View, text};
+use crate::narration::narrate::Sentence;
+use crate::narration::{text, wording};
 use ringside_core::{Kind, Level, Message, NodeId, Value};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;

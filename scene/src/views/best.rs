@@ -1,11 +1,12 @@
 //! Chooses the view that shows a scene's subject best.
 
+use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::versions::{Standing, Versions};
 use crate::facts::writes::{self, Fate};
 use crate::story::path::Phase;
-use crate::story::{Subject, stop_at};
-use crate::{Experiment, Performed, Scene, StageView, View};
+use crate::story::{Experiment, Performed, Scene, Subject, stop_at};
+use crate::views::StageView;
 use ringside_core::Time;
 use ringside_sim::lesson::{Spot, Stop, Way};
 use ringside_sim::{Act, Op};

@@ -1,13 +1,14 @@
 //! The caption and the headline of a scene. Captions are short, since playback waits until each has been read.
 
 use super::{gossip, merkle, rebalancing};
+use crate::View;
 use crate::facts::event;
-use crate::markdown::Styled;
-use crate::narrate::{self, Sentence};
+use crate::narration::markdown::Styled;
+use crate::narration::narrate::{self, Sentence};
+use crate::narration::text;
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
-use crate::story::{Subject, conclusions, requests};
-use crate::{Scene, View, figure, text};
+use crate::story::{Scene, Subject, conclusions, requests};
 use ringside_core::{Change, Message, Note};
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
 
@@ -162,7 +163,7 @@ impl Scene<'_> {
             _ if view.has_single_copies() => {
                 (text::counted(view.snapshot.plan.members().len(), "node"), "one copy of each key".to_owned())
             }
-            _ => (text::counted(view.snapshot.plan.members().len(), "node"), figure::setting(view)),
+            _ => (text::counted(view.snapshot.plan.members().len(), "node"), text::setting(view)),
         };
         Some([heading, below])
     }

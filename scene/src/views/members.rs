@@ -1,11 +1,13 @@
 //! The Members view: every node's belief about every other, as the inspector's table.
 
 use super::{Row, gossip, layer};
+use crate::Size;
+use crate::draw::mark::{Mark, Point};
 use crate::draw::parts::transform;
-use crate::figure::Highlight;
 use crate::inspect::bitmap::{Bitmap, MOST_IN_TABLE};
 use crate::inspect::{matrix, table};
-use crate::{Mark, Point, Scene, Size};
+use crate::story::Scene;
+use crate::views::highlight::Highlight;
 
 pub(super) const ROW: Row = Row {
     name: "members",

@@ -1,8 +1,10 @@
 //! The layout of views that have a ring and a bar for each node: side by side, or stacked on a phone.
 
 use super::ring::dial::Dial;
+use crate::draw::mark::{Ink, Mark, Point};
 use crate::draw::parts::{fitted, is_narrow, left};
-use crate::{Ink, Mark, Point, Size, View, node};
+use crate::views::ring::node;
+use crate::{Size, View};
 use ringside_core::NodeId;
 
 /// The room for the bars.

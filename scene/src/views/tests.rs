@@ -1,7 +1,11 @@
 //! Tests every view on a realistic cluster: long names, uneven racks and custom links.
 
+use crate::draw::board::Board;
+use crate::draw::mark::Mark;
+use crate::story::Story;
 use crate::testing::{Run, extent, ms, overlap};
-use crate::{Board, Mark, Selection, Size, StageView, Story};
+use crate::views::StageView;
+use crate::{Selection, Size};
 use ringside_sim::{Recording, Scenario};
 
 fn run(file: &str) -> Run {

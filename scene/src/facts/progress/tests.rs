@@ -64,7 +64,7 @@ fn a_get_knows_what_each_replica_answered() {
         let dots: Vec<String> = progress
             .slots
             .iter()
-            .map(|slot| crate::text::dots(view, slot.versions.as_ref().unwrap()))
+            .map(|slot| crate::narration::text::dots(view, slot.versions.as_ref().unwrap()))
             .collect();
         assert_eq!(dots, vec![format!("{}:1", view.name(walk[0])); 3]);
     });

@@ -1,7 +1,8 @@
 //! Sentences about actions other than requests.
 
 use super::{Sentence, settings};
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::{NodeId, Span};
 use ringside_sim::{
     Act, Deed, LinkChange, Matcher, MessageId, MessageRecord, NetworkChange, Ratio, What, Workload,

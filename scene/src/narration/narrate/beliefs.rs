@@ -1,7 +1,8 @@
 //! Sentences about gossip and failure detection: which nodes consider which others down, or up again.
 
 use super::Sentence;
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::{Detector, Exchange, NodeId, Note};
 use ringside_sim::Event;
 

@@ -1,7 +1,8 @@
 //! Sentences about anti-entropy: two nodes compare their Merkle trees and copy what differs.
 
 use super::{Sentence, count};
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::{NodeId, Note};
 use ringside_sim::Event;

@@ -1,7 +1,8 @@
 //! Sentences about hints: which node keeps which write for which owner, and how the owner gets it.
 
 use super::{Sentence, count, requests};
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::{Key, NodeId, Note, RequestId, Siblings};
 use ringside_sim::{Event, MessageRecord};
 

@@ -1,7 +1,8 @@
 //! Text alternatives of the drawings, as lists of sentences: for screen readers, and where there is no room for a drawing.
 
-use crate::messages::{Stand, under_way as moving};
-use crate::{View, text};
+use crate::View;
+use crate::facts::transit::{Stand, under_way as moving};
+use crate::narration::text;
 use ringside_core::NodeId;
 use ringside_sim::{MessageId, Op};
 

@@ -1,8 +1,9 @@
 //! Sentences about membership changes and range transfers.
 
 use super::Sentence;
+use crate::View;
 use crate::facts::movement::ranges_in;
-use crate::{View, text};
+use crate::narration::text;
 use ringside_core::{Change, Message, Move, NodeId, Note, Transfer};
 use ringside_sim::check::words::unwilling;
 use ringside_sim::warnings::waits::Waits;

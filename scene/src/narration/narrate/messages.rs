@@ -2,9 +2,10 @@
 
 use super::requests::{client_result, named, repairs, taken};
 use super::{Sentence, count, handoff};
+use crate::View;
 use crate::facts::delivery::discards;
-use crate::quorum::{Progress, Slot};
-use crate::{View, text};
+use crate::facts::progress::{Progress, Slot};
+use crate::narration::text;
 use ringside_core::{Ignored, Kind, Message, NodeId, Note, Siblings};
 use ringside_sim::{Event, Loss, MessageRecord, Op};
 

@@ -1,7 +1,8 @@
 //! Sentences about requests: how they begin, which node coordinates them, and what clients receive.
 
 use super::{Sentence, count, having};
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::{NodeId, Note, Outcome, Refusal, RequestId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Event, NodeState, Op, Operation};
@@ -264,7 +265,7 @@ pub(super) fn gave_up(view: &View<'_>, request: RequestId) -> Sentence {
 
 #[cfg(test)]
 mod tests {
-    use crate::narrate::{line, sentence};
+    use crate::narration::narrate::{line, sentence};
     use crate::testing::{Run, get, put, setup, walk};
     use ringside_core::{Config, Key, Quorum};
     use ringside_sim::{Act, Operation, Setup};

@@ -1,7 +1,7 @@
 //! Sentences about settings that change.
 
 use super::Sentence;
-use crate::text;
+use crate::narration::text;
 use ringside_sim::ConfigChange;
 use ringside_sim::vocabulary::SETTINGS;
 

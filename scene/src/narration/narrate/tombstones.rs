@@ -1,7 +1,8 @@
 //! Sentences about the collection of tombstones.
 
 use super::Sentence;
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::node::tombstones::Tombstone;
 use ringside_core::{Key, NodeId, Note};
 use ringside_sim::Event;

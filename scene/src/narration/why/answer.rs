@@ -1,11 +1,12 @@
 //! Why a request got its answer: which node decided, by which setting, which nodes were missing, and what it returned.
 
 use super::{aside, at, chain, held_since, missed};
+use crate::View;
 use crate::facts::answer::Failure;
 use crate::facts::delivery::discards;
+use crate::facts::progress::{Answered, Progress, Slot};
 use crate::facts::writes::made;
-use crate::quorum::{Answered, Progress, Slot};
-use crate::{View, text};
+use crate::narration::text;
 use ringside_core::{Kind, Level, NodeId, Note, Siblings, Versions};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;

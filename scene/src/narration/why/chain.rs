@@ -2,7 +2,8 @@
 //! the scenario or the user.
 
 use super::{aside, at, happened, held_since, latest_action};
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::{NodeId, RequestId, Wake};
 use ringside_sim::{Act, Loss, MessageId, MessageRecord, What};
 

@@ -2,12 +2,13 @@
 
 use super::answer::{absent, answers, on_its_way, sent, state};
 use super::aside;
+use crate::View;
 use crate::facts::answer::{counterpart, missed};
 use crate::facts::cause::{Freshness, Staleness};
 use crate::facts::delivery::discards;
 use crate::facts::progress::Progress;
 use crate::facts::writes::{Defeat, includes, made};
-use crate::{View, text};
+use crate::narration::text;
 use ringside_core::{Kind, NodeId};
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::trace::OpKind;

@@ -6,9 +6,10 @@
 mod space;
 
 use crate::draw::gaps::{self, Extent};
-use crate::mark::{Ink, Lettering, Mark, Point, Shape};
-use crate::markdown::Styled;
-use crate::{Scene, Size, View};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Shape};
+use crate::narration::markdown::Styled;
+use crate::story::Scene;
+use crate::{Size, View};
 use ringside_core::{Key, NodeId, Time};
 use ringside_sim::Op;
 use ringside_sim::look::{Callout, Side, Target};
@@ -172,7 +173,7 @@ pub(super) fn describe(view: &View<'_>, callout: &Callout) -> String {
         Target::Token(at) => view.recording.file().ring_options().number(*at),
         _ => String::new(),
     };
-    format!("{subject}: {}", crate::markdown::plain(&callout.text))
+    format!("{subject}: {}", crate::narration::markdown::plain(&callout.text))
 }
 
 /// The callouts of a picture.

@@ -3,7 +3,7 @@
 use super::pinned;
 use crate::Size;
 use crate::draw::gaps::{self, Extent, Line};
-use crate::mark::{Ink, Mark, Point, Shape};
+use crate::draw::mark::{Ink, Mark, Point, Shape};
 use ringside_core::order::by_number;
 use std::cell::OnceCell;
 use std::f64::consts::TAU;

@@ -1,8 +1,8 @@
 //! Latency and staleness: measured over the run so far, beside the predictions of the WARS model.
 
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::wrapped;
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::scale::Scale;
+use crate::draw::scale::Scale;
 use crate::{Size, View};
 use ringside_core::{Span, Time};
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};

@@ -5,8 +5,9 @@ pub mod quorum_table;
 pub mod staleness;
 
 use super::{Experiment, Row, layer};
-use crate::figure::Highlight;
-use crate::{Scene, Size};
+use crate::Size;
+use crate::story::Scene;
+use crate::views::highlight::Highlight;
 
 pub(super) const ROW: Row = Row {
     name: "charts",

@@ -1,8 +1,8 @@
 //! The text of the table of all R and W for the current N: what each pair waits for, how many nodes may be down, and how often
 //! a get misses the preceding put.
 
-use crate::explain::{gets_need, has_fallbacks, notices_failures};
-use crate::text;
+use crate::narration::explain::{gets_need, has_fallbacks, notices_failures};
+use crate::narration::text;
 use ringside_core::{Config, ReadRepair, Span};
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Delay, Delays, Scenario, Setup};
@@ -214,7 +214,7 @@ fn takes(medians: &[f64], need: u32) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::explain;
+    use crate::narration::explain;
     use ringside_core::{Detector, Quorum, ReadRepair};
     use ringside_sim::Preset;
 

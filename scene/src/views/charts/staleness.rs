@@ -4,8 +4,8 @@
 //! Hue is reserved for identifying nodes, so curves differ by line style: solid or dashed.
 
 use crate::Size;
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::scale::Scale;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::scale::Scale;
 use ringside_core::{Span, Time};
 use ringside_sim::predict::Prediction;
 
@@ -120,7 +120,7 @@ const fn stroke(curve: &Curve<'_>) -> Stroke {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mark::Shape;
+    use crate::draw::mark::Shape;
     use ringside_sim::predict::{Coordinator, Latency, Model};
 
     #[test]

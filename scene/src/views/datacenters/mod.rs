@@ -4,8 +4,9 @@ mod delays;
 pub mod sites;
 
 use super::{Boards, Row, callouts};
-use crate::board::Board;
-use crate::{Scene, Size};
+use crate::Size;
+use crate::draw::board::Board;
+use crate::story::Scene;
 use ringside_core::NodeId;
 use ringside_sim::availability::{Availability, Share};
 use sites::Floor;

@@ -10,15 +10,17 @@ pub use floor::{Floor, Frame, Rack, Site};
 pub use handles::{Does, Handle, handles, of_node};
 
 use super::delays::PairDelays;
+use crate::draw::chip::{Chip, Finish};
 use crate::draw::gaps;
-use crate::draw::parts::{chip, chip_size, first_fitting, fitted};
-use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead};
-use crate::messages::{self, Course, Stand};
-use crate::narration::{label, shorten};
-use crate::ring::Layer;
-use crate::values::{self, Values};
+use crate::draw::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead};
+use crate::draw::parts::{first_fitting, fitted};
+use crate::narration::{label, shorten, text};
 use crate::views::callouts::Subject;
-use crate::{Size, View, node, text};
+use crate::views::ring::layers::Layer;
+use crate::views::ring::messages::{self, Course, Stand};
+use crate::views::ring::node;
+use crate::views::ring::values::{self, Values};
+use crate::{Size, View};
 use floor::CHIPPED;
 use ringside_core::{Message, NodeId, Value};
 use ringside_sim::NodeState;
@@ -123,7 +125,7 @@ pub(super) fn moving_over(view: &View<'_>, floor: &Floor<'_>, ownership: &[(Node
             }
         }
         if let Stand::Lost(_, left) = stand {
-            layer.marks.extend(crate::mark::cross(at, size, ink, 0.25 + left * 0.75));
+            layer.marks.extend(crate::draw::mark::cross(at, size, ink, 0.25 + left * 0.75));
         } else {
             layer.marks.push(Mark::circle(at, size).fill(ink));
         }
@@ -154,7 +156,7 @@ fn value_in_flight(
 ) -> Vec<Mark> {
     let (words, size) =
         (text::visible(&shorten::value(view.trace(), value.as_str(), text::LONGEST)), floor.small - 0.5);
-    let (half, mut marks) = (chip_size(&words, size), Vec::new());
+    let (half, mut marks) = (Chip::new(&words, size).half, Vec::new());
     let is_between = |pair: &[Site<'_>]| {
         pair[0].frame.bottom < at.y - half.1
             && at.y + half.1 < pair[1].frame.top - floor.above
@@ -166,7 +168,7 @@ fn value_in_flight(
     };
     if floor.sites.windows(2).any(is_between) && taken.iter().all(is_apart) {
         taken.push((at, half));
-        chip(at, &words, size, true, &mut marks);
+        Chip::new(&words, size).draw(at, Finish::Filled, &mut marks);
     }
     marks
 }
@@ -345,8 +347,8 @@ fn draw_node(
     let mut left = at.x - whole / 2.0;
     for (wording, newest, width) in chips {
         let middle = Point::new(left + width / 2.0, at.y + site.away * (floor.disc + tall - 2.0));
-        let hint = !holding.hint_for.is_empty();
-        values::chip(middle, (width / 2.0, tall), (&wording, newest, hint), lettering, marks);
+        let chip = Chip { text: &wording, lettering, half: (width / 2.0, tall) };
+        chip.draw(middle, holding.finish(newest), marks);
         left += width + 3.0;
     }
 }

@@ -5,12 +5,13 @@ pub mod rumour;
 mod picture;
 
 use super::{Experiment, Row, layer};
+use crate::View;
 use crate::facts::event;
 use crate::facts::news::{Fanout, News};
-use crate::figure::Highlight;
-use crate::narrate::Sentence;
-use crate::story::Subject;
-use crate::{Scene, View, text};
+use crate::narration::narrate::Sentence;
+use crate::narration::text;
+use crate::story::{Scene, Subject};
+use crate::views::highlight::Highlight;
 use ringside_core::{Detector, NodeId, Note, Span};
 use ringside_sim::{Act, NodeSnapshot, NodeState, What};
 

@@ -1,13 +1,17 @@
 //! The nodes with their beliefs and their gossip, beside a bar for each node's suspicion.
 
 use super::{Suspicion, threshold};
+use crate::draw::chip::{Chip, Finish};
 use crate::draw::gaps;
-use crate::draw::parts::{bar, chip, chip_size, first_fitting, fitted, headline, is_narrow, left};
-use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead, cross};
-use crate::messages::Course;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead, cross};
+use crate::draw::parts::{bar, first_fitting, fitted, headline, is_narrow, left};
+use crate::narration::text;
+use crate::story::Scene;
 use crate::views::ring::dial::Dial;
+use crate::views::ring::messages::Course;
+use crate::views::ring::{node, reach};
 use crate::views::split::{Panel, bar_label, split};
-use crate::{Scene, Size, View, node, reach, text};
+use crate::{Size, View};
 use ringside_core::{Exchange, Message, NodeId};
 
 /// The most nodes that get a label and a bar.
@@ -48,7 +52,7 @@ pub(super) fn draw(scene: &Scene<'_>, found: &Suspicion, size: Size) -> Vec<Mark
         let (mut placer, name) = (dial.placer(), view.label(found.member));
         placer.take_marks(&marks[drawn..]);
         // A small ring has no room to repeat a long name.
-        let has_room = chip_size(name, dial.small).0 < dial.orbit * 0.16;
+        let has_room = Chip::new(name, dial.small).half.0 < dial.orbit * 0.16;
         let belief = |(long, short)| if has_room { view.say(long, &[name]) } else { view.word(short) };
         let [filled, hollow] = if found.news.is_some() {
             ["knows", "not yet"].map(|label| view.word(label))
@@ -56,7 +60,7 @@ pub(super) fn draw(scene: &Scene<'_>, found: &Suspicion, size: Size) -> Vec<Mark
             [("{node} is down", "down"), ("{node} is up", "up")].map(belief)
         };
         let longer = if text::cells(&hollow) > text::cells(&filled) { &hollow } else { &filled };
-        let half = chip_size(longer, dial.small - 0.5);
+        let half = Chip::new(longer, dial.small - 0.5).half;
         for observer in found.observers.iter().filter(|observer| observer.is_aware || found.news.is_some()) {
             let at = placer.place(
                 (dial.node(observer.node), dial.disc + 5.0),
@@ -66,7 +70,7 @@ pub(super) fn draw(scene: &Scene<'_>, found: &Suspicion, size: Size) -> Vec<Mark
             let is_filled = if found.news.is_some() { observer.knows } else { !observer.up };
             let words = if is_filled { &filled } else { &hollow };
             if !words.is_empty() {
-                chip(at, words, dial.small - 0.5, is_filled, &mut marks);
+                Chip::new(words, dial.small - 0.5).draw(at, Finish::current(is_filled), &mut marks);
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Tracks how gossip spreads one heartbeat of a member: which nodes have received it, and when.
 
-use crate::{View, text};
+use crate::View;
+use crate::narration::text;
 use ringside_core::order::by_number;
 use ringside_core::{Exchange, Message, NodeId, Pulse, Time};
 use ringside_sim::MessageId;

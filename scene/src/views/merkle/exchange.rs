@@ -1,7 +1,8 @@
 //! The latest anti-entropy exchange in numbers, for programs. The view itself shows the exchange that is being narrated.
 
 use super::{Exchange, Replicas};
-use crate::{Mark, Size, View};
+use crate::draw::mark::Mark;
+use crate::{Size, View};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::{Key, Message, NodeId, Note, Ring};
 use std::collections::{BTreeMap, BTreeSet};
@@ -179,8 +180,7 @@ pub fn trees(view: &View<'_>, compared: &Compared, width: f64) -> (Vec<Mark>, Si
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Ink;
-    use crate::mark::Shape;
+    use crate::draw::mark::{Ink, Shape};
     use crate::testing::{Run, any, key, put, setup, walk};
     use ringside_core::{Config, Kind};
     use ringside_sim::{Act, Setup};

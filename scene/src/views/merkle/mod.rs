@@ -8,11 +8,10 @@ mod trees;
 use super::{Experiment, Row, layer};
 use crate::facts::exchange::{Exchange, Replicas};
 use crate::facts::harm::Harm;
-use crate::figure::Highlight;
-use crate::narrate::Sentence;
-use crate::story::Subject;
-use crate::text::counted;
-use crate::{Scene, text};
+use crate::narration::narrate::Sentence;
+use crate::narration::text::{self, counted};
+use crate::story::{Scene, Subject};
+use crate::views::highlight::Highlight;
 use ringside_core::Counters;
 use std::rc::Rc;
 

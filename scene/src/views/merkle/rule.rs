@@ -1,10 +1,11 @@
 //! The rule of a Merkle tree, shown once below the trees: the first root, and the hashes of its children.
 
 use super::trees::short;
+use crate::Size;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{arrow, is_narrow};
 use crate::facts::exchange::{Exchange, Replicas};
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::{Scene, Size};
+use crate::story::Scene;
 
 const HEIGHT: f64 = 46.0;
 /// The most children that are shown.

@@ -4,9 +4,9 @@
 //! are between them.
 
 use super::trees::{self, Grid};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{fitted, is_narrow};
 use crate::facts::exchange::{Exchange, Replicas};
-use crate::mark::{Ink, Lettering, Mark, Point};
 use crate::views::callouts::Subject;
 use crate::{Size, View};
 use ringside_core::Key;

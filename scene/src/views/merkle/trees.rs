@@ -2,14 +2,16 @@
 //! each tree expands one more level below the hashes that differ.
 
 use super::small_trees::{self, MOST_LEAVES};
-use crate::draw::parts::{arrow, bar, chip, chip_size, first_fitting, fitted, is_narrow, left};
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::parts::{arrow, bar, first_fitting, fitted, is_narrow, left};
 use crate::facts::exchange::{Exchange, Replicas};
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::messages::Stand;
 use crate::narration::label;
-use crate::text::counted;
+use crate::narration::text::{self, counted};
 use crate::views::callouts::Subject;
-use crate::{Size, View, node, text};
+use crate::views::ring::messages::Stand;
+use crate::views::ring::node;
+use crate::{Size, View};
 use ringside_core::merkle::Shape;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Content, Key, Message, Rules, Siblings};
@@ -188,7 +190,7 @@ pub(super) fn root(
         marks.push(Mark::text(
             disc.moved(-letters * 1.7, 0.0),
             name,
-            lettering.anchor(crate::mark::Anchor::End),
+            lettering.anchor(crate::draw::mark::Anchor::End),
             Ink::Text,
         ));
     }
@@ -338,7 +340,7 @@ pub(super) fn held(
     let repaired = exchange.repaired.iter().any(|(on, of)| *on == side && of == key);
     let shown = value(view, if repaired { &merged } else { &before });
     let shown = fitted(&shown, mono, width - 14.0 - mono.width(&more)) + &more;
-    chip(at, &shown, mono.size, repaired || merged == before, marks);
+    Chip::new(&shown, mono.size).draw(at, Finish::current(repaired || merged == before), marks);
     if repaired {
         // The words stay clear of those of the next leaf.
         let has_neighbour = [leaf.wrapping_sub(1), leaf + 1]
@@ -386,14 +388,19 @@ pub(super) fn moving(view: &View<'_>, exchange: &Exchange, size: Size) -> Vec<Ma
         (shape.leaves() <= MOST_LEAVES).then(|| small_trees::Places::new(size, shape).message(from)).flatten()
     {
         let to = text::clipped(view.label(exchange.between[1 - from]), 3);
-        chip(at.moved(-14.0, 0.0), &format!("{words} → {to}"), grid.letters - 1.0, true, &mut marks);
+        Chip::new(&format!("{words} → {to}"), grid.letters - 1.0).draw(
+            at.moved(-14.0, 0.0),
+            Finish::Filled,
+            &mut marks,
+        );
         return marks;
     }
     let way = if from == 0 { 1.0 } else { -1.0 };
     let reach = grid.between / 2.0;
     marks.extend(arrow(at.moved(-reach * way, 0.0), at.moved(reach * way, 0.0), Ink::Text));
     let part = if let Stand::Moving(part) = Stand::of(view, message) { part } else { 0.0 };
-    let travel = (reach - chip_size(&words, grid.letters - 1.0).0).max(18.0);
-    chip(at.moved(way * travel * (part * 2.0 - 1.0), 0.0), &words, grid.letters - 1.0, true, &mut marks);
+    let travel = (reach - Chip::new(&words, grid.letters - 1.0).half.0).max(18.0);
+    let at = at.moved(way * travel * (part * 2.0 - 1.0), 0.0);
+    Chip::new(&words, grid.letters - 1.0).draw(at, Finish::Filled, &mut marks);
     marks
 }

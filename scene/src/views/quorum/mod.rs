@@ -9,10 +9,12 @@ use super::{Row, layer};
 use crate::draw::parts::transform;
 use crate::facts::answer::Flaw;
 use crate::facts::race::{Case, Cast, Outcome, operations};
-use crate::narrate::Sentence;
-use crate::narration::{label, shorten};
-use crate::values::Holding;
-use crate::{Experiment, Scene, Size, View, node, text};
+use crate::narration::narrate::Sentence;
+use crate::narration::{label, shorten, text};
+use crate::story::{Experiment, Scene};
+use crate::views::ring::node;
+use crate::views::ring::values::Holding;
+use crate::{Size, View};
 use picture::{Quorums, Replica, Request};
 use ringside_core::{Key, Level, NodeId};
 use ringside_sim::guarantee::{Guarantee, Risk, Settings, Threat};
@@ -323,8 +325,10 @@ impl Case {
 
 #[cfg(test)]
 mod tests {
+    use crate::story::Story;
     use crate::testing::{Run, extent, overlap};
-    use crate::{Selection, Size, StageView, Story};
+    use crate::views::StageView;
+    use crate::{Selection, Size};
     use ringside_sim::{Recording, Scenario};
 
     /// The text alternative, after a check that no label leaves the picture or covers another.

@@ -1,17 +1,21 @@
 //! The Overlap view: the Quorum view's drawing for the story's own latest put and get.
 
 use super::picture::{self, Quorums, Replica, Request};
-use crate::clients::Answered;
+use crate::draw::mark::Mark;
 use crate::facts::answer::Flaw;
+use crate::facts::progress::{Answered as Response, Progress, Slot};
 use crate::facts::race::side_by_side;
-use crate::figure::Highlight;
-use crate::narration::label;
-use crate::part::Part;
-use crate::quorum::{Answered as Response, Progress, Slot};
-use crate::values::{Holding, content_text};
-use crate::verdict::{self, Verdict};
+use crate::facts::spells::{self, Outage};
+use crate::narration::{label, text};
+use crate::story::{Experiment, Scene};
+use crate::views::highlight::Highlight;
+use crate::views::ring::clients::Answered;
+use crate::views::ring::node;
+use crate::views::ring::part::Part;
+use crate::views::ring::values::{Holding, content_text};
+use crate::views::ring::verdict::{self, Verdict};
 use crate::views::{Row, layer};
-use crate::{Experiment, Mark, Scene, Size, View, node, spells, text};
+use crate::{Size, View};
 use ringside_core::{NodeId, Rules, Siblings};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{NodeState, Op, OpOutcome};
@@ -148,12 +152,9 @@ fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Asked<'_>>; 2]) -> 
     let owner = slots(get).iter().chain(slots(put)).find(|slot| slot.fallback == Some(node));
     notes.extend(owner.map(|slot| then.say("fallback for {node}", &[then.label(slot.node)])));
     let missed = |(put, _): &Asked<'_>| {
-        let covers = |spell: &spells::Spell| {
-            spell.from.0 <= put.start_at && spell.to.is_none_or(|to| to.0 > put.start_at)
-        };
-        spells::of_nodes(then.trace())
-            .iter()
-            .any(|spell| spell.node == node && spell.what == "down" && covers(spell))
+        spells::downtimes(then.trace()).iter().any(|downtime| {
+            downtime.node == node && downtime.outage == Outage::Down && downtime.covers(put.start_at)
+        })
     };
     let is_across = |(op, _): &Asked<'_>| then.snapshot.side(op.via) != then.snapshot.side(node);
     if then.state(node) != NodeState::Up {

@@ -1,11 +1,12 @@
 //! Replicas in a row, with a frame around those that were written and one around those that were read.
 
-use crate::draw::parts::{arrow, chip_size, fitted, left, transform, wrapped};
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::narration::{label, shorten};
-use crate::values::{self, Holding};
+use crate::draw::chip::Chip;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::parts::{arrow, fitted, left, transform, wrapped};
+use crate::narration::{label, shorten, text};
 use crate::views::callouts::Subject;
-use crate::{Size, View, text};
+use crate::views::ring::values::{self, Holding};
+use crate::{Size, View};
 use ringside_core::{Level, NodeId};
 use ringside_sim::Op;
 
@@ -257,7 +258,7 @@ impl Replicas<'_> {
         } else {
             (before.to_owned(), verdict)
         };
-        let (half, tall) = value.map_or((0.0, 0.0), |value| chip_size(value, 12.0));
+        let (half, tall) = value.map_or((0.0, 0.0), |value| Chip::new(value, 12.0).half);
         let padded = |words: &str, lettering: Lettering| {
             if words.is_empty() { 0.0 } else { lettering.width(words) + 6.0 }
         };

@@ -1,9 +1,12 @@
 //! Where the replicas of the Quorum view come from: the key, and the nodes that follow it on the ring.
 
+use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
 use crate::draw::parts::{fitted, wrapped};
-use crate::mark::{Ink, Lettering, Mark, Point, arrowhead};
+use crate::narration::text;
+use crate::story::Scene;
 use crate::views::callouts::Subject;
-use crate::{Scene, Size, View, node, text};
+use crate::views::ring::node;
+use crate::{Size, View};
 use ringside_core::{Key, NodeId};
 use std::f64::consts::TAU;
 

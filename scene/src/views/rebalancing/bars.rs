@@ -2,11 +2,11 @@
 
 use super::loads;
 use crate::View;
+use crate::draw::mark::{Ink, Mark, Point, Stroke};
 use crate::draw::parts::{bar, first_fitting, left};
 use crate::facts::balance::percent;
 use crate::facts::movement::{Movement, Phase};
-use crate::mark::{Ink, Mark, Point, Stroke};
-use crate::text::grouped;
+use crate::narration::text::grouped;
 use crate::views::split::{Panel, bar_label};
 use ringside_core::NodeId;
 

@@ -1,10 +1,10 @@
 //! The copies of sampled keys as dots around a ring, and the same membership change under `hash mod nodes`.
 
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{first_fitting, headline};
 use crate::facts::movement::{Movement, Phase, Sample, holds};
 use crate::facts::walk::Strategy;
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::text::capital;
+use crate::narration::text::capital;
 use crate::views::ring::dial::Dial;
 use crate::{Size, View};
 use ringside_core::{Change, NodeId};

@@ -1,13 +1,14 @@
 //! The balance of this ring, on the curve of all hashed rings.
 
+use crate::Size;
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::{first_fitting, left};
 use crate::draw::placer::Placer;
 use crate::facts::balance::{Balance, Curve, DOUBLINGS};
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::narrate::Sentence;
-use crate::text::counted;
+use crate::narration::narrate::Sentence;
+use crate::narration::text::counted;
+use crate::story::Scene;
 use crate::views::split::Panel;
-use crate::{Scene, Size};
 use std::rc::Rc;
 
 const SMALL: Lettering = Lettering::plain(11.0);

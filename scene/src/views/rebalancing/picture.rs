@@ -2,18 +2,21 @@
 
 use super::bars::{per_node, ring_shares};
 use super::{balance, copies, curve, is_loaded, movement};
-use crate::draw::parts::{chip, headline, is_narrow};
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
+use crate::draw::parts::{headline, is_narrow};
 use crate::facts::balance::Balance;
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
-use crate::mark::{Ink, Lettering, Mark, Point, arrowhead};
-use crate::messages::{Course, Stand};
 use crate::narration::label;
-use crate::ring::Layer;
+use crate::story::Scene;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::labels::Row;
+use crate::views::ring::layers::Layer;
+use crate::views::ring::messages::{Course, Stand};
+use crate::views::ring::node;
 use crate::views::ring::places::{self, Named};
 use crate::views::split::{Panel, split};
-use crate::{Scene, Size, View, node};
+use crate::{Size, View};
 use ringside_core::{Key, Move, hash};
 
 /// The least height for the curve of all rings, or for the ring of `hash mod nodes`.
@@ -241,13 +244,8 @@ pub(super) fn moving(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
         let part = if let Stand::Moving(part) = Stand::of(view, message) { part } else { 0.0 };
         marks.push(course.until(0.97).mark().line_of(Ink::Text, 1.5));
         marks.push(arrowhead(course.control, course.to, 9.0, Ink::Text));
-        chip(
-            course.at(0.15 + part * 0.7),
-            &view.count(keys_in(&message.envelope.message), label::KEYS),
-            dial.small - 1.0,
-            true,
-            &mut chips,
-        );
+        let keys = view.count(keys_in(&message.envelope.message), label::KEYS);
+        Chip::new(&keys, dial.small - 1.0).draw(course.at(0.15 + part * 0.7), Finish::Filled, &mut chips);
     }
     marks.append(&mut chips);
     marks

@@ -1,9 +1,9 @@
 //! The ownership band: which node owns which part of the ring. With few tokens it draws their ranges; with many it
 //! looks up one owner per pixel, so the work is bounded by what can be seen.
 
-use crate::layout::{Layout, clockwise, direction};
-use crate::mark::{Ink, Mark, Shape};
-use crate::palette::{Pattern, pattern};
+use crate::draw::mark::{Ink, Mark, Shape};
+use crate::draw::palette::{Pattern, pattern};
+use crate::views::ring::layout::{Layout, clockwise, direction};
 use ringside_core::node::plan::{Move, Plan};
 use ringside_core::{NodeId, Ring};
 use ringside_sim::Setup;

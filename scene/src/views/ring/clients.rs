@@ -2,12 +2,13 @@
 
 use super::dial::Dial;
 use super::labels::{Form, Label, Row, Topic};
-use crate::draw::parts::chip_size;
+use crate::View;
+use crate::draw::chip::Chip;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::facts::answer::{Flaw, Reply};
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::narration::{label, shorten};
-use crate::part::Part;
-use crate::{View, text, verdict};
+use crate::narration::{label, shorten, text};
+use crate::views::ring::part::Part;
+use crate::views::ring::verdict;
 use ringside_core::Value;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, OpOutcome};
@@ -100,7 +101,7 @@ fn form(view: &View<'_>, dial: &Dial, op: &Op, detail: Detail) -> Form {
         rows.extend(lines.map(|line| Row::text(line, small, Ink::Muted)));
     }
     let red = |words: String| {
-        let (at, half) = (Point::default(), chip_size(&words, dial.small));
+        let (at, half) = (Point::default(), Chip::new(&words, dial.small).half);
         let marks = vec![
             Mark::plaque(at, half.0, half.1).fill(Ink::Alarm),
             Mark::text(at, words, bold.mono(), Ink::Ground),

@@ -1,12 +1,13 @@
 //! The layout of the ring for one scene: its geometry, the places of its nodes, and the headline in its middle.
 
 use super::places;
+use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::placer::Placer;
 use crate::facts::walk::deciding;
-use crate::layout::{Layout, clockwise, direction};
-use crate::mark::{Ink, Mark, Point, Shape};
-use crate::story::Subject;
-use crate::{Scene, Size, View, band, ring};
+use crate::story::{Scene, Subject};
+use crate::views::ring::layout::{Layout, clockwise, direction};
+use crate::views::ring::{band, layers};
+use crate::{Size, View};
 use ringside_core::{Key, NodeId, Ring, hash};
 use ringside_sim::MessageId;
 use std::f64::consts::TAU;
@@ -64,7 +65,7 @@ impl Dial {
         let tall = if places::placed(&scene.view).next().is_some() { 0.36 } else { 0.385 };
         let radius = (size.height * tall).min(size.width * 0.335);
         let seated = Self::around(&scene.view, size, Point::new(size.width / 2.0, size.height / 2.0), radius);
-        let dial = if seated.is_seated() { seated } else { Self::even(ring::layout(&scene.view, size)) };
+        let dial = if seated.is_seated() { seated } else { Self::even(layers::layout(&scene.view, size)) };
         let message = if let Subject::Handoff(id) | Subject::Exchange(id) = scene.beat.subject {
             Some(id)
         } else {
@@ -214,7 +215,7 @@ impl Dial {
     /// A placer with the band and the nodes already reserved.
     pub(crate) fn placer(&self) -> Placer {
         let mut placer = Placer::new(self.size, (self.centre, self.band_inner, self.band_outer));
-        if self.nodes > ring::CROWD {
+        if self.nodes > layers::CROWD {
             placer.take_arc(self.centre, (self.orbit, 3.0), 0.0, TAU);
         } else {
             self.discs().into_iter().for_each(|(_, at, radius)| placer.take_disc(at, radius));

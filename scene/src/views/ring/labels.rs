@@ -3,11 +3,11 @@
 use super::dial::Dial;
 use crate::View;
 use crate::draw::gaps::Extent;
+use crate::draw::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Shape, Thing};
 use crate::draw::parts::{arrow, transform};
 use crate::draw::placer::Placer;
-use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Shape, Thing};
-use crate::ring::Layer;
 use crate::views::callouts::Subject;
+use crate::views::ring::layers::Layer;
 use ringside_core::{NodeId, RequestId};
 
 /// One row of a label, drawn around the origin.

@@ -4,10 +4,13 @@
 use super::dial::Dial;
 use super::{labels, middle, places};
 use crate::draw::gaps;
-use crate::mark::{Area, Ink, Mark, Thing};
-use crate::values::Values;
+use crate::draw::mark::{Area, Ink, Mark, Thing};
+use crate::facts::progress;
 use crate::views::callouts::{self, Subject};
-use crate::{Layout, Size, View, clients, messages, node, part, quorum, reach, walk};
+use crate::views::ring::layout::Layout;
+use crate::views::ring::values::Values;
+use crate::views::ring::{clients, messages, node, part, reach, walk};
+use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 
@@ -30,7 +33,7 @@ pub fn layout(view: &View<'_>, size: Size) -> Layout {
 #[must_use]
 pub fn band(view: &View<'_>, layout: &Layout) -> Layer {
     let plan = &view.snapshot.plan;
-    Layer { marks: crate::band::marks(plan, view.setup(), layout), areas: Vec::new() }
+    Layer { marks: crate::views::ring::band::marks(plan, view.setup(), layout), areas: Vec::new() }
 }
 
 /// With more nodes than this, nodes are drawn as dots, and only the currently relevant ones get discs.
@@ -162,7 +165,7 @@ fn nodes(view: &View<'_>, dial: &Dial, Layer { marks, areas }: &mut Layer) -> Ve
 /// fallbacks.
 fn parties(view: &View<'_>) -> Vec<NodeId> {
     let Some(op) = view.op() else { return Vec::new() };
-    let progress = quorum::Progress::outline(view, op);
+    let progress = progress::Progress::outline(view, op);
     let slots = progress.iter().flat_map(|progress| &progress.slots);
     let slots = slots.flat_map(|slot| slot.fallback.into_iter().chain([slot.node]));
     let coordinator = op.coordinator.filter(|(_, since)| *since <= view.position).map(|(node, _)| node);

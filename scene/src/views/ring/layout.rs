@@ -2,7 +2,7 @@
 //! ownership.
 
 use crate::Size;
-use crate::mark::Point;
+use crate::draw::mark::Point;
 use ringside_core::NodeId;
 use std::f64::consts::TAU;
 

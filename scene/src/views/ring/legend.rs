@@ -1,7 +1,9 @@
 //! The legend of the ring: each mark beside its meaning. The ring's own functions draw the marks.
 
-use crate::mark::{Ink, Lettering, Mark, Point, cross};
-use crate::{Size, messages, node, values};
+use crate::Size;
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, cross};
+use crate::views::ring::{messages, node};
 use ringside_core::{Kind, NodeId};
 use std::f64::consts::FRAC_PI_2;
 
@@ -49,15 +51,15 @@ fn of_nodes() -> Vec<Entry> {
 
 fn of_values() -> Vec<Entry> {
     let letters = Lettering::plain(12.0).mono();
-    let chip = |newest, hint| {
+    let chip = |finish| {
         let mut marks = Vec::new();
-        values::chip(MIDDLE, (19.0, 9.0), ("milk", newest, hint), letters, &mut marks);
+        Chip { text: "milk", lettering: letters, half: (19.0, 9.0) }.draw(MIDDLE, finish, &mut marks);
         marks
     };
     vec![
-        (chip(true, false), "The newest value. Two side by side are siblings."),
-        (chip(false, false), "Stale: an older value, or nothing yet."),
-        (chip(true, true), "A hint, kept for another node."),
+        (chip(Finish::Filled), "The newest value. Two side by side are siblings."),
+        (chip(Finish::Dashed), "Stale: an older value, or nothing yet."),
+        (chip(Finish::Hatched), "A hint, kept for another node."),
         (vec![Mark::text(MIDDLE, "D:1", letters, Ink::Text)], VERSION),
     ]
 }

@@ -5,22 +5,25 @@ mod bundle;
 mod form;
 mod trails;
 
+use crate::draw::chip::{Chip, Finish};
 use crate::views::ring::dial::Dial;
 use bundle::bundle;
 pub(crate) use form::{bars, form};
-use ringside_core::order::by_number;
 pub(super) use trails::{routes, trails};
 
 use crate::View;
 use crate::draw::gaps;
+use crate::draw::mark::{Area, Ink, Lettering, Mark, Point, Shape, Stroke, Thing, cross};
 use crate::draw::placer::Placer;
 use crate::facts::delivery;
-use crate::layout::Layout;
-use crate::mark::{Area, Ink, Lettering, Mark, Point, Shape, Stroke, Thing, cross};
 use crate::narration::label::joined;
-use crate::{clients, ring, text, values};
-use ringside_core::{Kind, Message, NodeId, Siblings, Time};
+use crate::narration::text;
+use crate::views::ring::layout::Layout;
+use crate::views::ring::{clients, layers};
+use ringside_core::{Kind, Message, NodeId, Siblings};
 use ringside_sim::{MessageId, MessageRecord};
+
+pub use crate::facts::transit::{Stand, part, under_way};
 
 /// With more messages in flight than this, they are bundled by link.
 pub const MOST: usize = 200;
@@ -34,19 +37,6 @@ pub struct Course {
     pub control: Point,
     /// Where it ends, at the receiver's rim.
     pub to: Point,
-}
-
-/// Where a message is.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Stand {
-    /// In flight, with this fraction of its path covered, 0 to 1.
-    Moving(f64),
-    /// Held back at its sender.
-    Held,
-    /// Lost at this fraction of its path; the second number is its remaining visibility, fading from 1 to 0.
-    Lost(f64, f64),
-    /// Delivered, or not sent yet.
-    Absent,
 }
 
 impl Course {
@@ -115,61 +105,6 @@ impl Course {
     }
 }
 
-impl Stand {
-    /// Where `message` is for this view.
-    #[must_use]
-    pub fn of(view: &View<'_>, message: &MessageRecord) -> Self {
-        if message.sent_at > view.position {
-            return Self::Absent;
-        }
-        match message.fate.filter(|fate| fate.position <= view.position) {
-            None => match message.way(view.position) {
-                None => Self::Held,
-                Some(travel) => Self::Moving(part(travel.from, travel.due, view.now)),
-            },
-            Some(fate) if fate.lost.is_some() => {
-                let way = message.travel.map(|travel| (travel.from, travel.due));
-                let (place, fading) = way.map_or((0.1, 1_000), |(from, due)| {
-                    (part(from, due, fate.at), due.since(from).as_micros().max(1_000))
-                });
-                let gone = view.now.since(fate.at).as_micros() as f64 / fading as f64;
-                if gone < 1.0 { Self::Lost(place.clamp(0.1, 0.9), 1.0 - gone) } else { Self::Absent }
-            }
-            Some(_) => Self::Absent,
-        }
-    }
-}
-
-/// The part of the way from `from` to `due` that is done at `now`, 0 to 1.
-#[must_use]
-pub fn part(from: Time, due: Time, now: Time) -> f64 {
-    let whole = due.since(from).as_micros();
-    if whole == 0 {
-        return if now < due { 0.0 } else { 1.0 };
-    }
-    (now.since(from).as_micros() as f64 / whole as f64).min(1.0)
-}
-
-/// How many recent losses are looked at: earlier ones have long faded.
-const LOSSES: usize = 256;
-
-/// The messages that are in flight, held, or lost and still fading, in the order of sending.
-#[must_use]
-pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
-    let lost = &view.trace().lost;
-    let by_now =
-        |id: &MessageId| view.trace().message(*id).fate.is_some_and(|fate| fate.position <= view.position);
-    let recent = &lost[..lost.partition_point(by_now)];
-    let recent = &recent[recent.len().saturating_sub(LOSSES)..];
-    let stand = |id: &MessageId| {
-        let stand = Stand::of(view, view.trace().message(*id));
-        (stand != Stand::Absent).then_some((*id, stand))
-    };
-    let mut found: Vec<_> = view.snapshot.under_way.iter().chain(recent).filter_map(stand).collect();
-    by_number(&mut found, |(id, _)| u64::from(id.0));
-    found
-}
-
 /// Draws the messages in flight.
 pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas: &mut Vec<Area>) {
     let moving = visible(view);
@@ -182,7 +117,7 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
         bundle(view, layout, &moving, marks);
     }
     let (mut lines, mut dots) = (Vec::new(), Vec::new());
-    let course = |message: &MessageRecord| crate::reach::course(view, layout, message);
+    let course = |message: &MessageRecord| crate::views::ring::reach::course(view, layout, message);
     let selected = |message: &MessageRecord| {
         let of_request = chosen.is_some() && message.envelope.message.request() == chosen;
         // Retries to a node that is out of reach would only distract.
@@ -192,7 +127,7 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
     let records = moving.iter().map(|(id, _)| view.trace().message(*id));
     let courses: Vec<Mark> =
         records.filter(|message| selected(message)).map(|message| course(message).mark()).collect();
-    let (standing, mut placer) = (ring::still_on(view, layout).marks, layout.placer());
+    let (standing, mut placer) = (layers::still_on(view, layout).marks, layout.placer());
     placer.take_marks(&standing);
     placer.take_marks(&courses);
     for (id, stand) in moving {
@@ -273,7 +208,8 @@ fn one(
                 let hides = layout.hides_a_node(at, half)
                     || standing.iter().chain(&*marks).any(|mark| mark.reaches_into(at, half.0, half.1));
                 if !hides {
-                    values::chip(at, half, (&value, true, kind == Kind::Hint), lettering, marks);
+                    let finish = if kind == Kind::Hint { Finish::Hatched } else { Finish::Filled };
+                    Chip { text: &value, lettering, half }.draw(at, finish, marks);
                     return at;
                 }
             }

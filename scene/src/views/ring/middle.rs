@@ -3,10 +3,10 @@
 use super::dial::Dial;
 use super::labels::{Form, Row};
 use crate::View;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::placer::Placer;
 use crate::facts::answer::Flaw;
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::verdict::{self, Verdict};
+use crate::views::ring::verdict::{self, Verdict};
 use std::f64::consts::FRAC_PI_4;
 
 /// Draws the scene's headline, or the verdict on its request.

@@ -20,8 +20,10 @@ pub mod verdict;
 pub mod walk;
 
 use super::{Boards, Row};
-use crate::board::Board;
-use crate::{Scene, Size, View, text};
+use crate::draw::board::Board;
+use crate::narration::text;
+use crate::story::Scene;
+use crate::{Size, View};
 use dial::Dial;
 use ringside_sim::Op;
 

@@ -1,16 +1,17 @@
 //! A node on the ring: its disc, its versions of the current key, and a short label.
 
 use super::labels::{Form, Label, Row, Topic};
-use crate::layout::LETTERED;
-use crate::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
-use crate::narration::label;
-use crate::palette::{Pattern, pattern};
-use crate::part::Role;
-use crate::ring::CROWD;
-use crate::values::{self, Values};
+use crate::View;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
+use crate::draw::palette::{Pattern, pattern};
+use crate::narration::{label, text};
 use crate::views::callouts::Subject;
 use crate::views::ring::dial::Dial;
-use crate::{View, reach, text};
+use crate::views::ring::layers::CROWD;
+use crate::views::ring::layout::LETTERED;
+use crate::views::ring::part::Role;
+use crate::views::ring::reach;
+use crate::views::ring::values::{self, Values};
 use ringside_core::NodeId;
 use ringside_sim::{NodeSnapshot, NodeState};
 

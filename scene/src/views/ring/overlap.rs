@@ -1,10 +1,10 @@
 //! The overlap strip. Two rows of replicas show which of them acknowledged the last put and which answered this get;
 //! bars join those that did both. This comes from the run, not from arithmetic.
 
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::facts::answer::counterpart;
 use crate::facts::cause::acked_before;
-use crate::mark::{Anchor, Ink, Lettering, Mark, Point};
-use crate::quorum::Progress;
+use crate::facts::progress::Progress;
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::Op;
@@ -64,7 +64,7 @@ impl<'a> Overlap<'a> {
     #[must_use]
     pub fn told(&self, view: &View<'_>) -> String {
         let shared: Vec<NodeId> = self.shared().collect();
-        let names = crate::text::nodes(view, &shared);
+        let names = crate::narration::text::nodes(view, &shared);
         let kind = self.put.kind.name();
         let whose = match shared.len() {
             0 => {
@@ -92,7 +92,7 @@ pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
     let (top, bottom) = (size.height * 0.27, size.height * 0.73);
     let names = [(&overlap.put.id, " acked", top), (&overlap.get.id, " answered", bottom)];
     for (id, word, y) in names {
-        let words = format!("{}{word}", crate::text::clipped_before(id, 6).as_str());
+        let words = format!("{}{word}", crate::narration::text::clipped_before(id, 6).as_str());
         let lettering = Lettering::plain(12.0).anchor(Anchor::Start);
         marks.push(Mark::text(Point::new(2.0, y), words, lettering, Ink::Muted));
     }
@@ -116,7 +116,7 @@ pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
                     .line_of(if took_part { Ink::Text } else { Ink::Muted }, 1.2),
             );
             let name = view.label(part.node);
-            let size = (44.0 / crate::text::cells(name) as f64).min(12.0);
+            let size = (44.0 / crate::narration::text::cells(name) as f64).min(12.0);
             marks.push(Mark::text(Point::new(x, y), name, Lettering::plain(size).bold(), ink));
         }
     }

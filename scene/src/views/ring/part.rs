@@ -4,7 +4,7 @@ use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::cause::acked_before;
 use crate::facts::harm::Harm;
-use crate::quorum::{Answered, Progress, Slot};
+use crate::facts::progress::{Answered, Progress, Slot};
 use ringside_core::NodeId;
 use ringside_sim::{Op, OpOutcome};
 

@@ -2,13 +2,14 @@
 
 use super::dial::Dial;
 use super::labels::{Form, Row};
+use crate::View;
+use crate::draw::mark::{Area, Ink, Lettering, Mark, Point, Thing};
 use crate::draw::placer::Placer;
 use crate::facts::movement::Whereabouts;
-use crate::mark::{Area, Ink, Lettering, Mark, Point, Thing};
-use crate::narration::label;
-use crate::ring::Layer;
+use crate::narration::{label, text};
 use crate::views::callouts::Subject;
-use crate::{View, node, text};
+use crate::views::ring::layers::Layer;
+use crate::views::ring::node;
 use ringside_core::{Key, NodeId, Ring};
 use std::f64::consts::PI;
 

@@ -1,12 +1,12 @@
 //! Which nodes can reach each other: the walls of a partition, and the links that are cut, slow or lossy, on the ring's
 //! drawing.
 
-use crate::layout::clockwise;
-use crate::mark::{self, Ink, Lettering, Mark, Point, Shape, Stroke};
-use crate::messages::Course;
-use crate::narration::label;
+use crate::View;
+use crate::draw::mark::{self, Ink, Lettering, Mark, Point, Shape, Stroke};
+use crate::narration::{label, text};
 use crate::views::ring::dial::Dial;
-use crate::{View, text};
+use crate::views::ring::layout::clockwise;
+use crate::views::ring::messages::Course;
 use ringside_core::NodeId;
 use ringside_sim::look::Words;
 use ringside_sim::{LinkState, Loss, MessageRecord, NodeSnapshot};
@@ -151,9 +151,9 @@ pub(crate) fn course(view: &View<'_>, dial: &Dial, message: &MessageRecord) -> C
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Layout;
     use crate::Size;
     use crate::testing::{Run, setup};
+    use crate::views::ring::layout::Layout;
     use ringside_sim::{Act, LinkChange, Ratio};
 
     const SIZE: Size = Size { width: 600.0, height: 600.0 };

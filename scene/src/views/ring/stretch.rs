@@ -1,8 +1,9 @@
 //! The stretch of the ring that a key's walk passes, laid out straight and magnified. On a ring of many tokens each is
 //! smaller than a pixel, so the ring itself cannot show which of them decide.
 
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::{Size, View, walk};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::views::ring::walk;
+use crate::{Size, View};
 use ringside_core::Key;
 use ringside_core::ring::Token;
 
@@ -88,7 +89,7 @@ fn piece(view: &View<'_>, token: &Token, (left, right): (f64, f64), marks: &mut 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mark::Shape;
+    use crate::draw::mark::Shape;
     use crate::testing::{Run, key, setup};
     use ringside_sim::Setup;
 

@@ -2,11 +2,12 @@
 //! hint hatched.
 
 use super::labels::Row;
+use crate::View;
 use crate::draw::advances::MONO;
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::facts::writes::{Defeat, newest};
-use crate::mark::{Ink, Lettering, Mark, Point, Stroke};
-use crate::narration::{label, shorten, wording};
-use crate::{View, text};
+use crate::narration::{label, shorten, text, wording};
 use ringside_core::{Content, Key, Kind, NodeId, Siblings};
 use ringside_sim::Op;
 
@@ -158,6 +159,13 @@ impl Holding {
     }
 }
 
+impl Holding {
+    /// How the chip of one of its versions is painted.
+    pub(crate) const fn finish(&self, is_newest: bool) -> Finish {
+        if self.hint_for.is_empty() { Finish::current(is_newest) } else { Finish::Hatched }
+    }
+}
+
 /// The substitute for a chip that does not fit: a dot, hollow if the node is stale.
 pub(crate) fn dot(view: &View<'_>, holding: &Holding) -> Row {
     let dot = Mark::circle(Point::default(), 3.0);
@@ -176,14 +184,13 @@ pub(crate) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) ->
     let whole = chips.iter().map(|(_, _, width)| width + 3.0).sum::<f64>() - 3.0;
     let (mut marks, mut left) = (Vec::new(), -whole / 2.0);
     for (wording, newest, width) in chips {
-        let (at, hint) = (Point::new(left + width / 2.0, 0.0), !holding.hint_for.is_empty());
-        if view.selection.quiz && !newest && !hint {
+        let chip = Chip { text: &wording, lettering, half: (width / 2.0, tall) };
+        let finish = match holding.finish(newest) {
             // During a quiz question, a dashed rim would give away that the node is stale.
-            marks.push(Mark::plaque(at, width / 2.0, tall).fill(Ink::Ground).line_of(Ink::Text, 1.2));
-            marks.push(Mark::text(at, wording, lettering, Ink::Text));
-        } else {
-            chip(at, (width / 2.0, tall), (&wording, newest, hint), lettering, &mut marks);
-        }
+            Finish::Dashed if view.selection.quiz => Finish::Outlined,
+            finish => finish,
+        };
+        chip.draw(Point::new(left + width / 2.0, 0.0), finish, &mut marks);
         left += width + 3.0;
     }
     Row { marks, width: whole, height: tall * 2.0 + 2.0 }
@@ -232,43 +239,6 @@ pub(crate) fn fitting(
         (wording, *newest, width)
     };
     holding.versions.iter().map(chip).collect()
-}
-
-/// One chip, round `at`.
-pub(crate) fn chip(
-    at: Point,
-    (half, tall): (f64, f64),
-    (wording, newest, hint): (&str, bool, bool),
-    lettering: Lettering,
-    marks: &mut Vec<Mark>,
-) {
-    let plate = Mark::plaque(at, half, tall);
-    let ink = match (newest, hint) {
-        (_, true) => {
-            marks.push(plate.clone().fill(Ink::Ground));
-            // Slanted lines, from the left to the right edge.
-            let lines = ((half * 2.0 - tall * 0.9) / 6.0) as i32;
-            for line in 0..lines {
-                let x = at.x - half + 3.0 + 6.0 * f64::from(line);
-                let slant = Mark::line(
-                    Point::new(x, at.y + tall - 1.0),
-                    Point::new(x + tall * 0.9, at.y - tall + 1.0),
-                );
-                marks.push(slant.line_of(Ink::Hair, 1.4));
-            }
-            marks.push(plate.stroke(Stroke::solid(Ink::Text, 1.2)));
-            Ink::Text
-        }
-        (true, false) => {
-            marks.push(plate.fill(Ink::Text));
-            Ink::Ground
-        }
-        (false, false) => {
-            marks.push(plate.fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.2)));
-            Ink::Muted
-        }
-    };
-    marks.push(Mark::text(at, wording, lettering, ink));
 }
 
 #[cfg(test)]

@@ -1,12 +1,13 @@
 //! The text in the middle of the ring: the progress of the current request, then its outcome and the cause.
 
+use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::cause::{Freshness, Staleness};
 use crate::facts::harm::Harm;
-use crate::part::Part;
-use crate::quorum::Progress;
+use crate::facts::progress::Progress;
+use crate::narration::text;
 use crate::story::requests::discards;
-use crate::{View, text};
+use crate::views::ring::part::Part;
 use ringside_core::NodeId;
 use ringside_sim::Op;
 use ringside_sim::vocabulary::level_name;

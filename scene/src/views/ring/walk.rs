@@ -4,13 +4,13 @@ pub use crate::facts::walk::deciding;
 
 use super::dial::Dial;
 use crate::View;
+use crate::draw::mark::{Area, Ink, Lettering, Mark, Thing, arrowhead};
 use crate::draw::placer::Placer;
 use crate::facts::walk::{Visit, visits};
-use crate::layout::{Layout, clockwise, direction};
-use crate::mark::{Area, Ink, Lettering, Mark, Thing, arrowhead};
-use crate::ring::Layer;
-use crate::text::{LONGEST, clipped};
+use crate::narration::text::{LONGEST, clipped};
 use crate::views::callouts::Subject;
+use crate::views::ring::layers::Layer;
+use crate::views::ring::layout::{Layout, clockwise, direction};
 use ringside_core::order::by_number;
 use ringside_core::ring::Token;
 use ringside_core::{Key, NodeId};
@@ -227,9 +227,10 @@ pub(super) fn spokes(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mark::Shape;
+    use crate::Size;
+    use crate::draw::mark::Shape;
     use crate::testing::{Run, key, setup};
-    use crate::{Size, ring};
+    use crate::views::ring::layers;
 
     #[test]
     fn badges_keep_their_distance_and_their_order() {
@@ -247,7 +248,7 @@ mod tests {
         let size = Size { width: 600.0, height: 600.0 };
         let badges = |run: &Run| {
             run.at(0, |view| {
-                let marks = ring::still(view, &ring::layout(view, size)).marks;
+                let marks = layers::still(view, &layers::layout(view, size)).marks;
                 let texts = marks.iter().filter_map(|mark| {
                     if let Shape::Text { text, .. } = &mark.shape { Some(text.clone()) } else { None }
                 });

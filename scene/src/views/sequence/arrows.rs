@@ -1,15 +1,15 @@
 //! The arrows of an episode, with the values and words on them.
 
 use super::episodes::{Party, Tick};
+use crate::View;
+use crate::draw::mark::Thing;
 use crate::facts::answer::{Reply, last_write};
 use crate::facts::delivery::{carried, discards, hint_changed, repairs};
 use crate::facts::event;
 use crate::facts::movement::keys_in;
 use crate::facts::writes::Defeat;
-use crate::mark::Thing;
-use crate::narration::{label, shorten};
-use crate::values::Holding;
-use crate::{View, text};
+use crate::narration::{label, shorten, text};
+use crate::views::ring::values::Holding;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::order::by_number;
 use ringside_core::version::Rules;

@@ -140,7 +140,7 @@ impl Axis {
     pub(super) fn playhead(&self, position: u64, now: Time) -> Option<f64> {
         let passed = self.columns.partition_point(|column| column.tick.position() <= position);
         let (last, next) = (&self.columns[passed.checked_sub(1)?], self.columns.get(passed)?);
-        Some(last.x + (next.x - last.x) * crate::messages::part(last.at, next.at, now))
+        Some(last.x + (next.x - last.x) * crate::views::ring::messages::part(last.at, next.at, now))
     }
 
     /// The moment at a pixel; `None` if the axis is empty.

@@ -2,12 +2,14 @@
 
 use super::arrows::{Arrow, Letters};
 use super::axis::Axis;
+use super::bands::{Band, bands};
 use super::episodes::{self, Episode, Party, Tick, Topic};
 use super::labels::Style;
 use super::lanes::Lanes;
-use super::spells::{self, Band};
 use crate::draw::parts::is_narrow;
-use crate::{Beat, Size, View, text};
+use crate::narration::text;
+use crate::story::Beat;
+use crate::{Size, View};
 use ringside_core::Time;
 use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
@@ -84,7 +86,7 @@ impl<'a> Diagram<'a> {
                 episodes
                     .retain(|episode| episode.topic == shown || !matches!(episode.topic, Topic::Round(_)));
             }
-            Source { view, size, episodes, bands: spells::bands(view), limits, letters }
+            Source { view, size, episodes, bands: bands(view), limits, letters }
         };
         let topic = match window {
             Window::Latest(topic) => topic,

@@ -1,12 +1,12 @@
 //! The episodes of a story: a request, a handoff, an anti-entropy exchange, the transfers of a membership change, or a loss of data.
 
 use super::arrows::{self, Arrow, Letters};
+use crate::View;
 use crate::facts::delivery::hint_changed;
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::narration::label;
-use crate::story::Subject;
-use crate::{Beat, View};
+use crate::story::{Beat, Subject};
 use ringside_core::order::by_number;
 use ringside_core::{Change, Kind, NodeId, Note, RequestId};
 use ringside_sim::{Event, MessageId, Op, Trace, What};

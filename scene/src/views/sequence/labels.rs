@@ -1,9 +1,10 @@
 //! The size of labels, and free places for them.
 
 use super::arrows::{Arrow, Label, Role, Tone};
+use crate::draw::chip::{Chip, Finish};
 use crate::draw::gaps::{self, Extent};
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::{Size, View, values};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::{Size, View};
 
 /// The size of letters, and the room around them.
 #[derive(Clone, Copy, PartialEq)]
@@ -115,13 +116,9 @@ impl Style {
         let mut left = at.x - half.0 + lead;
         for (value, fresh, width) in self.chips(&arrow.label) {
             let fresh = fresh && !is_flawed;
-            let (at, half) = (Point::new(left + width / 2.0, at.y), (width / 2.0, half.1));
-            if view.selection.quiz && !fresh {
-                marks.push(Mark::plaque(at, half.0, half.1).fill(Ink::Ground).line_of(Ink::Text, 1.2));
-                marks.push(Mark::text(at, value, lettering, Ink::Text));
-            } else {
-                values::chip(at, half, (&value, fresh, !values.hint_for.is_empty()), lettering, marks);
-            }
+            let chip = Chip { text: &value, lettering, half: (width / 2.0, half.1) };
+            let finish = if view.selection.quiz && !fresh { Finish::Outlined } else { values.finish(fresh) };
+            chip.draw(Point::new(left + width / 2.0, at.y), finish, marks);
             left += width + 3.0;
         }
     }

@@ -3,12 +3,13 @@
 use super::arrows::{Arrow, Role, WORKLOAD};
 use super::episodes::Party;
 use super::labels::Style;
+use crate::draw::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing};
 use crate::draw::parts::{fitted, left};
-use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing};
-use crate::narration::label;
-use crate::ring::Layer;
+use crate::narration::{label, text};
 use crate::views::callouts::Subject;
-use crate::{Size, View, node, text};
+use crate::views::ring::layers::Layer;
+use crate::views::ring::node;
+use crate::{Size, View};
 use ringside_sim::Act;
 
 /// The distances between lanes in pixels: the least, the least with room for chips between them, and the most.

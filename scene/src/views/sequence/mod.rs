@@ -5,20 +5,22 @@
 
 mod arrows;
 mod axis;
+mod bands;
 mod diagram;
 mod episodes;
 mod labels;
 mod lanes;
 mod picture;
 pub mod spacetime;
-pub mod spells;
 #[cfg(test)]
 mod tests;
 
 use super::{Experiment, Row};
-use crate::figure::Highlight;
-use crate::story::Subject;
-use crate::{Scene, Size, View, clients, text};
+use crate::narration::text;
+use crate::story::{Scene, Subject};
+use crate::views::highlight::Highlight;
+use crate::views::ring::clients;
+use crate::{Size, View};
 use arrows::{Arrow, Role};
 use diagram::{Diagram, Window};
 use episodes::{Party, Topic};
@@ -60,7 +62,10 @@ impl Scene<'_> {
     /// The moment at `x` in the Sequence view of this size.
     #[must_use]
     pub fn time_in_sequence(&self, size: Size, x: f64) -> Time {
-        diagram(self, crate::StageView::SEQUENCE.inner(self, size)).axis.time(x).unwrap_or(self.view.now)
+        diagram(self, crate::views::StageView::SEQUENCE.inner(self, size))
+            .axis
+            .time(x)
+            .unwrap_or(self.view.now)
     }
 }
 

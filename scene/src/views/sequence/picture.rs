@@ -8,14 +8,14 @@ use super::episodes::{Party, Tick};
 use super::labels::{Sheet, beside, interrupted};
 use crate::View;
 use crate::draw::gaps::{self, Extent};
+use crate::draw::mark::{Area, Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
 use crate::draw::parts::{first_fitting, left};
 use crate::facts::answer::Flaw;
-use crate::mark::{Area, Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
-use crate::messages::form;
 use crate::narration::label;
-use crate::ring::Layer;
-use crate::verdict;
 use crate::views::callouts::Subject;
+use crate::views::ring::layers::Layer;
+use crate::views::ring::messages::form;
+use crate::views::ring::verdict;
 use ringside_core::Kind;
 use ringside_sim::MessageRecord;
 
@@ -376,7 +376,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         let shaft = [from, if lost { to } else { along([to, from], 4.0) }];
         layer.marks.extend(interrupted(shaft, |line| line.stroke(stroke).faded(opacity), texts));
         if begun && !over && message.is_some_and(|message| message.way(self.view.position).is_none()) {
-            layer.marks.extend(crate::messages::bars(along([from, to], BARS)));
+            layer.marks.extend(crate::views::ring::messages::bars(along([from, to], BARS)));
         }
         if lost && over {
             layer.marks.extend(cross(to, 4.0, Ink::Text, 1.0));

@@ -5,9 +5,9 @@
 use super::diagram::{Diagram, Window};
 use super::episodes::Party;
 use super::picture;
-use crate::mark::{Ink, Mark, Point};
-use crate::ring::Layer;
-use crate::scale::Scale;
+use crate::draw::mark::{Ink, Mark, Point};
+use crate::draw::scale::Scale;
+use crate::views::ring::layers::Layer;
 use crate::{Size, View};
 use ringside_core::{NodeId, Span, Time};
 
@@ -173,7 +173,7 @@ fn wire(x: f64, to: Point) -> [Point; 17] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mark::{Shape, Thing};
+    use crate::draw::mark::{Shape, Thing};
     use crate::testing::{Run, ms, put, setup, walk};
     use ringside_core::Config;
     use ringside_sim::{Act, Setup};

@@ -2,10 +2,12 @@
 
 use super::arrows::{Arrow, Role};
 use crate::draw::gaps::Line;
-use crate::mark::{Ink, Mark, Point, Shape, Thing};
+use crate::draw::mark::{Ink, Mark, Point, Shape, Thing};
+use crate::story::{Presentation, Scene, Story};
 use crate::testing::{Run, builtin, extent, ms, overlap, random, stale_read};
-use crate::verdict::flaw;
-use crate::{Presentation, Scene, Selection, Size, StageView, Story};
+use crate::views::StageView;
+use crate::views::ring::verdict::flaw;
+use crate::{Selection, Size};
 use ringside_sim::{Recording, Scenario, scenario};
 
 const FENCE: Size = Size { width: 700.0, height: 400.0 };

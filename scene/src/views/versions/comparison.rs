@@ -2,9 +2,11 @@
 
 use super::history::Versions;
 use super::history::graph::Card;
-use crate::draw::parts::{chip, chip_size, first_fitting};
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::{View, text};
+use crate::View;
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::parts::first_fitting;
+use crate::narration::text;
 use ringside_core::{Actor, Dot};
 use std::cmp::Ordering;
 
@@ -66,17 +68,12 @@ impl Comparison {
     /// The drawing, with its top left corner at the origin.
     pub(super) fn marks(&self) -> Vec<Mark> {
         let (rows, mut marks) = ([46.0, 88.0], Vec::new());
-        let half = self.values.iter().map(|value| chip_size(value, 12.0).0).fold(0.0, f64::max);
+        let half = self.values.iter().map(|value| Chip::new(value, 12.0).half.0).fold(0.0, f64::max);
         let pitch = ((WIDTH - half * 2.0 - 8.0) / self.entries.len() as f64).min(104.0);
         let left = (WIDTH - half * 2.0 - 8.0 - pitch * self.entries.len() as f64) / 2.0;
         for (side, value) in self.values.iter().enumerate() {
-            chip(
-                Point::new(left + half, rows[side]),
-                value,
-                12.0,
-                self.are_concurrent || side == 1,
-                &mut marks,
-            );
+            let finish = Finish::current(self.are_concurrent || side == 1);
+            Chip::new(value, 12.0).draw(Point::new(left + half, rows[side]), finish, &mut marks);
         }
         let (small, bold) = (Lettering::plain(11.0), Lettering::plain(13.0).bold());
         marks.push(Mark::text(

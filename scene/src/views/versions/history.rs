@@ -10,10 +10,11 @@ mod vector;
 pub use crate::facts::versions::{MOST_VERSIONS, Standing, Version, Versions};
 pub use graph::graph;
 
+use crate::View;
 use crate::facts::versions::writes;
-use crate::facts::writes::{self as fates, Defeat, Fate, Write};
-use crate::narration::label;
-use crate::{View, text};
+use crate::facts::writes as fates;
+use crate::facts::writes::{Defeat, Fate, Write};
+use crate::narration::{label, text};
 use ringside_core::NodeId;
 use ringside_sim::Op;
 
@@ -115,7 +116,7 @@ impl Write<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mark::{Mark, Shape};
+    use crate::draw::mark::{Mark, Shape};
     use crate::testing::{Run, get, key, put, setup, walk};
     use ringside_core::config::Versions as Rules;
     use ringside_core::{Config, Key};

@@ -1,9 +1,11 @@
 //! Tests of the Versions view, which inspect its marks.
 
+use crate::draw::mark::{Mark, Shape};
 use crate::figure::moment_for;
-use crate::mark::{Mark, Shape};
+use crate::story::Story;
 use crate::testing::{Run, builtin, extent, overlap, random};
-use crate::{Selection, Size, StageView, Story};
+use crate::views::StageView;
+use crate::{Selection, Size};
 use ringside_sim::{Recording, Scenario, ScenarioFile};
 
 /// The picture sizes in players that are 700 and 360 pixels wide.

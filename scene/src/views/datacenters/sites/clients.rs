@@ -3,16 +3,16 @@
 
 use super::floor::{CHIPPED, Floor, Frame, Site};
 use crate::View;
-use crate::clients::{self, Answered, LETTERS};
 use crate::draw::gaps;
+use crate::draw::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
 use crate::draw::parts::{first_fitting, fitted};
 use crate::facts::answer::Failure;
-use crate::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing, arrowhead};
 use crate::narration::label;
 use crate::views::callouts::Subject;
+use crate::views::ring::clients::{self, Answered, LETTERS};
 
-use crate::quorum::Progress;
-use crate::text;
+use crate::facts::progress::Progress;
+use crate::narration::text;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Level, NodeId};
 use ringside_sim::{Act, Op, What};

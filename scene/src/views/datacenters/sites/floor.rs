@@ -1,6 +1,6 @@
 //! The layout of the Datacenters view: the places of datacenters, racks, nodes and clients.
 
-use crate::mark::{Lettering, Point};
+use crate::draw::mark::{Lettering, Point};
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::Setup;

@@ -3,7 +3,7 @@
 use super::clients;
 use super::floor::{Floor, Frame, Rack};
 use crate::View;
-use crate::mark::Lettering;
+use crate::draw::mark::Lettering;
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 

@@ -1,8 +1,8 @@
 //! Tests that the drawing is legible on every board, whatever the run does.
 
 use super::*;
-use crate::Board;
-use crate::mark::{Point, Shape};
+use crate::draw::board::Board;
+use crate::draw::mark::{Point, Shape};
 use crate::testing::{Run, builtin, extent, overlap, setup};
 use ringside_sim::Setup;
 

@@ -2,7 +2,7 @@
 
 use super::{Course, Stand};
 use crate::View;
-use crate::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::views::ring::dial::Dial;
 use ringside_core::NodeId;
 use ringside_core::order::by_number;

@@ -1,6 +1,6 @@
 //! The shape of the dot for each kind of message.
 
-use crate::mark::{Ink, Mark, Point};
+use crate::draw::mark::{Ink, Mark, Point};
 use ringside_core::Kind;
 
 /// Draws the dot. A write is filled, a read hollow, its reply hollow with a point inside, an ack a tick, a repair a

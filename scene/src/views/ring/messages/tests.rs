@@ -3,7 +3,7 @@
 use super::*;
 use crate::testing::{Run, any, builtin, ms, put, setup, walk};
 use crate::{Selection, Size};
-use ringside_core::{Kind, Span};
+use ringside_core::{Kind, Span, Time};
 use ringside_sim::{Act, Setup};
 
 fn micros(micros: u64) -> Time {
@@ -20,7 +20,7 @@ fn a_message_is_at_its_ends_exactly_when_it_leaves_and_when_it_arrives() {
     assert_eq!(stand(micros(4_999)), Stand::Moving(3_999.0 / 4_000.0));
     assert_eq!(stand(ms(5)), Stand::Moving(1.0));
     run.at(1, |view| {
-        let layout = ring::layout(view, Size { width: 760.0, height: 560.0 });
+        let layout = layers::layout(view, Size { width: 760.0, height: 560.0 });
         let course = Course::new(&layout, walk[0], walk[1], Some(walk[0]));
         assert_eq!((course.at(0.0), course.at(1.0)), (course.from, course.to));
         assert!(course.from.distance(layout.node(walk[0])) >= layout.edge(), "it leaves outside of the node");
@@ -70,7 +70,7 @@ fn a_crowd_is_bundled_and_counted() {
     let acts = (0..150).map(|at| (1, put(&format!("w{at}"), via, "x"))).collect();
     let run = Run::of(setup, acts);
     run.between(150, micros(1_500), |view| {
-        let layer = ring::moving(view, &ring::layout(view, Size { width: 760.0, height: 560.0 }));
+        let layer = layers::moving(view, &layers::layout(view, Size { width: 760.0, height: 560.0 }));
         let words: Vec<&str> = layer
             .marks
             .iter()
@@ -122,7 +122,7 @@ fn a_value_shows_on_its_way_whatever_brings_it() {
                 let now =
                     travel.from + Span::from_micros(travel.due.since(travel.from).as_micros() * part / 10);
                 let marks = run.between(run.recording.position_at(now), now, |view| {
-                    ring::moving(view, &ring::layout(view, Size { width: 960.0, height: 720.0 })).marks
+                    layers::moving(view, &layers::layout(view, Size { width: 960.0, height: 720.0 })).marks
                 });
                 marks.iter().any(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == value))
             })

@@ -1,10 +1,11 @@
 //! The lines of the scene's subject: the routes of its messages, and the trails that remain after them.
 
 use super::{Course, part};
-use crate::mark::{Ink, Mark, arrowhead, cross};
-use crate::part::Part;
+use crate::View;
+use crate::draw::mark::{Ink, Mark, arrowhead, cross};
 use crate::views::ring::dial::Dial;
-use crate::{View, reach};
+use crate::views::ring::part::Part;
+use crate::views::ring::reach;
 use ringside_core::Kind;
 use ringside_sim::MessageRecord;
 use std::collections::BTreeSet;

@@ -1,8 +1,10 @@
 //! Tests that verdicts and their causes match the run, and that only flaws are red.
 
 use super::*;
+use crate::draw::mark::Ink;
+use crate::story::Story;
 use crate::testing::{Run, builtin, extent, get, ms, put, setup, stale_read, walk};
-use crate::{Ink, StageView, Story};
+use crate::views::StageView;
 use ringside_core::{Config, Quorum};
 use ringside_sim::{Act, Claim, Recording, Setup, explore};
 
@@ -61,7 +63,7 @@ fn at_the_end_of(run: &Run, id: &str, shown: StageView) -> (String, Vec<String>,
     run.at(op.end.as_ref().expect("it has ended").position, |view| {
         let selection = crate::Selection { request: Some(op.request), ..view.selection.clone() };
         Story::of(&run.recording).show(&View { selection: &selection, ..*view }, false, |scene| {
-            let marks = shown.marks(scene, crate::Board::ALL[0].size);
+            let marks = shown.marks(scene, crate::draw::board::Board::ALL[0].size);
             let texts = marks.iter().filter_map(extent).map(|(text, _)| text.to_owned()).collect();
             (shown.describe(scene).join(" "), texts, marks.iter().any(|mark| mark.fill == Some(Ink::Alarm)))
         })

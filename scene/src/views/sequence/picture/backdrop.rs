@@ -2,14 +2,14 @@
 
 use super::{ARROW, Picture};
 use crate::draw::gaps::Extent;
-use crate::mark::{Ink, Lettering, Mark, Point, Stroke};
-use crate::text;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::narration::text;
 use crate::views::sequence::arrows::Role;
 use crate::views::sequence::axis::Column;
+use crate::views::sequence::bands::Band;
 use crate::views::sequence::diagram::Diagram;
 use crate::views::sequence::episodes::{Party, Tick};
 use crate::views::sequence::labels::{Style, interrupted};
-use crate::views::sequence::spells::Band;
 use ringside_core::{Span, Time};
 
 impl Picture<'_, '_> {

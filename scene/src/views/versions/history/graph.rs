@@ -3,12 +3,12 @@
 
 use super::vector::Vector;
 use super::{Version, Versions};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead};
 use crate::draw::parts::{fitted, left};
 use crate::facts::writes::{Fate, Write};
-use crate::mark::{Ink, Lettering, Mark, Point, Stroke, arrowhead};
-use crate::narration::{label, shorten};
+use crate::narration::{label, shorten, text};
 use crate::views::callouts::Subject;
-use crate::{Size, View, text};
+use crate::{Size, View};
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, RequestId};
 

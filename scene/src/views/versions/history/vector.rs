@@ -1,9 +1,10 @@
 //! The version vector of a version, in textbook notation wherever that notation is accurate.
 
 use super::{MOST_VERSIONS, Version};
+use crate::View;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::facts::versions::writes;
-use crate::mark::{Ink, Lettering, Mark, Point};
-use crate::{View, text};
+use crate::narration::text;
 use ringside_core::{Dot, VersionVector};
 use ringside_sim::Op;
 

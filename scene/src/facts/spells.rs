@@ -1,8 +1,5 @@
 //! The durations of faults: from the action that begins one to the action that ends it.
 
-use crate::View;
-use crate::narration::label;
-use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time};
 use ringside_sim::{Act, Trace, What};
 
@@ -24,78 +21,66 @@ pub struct Spell {
     pub to: Option<Moment>,
 }
 
-/// A fault, as a band on the lanes of some nodes.
-#[derive(Clone)]
-pub(super) struct Band {
-    pub(super) nodes: Vec<NodeId>,
-    /// The position at which it begins.
-    pub(super) from: u64,
-    pub(super) to: Option<u64>,
-    /// Its label, and shorter ones for where that does not fit.
-    pub(super) words: Vec<String>,
-    pub(super) is_partition: bool,
+/// Why a node does not run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Outage {
+    Down,
+    Paused,
 }
 
-/// The crashes, pauses and partitions of a run, in the order in which they begin. Each side of a partition but the
-/// largest has a band.
-pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
-    let mut bands: Vec<Band> = Vec::new();
-    for (from, event) in view.trace().acts() {
-        let What::Act { act: act @ (Act::Partition(_) | Act::Heal), .. } = &event.what else { continue };
-        bands.iter_mut().rev().take_while(|band| band.to.is_none()).for_each(|band| band.to = Some(from));
-        let Act::Partition(groups) = act else { continue };
-        let rest = view.setup().nodes().filter(|node| !groups.iter().any(|group| group.contains(node)));
-        let mut sides = groups.clone();
-        sides.push(rest.collect());
-        by_number(&mut sides, |side| side.len() as u64);
-        let largest = sides.pop().unwrap_or_default();
-        sides.retain(|side| !side.is_empty());
-        for side in &sides {
-            let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
-            let others: Vec<NodeId> = others.copied().collect();
-            let others = if others.len() > 4 {
-                view.count(others.len(), label::NODES)
-            } else {
-                label::names(view, &others)
-            };
-            let words = vec![
-                view.say("partitioned from {nodes}", &[&others]),
-                view.word("partitioned"),
-                view.word("split"),
-            ];
-            bands.push(Band { nodes: side.clone(), from, to: None, words, is_partition: true });
-        }
+/// A [`Spell`] whose cause is a type.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Downtime {
+    pub(crate) node: NodeId,
+    pub(crate) outage: Outage,
+    pub(crate) from: Moment,
+    pub(crate) to: Option<Moment>,
+}
+
+impl Downtime {
+    /// Whether it lasts at this position.
+    pub(crate) fn covers(&self, position: u64) -> bool {
+        self.from.0 <= position && self.to.is_none_or(|(end, _)| end > position)
     }
-    bands.extend(of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| {
-        let (to, words) = (to.map(|to| to.0), vec![view.word(what)]);
-        Band { nodes: vec![node], from: from.0, to, words, is_partition: false }
-    }));
-    by_number(&mut bands, |band| band.from);
-    bands
 }
 
 /// The times in which nodes were down or paused, in the order in which they ended; those that still last come last.
 #[must_use]
 pub fn of_nodes(trace: &Trace) -> Vec<Spell> {
-    let (mut lasting, mut spells): (Vec<Spell>, Vec<Spell>) = (Vec::new(), Vec::new());
+    let spell = |Downtime { node, outage, from, to }| {
+        let what = match outage {
+            Outage::Down => "down",
+            Outage::Paused => "paused",
+        };
+        Spell { node, what, from, to }
+    };
+    downtimes(trace).into_iter().map(spell).collect()
+}
+
+/// The same times as [`of_nodes`].
+pub(crate) fn downtimes(trace: &Trace) -> Vec<Downtime> {
+    let mut lasting: Vec<Downtime> = Vec::new();
+    let mut ended = Vec::new();
     for (position, event) in trace.acts() {
         let What::Act { act, .. } = &event.what else { continue };
         let Some((node, becomes)) = condition(act) else { continue };
-        let now = lasting.iter().position(|spell| spell.node == node);
-        // A crashed node cannot be paused, nor a paused one restarted. An action that changes nothing starts no new spell.
-        match (now.map(|at| lasting[at].what), becomes, act) {
-            (None, None, _) | (Some("down"), Some(_), _) | (Some("paused"), Some("paused"), _) => continue,
-            (Some("down"), None, Act::Resume(_)) | (Some("paused"), None, Act::Restart(_)) => continue,
-            _ => {}
+        let current = lasting.iter().position(|downtime| downtime.node == node);
+        let changes_nothing = match current.map(|index| lasting[index].outage) {
+            None => becomes.is_none(),
+            Some(Outage::Down) => matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Resume(_)),
+            Some(Outage::Paused) => matches!(act, Act::Pause(_) | Act::Restart(_)),
+        };
+        if changes_nothing {
+            continue;
         }
         let here = (position, event.at);
-        if let Some(at) = now {
-            spells.push(Spell { to: Some(here), ..lasting.swap_remove(at) });
+        if let Some(index) = current {
+            ended.push(Downtime { to: Some(here), ..lasting.swap_remove(index) });
         }
-        lasting.extend(becomes.map(|what| Spell { node, what, from: here, to: None }));
+        lasting.extend(becomes.map(|outage| Downtime { node, outage, from: here, to: None }));
     }
-    spells.extend(lasting);
-    spells
+    ended.extend(lasting);
+    ended
 }
 
 /// Whether the run has a crash, a pause, a partition or a changed link.
@@ -136,12 +121,12 @@ pub fn of_all(trace: &Trace) -> Vec<(u64, Option<u64>)> {
     joined
 }
 
-/// The condition in which an action puts a node: `down`, `paused`, or neither.
-const fn condition(act: &Act) -> Option<(NodeId, Option<&'static str>)> {
+/// The node that an action stops or starts, and the outage that it begins.
+const fn condition(act: &Act) -> Option<(NodeId, Option<Outage>)> {
     if let Act::Crash(node) = act {
-        Some((*node, Some("down")))
+        Some((*node, Some(Outage::Down)))
     } else if let Act::Pause(node) = act {
-        Some((*node, Some("paused")))
+        Some((*node, Some(Outage::Paused)))
     } else if let Act::Resume(node) | Act::Restart(node) | Act::Wipe(node) | Act::RestartOld(node) = act {
         Some((*node, None))
     } else {

@@ -1,0 +1,84 @@
+//! A chip: a small box with a value or a message.
+
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+
+/// The width of a chip's rim.
+const RIM: f64 = 1.2;
+/// The distance between the lines of a hatched chip.
+const HATCH_PITCH: f64 = 6.0;
+
+/// How a chip is painted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Finish {
+    /// For what is current.
+    Filled,
+    /// Hollow, for what is outdated.
+    Dashed,
+    /// For a hint.
+    Hatched,
+    /// Hollow, for a value of which the picture must not tell whether it is stale.
+    Outlined,
+}
+
+impl Finish {
+    /// Filled if the chip's content is current, else dashed.
+    pub(crate) const fn current(is_current: bool) -> Self {
+        if is_current { Self::Filled } else { Self::Dashed }
+    }
+}
+
+/// A text and the size of the box around it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Chip<'a> {
+    pub(crate) text: &'a str,
+    pub(crate) lettering: Lettering,
+    /// Half its width, and half its height.
+    pub(crate) half: (f64, f64),
+}
+
+impl<'a> Chip<'a> {
+    /// A chip with letters of this size, and the usual padding.
+    pub(crate) fn new(text: &'a str, size: f64) -> Self {
+        let lettering = Lettering::plain(size).mono();
+        Self { text, lettering, half: (lettering.width(text) / 2.0 + 5.0, size / 2.0 + 4.0) }
+    }
+
+    /// Draws it, centred on `at`.
+    pub(crate) fn draw(self, at: Point, finish: Finish, marks: &mut Vec<Mark>) {
+        let plate = Mark::plaque(at, self.half.0, self.half.1);
+        let ink = match finish {
+            Finish::Filled => {
+                marks.push(plate.fill(Ink::Text));
+                Ink::Ground
+            }
+            Finish::Dashed => {
+                marks.push(plate.fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, RIM)));
+                Ink::Muted
+            }
+            Finish::Hatched => {
+                marks.push(plate.clone().fill(Ink::Ground));
+                marks.extend(self.hatching(at));
+                marks.push(plate.line_of(Ink::Text, RIM));
+                Ink::Text
+            }
+            Finish::Outlined => {
+                marks.push(plate.fill(Ink::Ground).line_of(Ink::Text, RIM));
+                Ink::Text
+            }
+        };
+        marks.push(Mark::text(at, self.text, self.lettering, ink));
+    }
+
+    /// Slanted lines, from the left to the right edge.
+    fn hatching(self, at: Point) -> impl Iterator<Item = Mark> {
+        let (half_width, half_height) = self.half;
+        let slant = half_height * 0.9;
+        let lines = ((half_width * 2.0 - slant) / HATCH_PITCH) as i32;
+        (0..lines).map(move |line| {
+            let x = at.x - half_width + HATCH_PITCH / 2.0 + HATCH_PITCH * f64::from(line);
+            let foot = Point::new(x, at.y + half_height - 1.0);
+            let head = Point::new(x + slant, at.y - half_height + 1.0);
+            Mark::line(foot, head).line_of(Ink::Hair, 1.4)
+        })
+    }
+}

@@ -1,0 +1,74 @@
+//! How far each message has come on its way.
+
+use crate::View;
+use ringside_core::Time;
+use ringside_core::order::by_number;
+use ringside_sim::{MessageId, MessageRecord};
+
+/// Where a message is.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Stand {
+    /// In flight, with this fraction of its path covered, 0 to 1.
+    Moving(f64),
+    /// Held back at its sender.
+    Held,
+    /// Lost at this fraction of its path; the second number is its remaining visibility, fading from 1 to 0.
+    Lost(f64, f64),
+    /// Delivered, or not sent yet.
+    Absent,
+}
+
+impl Stand {
+    /// Where `message` is for this view.
+    #[must_use]
+    pub fn of(view: &View<'_>, message: &MessageRecord) -> Self {
+        if message.sent_at > view.position {
+            return Self::Absent;
+        }
+        match message.fate.filter(|fate| fate.position <= view.position) {
+            None => match message.way(view.position) {
+                None => Self::Held,
+                Some(travel) => Self::Moving(part(travel.from, travel.due, view.now)),
+            },
+            Some(fate) if fate.lost.is_some() => {
+                let way = message.travel.map(|travel| (travel.from, travel.due));
+                let (place, fading) = way.map_or((0.1, 1_000), |(from, due)| {
+                    (part(from, due, fate.at), due.since(from).as_micros().max(1_000))
+                });
+                let gone = view.now.since(fate.at).as_micros() as f64 / fading as f64;
+                if gone < 1.0 { Self::Lost(place.clamp(0.1, 0.9), 1.0 - gone) } else { Self::Absent }
+            }
+            Some(_) => Self::Absent,
+        }
+    }
+}
+
+/// The part of the way from `from` to `due` that is done at `now`, 0 to 1.
+#[must_use]
+pub fn part(from: Time, due: Time, now: Time) -> f64 {
+    let whole = due.since(from).as_micros();
+    if whole == 0 {
+        return if now < due { 0.0 } else { 1.0 };
+    }
+    (now.since(from).as_micros() as f64 / whole as f64).min(1.0)
+}
+
+/// How many recent losses are looked at: earlier ones have long faded.
+const LOSSES: usize = 256;
+
+/// The messages that are in flight, held, or lost and still fading, in the order of sending.
+#[must_use]
+pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
+    let lost = &view.trace().lost;
+    let by_now =
+        |id: &MessageId| view.trace().message(*id).fate.is_some_and(|fate| fate.position <= view.position);
+    let recent = &lost[..lost.partition_point(by_now)];
+    let recent = &recent[recent.len().saturating_sub(LOSSES)..];
+    let stand = |id: &MessageId| {
+        let stand = Stand::of(view, view.trace().message(*id));
+        (stand != Stand::Absent).then_some((*id, stand))
+    };
+    let mut found: Vec<_> = view.snapshot.under_way.iter().chain(recent).filter_map(stand).collect();
+    by_number(&mut found, |(id, _)| u64::from(id.0));
+    found
+}

@@ -1,0 +1,21 @@
+//! Which moment of a run a view shows in a figure. `figure::moment_for` finds it.
+
+/// The moment that a view prefers when it is not the best view of the run's main moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Highlight {
+    /// The run's main moment: the view has no preference of its own.
+    Point,
+    /// The end of the first anti-entropy exchange, preferably one that repairs a key.
+    Exchange,
+    /// The first suspicion, preferably a false one.
+    Suspicion,
+    /// The outcome of the first membership change.
+    Rebalancing,
+    /// A violation, or else the last write of the key.
+    LastWrite,
+    LastAnswer,
+    /// The answer to the last get, or else the last answer.
+    LastRead,
+    /// The end of the sequence diagram.
+    LastArrow,
+}

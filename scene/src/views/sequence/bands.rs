@@ -1,0 +1,58 @@
+//! Faults as bands on the lanes of the sequence diagram.
+
+use crate::View;
+use crate::facts::spells::{self, Spell};
+use crate::narration::label;
+use ringside_core::NodeId;
+use ringside_core::order::by_number;
+use ringside_sim::{Act, What};
+
+/// A fault, as a band on the lanes of some nodes.
+#[derive(Clone)]
+pub(super) struct Band {
+    pub(super) nodes: Vec<NodeId>,
+    /// The position at which it begins.
+    pub(super) from: u64,
+    pub(super) to: Option<u64>,
+    /// Its label, and shorter ones for where that does not fit.
+    pub(super) words: Vec<String>,
+    pub(super) is_partition: bool,
+}
+
+/// The crashes, pauses and partitions of a run, in the order in which they begin. Each side of a partition but the
+/// largest has a band.
+pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
+    let mut bands: Vec<Band> = Vec::new();
+    for (from, event) in view.trace().acts() {
+        let What::Act { act: act @ (Act::Partition(_) | Act::Heal), .. } = &event.what else { continue };
+        bands.iter_mut().rev().take_while(|band| band.to.is_none()).for_each(|band| band.to = Some(from));
+        let Act::Partition(groups) = act else { continue };
+        let rest = view.setup().nodes().filter(|node| !groups.iter().any(|group| group.contains(node)));
+        let mut sides = groups.clone();
+        sides.push(rest.collect());
+        by_number(&mut sides, |side| side.len() as u64);
+        let largest = sides.pop().unwrap_or_default();
+        sides.retain(|side| !side.is_empty());
+        for side in &sides {
+            let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
+            let others: Vec<NodeId> = others.copied().collect();
+            let others = if others.len() > 4 {
+                view.count(others.len(), label::NODES)
+            } else {
+                label::names(view, &others)
+            };
+            let words = vec![
+                view.say("partitioned from {nodes}", &[&others]),
+                view.word("partitioned"),
+                view.word("split"),
+            ];
+            bands.push(Band { nodes: side.clone(), from, to: None, words, is_partition: true });
+        }
+    }
+    bands.extend(spells::of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| {
+        let (to, words) = (to.map(|to| to.0), vec![view.word(what)]);
+        Band { nodes: vec![node], from: from.0, to, words, is_partition: false }
+    }));
+    by_number(&mut bands, |band| band.from);
+    bands
+}
