@@ -60,7 +60,7 @@ jobs:
         env:
           PROPTEST_RNG_SEED: ${{ github.run_id }}
 
-  # test.yml uses the runner's full Chrome.
+  # test.yml uses the runner's full browser.
   headless-shell:
     runs-on: ubuntu-latest
     timeout-minutes: 90

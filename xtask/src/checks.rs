@@ -34,7 +34,7 @@ struct Step {
     /// Its name for `--only`.
     name: &'static str,
     what: &'static str,
-    /// Its rough time on 2 cores: in a fresh clone, and when everything is compiled.
+    /// Its rough time on 2 cores: in a fresh clone, as `docs/testing.md` measures it, and when everything is compiled.
     minutes: [u32; 2],
     /// Whether `--quick` runs it.
     quick: bool,
@@ -50,8 +50,8 @@ const STEPS: [Step; 9] = [
         run: setup,
     },
     Step { name: "format", what: "rustfmt", minutes: [0, 0], quick: true, run: format },
-    Step { name: "clippy", what: "lints, native and wasm32", minutes: [3, 0], quick: true, run: clippy },
-    Step { name: "native", what: "the native tests", minutes: [5, 3], quick: true, run: native },
+    Step { name: "clippy", what: "lints, native and wasm32", minutes: [7, 0], quick: true, run: clippy },
+    Step { name: "native", what: "the native tests", minutes: [11, 4], quick: true, run: native },
     Step { name: "docs", what: "rustdoc", minutes: [0, 0], quick: true, run: docs },
     Step {
         name: "page",
@@ -67,11 +67,11 @@ const STEPS: [Step; 9] = [
         quick: false,
         run: scripts,
     },
-    Step { name: "wasm", what: "the wasm tests", minutes: [1, 0], quick: false, run: wasm },
+    Step { name: "wasm", what: "the wasm tests", minutes: [3, 0], quick: false, run: wasm },
     Step {
         name: "browser",
         what: "the page and the player in browsers",
-        minutes: [7, 5],
+        minutes: [9, 7],
         quick: false,
         run: browser,
     },
