@@ -1,7 +1,7 @@
 //! The generated stories as an author would publish them: with callouts, and in other words.
 
 use crate::pictures::layout::{self, ROOMS};
-use crate::pictures::{Findings, SEEDS, story};
+use crate::pictures::{Findings, SEEDS, known, story};
 use ringside_scene::{Ink, Mark, Point, Presentation, Scene, Selection, Shape, StageView, Story, View};
 use ringside_sim::{Recording, ScenarioFile, look};
 use std::collections::BTreeSet;
@@ -109,19 +109,20 @@ fn generated_stories_stay_legible_with_callouts_and_words_of_twice_the_length() 
                         .filter(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == TEXTS[0]))
                         .count();
                 }
-                findings.layouts(run, shown.name(), |room| {
+                findings.layouts(run, &format!("seed {seed}, {}", shown.name()), |room| {
                     drawn[ROOMS.iter().position(|it| it.0 == room).unwrap()].clone()
                 });
             }
         });
     }
     // Where a label has no shorter form, cutting it is the right thing to do.
-    findings
-        .illegible
-        .retain(|fault| ["collision:", "outside:", "small:"].iter().any(|kind| fault.contains(kind)));
-    findings.illegible.iter().for_each(|fault| println!("illegible: {fault}"));
+    findings.illegible.retain_mut(|figure| {
+        figure.faults.retain(|fault| !fault.starts_with("cut:"));
+        !figure.faults.is_empty()
+    });
     println!("{} of {} figures are illegible", findings.illegible.len(), findings.figures);
-    assert!(findings.illegible.len() * 100 <= findings.figures && boxes > 500, "{boxes}");
+    known::assert_listed("authored", &findings.illegible);
+    assert!(boxes > 500, "{boxes}");
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod balance;
 mod drawn;
 mod explanations;
 mod kinds;
+mod known;
 mod layout;
 mod merges;
 mod outlooks;
@@ -30,6 +31,7 @@ use ringside_scene::compare::{Comparison, Progress};
 use ringside_scene::{Mark, Scene, Selection, StageView, Story, View, why};
 use ringside_sim::{Recording, ScenarioFile};
 
+use known::Illegible;
 use layout::ROOMS;
 use reading::{Reading, value};
 use statement::{Rule, Subject, parts};
@@ -57,7 +59,7 @@ type Forgery = fn(&str) -> String;
 struct Findings {
     /// Each with its story.
     untrue: Vec<String>,
-    illegible: Vec<String>,
+    illegible: Vec<Illegible>,
     figures: usize,
     /// How often each kind of sentence was checked.
     checked: BTreeMap<&'static str, usize>,
@@ -69,7 +71,7 @@ struct Findings {
 }
 
 impl Findings {
-    fn examine(&mut self, file: &str, versus: &str, lays_out: bool) {
+    fn examine(&mut self, name: &str, file: &str, versus: &str, lays_out: bool) {
         let parsed = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
         let mut run = Recording::open(parsed, Vec::new());
         run.run_story(4_000);
@@ -88,7 +90,7 @@ impl Findings {
                     .iter()
                     .filter(|shown| lays_out && number % every == 0 && shown.empty(scene).is_none())
                 {
-                    self.layouts(&run, shown.name(), |room| {
+                    self.layouts(&run, &format!("{name}, event {position}, {}", shown.name()), |room| {
                         shown.draw(scene, room).expect("it is not empty").0
                     });
                 }
@@ -96,7 +98,7 @@ impl Findings {
         }
         // A story that never comes to rest is too long to compare.
         if run.finished() {
-            self.comparison(&mut run, &story, versus, lays_out);
+            self.comparison(name, &mut run, &story, versus, lays_out);
         }
     }
 
@@ -128,7 +130,7 @@ impl Findings {
         }
     }
 
-    fn comparison(&mut self, run: &mut Recording, story: &Story, versus: &str, lays_out: bool) {
+    fn comparison(&mut self, name: &str, run: &mut Recording, story: &Story, versus: &str, lays_out: bool) {
         // With N = 1, R = 2 is no valid setting.
         if ringside_sim::Versus::parse_for(versus, run.file(), &run.setup().config).is_err() {
             return;
@@ -148,7 +150,9 @@ impl Findings {
             let subject = Subject { reading: &left, op: one.op(), key: one.key(), other: Some(&right) };
             self.sentences(&pair.caption(StageView::RING).whole(), &subject);
             for shown in StageView::ALL.iter().filter(|_| lays_out) {
-                self.layouts(run, &format!("{}, compared", shown.name()), |room| pair.marks(*shown, room));
+                self.layouts(run, &format!("{name}, compared, {}", shown.name()), |room| {
+                    pair.marks(*shown, room)
+                });
             }
         });
     }
@@ -182,12 +186,8 @@ impl Findings {
             let faults = layout::faults(&draw(room.0), room, &values);
             self.figures += 1;
             if !faults.is_empty() {
-                self.illegible.push(format!(
-                    "{name}, {} wide: {} {}",
-                    room.0.width,
-                    faults.join("; "),
-                    self.place
-                ));
+                let figure = format!("{name}, {} wide", room.0.width);
+                self.illegible.push(Illegible { figure, faults, place: self.place.clone() });
             }
         }
     }
@@ -201,9 +201,10 @@ fn all_rules() -> impl Iterator<Item = &'static Rule> {
 
 fn examine(seeds: Range<u64>, lays_out: bool, forgery: Option<Forgery>) -> Findings {
     let mut findings = Findings { forgery, ..Findings::default() };
-    let repairs = seeds.clone().step_by(2).map(story::Story::of_repairs);
-    for story in seeds.map(story::Story::of).chain(repairs) {
-        findings.examine(&story.file, story.versus, lays_out);
+    let stories = seeds.clone().map(|seed| (format!("seed {seed}"), story::Story::of(seed)));
+    let repairs = seeds.step_by(2).map(|seed| (format!("repairs {seed}"), story::Story::of_repairs(seed)));
+    for (name, story) in stories.chain(repairs) {
+        findings.examine(&name, &story.file, story.versus, lays_out);
     }
     findings
 }
@@ -216,21 +217,31 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         bounds.expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000")
     });
     let mut findings = examine(seeds, true, None);
-    RARE.iter().for_each(|file| findings.examine(file, "w=1", true));
-    merges::files().iter().for_each(|file| findings.examine(file, "r=2 w=2", true));
+    for (index, file) in RARE.iter().enumerate() {
+        findings.examine(&format!("rare {index}"), file, "w=1", true);
+    }
+    for (index, file) in merges::files().iter().enumerate() {
+        findings.examine(&format!("merge {index}"), file, "r=2 w=2", true);
+    }
     let Findings { untrue, illegible, figures, checked, unchecked, .. } = findings;
     for (kind, count) in &unchecked {
         println!("unchecked: {count:6} × {kind}");
     }
     untrue.iter().for_each(|fault| println!("untrue: {fault}"));
-    illegible.iter().for_each(|fault| println!("illegible: {fault}"));
+    illegible.iter().for_each(|figure| println!("{}", figure.report()));
     let statements: usize = checked.values().sum();
     println!(
         "{} of {statements} statements are untrue; {} of {figures} figures are illegible",
         untrue.len(),
         illegible.len()
     );
-    assert!(untrue.is_empty() && illegible.len() * 100 <= figures);
+    assert!(untrue.is_empty());
+    if chosen.is_ok() {
+        // Other seeds have no list of their faults.
+        assert!(illegible.len() * 100 <= figures);
+    } else {
+        known::assert_listed("stories", &illegible);
+    }
     let unused: Vec<_> =
         all_rules().map(|rule| rule.0).filter(|pattern| !checked.contains_key(pattern)).collect();
     // Other seeds may lack a rare sentence.

@@ -1,0 +1,62 @@
+//! The faults of layout that are known. Each test has a list in `known/`, so that a new fault fails it.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+/// A figure with faults of layout.
+pub(super) struct Illegible {
+    /// Its story, moment, view and width.
+    pub(super) figure: String,
+    pub(super) faults: Vec<String>,
+    /// Its scenario, to draw it again.
+    pub(super) place: String,
+}
+
+impl Illegible {
+    fn lines(&self) -> impl Iterator<Item = String> {
+        self.faults.iter().map(|fault| format!("{}: {fault}", self.figure))
+    }
+
+    pub(super) fn report(&self) -> String {
+        format!("illegible: {}: {} {}", self.figure, self.faults.join("; "), self.place)
+    }
+}
+
+/// Fails unless `found` has exactly the faults of `known/NAME.txt`. With `RINGSIDE_WRITE`, it writes that list instead.
+pub(super) fn assert_listed(name: &str, found: &[Illegible]) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("pictures/known/{name}.txt"));
+    if std::env::var_os("RINGSIDE_WRITE").is_some() {
+        let list: String = found.iter().flat_map(Illegible::lines).map(|line| line + "\n").collect();
+        return fs::write(&path, list).expect("the list can be written");
+    }
+    let differences = differences(&fs::read_to_string(&path).expect("the list exists"), found);
+    assert!(
+        differences.is_empty(),
+        "{}\nFix the new faults. Then RINGSIDE_WRITE=1 updates {}",
+        differences.join("\n"),
+        path.display()
+    );
+}
+
+/// The figures with a fault that the list lacks, and the lines of the list that no longer hold.
+fn differences(list: &str, found: &[Illegible]) -> Vec<String> {
+    let known: BTreeSet<&str> = list.lines().collect();
+    let current: BTreeSet<String> = found.iter().flat_map(Illegible::lines).collect();
+    let new = found.iter().filter(|figure| figure.lines().any(|line| !known.contains(line.as_str())));
+    let fixed = known.iter().filter(|line| !current.contains(**line));
+    new.map(Illegible::report).chain(fixed.map(|line| format!("fixed: {line}"))).collect()
+}
+
+#[test]
+fn a_new_fault_and_a_fixed_one_are_both_noticed() {
+    let figure = |faults: &[&str]| Illegible {
+        figure: "seed 1".to_owned(),
+        faults: faults.iter().map(ToString::to_string).collect(),
+        place: "here".to_owned(),
+    };
+    let list = "seed 1: cut\r\n";
+    assert_eq!(differences(list, &[figure(&["cut"])]), [""; 0]);
+    assert_eq!(differences(list, &[figure(&["cut", "small"])]), ["illegible: seed 1: cut; small here"]);
+    assert_eq!(differences(list, &[]), ["fixed: seed 1: cut"]);
+}
