@@ -1,13 +1,13 @@
 //! The two sides of a comparison in one picture: side by side, or stacked where the room is narrow.
 
 use super::sides::Side;
+use crate::Size;
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::draw::parts::{self, left, transform};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Presentation, Scene};
 use crate::views::{StageView, slide_scale};
-use crate::{Size, figure};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;
@@ -88,7 +88,7 @@ impl<'a> Pair<'a> {
             let (scene, title) = (&self.scenes[side], self.title(side));
             let (bold, small) = (left(14.5).bold(), Lettering::plain(12.5).anchor(Anchor::End));
             let (line, width) = (corner.moved(12.0, HEADING / 2.0 + 2.0), size.width - 24.0);
-            let setting = figure::setting(&scene.view);
+            let setting = text::setting(&scene.view);
             // Omit the default N, R and W if the request has its own level: they would seem to apply to it.
             let applies = scene.view.op().is_none_or(|op| op.level.is_none());
             if applies && bold.width(&title) + small.width(&setting) + 12.0 < width {
