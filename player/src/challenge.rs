@@ -80,7 +80,9 @@ impl Session {
 
     /// The state of the challenge; `None` without one.
     pub fn challenge(&self) -> Option<ChallengeState<'_>> {
-        let Trying { trial, attempt, requirements, answer, .. } = self.challenge.as_ref()?;
+        let Trying { trial, attempt, requirements, answer, counterexamples } = self.challenge.as_ref()?;
+        let requirements =
+            if self.stages_counterexample() { &counterexamples.requirements } else { requirements };
         let (file, challenge) = (self.opened_file(), trial.challenge());
         let (words, because, is_possible) =
             (&file.look().words, challenge.because.as_str(), challenge.solution.is_some());

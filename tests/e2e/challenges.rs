@@ -76,6 +76,7 @@ fn a_requirement_that_is_not_guaranteed_plays_a_counterexample() {
     page.get("list", "Requirements").wait_text("Not guaranteed, although it held in this story");
     page.button("Watch").click();
     page.region("Narration").wait_text("Violated: fresh reads");
+    page.get("list", "Requirements").wait_text("it held in the original story");
     page.get("checkbox", "Sloppy quorum").click();
     page.get("list", "Requirements").wait_text("Guaranteed unless a disk is lost or the ring changes");
     page.assert_no_errors();

@@ -2,7 +2,7 @@
 
 use super::Trying;
 use crate::Session;
-use ringside_scene::text;
+use ringside_scene::{Requirement, text};
 use ringside_sim::explore::find::{Found, Refutation};
 use ringside_sim::{Recording, ScenarioFile};
 use std::collections::BTreeMap;
@@ -13,6 +13,8 @@ pub(super) struct Counterexamples {
     running: Option<Box<Search>>,
     /// By the index of their requirement.
     found: BTreeMap<usize, ScenarioFile>,
+    /// The requirements as they read while a counterexample is on the stage. Empty before the first search.
+    pub(super) requirements: Vec<Requirement>,
 }
 
 #[derive(Debug)]
@@ -65,7 +67,10 @@ impl Session {
     pub(super) fn watch_counterexample(&mut self, requirement: usize, still: bool) {
         self.stop_searching();
         let generation = self.generation();
-        let Some(Trying { attempt, counterexamples, .. }) = &mut self.challenge else { return };
+        let Some(Trying { trial, attempt, counterexamples, .. }) = &mut self.challenge else { return };
+        if counterexamples.requirements.is_empty() {
+            counterexamples.requirements = Requirement::beside_another_story(trial.challenge(), attempt);
+        }
         if let Some(file) = counterexamples.found.get(&requirement).cloned() {
             return self.play_counterexample(file, still);
         }
@@ -104,9 +109,11 @@ impl Session {
     /// Says beside a requirement why it has nothing to watch.
     fn give_up(&mut self, requirement: usize, sentences: &str) {
         if let Some(trying) = &mut self.challenge {
-            let requirement = &mut trying.requirements[requirement];
-            requirement.why = format!("{} {sentences}", requirement.why);
-            requirement.can_be_watched = false;
+            for requirements in [&mut trying.requirements, &mut trying.counterexamples.requirements] {
+                let requirement = &mut requirements[requirement];
+                requirement.why = format!("{} {sentences}", requirement.why);
+                requirement.can_be_watched = false;
+            }
         }
         self.say(sentences);
     }

@@ -85,6 +85,14 @@ fn a_requirement_that_only_held_plays_a_counterexample_with_the_same_key_and_set
     assert!(caption(&session).contains("Stale read"), "{}", caption(&session));
     assert_eq!(session.recording().setup().config, config);
     assert!(session.recording().trace().requests().iter().all(|op| op.key.as_str() == "profile"));
+    let reason = |session: &Session, index: usize| {
+        session.challenge().expect("it is a challenge").requirements[index].why.clone()
+    };
+    assert!(reason(&session, 2).contains("it held in the original story"), "{}", reason(&session, 2));
+    session.show_attempt();
+    assert_eq!(reason(&session, 0), "Held in this story.");
+    session.watch(2, true);
+    assert_eq!(reason(&session, 0), "Held in the original story.");
 
     session.tune(Tunable::Quorum, "strict").expect("it may be tuned");
     assert!(verdict(&session).1 && session.recording().trace().op_named("visit").is_some());

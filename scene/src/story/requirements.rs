@@ -31,6 +31,16 @@ impl Requirement {
     /// All requirements of a challenge, as an attempt meets them.
     #[must_use]
     pub fn all(challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
+        Self::in_story("this story", challenge, attempt)
+    }
+
+    /// As [`Requirement::all`], for a reader who is watching another run than the attempt's.
+    #[must_use]
+    pub fn beside_another_story(challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
+        Self::in_story("the original story", challenge, attempt)
+    }
+
+    fn in_story(story: &str, challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
         let run = &attempt.run;
         let of = |(index, need): (usize, &Need)| {
             let (standing, guarantee) = (&attempt.needs[index], attempt.guarantees[index].as_ref());
@@ -43,13 +53,13 @@ impl Requirement {
                     (format!("Not guaranteed: {why}."), None)
                 }
                 Standing::NotGuaranteed(why) => {
-                    (format!("Not guaranteed, although it held in this story: {why}."), None)
+                    (format!("Not guaranteed, although it held in {story}: {why}."), None)
                 }
                 Standing::Failed { expected, position, why } => {
                     let (own, positions) = failure(run, expected, *position);
                     (own.unwrap_or_else(|| why.clone()), positions)
                 }
-                Standing::Held | Standing::Guaranteed(..) | _ => ("Held in this story.".to_owned(), None),
+                Standing::Held | Standing::Guaranteed(..) | _ => (format!("Held in {story}."), None),
             };
             let can_be_watched = failure.is_some() || matches!(standing, Standing::NotGuaranteed(_));
             Self { text: need.text.clone(), is_met: standing.is_met(), why, failure, can_be_watched }

@@ -74,7 +74,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
             <div class="guarantees-head">
                 <div>
                     <h2>{ "What can go wrong with these settings?" }</h2>
-                    <p class="quiet">{ summary(&setup) }{ ". Each fault includes the milder ones." }</p>
+                    <p class="quiet">{ summary(&setup) }{ ". Each fault includes the milder ones. No node joins or leaves." }</p>
                 </div>
                 <div class="guarantees-settings">
                     // The workbench already shows these lists among its settings.
