@@ -185,11 +185,9 @@ pub(crate) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) ->
     let (mut marks, mut left) = (Vec::new(), -whole / 2.0);
     for (wording, newest, width) in chips {
         let chip = Chip { text: &wording, lettering, half: (width / 2.0, tall) };
-        let finish = match holding.finish(newest) {
-            // During a quiz question, a dashed rim would give away that the node is stale.
-            Finish::Dashed if view.selection.quiz => Finish::Outlined,
-            finish => finish,
-        };
+        let finish = holding.finish(newest);
+        // During a quiz question, a dashed rim would give away that the node is stale.
+        let finish = if view.selection.quiz && finish == Finish::Dashed { Finish::Outlined } else { finish };
         chip.draw(Point::new(left + width / 2.0, 0.0), finish, &mut marks);
         left += width + 3.0;
     }

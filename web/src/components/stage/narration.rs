@@ -47,11 +47,11 @@ pub(crate) fn Narration() -> Html {
     // Hide the status visually where it is redundant: at a stop the lesson panel says the same, and in the playground or a lesson the
     // caption is enough.
     let plain = matches!(mode, Mode::Playground | Mode::Lesson | Mode::Challenge) && !page.handle.busy();
-    let said = match session.status_kind() {
-        StatusKind::Warning => "said warning",
-        StatusKind::Stop if at_stop => "said off-screen",
-        _ if plain => "said off-screen",
-        _ => "said",
+    let repeats = plain || at_stop && session.status_kind() == StatusKind::Stop;
+    let said = match (session.warns(), repeats) {
+        (true, _) => "said warning",
+        (false, true) => "said off-screen",
+        (false, false) => "said",
     };
     let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
     // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
