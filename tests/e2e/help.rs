@@ -41,7 +41,7 @@ fn a_term_explains_itself_where_it_stands_first_and_sentences_follow_the_quorum(
     let means = "return document.querySelector('.trade-offs dfn').title";
     assert!(page.execute(means, &[]).as_str().is_some_and(|said| said.contains("serves a client")));
     panel.wait_text("Once failures are detected, puts and gets succeed while the coordinator");
-    panel.wait_text("unless a fallback took part");
+    panel.wait_text("With a fallback among them, a get may miss newer writes");
     visit.unfold();
     page.combobox("Quorum").choose("strict");
     page.status().wait_text("Quorum: strict");
