@@ -225,15 +225,20 @@ impl Session {
 
     /// Plays to an outcome, pauses there, and performs the task actions `then`. The clock pauses at once if the outcome is already reached.
     pub(super) fn play_to(&mut self, outcome: Outcome, then: Vec<Deed>) {
-        let said = self.status.take();
         let recording = self.recording();
         let shows = outcome.position(recording);
         let at_once = shows.is_some_and(|to| outcome.time(recording, to) <= self.time());
-        self.status = if said.text.is_empty() { Status::plain(outcome.awaited()) } else { said.clone() };
-        self.playback.play_to(&self.run, Aim { outcome, said, then });
+        self.aim_at(outcome, then);
         if at_once {
             self.arrive();
         }
+    }
+
+    /// As [`Session::play_to`], but it also plays to an outcome that no simulated time separates from the present.
+    pub(super) fn aim_at(&mut self, outcome: Outcome, then: Vec<Deed>) {
+        let said = self.status.take();
+        self.status = if said.text.is_empty() { Status::plain(outcome.awaited()) } else { said.clone() };
+        self.playback.play_to(&self.run, Aim { outcome, said, then });
     }
 
     /// Goes to the outcome that the clock plays to, or to the stop of a lesson on the way there, and pauses.

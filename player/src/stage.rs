@@ -1,6 +1,7 @@
 //! What a host draws: the scene at the clock's position.
 
 use super::Session;
+use super::outcome::Outcome;
 use ringside_scene::{Scene, Selection, View};
 use ringside_sim::lesson::Spot;
 
@@ -67,10 +68,11 @@ impl Session {
         let end = read.and_then(|op| op.end.as_ref()).map_or(recording.len(), |end| end.position);
         let end = self.run.story().violation().unwrap_or(end);
         self.go_to(recording.trace().acts.first().copied().unwrap_or(0));
-        self.play_to(super::outcome::Outcome::Reached(end), Vec::new());
+        // `play_to` would jump over steps that all happen at one moment, as they can with R = W = 1.
+        self.aim_at(Outcome::Reached(end), Vec::new());
         // Do not speed up: every step has a text to read.
         self.playback.hurry_up(false);
-        if still {
+        if still || end <= self.position() {
             self.arrive();
         }
     }

@@ -82,7 +82,7 @@ fn a_requirement_that_only_held_plays_a_counterexample_with_the_same_key_and_set
     session.tune_all("r=2 w=2").expect("they may be tuned");
     let config = session.recording().setup().config.clone();
     assert!(refute(&mut session, 2).contains(&Claim::FreshReads));
-    assert!(caption(&session).contains("Stale read"), "{}", caption(&session));
+    assert!(caption(&session).contains("Stale read: the get returned public"), "{}", caption(&session));
     assert_eq!(session.recording().setup().config, config);
     assert!(session.recording().trace().requests().iter().all(|op| op.key.as_str() == "profile"));
     let reason = |session: &Session, index: usize| {
@@ -108,6 +108,21 @@ fn a_counterexample_loses_no_more_disks_than_the_story() {
         let steps = &session.recording().scenario().steps;
         assert_eq!(steps.iter().filter(|step| matches!(step.act, Act::Wipe(_))).count(), 1, "{settings}");
     }
+}
+
+#[test]
+fn every_step_of_a_counterexample_is_shown_even_if_no_time_passes() {
+    let mut session = open("design-cart");
+    session.tune_all("quorum=strict r=1 w=1 versions=dotted").expect("they may be tuned");
+    session.watch(2, false);
+    while session.search_on() {}
+    let seen = watch(&mut session);
+    let trace = session.recording().trace();
+    assert_eq!(trace.time_of(trace.acts[0]), session.time());
+    for step in ["Another story", "Alice writes", "loses its disk"] {
+        assert!(seen.iter().any(|seen| seen.caption.contains(step)), "{step}: {seen:?}");
+    }
+    assert!(caption(&session).contains("Violated: no lost writes"), "{}", caption(&session));
 }
 
 #[test]

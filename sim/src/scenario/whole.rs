@@ -204,6 +204,11 @@ impl ScenarioFile {
         })
     }
 
+    /// A copy with other preloaded data.
+    pub(crate) fn with_data(&self, data: Vec<(Key, Value)>) -> Self {
+        Self::new(self.scenario().clone(), Extras { data, ..Extras::clone(&self.extras) })
+    }
+
     /// A file with only this setup, on the same kind of ring: no texts, steps or data.
     #[must_use]
     pub fn cluster(&self, setup: Setup) -> Self {

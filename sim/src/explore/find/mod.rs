@@ -270,7 +270,17 @@ impl Search {
 
     /// The counterexample, if a hit of this column still violates the property in a full run with the real periods.
     fn confirmed(&self, property: Claim, plan: Vec<Move>, column: usize) -> Option<Counterexample> {
-        let cluster = self.origin.cluster(self.setup.clone());
+        self.confirmed_on(self.origin.cluster(self.setup.clone()), property, plan, column)
+    }
+
+    /// As [`Search::confirmed`], on a cluster that may have preloaded data.
+    fn confirmed_on(
+        &self,
+        cluster: ScenarioFile,
+        property: Claim,
+        plan: Vec<Move>,
+        column: usize,
+    ) -> Option<Counterexample> {
         let steps = Waits::of(&self.setup).steps(&plan, &self.cast);
         let story::Narrated { scenario, ops, judgement, story, difference } =
             story::narrate(&cluster, &plan, steps, property)

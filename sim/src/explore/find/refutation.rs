@@ -9,6 +9,7 @@ use super::{Counterexample, Fault, Found, Goal, Search};
 use crate::check::Claim;
 use crate::guarantee::{Guarantee, Threat};
 use crate::recording::Recording;
+use crate::trace::OpKind;
 
 /// The batches that are searched for each class of faults.
 const BATCHES: u64 = 20;
@@ -99,8 +100,20 @@ impl Refutation {
         let found = self.search.confirmed(self.guarantee.property(), hit.plan.clone(), column);
         if let Some(found) = found.filter(|found| self.has_no_further_exception(found)) {
             self.end = self.end.min(self.batch + PATIENCE);
-            self.best = Some((hit, found));
+            self.best = Some((hit, self.with_old_value(&found, column).unwrap_or(found)));
         }
+    }
+
+    /// The counterexample with the value that the story preloads for its key, so that a stale read returns that value. `None` if
+    /// there is none, or the steps no longer show the violation with it.
+    fn with_old_value(&self, found: &Counterexample, column: usize) -> Option<Counterexample> {
+        let (key, value) = self.search.origin.data().iter().find(|(key, _)| *key == self.search.cast.key)?;
+        if found.ops.iter().any(|op| matches!(&op.kind, OpKind::Put(written) if written == value)) {
+            return None;
+        }
+        let cluster = found.cluster.with_data(vec![(key.clone(), value.clone())]);
+        let preloaded = self.search.confirmed_on(cluster, found.property, found.plan.clone(), column);
+        preloaded.filter(|preloaded| self.has_no_further_exception(preloaded))
     }
 
     fn has_no_further_exception(&self, found: &Counterexample) -> bool {
