@@ -8,6 +8,7 @@
 
 mod authored;
 mod balance;
+mod dice;
 mod drawn;
 mod explanations;
 mod kinds;

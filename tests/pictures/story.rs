@@ -1,8 +1,6 @@
 //! Small stories, as an author writes them.
 
-use std::hash::Hasher;
-
-use ringside_core::hash::Fingerprint;
+use crate::pictures::dice::Dice;
 
 const NAMES: [[&str; 7]; 4] = [
     ["A", "B", "C", "D", "E", "F", "G"],
@@ -75,8 +73,7 @@ pub(crate) struct Story {
 }
 
 struct Author {
-    seed: u64,
-    draws: u64,
+    dice: Dice,
     /// The last one is no member at the start.
     nodes: Vec<&'static str>,
     values: Vec<&'static str>,
@@ -89,18 +86,17 @@ struct Author {
 
 impl Story {
     pub(crate) fn of(seed: u64) -> Self {
-        Self::with_plot(seed, |author| if author.below(4) == 0 { &[] } else { author.pick(&PLOTS) })
+        Self::with_plot(seed, |author| if author.dice.below(4) == 0 { &[] } else { author.dice.pick(&PLOTS) })
     }
 
     /// A story about repairs and handoffs.
     pub(crate) fn of_repairs(seed: u64) -> Self {
-        Self::with_plot(seed, |author| author.pick(&REPAIRS))
+        Self::with_plot(seed, |author| author.dice.pick(&REPAIRS))
     }
 
     fn with_plot(seed: u64, choose: fn(&mut Author) -> &'static [&'static str]) -> Self {
         let mut author = Author {
-            seed,
-            draws: 0,
+            dice: Dice::new(seed),
             nodes: Vec::new(),
             values: Vec::new(),
             keys: KEYS[0],
@@ -109,11 +105,11 @@ impl Story {
             is_split: false,
             has_changed_members: false,
         };
-        author.nodes = author.pick(&NAMES)[..4 + author.below(4)].to_vec();
-        (author.values, author.keys) = (author.pick(&VALUES).to_vec(), author.pick(&KEYS));
-        author.has_datacenters = author.nodes.len() > 4 && author.below(5) == 0;
+        author.nodes = author.dice.pick(&NAMES)[..4 + author.dice.below(4)].to_vec();
+        (author.values, author.keys) = (author.dice.pick(&VALUES).to_vec(), author.dice.pick(&KEYS));
+        author.has_datacenters = author.nodes.len() > 4 && author.dice.below(5) == 0;
         let key = author.keys[0];
-        let data = if author.below(2) == 0 {
+        let data = if author.dice.below(2) == 0 {
             format!("data = {{ {key:?} = {:?} }}\n", author.value())
         } else {
             String::new()
@@ -125,12 +121,12 @@ impl Story {
         }
         let cast = [author.member(), author.member()];
         let mut steps: Vec<String> = plot.iter().map(|line| author.plotted(line, cast)).collect();
-        for _ in steps.len()..3 + author.below(6) {
+        for _ in steps.len()..3 + author.dice.below(6) {
             steps.push(author.step());
         }
         let steps: String = steps.iter().map(|step| format!("  {{ {step} }},\n")).collect();
         let ring = author.ring(steps.contains("join"));
-        let versus = author.pick(&[
+        let versus = author.dice.pick(&[
             "r=1 w=1",
             "r=2 w=2",
             "w=1",
@@ -149,28 +145,16 @@ impl Story {
 }
 
 impl Author {
-    fn below(&mut self, bound: usize) -> usize {
-        let mut hash = Fingerprint::default();
-        self.draws += 1;
-        hash.write_u64(self.seed);
-        hash.write_u64(self.draws);
-        (hash.finish() % bound as u64) as usize
-    }
-
-    fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
-        choices[self.below(choices.len())]
-    }
-
     fn members(&self) -> Vec<&'static str> {
         self.nodes[..self.nodes.len() - 1].to_vec()
     }
 
     fn member(&mut self) -> &'static str {
-        self.pick(&self.members())
+        self.dice.pick(&self.members())
     }
 
     fn value(&mut self) -> &'static str {
-        let at = self.below(self.values.len());
+        let at = self.dice.below(self.values.len());
         self.values.remove(at)
     }
 
@@ -178,22 +162,27 @@ impl Author {
         let members = self.members();
         let mut lines = if self.has_datacenters {
             let (east, west) = members.split_at(members.len() / 2);
-            let level = self.pick(&["local-quorum", "quorum", "one"]);
+            let level = self.dice.pick(&["local-quorum", "quorum", "one"]);
             vec![format!(
                 "datacenters = {{ east = {east:?}, west = {west:?} }}\nn = {{ east = 2, west = 2 }}\nr = {level:?}\nw = {level:?}"
             )]
         } else {
-            let n = self.pick(&[1, 2, 3, 3, 3, 3]);
+            let n = self.dice.pick(&[1, 2, 3, 3, 3, 3]);
             vec![format!(
                 "nodes = {members:?}\nn = {n}\nr = {}\nw = {}",
-                1 + self.below(n),
-                1 + self.below(n)
+                1 + self.dice.below(n),
+                1 + self.dice.below(n)
             )]
         };
-        let quorum =
-            self.pick(&["", "", "", "quorum = \"strict\"", "quorum = \"strict\"\nhinted_handoff = false"]);
-        let versions = if last_write_wins || self.below(4) == 0 { "versions = \"lww\"" } else { "" };
-        let repair = self.pick(&["", "", "", "read_repair = \"off\"", "read_repair = \"blocking\""]);
+        let quorum = self.dice.pick(&[
+            "",
+            "",
+            "",
+            "quorum = \"strict\"",
+            "quorum = \"strict\"\nhinted_handoff = false",
+        ]);
+        let versions = if last_write_wins || self.dice.below(4) == 0 { "versions = \"lww\"" } else { "" };
+        let repair = self.dice.pick(&["", "", "", "read_repair = \"off\"", "read_repair = \"blocking\""]);
         lines.extend(
             [quorum, versions, repair].into_iter().filter(|line| !line.is_empty()).map(str::to_owned),
         );
@@ -202,20 +191,20 @@ impl Author {
 
     /// One ring in five is hashed. The others have 1 to 3 tokens per node, at multiples of 4 or 5.
     fn ring(&mut self, has_joiner: bool) -> String {
-        if self.below(5) == 0 {
+        if self.dice.below(5) == 0 {
             return String::new();
         }
-        let (apart, each) = (self.pick(&[4, 5]), 1 + self.below(3));
+        let (apart, each) = (self.dice.pick(&[4, 5]), 1 + self.dice.below(3));
         let nodes = if has_joiner { self.nodes.clone() } else { self.members() };
         let mut free: Vec<usize> = (0..100).step_by(apart).collect();
         let mut tokens = Vec::new();
         for node in &nodes {
             let own: Vec<usize> = (0..each.min(100 / apart / nodes.len()))
-                .map(|_| free.remove(self.below(free.len())))
+                .map(|_| free.remove(self.dice.below(free.len())))
                 .collect();
             tokens.push(format!("{node:?} = {own:?}"));
         }
-        let keys = self.keys.map(|key| format!("{key:?} = {}", self.below(100)));
+        let keys = self.keys.map(|key| format!("{key:?} = {}", self.dice.below(100)));
         format!("\n[ring]\ntokens = {{ {} }}\nkeys = {{ {} }}\n", tokens.join(", "), keys.join(", "))
     }
 
@@ -238,18 +227,18 @@ impl Author {
     }
 
     fn step(&mut self) -> String {
-        let (node, key) = (self.member(), self.keys[usize::from(self.below(6) == 0)]);
+        let (node, key) = (self.member(), self.keys[usize::from(self.dice.below(6) == 0)]);
         let levels =
             if self.has_datacenters { ["local-quorum", "quorum", "all"] } else { ["one", "quorum", "all"] };
-        let level = (self.below(5) == 0).then(|| self.pick(&levels));
-        match self.below(20) {
+        let level = (self.dice.below(5) == 0).then(|| self.dice.pick(&levels));
+        match self.dice.below(20) {
             0 | 1 if !self.down.is_empty() => self.fault("restart", self.down[0]),
             0..=2 if !self.down.contains(&node) => self.fault("crash", node),
             3 | 4 => self.fault(if self.is_split { "heal" } else { "partition" }, node),
             5 => self.fault("skew", node),
             6 | 7 if !(self.has_changed_members || self.is_split) => match self.down.first().copied() {
                 Some(dead) => self.fault("remove", dead),
-                None if self.has_datacenters || self.below(2) == 0 => self.fault("leave", node),
+                None if self.has_datacenters || self.dice.below(2) == 0 => self.fault("leave", node),
                 None => self.fault("join", self.nodes[self.nodes.len() - 1]),
             },
             8 => self.request("delete", key, node, level),
@@ -269,10 +258,10 @@ impl Author {
             "partition" => {
                 let mut side = vec![node, self.member()];
                 side.dedup();
-                format!("partition = [{:?}]", &side[..=self.below(side.len())])
+                format!("partition = [{:?}]", &side[..=self.dice.below(side.len())])
             }
             "skew" => {
-                format!("skew = {{ node = {node:?}, by = {:?} }}", self.pick(&["500ms", "-200ms", "3s"]))
+                format!("skew = {{ node = {node:?}, by = {:?} }}", self.dice.pick(&["500ms", "-200ms", "3s"]))
             }
             _ => format!("{kind} = {node:?}"),
         }
@@ -285,7 +274,7 @@ impl Author {
             .unwrap_or_default();
         format!(
             "{kind} = {{ key = {key:?}{value}, client = {:?}, via = {via:?}{level} }}",
-            self.pick(&CLIENTS)
+            self.dice.pick(&CLIENTS)
         )
     }
 }
