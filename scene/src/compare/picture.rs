@@ -2,8 +2,11 @@
 
 use super::sides::Side;
 use crate::Size;
-use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point};
-use crate::draw::parts::{self, left, transform};
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::parts::{self, left, right, transform};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Presentation, Scene};
@@ -17,6 +20,9 @@ const PADDING: f64 = 6.0;
 const HEADING: f64 = 30.0;
 /// The line height of the text that replaces an empty or illegible picture.
 const LINE: f64 = 17.0;
+/// The space between a panel's frame and its words.
+const INSET: f64 = 12.0;
+const SMALL: Lettering = Lettering::plain(12.5);
 
 /// Both sides of a comparison at one moment.
 #[derive(Debug)]
@@ -67,10 +73,7 @@ impl<'a> Pair<'a> {
     /// The lowest layer, with the frames of the panels. See [`StageView::base`].
     #[must_use]
     pub fn base(&self, view: StageView, room: Size) -> Vec<Mark> {
-        let frame = |(corner, size): (Point, Size)| {
-            let (half, tall) = (size.width / 2.0, size.height / 2.0);
-            Mark::plaque(corner.moved(half, tall), half, tall).line_of(Ink::Hair, 1.2)
-        };
+        let frame = |panel: Rect| panel.plaque().line_of(Ink::Hair, 1.2);
         filling(room, |room| {
             [panels(room).map(frame).to_vec(), self.both(view, room, StageView::base)].concat()
         })
@@ -79,54 +82,30 @@ impl<'a> Pair<'a> {
     /// The middle layer, with the headings of the panels.
     #[must_use]
     pub fn still(&self, view: StageView, room: Size) -> Vec<Mark> {
-        self.scenes[0].presentation.shown(filling(room, |room| self.headed(view, room)))
+        filling(room, |room| {
+            let mut canvas = self.scenes[0].presentation.canvas(room);
+            canvas.draw_all(self.both(view, room, |view, scene, size| view.still(scene, size).marks));
+            for (side, panel) in panels(room).into_iter().enumerate() {
+                self.draw_heading(side, panel, &mut canvas);
+                draw_substitute(view, &self.scenes[side], panel, &mut canvas);
+            }
+            canvas.into_layer().marks
+        })
     }
 
-    fn headed(&self, view: StageView, room: Size) -> Vec<Mark> {
-        let mut marks = self.both(view, room, |view, scene, size| view.still(scene, size).marks);
-        for (side, (corner, size)) in panels(room).into_iter().enumerate() {
-            let (scene, title) = (&self.scenes[side], self.title(side));
-            let (bold, small) = (left(14.5).bold(), Lettering::plain(12.5).anchor(Anchor::End));
-            let (line, width) = (corner.moved(12.0, HEADING / 2.0 + 2.0), size.width - 24.0);
-            let setting = text::setting(&scene.view);
-            // Omit the default N, R and W if the request has its own level: they would seem to apply to it.
-            let applies = scene.view.op().is_none_or(|op| op.level.is_none());
-            if applies && bold.width(&title) + small.width(&setting) + 12.0 < width {
-                marks.push(Mark::text(line.moved(width, 0.0), setting, small, Ink::Muted).commentary());
-            }
-            let bold =
-                Lettering { size: (bold.size * width / bold.width(&title)).clamp(11.0, bold.size), ..bold };
-            marks.push(Mark::text(line, parts::fitted(&title, bold, width), bold, Ink::Text));
-            // Words take the place of a picture that is empty, or would be illegible.
-            let words = match view.empty(scene) {
-                Some(why) => vec![text::capital(why)],
-                None if view.scale_in_panel(inside(size)).is_none() => view.describe(scene),
-                None => continue,
-            };
-            let mut lines: Vec<String> = Vec::new();
-            for sentence in words.iter().map(|sentence| parts::wrapped(sentence, small, width)) {
-                if !lines.is_empty() && (lines.len() + sentence.len()) as f64 * LINE > inside(size).height {
-                    break;
-                }
-                lines.extend(sentence);
-            }
-            let top = corner.moved(
-                size.width / 2.0,
-                HEADING + (inside(size).height - LINE * (lines.len() as f64 - 1.0)) / 2.0,
-            );
-            for (row, line) in (0..).zip(lines) {
-                marks.push(
-                    Mark::text(
-                        top.moved(0.0, LINE * f64::from(row)),
-                        line,
-                        Lettering::plain(small.size),
-                        Ink::Muted,
-                    )
-                    .commentary(),
-                );
-            }
+    fn draw_heading(&self, side: usize, panel: Rect, canvas: &mut Canvas) {
+        let view = &self.scenes[side].view;
+        let start = panel.corner().moved(INSET, HEADING / 2.0 + 2.0);
+        let width = panel.size.width - INSET * 2.0;
+        let title = self.title(side);
+        let bold = left(14.5).bold();
+        let setting = text::setting(view);
+        // Omit the default N, R and W if the request has its own level: they would seem to apply to it.
+        let applies = view.op().is_none_or(|op| op.level.is_none());
+        if applies && bold.width(&title) + SMALL.width(&setting) + INSET < width {
+            canvas.comment(Mark::text(start.moved(width, 0.0), setting, right(SMALL.size), Ink::Muted));
         }
-        marks
+        canvas.label(&Label::new(title, bold, Ink::Text).down_to(11.0), start, width);
     }
 
     /// The top layer.
@@ -177,19 +156,19 @@ impl<'a> Pair<'a> {
 
     /// The sides that have a picture in a room, each with the size of its layout.
     fn drawn(&self, view: StageView, room: Size) -> impl Iterator<Item = (Scene<'a>, Size)> {
-        let scale = slide_scale(room);
-        let [(_, panel), _] = panels(Size { width: room.width / scale, height: room.height / scale });
-        let (room, scenes) = (inside(panel), self.scenes);
+        let [panel, _] = panels(room.before_scaling(slide_scale(room)));
+        let room = inside(panel).size;
+        let scenes = self.scenes;
         (0..2).filter_map(move |side| {
-            let (scene, scale) = (Scene { side: Some(side), ..scenes[side] }, view.scale_in_panel(room)?);
-            view.empty(&scene)
-                .is_none()
-                .then_some((scene, Size { width: room.width / scale, height: room.height / scale }))
+            let scene = Scene { side: Some(side), ..scenes[side] };
+            let scale = view.scale_in_panel(room)?;
+            view.empty(&scene).is_none().then_some((scene, room.before_scaling(scale)))
         })
     }
 
     fn title(&self, side: usize) -> String {
-        let (scene, label) = (&self.scenes[side], ["{left}", "{right}"][side]);
+        let scene = &self.scenes[side];
+        let label = ["{left}", "{right}"][side];
         scene.view.say(label, &[&self.names[side].title(scene.presentation.bare)])
     }
 
@@ -200,52 +179,71 @@ impl<'a> Pair<'a> {
         room: Size,
         layer: fn(StageView, &Scene<'_>, Size) -> Vec<Mark>,
     ) -> Vec<Mark> {
-        let drawn = |(side, (scene, (corner, panel))): (usize, (&Scene<'_>, (Point, Size)))| {
+        let mut all = Vec::new();
+        for (side, panel) in panels(room).into_iter().enumerate() {
+            let scene = Scene { side: Some(side), ..self.scenes[side] };
             let room = inside(panel);
-            let Some(scale) = view.scale_in_panel(room) else { return Vec::new() };
-            let mut marks = layer(
-                view,
-                &Scene { side: Some(side), ..*scene },
-                Size { width: room.width / scale, height: room.height / scale },
-            );
-            transform(&mut marks, scale, corner.moved(PADDING, HEADING));
-            marks
-        };
-        self.scenes
-            .iter()
-            .zip(panels(room))
-            .enumerate()
-            .filter(|(_, (scene, _))| view.empty(scene).is_none())
-            .flat_map(drawn)
-            .collect()
+            let Some(scale) = view.scale_in_panel(room.size).filter(|_| view.empty(&scene).is_none()) else {
+                continue;
+            };
+            let mut marks = layer(view, &scene, room.size.before_scaling(scale));
+            transform(&mut marks, scale, room.corner());
+            all.append(&mut marks);
+        }
+        all
+    }
+}
+
+/// Draws words in place of a picture that is empty, or would be illegible.
+fn draw_substitute(view: StageView, scene: &Scene<'_>, panel: Rect, canvas: &mut Canvas) {
+    let room = inside(panel);
+    let sentences = match view.empty(scene) {
+        Some(why) => vec![text::capital(why)],
+        None if view.scale_in_panel(room.size).is_none() => view.describe(scene),
+        None => return,
+    };
+    let mut lines: Vec<String> = Vec::new();
+    for sentence in
+        sentences.iter().map(|sentence| parts::wrapped(sentence, SMALL, panel.size.width - INSET * 2.0))
+    {
+        if !lines.is_empty() && (lines.len() + sentence.len()) as f64 * LINE > room.size.height {
+            break;
+        }
+        lines.extend(sentence);
+    }
+    let first = room.centre.moved(0.0, -LINE * (lines.len() as f64 - 1.0) / 2.0);
+    for (row, line) in (0..).zip(lines) {
+        canvas.comment(Mark::text(first.moved(0.0, LINE * f64::from(row)), line, SMALL, Ink::Muted));
     }
 }
 
 /// Calls `draw` for the available size, and scales the picture up if that size is as large as a slide.
 fn filling(room: Size, draw: impl FnOnce(Size) -> Vec<Mark>) -> Vec<Mark> {
     let scale = slide_scale(room);
-    let mut marks = draw(Size { width: room.width / scale, height: room.height / scale });
+    let mut marks = draw(room.before_scaling(scale));
     parts::enlarge(&mut marks, scale);
     marks
 }
 
 /// The room for the picture in a panel.
-fn inside(panel: Size) -> Size {
-    Size {
-        width: (panel.width - PADDING * 2.0).max(1.0),
-        height: (panel.height - HEADING - PADDING).max(1.0),
-    }
+fn inside(panel: Rect) -> Rect {
+    let size = Size::new(
+        (panel.size.width - PADDING * 2.0).max(1.0),
+        (panel.size.height - HEADING - PADDING).max(1.0),
+    );
+    Rect::from_corner(panel.corner().moved(PADDING, HEADING), size)
 }
 
-/// The top left corner and the size of each panel.
-fn panels(room: Size) -> [(Point, Size); 2] {
-    let (width, height) = ((room.width - GAP * 2.0).max(20.0), (room.height - GAP).max(20.0));
+/// The left and the right panel, or the upper and the lower one.
+fn panels(room: Size) -> [Rect; 2] {
+    let width = (room.width - GAP * 2.0).max(20.0);
+    let height = (room.height - GAP).max(20.0);
     let corner = Point::new(GAP, GAP / 2.0);
     if parts::is_narrow(room) && room.height > room.width * 0.75 {
-        let size = Size { width, height: (height - GAP) / 2.0 };
-        [(corner, size), (corner.moved(0.0, size.height + GAP), size)]
+        let size = Size::new(width, (height - GAP) / 2.0);
+        [corner, corner.moved(0.0, size.height + GAP)].map(|corner| Rect::from_corner(corner, size))
     } else {
-        let size = Size { width: (width - GAP) / 2.0, height };
-        [(corner, size), (corner.moved(size.width + GAP, 0.0), size)]
+        let size = Size::new((width - GAP) / 2.0, height);
+        [corner, corner.moved(size.width + GAP, 0.0)].map(|corner| Rect::from_corner(corner, size))
     }
 }

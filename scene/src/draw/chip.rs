@@ -1,6 +1,8 @@
 //! A chip: a small box with a value or a message.
 
-use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use super::geometry::Rect;
+use super::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::Size;
 
 /// The width of a chip's rim.
 const RIM: f64 = 1.2;
@@ -32,20 +34,20 @@ impl Finish {
 pub(crate) struct Chip<'a> {
     pub(crate) text: &'a str,
     pub(crate) lettering: Lettering,
-    /// Half its width, and half its height.
-    pub(crate) half: (f64, f64),
+    pub(crate) size: Size,
 }
 
 impl<'a> Chip<'a> {
     /// A chip with letters of this size, and the usual padding.
     pub(crate) fn new(text: &'a str, size: f64) -> Self {
         let lettering = Lettering::plain(size).mono();
-        Self { text, lettering, half: (lettering.width(text) / 2.0 + 5.0, size / 2.0 + 4.0) }
+        Self { text, lettering, size: Size::new(lettering.width(text) + 10.0, size + 8.0) }
     }
 
-    /// Draws it, centred on `at`.
-    pub(crate) fn draw(self, at: Point, finish: Finish, marks: &mut Vec<Mark>) {
-        let plate = Mark::plaque(at, self.half.0, self.half.1);
+    /// Its marks, centred on `at`.
+    pub(crate) fn marks(self, at: Point, finish: Finish) -> Vec<Mark> {
+        let plate = Rect::new(at, self.size).plaque();
+        let mut marks = Vec::new();
         let ink = match finish {
             Finish::Filled => {
                 marks.push(plate.fill(Ink::Text));
@@ -67,17 +69,18 @@ impl<'a> Chip<'a> {
             }
         };
         marks.push(Mark::text(at, self.text, self.lettering, ink));
+        marks
     }
 
     /// Slanted lines, from the left to the right edge.
     fn hatching(self, at: Point) -> impl Iterator<Item = Mark> {
-        let (half_width, half_height) = self.half;
-        let slant = half_height * 0.9;
-        let lines = ((half_width * 2.0 - slant) / HATCH_PITCH) as i32;
+        let rect = Rect::new(at, self.size);
+        let slant = self.size.height * 0.45;
+        let lines = ((self.size.width - slant) / HATCH_PITCH) as i32;
         (0..lines).map(move |line| {
-            let x = at.x - half_width + HATCH_PITCH / 2.0 + HATCH_PITCH * f64::from(line);
-            let foot = Point::new(x, at.y + half_height - 1.0);
-            let head = Point::new(x + slant, at.y - half_height + 1.0);
+            let x = rect.left() + HATCH_PITCH / 2.0 + HATCH_PITCH * f64::from(line);
+            let foot = Point::new(x, rect.bottom() - 1.0);
+            let head = Point::new(x + slant, rect.top() + 1.0);
             Mark::line(foot, head).line_of(Ink::Hair, 1.4)
         })
     }

@@ -1,22 +1,23 @@
 //! Interrupts lines where they would cross a text. Labels avoid lines where they can; this covers the rest.
 
-use crate::draw::mark::{Mark, Point, Shape};
+use super::geometry::{Rect, Segment};
+use super::mark::{Mark, Point, Shape};
 
 /// The distance that a line keeps from a text, and the precision of a cut, in pixels.
 pub(crate) const MARGIN: f64 = 2.5;
-
-/// A box: its middle, and its half width and half height.
-pub(crate) type Extent = (Point, (f64, f64));
-
-/// The box of a text; `None` for other marks.
-pub(crate) fn extent(mark: &Mark) -> Option<Extent> {
-    let Shape::Text { at, text, lettering } = &mark.shape else { return None };
-    Some((lettering.middle(*at, text), (lettering.width(text) / 2.0, lettering.size / 2.0)))
-}
+/// The most pieces into which a line is divided.
+const MOST_STEPS: f64 = 1_000.0;
 
 /// A curve or a straight line, as its start, control point and end.
 #[derive(Clone, Copy)]
 pub(crate) struct Line([Point; 3]);
+
+/// A point on a line or an arc, with its curve parameter or its angle.
+#[derive(Clone, Copy)]
+pub(crate) struct Sample {
+    part: f64,
+    pub(crate) at: Point,
+}
 
 impl Line {
     pub(crate) fn of(mark: &Mark) -> Option<Self> {
@@ -28,12 +29,19 @@ impl Line {
         Some(Self([from, from.towards(to, 0.5), to]))
     }
 
-    /// Sample points along the line, about `apart` pixels from each other, each with its curve parameter (0 to 1).
-    pub(crate) fn points(self, apart: f64) -> impl Iterator<Item = (f64, Point)> {
+    /// Points along the line, about `apart` pixels from each other.
+    pub(crate) fn samples(self, apart: f64) -> impl Iterator<Item = Sample> {
         let [from, control, to] = self.0;
-        let steps = ((from.distance(control) + control.distance(to)) / apart).clamp(1.0, 1_000.0) as u32;
+        let steps = ((from.distance(control) + control.distance(to)) / apart).clamp(1.0, MOST_STEPS) as u32;
         let parts = (0..=steps).map(move |step| f64::from(step) / f64::from(steps));
-        parts.map(move |part| (part, self.blossom(part, part)))
+        parts.map(move |part| Sample { part, at: self.blossom(part, part) })
+    }
+
+    /// Whether it may touch a rectangle. A curve strays from its chord by at most half as much as its control point.
+    fn may_touch(self, rect: Rect) -> bool {
+        let [from, control, to] = self.0;
+        let chord = Segment::new(from, to);
+        chord.crosses(rect.grown(Segment::new(chord.at(0.5), control).length() / 2.0))
     }
 
     /// The control point of the segment between two curve parameters. If they are equal, the result is a point on the line.
@@ -43,43 +51,58 @@ impl Line {
     }
 
     fn piece(self, start: f64, end: f64) -> Shape {
-        let (from, to) = (self.blossom(start, start), self.blossom(end, end));
-        Shape::Curve { from, control: self.blossom(start, end), to }
+        Shape::Curve {
+            from: self.blossom(start, start),
+            control: self.blossom(start, end),
+            to: self.blossom(end, end),
+        }
     }
 }
 
 /// The marks, with a gap in each line or thin arc wherever it passes one of the `texts`.
-pub(crate) fn around(texts: &[Extent], marks: Vec<Mark>) -> Vec<Mark> {
-    let free = |point: &(f64, Point)| {
-        texts.iter().all(|(at, half)| {
-            (point.1.y - at.y).abs() > half.1 + MARGIN || (point.1.x - at.x).abs() > half.0 + MARGIN
-        })
-    };
-    let mut pieces = Vec::with_capacity(marks.len());
+pub(crate) fn around(texts: &[Rect], marks: &[Mark]) -> Vec<Mark> {
+    let texts: Vec<Rect> = texts.iter().map(|text| text.grown(MARGIN)).collect();
+    let mut all = Vec::with_capacity(marks.len());
     for mark in marks {
-        if let (&Shape::Arc { centre, inner, outer, start, sweep }, None) = (&mark.shape, mark.fill) {
-            let steps = (outer * sweep / MARGIN).clamp(1.0, 1_000.0) as u32;
-            let angles = (0..=steps).map(|step| start + sweep * f64::from(step) / f64::from(steps));
-            let points: Vec<_> = angles.map(|angle| (angle, centre.polar(outer, angle))).collect();
-            for run in points.split(|point| !free(point)) {
-                if let &[(start, _), .., (end, _)] = run {
-                    pieces.push(Mark {
-                        shape: Shape::Arc { centre, inner, outer, start, sweep: end - start },
-                        ..mark
-                    });
-                }
-            }
-            continue;
-        }
-        let Some(line) = Line::of(&mark).filter(|line| !line.points(MARGIN).all(|point| free(&point))) else {
-            pieces.push(mark);
-            continue;
-        };
-        for run in line.points(MARGIN).collect::<Vec<_>>().split(|point| !free(point)) {
-            if let [(start, _), .., (end, _)] = run {
-                pieces.push(Mark { shape: line.piece(*start, *end), ..mark });
-            }
+        match arc_pieces(&texts, mark).or_else(|| line_pieces(&texts, mark)) {
+            Some(pieces) => all.extend(pieces.into_iter().map(|shape| Mark { shape, ..*mark })),
+            None => all.push(mark.clone()),
         }
     }
-    pieces
+    all
+}
+
+/// The pieces of a thin arc outside the boxes; `None` for another mark, and for an arc that passes none.
+fn arc_pieces(boxes: &[Rect], mark: &Mark) -> Option<Vec<Shape>> {
+    let Shape::Arc { centre, inner, outer, start, sweep } = mark.shape else { return None };
+    if mark.fill.is_some() {
+        return None;
+    }
+    let steps = (outer * sweep / MARGIN).clamp(1.0, MOST_STEPS) as u32;
+    let angles = (0..=steps).map(|step| start + sweep * f64::from(step) / f64::from(steps));
+    let samples = angles.map(|angle| Sample { part: angle, at: centre.polar(outer, angle) });
+    pieces(boxes, samples, |start, end| Shape::Arc { centre, inner, outer, start, sweep: end - start })
+}
+
+/// The same for a line.
+fn line_pieces(boxes: &[Rect], mark: &Mark) -> Option<Vec<Shape>> {
+    let line = Line::of(mark)?;
+    let near: Vec<Rect> = boxes.iter().copied().filter(|rect| line.may_touch(*rect)).collect();
+    if near.is_empty() {
+        return None;
+    }
+    pieces(&near, line.samples(MARGIN), |start, end| line.piece(start, end))
+}
+
+fn pieces(
+    boxes: &[Rect],
+    samples: impl Iterator<Item = Sample>,
+    piece: impl Fn(f64, f64) -> Shape,
+) -> Option<Vec<Shape>> {
+    let samples: Vec<Sample> = samples.collect();
+    let runs: Vec<&[Sample]> =
+        samples.split(|sample| boxes.iter().any(|rect| rect.contains(sample.at))).collect();
+    let shape =
+        |run: &&[Sample]| if let [first, .., last] = run { Some(piece(first.part, last.part)) } else { None };
+    (runs.len() > 1).then(|| runs.iter().filter_map(shape).collect())
 }

@@ -1,6 +1,8 @@
 //! The drawing list: a few kinds of shape, with colours named by meaning. It is all that a canvas or SVG painter needs.
 
 use super::advances;
+use super::geometry::Rect;
+use crate::Size;
 use ringside_core::{Key, NodeId, RequestId};
 use ringside_sim::MessageId;
 
@@ -250,15 +252,26 @@ impl Lettering {
         Self { anchor, ..self }
     }
 
+    /// This lettering with another font size.
+    pub(crate) const fn sized(self, size: f64) -> Self {
+        Self { size, ..self }
+    }
+
+    /// The box of `text` when it is anchored at `at`.
+    pub(crate) fn rect(&self, at: Point, text: &str) -> Rect {
+        let width = self.width(text);
+        let centre = match self.anchor {
+            Anchor::Start => at.moved(width / 2.0, 0.0),
+            Anchor::Middle => at,
+            Anchor::End => at.moved(-width / 2.0, 0.0),
+        };
+        Rect::new(centre, Size::new(width, self.size))
+    }
+
     /// The centre of `text` when it is anchored at `at`.
     #[must_use]
     pub fn middle(&self, at: Point, text: &str) -> Point {
-        let half = self.width(text) / 2.0;
-        match self.anchor {
-            Anchor::Start => at.moved(half, 0.0),
-            Anchor::Middle => at,
-            Anchor::End => at.moved(-half, 0.0),
-        }
+        self.rect(at, text).centre
     }
 
     /// The estimated width of `text` in pixels. It needs no font, and is accurate enough to keep labels apart.
@@ -332,39 +345,22 @@ impl Mark {
         Self::new(Shape::Text { at, text: text.into(), lettering }).fill(ink)
     }
 
-    /// Flags this text as commentary (a generated headline, counter, legend or explanation), which a bare picture omits. The
-    /// flag is a zero-width stroke: texts are never stroked, and a new field in `Mark` would break released programs.
-    pub(crate) fn commentary(self) -> Self {
-        self.line_of(Ink::Ground, 0.0)
-    }
-
-    pub(crate) const fn is_commentary(&self) -> bool {
-        matches!(self.shape, Shape::Text { .. }) && self.stroke.is_some()
-    }
-
     /// Whether this mark is a small dot or a text that overlaps a box, given by its centre, half width and half height in pixels.
     #[must_use]
     pub fn reaches_into(&self, middle: Point, half: f64, tall: f64) -> bool {
-        let (at, wide, high) = match &self.shape {
-            Shape::Circle { centre, radius } if *radius < 9.0 => (*centre, *radius, *radius),
-            Shape::Text { at, text, lettering } => {
-                (lettering.middle(*at, text), lettering.width(text) / 2.0, lettering.size / 2.0)
-            }
-            Shape::Arc { .. } | Shape::Circle { .. } | Shape::Path { .. } | Shape::Curve { .. } => {
-                return false;
-            }
+        let own = if let Shape::Circle { centre, radius } = self.shape {
+            (radius < 9.0).then(|| Rect::square(centre, radius * 2.0))
+        } else {
+            Rect::of_text(self)
         };
-        (at.x - middle.x).abs() < half + wide && (at.y - middle.y).abs() < tall + high
+        own.is_some_and(|own| own.overlaps(Rect::new(middle, Size::new(half * 2.0, tall * 2.0))))
     }
 
     /// An opaque background that hides the lines behind a text; `None` for a text with a halo and for other shapes.
     #[must_use]
     pub fn plate(&self) -> Option<Self> {
         let Shape::Text { at, text, lettering } = &self.shape else { return None };
-        let (half, tall) = (lettering.width(text) / 2.0 + 1.0, lettering.size / 2.0 + 2.0);
-        let corners = [(-half, -tall), (half, -tall), (half, tall), (-half, tall)];
-        let middle = lettering.middle(*at, text);
-        let plate = Self::polygon(&corners.map(|(x, y)| middle.moved(x, y))).fill(Ink::Ground);
+        let plate = lettering.rect(*at, text).padded(1.0, 2.0).polygon().fill(Ink::Ground);
         (!lettering.halo).then_some(plate)
     }
 
@@ -405,10 +401,10 @@ pub fn cross(at: Point, reach: f64, ink: Ink, opacity: f64) -> [Mark; 2] {
 #[must_use]
 pub fn arrowhead(from: Point, tip: Point, size: f64, ink: Ink) -> Mark {
     let length = from.distance(tip).max(1e-6);
-    let (along_x, along_y) = ((tip.x - from.x) / length, (tip.y - from.y) / length);
-    let back = tip.moved(-along_x * size, -along_y * size);
+    let along = Point::new((tip.x - from.x) / length, (tip.y - from.y) / length);
+    let back = tip.moved(-along.x * size, -along.y * size);
     let half = size * 0.45;
-    let (left, right) =
-        (back.moved(-along_y * half, along_x * half), back.moved(along_y * half, -along_x * half));
+    let left = back.moved(-along.y * half, along.x * half);
+    let right = back.moved(along.y * half, -along.x * half);
     Mark::polygon(&[tip, left, right]).fill(ink)
 }

@@ -1,11 +1,14 @@
-//! Drawing primitives: shapes, colours, sizes, hit testing and the SVG writer.
+//! Drawing primitives: the canvas that views draw on, shapes, labels, colours, sizes, hit testing and the SVG writer.
 
 pub(crate) mod advances;
 pub mod board;
+pub(crate) mod canvas;
 pub(crate) mod chip;
 pub(crate) mod gaps;
+pub(crate) mod geometry;
 pub mod hit;
 pub(crate) mod inks;
+pub(crate) mod label;
 pub mod mark;
 pub mod palette;
 pub(crate) mod parts;

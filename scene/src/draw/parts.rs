@@ -1,46 +1,27 @@
 //! Small drawing elements that several views share.
 
+use super::canvas::Canvas;
+use super::geometry::Rect;
+use super::label::Label;
+use super::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, arrowhead};
 use crate::Size;
-use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, arrowhead};
-use crate::narration::text;
+
+/// The smallest font size of any label.
+pub(crate) const SMALLEST_TEXT: f64 = 10.0;
 
 /// Plain left-aligned lettering.
 pub(crate) const fn left(size: f64) -> Lettering {
     Lettering::plain(size).anchor(Anchor::Start)
 }
 
+/// Plain right-aligned lettering.
+pub(crate) const fn right(size: f64) -> Lettering {
+    Lettering::plain(size).anchor(Anchor::End)
+}
+
 /// Whether a drawing has the shape of a phone's screen.
 pub(crate) fn is_narrow(size: Size) -> bool {
     size.width < 560.0
-}
-
-/// A text, cut to a width in pixels.
-pub(crate) fn fitted(words: &str, lettering: Lettering, width: f64) -> String {
-    if lettering.width(words) <= width {
-        return words.to_owned();
-    }
-    let mut used = lettering.width("…");
-    let fits = |letter: &char| {
-        used += lettering.width(letter.encode_utf8(&mut [0; 4]));
-        used <= width
-    };
-    text::clipped(words, words.chars().take_while(fits).count().max(1) + 1)
-}
-
-/// The first of several wordings that fits a width in pixels, or else the last, cut to it.
-pub(crate) fn first_fitting(
-    forms: impl IntoIterator<Item = String>,
-    lettering: Lettering,
-    width: f64,
-) -> String {
-    let mut last = String::new();
-    for form in forms {
-        if lettering.width(&form) <= width {
-            return form;
-        }
-        last = form;
-    }
-    fitted(&last, lettering, width)
 }
 
 /// A text in lines of at most this width in pixels, broken at spaces. A longer word has a line to itself.
@@ -55,46 +36,34 @@ pub(crate) fn wrapped(words: &str, lettering: Lettering, width: f64) -> Vec<Stri
     lines
 }
 
-/// Draws a heading and a smaller subheading, centred on `at`, sized for the given room and wrapped to its width.
-pub(crate) fn headline(
-    at: Point,
-    [heading, below]: &[String; 2],
-    Size { width, height }: Size,
-    marks: &mut Vec<Mark>,
-) {
-    let size = (width / Lettering::plain(1.0).bold().width(heading) - 0.01)
-        .min(width / 9.0)
-        .min(height * 0.43)
-        .clamp(12.0, 23.0);
-    let (big, small) = (Lettering::plain(size).bold(), Lettering::plain((size * 0.65).max(11.5)));
-    let mut lines = Vec::new();
-    for (words, lettering, ink) in [(heading, big, Ink::Text), (below, small, Ink::Muted)] {
-        lines.extend(
-            wrapped(words, lettering, width)
-                .into_iter()
-                .filter(|line| !line.is_empty())
-                .map(|line| (line, lettering, ink)),
-        );
-    }
-    let height = |lettering: Lettering| lettering.size * 1.15 + 2.0;
-    let mut y = -lines.iter().map(|(_, lettering, _)| height(*lettering)).sum::<f64>() / 2.0;
-    y = y.max(-at.y);
-    for (line, lettering, ink) in lines {
-        let at = at.moved(0.0, y + height(lettering) / 2.0);
-        marks.push(Mark::text(at, fitted(&line, lettering, width), lettering.halo(), ink).commentary());
-        y += height(lettering);
+/// Draws a heading and a smaller subheading in the middle of a room, sized for it and wrapped to its width.
+pub(crate) fn headline(canvas: &mut Canvas, room: Rect, [heading, below]: &[String; 2]) {
+    let Size { width, height } = room.size;
+    let filling = width / Lettering::plain(1.0).bold().width(heading) - 0.01;
+    let size = filling.min(width / 9.0).min(height * 0.43).clamp(12.0, 23.0);
+    let lines_of = |words: &str, lettering: Lettering, ink: Ink| {
+        let lines = wrapped(words, lettering, width).into_iter().filter(|line| !line.is_empty());
+        lines.map(move |line| Label::new(line, lettering.halo(), ink).within(width))
+    };
+    let lines: Vec<_> = lines_of(heading, Lettering::plain(size).bold(), Ink::Text)
+        .chain(lines_of(below, Lettering::plain((size * 0.65).max(11.5)), Ink::Muted))
+        .collect();
+    let line_height = |lettering: Lettering| lettering.size * 1.15 + 2.0;
+    let whole: f64 = lines.iter().map(|line| line_height(line.lettering)).sum();
+    let mut top = (room.centre.y - whole / 2.0).max(0.0);
+    for line in lines {
+        let height = line_height(line.lettering);
+        canvas.comment(line.at(Point::new(room.centre.x, top + height / 2.0)));
+        top += height;
     }
 }
 
 /// A horizontal bar from the middle of its left end.
 pub(crate) fn bar(from: Point, length: f64, height: f64) -> Mark {
-    let half = height / 2.0;
-    if length < 8.0 || height < 8.0 {
-        return Mark::polygon(
-            &[(0.0, -half), (length, -half), (length, half), (0.0, half)].map(|(x, y)| from.moved(x, y)),
-        );
-    }
-    Mark::plaque(from.moved(length / 2.0, 0.0), length / 2.0, half)
+    /// A smaller bar has no room for round corners.
+    const ROUNDED: f64 = 8.0;
+    let rect = Rect::new(from.moved(length / 2.0, 0.0), Size::new(length, height));
+    if length < ROUNDED || height < ROUNDED { rect.polygon() } else { rect.plaque() }
 }
 
 /// A straight arrow.
@@ -119,7 +88,8 @@ pub(crate) fn transform(marks: &mut [Mark], scale: f64, corner: Point) {
         match &mut mark.shape {
             Shape::Arc { centre, inner, outer, .. } => {
                 place(centre);
-                (*inner, *outer) = (*inner * scale, *outer * scale);
+                *inner *= scale;
+                *outer *= scale;
             }
             Shape::Circle { centre, radius } => {
                 place(centre);

@@ -1,135 +1,319 @@
-//! Finds free places for labels around nodes at arbitrary positions.
+//! The space that is taken in a drawing, and free places in it. Labels and callouts of all views are placed with it.
 
-use super::gaps::{self, Extent, Line};
+mod obstacles;
+
+use super::gaps::Line;
+use super::geometry::{Circle, Rect, Segment};
+use super::mark::{Ink, Mark, Point, Shape};
 use crate::Size;
-use crate::draw::mark::{Mark, Point, Shape};
+use obstacles::{Obstacle, Obstacles, Outline};
 use std::f64::consts::TAU;
 
-/// The distance between the points that stand for a line, in pixels. No label fits between two of them.
-const STEP: f64 = 12.0;
-/// The least distance between a label and anything else, in pixels.
-const MARGIN: f64 = 2.0;
+/// The length of the straight pieces that stand for a curve or an arc, in pixels.
+const PIECE: f64 = 16.0;
+/// Half the width that a line takes at least.
+const HALF_LINE: f64 = 1.0;
+/// The number of directions in which a place is sought around a disc.
+const DIRECTIONS: i32 = 24;
 
-/// The occupied regions of a drawing, which new labels must avoid.
-#[derive(Clone)]
+/// A limit of cost that lets a label cover any lines.
+pub(crate) const ANY_LINES: u32 = u32::MAX;
+
+/// How much something is in the way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Weight {
+    /// A pale background. A label may lie on it, but a callout would hide it.
+    Tint,
+    /// A label may cover it, at this cost.
+    Line(u32),
+    /// No label may cover it, but a line to a label may cross it.
+    Barrier,
+    /// A disc, a chip, or the room for a label.
+    Solid,
+    /// A text, which nothing may cover, not even for a moment.
+    Text,
+}
+
+/// The least distances of a label, in pixels.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Clearance {
+    /// From what is solid at its left and right.
+    pub(crate) sides: f64,
+    /// From anything else.
+    pub(crate) around: f64,
+    /// From the edges of the drawing.
+    pub(crate) edge: f64,
+}
+
+#[derive(Clone, Debug)]
 pub(crate) struct Placer {
     size: Size,
-    /// The centre of the ring, and the inner and outer radius of its band.
-    band: (Point, f64, f64),
-    /// Discs and labels.
-    solid: Vec<Extent>,
-    /// Pieces of lines. Another line may cross them, but a label may not.
-    lines: Vec<Extent>,
+    clearance: Clearance,
+    obstacles: Obstacles,
 }
 
 impl Placer {
-    pub(crate) const fn new(size: Size, band: (Point, f64, f64)) -> Self {
-        Self { size, band, solid: Vec::new(), lines: Vec::new() }
+    pub(crate) fn new(size: Size) -> Self {
+        Self {
+            size,
+            clearance: Clearance { sides: 2.0, around: 2.0, edge: 2.0 },
+            obstacles: Obstacles::new(size),
+        }
     }
 
-    /// A copy of this placer that ignores lines, so that a label may cover them.
-    pub(crate) fn solid(&self) -> Self {
-        Self { solid: self.solid.clone(), lines: Vec::new(), ..*self }
+    pub(crate) const fn size(&self) -> Size {
+        self.size
     }
 
-    pub(crate) fn take(&mut self, at: Point, half: (f64, f64)) {
-        self.solid.push((at, half));
+    /// Lets labels use a larger drawing with the same origin.
+    pub(crate) const fn extend_to(&mut self, size: Size) {
+        self.size = size;
     }
 
-    /// Reserves a disc, approximated by two crossed boxes so that the corners of its bounding box stay free.
-    pub(crate) fn take_disc(&mut self, at: Point, radius: f64) {
-        self.solid.extend([(at, (radius, radius * 0.6)), (at, (radius * 0.6, radius))]);
+    pub(crate) const fn set_clearance(&mut self, clearance: Clearance) {
+        self.clearance = clearance;
     }
 
-    /// Keeps labels off an arc whose line has this half width.
-    pub(crate) fn take_arc(&mut self, centre: Point, (radius, half): (f64, f64), start: f64, sweep: f64) {
-        let steps = (radius * sweep / STEP).max(1.0) as u32;
-        let on = |step| centre.polar(radius, start + sweep * f64::from(step) / f64::from(steps));
-        self.lines.extend((0..=steps).map(|step| (on(step), (half, half))));
+    pub(crate) fn take(&mut self, rect: Rect) {
+        self.add(Outline::Box(rect), Weight::Solid);
     }
 
-    /// Keeps labels off the texts, circles, lines and arcs among these marks.
-    pub(crate) fn take_marks(&mut self, marks: &[Mark]) {
-        for mark in marks {
-            self.solid.extend(gaps::extent(mark));
-            if let Some(line) = Line::of(mark) {
-                self.lines.extend(line.points(STEP).map(|(_, at)| (at, (1.5, 1.5))));
-            } else if let Shape::Circle { centre, radius } = mark.shape {
-                self.take_disc(centre, radius);
-            } else if let Shape::Arc { centre, outer, start, sweep, .. } = mark.shape {
-                self.take_arc(centre, (outer, 1.5), start, sweep);
+    pub(crate) fn take_disc(&mut self, disc: Circle) {
+        self.add(Outline::Disc(disc), Weight::Solid);
+    }
+
+    /// Takes the band between two circles.
+    pub(crate) fn take_band(&mut self, outer: Circle, inner: f64) {
+        self.add(Outline::Band { outer, inner }, Weight::Barrier);
+    }
+
+    /// Takes a line that a label may cover at a cost.
+    pub(crate) fn take_line(&mut self, line: Segment, cost: u32) {
+        self.add(Outline::Line { line, half_width: 0.0 }, Weight::Line(cost));
+    }
+
+    /// Takes texts, discs and coloured shapes whole. Of a background it takes only the outline.
+    pub(crate) fn take_mark(&mut self, mark: &Mark) {
+        let is_pale = mark.fill.is_some() && mark.opacity <= 0.5;
+        let half_width = mark.stroke.map_or(0.0, |stroke| stroke.width / 2.0).max(HALF_LINE);
+        match &mark.shape {
+            Shape::Text { at, text, lettering } => {
+                self.add(Outline::Box(lettering.rect(*at, text)), Weight::Text);
+            }
+            Shape::Circle { centre, radius } if mark.fill.is_some() => {
+                self.take_disc(Circle::new(*centre, *radius));
+            }
+            Shape::Circle { centre, radius } => {
+                let outer = Circle::new(*centre, radius + half_width);
+                self.add(Outline::Band { outer, inner: radius - half_width }, Weight::Line(1));
+            }
+            Shape::Arc { centre, inner, outer, start, sweep } => {
+                let steps = (outer * sweep / PIECE).max(1.0) as u32;
+                let angles = (0..=steps).map(|step| start + sweep * f64::from(step) / f64::from(steps));
+                let points = angles.map(|angle| centre.polar(inner.midpoint(*outer), angle));
+                let weight = if is_pale { Weight::Tint } else { Weight::Line(1) };
+                self.take_path(points, half_width.max((outer - inner) / 2.0), weight);
+            }
+            Shape::Path { points, .. }
+                if mark.fill.is_some_and(|ink| !matches!(ink, Ink::Ground | Ink::Shade)) =>
+            {
+                self.add(
+                    Outline::Box(Rect::around(points)),
+                    if is_pale { Weight::Tint } else { Weight::Solid },
+                );
+            }
+            Shape::Path { points, closed } => {
+                let back = points.first().filter(|_| *closed);
+                self.take_path(points.iter().chain(back).copied(), half_width, Weight::Line(1));
+            }
+            Shape::Curve { .. } => {
+                let samples = Line::of(mark).into_iter().flat_map(|line| line.samples(PIECE));
+                self.take_path(samples.map(|sample| sample.at), half_width, Weight::Line(1));
             }
         }
     }
 
-    /// Whether a box lies within the drawing, and touches nothing.
-    pub(crate) fn is_free(&self, at: Point, half: (f64, f64)) -> bool {
-        self.held(at, half) == at
-            && !self.on_band(at, half)
-            && !touches(&self.solid, (at, half))
-            && !touches(&self.lines, (at, half))
+    fn take_path(&mut self, mut points: impl Iterator<Item = Point>, half_width: f64, weight: Weight) {
+        let Some(mut from) = points.next() else { return };
+        for to in points {
+            self.add(Outline::Line { line: Segment::new(from, to), half_width }, weight);
+            from = to;
+        }
     }
 
-    fn on_band(&self, at: Point, half: (f64, f64)) -> bool {
-        let (centre, inner, outer) = self.band;
-        let (x, y) = ((at.x - centre.x).abs(), (at.y - centre.y).abs());
-        let within = |x: f64, y: f64, radius: f64| x * x + y * y < radius * radius;
-        !within(x + half.0, y + half.1, inner - 1.0)
-            && within((x - half.0).max(0.0), (y - half.1).max(0.0), outer + MARGIN)
+    fn add(&mut self, outline: Outline, weight: Weight) {
+        self.obstacles.push(Obstacle::new(outline, weight));
     }
 
-    /// Whether a straight line avoids all discs and labels.
-    pub(crate) fn is_open(&self, from: Point, to: Point) -> bool {
-        let steps = (from.distance(to) / 7.0).max(1.0) as u32;
-        let on = |step| from.towards(to, f64::from(step) / f64::from(steps));
-        (0..=steps).all(|step| !touches(&self.solid, (on(step), (0.0, 0.0))))
+    /// Calls `attempt`, and then frees what that has taken.
+    pub(crate) fn trying<T>(&mut self, attempt: impl FnOnce(&mut Self) -> T) -> T {
+        let before = self.obstacles.len();
+        let result = attempt(self);
+        self.obstacles.truncate(before);
+        result
     }
 
-    /// Candidate positions for a box at `radius` from `hub`, clamped to the drawing, in order of their angle from the direction `wanted`.
-    pub(crate) fn around(
-        &self,
-        (hub, radius): (Point, f64),
-        wanted: f64,
-        half: (f64, f64),
-    ) -> impl Iterator<Item = Point> {
-        (0..24).map(move |place: i32| {
-            let step = if place % 2 == 0 { -place / 2 } else { (place + 1) / 2 };
-            let out = Point::default().polar(1.0, wanted + TAU * f64::from(step) / 24.0);
-            let push = |share: f64, half: f64| share * radius + half * (share * 2.2).clamp(-1.0, 1.0);
-            self.held(hub.moved(push(out.x, half.0), push(out.y, half.1)), half)
+    /// The part of the drawing in which labels may lie.
+    fn room(&self) -> Rect {
+        Rect::new(self.size.centre(), self.size).grown(-self.clearance.edge)
+    }
+
+    fn is_inside(&self, rect: Rect) -> bool {
+        /// A box that was moved to the edge may lie beyond it by a rounding error.
+        const ROUNDING: f64 = 1e-6;
+        self.room()
+            .padded(ROUNDING - rect.size.width / 2.0, ROUNDING - rect.size.height / 2.0)
+            .contains(rect.centre)
+    }
+
+    /// The obstacles that a label would be too near to.
+    fn in_the_way(&self, rect: Rect) -> impl Iterator<Item = &Obstacle> {
+        let among_solids = rect.padded(self.clearance.sides, self.clearance.around);
+        let among_lines = rect.grown(self.clearance.around);
+        self.obstacles.near(among_solids.grown(self.clearance.around)).filter(move |obstacle| {
+            obstacle.touches(if obstacle.weight >= Weight::Solid { among_solids } else { among_lines })
         })
     }
 
-    /// Takes the first free place [`around`](Self::around) a disc, or else the one that covers least.
-    pub(crate) fn place(&mut self, disc: (Point, f64), wanted: f64, half: (f64, f64)) -> Point {
-        let covered = |at: &Point| {
-            let all = self.solid.iter().chain(&self.lines);
-            all.map(|other| shared(other, (*at, half))).sum::<f64>() as u64
-                + if self.on_band(*at, half) { 200 } else { 0 }
+    /// The cost of the lines that a label would cover besides its `own`; `None` if it cannot lie there, or the cost exceeds `limit`.
+    fn cost(&self, rect: Rect, own: Option<Segment>, limit: u32) -> Option<u32> {
+        if !self.is_inside(rect) {
+            return None;
+        }
+        self.in_the_way(rect).try_fold(0, |sum: u32, obstacle| match obstacle.weight {
+            Weight::Tint => Some(sum),
+            Weight::Line(_) if own.is_some_and(|own| obstacle.is_line(own)) => Some(sum),
+            Weight::Line(cost) => Some(sum + cost).filter(|sum| *sum <= limit),
+            Weight::Barrier | Weight::Solid | Weight::Text => None,
+        })
+    }
+
+    /// Whether a label can lie there, covering lines that cost at most `limit`.
+    pub(crate) fn allows(&self, rect: Rect, limit: u32) -> bool {
+        self.cost(rect, None, limit).is_some()
+    }
+
+    /// Whether a label can lie there without covering a line.
+    pub(crate) fn is_free(&self, rect: Rect) -> bool {
+        self.allows(rect, 0)
+    }
+
+    /// Whether a box would hide nothing at all.
+    pub(crate) fn is_empty(&self, rect: Rect) -> bool {
+        self.is_inside(rect) && self.in_the_way(rect).next().is_none()
+    }
+
+    /// The weight of the heaviest thing that a box touches.
+    pub(crate) fn heaviest(&self, rect: Rect) -> Option<Weight> {
+        self.obstacles
+            .near(rect)
+            .filter(|obstacle| obstacle.touches(rect))
+            .map(|obstacle| obstacle.weight)
+            .max()
+    }
+
+    /// Whether a straight line passes all that is solid.
+    pub(crate) fn is_open(&self, line: Segment) -> bool {
+        /// No text or disc fits between two points this far apart.
+        const APART: f64 = 7.0;
+        let steps = (line.length() / APART).max(1.0) as u32;
+        let mut points = (0..=steps).map(|step| line.at(f64::from(step) / f64::from(steps)));
+        points.all(|at| self.heaviest(Rect::point(at).grown(self.clearance.around)) < Some(Weight::Solid))
+    }
+
+    pub(crate) fn first_free(&self, places: impl IntoIterator<Item = Rect>) -> Option<Rect> {
+        places.into_iter().find(|rect| self.is_free(*rect))
+    }
+
+    /// The first of the places that cost least, and at most `limit`. A label may cover its `own` line for free.
+    pub(crate) fn cheapest(
+        &self,
+        places: impl IntoIterator<Item = Rect>,
+        own: Option<Segment>,
+        mut limit: u32,
+    ) -> Option<Rect> {
+        let mut best = None;
+        for rect in places {
+            let Some(cost) = self.cost(rect, own, limit) else { continue };
+            best = Some(rect);
+            let Some(less) = cost.checked_sub(1) else { break };
+            limit = less;
+        }
+        best
+    }
+
+    /// For a label that must be drawn: the first free place [around](Self::around) a disc, or else the one that hides least.
+    pub(crate) fn beside(&self, disc: Circle, wanted: f64, size: Size) -> Rect {
+        let hidden = |rect: &Rect| {
+            let padded = rect.grown(self.clearance.around);
+            self.in_the_way(*rect).map(|obstacle| obstacle.hidden_by(padded)).sum::<f64>() as u64
         };
-        let free = self.around(disc, wanted, half).find(|at| self.is_free(*at, half));
-        let at = free.or_else(|| self.around(disc, wanted, half).min_by_key(covered)).unwrap_or(disc.0);
-        self.take(at, half);
-        at
+        let free = self.first_free(self.around(disc, wanted, size));
+        let least = || self.around(disc, wanted, size).min_by_key(hidden);
+        free.or_else(least).unwrap_or(Rect::new(disc.centre, size))
     }
 
-    /// The nearest place at which a box lies within the drawing.
-    fn held(&self, at: Point, half: (f64, f64)) -> Point {
-        let inside = |at: f64, half: f64, room: f64| at.min(room - half - MARGIN).max(half + MARGIN);
-        Point::new(inside(at.x, half.0, self.size.width), inside(at.y, half.1, self.size.height))
+    /// Places for a box outside a circle and within the drawing, in order of their angle from the direction `wanted`.
+    pub(crate) fn around(
+        &self,
+        circle: Circle,
+        wanted: f64,
+        size: Size,
+    ) -> impl Iterator<Item = Rect> + use<> {
+        let room = self.room();
+        (0..DIRECTIONS).map(move |place| {
+            let step = if place % 2 == 0 { -place / 2 } else { (place + 1) / 2 };
+            let out = Point::default().polar(1.0, wanted + TAU * f64::from(step) / f64::from(DIRECTIONS));
+            // Unless a direction is nearly along an axis, the box touches the circle with its corner.
+            let push =
+                |share: f64, side: f64| share * circle.radius + side / 2.0 * (share * 2.2).clamp(-1.0, 1.0);
+            Rect::new(circle.centre.moved(push(out.x, size.width), push(out.y, size.height)), size)
+                .kept_within(room)
+        })
     }
 }
 
-fn touches(taken: &[Extent], (at, half): Extent) -> bool {
-    taken.iter().any(|(other, size)| {
-        (at.y - other.y).abs() < half.1 + size.1 + MARGIN && (at.x - other.x).abs() < half.0 + size.0 + MARGIN
-    })
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// The area that two boxes have in common, with a margin.
-fn shared((other, size): &Extent, (at, half): Extent) -> f64 {
-    let along = |apart: f64, one: f64, other: f64| {
-        (one + other + MARGIN - apart.abs()).clamp(0.0, 2.0 * one.min(other) + MARGIN)
-    };
-    along(at.x - other.x, half.0, size.0) * along(at.y - other.y, half.1, size.1)
+    const SIZE: Size = Size::new(400.0, 300.0);
+
+    fn label(x: f64, y: f64) -> Rect {
+        Rect::new(Point::new(x, y), Size::new(120.0, 12.0))
+    }
+
+    #[test]
+    fn a_long_line_costs_once_and_nothing_to_its_own_label() {
+        let mut placer = Placer::new(SIZE);
+        let lane = Segment::new(Point::new(0.0, 96.0), Point::new(400.0, 96.0));
+        placer.take_line(lane, 2);
+        assert_eq!(placer.cost(label(200.0, 96.0), None, ANY_LINES), Some(2));
+        assert_eq!(placer.cost(label(200.0, 96.0), Some(lane), ANY_LINES), Some(0));
+        let places = [label(200.0, 96.0), label(200.0, 150.0), label(200.0, 200.0)];
+        assert_eq!(placer.cheapest(places, None, ANY_LINES), Some(places[1]));
+        assert_eq!(placer.cheapest([places[0]], None, 1), None);
+    }
+
+    #[test]
+    fn a_band_keeps_labels_off_itself_but_not_out_of_its_middle() {
+        let mut placer = Placer::new(SIZE);
+        placer.take_band(Circle::new(SIZE.centre(), 100.0), 95.0);
+        assert!(placer.is_free(label(200.0, 150.0)) && placer.is_free(label(200.0, 20.0)));
+        assert!(!placer.allows(label(200.0, 52.0), ANY_LINES));
+        assert!(placer.is_open(Segment::new(SIZE.centre(), Point::new(200.0, 20.0))));
+    }
+
+    #[test]
+    fn an_attempt_leaves_nothing_taken_and_no_label_leaves_the_drawing() {
+        let mut placer = Placer::new(SIZE);
+        placer.trying(|placer| {
+            placer.take(label(100.0, 100.0));
+            assert!(!placer.allows(label(150.0, 105.0), ANY_LINES));
+        });
+        assert!(placer.is_empty(label(150.0, 105.0)));
+        assert!(!placer.is_free(label(50.0, 100.0)));
+        let mut places = placer.around(Circle::new(Point::default(), 10.0), 0.0, Size::new(50.0, 12.0));
+        assert!(places.all(|rect| placer.is_free(rect)));
+    }
 }

@@ -1,7 +1,10 @@
 //! The belief matrix of a cluster too large for a table, as a grid of squares and a few sentences. Each row is a group of
 //! observers, and each column a group of observed nodes. The sentences name the nodes about which most beliefs are wrong.
 
-use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::mark::{Ink, Mark, Point};
+use crate::draw::parts::left;
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
@@ -10,6 +13,14 @@ use ringside_core::order::by_number;
 pub const MOST_IN_TABLE: usize = 50;
 /// The most squares in a row.
 const SQUARES: usize = 64;
+
+/// How a square is painted.
+#[derive(PartialEq)]
+struct Look {
+    /// The share of its beliefs that say that a node is down, rounded up to quarters.
+    quarters: u32,
+    is_wrong: bool,
+}
 /// How many nodes the sentences name.
 const MOST_NAMED: usize = 5;
 
@@ -100,64 +111,46 @@ impl Bitmap {
     /// is wrong. Neighbours in a row that look the same are one mark.
     #[must_use]
     pub fn marks(&self, view: &View<'_>, width: f64) -> (Vec<Mark>, Size) {
-        let (left, top) = (1.0, 20.0);
+        let mut canvas = Canvas::new(Size::new(width, 0.0));
+        let size = self.draw(view, width, &mut canvas);
+        (canvas.into_layer().marks, size)
+    }
+
+    /// Draws the picture of [`marks`](Self::marks), and returns its size.
+    pub(crate) fn draw(&self, view: &View<'_>, width: f64, canvas: &mut Canvas) -> Size {
+        /// The top left corner of the squares.
+        const CORNER: Point = Point::new(1.0, 20.0);
         let edge = ((width - 2.0) / self.side as f64).min(12.0);
-        let size = Size { width: width.max(1.0), height: top + edge * self.side as f64 + 2.0 };
-        let label = Lettering::plain(12.0).anchor(crate::draw::mark::Anchor::Start);
-        let (first, last) = (view.setup().nodes().next(), view.setup().nodes().last());
-        let ends = first.zip(last).map(|(first, last)| {
-            view.say(
-                "{first} to {last}; rows: observers, columns: observed",
-                &[view.label(first), view.label(last)],
-            )
-        });
         let whole = edge * self.side as f64;
-        let square = |from: f64, to: f64, y: f64| {
-            Mark::polygon(&[
-                Point::new(from, y),
-                Point::new(to, y),
-                Point::new(to, y + edge),
-                Point::new(from, y + edge),
-            ])
-        };
-        let mut marks = vec![
-            Mark::text(Point::new(left, 9.0), ends.unwrap_or_default(), label, Ink::Muted),
-            Mark::polygon(&[
-                Point::new(left, top),
-                Point::new(left + whole, top),
-                Point::new(left + whole, top + whole),
-                Point::new(left, top + whole),
-            ])
-            .fill(Ink::Shade)
-            .line_of(Ink::Muted, 1.0),
-        ];
-        let most = (self.each * self.each) as f64;
+        if let Some((first, last)) = view.setup().nodes().next().zip(view.setup().nodes().last()) {
+            let names = [view.label(first), view.label(last)];
+            let legend = view.say("{first} to {last}; rows: observers, columns: observed", &names);
+            canvas.text(Point::new(CORNER.x, 9.0), legend, left(12.0), Ink::Muted);
+        }
+        let frame = Rect::from_corner(CORNER, Size::new(whole, whole));
+        canvas.draw(frame.polygon().fill(Ink::Shade).line_of(Ink::Muted, 1.0));
         for row in 0..self.side {
-            let look = |column: usize| {
-                let at = row * self.side + column;
-                let part = (f64::from(self.suspected[at]) / most * 4.0).ceil() as u32;
-                (part.min(4), self.wrong[at] > 0)
-            };
-            let y = top + edge * row as f64;
-            let mut column = 0;
-            while column < self.side {
-                let (begin, seen) = (column, look(column));
-                while column < self.side && look(column) == seen {
-                    column += 1;
+            let looks: Vec<Look> = (0..self.side).map(|column| self.look(row * self.side + column)).collect();
+            let mut corner = CORNER.moved(0.0, edge * row as f64);
+            for run in looks.chunk_by(Look::eq) {
+                let rect = Rect::from_corner(corner, Size::new(edge * run.len() as f64, edge));
+                if run[0].quarters > 0 {
+                    canvas
+                        .draw(rect.polygon().fill(Ink::Text).faded(0.25 + 0.15 * f64::from(run[0].quarters)));
                 }
-                let (from, to) = (left + edge * begin as f64, left + edge * column as f64);
-                if seen.0 > 0 {
-                    marks.push(square(from, to, y).fill(Ink::Text).faded(0.25 + 0.15 * f64::from(seen.0)));
+                if run[0].is_wrong {
+                    let [from, to] = [rect.left(), rect.right()].map(|x| Point::new(x, rect.bottom() - 0.8));
+                    canvas.draw(Mark::line(from, to).line_of(Ink::Text, 1.6));
                 }
-                if seen.1 {
-                    marks.push(
-                        Mark::line(Point::new(from, y + edge - 0.8), Point::new(to, y + edge - 0.8))
-                            .line_of(Ink::Text, 1.6),
-                    );
-                }
+                corner.x = rect.right();
             }
         }
-        (marks, size)
+        Size::new(width.max(1.0), frame.bottom() + 2.0)
+    }
+
+    fn look(&self, square: usize) -> Look {
+        let share = f64::from(self.suspected[square]) / (self.each * self.each) as f64;
+        Look { quarters: ((share * 4.0).ceil() as u32).min(4), is_wrong: self.wrong[square] > 0 }
     }
 }
 

@@ -81,12 +81,10 @@ impl Suspicion {
     /// The chart: phi over time, with the threshold as a dashed line.
     #[must_use]
     pub fn marks(&self, size: Size) -> Vec<Mark> {
-        let (first, last) = (
-            self.line.first().map_or(Time::ZERO, |point| point.0),
-            self.line.last().map_or(Time::ZERO, |point| point.0),
-        );
-        let scale = Scale::new(first, last, 30.0, size.width - 34.0);
-        let (top, bottom) = (22.0, size.height - 22.0);
+        let time = |point: Option<&(Time, Option<f64>)>| point.map_or(Time::ZERO, |(at, _)| *at);
+        let scale = Scale::new(time(self.line.first()), time(self.line.last()), 30.0, size.width - 34.0);
+        let top = 22.0;
+        let bottom = size.height - 22.0;
         let highest = self.line.iter().filter_map(|(_, phi)| *phi).fold(self.limit.unwrap_or(1.0), f64::max);
         let most = (highest * 1.15).min(self.limit.unwrap_or(f64::MAX) * 2.5).max(1.0);
         let y = |phi: f64| bottom + (top - bottom) * (phi / most).min(1.0);

@@ -102,7 +102,12 @@ pub(crate) fn condition(view: &View<'_>, node: NodeId) -> String {
 
 /// A version's name for a picture.
 pub(crate) fn dot_label(view: &View<'_>, version: Dot) -> String {
-    dot(view, version).replacen(view.name(version.actor.node), view.label(version.actor.node), 1)
+    format!("{}:{}", actor_label(view, version.actor), version.counter)
+}
+
+/// An actor, by the label of its node.
+pub(crate) fn actor_label(view: &View<'_>, actor: ringside_core::Actor) -> String {
+    format!("{}{}", view.label(actor.node), words::primes(actor))
 }
 
 /// A client inside a sentence: its name as it was typed, or `the client` if it has the default name. A client of a

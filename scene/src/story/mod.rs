@@ -13,6 +13,7 @@ mod reader;
 pub(crate) mod requests;
 mod requirements;
 mod scene;
+pub(crate) mod stills;
 pub(crate) mod violation;
 mod waypoints;
 
@@ -39,6 +40,7 @@ use ringside_sim::availability::Share;
 use ringside_sim::{Event, MessageId, Recording, Trace, What};
 use std::cell::RefCell;
 use std::rc::Rc;
+use stills::Stills;
 use violation::Violation;
 
 /// The beats of one run. It grows with the run: see [`Story::extend`].
@@ -58,6 +60,7 @@ pub struct Story {
     pub(crate) snapshot: Memo<ringside_sim::Snapshot>,
     harm: Memo<Option<Harm>, Beat>,
     pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
+    pub(crate) stills: Stills,
 }
 
 /// An event at which the caption changes.
@@ -112,6 +115,7 @@ impl Story {
             snapshot: Memo(RefCell::new(None)),
             harm: Memo(RefCell::new(None)),
             race: Memo(RefCell::new(None)),
+            stills: Stills::default(),
         };
         story.extend(recording);
         story

@@ -1,7 +1,8 @@
 //! An author's choices of how a figure or an embed presents a run.
 
 use super::Scene;
-use crate::draw::mark::Mark;
+use crate::Size;
+use crate::draw::canvas::Canvas;
 use crate::narration::text;
 use ringside_core::Time;
 use ringside_sim::scenario::span;
@@ -41,10 +42,9 @@ impl Presentation {
         Ok(())
     }
 
-    /// The marks that are shown. A bare picture has no [commentary](Mark::commentary).
-    pub(crate) fn shown(self, mut marks: Vec<Mark>) -> Vec<Mark> {
-        marks.retain(|mark| !(self.bare && mark.is_commentary()));
-        marks
+    /// An empty canvas for a picture with these options.
+    pub(crate) fn canvas(self, size: Size) -> Canvas {
+        if self.bare { Canvas::bare(size) } else { Canvas::new(size) }
     }
 }
 

@@ -1,13 +1,16 @@
 //! The Members view: every node's belief about every other, as the inspector's table.
 
-use super::{Row, gossip, layer};
+use super::{Row, gossip};
 use crate::Size;
-use crate::draw::mark::{Mark, Point};
-use crate::draw::parts::transform;
+use crate::draw::canvas::Canvas;
+use crate::draw::mark::Point;
 use crate::inspect::bitmap::{Bitmap, MOST_IN_TABLE};
 use crate::inspect::{matrix, table};
 use crate::story::Scene;
 use crate::views::highlight::Highlight;
+
+/// The most by which the table is enlarged to fill its room.
+const LARGEST_SCALE: f64 = 1.4;
 
 pub(super) const ROW: Row = Row {
     name: "members",
@@ -16,23 +19,24 @@ pub(super) const ROW: Row = Row {
     has_tab: |_| false,
     size: Size { width: 560.0, height: 320.0 },
     empty: |scene| scene.view.snapshot.config.gossip.is_none().then_some(gossip::OFF),
-    still: |scene, size| layer(draw(scene, size).unwrap_or_default()),
+    still: draw,
     describe: |scene| Bitmap::of(&scene.view).map(|bitmap| bitmap.told(&scene.view)).unwrap_or_default(),
     ..Row::BLANK
 };
 
-fn draw(scene: &Scene<'_>, room: Size) -> Option<Vec<Mark>> {
-    let (view, width) = (&scene.view, room.width.min(ROW.size.width));
-    let (mut marks, size) = if view.setup().names.len() > MOST_IN_TABLE {
-        Bitmap::of(view)?.marks(view, width)
+fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
+    let view = &scene.view;
+    let room = canvas.size();
+    let width = room.width.min(ROW.size.width);
+    let mut part = canvas.part(room);
+    let drawn = if view.setup().names.len() > MOST_IN_TABLE {
+        Bitmap::of(view).map(|bitmap| bitmap.draw(view, width, &mut part))
     } else {
-        table::marks(view, &matrix(view)?, width)
+        matrix(view).map(|matrix| table::draw(view, &matrix, width, &mut part))
     };
-    let scale = (room.width / size.width).min(room.height / size.height).min(1.4);
-    transform(
-        &mut marks,
-        scale,
-        Point::new((room.width - size.width * scale) / 2.0, (room.height - size.height * scale) / 2.0),
-    );
-    Some(marks)
+    let Some(size) = drawn else { return };
+    let scale = (room.width / size.width).min(room.height / size.height).min(LARGEST_SCALE);
+    let corner =
+        Point::new((room.width - size.width * scale) / 2.0, (room.height - size.height * scale) / 2.0);
+    canvas.paste(part, scale, corner);
 }

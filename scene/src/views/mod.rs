@@ -1,12 +1,13 @@
 //! The views of a run: a folder for each, and one table that lists them for the page, embeds and `ringside render`.
 
 mod best;
-pub(crate) mod callouts;
+mod callouts;
 mod captions;
 pub(crate) mod charts;
 pub(crate) mod datacenters;
 pub(crate) mod gossip;
 pub(crate) mod highlight;
+mod layers;
 mod members;
 pub(crate) mod merkle;
 mod quorum;
@@ -20,12 +21,12 @@ pub(crate) mod versions;
 
 use crate::Size;
 use crate::draw::board::{Board, Fit};
-use crate::draw::mark::{Mark, Point, Shape};
+use crate::draw::canvas::Canvas;
+use crate::draw::mark::{Mark, Point};
 use crate::draw::parts::is_narrow;
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
-use crate::story::{Experiment, Presentation, Scene};
-use crate::views::ring::layers::Layer;
+use crate::story::{Experiment, Scene};
 use highlight::Highlight;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
@@ -41,6 +42,9 @@ pub struct StageView(&'static Row);
 
 /// A node in a drawing: its centre and its radius.
 type Disc = (NodeId, Point, f64);
+
+/// Draws one layer of a view, at the size of the canvas.
+type Draw = fn(&Scene<'_>, &mut Canvas);
 
 /// Everything that differs between views. Each layer is painted again only when it can have changed.
 #[derive(Debug)]
@@ -64,14 +68,16 @@ struct Row {
     has_low_layout: bool,
     /// The area in pixels that it leaves free for callouts.
     spare: fn(Size) -> f64,
-    /// Whether its moving layer sweeps across the picture. Callouts would jump if they avoided it.
-    has_playhead: bool,
     /// Why there is nothing to draw, as a clause.
     empty: fn(&Scene<'_>) -> Option<&'static str>,
     offer: fn(&Scene<'_>) -> Option<Experiment>,
-    base: fn(&Scene<'_>, Size) -> Vec<Mark>,
-    still: fn(&Scene<'_>, Size) -> Layer,
-    moving: fn(&Scene<'_>, Size) -> Layer,
+    /// What changes only with the ring and the condition of its nodes. The still layer must reserve its space.
+    base: Draw,
+    /// What changes with the position and the selection. Callouts are placed from this layer alone, so it has the pins, and
+    /// reserves the space in which something moves.
+    still: Draw,
+    /// What changes with every moment. Its canvas knows the space and the texts of the still layer.
+    moving: Option<Draw>,
     discs: fn(&Scene<'_>, Size) -> Vec<Disc>,
     /// The view's own caption, used when the story is about something that the view does not show.
     caption: fn(&Scene<'_>) -> Option<Sentence>,
@@ -104,12 +110,11 @@ impl Row {
         compared: None,
         has_low_layout: false,
         spare: |_| 0.0,
-        has_playhead: false,
         empty: |_| None,
         offer: |_| None,
-        base: |_, _| Vec::new(),
-        still: |_, _| Layer::default(),
-        moving: |_, _| Layer::default(),
+        base: |_, _| {},
+        still: |_, _| {},
+        moving: None,
         discs: |_, _| Vec::new(),
         caption: |_| None,
         describe: |_| Vec::new(),
@@ -252,10 +257,7 @@ impl StageView {
             false => times(620.0, 330.0),
         };
         let scale = least.clamp(0.01, slide_scale(room));
-        (
-            Size { width: room.width / scale, height: room.height / scale },
-            Fit { scale, corner: Point::default(), ..fit },
-        )
+        (room.before_scaling(scale), Fit { scale, corner: Point::default(), ..fit })
     }
 
     /// Why there is nothing to draw, as a clause; `None` if there is something.
@@ -270,81 +272,10 @@ impl StageView {
         (self.0.offer)(scene)
     }
 
-    /// The part of a size, from its top left corner, in which the view itself is laid out. The rest is for callouts.
-    #[must_use]
-    pub fn inner(self, scene: &Scene<'_>, size: Size) -> Size {
-        if scene.presentation.is_tight {
-            size
-        } else {
-            callouts::room(&scene.view, size, (self.0.spare)(size))
-        }
-    }
-
-    /// The lowest layer: changes only with the ring and the state of its nodes.
-    #[must_use]
-    pub fn base(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-        presented(scene, layer((self.0.base)(scene, self.inner(scene, size)))).marks
-    }
-
-    /// The middle layer: changes with the position and the selection.
-    #[must_use]
-    pub fn still(self, scene: &Scene<'_>, size: Size) -> Layer {
-        presented(scene, (self.0.still)(scene, self.inner(scene, size)))
-    }
-
-    /// The top layer, with the callouts: changes with every moment.
-    #[must_use]
-    pub fn moving(self, scene: &Scene<'_>, size: Size) -> Layer {
-        let mut layer = (self.0.moving)(scene, self.inner(scene, size));
-        layer.marks.extend(self.callouts(scene, size).marks);
-        presented(scene, layer)
-    }
-
-    fn callouts(self, scene: &Scene<'_>, size: Size) -> callouts::Placed {
-        if callouts::wanted(scene).is_empty() || self.empty(scene).is_some() {
-            return callouts::Placed::default();
-        }
-        let inner = self.inner(scene, size);
-        let moving = if self.0.has_playhead { Vec::new() } else { (self.0.moving)(scene, inner).marks };
-        let picture = [(self.0.base)(scene, inner), (self.0.still)(scene, inner).marks, moving].concat();
-        callouts::draw(scene, &scene.presentation.shown(picture), size)
-    }
-
-    /// The scene for a still in a room: without the strip for callouts, unless they need it.
-    pub(crate) fn for_still<'a>(self, scene: &Scene<'a>, room: Size) -> Scene<'a> {
-        let is_tight = !self.needs_strip(scene, self.laid_out(room).0);
-        scene.presented(Presentation { is_tight, ..scene.presentation })
-    }
-
-    /// Whether the callouts of a picture at exactly this size have clearly better places with the strip below it.
-    pub(crate) fn needs_strip(self, scene: &Scene<'_>, size: Size) -> bool {
-        /// How much longer a leader may get, in pixels.
-        const SLACK: f64 = 60.0;
-        let tight = scene.presented(Presentation { is_tight: true, ..scene.presentation });
-        let [with, without] = [scene, &tight].map(|scene| self.callouts(scene, size));
-        without.drawn.len() < with.drawn.len() || without.cost > with.cost + SLACK
-    }
-
-    /// What its picture at exactly this size leaves out: parts of the story, and callouts that are due.
-    pub(crate) fn omitted(self, scene: &Scene<'_>, size: Size) -> Vec<String> {
-        let drawn = self.callouts(scene, size).drawn;
-        let missing = callouts::wanted(scene).into_iter().filter(|(index, _)| !drawn.contains(index));
-        let named = |(_, callout)| {
-            format!("the callout “{}”", text::clipped(&callouts::describe(&scene.view, callout), 32))
-        };
-        (self.0.omitted)(scene, self.inner(scene, size)).into_iter().chain(missing.map(named)).collect()
-    }
-
     /// The centre and radius of each node. Empty if the view does not show the whole cluster.
     #[must_use]
     pub fn discs(self, scene: &Scene<'_>, size: Size) -> Vec<Disc> {
         (self.0.discs)(scene, self.inner(scene, size))
-    }
-
-    /// All layers at exactly this size.
-    #[must_use]
-    pub fn marks(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-        [self.base(scene, size), self.still(scene, size).marks, self.moving(scene, size).marks].concat()
     }
 
     /// The picture for a room, and its size.
@@ -370,7 +301,7 @@ impl StageView {
         } else {
             self.fit(room).1.scale
         };
-        (Size { width: room.width / scale, height: room.height / scale }, scale)
+        (room.before_scaling(scale), scale)
     }
 
     /// The scale factor for one side of a comparison, whose room is small. `None` if the view would be illegible there.
@@ -424,16 +355,4 @@ pub(crate) fn slide_scale(room: Size) -> f64 {
 /// Clamps a room to at least 8 × 8 pixels, since a hidden element has a size of zero.
 const fn at_least_a_speck(room: Size) -> Size {
     Size { width: room.width.max(8.0), height: room.height.max(8.0) }
-}
-
-/// A layer without its pins and hidden labels, and without what its presentation leaves out.
-fn presented(scene: &Scene<'_>, mut layer: Layer) -> Layer {
-    let is_hidden = |mark: &Mark| matches!(&mark.shape, Shape::Text { text, .. } if text.is_empty());
-    layer.marks.retain(|mark| callouts::pinned(mark).is_none() && !is_hidden(mark));
-    Layer { marks: scene.presentation.shown(layer.marks), ..layer }
-}
-
-/// A layer without hit-test areas.
-const fn layer(marks: Vec<Mark>) -> Layer {
-    Layer { marks, areas: Vec::new() }
 }

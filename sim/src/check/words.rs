@@ -13,18 +13,19 @@ const LONGEST: usize = 60;
 /// other names for versions.
 #[must_use]
 pub fn actor(setup: &Setup, actor: Actor) -> String {
-    let mut name = setup.name(actor.node).to_owned();
+    format!("{}{}", setup.name(actor.node), primes(actor))
+}
+
+/// What follows the node's name in the name of an [`actor`].
+#[must_use]
+pub fn primes(actor: Actor) -> String {
     match actor.boot {
-        0 => {}
-        1 => name.push('′'),
-        2 => name.push('″'),
-        3 => name.push('‴'),
-        boot => {
-            name.push('′');
-            name.push_str(&boot.to_string());
-        }
+        0 => String::new(),
+        1 => "′".to_owned(),
+        2 => "″".to_owned(),
+        3 => "‴".to_owned(),
+        boot => format!("′{boot}"),
     }
-    name
 }
 
 /// A dot by name: `B:4`, after a restart `B′:1`.

@@ -1,7 +1,8 @@
 //! Latency and staleness: measured over the run so far, beside the predictions of the WARS model.
 
-use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::draw::parts::wrapped;
+use crate::draw::canvas::Canvas;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::parts::{left, right, wrapped};
 use crate::draw::scale::Scale;
 use crate::{Size, View};
 use ringside_core::{Span, Time};
@@ -189,11 +190,18 @@ pub fn predicted_percentile(steps: &[f64], thousandths: u32) -> Option<Span> {
     steps.get(at).filter(|micros| micros.is_finite()).map(|micros| Span::from_micros(*micros as u64))
 }
 
-/// The latencies of puts above those of gets, with a legend; `None` if no request has succeeded.
-pub(crate) fn picture(view: &View<'_>, size: Size) -> Option<Vec<Mark>> {
-    /// The height of the legend's row, and the gap above each chart.
-    const ROWS: (f64, f64) = (28.0, 10.0);
-    let measured = Some(Measured::of(view)).filter(|all| !all.puts.is_empty() || !all.gets.is_empty())?;
+/// Draws the latencies of puts above those of gets, with a legend, if a request has succeeded.
+pub(crate) fn draw(view: &View<'_>, canvas: &mut Canvas) {
+    /// The height of the legend's row.
+    const LEGEND: f64 = 28.0;
+    /// The gap above each chart.
+    const GAP: f64 = 10.0;
+    const LINE: f64 = 13.0;
+    let size = canvas.size();
+    let measured = Measured::of(view);
+    if measured.puts.is_empty() && measured.gets.is_empty() {
+        return;
+    }
     let config = &view.snapshot.config;
     let predicted = match unpredictable(view.setup()) {
         Some(why) => Err(why.to_owned()),
@@ -207,26 +215,21 @@ pub(crate) fn picture(view: &View<'_>, size: Size) -> Option<Vec<Mark>> {
         Err(why) => format!("Measured. No prediction: {why}"),
     };
     let predicted = predicted.unwrap_or_default();
-    let half = (size.height - ROWS.0) / 2.0;
-    let each = Size { height: half - ROWS.1, ..size };
-    let mut marks = chart(&view.word("Puts answered within"), &measured.puts, &predicted.puts, ROWS.1, each);
-    marks.extend(chart(
-        &view.word("Gets answered within"),
-        &measured.gets,
-        &predicted.gets,
-        half + ROWS.1,
-        each,
-    ));
-    let at = Point::new(size.width / 2.0, size.height - ROWS.0 / 2.0);
-    let lines = wrapped(&legend, Lettering::plain(12.0), size.width - 8.0);
-    let top = at.moved(0.0, (1.0 - lines.len() as f64) * 6.5);
+    let half = (size.height - LEGEND) / 2.0;
+    let mut chart = |title: &'static str, measured: &[u64], predicted: &[f64], top: f64| {
+        let mut part = canvas.part(Size { height: half - GAP, ..size });
+        part.draw_all(latencies(&view.word(title), measured, predicted, part.size()));
+        canvas.paste(part, 1.0, Point::new(0.0, top + GAP));
+    };
+    chart("Puts answered within", &measured.puts, &predicted.puts, 0.0);
+    chart("Gets answered within", &measured.gets, &predicted.gets, half);
+    let lettering = Lettering::plain(12.0);
+    let lines = wrapped(&legend, lettering, size.width - 8.0);
+    let first =
+        Point::new(size.width / 2.0, size.height - (LEGEND + (lines.len() as f64 - 1.0) * LINE) / 2.0);
     for (row, line) in (0..).zip(lines) {
-        marks.push(
-            Mark::text(top.moved(0.0, 13.0 * f64::from(row)), line, Lettering::plain(12.0), Ink::Muted)
-                .commentary(),
-        );
+        canvas.comment(Mark::text(first.moved(0.0, LINE * f64::from(row)), line, lettering, Ink::Muted));
     }
-    Some(marks)
 }
 
 /// [`Predicted::of`] with the last result cached, since a player draws the picture in every frame.
@@ -243,24 +246,19 @@ fn predicted(model: Model) -> Predicted {
 /// The share of requests answered within each time: a solid line as measured, a dashed one as predicted.
 #[must_use]
 pub fn latencies(title: &str, measured: &[u64], predicted: &[f64], size: Size) -> Vec<Mark> {
-    chart(title, measured, predicted, 0.0, size)
-}
-
-/// Draws the chart of `latencies`, `down` pixels below the top of the picture.
-fn chart(title: &str, measured: &[u64], predicted: &[f64], down: f64, size: Size) -> Vec<Mark> {
     let mut marks = Vec::new();
-    let (top, bottom) = (down + 22.0, down + size.height - 22.0);
+    let top = 22.0;
+    let bottom = size.height - 22.0;
     let longest = percentile(measured, 995).map_or(0, Span::as_micros);
     let longest = longest.max(predicted_percentile(predicted, 995).map_or(0, Span::as_micros)).max(1_000);
     let scale = Scale::new(Time::ZERO, Time::from_micros(longest + longest / 10), 44.0, size.width - 20.0);
     let small = Lettering::plain(12.0);
-    let title_at = Point::new(scale.left, down + 9.0);
-    marks.push(Mark::text(title_at, title, small.bold().anchor(Anchor::Start), Ink::Text));
+    marks.push(Mark::text(Point::new(scale.left, 9.0), title, left(small.size).bold(), Ink::Text));
     let y = |part: f64| bottom + (top - bottom) * part;
     for (part, told) in [(0.0, "0 %"), (0.5, "50 %"), (0.9, "90 %"), (1.0, "")] {
-        let (from, to) = (Point::new(scale.left, y(part)), Point::new(scale.right, y(part)));
+        let [from, to] = [scale.left, scale.right].map(|x| Point::new(x, y(part)));
         marks.push(Mark::line(from, to).line_of(Ink::Hair, 1.0));
-        marks.push(Mark::text(from.moved(-6.0, 0.0), told, small.anchor(Anchor::End), Ink::Muted));
+        marks.push(Mark::text(from.moved(-6.0, 0.0), told, right(small.size), Ink::Muted));
     }
     for tick in scale.ticks(72.0) {
         let at = Point::new(scale.x(tick), bottom);
@@ -331,6 +329,10 @@ mod tests {
         run.at(1, |view| assert_eq!(in_force(view).setup.network, view.setup().network));
     }
 
+    fn picture(view: &View<'_>, size: Size) -> Vec<Mark> {
+        Canvas::layer_of(size, |canvas| draw(view, canvas)).marks
+    }
+
     #[test]
     fn the_picture_has_both_kinds_of_request_and_follows_the_delays() {
         let delay = Some(Delay::Fixed(Span::from_millis(100)));
@@ -338,12 +340,12 @@ mod tests {
         let run = stale_read(vec![(600, slower)]);
         let size = Size { width: 560.0, height: 320.0 };
         run.at(run.recording.position_at(Time::from_micros(599_000)), |view| {
-            let marks = picture(view, size).unwrap();
+            let marks = picture(view, size);
             let lines = |stroke| marks.iter().filter(|mark| mark.stroke == Some(stroke)).count();
             assert_eq!([Stroke::solid(Ink::Text, 2.0), Stroke::dashed(Ink::Text, 1.6)].map(lines), [2, 2]);
         });
         run.at(run.end(), |view| {
-            assert_eq!(picture(view, size), None, "nothing was asked with these delays");
+            assert_eq!(picture(view, size), [], "nothing was asked with these delays");
             let model = model(view.snapshot.network.delay, 3, 2, 2).unwrap();
             assert_eq!(predicted_percentile(&predicted(model).puts, 500), Some(Span::from_millis(200)));
         });
@@ -360,7 +362,7 @@ mod tests {
             vec![(1, put("w1", NodeId(0), "milk")), (50, all), (60, put("w2", NodeId(0), "tea"))],
         );
         run.at(run.end(), |view| {
-            let marks = picture(view, Size { width: 560.0, height: 320.0 }).unwrap();
+            let marks = picture(view, Size { width: 560.0, height: 320.0 });
             assert!(marks.iter().all(|mark| mark.stroke != Some(Stroke::dashed(Ink::Text, 1.6))));
             assert!(marks.iter().filter_map(extent).any(|(text, _)| text.contains("only one datacenter")));
             assert_eq!(Measured::of(view).puts.len(), 1);

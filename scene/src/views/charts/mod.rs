@@ -4,7 +4,7 @@ pub mod latency;
 pub mod quorum_table;
 pub mod staleness;
 
-use super::{Experiment, Row, layer};
+use super::{Experiment, Row};
 use crate::Size;
 use crate::story::Scene;
 use crate::views::highlight::Highlight;
@@ -17,7 +17,7 @@ pub(super) const ROW: Row = Row {
     size: Size { width: 560.0, height: 320.0 },
     empty,
     offer: |scene| empty(scene).map(|_| Experiment::Put),
-    still: |scene, size| layer(latency::picture(&scene.view, size).unwrap_or_default()),
+    still: |scene, canvas| latency::draw(&scene.view, canvas),
     ..Row::BLANK
 };
 

@@ -33,8 +33,11 @@ pub struct Panel<'a> {
     pub from_percent: u32,
 }
 
-/// Margins in pixels: left (for the percentages), top (for the title), bottom (for the times) and right.
-const MARGINS: (f64, f64, f64, f64) = (46.0, 30.0, 44.0, 24.0);
+/// The margins of a panel, in pixels. The left one has the percentages, the top one the title, and the bottom one the times.
+const LEFT: f64 = 46.0;
+const TOP: f64 = 30.0;
+const BOTTOM: f64 = 44.0;
+const RIGHT: f64 = 24.0;
 /// The distance between the points of a curve, in pixels.
 const STEP: f64 = 2.0;
 const LETTERS: f64 = 12.0;
@@ -42,11 +45,10 @@ const LETTERS: f64 = 12.0;
 /// The panel, its top left corner at `at`.
 #[must_use]
 pub fn panel(panel: &Panel<'_>, at: Point, size: Size) -> Vec<Mark> {
-    let (left, above, below, right) = MARGINS;
     let plot = Plot {
-        scale: Scale::new(Time::ZERO, Time::ZERO + panel.until, at.x + left, at.x + size.width - right),
-        top: at.y + above,
-        bottom: at.y + size.height - below,
+        scale: Scale::new(Time::ZERO, Time::ZERO + panel.until, at.x + LEFT, at.x + size.width - RIGHT),
+        top: at.y + TOP,
+        bottom: at.y + size.height - BOTTOM,
         from: f64::from(panel.from_percent.min(99)) / 100.0,
     };
     let title = Lettering::plain(LETTERS + 2.0).bold().anchor(Anchor::Start);
@@ -74,7 +76,7 @@ impl Plot {
 
     fn axes(&self, panel: &Panel<'_>, marks: &mut Vec<Mark>) {
         let letters = Lettering::plain(LETTERS);
-        let (left, right) = (self.scale.left, self.scale.right);
+        let Scale { left, right, .. } = self.scale;
         for percent in (panel.from_percent.div_ceil(10) * 10..=100).step_by(10) {
             let y = self.y(f64::from(percent) / 100.0);
             marks.push(Mark::line(Point::new(left, y), Point::new(right, y)).line_of(Ink::Hair, 1.0));
@@ -83,7 +85,7 @@ impl Plot {
         }
         for moment in self.scale.ticks(60.0) {
             let x = self.scale.x(moment);
-            let (from, to) = (Point::new(x, self.bottom), Point::new(x, self.bottom + 4.0));
+            let [from, to] = [0.0, 4.0].map(|down| Point::new(x, self.bottom + down));
             marks.push(Mark::line(from, to).line_of(Ink::Muted, 1.0));
             marks.push(Mark::text(to.moved(0.0, 10.0), moment.to_string(), letters, Ink::Muted));
         }

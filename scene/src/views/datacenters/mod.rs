@@ -20,22 +20,16 @@ pub(super) const ROW: Row = Row {
     boards: Some(Boards { class: "figure sites", for_room: Board::for_sites, further: Some(&Board::WIDE) }),
     shows_levels: true,
     has_tab: |setup| !setup.centres.is_empty() || !setup.zones.is_empty(),
-    still: |scene, size| {
-        let (view, floor) = (&scene.view, Floor::new(&scene.view, size));
-        let mut layer = sites::with_ownership(view, &floor, &ownership(scene));
-        if !callouts::due(view).is_empty() {
-            // A player lays its buttons over the picture.
-            let buttons = sites::handles(view, &floor)
-                .into_iter()
-                .filter(|handle| handle.has_word)
-                .map(|handle| handle.frame);
-            layer.marks.extend(buttons.map(|frame| {
-                callouts::kept_free((frame.middle(), (frame.width() / 2.0, (frame.bottom - frame.top) / 2.0)))
-            }));
+    still: |scene, canvas| {
+        let floor = Floor::new(&scene.view, canvas.size());
+        sites::draw_still(&scene.view, &floor, &ownership(scene), canvas);
+        if !callouts::due(&scene.view).is_empty() {
+            sites::reserve(&scene.view, &floor, canvas);
         }
-        layer
     },
-    moving: |scene, size| sites::moving_over(&scene.view, &Floor::new(&scene.view, size), &ownership(scene)),
+    moving: Some(|scene, canvas| {
+        sites::draw_moving(&scene.view, &Floor::new(&scene.view, canvas.size()), canvas);
+    }),
     discs: |scene, size| {
         let floor = Floor::new(&scene.view, size);
         scene.view.setup().nodes().filter_map(|node| Some((node, floor.node(node)?, floor.disc))).collect()
@@ -47,7 +41,8 @@ pub(super) const ROW: Row = Row {
 /// Each node's ownership share, cached per ring. Empty if the cluster is too large to draw every node, and for equal
 /// shares in a bare picture of a request.
 fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
-    let (setup, snapshot) = (scene.view.setup(), scene.view.snapshot);
+    let setup = scene.view.setup();
+    let snapshot = scene.view.snapshot;
     if setup.names.len() > sites::MOST {
         return Rc::default();
     }

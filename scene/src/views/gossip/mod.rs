@@ -2,9 +2,10 @@
 
 pub mod rumour;
 
+mod bars;
 mod picture;
 
-use super::{Experiment, Row, layer};
+use super::{Experiment, Row};
 use crate::View;
 use crate::facts::event;
 use crate::facts::news::{Fanout, News};
@@ -12,6 +13,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
+use picture::Picture;
 use ringside_core::{Detector, NodeId, Note, Span};
 use ringside_sim::{Act, NodeSnapshot, NodeState, What};
 
@@ -31,12 +33,20 @@ pub(super) const ROW: Row = Row {
             .filter(|found| scene.view.runs(found.member) && found.suspects == 0)
             .map(|_| Experiment::Crash)
     },
-    // Phi rises between events, so the whole picture is in the moving layer.
-    moving: |scene, size| {
-        layer(Suspicion::of(scene).map(|found| picture::draw(scene, &found, size)).unwrap_or_default())
+    still: |scene, canvas| {
+        if let Some(found) = Suspicion::of(scene) {
+            Picture::new(&scene.view, &found, canvas.size()).still(canvas);
+        }
     },
+    moving: Some(|scene, canvas| {
+        if let Some(found) = Suspicion::of(scene) {
+            Picture::new(&scene.view, &found, canvas.size()).moving(canvas);
+        }
+    }),
     discs: |scene, size| {
-        Suspicion::of(scene).map(|found| picture::dial(&scene.view, &found, size).discs()).unwrap_or_default()
+        Suspicion::of(scene)
+            .map(|found| Picture::new(&scene.view, &found, size).dial.discs())
+            .unwrap_or_default()
     },
     caption,
     describe,
@@ -99,7 +109,8 @@ impl Suspicion {
     /// The beliefs about the member that is being suspected or is selected, else about the one that the story last spoke of,
     /// else about the first member.
     fn of(scene: &Scene<'_>) -> Option<Self> {
-        let (view, snapshot) = (&scene.view, scene.view.snapshot);
+        let view = &scene.view;
+        let snapshot = view.snapshot;
         snapshot.config.gossip?;
         let selected = view.selection.node.filter(|_| !matches!(scene.beat.subject, Subject::Suspicion(_)));
         let narrated = latest_member(scene).filter(|(member, _)| selected.is_none_or(|node| node == *member));

@@ -1,6 +1,7 @@
 //! The latest anti-entropy exchange in numbers, for programs. The view itself shows the exchange that is being narrated.
 
 use super::{Exchange, Replicas};
+use crate::draw::canvas::Canvas;
 use crate::draw::mark::Mark;
 use crate::{Size, View};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
@@ -172,7 +173,8 @@ pub fn trees(view: &View<'_>, compared: &Compared, width: f64) -> (Vec<Mark>, Si
         Exchange::last_root(view, usize::MAX, |envelope| [envelope.from, envelope.to] == compared.between);
     let draw = |root| {
         let exchange = Exchange::of(view.trace(), root, view.position);
-        super::trees::still(view, &exchange, &Replicas::of(view.recording, &exchange), size)
+        let replicas = Replicas::of(view.recording, &exchange);
+        Canvas::layer_of(size, |canvas| super::picture::draw(view, &exchange, &replicas, size, canvas)).marks
     };
     (root.map(draw).unwrap_or_default(), size)
 }

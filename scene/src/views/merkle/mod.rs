@@ -1,17 +1,21 @@
 //! The Merkle trees view: one anti-entropy exchange, level by level.
 
 pub mod exchange;
+mod flight;
+mod grid;
+mod large_trees;
+mod picture;
 mod rule;
 mod small_trees;
-mod trees;
 
-use super::{Experiment, Row, layer};
+use super::{Experiment, Row};
 use crate::facts::exchange::{Exchange, Replicas};
 use crate::facts::harm::Harm;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted};
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
+use flight::Flight;
 use ringside_core::Counters;
 use std::rc::Rc;
 
@@ -22,21 +26,22 @@ pub(super) const ROW: Row = Row {
     shows_requests: false,
     empty: |scene| shown(scene).is_none().then_some("no Merkle trees have been compared yet"),
     offer: |scene| narrated(scene).is_none().then_some(Experiment::Repair),
-    still: |scene, size| {
-        let draw = |shown: Exchange| {
-            let replicas = replicas(scene, &shown);
-            let trees = trees::still(&scene.view, &shown, &replicas, rule::room(scene, size));
-            [trees, rule::draw(scene, (&shown, &replicas), size)].concat()
-        };
-        layer(shown(scene).map(draw).unwrap_or_default())
+    still: |scene, canvas| {
+        let Some(exchange) = shown(scene) else { return };
+        let replicas = replicas(scene, &exchange);
+        let room = rule::room(scene, canvas.size());
+        picture::draw(&scene.view, &exchange, &replicas, room, canvas);
+        rule::draw(&exchange, &replicas, room.height, canvas);
+        if let Some(flight) = Flight::of(&scene.view, &exchange, room) {
+            canvas.placer().take(flight.track());
+        }
     },
-    moving: |scene, size| {
-        layer(
-            shown(scene)
-                .map(|shown| trees::moving(&scene.view, &shown, rule::room(scene, size)))
-                .unwrap_or_default(),
-        )
-    },
+    moving: Some(|scene, canvas| {
+        let room = rule::room(scene, canvas.size());
+        if let Some(flight) = shown(scene).and_then(|exchange| Flight::of(&scene.view, &exchange, room)) {
+            flight.draw(canvas);
+        }
+    }),
     caption,
     describe: |scene| shown(scene).map(|shown| describe(scene, &shown)).unwrap_or_default(),
     ..Row::BLANK
@@ -123,7 +128,7 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
         let (name, keys) = (view.name(exchange.between[side]), counted(replicas.keys[side], "shared key"));
         format!(
             "The tree of {name} covers {keys} and has the root hash {}.",
-            trees::short(replicas.roots[side])
+            picture::short(replicas.roots[side])
         )
     };
     let mut lines = vec![tree(0), tree(1), rule::sentence(&replicas)];
@@ -146,6 +151,6 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
     for (key, (side, _)) in exchange.sent.iter().take(8) {
         lines.push(format!("{} sent {}.", view.name(exchange.between[*side]), text::brief(key.as_str())));
     }
-    lines.push(format!("{}.", trees::cost(exchange, &replicas).join(" ").trim_end()));
+    lines.push(format!("{}.", picture::cost(exchange, &replicas).join(" ").trim_end()));
     lines
 }

@@ -1,20 +1,20 @@
 //! The Overlap view: the Quorum view's drawing for the story's own latest put and get.
 
-use super::picture::{self, Quorums, Replica, Request};
-use crate::draw::mark::Mark;
+use super::picture::{self, Discs, Quorums, Replica};
+use super::request::{self, Deed, Request};
+use crate::draw::canvas::Canvas;
 use crate::facts::answer::Flaw;
 use crate::facts::progress::{Answered as Response, Progress, Slot};
 use crate::facts::race::side_by_side;
 use crate::facts::spells::{self, Outage};
 use crate::narration::{label, text};
 use crate::story::{Experiment, Scene};
+use crate::views::Row;
 use crate::views::highlight::Highlight;
 use crate::views::ring::clients::Answered;
-use crate::views::ring::node;
 use crate::views::ring::part::Part;
 use crate::views::ring::values::{Holding, content_text};
 use crate::views::ring::verdict::{self, Verdict};
-use crate::views::{Row, layer};
 use crate::{Size, View};
 use ringside_core::{NodeId, Rules, Siblings};
 use ringside_sim::trace::OpKind;
@@ -31,13 +31,16 @@ pub(in crate::views) const ROW: Row = Row {
         requests(&scene.view).iter().all(Option::is_none).then_some("there has been no put or get yet")
     },
     offer: |scene| scene.view.op().is_none().then_some(Experiment::Put),
-    still: |scene, size| layer(draw(scene, size).unwrap_or_default()),
+    still: draw,
     describe,
     ..Row::BLANK
 };
 
 /// A request, and how far it has come.
-type Asked<'a> = (&'a Op, Option<Progress>);
+struct Asked<'a> {
+    op: &'a Op,
+    progress: Option<Progress>,
+}
 
 /// The put and the get: the view's request and, if that is a get, the write that it is compared with.
 fn requests<'a>(view: &View<'a>) -> [Option<&'a Op>; 2] {
@@ -46,23 +49,24 @@ fn requests<'a>(view: &View<'a>) -> [Option<&'a Op>; 2] {
 }
 
 fn counted(asked: Option<&Asked<'_>>) -> Vec<NodeId> {
-    asked.and_then(|(_, progress)| progress.as_ref()).map(Progress::counted).unwrap_or_default()
+    asked.and_then(|asked| asked.progress.as_ref()).map(Progress::counted).unwrap_or_default()
 }
 
 fn slots<'p>(asked: Option<&'p Asked<'_>>) -> &'p [Slot] {
-    asked.and_then(|(_, progress)| progress.as_ref()).map_or(&[], |progress| &progress.slots)
+    asked.and_then(|asked| asked.progress.as_ref()).map_or(&[], |progress| &progress.slots)
 }
 
-fn draw(scene: &Scene<'_>, size: Size) -> Option<Vec<Mark>> {
+fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
     let view = &scene.view;
-    let [put, get] = requests(view).map(|op| op.map(|op| (op, Progress::of(view, op))));
-    let (put, get) = (put.as_ref(), get.as_ref());
-    let (last, _) = get.or(put)?;
+    let asked = requests(view).map(|op| op.map(|op| Asked { op, progress: Progress::of(view, op) }));
+    let [put, get] = asked.each_ref().map(Option::as_ref);
+    let Some(last) = get.or(put).map(|asked| asked.op) else { return };
     // Later crashes and repairs would hide what the get found.
-    let position = get.map_or(view.position, |(get, _)| get.start_at);
+    let position = get.map_or(view.position, |get| get.op.start_at);
     let snapshot = scene.story.snapshot.get([position, 0], || view.recording.snapshot(position));
     let then = View { snapshot: &snapshot, position, ..*view };
-    let (written, read) = (counted(put), counted(get));
+    let written = counted(put);
+    let read = counted(get);
     let mut nodes = then.snapshot.owners(&last.key);
     for node in written.iter().chain(&read) {
         nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
@@ -79,37 +83,44 @@ fn draw(scene: &Scene<'_>, size: Size) -> Option<Vec<Mark>> {
         Verdict::of(view).and_then(|verdict| verdict.heading.into_iter().next()).unwrap_or_default();
     let quorums = Quorums {
         replicas: nodes.iter().zip(holdings(&then, &nodes, last, [put, get])).map(replica).collect(),
-        put: put.map(|(op, _)| request(view, op, written.clone(), size)),
-        get: get.map(|(op, _)| request(view, op, read.clone(), size)),
-        disc: node::labelled_disc,
+        put: put.map(|put| request(view, put.op, written.clone(), canvas.size())),
+        get: get.map(|get| request(view, get.op, read.clone(), canvas.size())),
+        discs: Discs::AsInTheRun,
         tag: String::new(),
         heading: if is_alarm { format!("✕ {heading}") } else { heading },
         is_alarm,
         reason: verdict::cause(view),
         caveats: Vec::new(),
     };
-    Some(picture::draw(&then, &quorums, size, scene.presentation.bare))
+    picture::draw(&then, &quorums, canvas);
 }
 
 fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>, room: Size) -> Request<'a> {
-    let (client, key) = (label::client(view, &op.client), text::brief(op.key.as_str()));
-    let answer = Answered::of(view, op, picture::letters(room));
+    let client = label::client(view, &op.client);
+    let key = text::brief(op.key.as_str());
+    let answer = Answered::of(view, op, request::letters(room));
     let flaw = answer.as_ref().and_then(|answer| answer.flaw);
-    let answered = match &answer {
+    let is_alarm = flaw.is_some_and(Flaw::is_alarm);
+    let mut verdict = match &answer {
         Some(_) if op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok) => view.word("ok"),
-        answer => answer.as_ref().map(|answer| answer.whole(view)).unwrap_or_default(),
+        Some(answer) => answer.whole(view),
+        None => String::new(),
     };
-    let (words, value, verdict) = match (&op.kind, answer.filter(|answer| !answer.words.is_empty())) {
-        (OpKind::Put(value), _) => (picture::puts(view, &client, value.as_str(), room), None, answered),
-        (OpKind::Delete, _) => (view.say("{client} deletes {key}", &[&client, &key]), None, answered),
-        (OpKind::Get, None) => (view.say("{client} reads {key}", &[&client, &key]), None, answered),
+    if op.kind.is_write() && !is_alarm {
+        verdict = request::succeeded(&verdict);
+    }
+    let deed = match (&op.kind, answer.filter(|answer| !answer.words.is_empty())) {
+        (OpKind::Put(value), _) => Deed::puts(view, &client, value.as_str(), room),
+        (OpKind::Delete, _) => Deed::of_words(&view.say("{client} deletes {key}", &[&client, &key])),
+        (OpKind::Get, None) => Deed::of_words(&view.say("{client} reads {key}", &[&client, &key])),
         (OpKind::Get, Some(answer)) => {
-            let verdict = flaw.map(|flaw| label::marked(view, flaw)).unwrap_or_default();
-            (picture::gets(view, &client), Some(answer.words), verdict)
+            // The value has its own chip.
+            verdict = flaw.map(|flaw| label::marked(view, flaw)).unwrap_or_default();
+            Deed::gets(view, &client, answer.words)
         }
     };
-    let (level, is_alarm) = (view.trace().level(view.setup(), op), flaw.is_some_and(Flaw::is_alarm));
-    Request { nodes, level, words, value, verdict, is_alarm, client: &op.client, op: Some(op) }
+    let level = view.trace().level(view.setup(), op);
+    Request { nodes, level, deed, verdict, is_alarm, client: &op.client, id: Some(op.request) }
 }
 
 /// What each node replied to the get, or else what it held.
@@ -129,8 +140,9 @@ fn holdings(
         reply.or(own).unwrap_or_default()
     };
     let held: Vec<Siblings> = nodes.iter().map(held).collect();
-    let acked = put.and_then(|(put, _)| put.end_by(then.position)?.returned.as_ref());
-    let (rules, mut newest) = (Rules::of(&then.snapshot.config), Siblings::new());
+    let acked = put.and_then(|put| put.op.end_by(then.position)?.returned.as_ref());
+    let rules = Rules::of(&then.snapshot.config);
+    let mut newest = Siblings::new();
     for versions in held.iter().chain(acked) {
         rules.merge(&mut newest, versions);
     }
@@ -151,12 +163,12 @@ fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Asked<'_>>; 2]) -> 
     let mut notes = Vec::new();
     let owner = slots(get).iter().chain(slots(put)).find(|slot| slot.fallback == Some(node));
     notes.extend(owner.map(|slot| then.say("fallback for {node}", &[then.label(slot.node)])));
-    let missed = |(put, _): &Asked<'_>| {
+    let missed = |put: &Asked<'_>| {
         spells::downtimes(then.trace()).iter().any(|downtime| {
-            downtime.node == node && downtime.outage == Outage::Down && downtime.covers(put.start_at)
+            downtime.node == node && downtime.outage == Outage::Down && downtime.covers(put.op.start_at)
         })
     };
-    let is_across = |(op, _): &Asked<'_>| then.snapshot.side(op.via) != then.snapshot.side(node);
+    let is_across = |asked: &Asked<'_>| then.snapshot.side(asked.op.via) != then.snapshot.side(node);
     if then.state(node) != NodeState::Up {
         notes.push(then.word(then.condition(node)));
     } else if get.or(put).is_some_and(is_across) {
@@ -178,9 +190,9 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     let heading = Verdict::of(view).and_then(|verdict| verdict.heading.into_iter().next());
     let mut lines = vec![format!("{}.", label::joined(heading.into_iter().chain(cause), ": "))];
     for op in requests(view).into_iter().flatten() {
-        let nodes = counted(Some(&(op, Progress::outline(view, op))));
+        let nodes = counted(Some(&Asked { op, progress: Progress::outline(view, op) }));
         let nodes = if nodes.is_empty() { "no node".to_owned() } else { text::nodes(view, &nodes) };
-        lines.push(super::super::ring::told(view, op));
+        lines.push(crate::views::ring::told(view, op));
         lines.push(format!("{}: {nodes}.", if op.kind.is_write() { "Written" } else { "Read" }));
     }
     lines

@@ -1,10 +1,12 @@
 //! Where the replicas of the Quorum view come from: the key, and the nodes that follow it on the ring.
 
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
-use crate::draw::parts::{fitted, wrapped};
+use crate::draw::parts::wrapped;
 use crate::narration::text;
 use crate::story::Scene;
-use crate::views::callouts::Subject;
 use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::{Key, NodeId};
@@ -12,89 +14,108 @@ use std::f64::consts::TAU;
 
 /// The most nodes that are drawn.
 const MOST: u32 = 9;
-/// The width of the ring beside the quorums, and the height of the unrolled ring below them.
+/// The width of the ring beside the quorums.
 const BESIDE: f64 = 190.0;
+/// The height of the unrolled ring below the quorums.
 const BELOW: f64 = 28.0;
+/// The width of the ring's line.
+const TRACK: f64 = 3.0;
 const SMALL: Lettering = Lettering::plain(12.0);
 
-/// The drawing, and the corner and size of the room that it leaves. It is empty where racks or datacenters skip nodes.
-pub(super) fn draw(scene: &Scene<'_>, key: &Key, room: Size) -> (Vec<Mark>, Point, Size) {
-    let (view, n) = (&scene.view, scene.view.snapshot.replicas());
-    let is_plain = view.setup().zones.is_empty() && view.setup().centres.is_empty();
-    if !scene.explains() || !is_plain || n > MOST || room.height < 325.0 {
-        return (Vec::new(), Point::default(), room);
-    }
-    let ring = view.snapshot.plan.ring();
-    let walk = ring.preference(key, MOST.min(ring.members().len() as u32));
-    let nodes = if ring.tokens().len() > ring.members().len() { "distinct node" } else { "node" };
-    let words = format!("Replicas: the next {} clockwise", text::counted(n as usize, nodes));
-    if room.width >= 660.0 {
-        let marks = round(view, (key, &walk), &words, Point::new(BESIDE / 2.0 + 8.0, room.height / 2.0));
-        return (marks, Point::new(BESIDE, 0.0), Size { width: room.width - BESIDE, ..room });
-    }
-    let rest = Size { height: room.height - BELOW, ..room };
-    (unrolled(view, (key, &walk), rest), Point::default(), rest)
+/// The nodes that follow a key, and the room for them.
+pub(super) struct Successors<'a> {
+    view: &'a View<'a>,
+    key: Key,
+    nodes: Vec<NodeId>,
+    room: Size,
 }
 
-/// The nodes at these places, the replicas in colour and the others in grey, and a dot for the key.
-fn discs(
-    view: &View<'_>,
-    (key, walk): (&Key, &[NodeId]),
-    place: impl Fn(f64) -> Point,
-    radius: f64,
-    marks: &mut Vec<Mark>,
-) {
-    for (rank, node) in (0..).zip(walk) {
-        let at = place(f64::from(rank) + 1.0);
-        if rank < view.snapshot.replicas() {
-            node::running_disc(view, *node, (at, radius), marks);
-            continue;
+impl<'a> Successors<'a> {
+    /// `None` in a low room, and where racks or datacenters skip nodes.
+    pub(super) fn of(scene: &'a Scene<'a>, key: Key, room: Size) -> Option<Self> {
+        let view = &scene.view;
+        let is_plain = view.setup().zones.is_empty() && view.setup().centres.is_empty();
+        if !scene.explains() || !is_plain || view.snapshot.replicas() > MOST || room.height < 325.0 {
+            return None;
         }
-        marks.push(Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Hair, 1.5));
-        Subject::Node(*node).pin_disc(view, (at, radius), marks);
-        let name = node::name_inside(view, *node, radius);
-        marks.extend(name.map(|lettering| Mark::text(at, view.label(*node), lettering, Ink::Muted)));
+        let ring = view.snapshot.plan.ring();
+        let nodes = ring.preference(&key, MOST.min(ring.members().len() as u32));
+        Some(Self { view, key, nodes, room })
     }
-    marks.push(Mark::circle(place(0.0), 4.5).fill(Ink::Text).line_of(Ink::Ground, 1.5));
-    Subject::Key(key).pin_disc(view, (place(0.0), 4.5), marks);
-}
 
-fn round(view: &View<'_>, (key, walk): (&Key, &[NodeId]), words: &str, centre: Point) -> Vec<Mark> {
-    const RADIUS: f64 = 62.0;
-    // The key lies half a step before its first replica.
-    let angle = |rank: f64| (rank - 0.5).max(0.0) * TAU / walk.len() as f64;
-    let sweep = angle(view.snapshot.replicas().into());
-    let mut marks = vec![
-        Mark::circle(centre, RADIUS).line_of(Ink::Hair, 3.0),
-        Mark::arc(centre, RADIUS, 0.0, sweep).line_of(Ink::Text, 3.0),
-    ];
-    discs(view, (key, walk), |rank| centre.polar(RADIUS, angle(rank)), 14.0, &mut marks);
-    let name = fitted(&text::visible(key.as_str()), SMALL.mono().bold(), BESIDE - 20.0);
-    marks.push(Mark::text(centre.moved(0.0, -RADIUS - 22.0), name, SMALL.mono().bold(), Ink::Text));
-    for (row, line) in (0..).zip(wrapped(words, SMALL, BESIDE - 30.0)) {
-        marks.push(Mark::text(
-            centre.moved(0.0, RADIUS + 30.0 + 15.0 * f64::from(row)),
-            line,
-            SMALL,
-            Ink::Muted,
-        ));
+    fn is_round(&self) -> bool {
+        self.room.width >= 660.0
     }
-    marks
-}
 
-/// The same in a line, below the room `above`.
-fn unrolled(view: &View<'_>, (key, walk): (&Key, &[NodeId]), above: Size) -> Vec<Mark> {
-    let (steps, words) =
-        (walk.len() as f64 + 0.9, format!("Ring, from {}", text::clipped(&text::visible(key.as_str()), 10)));
-    let pitch = ((above.width - SMALL.width(&words) - 24.0) / steps).min(38.0);
-    let left = (above.width - pitch * steps + SMALL.width(&words) + 10.0) / 2.0;
-    let place = |rank: f64| Point::new(left + pitch * rank, above.height + 14.0);
-    let mut marks = vec![
-        Mark::line(place(0.0), place(steps - 0.1)).line_of(Ink::Hair, 3.0),
-        arrowhead(place(0.0), place(steps), 9.0, Ink::Hair),
-        Mark::line(place(0.0), place(view.snapshot.replicas().into())).line_of(Ink::Text, 3.0),
-        Mark::text(place(0.0).moved(-10.0 - SMALL.width(&words) / 2.0, 0.0), words, SMALL, Ink::Muted),
-    ];
-    discs(view, (key, walk), place, 11.0, &mut marks);
-    marks
+    /// The room that is left for the quorums.
+    pub(super) fn rest(&self) -> Rect {
+        let Size { width, height } = self.room;
+        if self.is_round() {
+            Rect::from_corner(Point::new(BESIDE, 0.0), Size::new(width - BESIDE, height))
+        } else {
+            Rect::from_corner(Point::default(), Size::new(width, height - BELOW))
+        }
+    }
+
+    pub(super) fn draw(&self, canvas: &mut Canvas) {
+        if self.is_round() { self.round(canvas) } else { self.unrolled(canvas) }
+    }
+
+    fn round(&self, canvas: &mut Canvas) {
+        const RADIUS: f64 = 62.0;
+        let centre = Point::new(BESIDE / 2.0 + 8.0, self.room.height / 2.0);
+        let replicas = self.view.snapshot.replicas();
+        // The key lies half a step before its first replica.
+        let angle = |rank: f64| (rank - 0.5).max(0.0) * TAU / self.nodes.len() as f64;
+        canvas.draw(Mark::circle(centre, RADIUS).line_of(Ink::Hair, TRACK));
+        canvas.draw(Mark::arc(centre, RADIUS, 0.0, angle(replicas.into())).line_of(Ink::Text, TRACK));
+        self.discs(|rank| centre.polar(RADIUS, angle(rank)), 14.0, canvas);
+
+        let name = Label::new(text::visible(self.key.as_str()), SMALL.mono().bold(), Ink::Text);
+        canvas.label(&name, centre.moved(0.0, -RADIUS - 22.0), BESIDE - 20.0);
+        let ring = self.view.snapshot.plan.ring();
+        let noun = if ring.tokens().len() > ring.members().len() { "distinct node" } else { "node" };
+        let rule = format!("Replicas: the next {} clockwise", text::counted(replicas as usize, noun));
+        for (row, line) in (0..).zip(wrapped(&rule, SMALL, BESIDE - 30.0)) {
+            canvas.text(centre.moved(0.0, RADIUS + 30.0 + 15.0 * f64::from(row)), line, SMALL, Ink::Muted);
+        }
+    }
+
+    /// The ring as a line.
+    fn unrolled(&self, canvas: &mut Canvas) {
+        /// The space between the words and the line.
+        const GAP: f64 = 10.0;
+        let words = format!("Ring, from {}", text::clipped(&text::visible(self.key.as_str()), 10));
+        let steps = self.nodes.len() as f64 + 0.9;
+        let pitch = ((self.room.width - SMALL.width(&words) - 24.0) / steps).min(38.0);
+        let left = (self.room.width - pitch * steps + SMALL.width(&words) + GAP) / 2.0;
+        let place = |rank: f64| Point::new(left + pitch * rank, self.room.height - BELOW / 2.0);
+        canvas.draw_all([
+            Mark::line(place(0.0), place(steps - 0.1)).line_of(Ink::Hair, TRACK),
+            arrowhead(place(0.0), place(steps), 9.0, Ink::Hair),
+            Mark::line(place(0.0), place(self.view.snapshot.replicas().into())).line_of(Ink::Text, TRACK),
+        ]);
+        canvas.text(place(0.0).moved(-GAP - SMALL.width(&words) / 2.0, 0.0), words, SMALL, Ink::Muted);
+        self.discs(place, 11.0, canvas);
+    }
+
+    /// Draws a dot for the key at rank 0, then the replicas in colour and the other nodes in grey.
+    fn discs(&self, place: impl Fn(f64) -> Point, radius: f64, canvas: &mut Canvas) {
+        let view = self.view;
+        for (rank, node) in (1..).zip(self.nodes.iter().copied()) {
+            let circle = Circle::new(place(f64::from(rank)), radius);
+            if rank <= view.snapshot.replicas() {
+                node::running_disc(view, node, circle, canvas);
+                continue;
+            }
+            canvas.draw(circle.mark().fill(Ink::Ground).line_of(Ink::Hair, 1.5));
+            canvas.pin(Pinned::Node(node), circle.bounds());
+            if let Some(lettering) = node::name_inside(view, node, radius) {
+                canvas.text(circle.centre, view.label(node), lettering, Ink::Muted);
+            }
+        }
+        let dot = Circle::new(place(0.0), 4.5);
+        canvas.draw(dot.mark().fill(Ink::Text).line_of(Ink::Ground, 1.5));
+        canvas.pin(Pinned::Key(self.key.clone()), dot.bounds());
+    }
 }

@@ -1,7 +1,10 @@
 //! The copies of sampled keys as dots around a ring, and the same membership change under `hash mod nodes`.
 
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::draw::parts::{first_fitting, headline};
+use crate::draw::parts::headline;
 use crate::facts::movement::{Movement, Phase, Sample, holds};
 use crate::facts::walk::Strategy;
 use crate::narration::text::capital;
@@ -12,88 +15,121 @@ use ringside_core::{Change, NodeId};
 /// The most copies of a key that are drawn.
 const ROWS: usize = 5;
 
-/// The inner radius of the dots around a dial, and their depth.
-pub(super) fn belt(dial: &Dial) -> (f64, f64) {
-    (dial.band_outer + if dial.is_seated() { dial.disc } else { 4.0 }, dial.band_outer * 0.2)
+/// A narrower ring gets smaller letters.
+const NARROW: f64 = 260.0;
+
+/// The band around a dial in which the dots lie.
+#[derive(Clone, Copy)]
+pub(super) struct Belt {
+    pub(super) inner: f64,
+    pub(super) depth: f64,
 }
 
-/// Draws a dot for each copy. One that moves is large, in the colour of its new node, and hollow until it `has_arrived`.
-fn dots(
-    (view, dial, centre): (&View<'_>, &Dial, Point),
-    movement: &Movement,
-    copies: fn(&Sample) -> &[Option<NodeId>],
-    has_arrived: &dyn Fn(&Sample, NodeId) -> bool,
-    marks: &mut Vec<Mark>,
-) {
-    let (inner, depth) = belt(dial);
-    for sample in movement.samples.iter().step_by(if inner < 80.0 { 2 } else { 1 }) {
-        let step = depth / copies(sample).len().clamp(3, ROWS) as f64;
-        for (row, to) in (0..).zip(copies(sample)).take(ROWS) {
-            let at = centre
-                .polar(inner + step * (f64::from(row) + 0.5), dial.angle(view.position_of(&sample.key)));
+/// The dot of one copy.
+#[derive(Clone, Copy)]
+enum Dot {
+    /// Small and grey.
+    Stays,
+    /// Large and hollow, in the colour of its new node.
+    Moves(NodeId),
+    /// Large and filled.
+    Moved(NodeId),
+}
+
+impl Belt {
+    pub(super) fn around(dial: &Dial) -> Self {
+        let gap = if dial.is_seated() { dial.disc } else { 4.0 };
+        Self { inner: dial.band_outer + gap, depth: dial.band_outer * 0.2 }
+    }
+
+    fn outer(self) -> f64 {
+        self.inner + self.depth
+    }
+
+    /// The sampled keys that it has room for.
+    fn samples(self, movement: &Movement) -> impl Iterator<Item = &Sample> {
+        movement.samples.iter().step_by(if self.inner < 80.0 { 2 } else { 1 })
+    }
+
+    /// Draws the dots of one key, outwards from `centre` in this direction.
+    fn draw(self, centre: Point, angle: f64, dots: impl ExactSizeIterator<Item = Dot>, canvas: &mut Canvas) {
+        let step = self.depth / dots.len().clamp(3, ROWS) as f64;
+        for (row, dot) in (0..).zip(dots).take(ROWS) {
+            let at = centre.polar(self.inner + step * (f64::from(row) + 0.5), angle);
             let large = Mark::circle(at, (step * 0.47).clamp(2.3, 5.0));
-            marks.push(match to {
-                Some(to) if has_arrived(sample, *to) => {
-                    large.fill(Ink::Node(*to)).line_of(Ink::Rim, (step * 0.08).min(0.7))
-                }
-                Some(to) => large.line_of(Ink::Node(*to), 1.3),
-                None => Mark::circle(at, (step * 0.2).clamp(0.9, 1.8)).fill(Ink::Muted).faded(0.55),
+            canvas.draw(match dot {
+                Dot::Moved(to) => large.fill(Ink::Node(to)).line_of(Ink::Rim, (step * 0.08).min(0.7)),
+                Dot::Moves(to) => large.line_of(Ink::Node(to), 1.3),
+                Dot::Stays => Mark::circle(at, (step * 0.2).clamp(0.9, 1.8)).fill(Ink::Muted).faded(0.55),
             });
         }
     }
 }
 
-pub(super) fn on_ring(view: &View<'_>, dial: &Dial, movement: &Movement, marks: &mut Vec<Mark>) {
+pub(super) fn on_ring(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
+    let belt = Belt::around(dial);
     let is_done = movement.phase(view) == Phase::Done;
-    let has_arrived = |sample: &Sample, to| {
-        is_done && movement.stranded.binary_search(&sample.key).is_err() || holds(view, to, &sample.key)
-    };
-    dots((view, dial, dial.centre), movement, |sample| &sample.ring, &has_arrived, marks);
+    for sample in belt.samples(movement) {
+        let is_settled = is_done && movement.stranded.binary_search(&sample.key).is_err();
+        let dot = |to: &Option<NodeId>| match *to {
+            Some(to) if is_settled || holds(view, to, &sample.key) => Dot::Moved(to),
+            Some(to) => Dot::Moves(to),
+            None => Dot::Stays,
+        };
+        belt.draw(
+            dial.centre,
+            dial.angle(view.position_of(&sample.key)),
+            sample.ring.iter().map(dot),
+            canvas,
+        );
+    }
 }
 
 /// Draws the same copies around `centre` as `hash mod nodes` would move them, a title above both rings, and a legend.
-pub(super) fn beside(
-    view: &View<'_>,
-    dial: &Dial,
-    movement: &Movement,
-    centre: Point,
-    marks: &mut Vec<Mark>,
-) {
+pub(super) fn beside(view: &View<'_>, dial: &Dial, movement: &Movement, centre: Point, canvas: &mut Canvas) {
     let Some(shares) = movement.shares() else { return };
-    dots((view, dial, centre), movement, |sample| &sample.modulo, &|_, _| true, marks);
-    let ((inner, depth), width) = (belt(dial), centre.x - dial.centre.x);
-    let letters = if width < 260.0 { 12.0 } else { 15.0 };
+    let belt = Belt::around(dial);
+    for sample in belt.samples(movement) {
+        let dots = sample.modulo.iter().map(|to| to.map_or(Dot::Stays, Dot::Moved));
+        belt.draw(centre, dial.angle(view.position_of(&sample.key)), dots, canvas);
+    }
+    let width = centre.x - dial.centre.x;
+    let letters = if width < NARROW { 12.0 } else { 15.0 };
     let [ring, modulo] = match movement.phase(view) {
         _ if !movement.stranded.is_empty() => ["reassigned", "would be"],
         Phase::Done => ["moved", "would move"],
         Phase::Pending | Phase::Aborted => ["moves", "would move"],
     };
-    let titles = [
-        (dial.centre, capital(movement.method()), format!("{} % {ring}", shares.ring)),
-        (centre, "hash mod nodes".to_owned(), format!("{} % {modulo}", shares.modulo)),
-    ];
-    for (middle, name, share) in titles {
-        let above = middle.moved(0.0, -inner - depth - letters);
-        marks.push(Mark::text(above.moved(0.0, -letters * 1.35), name, Lettering::plain(letters), Ink::Text));
-        marks.push(Mark::text(above, share, Lettering::plain(letters + 2.0).bold(), Ink::Text));
-    }
-    headline(centre, &modulo_headline(view, movement), Size { width: inner * 1.7, height: inner }, marks);
+    let mut title = |centre: Point, name: &str, share: String| {
+        let above = centre.moved(0.0, -belt.outer() - letters);
+        canvas.text(above.moved(0.0, -letters * 1.35), name, Lettering::plain(letters), Ink::Text);
+        canvas.text(above, share, Lettering::plain(letters + 2.0).bold(), Ink::Text);
+    };
+    title(dial.centre, &capital(movement.method()), format!("{} % {ring}", shares.ring));
+    title(centre, "hash mod nodes", format!("{} % {modulo}", shares.modulo));
+    headline(
+        canvas,
+        Rect::new(centre, Size::new(belt.inner * 1.7, belt.inner)),
+        &modulo_headline(view, movement),
+    );
+
     let large = if movement.stranded.is_empty() {
         "Large dots move, and have the colour of their new node."
     } else {
         "Large dots get a new node, and have its colour."
     };
-    let legend = [dots_legend(movement), vec![large.to_owned()]];
-    let small = Lettering::plain(if width < 260.0 { 11.0 } else { 12.5 });
-    for (row, words) in (1..).zip(legend) {
-        let at =
-            dial.centre.towards(centre, 0.5).moved(0.0, inner + depth + (small.size + 2.5) * f64::from(row));
-        marks.push(Mark::text(at, first_fitting(words, small, width * 2.0), small, Ink::Muted));
+    let small = Lettering::plain(if width < NARROW { 11.0 } else { 12.5 });
+    let legend =
+        [Label::of_forms(dots_legend(movement), small, Ink::Muted), Label::new(large, small, Ink::Muted)];
+    for (row, line) in (1..).zip(legend) {
+        let down = belt.outer() + (small.size + 2.5) * f64::from(row);
+        canvas.label(&line, dial.centre.towards(centre, 0.5).moved(0.0, down), width * 2.0);
     }
 }
 
 fn modulo_headline(view: &View<'_>, movement: &Movement) -> [String; 2] {
-    let (before, after) = (movement.modulo.before.members().len(), movement.modulo.after.members().len());
+    let before = movement.modulo.before.members().len();
+    let after = movement.modulo.after.members().len();
     let effect = match &movement.change {
         Some(Change::Replace { dead, new }) => {
             format!("{} takes the slot of {}", view.label(new.node), view.label(*dead))

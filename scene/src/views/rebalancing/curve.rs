@@ -1,17 +1,20 @@
 //! The balance of this ring, on the curve of all hashed rings.
 
 use crate::Size;
-use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
-use crate::draw::parts::{first_fitting, left};
-use crate::draw::placer::Placer;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::parts::{left, right};
 use crate::facts::balance::{Balance, Curve, DOUBLINGS};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::counted;
 use crate::story::Scene;
-use crate::views::split::Panel;
 use std::rc::Rc;
 
 const SMALL: Lettering = Lettering::plain(11.0);
+/// A lower chart gets a smaller title and shorter words.
+const LOW: f64 = 200.0;
 
 fn curve(scene: &Scene<'_>, balance: Balance) -> Rc<Curve> {
     scene.story.curve.get(balance.members, || Curve::of(balance.members))
@@ -47,59 +50,87 @@ pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
     )
 }
 
-pub(super) fn draw(scene: &Scene<'_>, balance: Balance, panel: &Panel) -> Vec<Mark> {
-    let (curve, Size { width, height }) = (curve(scene, balance), panel.size);
-    let title = left(if height < 200.0 { 12.5 } else { 15.0 }).bold();
+/// The axes: doublings of the tokens to the right, and the largest share upwards from the fair one.
+struct Plot {
+    rect: Rect,
+    /// The largest share at the top, as a multiple of the fair share.
+    most: f64,
+}
+
+impl Plot {
+    fn at(&self, doubling: f64, largest: f64) -> Point {
+        Point::new(
+            self.rect.left() + self.rect.size.width * doubling / f64::from(DOUBLINGS),
+            self.rect.bottom() - self.rect.size.height * (largest - 1.0) / (self.most - 1.0),
+        )
+    }
+
+    fn draw_curve(&self, curve: &Curve, canvas: &mut Canvas) {
+        let [low, typical, high] = [0, 1, 2].map(|percentile| -> Vec<Point> {
+            (0..).zip(&curve.0).map(|(doubling, row)| self.at(f64::from(doubling), row[percentile])).collect()
+        });
+        let band: Vec<Point> = high.into_iter().chain(low.into_iter().rev()).collect();
+        canvas.draw(Mark::polygon(&band).fill(Ink::Text).faded(0.11));
+        let fair = Mark::line(self.at(0.0, 1.0), self.at(DOUBLINGS.into(), 1.0));
+        canvas.draw(fair.stroke(Stroke::dashed(Ink::Muted, 1.0)));
+        canvas.draw(Mark::path(&typical).line_of(Ink::Text, 2.0));
+    }
+
+    fn draw_axes(&self, canvas: &mut Canvas) {
+        /// The least distance between two numbers above each other.
+        const APART: f64 = 14.0;
+        let Size { width, height } = canvas.size();
+        for times in (1..=self.most as u32).step_by((self.most * APART / self.rect.size.height) as usize + 1)
+        {
+            let at = self.at(0.0, times.into()).moved(-9.0, 0.0);
+            canvas.text(at, format!("{times}×"), right(SMALL.size), Ink::Muted);
+        }
+        for doubling in (0..=DOUBLINGS).step_by(if width < 290.0 { 2 } else { 1 }) {
+            canvas.text(
+                self.at(doubling.into(), 1.0).moved(0.0, 14.0),
+                (1 << doubling).to_string(),
+                SMALL,
+                Ink::Muted,
+            );
+        }
+        canvas.text(Point::new(self.rect.centre.x, height - 7.0), "tokens per node", SMALL, Ink::Muted);
+        for (row, words) in (0..).zip(["line: a typical hashed ring", "band: 8 of 10 rings"]) {
+            canvas.text(
+                Point::new(width, self.rect.top() + 13.0 * f64::from(row)),
+                words,
+                right(SMALL.size),
+                Ink::Muted,
+            );
+        }
+    }
+}
+
+pub(super) fn draw(scene: &Scene<'_>, balance: Balance, canvas: &mut Canvas) {
+    let Size { width, height } = canvas.size();
     let titles = [
         "Largest share as first replica / fair share",
         "First replica: largest / fair share",
         "First replica: max / fair",
         "Max / fair share",
-    ]
-    .map(str::to_owned);
-    let mut marks =
-        vec![Mark::text(Point::new(0.0, 9.0), first_fitting(titles, title, width), title, Ink::Text)];
-    let (first, last, top, bottom) = (30.0, width - 14.0, 30.0, height - 36.0);
-    let most = curve.0[0][2].max(balance.largest);
-    let at = |doubling: f64, largest: f64| {
-        Point::new(
-            first + (last - first) * doubling / f64::from(DOUBLINGS),
-            bottom - (bottom - top) * (largest - 1.0) / (most - 1.0),
-        )
+    ];
+    let title = Label::of_forms(titles, left(if height < LOW { 12.5 } else { 15.0 }).bold(), Ink::Text);
+    canvas.label(&title, Point::new(0.0, 9.0), width);
+
+    let curve = curve(scene, balance);
+    let plot = Plot {
+        rect: Rect::between(Point::new(30.0, 30.0), Point::new(width - 14.0, height - 36.0)),
+        most: curve.0[0][2].max(balance.largest),
     };
-    let line = |percentile: usize| -> Vec<Point> {
-        (0..).zip(&curve.0).map(|(doubling, row)| at(f64::from(doubling), row[percentile])).collect()
+    plot.draw_curve(&curve, canvas);
+    plot.draw_axes(canvas);
+
+    let dot = Circle::new(plot.at(libm::log2(balance.tokens as f64), balance.largest), 5.5);
+    let words = match (balance.is_placed, height < LOW) {
+        (true, true) => "placed",
+        (true, false) => "placed by hand",
+        (false, _) => "this ring",
     };
-    let band: Vec<Point> = line(2).into_iter().chain(line(0).into_iter().rev()).collect();
-    marks.push(Mark::polygon(&band).fill(Ink::Text).faded(0.11));
-    marks.push(Mark::line(at(0.0, 1.0), at(DOUBLINGS.into(), 1.0)).stroke(Stroke::dashed(Ink::Muted, 1.0)));
-    marks.push(Mark::path(&line(1)).line_of(Ink::Text, 2.0));
-    for times in (1..=most as u32).step_by((most * 14.0 / (bottom - top)) as usize + 1) {
-        let place = at(0.0, times.into()).moved(-9.0, 0.0);
-        marks.push(Mark::text(place, format!("{times}×"), SMALL.anchor(Anchor::End), Ink::Muted));
-    }
-    for doubling in (0..=DOUBLINGS).step_by(if width < 290.0 { 2 } else { 1 }) {
-        let place = at(doubling.into(), 1.0).moved(0.0, 14.0);
-        marks.push(Mark::text(place, (1 << doubling).to_string(), SMALL, Ink::Muted));
-    }
-    marks.push(Mark::text(
-        Point::new(first.midpoint(last), height - 7.0),
-        "tokens per node",
-        SMALL,
-        Ink::Muted,
-    ));
-    for (row, words) in (0..).zip(["line: a typical hashed ring", "band: 8 of 10 rings"]) {
-        let place = Point::new(width, top + 13.0 * f64::from(row));
-        marks.push(Mark::text(place, words, SMALL.anchor(Anchor::End), Ink::Muted));
-    }
-    let dot = at(libm::log2(balance.tokens as f64), balance.largest);
-    let placed = if height < 200.0 { "placed" } else { "placed by hand" };
-    let (words, bold) = (if balance.is_placed { placed } else { "this ring" }, Lettering::plain(12.0).bold());
-    let mut placer = Placer::new(panel.size, (Point::default(), 0.0, 0.0));
-    placer.take_marks(&marks[2..]);
-    let label = placer.place((dot, 9.0), 0.8, (bold.width(words) / 2.0, 6.0));
-    marks.push(Mark::circle(dot, 5.5).fill(Ink::Text).line_of(Ink::Ground, 1.5));
-    marks.push(Mark::text(label, words, bold.halo(), Ink::Text));
-    crate::draw::parts::transform(&mut marks, 1.0, panel.corner);
-    marks
+    canvas.draw(dot.mark().fill(Ink::Text).line_of(Ink::Ground, 1.5));
+    let label = Label::new(words, Lettering::plain(12.0).bold().halo(), Ink::Text);
+    canvas.place(&label, |placer, size| Some(placer.beside(dot.grown(3.5), 0.8, size)));
 }

@@ -3,10 +3,11 @@
 mod bars;
 mod copies;
 mod curve;
+mod layout;
 mod picture;
 
 use super::ring::places;
-use super::{Experiment, Row, layer};
+use super::{Experiment, Row};
 use crate::View;
 use crate::facts::actions;
 use crate::facts::balance::Balance;
@@ -15,6 +16,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, few, grouped, labels};
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
+use layout::Layout;
 use ringside_core::{Change, Key, NodeId};
 use ringside_sim::Act;
 use std::rc::Rc;
@@ -26,10 +28,10 @@ pub(super) const ROW: Row = Row {
     shows_requests: false,
     has_low_layout: true,
     offer: |scene| movement(scene).is_none().then_some(Experiment::AddNode),
-    base: |scene, size| picture::dial(scene, size).band(&scene.view),
-    still: |scene, size| picture::still(scene, movement(scene).as_deref(), &headline(scene), size),
-    moving: |scene, size| layer(picture::moving(scene, size)),
-    discs: |scene, size| picture::dial(scene, size).discs(),
+    base: |scene, canvas| canvas.draw_all(Layout::new(scene, canvas.size()).dial.band(&scene.view)),
+    still: picture::still,
+    moving: Some(picture::moving),
+    discs: |scene, size| Layout::new(scene, size).dial.discs(),
     caption,
     describe,
     ..Row::BLANK
@@ -54,15 +56,26 @@ fn balance(scene: &Scene<'_>) -> Option<Balance> {
     applies.then(|| Balance::of(view.snapshot.plan.ring()))?
 }
 
-/// The nodes that are or were members, with their numbers of keys before the change and now.
-fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<(NodeId, usize, usize)> {
+/// The keys of a node, before a membership change and now.
+#[derive(Clone, Copy)]
+struct Load {
+    node: NodeId,
+    before: usize,
+    now: usize,
+}
+
+/// The load of each node that is a member, is joining or leaving, or had keys.
+fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     let is_done = movement.is_some_and(|movement| movement.phase(view) == Phase::Done);
     let load = |node: &ringside_sim::NodeSnapshot| {
         let before = movement.map_or(node.store.len(), |movement| movement.before[node.id.index()]);
         // What remains on the disk of a node that has left is no part of the cluster.
         let now = if is_done && !view.snapshot.plan.has(node.id) { 0 } else { node.store.len() };
-        (view.snapshot.plan.has(node.id) || node.state.is_moving() || before > 0)
-            .then_some((node.id, before, now))
+        (view.snapshot.plan.has(node.id) || node.state.is_moving() || before > 0).then_some(Load {
+            node: node.id,
+            before,
+            now,
+        })
     };
     view.snapshot.nodes.iter().filter_map(load).collect()
 }
@@ -126,7 +139,8 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             return Some(curve::caption(scene, balance));
         }
         let loads = loads(view, None);
-        let (least, most) = (loads.iter().map(|load| load.2).min()?, loads.iter().map(|load| load.2).max()?);
+        let least = loads.iter().map(|load| load.now).min()?;
+        let most = loads.iter().map(|load| load.now).max()?;
         let lead = if least == most {
             format!("Every node holds {}.", counted(most, "key"))
         } else {
@@ -229,7 +243,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     let [heading, below] = summary(scene, few);
     let mut lines =
         vec![if below.is_empty() { format!("{heading}.") } else { format!("{heading}: {below}.") }];
-    for (node, before, now) in loads(view, movement.as_deref()).into_iter().take(24) {
+    for Load { node, before, now } in loads(view, movement.as_deref()).into_iter().take(24) {
         let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
         lines.push(format!("{} holds {}{earlier}.", view.name(node), counted(now, "key")));
     }

@@ -1,173 +1,93 @@
 //! Keys as dots around the ring, beside the load of each node.
 
-use super::bars::{per_node, ring_shares};
-use super::{balance, copies, curve, is_loaded, movement};
+use super::bars::Bars;
+use super::layout::Layout;
+use super::{balance, copies, curve, movement};
+use crate::View;
+use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
-use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
-use crate::draw::parts::{headline, is_narrow};
-use crate::facts::balance::Balance;
+use crate::draw::geometry::Rect;
+use crate::draw::mark::{Ink, Lettering, Mark, arrowhead};
+use crate::draw::parts::headline;
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::narration::label;
 use crate::story::Scene;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::labels::Row;
-use crate::views::ring::layers::Layer;
 use crate::views::ring::messages::{Course, Stand};
-use crate::views::ring::node;
 use crate::views::ring::places::{self, Named};
-use crate::views::split::{Panel, split};
-use crate::{Size, View};
+use crate::views::split;
 use ringside_core::{Key, Move, hash};
+use ringside_sim::MessageRecord;
 
-/// The least height for the curve of all rings, or for the ring of `hash mod nodes`.
-const TALL: f64 = 320.0;
-/// Below this height, the headline is beside the ring rather than inside it.
-const LOW: f64 = 240.0;
+/// The most ranges that are tinted, and the most batches of keys that are drawn in flight.
+const MOST_RANGES: usize = 400;
+const MOST_BATCHES: usize = 12;
 
-struct Layout {
-    dial: Dial,
-    /// The panel for the bars; `None` for a ring with placed keys and no workload, whose keys are labelled individually.
-    bars: Option<Panel>,
-    /// The middle and the width of the headline, if the ring is too small to hold it.
-    aside: Option<(Point, f64)>,
-    /// The centre of the ring of `hash mod nodes`.
-    twin: Option<Point>,
-    curve: Option<Panel>,
+/// The keys that get labels.
+struct Labelled<'a> {
+    keys: Vec<Named<'a>>,
+    /// Whether every key is among them.
+    are_all: bool,
 }
 
-fn layout(scene: &Scene<'_>, size: Size) -> Layout {
-    let (view, Size { width, height }) = (&scene.view, size);
-    let has_bars = places::placed(view).next().is_none() || is_loaded(view);
-    if height < LOW {
-        let (ring, radius) = if has_bars { (width * 0.48, 0.33) } else { (width * 0.72, 0.37) };
-        let (centre, beside) = (Point::new(ring / 2.0, height / 2.0), width - ring);
-        let dial =
-            Dial::around(view, Size { width: ring, height }, centre, height.min(ring) * radius).inset();
-        let bars = Panel {
-            corner: Point::new(ring, 34.0),
-            size: Size { width: beside - 4.0, height: height - 34.0 },
-        };
-        let headline = Point::new(ring + beside / 2.0, if has_bars { 16.0 } else { height / 2.0 });
-        let aside = Some((headline, beside - 4.0));
-        return Layout { dial, bars: has_bars.then_some(bars), aside, twin: None, curve: None };
-    }
-    if !has_bars {
-        let (centre, radius) = (Point::new(width / 2.0, height / 2.0), (height * 0.36).min(width * 0.32));
-        let dial = Dial::around(view, size, centre, radius).inset();
-        return Layout { dial, bars: None, aside: None, twin: None, curve: None };
-    }
-    let (explains, moved) = (scene.explains() && height >= TALL, movement(scene));
-    let compares = |moved: &Movement| moved.shares().is_some() && moved.phase(view) != Phase::Aborted;
-    // Beside a membership change, the curve is there only for the slider of hashed rings.
-    let suits = |balance: Balance| moved.is_none() || !is_narrow(size) && !balance.is_placed;
-    let has_curve = explains && balance(scene).is_some_and(suits);
-    let (dial, mut bars, twin) = if explains && moved.as_deref().is_some_and(compares) {
-        side_by_side(view, size)
-    } else {
-        let (dial, bars) = split(view, size, 72.0, if has_curve { 150.0 } else { 118.0 });
-        (dial, bars, None)
-    };
-    let curve = has_curve.then(|| {
-        let Size { width, height } = bars.size;
-        if is_narrow(size) {
-            bars.size.width = width * 0.36;
-            return Panel {
-                corner: bars.corner.moved(width * 0.41, 0.0),
-                size: Size { width: width * 0.59, height },
-            };
+pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
+    let view = &scene.view;
+    let mut layout = Layout::new(scene, canvas.size());
+    layout.dial.bare = scene.presentation.bare;
+    let dial = &layout.dial;
+    let movement = movement(scene);
+    let movement = movement.as_deref().filter(|movement| movement.phase(view) != Phase::Aborted);
+    let labelled = labelled(view, dial, movement);
+    match movement {
+        Some(movement) if labelled.are_all => tint(dial, movement, canvas),
+        Some(movement) => {
+            copies::on_ring(view, dial, movement, canvas);
+            layout.twin.into_iter().for_each(|centre| copies::beside(view, dial, movement, centre, canvas));
         }
-        bars.size.height = height * 0.42;
-        Panel { corner: bars.corner.moved(0.0, height * 0.46), size: Size { width, height: height * 0.54 } }
-    });
-    Layout { dial: dial.inset(), bars: Some(bars), aside: None, twin, curve }
-}
-
-/// The ring, the bars, and the centre of a second ring of the same size.
-fn side_by_side(view: &View<'_>, size: Size) -> (Dial, Panel, Option<Point>) {
-    let Size { width, height } = size;
-    let (rings, bars) = if width < 700.0 {
-        let below = (height * 0.3).min(130.0);
-        let size = Size { width: width.min(460.0) - 24.0, height: below };
-        (
-            Size { width, height: height - below },
-            Panel { corner: Point::new((width - size.width) / 2.0, height - below), size },
-        )
-    } else {
-        let size = Size { width: (width * 0.25).min(300.0), height: height - 16.0 };
-        let left = width - size.width - 14.0;
-        (Size { width: left - 14.0, height }, Panel { corner: Point::new(left, 8.0), size })
-    };
-    // The titles stand above the rings, and the legend below.
-    let outer = (rings.width / 4.0 - 3.0).min(rings.height / 2.0 - 42.0);
-    let centre = Point::new(rings.width / 4.0, rings.height / 2.0 + 4.0);
-    let room = Size { width: rings.width / 2.0, ..rings };
-    (Dial::around(view, room, centre, (outer - 5.0) / 1.36), bars, Some(centre.moved(room.width, 0.0)))
-}
-
-pub(super) fn dial(scene: &Scene<'_>, size: Size) -> Dial {
-    layout(scene, size).dial
-}
-
-pub(super) fn still(
-    scene: &Scene<'_>,
-    movement: Option<&Movement>,
-    words: &[String; 2],
-    size: Size,
-) -> Layer {
-    let (view, mut layer) = (&scene.view, Layer::default());
-    let Layout { mut dial, bars: panel, aside, twin, curve } = layout(scene, size);
-    dial.bare = scene.presentation.bare;
-    let movement = movement.filter(|movement| movement.phase(view) != Phase::Aborted);
-    let (named, are_all) = named(view, &dial, movement);
-    if are_all {
-        tint(
-            &dial,
-            movement,
-            (dial.band_inner - dial.disc * 0.5, dial.band_outer + dial.disc * 0.5),
-            &mut layer.marks,
-        );
-    } else if let Some(movement) = movement {
-        copies::on_ring(view, &dial, movement, &mut layer.marks);
-        twin.into_iter().for_each(|centre| copies::beside(view, &dial, movement, centre, &mut layer.marks));
-    } else {
-        dots(view, &dial, &mut layer.marks);
+        None if labelled.are_all => {}
+        None => dots(view, dial, canvas),
     }
-    // Labels may lie on the tint, but not on the dots.
-    let drawn = if are_all { layer.marks.len() } else { 0 };
-    for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(200) as usize) {
-        node::labelled_disc(view, node, (at, radius), &mut layer.marks);
+    split::discs(view, dial, canvas);
+    places::further_tokens(view, dial, canvas);
+    draw_headline(scene, &layout, canvas);
+    dial.reserve(canvas.placer());
+    places::numbers(view, dial, canvas);
+    places::keys(view, dial, &labelled.keys, canvas);
+
+    let curve = layout.curve.zip(balance(scene));
+    if let Some(room) = layout.bars {
+        let shows_shares = curve.is_some() && movement.is_none();
+        let bars = if shows_shares { Bars::of_shares(view) } else { Bars::of_keys(view, movement) };
+        bars.draw(view, room, canvas);
     }
-    places::further_tokens(view, &dial, &mut layer.marks);
+    if let Some((room, balance)) = curve {
+        let mut part = canvas.part(room.size);
+        curve::draw(scene, balance, &mut part);
+        canvas.paste(part, 1.0, room.corner());
+    }
+    batches(view).for_each(|batch| canvas.placer().take_mark(&course(dial, batch).mark()));
+}
+
+fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
+    let [heading, below] = super::headline(scene);
+    if let Some(room) = layout.aside {
+        return headline(canvas, room, &[heading, below]);
+    }
     // The numbers of tokens stand inside the ring.
-    let has_numbers = dial.is_seated() && view.snapshot.plan.ring().options().size().is_some();
+    let dial = &layout.dial;
+    let has_numbers = dial.is_seated() && scene.view.snapshot.plan.ring().options().size().is_some();
     let numbers = if has_numbers { dial.small } else { 0.0 };
-    let (middle, width) = aside.unwrap_or((dial.centre, (dial.orbit - dial.disc - numbers) * 1.9));
+    let room = Rect::square(dial.centre, (dial.orbit - dial.disc - numbers) * 1.9);
     // A small ring has room for the heading alone, or for nothing. The caption says the rest.
-    let kept =
-        if aside.is_some() || width >= 100.0 { 2 } else { usize::from(width >= 50.0 && twin.is_none()) };
-    let words = [0, 1].map(|line| if line < kept { words[line].clone() } else { String::new() });
-    headline(
-        middle,
-        &words,
-        Size { width, height: if aside.is_some() { 30.0 } else { width } },
-        &mut layer.marks,
-    );
-    let mut placer = dial.placer();
-    placer.take_marks(&layer.marks[drawn..]);
-    places::numbers(view, &dial, &mut placer, &mut layer.marks);
-    places::keys(view, &dial, &named, &mut placer, &mut layer);
-    let curve = curve.zip(balance(scene));
-    match panel {
-        Some(panel) if curve.is_some() && movement.is_none() => ring_shares(view, &panel, &mut layer.marks),
-        Some(panel) => per_node(view, movement, &panel, &mut layer.marks),
-        None => {}
+    if room.size.width >= 100.0 {
+        headline(canvas, room, &[heading, below]);
+    } else if room.size.width >= 50.0 && layout.twin.is_none() {
+        headline(canvas, room, &[heading, String::new()]);
     }
-    layer.marks.extend(curve.into_iter().flat_map(|(panel, balance)| curve::draw(scene, balance, &panel)));
-    layer
 }
 
-/// The keys that get labels, and whether every key is among them.
-fn named<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> (Vec<Named<'a>>, bool) {
+fn labelled<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> Labelled<'a> {
     let stays = |key: &'a Key| {
         let matters = movement.is_none_or(|movement| movement.stranded.contains(key));
         Named { key, notes: places::holders(view, dial, key), matters }
@@ -183,7 +103,7 @@ fn named<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> (V
         }
         let are_all = keys.len() == placed || keys.len() <= NAMED;
         keys.truncate(if are_all { keys.len() } else { placed });
-        return (keys.into_iter().map(stays).collect(), are_all);
+        return Labelled { keys: keys.into_iter().map(stays).collect(), are_all };
     };
     let moves = |(key, moves): &'a (Key, Vec<Move>)| {
         let way = |moved: &Move| {
@@ -201,23 +121,29 @@ fn named<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> (V
             .into();
         if moves.is_empty() { stays(key) } else { Named { key, notes, matters: true } }
     };
-    (movement.named.iter().map(moves).collect(), movement.named.len() >= movement.keys)
+    Labelled {
+        keys: movement.named.iter().map(moves).collect(),
+        are_all: movement.named.len() >= movement.keys,
+    }
 }
 
-/// The ranges that move, in the colour of their new owners, between two radii.
-fn tint(dial: &Dial, movement: Option<&Movement>, (inner, outer): (f64, f64), marks: &mut Vec<Mark>) {
-    for range in movement.into_iter().flat_map(|movement| &movement.ranges).take(400) {
-        marks.push(dial.range((range.start, range.end), inner, outer).fill(Ink::Node(range.to)).faded(0.2));
+/// Tints the ranges that move, in the colour of their new owners.
+fn tint(dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
+    let inner = dial.band_inner - dial.disc * 0.5;
+    let outer = dial.band_outer + dial.disc * 0.5;
+    for range in movement.ranges.iter().take(MOST_RANGES) {
+        canvas.draw(dial.range((range.start, range.end), inner, outer).fill(Ink::Node(range.to)).faded(0.2));
     }
 }
 
 /// Draws keys as dots, each in the colour of its first replica.
-fn dots(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
-    let ((inner, depth), radius) = (copies::belt(dial), (dial.band_outer * 0.012).max(1.3));
+fn dots(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    let belt = copies::Belt::around(dial);
+    let radius = (dial.band_outer * 0.012).max(1.3);
     let place = |key: &Key| {
         // The low bits of the hash spread the dots over the width of their band.
-        let out = depth * (hash::position(key) % 64) as f64 / 100.0;
-        dial.centre.polar(inner + out, dial.angle(view.position_of(key)))
+        let out = belt.depth * (hash::position(key) % 64) as f64 / 100.0;
+        dial.centre.polar(belt.inner + out, dial.angle(view.position_of(key)))
     };
     let copies: usize = view.snapshot.nodes.iter().map(|node| node.store.len()).sum();
     let every = copies.div_ceil(DOTS * view.snapshot.replicas().max(1) as usize).max(1);
@@ -226,27 +152,33 @@ fn dots(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
         let sample = node.store.iter().take(node.store.len().div_ceil(every)).map(|(key, _)| key);
         // The owner of a position is no replica if its datacenter has none.
         let first = sample.filter(|key| ring.first_three(view.position_of(key)).first() == Some(&node.id));
-        marks.extend(first.map(|key| Mark::circle(place(key), radius).fill(Ink::Node(node.id))));
+        canvas.draw_all(first.map(|key| Mark::circle(place(key), radius).fill(Ink::Node(node.id))));
     }
 }
 
-/// The batches in flight.
-pub(super) fn moving(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-    let (view, dial, mut marks, mut chips) = (&scene.view, dial(scene, size), Vec::new(), Vec::new());
-    let batches = view
-        .snapshot
-        .under_way
-        .iter()
-        .map(|id| view.trace().message(*id))
-        .filter(|message| keys_in(&message.envelope.message) > 0);
-    for message in batches.take(12) {
-        let course = Course::on(&dial, message.envelope.from, message.envelope.to, None);
-        let part = if let Stand::Moving(part) = Stand::of(view, message) { part } else { 0.0 };
-        marks.push(course.until(0.97).mark().line_of(Ink::Text, 1.5));
-        marks.push(arrowhead(course.control, course.to, 9.0, Ink::Text));
-        let keys = view.count(keys_in(&message.envelope.message), label::KEYS);
-        Chip::new(&keys, dial.small - 1.0).draw(course.at(0.15 + part * 0.7), Finish::Filled, &mut chips);
+/// The batches of keys in flight.
+fn batches<'a>(view: &View<'a>) -> impl Iterator<Item = &'a MessageRecord> + use<'a> {
+    let trace = view.trace();
+    let in_flight = view.snapshot.under_way.iter().map(|id| trace.message(*id));
+    in_flight.filter(|message| keys_in(&message.envelope.message) > 0).take(MOST_BATCHES)
+}
+
+fn course(dial: &Dial, batch: &MessageRecord) -> Course {
+    Course::on(dial, batch.envelope.from, batch.envelope.to, None)
+}
+
+pub(super) fn moving(scene: &Scene<'_>, canvas: &mut Canvas) {
+    let view = &scene.view;
+    let dial = Layout::new(scene, canvas.size()).dial;
+    for batch in batches(view) {
+        let course = course(&dial, batch);
+        let part = if let Stand::Moving(part) = Stand::of(view, batch) { part } else { 0.0 };
+        canvas.underlay([
+            course.until(0.97).mark().line_of(Ink::Text, 1.5),
+            arrowhead(course.control, course.to, 9.0, Ink::Text),
+        ]);
+        let keys = view.count(keys_in(&batch.envelope.message), label::KEYS);
+        canvas
+            .draw_all(Chip::new(&keys, dial.small - 1.0).marks(course.at(0.15 + part * 0.7), Finish::Filled));
     }
-    marks.append(&mut chips);
-    marks
 }

@@ -1,9 +1,10 @@
 //! The clients of the current request. Each is outside the ring, with an arrow to or from the node that it asks.
 
 use super::dial::Dial;
-use super::labels::{Form, Label, Row, Topic};
+use super::labels::{Form, NodeLabel, Row, Topic};
 use crate::View;
 use crate::draw::chip::Chip;
+use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::facts::answer::{Flaw, Reply};
 use crate::narration::{label, shorten, text};
@@ -55,7 +56,7 @@ impl Answered {
 }
 
 /// The labels of the clients that are [`shown`], unless the scene is about something else than a request.
-pub(super) fn labels(view: &View<'_>, dial: &Dial) -> Vec<Label> {
+pub(super) fn labels(view: &View<'_>, dial: &Dial) -> Vec<NodeLabel> {
     let mut ops = if dial.headline.is_none() { shown(view) } else { Vec::new() };
     ops.dedup_by_key(|op| &op.client);
     let label = |op: &Op| {
@@ -64,7 +65,7 @@ pub(super) fn labels(view: &View<'_>, dial: &Dial) -> Vec<Label> {
         let ink = Answered::of(view, op, LETTERS).map(|answer| answer.ink());
         let topic =
             Topic::Client { request: op.request, answered: ink.is_some(), ink: ink.unwrap_or(Ink::Text) };
-        Label {
+        NodeLabel {
             node: op.via,
             radius: dial.edge() + 3.0,
             forms: [Detail::Least, Detail::Answer, Detail::Request, Detail::Whole].map(form).into(),
@@ -101,12 +102,10 @@ fn form(view: &View<'_>, dial: &Dial, op: &Op, detail: Detail) -> Form {
         rows.extend(lines.map(|line| Row::text(line, small, Ink::Muted)));
     }
     let red = |words: String| {
-        let (at, half) = (Point::default(), Chip::new(&words, dial.small).half);
-        let marks = vec![
-            Mark::plaque(at, half.0, half.1).fill(Ink::Alarm),
-            Mark::text(at, words, bold.mono(), Ink::Ground),
-        ];
-        Row { marks, width: half.0 * 2.0, height: half.1 * 2.0 + 2.0 }
+        let rect = Rect::new(Point::default(), Chip::new(&words, dial.small).size);
+        let marks =
+            vec![rect.plaque().fill(Ink::Alarm), Mark::text(rect.centre, words, bold.mono(), Ink::Ground)];
+        Row { marks, width: rect.size.width, height: rect.size.height + 2.0 }
     };
     let Answered { words, flaw } = Answered::of(view, op, if detail == Detail::Least { 9 } else { most })
         .unwrap_or(Answered { words: String::new(), flaw: None });

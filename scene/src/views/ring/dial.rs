@@ -1,6 +1,7 @@
 //! The layout of the ring for one scene: its geometry, the places of its nodes, and the headline in its middle.
 
 use super::places;
+use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::placer::Placer;
 use crate::facts::walk::deciding;
@@ -212,21 +213,15 @@ impl Dial {
             .collect()
     }
 
-    /// A placer with the band and the nodes already reserved.
-    pub(crate) fn placer(&self) -> Placer {
-        let mut placer = Placer::new(self.size, (self.centre, self.band_inner, self.band_outer));
+    /// Keeps labels off the band, and off the nodes at their full size.
+    pub(crate) fn reserve(&self, placer: &mut Placer) {
+        placer.take_band(Circle::new(self.centre, self.band_outer), self.band_inner + 1.0);
         if self.nodes > layers::CROWD {
-            placer.take_arc(self.centre, (self.orbit, 3.0), 0.0, TAU);
+            placer.take_band(Circle::new(self.centre, self.orbit + 3.0), self.orbit - 3.0);
         } else {
-            self.discs().into_iter().for_each(|(_, at, radius)| placer.take_disc(at, radius));
-            self.further().for_each(|disc| placer.take_disc(disc.at, disc.radius));
+            self.discs().into_iter().for_each(|(_, at, radius)| placer.take_disc(Circle::new(at, radius)));
+            self.further().for_each(|disc| placer.take_disc(Circle::new(disc.at, disc.radius)));
         }
-        placer
-    }
-
-    pub(crate) fn hides_a_node(&self, at: Point, half: (f64, f64)) -> bool {
-        let discs = (0..self.nodes).map(|node| self.node(NodeId(node)));
-        discs.chain(self.further().map(|disc| disc.at)).any(|disc| self.covers_disc(disc, at, half))
     }
 }
 

@@ -3,10 +3,11 @@
 
 use super::dial::Dial;
 use super::{labels, middle, places};
-use crate::draw::gaps;
-use crate::draw::mark::{Area, Ink, Mark, Thing};
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::mark::{Ink, Mark, Thing};
 use crate::facts::progress;
-use crate::views::callouts::{self, Subject};
+use crate::views::callouts;
 use crate::views::ring::layout::Layout;
 use crate::views::ring::values::Values;
 use crate::views::ring::{clients, messages, node, part, reach, walk};
@@ -14,14 +15,7 @@ use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 
-/// A layer: the marks to paint, and the areas for hit testing.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Layer {
-    /// The marks in painting order, bottom first.
-    pub marks: Vec<Mark>,
-    /// The hit-test areas, bottom first: a later one lies above an earlier one.
-    pub areas: Vec<Area>,
-}
+pub use crate::draw::canvas::Layer;
 
 /// The geometry for a view and a size.
 #[must_use]
@@ -89,44 +83,40 @@ fn apart(view: &View<'_>, node: NodeId, parties: &[NodeId], downs: usize) -> boo
 /// and selection.
 #[must_use]
 pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
-    still_on(view, &Dial::even(*layout))
+    Canvas::layer_of(layout.size, |canvas| draw_still(view, &Dial::even(*layout), canvas))
 }
 
-pub(super) fn still_on(view: &View<'_>, dial: &Dial) -> Layer {
-    let (mut layer, mut lines, mut placer) = (Layer::default(), Vec::new(), dial.placer());
-    reach::draw(view, dial, &mut lines);
-    placer.take_marks(&lines);
-    placer.take_marks(&messages::routes(view, dial));
-    let named = nodes(view, dial, &mut layer);
-    places::further_tokens(view, dial, &mut layer.marks);
-    let badges = node::badges(view, dial);
-    placer.take_marks(&badges);
-    layer.marks.extend(badges);
-    walk::draw(view, dial, &mut placer, &mut layer, &mut lines);
-    places::numbers(view, dial, &mut placer, &mut layer.marks);
-    places::keys(view, dial, &named_keys(view, dial), &mut placer, &mut layer);
-    walk::skipped(view, dial, &mut placer, &mut layer.marks);
+pub(super) fn draw_still(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    dial.reserve(canvas.placer());
+    reach::draw(view, dial, canvas);
+    messages::routes(view, dial).iter().for_each(|route| canvas.placer().take_mark(route));
+    let named = nodes(view, dial, canvas);
+    places::further_tokens(view, dial, canvas);
+    canvas.draw_all(node::badges(view, dial));
+    walk::draw(view, dial, canvas);
+    places::numbers(view, dial, canvas);
+    places::keys(view, dial, &named_keys(view, dial), canvas);
+    walk::skipped(view, dial, canvas);
     if !dial.bare {
-        middle::draw(view, dial, &mut placer, &mut layer.marks);
+        middle::draw(view, dial, canvas);
     }
 
-    let (values, roles) = (
-        Values::of_key(view),
-        if dial.headline.is_none() && !dial.bare { part::roles(view) } else { Vec::new() },
-    );
+    let values = Values::of_key(view);
+    let roles = if dial.headline.is_none() && !dial.bare { part::roles(view) } else { Vec::new() };
     let role = |node| roles.iter().find(|(of, _)| *of == node).map(|(_, role)| role);
     let mut all: Vec<_> = named
-        .into_iter()
-        .flat_map(|(node, radius)| node::labels(view, dial, (node, radius), values.as_ref(), role(node)))
+        .iter()
+        .flat_map(|(node, radius)| node::labels(view, dial, (*node, *radius), values.as_ref(), role(*node)))
         .collect();
     all.extend(clients::labels(view, dial));
-    labels::draw(view, dial, &placer, &all, &mut layer, &mut lines);
+    labels::draw(view, dial, &all, canvas);
 
-    messages::trails(view, dial, &mut lines);
-    walk::spokes(view, dial, &mut lines);
-    let texts: Vec<_> = layer.marks.iter().chain(&lines).filter_map(gaps::extent).collect();
-    layer.marks.splice(..0, gaps::around(&texts, lines));
-    layer
+    // These come last, so that no label moves when a node is selected or a message arrives.
+    for (node, radius) in named {
+        canvas.draw_all(node::halo(view, dial, node, radius));
+    }
+    messages::trails(view, dial, canvas);
+    walk::spokes(view, dial, canvas);
 }
 
 /// The keys to label: the current key (on a ring with a size) and the placed keys. Holders are listed only without a current key.
@@ -139,7 +129,7 @@ fn named_keys<'a>(view: &View<'a>, dial: &Dial) -> Vec<places::Named<'a>> {
 }
 
 /// Draws the discs. Returns the nodes that got a disc rather than a dot, with their radii.
-fn nodes(view: &View<'_>, dial: &Dial, Layer { marks, areas }: &mut Layer) -> Vec<(NodeId, f64)> {
+fn nodes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) -> Vec<(NodeId, f64)> {
     let crowded = dial.nodes > CROWD;
     let parties = if crowded { parties(view) } else { Vec::new() };
     let downs = view.snapshot.nodes.iter().filter(|node| node.state != NodeState::Up).count();
@@ -148,14 +138,13 @@ fn nodes(view: &View<'_>, dial: &Dial, Layer { marks, areas }: &mut Layer) -> Ve
         let at = dial.node(node);
         // In a crowd, hit areas are small so that the pointer selects the nearest node.
         let reach = dial.disc.max(if crowded { 3.0 } else { 12.0 });
-        areas.push(Area { thing: Thing::Node(node), from: at, to: at, reach });
+        canvas.spot(Thing::Node(node), at, reach);
         if !crowded || apart(view, node, &parties, downs) {
             let radius = if crowded { 7.0 } else { node::radius(view, dial, node) };
-            node::halo(view, dial, node, radius, marks);
-            node::disc(view, node, (at, radius), marks);
+            node::disc(view, node, Circle::new(at, radius), canvas);
             drawn.push((node, radius));
         } else {
-            Subject::Node(node).pin_disc(view, (at, 3.0), marks);
+            canvas.pin(Pinned::Node(node), Rect::square(at, 6.0));
         }
     }
     drawn
@@ -175,13 +164,9 @@ fn parties(view: &View<'_>) -> Vec<NodeId> {
 /// The messages in flight. This layer changes with every moment.
 #[must_use]
 pub fn moving(view: &View<'_>, layout: &Layout) -> Layer {
-    moving_on(view, &Dial::even(*layout))
-}
-
-pub(super) fn moving_on(view: &View<'_>, layout: &Dial) -> Layer {
-    let mut layer = Layer::default();
-    messages::draw(view, layout, &mut layer.marks, &mut layer.areas);
-    layer
+    let dial = Dial::even(*layout);
+    let still = |canvas: &mut Canvas| draw_still(view, &dial, canvas);
+    Canvas::layer_over(layout.size, still, |canvas| messages::draw(view, &dial, canvas))
 }
 
 #[cfg(test)]

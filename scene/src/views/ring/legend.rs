@@ -2,6 +2,7 @@
 
 use crate::Size;
 use crate::draw::chip::{Chip, Finish};
+use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, cross};
 use crate::views::ring::{messages, node};
 use ringside_core::{Kind, NodeId};
@@ -31,9 +32,8 @@ fn of_nodes() -> Vec<Entry> {
     let arc = |node, start| {
         Mark::arc(MIDDLE.moved(0.0, 38.0), 40.0, start, 0.42).line_of(Ink::Node(NodeId(node)), 6.0)
     };
-    let mut down = Vec::new();
-    node::hollow(NODE, (MIDDLE, 10.0), &mut down);
-    node::slash((MIDDLE, 10.0), &mut down);
+    let down =
+        [node::hollow(NODE, Circle::new(MIDDLE, 10.0)), node::slash(Circle::new(MIDDLE, 10.0))].concat();
     vec![
         (
             vec![arc(0, -0.44), arc(1, 0.02)],
@@ -51,11 +51,8 @@ fn of_nodes() -> Vec<Entry> {
 
 fn of_values() -> Vec<Entry> {
     let letters = Lettering::plain(12.0).mono();
-    let chip = |finish| {
-        let mut marks = Vec::new();
-        Chip { text: "milk", lettering: letters, half: (19.0, 9.0) }.draw(MIDDLE, finish, &mut marks);
-        marks
-    };
+    let chip =
+        |finish| Chip { text: "milk", lettering: letters, size: Size::new(38.0, 18.0) }.marks(MIDDLE, finish);
     vec![
         (chip(Finish::Filled), "The newest value. Two side by side are siblings."),
         (chip(Finish::Dashed), "Stale: an older value, or nothing yet."),
@@ -84,9 +81,7 @@ fn of_messages() -> Vec<Entry> {
 }
 
 fn dot(kind: Kind) -> Vec<Mark> {
-    let mut marks = Vec::new();
-    messages::form(kind, MIDDLE, FRAC_PI_2, 6.5, Ink::Text, &mut marks);
-    marks
+    messages::form(kind, MIDDLE, FRAC_PI_2, 6.5, Ink::Text)
 }
 
 #[cfg(test)]

@@ -11,15 +11,18 @@ use bundle::bundle;
 pub(crate) use form::{bars, form};
 pub(super) use trails::{routes, trails};
 
+use crate::Size;
 use crate::View;
-use crate::draw::gaps;
-use crate::draw::mark::{Area, Ink, Lettering, Mark, Point, Shape, Stroke, Thing, cross};
-use crate::draw::placer::Placer;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Shape, Stroke, Thing, cross};
+use crate::draw::placer::Weight;
 use crate::facts::delivery;
 use crate::narration::label::joined;
 use crate::narration::text;
+use crate::views::ring::clients;
 use crate::views::ring::layout::Layout;
-use crate::views::ring::{clients, layers};
 use ringside_core::{Kind, Message, NodeId, Siblings};
 use ringside_sim::{MessageId, MessageRecord};
 
@@ -106,7 +109,7 @@ impl Course {
 }
 
 /// Draws the messages in flight.
-pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas: &mut Vec<Area>) {
+pub(crate) fn draw(view: &View<'_>, layout: &Dial, canvas: &mut Canvas) {
     let moving = visible(view);
     if moving.is_empty() {
         return;
@@ -114,9 +117,8 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
     let chosen = view.op().filter(|op| view.key() == Some(&op.key)).map(|op| op.request);
     let crowded = moving.len() > MOST;
     if crowded {
-        bundle(view, layout, &moving, marks);
+        bundle(view, layout, &moving, canvas);
     }
-    let (mut lines, mut dots) = (Vec::new(), Vec::new());
     let course = |message: &MessageRecord| crate::views::ring::reach::course(view, layout, message);
     let selected = |message: &MessageRecord| {
         let of_request = chosen.is_some() && message.envelope.message.request() == chosen;
@@ -125,30 +127,19 @@ pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>, areas:
         of_request || !crowded && arrives && brings(view, message)
     };
     let records = moving.iter().map(|(id, _)| view.trace().message(*id));
-    let courses: Vec<Mark> =
-        records.filter(|message| selected(message)).map(|message| course(message).mark()).collect();
-    let (standing, mut placer) = (layers::still_on(view, layout).marks, layout.placer());
-    placer.take_marks(&standing);
-    placer.take_marks(&courses);
+    for message in records.filter(|message| selected(message)) {
+        canvas.placer().take_mark(&course(message).mark());
+    }
     for (id, stand) in moving {
         let message = view.trace().message(id);
         let (course, selected) = (course(message), selected(message));
         if crowded && !selected && !marked(view, id) {
             continue;
         }
-        let at = one(
-            (view, layout, &standing, &placer),
-            message,
-            &course,
-            stand,
-            Emphasis { selected, marked: marked(view, id) },
-            (&mut lines, &mut dots),
-        );
-        areas.push(Area { thing: Thing::Message(id), from: at, to: at, reach: 14.0 });
+        let flight = Flight { message, course, stand, is_strong: selected || marked(view, id) };
+        let at = flight.draw(view, layout, canvas);
+        canvas.spot(Thing::Message(id), at, 14.0);
     }
-    let texts: Vec<_> = standing.iter().chain(&dots).filter_map(gaps::extent).collect();
-    marks.extend(gaps::around(&texts, lines));
-    marks.append(&mut dots);
 }
 
 /// The messages [`under_way`], without the responses and the futile retries that arrive in the very moment in which the view's
@@ -173,81 +164,73 @@ fn marked(view: &View<'_>, id: MessageId) -> bool {
     view.selection.message == Some(id) || view.selection.hover == Some(Thing::Message(id))
 }
 
-#[derive(Clone, Copy)]
-struct Emphasis {
-    /// Whether the message belongs to the selected request, or delivers versions of the current key.
-    selected: bool,
-    /// Whether the message itself is selected or hovered.
-    marked: bool,
+/// A message on its way.
+struct Flight<'a> {
+    message: &'a MessageRecord,
+    course: Course,
+    stand: Stand,
+    /// Whether it belongs to the selected request, delivers versions of the current key, or is selected or hovered itself.
+    is_strong: bool,
 }
 
-fn one(
-    (view, layout, standing, placer): (&View<'_>, &Dial, &[Mark], &Placer),
-    message: &MessageRecord,
-    course: &Course,
-    stand: Stand,
-    emphasis: Emphasis,
-    (lines, marks): (&mut Vec<Mark>, &mut Vec<Mark>),
-) -> Point {
-    let strong = emphasis.selected || emphasis.marked;
-    let (ink, size) = if strong { (Ink::Text, 6.5) } else { (Ink::Muted, 4.5) };
-    let kind = message.envelope.message.kind();
-    let is_text = |mark: &Mark| gaps::extent(mark).is_some();
-    match stand {
-        Stand::Absent => course.from,
-        Stand::Moving(part) => {
-            let at = course.at(part);
-            if strong {
-                lines.push(course.mark().line_of(Ink::Muted, 1.0).faded(0.45));
-                lines.push(course.until(part).mark().line_of(ink, 1.6));
-            }
-            if strong && let Some(value) = carried(view, layout, message) {
-                let lettering = Lettering::plain(layout.small - 1.0).mono();
-                let half = (lettering.width(&value) / 2.0 + 4.0, layout.chip() / 2.0 - 1.0);
-                // Where the value's chip would cover a node or a text, a smaller dot is drawn instead.
-                let hides = layout.hides_a_node(at, half)
-                    || standing.iter().chain(&*marks).any(|mark| mark.reaches_into(at, half.0, half.1));
-                if !hides {
-                    let finish = if kind == Kind::Hint { Finish::Hatched } else { Finish::Filled };
-                    Chip { text: &value, lettering, half }.draw(at, finish, marks);
+impl Flight<'_> {
+    /// Draws it, and returns where it is.
+    fn draw(&self, view: &View<'_>, layout: &Dial, canvas: &mut Canvas) -> Point {
+        let Self { message, course, stand, is_strong } = *self;
+        let (ink, size) = if is_strong { (Ink::Text, 6.5) } else { (Ink::Muted, 4.5) };
+        let kind = message.envelope.message.kind();
+        match stand {
+            Stand::Absent => course.from,
+            Stand::Moving(part) => {
+                let at = course.at(part);
+                if is_strong {
+                    canvas.underlay([
+                        course.mark().line_of(Ink::Muted, 1.0).faded(0.45),
+                        course.until(part).mark().line_of(ink, 1.6),
+                    ]);
+                }
+                if is_strong && let Some(value) = carried(view, layout, message) {
+                    let lettering = Lettering::plain(layout.small - 1.0).mono();
+                    let size = Size::new(lettering.width(&value) + 8.0, layout.chip() - 2.0);
+                    // Where the value's chip would cover a node or a text, a smaller dot is drawn instead.
+                    if canvas.placer().heaviest(Rect::new(at, size).grown(1.0)) < Some(Weight::Solid) {
+                        let finish = if kind == Kind::Hint { Finish::Hatched } else { Finish::Filled };
+                        canvas.draw_all(Chip { text: &value, lettering, size }.marks(at, finish));
+                        return at;
+                    }
+                }
+                let dot = form(kind, at, heading(&course, part), size, ink);
+                if canvas.hides_a_text(Rect::square(at, size * 2.0)) {
+                    canvas.draw_all(dot.into_iter().map(|mark| mark.faded(0.2)));
                     return at;
                 }
+                canvas.draw_all(dot);
+                if is_strong {
+                    label(layout, at, caption(view, message), canvas);
+                }
+                at
             }
-            let dot = marks.len();
-            form(kind, at, heading(course, part), size, ink, marks);
-            if standing
-                .iter()
-                .chain(&marks[..dot])
-                .any(|mark| is_text(mark) && mark.reaches_into(at, size, size))
-            {
-                // The dot fades where it would cover a text.
-                marks[dot..].iter_mut().for_each(|mark| mark.opacity = 0.2);
-            } else if strong {
-                label(layout, placer, at, &caption(view, message), marks);
+            Stand::Held => {
+                // Any closer to its sender, a held message would overlap the messages arriving there.
+                let at = course.at(0.2);
+                let beside = at.moved(size + 6.0, 0.0);
+                canvas.underlay(
+                    is_strong.then(|| course.mark().stroke(Stroke::dashed(Ink::Muted, 1.0)).faded(0.7)),
+                );
+                canvas.draw_all(form(kind, at, heading(&course, 0.0), size, ink));
+                canvas.underlay(bars(beside));
+                if is_strong {
+                    label(layout, beside, view.word("held"), canvas);
+                }
+                at
             }
-            at
-        }
-        Stand::Held => {
-            // Any closer to its sender, a held message would overlap the messages arriving there.
-            let at = course.at(0.2);
-            if strong {
-                lines.push(course.mark().stroke(Stroke::dashed(Ink::Muted, 1.0)).faded(0.7));
+            Stand::Lost(part, left) => {
+                canvas.underlay(
+                    is_strong.then(|| course.until(part).mark().line_of(ink, 1.4).faded(left * 0.7)),
+                );
+                canvas.underlay(cross(course.at(part), 5.0, ink, 0.25 + left * 0.75));
+                course.at(part)
             }
-            form(kind, at, heading(course, 0.0), size, ink, marks);
-            let beside = at.moved(size + 6.0, 0.0);
-            lines.extend(bars(beside));
-            if strong {
-                label(layout, placer, beside, &view.word("held"), marks);
-            }
-            at
-        }
-        Stand::Lost(part, left) => {
-            let at = course.at(part);
-            if strong {
-                lines.push(course.until(part).mark().line_of(ink, 1.4).faded(left * 0.7));
-            }
-            lines.extend(cross(at, 5.0, ink, 0.25 + left * 0.75));
-            at
         }
     }
 }
@@ -278,19 +261,17 @@ fn values_of(view: &View<'_>, versions: &Siblings, none: &'static str) -> String
 }
 
 /// Writes a caption beside a dot, if there is room for it inside the ring.
-fn label(layout: &Dial, placer: &Placer, at: Point, words: &str, marks: &mut Vec<Mark>) {
-    let lettering = Lettering::plain(layout.small - 0.5).halo();
-    let (half, tall) = (lettering.width(words) / 2.0, lettering.size / 2.0);
-    let beside = half + 12.0;
-    let (near, far) = ([(1.0, 0.0), (0.0, 18.0), (0.0, -18.0)], [(1.0, 14.0), (1.0, -14.0), (1.0, 22.0)]);
-    let places = near.into_iter().chain(far).flat_map(|(x, y)| [(x * beside, y), (-x * beside, y)]);
-    let free = |place: &Point| {
-        layout.centre.distance(*place) < layout.band_inner
-            && placer.is_free(*place, (half, tall))
-            && !marks.iter().any(|mark| mark.reaches_into(*place, half + 4.0, tall + 3.0))
-    };
-    let place = places.map(|(x, y)| at.moved(x, y)).find(free);
-    marks.extend(place.map(|place| Mark::text(place, words, lettering, Ink::Text)));
+fn label(layout: &Dial, at: Point, words: String, canvas: &mut Canvas) {
+    const OFFSETS: [(f64, f64); 6] =
+        [(1.0, 0.0), (0.0, 18.0), (0.0, -18.0), (1.0, 14.0), (1.0, -14.0), (1.0, 22.0)];
+    let label = Label::new(words, Lettering::plain(layout.small - 0.5).halo(), Ink::Text);
+    canvas.place(&label, |placer, size| {
+        let beside = size.width / 2.0 + 12.0;
+        let places =
+            OFFSETS.into_iter().flat_map(|(x, y)| [at.moved(x * beside, y), at.moved(-x * beside, y)]);
+        let inside = places.filter(|place| layout.centre.distance(*place) < layout.band_inner);
+        placer.first_free(inside.map(|place| Rect::new(place, size)))
+    });
 }
 
 /// The direction of travel, in radians clockwise from twelve o'clock.

@@ -1,16 +1,18 @@
 //! Draws the words in the middle of the ring, where the lines of the subject leave room for them.
 
 use super::dial::Dial;
-use super::labels::{Form, Row};
+use super::labels::{Alignment, Form, Row};
 use crate::View;
-use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::draw::placer::Placer;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::mark::{Ink, Lettering, Point};
+use crate::draw::placer::ANY_LINES;
 use crate::facts::answer::Flaw;
 use crate::views::ring::verdict::{self, Verdict};
 use std::f64::consts::FRAC_PI_4;
 
 /// Draws the scene's headline, or the verdict on its request.
-pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mut Vec<Mark>) {
+pub(super) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let (headings, below, ink) = if let Some([heading, below]) = &dial.headline {
         (vec![heading.clone()], below.clone(), if dial.shows_violation { Ink::Alarm } else { Ink::Text })
     } else if let Some((Verdict { heading, .. }, op)) = Verdict::of(view).zip(view.op()) {
@@ -41,44 +43,40 @@ pub(super) fn draw(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mu
     let (whole, terse) = (forms(&causes), forms(&[Vec::new()]));
     // The cause of a failure may interrupt lines; any other second line of text is dropped instead.
     let urgent = if ink == Ink::Alarm { &whole[..] } else { &[] };
-    let (bare, air) = (placer.solid(), dial.orbit * 0.05);
-    let place = |forms: &[Form], placer: &Placer| {
-        let fits = |at: &Point, (half, tall): (f64, f64), air: f64| {
-            // A wider text would leave the nodes beside it no room for their values.
-            half < dial.orbit * 0.85 && placer.is_free(*at, (half + air, tall + air / 2.0))
-        };
+    let air = dial.orbit * 0.05;
+    let placer = canvas.placer();
+    let place = |forms: &[Form], limit: u32| {
         let place = |form: &Form| {
-            [air, air / 4.0].into_iter().find_map(|air| places(dial).find(|at| fits(at, form.half, air)))
+            let rects = || places(dial).map(|at| Rect::new(at, form.size));
+            let with = |air: f64| rects().find(|rect| placer.allows(rect.padded(air, air / 2.0), limit));
+            with(air).or_else(|| with(air / 4.0))
         };
-        forms.iter().find_map(|form| Some((place(form)?, form.clone())))
+        // A wider text would leave the nodes beside it no room for their values.
+        let mut narrow = forms.iter().filter(|form| form.size.width < dial.orbit * 1.7);
+        narrow.find_map(|form| Some((place(form)?, form.clone())))
     };
     let broken = headings
         .iter()
         .filter_map(|words| Some(Form::of(halves(words)?.map(|line| heading(line, 0.0)).into())));
     let broken: Vec<Form> = broken.collect();
     let in_a_corner = || {
-        let corners = |(half, tall): (f64, f64)| {
-            let (left, right) = (half + 3.0, dial.size.width - half - 3.0);
-            [tall + 3.0, dial.size.height - tall - 3.0]
-                .into_iter()
-                .flat_map(move |y| [Point::new(left, y), Point::new(right, y)])
-        };
+        let room = Rect::new(dial.size.centre(), dial.size).grown(-3.0);
         let mut forms = terse.iter().rev().chain(&broken);
         forms.find_map(|form| {
-            Some((corners(form.half).find(|at| bare.is_free(*at, form.half))?, form.clone()))
+            let corners = room.corners().map(|at| Rect::new(at, form.size).kept_within(room));
+            Some((corners.into_iter().find(|rect| placer.allows(*rect, ANY_LINES))?, form.clone()))
         })
     };
     let tries =
-        [(&whole[..], &*placer), (urgent, &bare), (&terse, placer), (&terse, &bare), (&broken, &bare)];
-    let Some((at, form)) =
-        tries.into_iter().find_map(|(forms, placer)| place(forms, placer)).or_else(in_a_corner)
+        [(&whole[..], 0), (urgent, ANY_LINES), (&terse, 0), (&terse, ANY_LINES), (&broken, ANY_LINES)];
+    let Some((rect, form)) =
+        tries.into_iter().find_map(|(forms, limit)| place(forms, limit)).or_else(in_a_corner)
     else {
         return;
     };
     // On a small ring, reserve no padding around the text: the nodes need that space for their values.
-    let air = if dial.orbit < 100.0 { 0.0 } else { air };
-    placer.take(at, (form.half.0 + air, form.half.1 + air));
-    form.draw(at, (0.0, 1.0), marks);
+    placer.take(rect.grown(if dial.orbit < 100.0 { 0.0 } else { air }));
+    form.draw(rect.centre, Alignment::CENTRED, canvas);
 }
 
 /// The centre of the ring, then places farther and farther from it.

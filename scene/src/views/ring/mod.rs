@@ -35,12 +35,13 @@ pub(super) const ROW: Row = Row {
     boards: Some(Boards { class: "figure", for_room: Board::for_room, further: None }),
     // Labels take a margin around the ring, and boxes do not fill the corners.
     spare: |size| (size.width * size.height - libm::pow(size.width.min(size.height), 2.0) * 1.15) / 3.0,
-    base: |scene, size| {
-        let (view, dial) = (&scene.view, Dial::of(scene, size));
-        [dial.band(view), layers::crowd(view, &dial).marks].concat()
+    base: |scene, canvas| {
+        let dial = Dial::of(scene, canvas.size());
+        canvas.draw_all(dial.band(&scene.view));
+        canvas.draw_all(layers::crowd(&scene.view, &dial).marks);
     },
-    still: |scene, size| layers::still_on(&scene.view, &Dial::of(scene, size)),
-    moving: |scene, size| layers::moving_on(&scene.view, &Dial::of(scene, size)),
+    still: |scene, canvas| layers::draw_still(&scene.view, &Dial::of(scene, canvas.size()), canvas),
+    moving: Some(|scene, canvas| messages::draw(&scene.view, &Dial::of(scene, canvas.size()), canvas)),
     discs: |scene, size| Dial::of(scene, size).discs(),
     describe,
     ..Row::BLANK

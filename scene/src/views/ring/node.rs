@@ -1,11 +1,12 @@
 //! A node on the ring: its disc, its versions of the current key, and a short label.
 
-use super::labels::{Form, Label, Row, Topic};
+use super::labels::{Form, NodeLabel, Row, Topic};
 use crate::View;
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
 use crate::draw::palette::{Pattern, pattern};
 use crate::narration::{label, text};
-use crate::views::callouts::Subject;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::layers::CROWD;
 use crate::views::ring::layout::LETTERED;
@@ -22,71 +23,89 @@ const SMALLEST_LABEL: f64 = 10.0;
 /// The longest names that stand beside their nodes in full.
 const FULL_NAME: usize = 10;
 
-/// Draws a disc: filled if the node is up, hollow with a slash if it is down, dashed if it is no member. Returns whether
-/// its name or its initials fit into it.
-pub(crate) fn disc(view: &View<'_>, node: NodeId, place: (Point, f64), marks: &mut Vec<Mark>) -> bool {
-    // A leaving node learns last that the ring has switched.
-    let has_left = view.state(node) == NodeState::Leaving && !view.snapshot.plan.has(node);
-    let is_absent = has_left || view.state(node) == NodeState::Left;
-    disc_as(view, node, place, (view.is_up(node) && !is_absent, is_absent), marks)
+/// How a node's disc is painted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Condition {
+    /// Filled.
+    Up,
+    /// Hollow, with a slash.
+    Down,
+    /// Dashed: the node is no member.
+    Absent,
+}
+
+impl Condition {
+    fn of(view: &View<'_>, node: NodeId) -> Self {
+        // A leaving node learns last that the ring has switched.
+        let has_left = view.state(node) == NodeState::Leaving && !view.snapshot.plan.has(node);
+        if has_left || view.state(node) == NodeState::Left {
+            Self::Absent
+        } else if view.is_up(node) {
+            Self::Up
+        } else {
+            Self::Down
+        }
+    }
+}
+
+/// Draws a node's disc, with its name or its initials if they fit.
+pub(crate) fn disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+    disc_as(view, node, circle, Condition::of(view, node), canvas);
 }
 
 /// Draws a node as if it were up. A label that does not fit inside lies across it.
-pub(crate) fn running_disc(view: &View<'_>, node: NodeId, place: (Point, f64), marks: &mut Vec<Mark>) {
-    if !disc_as(view, node, place, (true, false), marks) && place.1 >= LETTERED {
-        label_across(view, node, place.0, marks);
-    }
-}
-
-fn label_across(view: &View<'_>, node: NodeId, at: Point, marks: &mut Vec<Mark>) {
-    let label = Mark::text(at, view.label(node), Lettering::plain(SMALLEST_LABEL).bold(), Ink::Text);
-    marks.extend(label.plate().into_iter().chain([label]));
-}
-
-fn disc_as(
-    view: &View<'_>,
-    node: NodeId,
-    (at, radius): (Point, f64),
-    (up, absent): (bool, bool),
-    marks: &mut Vec<Mark>,
-) -> bool {
-    let name = name_inside(view, node, radius).map(|lettering| (view.label(node), lettering));
-    let inside = name.or_else(|| initials_inside(view, node, radius));
-    Subject::Node(node).pin_disc(view, (at, radius), marks);
-    if absent {
-        marks.push(Mark::circle(at, radius).fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)));
-    } else if up {
-        marks.push(Mark::circle(at, radius).fill(Ink::Node(node)).line_of(Ink::Rim, 1.3));
-        // A shortened name fills its disc, and could not be read over a pattern.
-        if inside.is_none_or(|(words, _)| words == view.name(node)) {
-            let letters = inside.map(|(words, inside)| libm::hypot(inside.width(words), inside.size) / 2.0);
-            texture(node, (at, radius), letters, marks);
-        }
-    } else {
-        hollow(node, (at, radius), marks);
-    }
-    if let Some((words, inside)) = inside {
-        marks.push(Mark::text(at, words, inside, if up { Ink::OnNode(node) } else { Ink::Muted }));
-    }
-    if !up && !absent && radius >= LETTERED {
-        slash((at, radius), marks);
-    }
-    inside.is_some()
+pub(crate) fn running_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+    disc_as(view, node, circle, Condition::Up, canvas);
+    label_across(view, node, circle, canvas);
 }
 
 /// Draws a disc for a view without words beside its nodes. A label that does not fit inside lies across it.
-pub(crate) fn labelled_disc(
-    view: &View<'_>,
-    node: NodeId,
-    (at, radius): (Point, f64),
-    marks: &mut Vec<Mark>,
-) {
-    if !disc(view, node, (at, radius), marks)
-        && radius >= LETTERED
-        && view.setup().names.len() <= FEW as usize / 2
-    {
-        label_across(view, node, at, marks);
+pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+    disc(view, node, circle, canvas);
+    if view.setup().names.len() <= FEW as usize / 2 {
+        label_across(view, node, circle, canvas);
     }
+}
+
+fn label_across(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+    if circle.radius >= LETTERED && letters_inside(view, node, circle.radius).is_none() {
+        let lettering = Lettering::plain(SMALLEST_LABEL).bold();
+        let label = Mark::text(circle.centre, view.label(node), lettering, Ink::Text);
+        canvas.draw_all(label.plate().into_iter().chain([label]));
+    }
+}
+
+fn disc_as(view: &View<'_>, node: NodeId, circle: Circle, condition: Condition, canvas: &mut Canvas) {
+    let inside = letters_inside(view, node, circle.radius);
+    canvas.pin(Pinned::Node(node), circle.bounds());
+    match condition {
+        Condition::Absent => {
+            canvas.draw(circle.mark().fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)));
+        }
+        Condition::Down => canvas.draw_all(hollow(node, circle)),
+        Condition::Up => {
+            canvas.draw(circle.mark().fill(Ink::Node(node)).line_of(Ink::Rim, 1.3));
+            // A shortened name fills its disc, and could not be read over a pattern.
+            if inside.is_none_or(|(words, _)| words == view.name(node)) {
+                let letters =
+                    inside.map(|(words, inside)| libm::hypot(inside.width(words), inside.size) / 2.0);
+                canvas.draw_all(texture(node, circle, letters));
+            }
+        }
+    }
+    if let Some((words, inside)) = inside {
+        let ink = if condition == Condition::Up { Ink::OnNode(node) } else { Ink::Muted };
+        canvas.text(circle.centre, words, inside, ink);
+    }
+    if condition == Condition::Down && circle.radius >= LETTERED {
+        canvas.draw_all(slash(circle));
+    }
+}
+
+/// The node's label, or else its initials, if they fit into a disc.
+fn letters_inside<'a>(view: &View<'a>, node: NodeId, radius: f64) -> Option<(&'a str, Lettering)> {
+    let name = name_inside(view, node, radius).map(|lettering| (view.label(node), lettering));
+    name.or_else(|| initials_inside(view, node, radius))
 }
 
 /// The lettering of a node's label inside its disc; `None` if it does not fit.
@@ -115,20 +134,22 @@ fn initials_inside<'a>(view: &View<'a>, node: NodeId, radius: f64) -> Option<(&'
 }
 
 /// The disc of a node that is down.
-pub(crate) fn hollow(node: NodeId, (at, radius): (Point, f64), marks: &mut Vec<Mark>) {
+pub(crate) fn hollow(node: NodeId, circle: Circle) -> [Mark; 2] {
     // The hue stays, as a ring between two thin lines: a pale hue alone would not show on a light page.
-    let wide = (radius * 0.18).clamp(0.8, 4.5);
-    marks.push(Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.0));
-    marks.push(Mark::circle(at, radius - wide / 2.0 - 0.5).line_of(Ink::Node(node), wide));
+    let wide = (circle.radius * 0.18).clamp(0.8, 4.5);
+    [
+        circle.mark().fill(Ink::Ground).line_of(Ink::Text, 1.0),
+        circle.grown(-wide / 2.0 - 0.5).mark().line_of(Ink::Node(node), wide),
+    ]
 }
 
 /// A slash at the rim, which leaves the letter free.
-pub(crate) fn slash((at, radius): (Point, f64), marks: &mut Vec<Mark>) {
-    for turn in [0.125, 0.625] {
+pub(crate) fn slash(Circle { centre, radius }: Circle) -> [Mark; 2] {
+    [0.125, 0.625].map(|turn| {
         let angle = std::f64::consts::TAU * turn;
-        let slash = Mark::line(at.polar(radius * 0.62, angle), at.polar(radius * 1.14, angle));
-        marks.push(slash.line_of(Ink::Text, 2.0));
-    }
+        Mark::line(centre.polar(radius * 0.62, angle), centre.polar(radius * 1.14, angle))
+            .line_of(Ink::Text, 2.0)
+    })
 }
 
 /// The radius of a node's disc: smaller if the node is not a replica of the current key, holds none of it, and did not get the request.
@@ -150,8 +171,9 @@ pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
     if small && !holds() && !loses_name() { reduced } else { layout.disc }
 }
 
-/// Draws the mark around a node that is selected, cut off from the selected node, or joining or leaving.
-pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64, marks: &mut Vec<Mark>) {
+/// The mark around a node that is selected, cut off from the selected node, or joining or leaving.
+pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64) -> Vec<Mark> {
+    let mut marks = Vec::new();
     let at = layout.node(node);
     let ring = Mark::circle(at, radius + 4.0);
     if view.selection.node == Some(node) || view.selection.picked.contains(&node) {
@@ -167,6 +189,7 @@ pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64, ma
     } else if view.state(node).is_moving() {
         marks.push(ring.stroke(Stroke::dashed(Ink::Text, 1.4)));
     }
+    marks
 }
 
 /// Numbers the replicas of the key in the order of its preference list.
@@ -200,7 +223,7 @@ pub(super) fn labels(
     (node, radius): (NodeId, f64),
     values: Option<&Values>,
     role: Option<&Role>,
-) -> [Label; 2] {
+) -> [NodeLabel; 2] {
     let small = Lettering::plain(dial.small - 0.5);
     let line = |words: &String| Row::text(words, small, Ink::Muted);
     let holding = values.and_then(|values| values.at(view, node));
@@ -244,7 +267,7 @@ pub(super) fn labels(
     let words = |full| {
         Form::of(role.iter().flat_map(|role| role.words(view, full)).map(|words| line(&words)).collect())
     };
-    let label = |topic, forms| Label {
+    let label = |topic, forms| NodeLabel {
         node,
         radius: radius + (radius * 0.2).clamp(2.5, 5.0),
         forms,
@@ -313,16 +336,16 @@ pub(crate) fn clock(view: &View<'_>, node: NodeId) -> Option<String> {
         .then(|| view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(off))]))
 }
 
-/// Draws the pattern that distinguishes nodes of the same hue. The pattern has the label's colour, so it is faint and stays
+/// The pattern that distinguishes nodes of the same hue. The pattern has the label's colour, so it is faint and stays
 /// clear of the label, whose corners lie `letters` pixels from the centre.
-fn texture(node: NodeId, (at, radius): (Point, f64), letters: Option<f64>, marks: &mut Vec<Mark>) {
+fn texture(node: NodeId, Circle { centre: at, radius }: Circle, letters: Option<f64>) -> Vec<Mark> {
     let kind = pattern(node);
     let ink = Ink::OnNode(node);
     let plain = letters.map(|letters| (letters + 1.0).max(radius * 0.68));
     if kind == Pattern::Plain || radius < 5.0 || plain.is_some_and(|plain| plain > radius - 1.5) {
-        return;
+        return Vec::new();
     }
-    let first = marks.len();
+    let mut marks = Vec::new();
     let step = (radius / 3.0).max(3.0);
     let lines = (radius / step) as i32;
     for line in -lines..=lines {
@@ -345,6 +368,7 @@ fn texture(node: NodeId, (at, radius): (Point, f64), letters: Option<f64>, marks
             marks.push(Mark::line(at.moved(-half, off), at.moved(half, off)).line_of(ink, 1.1));
         }
     }
-    marks[first..].iter_mut().for_each(|mark| mark.opacity = 0.55);
+    marks.iter_mut().for_each(|mark| mark.opacity = 0.55);
     marks.extend(plain.map(|plain| Mark::circle(at, plain).fill(Ink::Node(node))));
+    marks
 }

@@ -1,14 +1,15 @@
 //! Tokens and keys that an author has placed on the ring: a number at each token, and a label for each key.
 
 use super::dial::Dial;
-use super::labels::{Form, Row};
+use super::labels::{Alignment, Form, Row};
 use crate::View;
-use crate::draw::mark::{Area, Ink, Lettering, Mark, Point, Thing};
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Circle, Rect, Segment};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Thing};
 use crate::draw::placer::Placer;
 use crate::facts::movement::Whereabouts;
 use crate::narration::{label, text};
-use crate::views::callouts::Subject;
-use crate::views::ring::layers::Layer;
 use crate::views::ring::node;
 use ringside_core::{Key, NodeId, Ring};
 use std::f64::consts::PI;
@@ -93,14 +94,14 @@ pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
 }
 
 /// Draws the small discs of further tokens.
-pub(crate) fn further_tokens(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
+pub(crate) fn further_tokens(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for token in dial.further() {
-        node::disc(view, token.node, (token.at, token.radius), marks);
+        node::disc(view, token.node, Circle::new(token.at, token.radius), canvas);
     }
 }
 
 /// Draws position 0, and the number of each token that has room for it.
-pub(crate) fn numbers(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mut Vec<Mark>) {
+pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let ring = view.snapshot.plan.ring();
     let options = ring.options();
     if options.size().is_none() {
@@ -124,37 +125,32 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: 
     if numbered.iter().all(|(token, radius)| dial.on_band(*token).distance(zero) > radius + 8.0) {
         let tick = [dial.band_inner - 4.0, dial.band_outer + 4.0]
             .map(|radius| dial.centre.polar(radius, dial.angle(0)));
-        marks.push(Mark::path(&tick).line_of(Ink::Muted, 1.3));
+        canvas.draw(Mark::path(&tick).line_of(Ink::Muted, 1.3));
         numbered.push((0, dial.band_outer - dial.band_inner));
     }
     let lettering = Lettering::plain(dial.small - 0.5).mono().bold();
     for (token, radius) in numbered {
-        Subject::Token(token).pin_disc(view, (dial.on_band(token), radius), marks);
-        let words = number(ring, token).unwrap_or_default();
-        let half = (lettering.width(&words) / 2.0, lettering.size / 2.0);
-        // Numbers go inside the ring, since keys and the nodes' values are outside.
-        let around =
-            |gap: f64| placer.around((dial.on_band(token), radius + gap), dial.angle(token) + PI, half);
-        let is_its_own = |at: &Point| {
-            dial.tokens().all(|other| at.distance(dial.on_band(token)) <= at.distance(other.at) + 1.0)
+        let disc = Circle::new(dial.on_band(token), radius);
+        canvas.pin(Pinned::Token(token), disc.bounds());
+        let is_its_own = |Rect { centre, .. }: &Rect| {
+            dial.tokens().all(|other| centre.distance(disc.centre) <= centre.distance(other.at) + 1.0)
         };
-        let found =
-            [3.0, 9.0].into_iter().flat_map(around).find(|at| is_its_own(at) && placer.is_free(*at, half));
-        if let Some(at) = found {
-            placer.take(at, half);
-            marks.push(Mark::text(at, words, lettering, Ink::Muted));
-        }
+        let label = Label::new(number(ring, token).unwrap_or_default(), lettering, Ink::Muted);
+        canvas.place(&label, |placer, size| {
+            // Numbers go inside the ring, since keys and the nodes' values are outside.
+            let around = |gap: f64| placer.around(disc.grown(gap), dial.angle(token) + PI, size);
+            placer.first_free([3.0, 9.0].into_iter().flat_map(around).filter(is_its_own))
+        });
     }
 }
 
 /// Draws a dot on the band for each key, and as many labels as there is room for.
-pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], placer: &mut Placer, layer: &mut Layer) {
+pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mut Canvas) {
     let (ring, radius) = (view.snapshot.plan.ring(), dial.small * 0.4);
     for named in keys {
         let dot = dial.key_dot(view, named.key);
-        layer.marks.push(Mark::circle(dot, radius).fill(Ink::Text).line_of(Ink::Ground, 1.5));
-        Subject::Key(named.key).pin_disc(view, (dot, radius), &mut layer.marks);
-        placer.take_disc(dot, radius);
+        canvas.draw(Mark::circle(dot, radius).fill(Ink::Text).line_of(Ink::Ground, 1.5));
+        canvas.pin(Pinned::Key(named.key.clone()), Circle::new(dot, radius).bounds());
     }
     let (first, others): (Vec<_>, Vec<_>) = keys.iter().partition(|named| named.matters);
     // If space is short, keys that the picture is not about lose their notes, to leave room for the names of all keys.
@@ -174,18 +170,16 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], placer: &mu
             .map(|note| vec![full.clone(), note.clone()])
             .chain([full.clone(), row(&name), row(&short)].map(|row| vec![row]));
         let forms: Vec<Form> = forms.map(Form::of).collect();
-        let Some((at, form)) = place(dial, placer, (dot, dial.angle(position)), &forms) else { continue };
-        let edge = nearest(dot, at, form.half);
-        if dot.distance(edge) > 17.0 {
-            let leader = Mark::line(dot.towards(edge, (radius + 2.0) / dot.distance(edge)), edge)
-                .line_of(Ink::Muted, 0.9);
-            placer.take_marks(std::slice::from_ref(&leader));
-            layer.marks.push(leader);
+        let Some((rect, form)) = place(dial, canvas.placer(), dot, dial.angle(position), &forms) else {
+            continue;
+        };
+        let leader = Segment::new(dot, rect.nearest(dot));
+        if leader.length() > 17.0 {
+            canvas.draw(Mark::line(leader.along(radius + 2.0), leader.to).line_of(Ink::Muted, 0.9));
         }
-        placer.take(at, form.half);
-        let (from, to) = (at.moved(-form.half.0, 0.0), at.moved(form.half.0, 0.0));
-        layer.areas.push(Area { thing: Thing::Key(named.key.clone()), from, to, reach: 14.0 });
-        form.clone().draw(at, (0.0, 1.0), &mut layer.marks);
+        canvas.placer().take(rect);
+        canvas.area(Thing::Key(named.key.clone()), rect.midline(), 14.0);
+        form.draw(rect.centre, Alignment::CENTRED, canvas);
     }
 }
 
@@ -193,29 +187,21 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], placer: &mu
 fn place<'f>(
     dial: &Dial,
     placer: &Placer,
-    (dot, outwards): (Point, f64),
+    dot: Point,
+    outwards: f64,
     forms: &'f [Form],
-) -> Option<(Point, &'f Form)> {
+) -> Option<(Rect, &'f Form)> {
     let find = |form: &'f Form, least: f64| {
-        let mut places = [11.0, 20.0, 32.0, 48.0]
-            .into_iter()
-            .flat_map(|gap| placer.around((dot, gap), outwards, form.half));
-        let fits = |at: &Point| {
-            let edge = nearest(dot, *at, form.half);
-            let start = dot.towards(edge, (10.0 / dot.distance(edge)).min(1.0));
-            let is_inside = at.x.min(dial.size.width - at.x) >= form.half.0 + EDGE;
-            is_inside
-                && at.distance(dial.centre) > least
-                && placer.is_free(*at, form.half)
-                && placer.is_open(start, edge)
+        let around = |gap| placer.around(Circle::new(dot, gap), outwards, form.size);
+        let fits = |rect: &Rect| {
+            let leader = Segment::new(dot, rect.nearest(dot));
+            rect.left().min(dial.size.width - rect.right()) >= EDGE
+                && rect.centre.distance(dial.centre) > least
+                && placer.is_free(*rect)
+                && placer.is_open(Segment::new(leader.along(10.0), leader.to))
         };
-        Some((places.find(fits)?, form))
+        Some(([11.0, 20.0, 32.0, 48.0].into_iter().flat_map(around).find(fits)?, form))
     };
     // The middle is kept for the headline.
     forms.iter().find_map(|form| find(form, dial.band_outer).or_else(|| find(form, dial.orbit * 0.5)))
-}
-
-/// The point of a box that is nearest to `from`.
-fn nearest(from: Point, at: Point, half: (f64, f64)) -> Point {
-    Point::new(from.x.clamp(at.x - half.0, at.x + half.0), from.y.clamp(at.y - half.1, at.y + half.1))
 }

@@ -2,7 +2,11 @@
 //! drawing.
 
 use crate::View;
-use crate::draw::mark::{self, Ink, Lettering, Mark, Point, Shape, Stroke};
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
+use crate::draw::mark::{self, Ink, Lettering, Mark, Shape, Stroke};
+use crate::draw::placer::ANY_LINES;
 use crate::narration::{label, text};
 use crate::views::ring::dial::Dial;
 use crate::views::ring::layout::clockwise;
@@ -16,19 +20,19 @@ use std::f64::consts::TAU;
 const MOST: usize = 48;
 
 /// Draws the walls of a partition and the changed links.
-pub(crate) fn draw(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
-    walls(view, layout, marks);
+pub(crate) fn draw(view: &View<'_>, layout: &Dial, canvas: &mut Canvas) {
+    canvas.underlay(walls(view, layout));
     // The label of a link to a node that is down would read as the reason for its silence.
     let is_down = |node: NodeId| view.state(node) == ringside_sim::NodeState::Down;
     let in_use = view.snapshot.changed_links().filter(|((from, to), _)| !is_down(*from) && !is_down(*to));
     let changed: Vec<_> = in_use.take(MOST + 1).collect();
     if !changed.is_empty() && changed.len() <= MOST && !view.is_racing() {
-        links(view.words(), layout, &changed, marks);
+        links(view.words(), layout, &changed, canvas);
     }
 }
 
 /// A wall between any two neighbours on different sides.
-fn walls(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
+fn walls(view: &View<'_>, layout: &Dial) -> Vec<Mark> {
     let order = layout.order();
     let neighbours = order.iter().zip(order.iter().cycle().skip(1));
     let between: Vec<f64> = neighbours
@@ -38,7 +42,7 @@ fn walls(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
         })
         .collect();
     if between.is_empty() || between.len() > MOST {
-        return;
+        return Vec::new();
     }
     let stroke = Stroke::dashed(Ink::Text, 2.5);
     let reach = if layout.is_seated() { layout.band_outer + 16.0 } else { layout.band_inner - 3.0 };
@@ -49,17 +53,15 @@ fn walls(view: &View<'_>, layout: &Dial, marks: &mut Vec<Mark>) {
         let smaller = if sweep > TAU / 2.0 { middle + TAU / 2.0 } else { middle };
         let control = layout.centre.polar(layout.orbit * 0.4, smaller);
         let curve = Shape::Curve { from: end(one), control, to: end(other) };
-        marks.push(Mark::new(curve).stroke(stroke));
-        return;
+        return vec![Mark::new(curve).stroke(stroke)];
     }
-    for angle in between {
-        let inner = layout.centre.polar(layout.orbit * 0.45, angle);
-        marks.push(Mark::line(inner, end(angle)).stroke(stroke));
-    }
+    let spoke =
+        |angle| Mark::line(layout.centre.polar(layout.orbit * 0.45, angle), end(angle)).stroke(stroke);
+    between.into_iter().map(spoke).collect()
 }
 
 /// Draws the links with a changed property.
-fn links(words: &Words, layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], marks: &mut Vec<Mark>) {
+fn links(words: &Words, layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], canvas: &mut Canvas) {
     for ((from, to), state) in changed {
         let both = changed.iter().any(|(ends, other)| *ends == (*to, *from) && other == state);
         if both && from > to {
@@ -67,23 +69,19 @@ fn links(words: &Words, layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)
         }
         // A link follows the same curve as its messages, which avoids the middle of the ring.
         let course = Course::on(layout, *from, *to, None);
-        marks.push(course.mark().stroke(Stroke::dashed(Ink::Muted, 1.4)));
-        marks.push(mark::arrowhead(course.control, course.to, 8.0, Ink::Muted));
-        if both {
-            marks.push(mark::arrowhead(course.control, course.from, 8.0, Ink::Muted));
-        }
+        let head = |tip| mark::arrowhead(course.control, tip, 8.0, Ink::Muted);
+        canvas.underlay([course.mark().stroke(Stroke::dashed(Ink::Muted, 1.4)), head(course.to)]);
+        canvas.underlay(both.then(|| head(course.from)));
         if state.cut {
-            marks.extend(mark::cross(course.at(0.3), 5.0, Ink::Text, 1.0));
+            canvas.underlay(mark::cross(course.at(0.3), 5.0, Ink::Text, 1.0));
             continue;
         }
-        let (words, lettering) = (state_label(words, state), Lettering::plain(layout.small - 0.5).halo());
-        let half = (lettering.width(&words) / 2.0, lettering.size / 2.0 + 2.0);
-        let free = |at: &Point| {
-            !layout.hides_a_node(*at, half)
-                && !marks.iter().any(|mark| mark.reaches_into(*at, half.0, half.1))
-        };
-        let at = [0.5, 0.35, 0.65].map(|part| course.at(part)).into_iter().find(free);
-        marks.extend(at.map(|at| Mark::text(at, words, lettering, Ink::Muted)));
+        let label =
+            Label::new(state_label(words, state), Lettering::plain(layout.small - 0.5).halo(), Ink::Muted);
+        canvas.place(&label, |placer, size| {
+            let places = [0.5, 0.35, 0.65].map(|part| Rect::new(course.at(part), size));
+            places.into_iter().find(|rect| placer.allows(*rect, ANY_LINES))
+        });
     }
 }
 
@@ -139,7 +137,7 @@ pub(crate) fn course(view: &View<'_>, dial: &Dial, message: &MessageRecord) -> C
     if view.snapshot.side(from) != view.snapshot.side(to)
         && message.fate.is_some_and(|fate| fate.lost == Some(Loss::Cut))
     {
-        walls(view, dial, &mut drawn);
+        drawn = walls(view, dial);
     }
     let [Mark { shape: Shape::Curve { from, control, to }, .. }] = drawn[..] else { return course };
     let (wall, parts) =
@@ -161,9 +159,9 @@ mod tests {
     fn drawn(acts: Vec<(u64, Act)>) -> Vec<Mark> {
         let run = Run::of(setup(), acts);
         run.at(run.end(), |view| {
-            let mut marks = Vec::new();
-            draw(view, &Dial::even(Layout::new(SIZE, 5)), &mut marks);
-            marks
+            let mut canvas = Canvas::new(SIZE);
+            draw(view, &Dial::even(Layout::new(SIZE, 5)), &mut canvas);
+            canvas.into_layer().marks
         })
     }
 

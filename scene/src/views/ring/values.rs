@@ -2,14 +2,19 @@
 //! hint hatched.
 
 use super::labels::Row;
-use crate::View;
 use crate::draw::advances::MONO;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::{label, shorten, text, wording};
+use crate::{Size, View};
 use ringside_core::{Content, Key, Kind, NodeId, Siblings};
 use ringside_sim::Op;
+
+/// The space in a chip beside its letters, on both sides together.
+const CHIP_PADDING: f64 = 7.0;
+/// The space between the chips of siblings.
+const CHIP_GAP: f64 = 3.0;
 
 /// The key in question, and its newest versions: those that its replicas would agree on.
 #[derive(Clone, Debug)]
@@ -179,19 +184,31 @@ pub(crate) fn dot(view: &View<'_>, holding: &Holding) -> Row {
 
 /// A node's chips side by side, with letters of this size and at most `widest` pixels wide.
 pub(crate) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) -> Row {
-    let (lettering, tall) = (Lettering::plain(size).mono(), size / 2.0 + 3.0);
-    let chips = fitting(view, holding, &lettering, widest);
-    let whole = chips.iter().map(|(_, _, width)| width + 3.0).sum::<f64>() - 3.0;
-    let (mut marks, mut left) = (Vec::new(), -whole / 2.0);
-    for (wording, newest, width) in chips {
-        let chip = Chip { text: &wording, lettering, half: (width / 2.0, tall) };
-        let finish = holding.finish(newest);
+    chips(view, holding, Lettering::plain(size).mono(), size + 6.0, widest)
+}
+
+/// Like [`row`], for chips of any height.
+pub(crate) fn chips(
+    view: &View<'_>,
+    holding: &Holding,
+    lettering: Lettering,
+    height: f64,
+    widest: f64,
+) -> Row {
+    let wordings = fitting(view, holding, lettering, widest);
+    let width = |wording: &str| lettering.width(wording) + CHIP_PADDING;
+    let whole = wordings.iter().map(|(wording, _)| width(wording) + CHIP_GAP).sum::<f64>() - CHIP_GAP;
+    let mut marks = Vec::new();
+    let mut left = -whole / 2.0;
+    for (wording, is_newest) in wordings {
+        let chip = Chip { text: &wording, lettering, size: Size::new(width(&wording), height) };
+        let finish = holding.finish(is_newest);
         // During a quiz question, a dashed rim would give away that the node is stale.
         let finish = if view.selection.quiz && finish == Finish::Dashed { Finish::Outlined } else { finish };
-        chip.draw(Point::new(left + width / 2.0, 0.0), finish, &mut marks);
-        left += width + 3.0;
+        marks.extend(chip.marks(Point::new(left + chip.size.width / 2.0, 0.0), finish));
+        left += chip.size.width + CHIP_GAP;
     }
-    Row { marks, width: whole, height: tall * 2.0 + 2.0 }
+    Row { marks, width: whole, height: height + 2.0 }
 }
 
 /// The text of a version's chip, before it is cut to fit.
@@ -204,39 +221,27 @@ pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
     }
 }
 
-/// The chips: the text of each, whether it is filled, and its width. There is one for each version if they fit, else a
-/// single one with their number.
-pub(crate) fn fitting(
-    view: &View<'_>,
-    holding: &Holding,
-    lettering: &Lettering,
-    widest: f64,
-) -> Vec<(String, bool, f64)> {
-    /// Pixels beside the letters.
-    const PAD: f64 = 7.0;
+/// The text of each chip, and whether it is among the newest. There is one for each version if they fit, else a single one with
+/// their number.
+fn fitting(view: &View<'_>, holding: &Holding, lettering: Lettering, widest: f64) -> Vec<(String, bool)> {
     /// The most siblings that get a chip each.
     const MOST: usize = 2;
     let count = holding.versions.len();
     let letter = lettering.size * MONO;
-    let each = if count > 1 { widest / count as f64 - 3.0 } else { widest };
-    let letters = ((each - PAD) / letter).max(1.0) as usize;
+    let each = if count > 1 { widest / count as f64 - CHIP_GAP } else { widest };
+    let letters = ((each - CHIP_PADDING) / letter).max(1.0) as usize;
     if count > 1 && (count > MOST || letters < 4) {
         let words = view.say_number("{n} siblings", count);
-        let wording =
-            if text::cells(&words) as f64 * letter + PAD <= widest { words } else { format!("{count}×") };
-        let width = text::cells(&wording) as f64 * letter + PAD;
-        return vec![(wording, !holding.behind, width)];
+        let fits = text::cells(&words) as f64 * letter + CHIP_PADDING <= widest;
+        return vec![(if fits { words } else { format!("{count}×") }, !holding.behind)];
     }
     // A short sibling leaves its room to a longer one.
     let cells: usize = holding.versions.iter().map(|(wording, _)| text::cells(wording)).sum();
-    let whole = cells as f64 * letter + count as f64 * (PAD + 3.0) - 3.0 <= widest;
-    let letters = if whole { cells } else { letters };
-    let chip = |(wording, newest): &(String, bool)| {
-        let wording = shorten::value(view.trace(), wording, letters);
-        let width = text::cells(&wording) as f64 * letter + PAD;
-        (wording, *newest, width)
-    };
-    holding.versions.iter().map(chip).collect()
+    let all_fit = cells as f64 * letter + count as f64 * (CHIP_PADDING + CHIP_GAP) - CHIP_GAP <= widest;
+    let letters = if all_fit { cells } else { letters };
+    let cut =
+        |(wording, is_newest): &(String, bool)| (shorten::value(view.trace(), wording, letters), *is_newest);
+    holding.versions.iter().map(cut).collect()
 }
 
 #[cfg(test)]

@@ -4,12 +4,12 @@ pub use crate::facts::walk::deciding;
 
 use super::dial::Dial;
 use crate::View;
-use crate::draw::mark::{Area, Ink, Lettering, Mark, Thing, arrowhead};
-use crate::draw::placer::Placer;
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Thing, arrowhead};
 use crate::facts::walk::{Visit, visits};
 use crate::narration::text::{LONGEST, clipped};
-use crate::views::callouts::Subject;
-use crate::views::ring::layers::Layer;
 use crate::views::ring::layout::{Layout, clockwise, direction};
 use ringside_core::order::by_number;
 use ringside_core::ring::Token;
@@ -19,59 +19,45 @@ use std::f64::consts::TAU;
 /// Radius of a badge, in pixels.
 const BADGE: f64 = 8.5;
 
-/// Draws the walk of the view's key, outside the band. Its arrows between seats go to `lines`.
-pub(super) fn draw(
-    view: &View<'_>,
-    dial: &Dial,
-    placer: &mut Placer,
-    layer: &mut Layer,
-    lines: &mut Vec<Mark>,
-) {
+/// Draws the walk of the view's key, outside the band.
+pub(super) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key() else { return };
-    let (drawn, start) = (layer.marks.len(), dial.angle(view.position_of(key)));
+    let start = dial.angle(view.position_of(key));
     let mut names = [LONGEST, 12, 8, 5].map(|letters| clipped(key.as_str(), letters));
     let (hub, wanted) = if dial.is_seated() {
         names = [view.say("hash({key})", &[&names[0]]), names[0].clone(), names[1].clone(), names[3].clone()];
         let dot = dial.key_dot(view, key);
-        lines.extend(along_seats(view, dial, key, placer));
-        layer.marks.push(Mark::circle(dot, dial.small * 0.45).fill(Ink::Text).line_of(Ink::Ground, 1.5));
+        along_seats(view, dial, key, canvas);
+        canvas.draw(Mark::circle(dot, dial.small * 0.45).fill(Ink::Text).line_of(Ink::Ground, 1.5));
         (dot, start)
     } else {
-        along_tokens(view, dial, key, &mut layer.marks);
+        let mut marks = Vec::new();
+        along_tokens(view, dial, key, &mut marks);
+        canvas.draw_all(marks);
         // The key's label goes counterclockwise, away from the walk.
         (dial.centre.polar(dial.band_outer, start), start - 0.8)
     };
-    placer.take_marks(&layer.marks[drawn..]);
-    Subject::Key(key).pin_disc(view, (hub, 3.0), &mut layer.marks);
+    canvas.pin(Pinned::Key(key.clone()), Rect::square(hub, 6.0));
     if !dial.is_seated() && !view.snapshot.plan.moves().is_empty() {
         // Keep labels off the hatching of moving ranges, just outside the band.
-        placer.take_arc(dial.centre, (dial.band_outer + 5.0, 3.0), 0.0, TAU);
+        canvas.placer().take_band(Circle::new(dial.centre, dial.band_outer + 8.0), dial.band_outer);
     }
     if view.snapshot.plan.ring().options().size().is_some() {
         // On a ring with a size, `places::keys` labels this key along with the placed keys.
         return;
     }
-    let (lettering, tall) = (Lettering::plain(dial.small).bold().mono().halo(), dial.small * 0.6);
+    let label = Label::of_forms(names, Lettering::plain(dial.small).bold().mono().halo(), Ink::Text);
     // Try outside the ring first: inside, the key's name would seem to belong to a node.
-    let found = [dial.band_outer, 0.0]
-        .into_iter()
-        .flat_map(|least| names.iter().map(move |name| (least, name)))
-        .find_map(|(least, name)| {
-            let half = lettering.width(name) / 2.0;
-            let mut places = [19.0, 32.0, 48.0, 72.0]
-                .into_iter()
-                .flat_map(|gap| placer.around((hub, gap), wanted, (half, tall)));
-            Some((
-                places.find(|at| at.distance(dial.centre) > least && placer.is_free(*at, (half, tall)))?,
-                half,
-                name,
-            ))
-        });
-    let Some((at, half, name)) = found else { return };
-    placer.take(at, (half, tall));
-    layer.marks.push(Mark::text(at, name, lettering, Ink::Text));
-    let (from, to) = (at.moved(-half, 0.0), at.moved(half, 0.0));
-    layer.areas.push(Area { thing: Thing::Key(key.clone()), from, to, reach: 14.0 });
+    let found = [dial.band_outer, 0.0].into_iter().find_map(|least| {
+        canvas.place(&label, |placer, size| {
+            let around = |gap| placer.around(Circle::new(hub, gap), wanted, size);
+            let places = [20.0, 33.0, 49.0, 73.0].into_iter().flat_map(around);
+            placer.first_free(places.filter(|rect| rect.centre.distance(dial.centre) > least))
+        })
+    });
+    if let Some(rect) = found {
+        canvas.area(Thing::Key(key.clone()), rect.midline(), 14.0);
+    }
 }
 
 /// The tokens that the walk visits when nodes sit at their tokens. If it skips none, only the first is returned, since the
@@ -85,14 +71,13 @@ fn drawn_visits(view: &View<'_>, key: &Key) -> Vec<(Token, Visit)> {
 }
 
 /// The arrows from the key's dot, from token to token. A label may interrupt one, but not cover its head.
-fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, placer: &mut Placer) -> Vec<Mark> {
-    let (mut marks, path) = (Vec::new(), dial.band_outer + 10.0);
+fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
+    let path = dial.band_outer + 10.0;
     let mut arrow = |start: f64, sweep: f64| {
         let on = |back: f64| dial.centre.polar(path, start + sweep - back / path);
         if sweep * path > 14.0 {
-            marks.push(Mark::arc(dial.centre, path, start, sweep - 5.0 / path).line_of(Ink::Muted, 1.3));
-            marks.push(arrowhead(on(8.0), on(0.0), 8.0, Ink::Muted));
-            placer.take(on(4.0), (1.5, 1.5));
+            let shaft = Mark::arc(dial.centre, path, start, sweep - 5.0 / path).line_of(Ink::Muted, 1.3);
+            canvas.underlay([shaft, arrowhead(on(8.0), on(0.0), 8.0, Ink::Muted)]);
         }
     };
     // The angle of the last stop, and the angle that its disc takes.
@@ -110,12 +95,10 @@ fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, placer: &mut Placer) -> 
         arrow(last.0 + last.1, clockwise(last.0, angle) - last.1 - clear);
         last = (angle, clear);
     }
-    placer.take_marks(&marks);
-    marks
 }
 
 /// Labels the tokens that the walk skips, where there is room outside the ring.
-pub(super) fn skipped(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: &mut Vec<Mark>) {
+pub(super) fn skipped(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key().filter(|_| dial.is_seated()) else { return };
     let lettering = Lettering::plain(dial.small - 0.5);
     for (token, visit) in drawn_visits(view, key).into_iter().filter(|(_, visit)| *visit != Visit::Replica) {
@@ -126,20 +109,13 @@ pub(super) fn skipped(view: &View<'_>, dial: &Dial, placer: &mut Placer, marks: 
             Visit::Replica | Visit::Passed => None,
         };
         let again = repeated.map(|name| view.say("skipped: {name} again", &[&clipped(name, 16)]));
-        let place = |words: String| {
-            let half = (lettering.width(&words) / 2.0, lettering.size / 2.0);
+        let label = Label::of_forms(again.into_iter().chain([view.word("skipped")]), lettering, Ink::Muted);
+        canvas.place(&label, |placer, size| {
             // Try only directions close to straight outwards: further round, the label would seem to belong to a neighbour.
-            let around = |gap| placer.around((disc, gap), outwards, half).take(5);
-            let at = [18.0, 26.0, dial.edge() + 8.0, dial.edge() + 24.0]
-                .into_iter()
-                .flat_map(around)
-                .find(|at| placer.is_free(*at, half))?;
-            Some((at, half, words))
-        };
-        if let Some((at, half, words)) = again.into_iter().chain([view.word("skipped")]).find_map(place) {
-            placer.take(at, half);
-            marks.push(Mark::text(at, words, lettering, Ink::Muted));
-        }
+            let around = |gap| placer.around(Circle::new(disc, gap), outwards, size).take(5);
+            placer
+                .first_free([18.0, 26.0, dial.edge() + 8.0, dial.edge() + 24.0].into_iter().flat_map(around))
+        });
     }
 }
 
@@ -208,7 +184,7 @@ fn spread(turns: &[f64], least: f64) -> Vec<f64> {
 }
 
 /// Draws lines from the selected node and the one under the pointer to their tokens, unless the discs sit on those.
-pub(super) fn spokes(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
+pub(super) fn spokes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     /// The most lines. More would be a smear, not a picture.
     const MOST: usize = 128;
     let chosen = |node: &NodeId| {
@@ -219,7 +195,7 @@ pub(super) fn spokes(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
         for token in view.snapshot.plan.ring().tokens_of(node).take(MOST) {
             let tip = dial.centre.polar(dial.band_inner - 1.0, direction(token.position));
             let from = hub.towards(tip, dial.disc / hub.distance(tip).max(dial.disc));
-            marks.push(Mark::line(from, tip).line_of(Ink::Muted, 1.0).faded(0.7));
+            canvas.underlay([Mark::line(from, tip).line_of(Ink::Muted, 1.0).faded(0.7)]);
         }
     }
 }

@@ -55,7 +55,7 @@ impl Axis {
             }
             // A chip on a lane stands to the right of its event, so the next request keeps its distance.
             if matches!(arrow.role, Role::Local) && arrow.label.has_chips() {
-                let width = style.half(arrow).0 * 2.0 + 12.0;
+                let width = style.label_size(arrow).width + 12.0;
                 let next =
                     arrows.iter().find(|next| matches!(next.role, Role::Request) && next.start > arrow.start);
                 distances.extend(next.map(|next| (arrow.start, next.start, width)));
@@ -63,7 +63,7 @@ impl Axis {
             }
             // The label of a loss is centred on its cross, so it needs room on both sides.
             if arrow.is_loss() {
-                let half = style.half(arrow).0 + 4.0;
+                let half = style.label_size(arrow).width / 2.0 + 4.0;
                 let before = arrows.iter().map(|other| other.end).filter(|end| *end < arrow.start).max();
                 let after = arrows.iter().map(|other| other.start).filter(|start| *start > arrow.start).min();
                 distances.extend(before.map(|before| (before, arrow.start, half)));

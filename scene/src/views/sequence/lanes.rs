@@ -3,11 +3,12 @@
 use super::arrows::{Arrow, Role, WORKLOAD};
 use super::episodes::Party;
 use super::labels::Style;
-use crate::draw::mark::{Anchor, Area, Ink, Lettering, Mark, Point, Thing};
-use crate::draw::parts::{fitted, left};
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Circle, Segment};
+use crate::draw::label::Label;
+use crate::draw::mark::{Anchor, Ink, Lettering, Point, Thing};
+use crate::draw::parts::left;
 use crate::narration::{label, text};
-use crate::views::callouts::Subject;
-use crate::views::ring::layers::Layer;
 use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_sim::Act;
@@ -123,7 +124,7 @@ impl<'a> Lanes<'a> {
         (self.lettering.width(&self.name(view, party)) + disc).max(26.0)
     }
 
-    pub(super) fn draw_names(&self, view: &View<'a>, layer: &mut Layer) {
+    pub(super) fn draw_names(&self, view: &View<'a>, canvas: &mut Canvas) {
         let (lettering, right) = (self.lettering.anchor(Anchor::End), self.left - 7.0);
         let initials = self.has_initials(view);
         for (index, party) in self.parties.iter().enumerate() {
@@ -132,40 +133,40 @@ impl<'a> Lanes<'a> {
             let node = match *party {
                 Party::Node(node) => node,
                 Party::Client(client) => {
-                    layer.marks.push(Mark::text(end, fitted(name, lettering, right), lettering, Ink::Text));
-                    Subject::Client(client).pin_text(view, &mut layer.marks);
+                    let rect = canvas.label(&Label::new(name, lettering, Ink::Text), end, right);
+                    canvas.pin(Pinned::Client(client.to_owned()), rect);
                     continue;
                 }
             };
             let radius =
                 if initials { (self.step * 0.42).min(lettering.size + 1.0) } else { lettering.size * 0.45 };
             let centre = end.moved(-radius, 0.0);
-            layer.marks.push(Mark::circle(centre, radius).fill(Ink::Node(node)).line_of(Ink::Rim, 1.2));
-            Subject::Node(node).pin_disc(view, (centre, radius), &mut layer.marks);
-            layer.marks.push(if initials {
-                Mark::text(centre, name, Lettering::plain(radius.min(12.5)).bold(), Ink::OnNode(node))
+            let disc = Circle::new(centre, radius);
+            canvas.draw(disc.mark().fill(Ink::Node(node)).line_of(Ink::Rim, 1.2));
+            canvas.pin(Pinned::Node(node), disc.bounds());
+            if initials {
+                canvas.text(centre, name, Lettering::plain(radius.min(12.5)).bold(), Ink::OnNode(node));
             } else {
                 let end = centre.moved(-radius - 5.0, 0.0);
-                Mark::text(end, fitted(name, lettering, end.x), lettering, Ink::Text)
-            });
+                canvas.label(&Label::new(name, lettering, Ink::Text), end, end.x);
+            }
             if let Some(clock) = node::clock(view, node).filter(|_| self.step >= STEPS[1] + 8.0) {
                 // On the last lane the clock skew goes above the name, since the times are below.
                 let side = if index + 1 == self.parties.len() { -1.0 } else { 1.0 };
-                layer.marks.push(Mark::text(
-                    Point::new(3.0, end.y + side * (radius + 8.0)),
-                    fitted(&clock, left(10.5), self.right / 2.0),
-                    left(10.5),
-                    Ink::Muted,
-                ));
+                let at = Point::new(3.0, end.y + side * (radius + 8.0));
+                canvas.label(&Label::new(clock, left(10.5), Ink::Muted), at, self.right / 2.0);
             }
-            let from = Point::new(8.0, end.y);
-            layer.areas.push(Area {
-                thing: Thing::Node(node),
-                from,
-                to: centre,
-                reach: self.step.min(28.0) / 2.0,
-            });
+            canvas.area(
+                Thing::Node(node),
+                Segment::new(Point::new(8.0, end.y), centre),
+                self.step.min(28.0) / 2.0,
+            );
         }
+    }
+
+    /// The line of a lane at this height.
+    pub(super) const fn line(&self, y: f64) -> Segment {
+        Segment::new(Point::new(self.left, y), Point::new(self.right, y))
     }
 }
 

@@ -31,11 +31,10 @@ pub(super) const ROW: Row = Row {
     title: "Sequence",
     highlight: Highlight::LastArrow,
     has_low_layout: true,
-    has_playhead: true,
     size: SIZE,
     offer: |scene| scene.view.op().is_none().then_some(Experiment::Put),
-    still: |scene, size| picture::still(&scene.view, &diagram(scene, size)),
-    moving: |scene, size| picture::moving(&scene.view, &diagram(scene, size)),
+    still: |scene, canvas| picture::still(&scene.view, &diagram(scene, canvas.size()), canvas),
+    moving: Some(|scene, canvas| picture::moving(&scene.view, &diagram(scene, canvas.size()), canvas)),
     describe,
     omitted: |scene, size| diagram(scene, size).omitted,
     ..Row::BLANK

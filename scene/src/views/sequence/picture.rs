@@ -5,17 +5,20 @@ mod backdrop;
 use super::arrows::{Arrow, Role, Tone};
 use super::diagram::Diagram;
 use super::episodes::{Party, Tick};
-use super::labels::{Sheet, beside, interrupted};
-use crate::View;
-use crate::draw::gaps::{self, Extent};
-use crate::draw::mark::{Area, Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
-use crate::draw::parts::{first_fitting, left};
+use super::labels::{LINE, beside};
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Rect, Segment};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
+use crate::draw::parts::left;
+use crate::draw::placer::Clearance;
+use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::answer::Flaw;
 use crate::narration::label;
-use crate::views::callouts::Subject;
-use crate::views::ring::layers::Layer;
-use crate::views::ring::messages::form;
+use crate::views::callouts;
+use crate::views::ring::messages::{bars, form};
 use crate::views::ring::verdict;
+use crate::{Size, View};
 use ringside_core::Kind;
 use ringside_sim::MessageRecord;
 
@@ -25,83 +28,96 @@ const ARROW: u32 = 3;
 /// How far from its sender a held message has its two bars, in pixels.
 const BARS: f64 = 12.0;
 
-/// A diagram with its labels in place. Labels that are still to come keep their places, so that none moves.
+/// The rows of labels are tight, and the lowest touches the edge.
+const CLEARANCE: Clearance = Clearance { sides: 3.5, around: 1.0, edge: 0.0 };
+
+/// A diagram at one position.
 struct Picture<'d, 'a> {
     view: &'d View<'a>,
     diagram: &'d Diagram<'a>,
-    sheet: Sheet,
-    /// The ends of each arrow.
-    lines: Vec<[Point; 2]>,
+    /// The line of each arrow.
+    lines: Vec<Segment>,
     /// What is wrong with each arrow, if it is an answer.
     flaws: Vec<Option<Flaw>>,
-    /// The texts and chips so far, and the areas of the names.
-    labels: Layer,
 }
 
-/// Everything but the progress of messages in flight.
-pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>) -> Layer {
-    let picture = Picture::new(view, diagram);
-    let (texts, lanes, mut layer) = (picture.texts(), &diagram.lanes, Layer::default());
-    let mut rules = Vec::new();
-    for y in lanes.parties.iter().filter_map(|party| lanes.y(*party)) {
-        let line = [Point::new(lanes.left, y), Point::new(lanes.right, y)];
-        rules.extend(interrupted(line, |line| line.line_of(Ink::Hair, 1.4), &texts));
+/// The labels of a picture while they are placed. Those that are still to come keep their places, so that none moves.
+struct Labels<'p> {
+    placer: &'p mut Placer,
+    marks: Vec<Mark>,
+}
+
+impl Labels<'_> {
+    /// Takes the first of the places that cost least; see [`Placer::cheapest`].
+    fn take(&mut self, places: &[Point], size: Size, own: Option<Segment>, limit: u32) -> Option<Rect> {
+        let rect = self.placer.cheapest(places.iter().map(|at| Rect::new(*at, size)), own, limit)?;
+        self.placer.take(rect);
+        Some(rect)
     }
-    layer.marks.extend(picture.partitions());
-    layer.marks.append(&mut rules);
-    picture.draw_cuts(&texts, &mut layer.marks);
-    picture.draw_bands(&texts, &mut layer.marks);
+
+    /// Takes a place for a text, and returns its mark.
+    fn write(
+        &mut self,
+        places: &[Point],
+        words: &str,
+        lettering: Lettering,
+        ink: Ink,
+        limit: u32,
+    ) -> Option<Mark> {
+        let rect =
+            self.take(places, Size::new(lettering.width(words), lettering.size * LINE), None, limit)?;
+        Some(Mark::text(rect.centre, words, lettering, ink))
+    }
+}
+
+/// Draws everything but the progress of messages in flight.
+pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas) {
+    let picture = Picture::new(view, diagram);
+    let lanes = &diagram.lanes;
+    lanes.draw_names(view, canvas);
+    if !diagram.omitted.is_empty() {
+        let omitted = Label::of_forms(diagram.omissions("Not shown"), left(11.0), Ink::Muted);
+        canvas.comment(omitted.within(diagram.size.width - 16.0).at(Point::new(8.0, 9.0)));
+    }
+    let mut labels = Labels { placer: canvas.placer(), marks: Vec::new() };
+    picture.reserve(labels.placer);
+    picture.label_arrows(&mut labels);
+    picture.label_bands(&mut labels);
+    picture.label_times(&mut labels);
+    let labels = labels.marks;
+
+    canvas.underlay(picture.partitions());
+    let rules = lanes.parties.iter().filter_map(|party| lanes.y(*party));
+    canvas.underlay(rules.map(|y| lanes.line(y).mark().line_of(Ink::Hair, 1.4)));
+    picture.draw_cuts(canvas);
+    picture.draw_bands(canvas);
     for index in 0..diagram.arrows.len() {
-        picture.draw_arrow(index, &texts, &mut layer);
+        picture.draw_arrow(index, canvas);
     }
-    for party in &lanes.parties {
-        let point = |at| {
-            Some(Point::new(diagram.axis.playhead(view.recording.position_at(at), at)?, lanes.y(*party)?))
-        };
-        match *party {
-            Party::Node(node) => Subject::Node(node),
-            Party::Client(name) => Subject::Client(name),
-        }
-        .pin_in_time(view, point, &mut layer.marks);
-    }
-    layer.marks.extend(picture.labels.marks);
-    layer.areas.extend(picture.labels.areas);
-    layer
+    canvas.draw_all(labels);
+    picture.pin_lanes(canvas);
 }
 
-/// The playhead, and how far the messages in flight have come.
-pub(super) fn moving(view: &View<'_>, diagram: &Diagram<'_>) -> Layer {
-    let Some(x) = diagram.axis.playhead(view.position, view.now) else { return Layer::default() };
+/// Draws the playhead, and how far the messages in flight have come.
+pub(super) fn moving(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas) {
+    let Some(x) = diagram.axis.playhead(view.position, view.now) else { return };
     let picture = Picture::new(view, diagram);
-    let (texts, lanes) = (picture.texts(), &diagram.lanes);
-    let playhead = [Point::new(x, lanes.top - 5.0), Point::new(x, lanes.bottom() + 5.0)];
-    let mut marks = interrupted(playhead, |line| line.line_of(Ink::Muted, 1.0).faded(0.7), &texts);
-    for (arrow, [from, to]) in diagram.arrows.iter().zip(&picture.lines) {
+    let lanes = &diagram.lanes;
+    let playhead = Mark::line(Point::new(x, lanes.top - 5.0), Point::new(x, lanes.bottom() + 5.0));
+    canvas.underlay([playhead.line_of(Ink::Muted, 1.0).faded(0.7)]);
+    for (arrow, line) in diagram.arrows.iter().zip(&picture.lines) {
         let Role::Message(message) = arrow.role else { continue };
         if picture.has_come(arrow.start)
             && !picture.has_ended(message)
             && message.way(view.position).is_some()
         {
-            let head = from.towards(*to, ((x - from.x) / (to.x - from.x).max(1.0)).clamp(0.0, 1.0));
-            marks.extend(interrupted(
-                [*from, head],
-                |line| line.stroke(stroke(arrow, Ink::Text, 1.5)),
-                &texts,
-            ));
-            let hides = |(at, half): &Extent| {
-                (at.x - head.x).abs() < half.0 + 8.0 && (at.y - head.y).abs() < half.1 + 8.0
-            };
-            if !texts.iter().any(hides) {
-                form(message.envelope.message.kind(), head, 0.0, 4.5, Ink::Text, &mut marks);
+            let head = line.at(((x - line.from.x) / (line.to.x - line.from.x).max(1.0)).clamp(0.0, 1.0));
+            canvas.underlay([Mark::line(line.from, head).stroke(stroke(arrow, Ink::Text, 1.5))]);
+            if !canvas.hides_a_text(Rect::square(head, 16.0)) {
+                canvas.draw_all(form(message.envelope.message.kind(), head, 0.0, 4.5, Ink::Text));
             }
         }
     }
-    crate::views::layer(marks)
-}
-
-/// The point some pixels along a line.
-fn along([from, to]: [Point; 2], pixels: f64) -> Point {
-    from.towards(to, pixels / from.distance(to).max(pixels))
 }
 
 /// Whether it is a message that is held back at first.
@@ -133,55 +149,62 @@ fn stroke(arrow: &Arrow<'_>, ink: Ink, width: f64) -> Stroke {
 
 impl<'d, 'a> Picture<'d, 'a> {
     fn new(view: &'d View<'a>, diagram: &'d Diagram<'a>) -> Self {
-        let Diagram { size, lanes, arrows, .. } = diagram;
         let flaw = |arrow: &Arrow<'a>| {
             if let Role::Answer(op) = arrow.role { verdict::flaw(view, op) } else { None }
         };
-        let (flaws, sheet) =
-            (arrows.iter().map(flaw).collect(), Sheet { size: *size, boxes: Vec::new(), lines: Vec::new() });
-        let mut picture = Self { view, diagram, sheet, lines: Vec::new(), flaws, labels: Layer::default() };
-        picture.lines = arrows.iter().map(|arrow| picture.line(arrow)).collect();
-        lanes.draw_names(view, &mut picture.labels);
-        if !diagram.omitted.is_empty() {
-            let omitted = first_fitting(diagram.omissions("Not shown"), left(11.0), size.width - 16.0);
-            picture
-                .labels
-                .marks
-                .push(Mark::text(Point::new(8.0, 9.0), omitted, left(11.0), Ink::Muted).commentary());
-        }
-        picture.sheet.boxes = picture.texts();
-        let crosses = arrows.iter().zip(&picture.lines).filter(|(arrow, _)| arrow.is_loss());
-        picture.sheet.boxes.extend(crosses.map(|(_, [at, _])| (*at, (6.0, 6.0))));
-        for y in lanes.parties.iter().filter_map(|party| lanes.y(*party)) {
-            picture.sheet.boxes.push((Point::new(lanes.left / 2.0, y), (lanes.left / 2.0 - 6.0, 5.0)));
-            picture.sheet.lines.push(([Point::new(lanes.left, y), Point::new(lanes.right, y)], LANE));
-        }
-        for (arrow, [from, to]) in
-            arrows.iter().zip(picture.lines.clone()).filter(|(_, [from, to])| from != to)
-        {
-            picture.sheet.lines.push(([from, to], ARROW));
-            let lost = matches!(arrow.role, Role::Message(message) if picture.is_lost(message));
-            picture.sheet.boxes.push(if lost {
-                (to, (2.0, 4.0))
-            } else {
-                (along([to, from], 3.0), (2.0, 2.0))
-            });
-            picture
-                .sheet
-                .boxes
-                .extend(is_held(arrow).then(|| (along([from, to], BARS).moved(2.5, 0.0), (2.0, 5.0))));
-        }
-        for (x, ..) in picture.cuts() {
-            picture.sheet.lines.push(([Point::new(x, lanes.top), Point::new(x, lanes.bottom())], 1));
-        }
-        picture.label_arrows();
-        picture.label_bands();
-        picture.label_times();
+        let mut picture =
+            Self { view, diagram, lines: Vec::new(), flaws: diagram.arrows.iter().map(flaw).collect() };
+        picture.lines = diagram.arrows.iter().map(|arrow| picture.line(arrow)).collect();
         picture
     }
 
+    /// Takes the space of the lanes, the arrows and the cuts, whether or not they are drawn yet.
+    fn reserve(&self, placer: &mut Placer) {
+        let Diagram { lanes, arrows, .. } = self.diagram;
+        placer.set_clearance(CLEARANCE);
+        for y in lanes.parties.iter().filter_map(|party| lanes.y(*party)) {
+            placer.take(Rect::new(Point::new(lanes.left / 2.0, y), Size::new(lanes.left - 12.0, 10.0)));
+            placer.take_line(lanes.line(y), LANE);
+        }
+        for (arrow, line) in arrows.iter().zip(&self.lines) {
+            if arrow.is_loss() {
+                placer.take(Rect::square(line.from, 12.0));
+            }
+            if line.from == line.to {
+                continue;
+            }
+            placer.take_line(*line, ARROW);
+            placer.take(if matches!(arrow.role, Role::Message(message) if self.is_lost(message)) {
+                Rect::new(line.to, Size::new(4.0, 8.0))
+            } else {
+                Rect::square(line.reversed().along(3.0), 4.0)
+            });
+            if is_held(arrow) {
+                placer.take(Rect::new(line.along(BARS).moved(2.5, 0.0), Size::new(4.0, 10.0)));
+            }
+        }
+        for (x, ..) in self.cuts() {
+            placer.take_line(Segment::new(Point::new(x, lanes.top), Point::new(x, lanes.bottom())), 1);
+        }
+    }
+
+    /// Pins each lane at the moments at which callouts begin.
+    fn pin_lanes(&self, canvas: &mut Canvas) {
+        let Diagram { lanes, axis, .. } = self.diagram;
+        for moment in callouts::beginnings(self.view) {
+            let Some(x) = axis.playhead(self.view.recording.position_at(moment), moment) else { continue };
+            for party in &lanes.parties {
+                let what = match *party {
+                    Party::Node(node) => Pinned::Node(node),
+                    Party::Client(name) => Pinned::Client(name.to_owned()),
+                };
+                canvas.pin_moment(what, moment, Point::new(x, lanes.y(*party).unwrap_or(lanes.top)));
+            }
+        }
+    }
+
     /// Places labels in order of importance: clients and values first, then words such as `ack`, then lost messages.
-    fn label_arrows(&mut self) {
+    fn label_arrows(&self, labels: &mut Labels<'_>) {
         let arrows = &self.diagram.arrows;
         let rank = |arrow: &Arrow<'_>| match arrow.role {
             Role::Request => 0,
@@ -194,8 +217,8 @@ impl<'d, 'a> Picture<'d, 'a> {
         let ranks: Vec<u8> = arrows.iter().map(rank).collect();
         for rank in 0..5 {
             let indices = (0..arrows.len()).filter(|index| ranks[*index] == rank);
-            let labels: Vec<_> = indices.map(|index| (index, self.label(index))).collect();
-            labels.into_iter().for_each(|(index, label)| self.annotate(index, label));
+            let placed: Vec<_> = indices.map(|index| (index, self.label(index, labels))).collect();
+            placed.into_iter().for_each(|(index, label)| self.annotate(index, label, labels));
         }
     }
 
@@ -213,57 +236,41 @@ impl<'d, 'a> Picture<'d, 'a> {
             && (self.has_ended(message) || !self.view.selection.quiz)
     }
 
-    fn line(&self, arrow: &Arrow<'_>) -> [Point; 2] {
+    fn line(&self, arrow: &Arrow<'_>) -> Segment {
         let Diagram { lanes, axis, .. } = self.diagram;
         let at = |tick, party| Point::new(axis.x(tick), lanes.y(party).unwrap_or(lanes.top));
         let (from, to) = (at(arrow.start, arrow.from), at(arrow.end, arrow.to));
         let short =
             matches!(arrow.role, Role::Message(message) if self.is_lost(message) || message.travel.is_none());
-        [from, if short { to.moved(0.0, (self.band_height() + 3.0).copysign(from.y - to.y)) } else { to }]
-    }
-
-    /// The boxes of the visible texts.
-    fn texts(&self) -> Vec<Extent> {
-        self.labels.marks.iter().filter_map(gaps::extent).collect()
-    }
-
-    /// Places a text, and draws it if it is `shown`.
-    fn write(
-        &mut self,
-        places: &[Point],
-        words: &str,
-        (lettering, ink): (Lettering, Ink),
-        limit: u32,
-        shown: bool,
-    ) -> bool {
-        let place =
-            self.sheet.place(places, (lettering.width(words) / 2.0, lettering.size * 0.55), None, limit);
-        self.labels
-            .marks
-            .extend(place.filter(|_| shown).map(|(at, _)| Mark::text(at, words, lettering, ink)));
-        place.is_some()
+        Segment::new(
+            from,
+            if short { to.moved(0.0, (self.band_height() + 3.0).copysign(from.y - to.y)) } else { to },
+        )
     }
 
     /// The places for the main label of an arrow, the best first.
-    fn places(&self, index: usize, half: (f64, f64)) -> Vec<Point> {
+    fn places(&self, index: usize, size: Size) -> Vec<Point> {
         let Diagram { lanes, style, arrows, .. } = self.diagram;
-        let (arrow, [from, to]) = (&arrows[index], self.lines[index]);
+        let arrow = &arrows[index];
+        let Segment { from, to } = self.lines[index];
+        let half = size.centre();
         if let Some(side) = lanes.side(arrow) {
             let (before, after) = style.reach(arrow);
             let client = if matches!(arrow.role, Role::Request) { from } else { to };
             let side = if style.is_aside(arrow) { -side } else { side };
-            let at = client.moved((after - before) / 2.0, side * (half.1 + 4.0 + style.padding * 0.05));
+            let at = client.moved((after - before) / 2.0, side * (half.y + 4.0 + style.padding * 0.05));
             let inner = at.moved(0.0, 2.0 * (client.y - at.y));
-            return [at, inner, at.moved(0.0, side * (half.1 * 2.0 + 2.0))]
+            return [at, inner, at.moved(0.0, side * (size.height + 2.0))]
                 .iter()
-                .flat_map(|at| [0.0, -0.5, 0.5, -1.0, 1.0].map(|by| at.moved(by * (half.0 + 9.0), 0.0)))
+                .flat_map(|at| [0.0, -0.5, 0.5, -1.0, 1.0].map(|by| at.moved(by * (half.x + 9.0), 0.0)))
                 .collect();
         }
         if from == to {
             // Further from its lane, a chip would seem to belong to a message.
-            let further = if !arrow.label.has_chips() { (14.0, 20.0) } else { (5.0, 6.0) };
-            let nearest = if arrow.is_loss() { (6.0, 6.0) } else { (5.0, 1.0) };
-            return [nearest, further, (30.0, further.1)].map(|clear| beside((from, clear), half)).concat();
+            let further = if arrow.label.has_chips() { Size::new(10.0, 12.0) } else { Size::new(28.0, 40.0) };
+            let nearest = if arrow.is_loss() { Size::new(12.0, 12.0) } else { Size::new(10.0, 2.0) };
+            let clear = [nearest, further, Size::new(60.0, further.height)];
+            return clear.map(|clear| beside(Rect::new(from, clear), size)).concat();
         }
         // Prefer positions between two lanes and near the replica, where the arrows of a request are furthest apart.
         let gaps = ((to.y - from.y).abs() / lanes.step.max(1.0)).round().max(1.0);
@@ -273,16 +280,16 @@ impl<'d, 'a> Picture<'d, 'a> {
                 let part = (f64::from(gap) + offset) / gaps;
                 let at =
                     from.towards(to, if stroke(arrow, Ink::Text, 0.0).dashed { part } else { 1.0 - part });
-                places.extend([0.0, 0.4, -0.4, 0.8, -0.8].map(|by| at.moved(by * half.0, 0.0)));
+                places.extend([0.0, 0.4, -0.4, 0.8, -0.8].map(|by| at.moved(by * half.x, 0.0)));
             }
         }
         places
     }
 
     /// Places an arrow's chips, or its words if it has none. Returns the box.
-    fn label(&mut self, index: usize) -> Option<Extent> {
+    fn label(&self, index: usize, labels: &mut Labels<'_>) -> Option<Rect> {
         let (style, lanes, arrow) = (self.diagram.style, &self.diagram.lanes, &self.diagram.arrows[index]);
-        let (half, has_chips) = (style.half(arrow), arrow.label.has_chips());
+        let (size, has_chips) = (style.label_size(arrow), arrow.label.has_chips());
         let failure = self.flaws[index].filter(|flaw| flaw.is_failure());
         let limit = match arrow.role {
             Role::Message(message) if self.is_lost(message) => 0,
@@ -291,31 +298,31 @@ impl<'d, 'a> Picture<'d, 'a> {
             {
                 LANE
             }
-            Role::Request | Role::Answer(_) | Role::Message(_) | Role::Local => u32::MAX,
+            Role::Request | Role::Answer(_) | Role::Message(_) | Role::Local => ANY_LINES,
         };
-        let [from, to] = self.lines[index];
         let own = match arrow.role {
-            Role::Message(_) => Some([from, to]),
-            Role::Local => Some([lanes.left, lanes.right].map(|x| Point::new(x, from.y))),
+            Role::Message(_) => Some(self.lines[index]),
+            Role::Local => Some(lanes.line(self.lines[index].from.y)),
             Role::Request | Role::Answer(_) => None,
         };
-        let extent = self.sheet.place(&self.places(index, half), half, own, limit)?;
+        let rect = labels.take(&self.places(index, size), size, own, limit)?;
         if self.has_come(arrow.start) && has_chips {
-            let is_flawed = self.flaws[index].is_some_and(Flaw::is_alarm);
-            style.draw_chips(self.view, arrow, extent, is_flawed, &mut self.labels.marks);
+            labels.marks.extend(style.chip_marks(self.view, arrow, rect, self.flaws[index]));
         } else if self.has_come(arrow.start) {
             let (words, ink) = failure.map_or_else(
                 || (arrow.label.words.clone(), ink(arrow)),
                 |flaw| (label::marked(self.view, flaw), Ink::Alarm),
             );
-            self.labels.marks.push(Mark::text(extent.0, words, style.lettering(arrow), ink));
+            labels.marks.push(Mark::text(rect.centre, words, style.lettering(arrow), ink));
         }
-        Some(extent)
+        Some(rect)
     }
 
     /// Writes what an arrow says beside its main label: a verdict, or the name of a mechanism.
-    fn annotate(&mut self, index: usize, label: Option<Extent>) {
-        let (style, arrow, [from, to]) = (self.diagram.style, &self.diagram.arrows[index], self.lines[index]);
+    fn annotate(&self, index: usize, label: Option<Rect>, labels: &mut Labels<'_>) {
+        let style = self.diagram.style;
+        let arrow = &self.diagram.arrows[index];
+        let Segment { from, to } = self.lines[index];
         let is_answer = matches!(arrow.role, Role::Answer(_));
         let has_one_label = !arrow.label.has_chips() || arrow.label.words.is_empty();
         let (words, lettering, ink) = match self.flaws[index].filter(|flaw| !flaw.is_failure()) {
@@ -329,28 +336,31 @@ impl<'d, 'a> Picture<'d, 'a> {
             None if has_one_label || is_answer => return,
             None => (arrow.label.words.clone(), style.lettering(arrow), ink(arrow)),
         };
-        let half = (lettering.width(&words) / 2.0, lettering.size * 0.55);
-        let mut places = label.map(|label| beside(label, half)).unwrap_or_default();
+        let size = Size::new(lettering.width(&words), lettering.size * LINE);
+        let mut places = label.map(|label| beside(label, size)).unwrap_or_default();
         if is_answer {
-            places.extend(beside((to.moved(0.0, (half.1 + 4.0).copysign(from.y - to.y)), (3.0, 0.0)), half));
+            let before_the_tip = to.moved(0.0, (size.height / 2.0 + 4.0).copysign(from.y - to.y));
+            places.extend(beside(Rect::new(before_the_tip, Size::new(6.0, 0.0)), size));
         }
-        self.write(&places, &words, (lettering, ink), u32::MAX, self.has_come(arrow.start));
+        let text = labels.write(&places, &words, lettering, ink, ANY_LINES);
+        labels.marks.extend(text.filter(|_| self.has_come(arrow.start)));
     }
 
-    fn draw_arrow(&self, index: usize, texts: &[Extent], layer: &mut Layer) {
-        let (arrow, [from, to], selection) =
-            (&self.diagram.arrows[index], self.lines[index], self.view.selection);
+    fn draw_arrow(&self, index: usize, canvas: &mut Canvas) {
+        let arrow = &self.diagram.arrows[index];
+        let line @ Segment { from, to } = self.lines[index];
+        let selection = self.view.selection;
         let message = if let Role::Message(message) = arrow.role { Some(message) } else { None };
         let begun = self.has_come(arrow.start);
         if arrow.is_loss() && begun {
-            layer.marks.extend(cross(from, 5.0, Ink::Text, 1.0));
+            canvas.draw_all(cross(from, 5.0, Ink::Text, 1.0));
         }
         if let (Role::Request | Role::Answer(_), Thing::Request(request)) = (arrow.role, &arrow.thing)
             && let Some(op) = self.view.trace().op(*request).filter(|_| begun)
         {
-            for at in [along([from, to], 22.0), along([to, from], 22.0)] {
-                Subject::Op(op).pin_disc(self.view, (at, 0.0), &mut layer.marks);
-                Subject::Key(&op.key).pin_disc(self.view, (at, 0.0), &mut layer.marks);
+            for at in [line.along(22.0), line.reversed().along(22.0)] {
+                canvas.pin(Pinned::Request(op.request), Rect::point(at));
+                canvas.pin(Pinned::Key(op.key.clone()), Rect::point(at));
             }
         }
         if from == to || !begun && selection.quiz {
@@ -373,16 +383,16 @@ impl<'d, 'a> Picture<'d, 'a> {
         let marked = [selection.hover.clone(), selection.message.map(Thing::Message)]
             .contains(&Some(arrow.thing.clone()));
         let stroke = stroke(arrow, ink, if marked { 2.6 } else { 1.5 });
-        let shaft = [from, if lost { to } else { along([to, from], 4.0) }];
-        layer.marks.extend(interrupted(shaft, |line| line.stroke(stroke).faded(opacity), texts));
+        let shaft = Mark::line(from, if lost { to } else { line.reversed().along(4.0) });
+        canvas.underlay([shaft.stroke(stroke).faded(opacity)]);
         if begun && !over && message.is_some_and(|message| message.way(self.view.position).is_none()) {
-            layer.marks.extend(crate::views::ring::messages::bars(along([from, to], BARS)));
+            canvas.draw_all(bars(line.along(BARS)));
         }
         if lost && over {
-            layer.marks.extend(cross(to, 4.0, Ink::Text, 1.0));
+            canvas.draw_all(cross(to, 4.0, Ink::Text, 1.0));
         } else if !lost {
-            layer.marks.push(arrowhead(from, to, self.diagram.style.size * 0.7, ink).faded(opacity));
+            canvas.underlay([arrowhead(from, to, self.diagram.style.size * 0.7, ink).faded(opacity)]);
         }
-        layer.areas.push(Area { thing: arrow.thing.clone(), from, to, reach: 6.0 });
+        canvas.area(arrow.thing.clone(), line, 6.0);
     }
 }

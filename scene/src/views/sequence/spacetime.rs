@@ -5,9 +5,9 @@
 use super::diagram::{Diagram, Window};
 use super::episodes::Party;
 use super::picture;
+use crate::draw::canvas::{Canvas, Layer};
 use crate::draw::mark::{Ink, Mark, Point};
 use crate::draw::scale::Scale;
-use crate::views::ring::layers::Layer;
 use crate::{Size, View};
 use ringside_core::{NodeId, Span, Time};
 
@@ -116,14 +116,16 @@ impl Chart {
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn still(view: &View<'_>, chart: &Chart) -> Layer {
-    picture::still(view, &chart.diagram(view))
+    Canvas::layer_of(chart.size, |canvas| picture::still(view, &chart.diagram(view), canvas))
 }
 
 /// What is in flight, and the playhead: changes with every moment.
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn moving(view: &View<'_>, chart: &Chart) -> Layer {
-    picture::moving(view, &chart.diagram(view))
+    let diagram = chart.diagram(view);
+    let still = |canvas: &mut Canvas| picture::still(view, &diagram, canvas);
+    Canvas::layer_over(chart.size, still, |canvas| picture::moving(view, &diagram, canvas))
 }
 
 /// The first and the last position that the diagram shows in its initial window.

@@ -235,8 +235,8 @@ fn collision(marks: &[Mark], size: Size) -> Option<String> {
     let lines = marks
         .iter()
         .filter_map(|mark| Some((Line::of(mark)?, mark.stroke?)))
-        .filter(|(line, stroke)| stroke.ink != Ink::Hair || line.points(1.0).count() > 20);
-    let points: Vec<Point> = lines.flat_map(|(line, _)| line.points(4.0)).map(|(_, at)| at).collect();
+        .filter(|(line, stroke)| stroke.ink != Ink::Hair || line.samples(1.0).count() > 20);
+    let points: Vec<Point> = lines.flat_map(|(line, _)| line.samples(4.0)).map(|sample| sample.at).collect();
     words.iter().enumerate().find_map(|(index, (text, [left, right, top, bottom]))| {
         let inside = |at: &Point| (*left..*right).contains(&at.x) && (*top..*bottom).contains(&at.y);
         let covered = words[..index].iter().find(|(_, other)| overlap(&words[index].1, other));

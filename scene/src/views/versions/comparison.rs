@@ -1,18 +1,24 @@
 //! Two version vectors, compared entry by entry.
 
 use super::history::Versions;
-use super::history::graph::Card;
-use crate::View;
+use super::history::card::Card;
+use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
-use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::draw::parts::first_fitting;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Point};
 use crate::narration::text;
-use ringside_core::{Actor, Dot};
+use crate::{Size, View};
+use ringside_core::Actor;
 use std::cmp::Ordering;
 
-/// The size of its drawing.
-pub(super) const WIDTH: f64 = 340.0;
-pub(super) const HEIGHT: f64 = 130.0;
+const SMALL: Lettering = Lettering::plain(11.0);
+const BOLD: Lettering = Lettering::plain(13.0).bold();
+const VALUE_SIZE: f64 = 12.0;
+// The y coordinates of the drawing's rows.
+const RULE: f64 = 7.0;
+const ACTORS: f64 = 25.0;
+const VECTORS: [f64; 2] = [46.0, 88.0];
+const CONCLUSION: f64 = 116.0;
 /// The most entries that have room for their words.
 const MOST: usize = 4;
 /// The longest value that can name its row.
@@ -27,11 +33,15 @@ pub(super) struct Comparison {
 }
 
 impl Comparison {
+    /// The size of its drawing.
+    pub(super) const SIZE: Size = Size::new(340.0, 130.0);
+
     /// The latest two current versions, or else the current one and the latest that it superseded. `None` unless comparing
     /// entries gives the true relation, which it may not with a dot after a gap, a truncated vector or timestamps.
     pub(super) fn of(view: &View<'_>, versions: &Versions, cards: &[Card]) -> Option<Self> {
         let mut current = (0..cards.len()).rev().filter(|at| cards[*at].fate.is_current());
-        let (later, sibling) = (current.next()?, current.next());
+        let later = current.next()?;
+        let sibling = current.next();
         let earlier = sibling.or(versions.shown[later].parents.last().copied())?;
         let vectors = [cards[earlier].vector.textbook()?, cards[later].vector.textbook()?];
         let mut both = vectors[0].clone();
@@ -39,10 +49,8 @@ impl Comparison {
         let counters = |actor: Actor| {
             vectors.map(|vector| vector.iter().find(|dot| dot.actor == actor).map_or(0, |dot| dot.counter))
         };
-        let name = |dot: Dot| {
-            text::dot_label(view, dot).trim_end_matches(char::is_numeric).trim_end_matches(':').to_owned()
-        };
-        let entries: Vec<_> = both.iter().map(|dot| (name(dot), counters(dot.actor))).collect();
+        let entries: Vec<_> =
+            both.iter().map(|dot| (text::actor_label(view, dot.actor), counters(dot.actor))).collect();
         let is_ahead = |side: usize| entries.iter().any(|(_, counters)| counters[side] > counters[1 - side]);
         let value = |at: usize| {
             versions.shown[at].value.as_deref().map_or_else(|| "deleted".to_owned(), text::visible)
@@ -65,53 +73,49 @@ impl Comparison {
         format!("{} is behind nowhere: it supersedes {}.", self.values[1], self.values[0])
     }
 
-    /// The drawing, with its top left corner at the origin.
-    pub(super) fn marks(&self) -> Vec<Mark> {
-        let (rows, mut marks) = ([46.0, 88.0], Vec::new());
-        let half = self.values.iter().map(|value| Chip::new(value, 12.0).half.0).fold(0.0, f64::max);
-        let pitch = ((WIDTH - half * 2.0 - 8.0) / self.entries.len() as f64).min(104.0);
-        let left = (WIDTH - half * 2.0 - 8.0 - pitch * self.entries.len() as f64) / 2.0;
-        for (side, value) in self.values.iter().enumerate() {
-            let finish = Finish::current(self.are_concurrent || side == 1);
-            Chip::new(value, 12.0).draw(Point::new(left + half, rows[side]), finish, &mut marks);
+    pub(super) fn draw(&self, canvas: &mut Canvas) {
+        let width = Self::SIZE.width;
+        let chips = self.values.each_ref().map(|value| Chip::new(value, VALUE_SIZE));
+        let chips_width = chips[0].size.width.max(chips[1].size.width);
+        let heads_width = chips_width + 8.0;
+        let columns = self.entries.len() as f64;
+        let pitch = ((width - heads_width) / columns).min(104.0);
+        let left = (width - heads_width - pitch * columns) / 2.0;
+
+        let finishes = [Finish::current(self.are_concurrent), Finish::Filled];
+        for side in [0, 1] {
+            canvas.draw_all(
+                chips[side].marks(Point::new(left + chips_width / 2.0, VECTORS[side]), finishes[side]),
+            );
         }
-        let (small, bold) = (Lettering::plain(11.0), Lettering::plain(13.0).bold());
-        marks.push(Mark::text(
-            Point::new(WIDTH / 2.0, 7.0),
+        canvas.text(
+            Point::new(width / 2.0, RULE),
             "A write raises its coordinator’s counter",
-            small,
+            SMALL,
             Ink::Muted,
-        ));
+        );
         for (column, (name, counters)) in (0..).zip(&self.entries) {
-            let at = |y| Point::new(left + half * 2.0 + 8.0 + pitch * (f64::from(column) + 0.5), y);
-            marks.push(Mark::text(
-                at(25.0),
-                first_fitting([name.clone()], bold, pitch - 4.0),
-                bold,
-                Ink::Text,
-            ));
+            let at = |y| Point::new(left + heads_width + pitch * (f64::from(column) + 0.5), y);
+            canvas.label(&Label::new(name, BOLD, Ink::Text), at(ACTORS), pitch - 4.0);
             for side in [0, 1] {
                 let number =
                     Lettering { bold: counters[side] > counters[1 - side], ..Lettering::plain(17.0).mono() };
-                marks.push(Mark::text(at(rows[side]), counters[side].to_string(), number, Ink::Text));
+                canvas.text(at(VECTORS[side]), counters[side].to_string(), number, Ink::Text);
             }
-            let ahead = |side: usize, arrow: &str| {
-                [format!("{} is ahead", self.values[side]), format!("{arrow} ahead")]
-            };
-            let forms = match counters[0].cmp(&counters[1]) {
-                Ordering::Greater => ahead(0, "↑").to_vec(),
-                Ordering::Less => ahead(1, "↓").to_vec(),
-                Ordering::Equal => vec!["equal".to_owned()],
-            };
-            marks.push(Mark::text(at(67.0), first_fitting(forms, small, pitch - 4.0), small, Ink::Muted));
+            canvas.label(&self.who_is_ahead(*counters), at(VECTORS[0].midpoint(VECTORS[1])), pitch - 4.0);
         }
-        let size = (WIDTH / bold.width(&self.conclusion())).min(1.0) * bold.size;
-        marks.push(Mark::text(
-            Point::new(WIDTH / 2.0, 116.0),
-            self.conclusion(),
-            Lettering { size, ..bold },
-            Ink::Text,
-        ));
-        marks
+        let conclusion = Label::new(self.conclusion(), BOLD, Ink::Text).down_to(0.0);
+        canvas.label(&conclusion, Point::new(width / 2.0, CONCLUSION), width);
+    }
+
+    fn who_is_ahead(&self, [earlier, later]: [u64; 2]) -> Label {
+        let ahead = |value: &str, arrow: &str| {
+            Label::new(format!("{value} is ahead"), SMALL, Ink::Muted).or(format!("{arrow} ahead"))
+        };
+        match earlier.cmp(&later) {
+            Ordering::Greater => ahead(&self.values[0], "↑"),
+            Ordering::Less => ahead(&self.values[1], "↓"),
+            Ordering::Equal => Label::new("equal", SMALL, Ink::Muted),
+        }
     }
 }

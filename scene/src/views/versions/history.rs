@@ -4,6 +4,7 @@
 //! tip; several tips are siblings. The graph uses the simulator's causal history, so it is right even where the nodes' clocks
 //! are not (last-write-wins, truncated clocks).
 
+pub(super) mod card;
 pub(super) mod graph;
 mod vector;
 

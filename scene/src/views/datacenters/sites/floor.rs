@@ -1,5 +1,6 @@
 //! The layout of the Datacenters view: the places of datacenters, racks, nodes and clients.
 
+use crate::draw::geometry::Rect;
 use crate::draw::mark::{Lettering, Point};
 use crate::{Size, View};
 use ringside_core::NodeId;
@@ -67,6 +68,13 @@ pub struct Floor<'a> {
     places: BTreeMap<NodeId, Point>,
 }
 
+/// The cells in which a rack has its discs.
+struct Grid {
+    corner: Point,
+    columns: usize,
+    cell: Size,
+}
+
 /// With more nodes than this, racks show a summary instead of every node.
 pub(crate) const MOST: usize = 50;
 /// The smallest radius at which a disc has a chip with its value.
@@ -90,12 +98,50 @@ impl Frame {
     pub fn middle(&self) -> Point {
         Point::new(self.left.midpoint(self.right), self.top.midpoint(self.bottom))
     }
+
+    pub(super) fn height(&self) -> f64 {
+        self.bottom - self.top
+    }
+
+    pub(super) fn rect(&self) -> Rect {
+        Rect::new(self.middle(), Size::new(self.width(), self.height()))
+    }
 }
 
 impl Rack<'_> {
     /// Whether the rack has a header row for its name. A low rack has room only for its nodes.
     pub(super) fn headed(&self, small: f64) -> bool {
-        self.name.is_some() && self.frame.bottom - self.frame.top > small * 6.0
+        self.name.is_some() && self.frame.height() > small * 6.0
+    }
+
+    /// The height of the row above its nodes.
+    fn head(&self, small: f64) -> f64 {
+        match self.nodes.len() {
+            _ if !self.headed(small) => 4.0,
+            0..=1 => small * 1.6,
+            // The header of a rack with several nodes also holds a button.
+            _ => small * 2.0,
+        }
+    }
+
+    /// The cells of its discs. Their number of columns gives the largest cells of the shape that a chip needs.
+    fn grid(&self, small: f64) -> Grid {
+        /// A cell is about a third wider than it is high: beside its disc there is a chip.
+        const SHAPE: f64 = 1.3;
+        let height = self.frame.height() - self.head(small) - 4.0;
+        let cell = |columns: usize| {
+            let rows = self.drawn.len().div_ceil(columns).max(1);
+            Size::new(self.frame.width() / columns as f64, height / rows as f64)
+        };
+        let side = |columns: &usize| (cell(*columns).width / SHAPE).min(cell(*columns).height);
+        let best =
+            (1..=self.drawn.len()).max_by(|one, two| side(one).total_cmp(&side(two)).then(two.cmp(one)));
+        let columns = best.unwrap_or(1);
+        Grid {
+            corner: Point::new(self.frame.left, self.frame.top + self.head(small)),
+            columns,
+            cell: cell(columns),
+        }
     }
 }
 
@@ -128,7 +174,7 @@ impl<'a> Floor<'a> {
         let matter = if setup.names.len() > MOST { matter(view) } else { setup.nodes().collect() };
         let heading = Lettering::plain(small + 1.0).bold();
         let name_width = setup.centres.iter().map(|centre| heading.width(&centre.name)).fold(0.0, f64::max);
-        let (mut places, mut discs) = (BTreeMap::new(), f64::INFINITY);
+        let mut discs = f64::INFINITY;
         for (at, site) in (0_u32..).zip(&mut sites) {
             let top = MARGIN + f64::from(at) * (tall + gap + above) + above;
             site.frame = Frame { left: MARGIN + edge, top, right: size.width - MARGIN, bottom: top + tall };
@@ -143,19 +189,48 @@ impl<'a> Floor<'a> {
             0.0
         };
         let disc = discs.clamp(4.0, (size.width * 0.027).max(least).clamp(12.0, 26.0));
-        for site in &sites {
-            for rack in &site.racks {
-                place(site, rack, (disc, small), &mut places);
-            }
-        }
-        Self { size, edge, above, button, disc, small, sites, places }
+        let mut floor = Self { size, edge, above, button, disc, small, sites, places: BTreeMap::new() };
+        let racks = floor.sites.iter().flat_map(|site| site.racks.iter().map(move |rack| (site, rack)));
+        floor.places = racks.flat_map(|(site, rack)| floor.centres(site, rack)).collect();
+        floor
+    }
+
+    /// The centres of a rack's discs, row by row.
+    fn centres(&self, site: &Site<'_>, rack: &Rack<'_>) -> Vec<(NodeId, Point)> {
+        let Grid { corner, columns, cell } = rack.grid(self.small);
+        let free = cell.height / 2.0 - self.disc;
+        // A disc is offset from the centre of its cell only as far as its chip needs. A disc that is too small for a chip
+        // shifts the other way, to make room for its name.
+        let off =
+            if self.disc < CHIPPED { 3.0 - self.small * 0.65 } else { (self.chip_height() - free).max(0.0) };
+        // If there is room, the disc moves down a little to be level with the arrow below a client's name.
+        let lower = (free - self.chip_height()).clamp(0.0, 2.5);
+        let first =
+            corner.moved(cell.width / 2.0, cell.height / 2.0 - site.away * off.min(free.max(0.0)) + lower);
+        let centre =
+            |at: usize| first.moved(cell.width * (at % columns) as f64, cell.height * (at / columns) as f64);
+        rack.drawn.iter().enumerate().map(|(at, node)| (*node, centre(at))).collect()
+    }
+
+    /// Whether clients are beside the datacenters, and not above them.
+    pub(super) fn is_wide(&self) -> bool {
+        self.edge > 0.0
+    }
+
+    pub(super) fn chip_height(&self) -> f64 {
+        self.small * 1.4
+    }
+
+    /// The distance from a node's centre within which a pointer selects it.
+    pub(super) const fn reach(&self) -> f64 {
+        self.disc.max(12.0)
     }
 
     /// The width of a client's two buttons with the space around them; 0 on a picture that is too low for them.
     #[must_use]
     pub fn buttons(&self) -> f64 {
-        let offered = self.edge > 0.0 || self.above > self.button;
-        let wide = if self.edge > 0.0 { self.small * 5.0 } else { 74.0 };
+        let offered = self.is_wide() || self.above > self.button;
+        let wide = if self.is_wide() { self.small * 5.0 } else { 74.0 };
         if offered { wide + 9.0 } else { 0.0 }
     }
 
@@ -176,7 +251,7 @@ impl<'a> Floor<'a> {
     pub fn room(&self, node: NodeId) -> f64 {
         let racks = self.sites.iter().flat_map(|site| &site.racks);
         let rack = racks.into_iter().find(|rack| rack.drawn.contains(&node));
-        rack.map_or(0.0, |rack| rack.frame.width() / columns(rack, self.small).max(1) as f64 - 6.0)
+        rack.map_or(0.0, |rack| rack.grid(self.small).cell.width - 6.0)
     }
 
     /// The width for a node's chip: up to the edge of its rack, and half way to a neighbour that has a chip too.
@@ -192,9 +267,8 @@ impl<'a> Floor<'a> {
 
     /// The free height beside a disc, on the side away from its chip.
     pub(super) fn headroom(&self, rack: &Rack<'_>) -> f64 {
-        let rows = rack.drawn.len().div_ceil(columns(rack, self.small).max(1)).max(1);
-        let free = inner(rack, self.small).1 / rows as f64 - self.disc * 2.0;
-        (free / 2.0).min(free - self.small * 1.4)
+        let free = rack.grid(self.small).cell.height - self.disc * 2.0;
+        (free / 2.0).min(free - self.chip_height())
     }
 }
 
@@ -232,65 +306,23 @@ fn place_racks(site: &mut Site<'_>, small: f64, name_width: f64, matter: &BTreeS
     let needed = (name_width + 13.0).min(site.frame.width() * 0.27);
     let named =
         if site.name.is_some() { (site.frame.width() * 0.14).clamp(54.0, 96.0).max(needed) } else { 6.0 };
-    let (left, right) = (site.frame.left + named, site.frame.right - 6.0);
+    let left = site.frame.left + named;
+    let right = site.frame.right - 6.0;
     for rack in &mut site.racks {
         rack.drawn = rack.nodes.iter().copied().filter(|node| matter.contains(node)).collect();
     }
     // A rack is as wide as its nodes need.
     let weight = |rack: &Rack<'_>| (rack.drawn.len().max(1) as f64).sqrt();
     let whole: f64 = site.racks.iter().map(weight).sum();
-    let (mut from, mut least) = (left, f64::INFINITY);
+    let mut from = left;
+    let mut least = f64::INFINITY;
     for rack in &mut site.racks {
         let to = from + (right - left) * weight(rack) / whole;
         rack.frame =
             Frame { left: from, top: site.frame.top + 6.0, right: to - 4.0, bottom: site.frame.bottom - 6.0 };
         from = to;
-        let columns = columns(rack, small);
-        let rows = rack.drawn.len().div_ceil(columns.max(1)).max(1);
-        let (wide, tall) = (rack.frame.width() / columns.max(1) as f64, (inner(rack, small).1) / rows as f64);
-        least = least.min((wide / 2.0 - 3.0).min((tall - small * 1.7) / 2.0));
+        let cell = rack.grid(small).cell;
+        least = least.min((cell.width / 2.0 - 3.0).min((cell.height - small * 1.7) / 2.0));
     }
     least
-}
-
-/// The upper edge and the height of a rack's room below its name.
-fn inner(rack: &Rack<'_>, small: f64) -> (f64, f64) {
-    let head = match (rack.headed(small), rack.nodes.len()) {
-        (false, _) => 4.0,
-        (true, 0..=1) => small * 1.6,
-        // The header of a rack with several nodes also holds a button.
-        (true, _) => small * 2.0,
-    };
-    (rack.frame.top + head, rack.frame.bottom - rack.frame.top - head - 4.0)
-}
-
-/// The number of columns of discs in a rack: the count that gives the largest cells of the shape that a chip needs.
-fn columns(rack: &Rack<'_>, small: f64) -> usize {
-    let count = rack.drawn.len();
-    let tall = inner(rack, small).1;
-    // A cell is about a third wider than it is high: beside its disc there is a chip.
-    let fits = |columns: usize| {
-        let rows = count.div_ceil(columns) as f64;
-        (rack.frame.width() / columns as f64 / 1.3).min(tall / rows)
-    };
-    (1..=count).max_by(|one, two| fits(*one).total_cmp(&fits(*two)).then(two.cmp(one))).unwrap_or(0)
-}
-
-/// Places the discs of a rack, row by row.
-fn place(site: &Site<'_>, rack: &Rack<'_>, (disc, small): (f64, f64), places: &mut BTreeMap<NodeId, Point>) {
-    let columns = columns(rack, small).max(1);
-    let rows = rack.drawn.len().div_ceil(columns).max(1);
-    let (top, tall) = inner(rack, small);
-    let (wide, tall) = (rack.frame.width() / columns as f64, tall / rows as f64);
-    for (at, node) in rack.drawn.iter().enumerate() {
-        let (column, row) = ((at % columns) as f64, (at / columns) as f64);
-        // A disc is offset from the centre of its cell only as far as its chip needs. A disc that is too small for a chip
-        // shifts the other way, to make room for its name.
-        let off =
-            if disc < CHIPPED { 3.0 - small * 0.65 } else { (small * 1.4 - (tall / 2.0 - disc)).max(0.0) };
-        let y = top + tall * (row + 0.5) - site.away * off.min((tall / 2.0 - disc).max(0.0));
-        // If there is room, the disc moves down a little to be level with the arrow below a client's name.
-        let lower = (tall / 2.0 - disc - small * 1.4).clamp(0.0, 2.5);
-        places.insert(*node, Point::new(rack.frame.left + wide * (column + 0.5), y + lower));
-    }
 }

@@ -33,6 +33,13 @@ pub enum Does {
     Get(Vec<NodeId>),
 }
 
+/// The place of a button; see [`Handle`].
+#[derive(Clone, Copy)]
+pub(super) struct Button {
+    pub(super) frame: Frame,
+    pub(super) has_word: bool,
+}
+
 impl Handle {
     /// The text on the button.
     #[must_use]
@@ -59,13 +66,14 @@ pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
     let mut handles = Vec::new();
     for site in &floor.sites {
         if let Some(name) = site.name {
-            let (left, bottom) = (site.frame.left + 5.0, site.frame.bottom - 5.0);
+            let left = site.frame.left + 5.0;
+            let bottom = site.frame.bottom - 5.0;
             let right = site.racks.first().map_or(left + 54.0, |rack| rack.frame.left - 4.0).min(left + 60.0);
             // In a low datacenter a word would cover the name.
             let has_word = bottom - floor.button >= site.frame.top + floor.small * 1.7;
             let top = if has_word { bottom - floor.button } else { site.frame.top + 2.0 };
             let frame = Frame { left, top, right, bottom };
-            handles.extend(power(view, name.to_owned(), &site.nodes, (frame, has_word)));
+            handles.extend(power(view, name.to_owned(), &site.nodes, Button { frame, has_word }));
         }
         for rack in &site.racks {
             let (Some(name), Some(place)) = (rack.name, switch(floor, rack)) else { continue };
@@ -87,24 +95,31 @@ pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
 /// The button of a node.
 #[must_use]
 pub fn of_node(view: &View<'_>, floor: &Floor<'_>, node: NodeId) -> Option<Handle> {
-    let (at, reach) = (floor.node(node)?, floor.disc.max(12.0));
+    let at = floor.node(node)?;
+    let reach = floor.reach();
     let frame = Frame { left: at.x - reach, top: at.y - reach, right: at.x + reach, bottom: at.y + reach };
-    power(view, view.name(node).to_owned(), &[node], (frame, false))
+    power(view, view.name(node).to_owned(), &[node], Button { frame, has_word: false })
 }
 
-/// The frame of a rack's button in its header row, and whether its text fits. A single-node rack has none: the node's button suffices.
-pub(super) fn switch(floor: &Floor<'_>, rack: &Rack<'_>) -> Option<(Frame, bool)> {
+/// A rack's button in its header row. A single-node rack has none: the node's button suffices.
+pub(super) fn switch(floor: &Floor<'_>, rack: &Rack<'_>) -> Option<Button> {
     let name = rack.name.filter(|_| rack.nodes.len() > 1 && rack.headed(floor.small))?;
     let Frame { left, top, right, .. } = rack.frame;
     let lettering = Lettering::plain(floor.small);
-    let (wide, bottom) = (lettering.width("Restart") + 8.0, top + floor.small * 1.7);
+    let wide = lettering.width("Restart") + 8.0;
     let has_word = rack.frame.width() > lettering.width(name) + wide + 14.0;
     let left = if has_word { right - wide - 2.0 } else { left + 2.0 };
-    Some((Frame { left, top: top + 2.0, right: right - 2.0, bottom }, has_word))
+    let frame = Frame { left, top: top + 2.0, right: right - 2.0, bottom: top + floor.small * 1.7 };
+    Some(Button { frame, has_word })
 }
 
 /// A button that crashes the running nodes among `nodes` or, if none is running, restarts those that are down.
-fn power(view: &View<'_>, of: String, nodes: &[NodeId], (frame, has_word): (Frame, bool)) -> Option<Handle> {
+fn power(
+    view: &View<'_>,
+    of: String,
+    nodes: &[NodeId],
+    Button { frame, has_word }: Button,
+) -> Option<Handle> {
     let in_state = |wanted: fn(NodeState) -> bool| -> Vec<NodeId> {
         nodes.iter().copied().filter(|node| wanted(view.state(*node))).collect()
     };

@@ -45,8 +45,11 @@ fn a_pattern_leaves_the_name_of_its_node_free() {
     for (node, radius) in
         [6, 12, 18].into_iter().flat_map(|node| [9.0, 12.0, 16.0, 30.0].map(|radius| (node, radius)))
     {
-        let mut marks = Vec::new();
-        run.at(0, |view| node::disc(view, NodeId(node), (Point::default(), radius), &mut marks));
+        let circle = Circle::new(Point::default(), radius);
+        let marks = run.at(0, |view| {
+            Canvas::layer_of(Size::new(0.0, 0.0), |canvas| node::disc(view, NodeId(node), circle, canvas))
+                .marks
+        });
         let [.., below, name] = &marks[..] else { panic!("it has a disc and a name") };
         let Shape::Circle { radius: plain, .. } = below.shape else { panic!("{below:?}") };
         let (_, [_, right, _, bottom]) = extent(name).expect("the name is on top");

@@ -2,7 +2,11 @@
 
 use super::{Course, Stand};
 use crate::View;
-use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark};
+use crate::draw::placer::ANY_LINES;
 use crate::views::ring::dial::Dial;
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
@@ -10,40 +14,32 @@ use ringside_sim::MessageId;
 use std::collections::BTreeMap;
 
 /// Draws a line for each link, wider the busier it is, and the number of messages.
-pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand)], marks: &mut Vec<Mark>) {
+pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand)], canvas: &mut Canvas) {
     let mut links: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
     for (id, _) in moving {
         let envelope = &view.trace().message(*id).envelope;
         *links.entry((envelope.from, envelope.to)).or_default() += 1;
     }
+    let mut lines = Vec::new();
     for ((from, to), count) in &links {
         let course = Course::on(layout, *from, *to, None);
         let width = libm::sqrt(f64::from(*count)).min(7.0);
-        marks.push(course.mark().line_of(Ink::Muted, width).faded(if links.len() <= 40 { 0.4 } else { 0.2 }));
+        lines.push(course.mark().line_of(Ink::Muted, width).faded(if links.len() <= 40 { 0.4 } else { 0.2 }));
     }
     let words = format!("{} messages in flight,", moving.len());
     let at = layout.centre.moved(0.0, layout.orbit * 0.5);
     let lettering = Lettering::plain(layout.small).halo();
-    marks.push(Mark::text(at, words, lettering, Ink::Text).commentary());
-    marks.push(
-        Mark::text(at.moved(0.0, layout.small + 3.0), "bundled by link", lettering, Ink::Text).commentary(),
-    );
+    canvas.comment(Mark::text(at, words, lettering, Ink::Text));
+    canvas.comment(Mark::text(at.moved(0.0, layout.small + 3.0), "bundled by link", lettering, Ink::Text));
     // The number of messages on each link, the largest first, where there is room.
-    let mut taken =
-        vec![(layout.centre, 80.0, 34.0), (at.moved(0.0, layout.small / 2.0), 80.0, layout.small + 3.0)];
     let mut links: Vec<_> = links.into_iter().collect();
     by_number(&mut links, |(_, count)| u64::from(u32::MAX - count));
     for ((from, to), count) in links {
         let at = Course::on(layout, from, to, None).at(0.5);
-        let lettering = Lettering::plain(13.0).bold().halo();
-        let words = count.to_string();
-        let (wide, high) = (lettering.width(&words) / 2.0 + 2.0, 8.0);
-        let free = |(other, far, tall): &(Point, f64, f64)| {
-            (other.x - at.x).abs() > far + wide || (other.y - at.y).abs() > tall + high
-        };
-        if taken.iter().all(free) {
-            marks.push(Mark::text(at, words, lettering, Ink::Text));
-            taken.push((at, wide, high));
-        }
+        let label = Label::new(count.to_string(), Lettering::plain(13.0).bold().halo(), Ink::Text);
+        canvas.place(&label, |placer, size| {
+            Some(Rect::new(at, size)).filter(|rect| placer.allows(*rect, ANY_LINES))
+        });
     }
+    canvas.underlay(lines);
 }

@@ -3,10 +3,11 @@
 use crate::draw::mark::{Ink, Mark, Point};
 use ringside_core::Kind;
 
-/// Draws the dot. A write is filled, a read hollow, its reply hollow with a point inside, an ack a tick, a repair a
+/// The dot. A write is filled, a read hollow, its reply hollow with a point inside, an ack a tick, a repair a
 /// diamond, a hint or a comparison a hollow one, a forwarded request a square, a transfer a square with a hole, a
 /// question about a tombstone a cross, gossip two small dots, one of them hollow.
-pub(crate) fn form(kind: Kind, at: Point, heading: f64, size: f64, ink: Ink, marks: &mut Vec<Mark>) {
+pub(crate) fn form(kind: Kind, at: Point, heading: f64, size: f64, ink: Ink) -> Vec<Mark> {
+    let mut marks = Vec::new();
     match kind {
         Kind::Write => marks.push(Mark::circle(at, size).fill(ink)),
         Kind::Read => marks.push(Mark::circle(at, size - 0.8).fill(Ink::Ground).line_of(ink, 1.8)),
@@ -29,8 +30,9 @@ pub(crate) fn form(kind: Kind, at: Point, heading: f64, size: f64, ink: Ink, mar
         | Kind::Collect
         | Kind::Merkle
         | Kind::Transfer
-        | Kind::Forward => special(kind, at, heading, size, ink, marks),
+        | Kind::Forward => special(kind, at, heading, size, ink, &mut marks),
     }
+    marks
 }
 
 /// The two bars beside a message that is held.

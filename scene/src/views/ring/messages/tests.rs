@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::testing::{Run, any, builtin, ms, put, setup, walk};
+use crate::views::ring::layers;
 use crate::{Selection, Size};
 use ringside_core::{Kind, Span, Time};
 use ringside_sim::{Act, Setup};

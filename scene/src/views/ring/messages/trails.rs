@@ -2,6 +2,7 @@
 
 use super::{Course, part};
 use crate::View;
+use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Mark, arrowhead, cross};
 use crate::views::ring::dial::Dial;
 use crate::views::ring::part::Part;
@@ -48,7 +49,7 @@ pub(crate) fn routes(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
 
 /// Draws a cross where a message was lost. On a ring with room in its middle, delivered ones leave arrows, so that a paused
 /// picture still shows the fan-out.
-pub(crate) fn trails(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
+pub(crate) fn trails(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for message in sent(view, dial) {
         let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else { continue };
         let course = reach::course(view, dial, message);
@@ -57,11 +58,13 @@ pub(crate) fn trails(view: &View<'_>, dial: &Dial, marks: &mut Vec<Mark>) {
         if fate.lost.is_some() {
             let at =
                 message.travel.map_or(0.1, |travel| part(travel.from, travel.due, fate.at)).clamp(0.1, 0.9);
-            marks.push(course.until(at).mark().line_of(Ink::Muted, 1.0).faded(0.5));
-            marks.extend(cross(course.at(at), 4.0, Ink::Muted, 0.9));
+            canvas.underlay([course.until(at).mark().line_of(Ink::Muted, 1.0).faded(0.5)]);
+            canvas.underlay(cross(course.at(at), 4.0, Ink::Muted, 0.9));
         } else if dial.is_seated() && !answers {
-            marks.push(course.until(0.97).mark().line_of(Ink::Muted, 1.2));
-            marks.push(arrowhead(course.control, course.to, 8.0, Ink::Muted));
+            canvas.underlay([
+                course.until(0.97).mark().line_of(Ink::Muted, 1.2),
+                arrowhead(course.control, course.to, 8.0, Ink::Muted),
+            ]);
         }
     }
 }

@@ -1,15 +1,18 @@
 //! The background of the diagram: bands for faults, cuts in the axis, and times.
 
-use super::{ARROW, Picture};
-use crate::draw::gaps::Extent;
+use super::{ARROW, Labels, Picture};
+use crate::Size;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::placer::ANY_LINES;
 use crate::narration::text;
 use crate::views::sequence::arrows::Role;
 use crate::views::sequence::axis::Column;
 use crate::views::sequence::bands::Band;
 use crate::views::sequence::diagram::Diagram;
 use crate::views::sequence::episodes::{Party, Tick};
-use crate::views::sequence::labels::{Style, interrupted};
+use crate::views::sequence::labels::Style;
 use ringside_core::{Span, Time};
 
 impl Picture<'_, '_> {
@@ -26,13 +29,13 @@ impl Picture<'_, '_> {
     }
 
     /// The box of each band on each of its lanes.
-    fn bands(&self) -> Vec<(&Band, Extent)> {
+    fn bands(&self) -> Vec<(&Band, Rect)> {
         let mut boxes = Vec::new();
         for band in &self.diagram.bands {
             let (from, to) = self.edges(band);
-            let half = ((to - from).max(2.0) / 2.0, self.band_height());
+            let size = Size::new((to - from).max(2.0), self.band_height() * 2.0);
             let lanes = band.nodes.iter().filter_map(|node| self.diagram.lanes.y(Party::Node(*node)));
-            boxes.extend(lanes.map(|y| (band, (Point::new(from + half.0, y), half))));
+            boxes.extend(lanes.map(|y| (band, Rect::new(Point::new(from + size.width / 2.0, y), size))));
         }
         boxes
     }
@@ -50,35 +53,31 @@ impl Picture<'_, '_> {
         self.diagram.bands.iter().filter(shown).map(shade).collect()
     }
 
-    pub(super) fn draw_bands(&self, texts: &[Extent], marks: &mut Vec<Mark>) {
-        for (_, (at, half)) in self.bands().into_iter().filter(|(band, _)| band.from <= self.view.position) {
-            let corners = [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)]
-                .map(|(x, y)| at.moved(x * half.0, y * half.1));
-            marks.push(Mark::polygon(&corners).fill(Ink::Shade));
-            for side in 0..4 {
-                let line = [corners[side], corners[(side + 1) % 4]];
-                marks.extend(interrupted(line, |line| line.stroke(Stroke::dashed(Ink::Muted, 1.0)), texts));
-            }
+    pub(super) fn draw_bands(&self, canvas: &mut Canvas) {
+        for (_, rect) in self.bands().into_iter().filter(|(band, _)| band.from <= self.view.position) {
+            let corners = rect.corners();
+            let side = |side: usize| Mark::line(corners[side], corners[(side + 1) % 4]);
+            canvas.underlay([rect.polygon().fill(Ink::Shade)]);
+            canvas.underlay((0..4).map(|index| side(index).stroke(Stroke::dashed(Ink::Muted, 1.0))));
         }
     }
 
-    pub(super) fn label_bands(&mut self) {
-        let style = (Lettering::plain((self.band_height() * 2.0 - 5.2).clamp(10.0, 12.0)), Ink::Muted);
-        let bands: Vec<(Band, Extent)> =
-            self.bands().into_iter().map(|(band, at)| (band.clone(), at)).collect();
-        for (band, (at, half)) in bands {
+    pub(super) fn label_bands(&self, labels: &mut Labels<'_>) {
+        let lettering = Lettering::plain((self.band_height() * 2.0 - 5.2).clamp(10.0, 12.0));
+        for (band, rect) in self.bands() {
             // A shorter label is better than one that interrupts an arrow.
-            for (limit, words) in [ARROW, u32::MAX]
+            let mut tries = [ARROW, ANY_LINES]
                 .into_iter()
-                .flat_map(|limit| band.words.iter().map(move |words| (limit, words)))
-            {
+                .flat_map(|limit| band.words.iter().map(move |words| (limit, words)));
+            let text = tries.find_map(|(limit, words)| {
                 // Try positions from the right, since most messages are lost near the start of a fault.
-                let free = half.0 - style.0.width(words) / 2.0 - 7.0;
-                let places = [1.0, 0.5, 0.0, -0.5, -1.0].map(|part| at.moved(free.max(0.0) * part, 0.0));
-                if free >= -5.0 && self.write(&places, words, style, limit, band.from <= self.view.position) {
-                    break;
-                }
-            }
+                let free = Some((rect.size.width - lettering.width(words)) / 2.0 - 7.0)
+                    .filter(|free| *free >= -5.0)?;
+                let places =
+                    [1.0, 0.5, 0.0, -0.5, -1.0].map(|part| rect.centre.moved(free.max(0.0) * part, 0.0));
+                labels.write(&places, words, lettering, Ink::Muted, limit)
+            });
+            labels.marks.extend(text.filter(|_| band.from <= self.view.position));
         }
     }
 
@@ -91,28 +90,25 @@ impl Picture<'_, '_> {
         cuts
     }
 
-    pub(super) fn draw_cuts(&self, texts: &[Extent], marks: &mut Vec<Mark>) {
+    pub(super) fn draw_cuts(&self, canvas: &mut Canvas) {
         let lanes = &self.diagram.lanes;
         let (top, bottom) = (lanes.top - 5.0, lanes.bottom() + 8.0);
         for (x, ..) in self.cuts() {
             let corners =
                 [(-4.0, top), (-4.0, bottom), (4.0, bottom), (4.0, top)].map(|(by, y)| Point::new(x + by, y));
-            marks.push(Mark::polygon(&corners).fill(Ink::Ground));
-            for edge in [[corners[0], corners[1]], [corners[3], corners[2]]] {
-                marks.extend(interrupted(edge, |line| line.stroke(Stroke::dashed(Ink::Hair, 1.2)), texts));
-            }
+            let edges = [Mark::line(corners[0], corners[1]), Mark::line(corners[3], corners[2])];
+            canvas.underlay([Mark::polygon(&corners).fill(Ink::Ground)]);
+            canvas.underlay(edges.map(|edge| edge.stroke(Stroke::dashed(Ink::Hair, 1.2))));
         }
     }
 
     /// Below the lanes: the length of each cut, and then the time of each request that has room.
-    pub(super) fn label_times(&mut self) {
+    pub(super) fn label_times(&self, labels: &mut Labels<'_>) {
         let Diagram { lanes, style, arrows, axis, .. } = self.diagram;
         let below_client = matches!(lanes.parties.last(), Some(Party::Client(_))) && *style != Style::FLAT;
         let rows = if below_client { 2.7 } else { 1.5 };
-        let (y, small) = (
-            lanes.bottom() + style.size * rows,
-            (Lettering::plain((style.size - 1.0).max(10.0)), Ink::Muted),
-        );
+        let y = lanes.bottom() + style.size * rows;
+        let small = Lettering::plain((style.size - 1.0).max(10.0));
         let cuts = self.cuts();
         for (x, words, position) in cuts.clone() {
             let shown = position <= self.view.position;
@@ -121,16 +117,19 @@ impl Picture<'_, '_> {
             // Labels with little more than a space between them would read as one.
             let is_crowded = cuts
                 .iter()
-                .any(|other| other.2 != position && (other.0 - x).abs() < small.0.width(&later) + 10.0);
-            if is_crowded || !self.write(&places, &later, small, u32::MAX, shown) {
-                self.write(&places, &format!("+{words}"), small, u32::MAX, shown);
-            }
+                .any(|other| other.2 != position && (other.0 - x).abs() < small.width(&later) + 10.0);
+            let forms = (!is_crowded).then_some(later).into_iter().chain([format!("+{words}")]);
+            let text = forms
+                .into_iter()
+                .find_map(|words| labels.write(&places, &words, small, Ink::Muted, ANY_LINES));
+            labels.marks.extend(text.filter(|_| shown));
         }
         for arrow in arrows.iter().filter(|arrow| matches!(arrow.role, Role::Request)) {
             let (at, time) =
                 (Point::new(axis.x(arrow.start), y), self.view.trace().time_of(arrow.start.position()));
             let time = Time::from_micros(time.as_micros() / 100 * 100);
-            self.write(&[at], &time.to_string(), small, 0, self.has_come(arrow.start));
+            let text = labels.write(&[at], &time.to_string(), small, Ink::Muted, 0);
+            labels.marks.extend(text.filter(|_| self.has_come(arrow.start)));
         }
     }
 }

@@ -2,11 +2,15 @@
 
 use super::{MOST_VERSIONS, Version};
 use crate::View;
+use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::parts::left;
 use crate::facts::versions::writes;
 use crate::narration::text;
 use ringside_core::{Dot, VersionVector};
 use ringside_sim::Op;
+
+pub(super) const LETTERING: Lettering = left(12.5).mono();
 
 /// A version's vector: `[A:2, B:1]` if its dot directly follows its context. That notation implies that the writer saw every
 /// earlier write of the key by these nodes, so a dot after a gap is written separately: `[B:1] + A:2`.
@@ -29,10 +33,11 @@ impl Vector {
         let key = versions.last().and_then(|last| writes(view).rfind(|op| last.is_of(op))).map(|op| &op.key);
         let writes: Vec<&Op> = writes(view).filter(|op| Some(&op.key) == key).collect();
         let vector = |version: &Version| {
-            let (dot, own) = (version.dot, writes.iter().rev().find(|op| version.is_of(op)));
+            let dot = version.dot;
+            let own = writes.iter().rev().find(|op| version.is_of(op));
             if let Some(stamp) = own.and_then(|op| text::timestamp(view.recording, op)) {
-                let (timestamp, counters) = (Some(format!("@ {stamp}")), VersionVector::new());
-                return Self { entries: Vec::new(), dot: None, timestamp, counters };
+                let timestamp = Some(format!("@ {stamp}"));
+                return Self { entries: Vec::new(), dot: None, timestamp, counters: VersionVector::new() };
             }
             let mut seen = own
                 .and_then(|op| op.carried.as_ref())
@@ -72,7 +77,8 @@ impl Vector {
         if let Some(timestamp) = &self.timestamp {
             return vec![(timestamp.clone(), false)];
         }
-        let (mut pieces, mut plain) = (Vec::new(), "[".to_owned());
+        let mut pieces = Vec::new();
+        let mut plain = "[".to_owned();
         for (index, (entry, forgotten)) in self.entries.iter().enumerate().take(shown + 1) {
             plain.push_str(if index > 0 { ", " } else { "" });
             if index == shown {
@@ -90,20 +96,14 @@ impl Vector {
     }
 
     /// Draws as many entries as fit a width. Forgotten ones are struck out.
-    pub(super) fn draw(
-        &self,
-        mut at: Point,
-        (lettering, ink): (Lettering, Ink),
-        width: f64,
-        marks: &mut Vec<Mark>,
-    ) {
+    pub(super) fn draw(&self, mut at: Point, ink: Ink, width: f64, canvas: &mut Canvas) {
         let fits = |shown: &usize| {
-            self.pieces(*shown).iter().map(|(piece, _)| lettering.width(piece)).sum::<f64>() <= width + 0.5
+            self.pieces(*shown).iter().map(|(piece, _)| LETTERING.width(piece)).sum::<f64>() <= width + 0.5
         };
         for (piece, forgotten) in self.pieces((0..=self.entries.len()).rev().find(fits).unwrap_or(0)) {
-            let end = at.moved(lettering.width(&piece), 0.0);
-            marks.push(Mark::text(at, piece, lettering, ink));
-            marks.extend(forgotten.then(|| Mark::line(at, end).line_of(Ink::Text, 1.4)));
+            let end = at.moved(LETTERING.width(&piece), 0.0);
+            canvas.text(at, piece, LETTERING, ink);
+            canvas.draw_all(forgotten.then(|| Mark::line(at, end).line_of(Ink::Text, 1.4)));
             at = end;
         }
     }

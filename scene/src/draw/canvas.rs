@@ -1,0 +1,315 @@
+//! The canvas that a view draws one layer on. It collects the marks, the areas for hit testing, the pins of callouts, and the
+//! space that is taken.
+
+use super::gaps;
+use super::geometry::{Rect, Segment};
+use super::label::Label;
+use super::mark::{Area, Ink, Lettering, Mark, Point, Shape, Thing};
+use super::parts::transform;
+use super::placer::{Placer, Weight};
+use crate::Size;
+use ringside_core::{Key, NodeId, RequestId, Time};
+use std::rc::Rc;
+
+/// A layer: the marks to paint, and the areas for hit testing.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Layer {
+    /// The marks in painting order, bottom first.
+    pub marks: Vec<Mark>,
+    /// The hit-test areas, bottom first: a later one lies above an earlier one.
+    pub areas: Vec<Area>,
+}
+
+/// Something that a view draws, and that a callout may point at.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Pinned {
+    Node(NodeId),
+    /// By its position on the 64-bit ring.
+    Token(u64),
+    Key(Key),
+    Request(RequestId),
+    Client(String),
+    Datacenter(String),
+}
+
+/// A place at which a callout may point. A square stands for a disc.
+#[derive(Clone, Debug)]
+pub(crate) struct Pin {
+    pub(crate) what: Pinned,
+    pub(crate) rect: Rect,
+    /// In a picture with a time axis: the moment that the place stands for. Only a callout that begins then points at it.
+    pub(crate) moment: Option<Time>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Canvas {
+    size: Size,
+    /// Whether [commentary](Self::comment) is left out.
+    is_bare: bool,
+    underlay: Vec<Mark>,
+    marks: Vec<Mark>,
+    areas: Vec<Area>,
+    pins: Vec<Pin>,
+    /// The space that is taken. It is worked out on demand, since many layers place nothing.
+    taken: Option<Taken>,
+    /// The layer that this one lies on. Its space is taken too, and lines keep clear of its texts.
+    below: Option<Rc<Self>>,
+}
+
+/// A placer, and how many of a canvas's marks it knows.
+#[derive(Clone, Debug)]
+struct Taken {
+    placer: Placer,
+    underlay: usize,
+    marks: usize,
+}
+
+impl Canvas {
+    pub(crate) const fn new(size: Size) -> Self {
+        Self {
+            size,
+            is_bare: false,
+            underlay: Vec::new(),
+            marks: Vec::new(),
+            areas: Vec::new(),
+            pins: Vec::new(),
+            taken: None,
+            below: None,
+        }
+    }
+
+    /// A canvas that leaves out [commentary](Self::comment).
+    pub(crate) fn bare(size: Size) -> Self {
+        Self { is_bare: true, ..Self::new(size) }
+    }
+
+    /// The canvas for the next layer.
+    pub(crate) fn above(below: Rc<Self>) -> Self {
+        let empty = below.part(below.size);
+        Self { below: Some(below), ..empty }
+    }
+
+    /// An empty canvas for a part of this one, with its own origin. See [`paste`](Self::paste).
+    pub(crate) fn part(&self, size: Size) -> Self {
+        Self { is_bare: self.is_bare, ..Self::new(size) }
+    }
+
+    /// The layer that `draw` puts on an empty canvas.
+    pub(crate) fn layer_of(size: Size, draw: impl FnOnce(&mut Self)) -> Layer {
+        let mut canvas = Self::new(size);
+        draw(&mut canvas);
+        canvas.into_layer()
+    }
+
+    /// The layer that `draw` puts above the one that `below` draws.
+    pub(crate) fn layer_over(
+        size: Size,
+        below: impl FnOnce(&mut Self),
+        draw: impl FnOnce(&mut Self),
+    ) -> Layer {
+        let mut lower = Self::new(size);
+        below(&mut lower);
+        let mut canvas = Self::above(Rc::new(lower));
+        draw(&mut canvas);
+        canvas.into_layer()
+    }
+
+    pub(crate) const fn size(&self) -> Size {
+        self.size
+    }
+
+    pub(crate) const fn is_bare(&self) -> bool {
+        self.is_bare
+    }
+
+    /// Draws a mark above those before it. An empty text, which is a label that the author hides, is left out.
+    pub(crate) fn draw(&mut self, mark: Mark) {
+        if !matches!(&mark.shape, Shape::Text { text, .. } if text.is_empty()) {
+            self.marks.push(mark);
+        }
+    }
+
+    pub(crate) fn draw_all(&mut self, marks: impl IntoIterator<Item = Mark>) {
+        marks.into_iter().for_each(|mark| self.draw(mark));
+    }
+
+    /// Draws marks below all that is [drawn](Self::draw). Their lines get a gap wherever they would cross a text.
+    pub(crate) fn underlay(&mut self, marks: impl IntoIterator<Item = Mark>) {
+        self.underlay.extend(marks);
+    }
+
+    /// Draws a generated headline, counter, legend or explanation, which a bare picture leaves out.
+    pub(crate) fn comment(&mut self, mark: Mark) {
+        if !self.is_bare {
+            self.draw(mark);
+        }
+    }
+
+    /// Draws a text as it is, and returns its box.
+    pub(crate) fn text(
+        &mut self,
+        at: Point,
+        words: impl Into<String>,
+        lettering: Lettering,
+        ink: Ink,
+    ) -> Rect {
+        let words = words.into();
+        let rect = lettering.rect(at, &words);
+        self.draw(Mark::text(at, words, lettering, ink));
+        rect
+    }
+
+    /// Draws the form of a label that fits a width, and returns its box.
+    pub(crate) fn label(&mut self, label: &Label, at: Point, width: f64) -> Rect {
+        let text = label.within(width);
+        let rect = text.lettering.rect(at, &text.words);
+        self.draw(text.at(at));
+        rect
+    }
+
+    /// Draws the first form of a centred label for which `find` has a place, and returns its box.
+    pub(crate) fn place(
+        &mut self,
+        label: &Label,
+        find: impl Fn(&Placer, Size) -> Option<Rect>,
+    ) -> Option<Rect> {
+        for text in label.forms() {
+            if let Some(rect) = find(self.placer(), Size::new(text.width(), text.lettering.size)) {
+                self.draw(text.at(rect.centre));
+                return Some(rect);
+            }
+        }
+        None
+    }
+
+    /// Makes a thing selectable within `reach` pixels of a line.
+    pub(crate) fn area(&mut self, thing: Thing, line: Segment, reach: f64) {
+        self.areas.push(Area { thing, from: line.from, to: line.to, reach });
+    }
+
+    /// Makes a thing selectable within `reach` pixels of a point.
+    pub(crate) fn spot(&mut self, thing: Thing, at: Point, reach: f64) {
+        self.area(thing, Segment::new(at, at), reach);
+    }
+
+    /// Says where something is drawn, for the callouts about it. Of several boxes the largest counts, and of equal ones the last.
+    /// Points take precedence over boxes: a callout points at the better of the last two.
+    pub(crate) fn pin(&mut self, what: Pinned, rect: Rect) {
+        self.pins.push(Pin { what, rect, moment: None });
+    }
+
+    /// Says where something is at a moment, for the callouts about it that begin then.
+    pub(crate) fn pin_moment(&mut self, what: Pinned, moment: Time, at: Point) {
+        self.pins.push(Pin { what, rect: Rect::point(at), moment: Some(moment) });
+    }
+
+    pub(crate) fn pins(&self) -> &[Pin] {
+        &self.pins
+    }
+
+    /// The space that is taken: by all that has been drawn, and by whatever is reserved through the result.
+    pub(crate) fn placer(&mut self) -> &mut Placer {
+        let taken = self.taken.take().unwrap_or_else(|| self.taken_below());
+        let taken = self.caught_up(taken);
+        &mut self.taken.insert(taken).placer
+    }
+
+    fn taken_below(&self) -> Taken {
+        let placer = self.below.as_ref().map_or_else(
+            || Placer::new(self.size),
+            |below| below.caught_up(below.taken.clone().unwrap_or_else(|| below.taken_below())).placer,
+        );
+        Taken { placer, underlay: 0, marks: 0 }
+    }
+
+    fn caught_up(&self, Taken { mut placer, underlay, marks }: Taken) -> Taken {
+        self.underlay[underlay..].iter().chain(&self.marks[marks..]).for_each(|mark| placer.take_mark(mark));
+        Taken { placer, underlay: self.underlay.len(), marks: self.marks.len() }
+    }
+
+    /// The boxes of its texts, and of those on the layer below.
+    pub(crate) fn texts(&self) -> Vec<Rect> {
+        let mut texts = self.below.as_ref().map(|below| below.texts()).unwrap_or_default();
+        texts.extend(self.underlay.iter().chain(&self.marks).filter_map(Rect::of_text));
+        texts
+    }
+
+    /// Whether a box would hide some of a text.
+    pub(crate) fn hides_a_text(&mut self, rect: Rect) -> bool {
+        self.placer().heaviest(rect) == Some(Weight::Text)
+    }
+
+    /// Adds the marks, areas and pins of a [part](Self::part), scaled, with its origin at `corner`.
+    pub(crate) fn paste(&mut self, mut part: Self, scale: f64, corner: Point) {
+        let moved = |at: Point| corner.moved(at.x * scale, at.y * scale);
+        transform(&mut part.underlay, scale, corner);
+        transform(&mut part.marks, scale, corner);
+        self.underlay.append(&mut part.underlay);
+        self.marks.append(&mut part.marks);
+        for area in part.areas {
+            self.area(area.thing, Segment::new(moved(area.from), moved(area.to)), area.reach * scale);
+        }
+        for pin in part.pins {
+            let size = Size::new(pin.rect.size.width * scale, pin.rect.size.height * scale);
+            self.pins.push(Pin { rect: Rect::new(moved(pin.rect.centre), size), ..pin });
+        }
+    }
+
+    /// What has been drawn.
+    pub(crate) fn layer(&self) -> Layer {
+        Layer { marks: [self.gapped_underlay(), self.marks.clone()].concat(), areas: self.areas.clone() }
+    }
+
+    pub(crate) fn into_layer(mut self) -> Layer {
+        let mut marks = self.gapped_underlay();
+        marks.append(&mut self.marks);
+        Layer { marks, areas: self.areas }
+    }
+
+    fn gapped_underlay(&self) -> Vec<Mark> {
+        if self.underlay.is_empty() { Vec::new() } else { gaps::around(&self.texts(), &self.underlay) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::geometry::Circle;
+
+    const SIZE: Size = Size::new(200.0, 100.0);
+    const PLAIN: Lettering = Lettering::plain(12.0);
+
+    #[test]
+    fn a_line_has_a_gap_at_a_text_of_the_layer_below() {
+        let mut still = Canvas::new(SIZE);
+        still.text(SIZE.centre(), "milk", PLAIN, Ink::Text);
+        let mut moving = Canvas::above(Rc::new(still));
+        let across = Rect::new(SIZE.centre(), SIZE).midline();
+        moving.underlay([across.mark().line_of(Ink::Text, 1.0)]);
+        assert_eq!(moving.into_layer().marks.len(), 2, "the two pieces of the line, and not the text");
+    }
+
+    #[test]
+    fn a_label_avoids_what_is_drawn_and_takes_a_shorter_form_if_it_must() {
+        let mut canvas = Canvas::new(SIZE);
+        let disc = Circle::new(SIZE.centre(), 45.0);
+        canvas.draw(disc.mark().fill(Ink::Text));
+        let label = Label::new("the coordinator of this put", PLAIN, Ink::Text).or("coord.");
+        let beside = |placer: &Placer, size| placer.first_free(placer.around(disc.grown(4.0), 0.0, size));
+        let first = canvas.place(&label, beside).expect("the short form has room");
+        let second = canvas.place(&label, beside).expect("there is room for two");
+        assert!((first.size.width - PLAIN.width("coord.")).abs() < 1e-9);
+        assert!(!first.overlaps(second) && first.distance(disc.centre) > disc.radius);
+    }
+
+    #[test]
+    fn pins_move_with_their_part_and_a_bare_part_has_no_commentary() {
+        let mut canvas = Canvas::bare(SIZE);
+        let mut part = canvas.part(SIZE);
+        part.pin(Pinned::Node(NodeId(0)), Rect::square(Point::new(10.0, 10.0), 4.0));
+        part.comment(Mark::text(Point::default(), "headline", PLAIN, Ink::Text));
+        canvas.paste(part, 2.0, Point::new(5.0, 0.0));
+        assert_eq!(canvas.pins()[0].rect, Rect::square(Point::new(25.0, 20.0), 8.0));
+        assert_eq!(canvas.into_layer().marks, []);
+    }
+}

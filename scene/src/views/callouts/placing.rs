@@ -1,0 +1,265 @@
+//! Finds the best free place for each callout. The cost of a place is mostly the length of its leader, in pixels.
+
+use super::{Note, OUTLINE, beginning, points_at, wanted};
+use crate::draw::canvas::{Canvas, Pin};
+use crate::draw::gaps;
+use crate::draw::geometry::{Circle, Rect, Segment};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::placer::Clearance;
+use crate::draw::placer::{Placer, Weight};
+use crate::narration::markdown::Styled;
+use crate::story::Scene;
+use crate::{Size, View};
+use ringside_sim::look::Callout;
+
+/// The least distance between a box and anything else.
+const CLEARANCE: Clearance = Clearance { sides: 5.0, around: 4.0, edge: 4.0 };
+/// The length of a leader to a box that has all the room it wants, and the least length.
+const REACH: f64 = 20.0;
+const SHORTEST: f64 = 7.0;
+/// The distances from its subject at which a box is tried first.
+const GAPS: [f64; 4] = [REACH, 30.0, 14.0, 44.0];
+/// If no place near the subject costs less than this, the whole picture is searched.
+const GOOD_ENOUGH: f64 = 50.0;
+/// The distance between the places of that search.
+const PITCH: f64 = 6.0;
+/// The distance between a leader and a subject that is not a disc.
+const OFF: f64 = 3.0;
+/// The cost of each pixel between the middles of a box and of its subject.
+const APART: f64 = 0.1;
+/// The cost of each step down the list of a text's shapes: a less preferred one must be clearly nearer.
+const OTHER_SHAPE: f64 = 14.0;
+/// The radius of the dot at the end of a leader.
+const DOT: f64 = 2.3;
+
+/// The callouts of a picture.
+#[derive(Default)]
+pub(in crate::views) struct Placed {
+    pub(in crate::views) marks: Vec<Mark>,
+    /// The indices of those that are drawn.
+    pub(in crate::views) drawn: Vec<usize>,
+    /// The cost of the worst place.
+    pub(in crate::views) cost: f64,
+    boxes: Vec<Rect>,
+}
+
+/// A callout that has a subject in the picture.
+struct Wanted {
+    index: usize,
+    /// The places at which it may point.
+    pins: Vec<Rect>,
+    shapes: Vec<Note>,
+}
+
+#[derive(Clone, Copy)]
+struct Place {
+    /// The index of the text's shape.
+    shape: usize,
+    rect: Rect,
+    leader: Segment,
+    cost: f64,
+}
+
+/// Places the scene's callouts that have a pin on the canvas, and takes their space. They may use all of `size`, which is larger
+/// than the canvas if a strip is kept for them. The picture says how many have no room.
+pub(in crate::views) fn place(scene: &Scene<'_>, canvas: &mut Canvas, size: Size) -> Placed {
+    let pinned = |(index, callout): (usize, &Callout)| {
+        let pins = pins(&scene.view, callout, canvas.pins());
+        (!pins.is_empty()).then(|| Wanted {
+            index,
+            pins,
+            shapes: Note::shapes(&Styled::parse(&callout.text), size),
+        })
+    };
+    let wanted: Vec<Wanted> = wanted(scene).into_iter().filter_map(pinned).collect();
+    if wanted.is_empty() {
+        return Placed::default();
+    }
+    let texts = canvas.texts();
+    let mut placer = canvas.placer().clone();
+    placer.extend_to(size);
+    placer.set_clearance(CLEARANCE);
+    for pin in wanted.iter().flat_map(|callout| &callout.pins) {
+        placer.take_line(pin.midline(), 1);
+    }
+    let mut placed = placer.trying(|placer| place_all(placer, &wanted, &texts));
+    if placed.drawn.len() < wanted.len() {
+        placed = place_with_notice(&scene.view, &mut placer, &wanted, &texts);
+    }
+    placed.boxes.iter().for_each(|rect| canvas.placer().take(*rect));
+    placed
+}
+
+/// The places at which a callout may point: its last two points, or else its largest box.
+fn pins(view: &View<'_>, callout: &Callout, all: &[Pin]) -> Vec<Rect> {
+    let begins = beginning(view, callout);
+    let is_own = |pin: &&Pin| {
+        pin.moment.is_none_or(|moment| Some(moment) == begins) && points_at(view, &callout.target, &pin.what)
+    };
+    let own = || all.iter().filter(is_own).map(|pin| pin.rect);
+    let area = |rect: &Rect| libm::round(rect.area()) as u64;
+    let points: Vec<Rect> = own().rev().filter(|rect| area(rect) == 0).take(2).collect();
+    if points.is_empty() { own().max_by_key(area).into_iter().collect() } else { points }
+}
+
+/// Keeps room for the number of callouts that are missing, as near to the bottom right corner as possible, and places the others.
+fn place_with_notice(view: &View<'_>, placer: &mut Placer, wanted: &[Wanted], texts: &[Rect]) -> Placed {
+    let lettering = Lettering::plain(11.0).halo();
+    let words = |missing| view.say_number("callouts not shown: {n}", missing);
+    let size = Size::new(lettering.width(&words(wanted.len())), 12.0);
+    let corner = Point::new(placer.size().width, placer.size().height);
+    let free = everywhere(placer.size(), size).filter(|rect| placer.is_empty(*rect));
+    let in_the_corner = Rect::from_corner(corner.moved(-size.width, -size.height), size);
+    let notice = free.min_by_key(|rect| rect.distance(corner) as u64).unwrap_or(in_the_corner);
+    placer.take(notice);
+    let mut placed = place_all(placer, wanted, texts);
+    let missing = wanted.len() - placed.drawn.len();
+    placed
+        .marks
+        .extend((missing > 0).then(|| Mark::text(notice.centre, words(missing), lettering, Ink::Muted)));
+    placed
+}
+
+/// Places the callouts that have room, one after the other.
+fn place_all(placer: &mut Placer, wanted: &[Wanted], texts: &[Rect]) -> Placed {
+    let mut placed = Placed::default();
+    let mut solid = texts.to_vec();
+    let mut leaders = Vec::new();
+    let mut dots = Vec::new();
+    let mut notes = Vec::new();
+    for callout in wanted {
+        let Some(place) = best_place(placer, callout) else { continue };
+        let leader = place.leader.mark().line_of(Ink::Text, OUTLINE);
+        // Two boxes that nearly touch would read as one.
+        placer.take(place.rect.padded(4.0, 0.0));
+        placer.take_mark(&leader);
+        leaders.push(leader);
+        solid.push(place.rect.grown(-3.0));
+        // A chip may lie on the rim of its node.
+        let dot = Circle::new(place.leader.from, DOT);
+        if !solid.iter().any(|rect| rect.overlaps(dot.bounds())) {
+            dots.push(dot.mark().fill(Ink::Text));
+        }
+        notes.extend(callout.shapes[place.shape].marks(place.rect));
+        placed.drawn.push(callout.index);
+        placed.boxes.push(place.rect);
+        placed.cost = placed.cost.max(place.cost);
+    }
+    Placed { marks: [gaps::around(&solid, &leaders), dots, notes].concat(), ..placed }
+}
+
+fn best_place(placer: &Placer, callout: &Wanted) -> Option<Place> {
+    let mut search = Search { placer, best: None };
+    let choices = || {
+        let shapes = callout.shapes.iter().enumerate();
+        shapes.flat_map(|(shape, note)| callout.pins.iter().map(move |pin| (*pin, shape, note.size)))
+    };
+    for (pin, shape, size) in choices() {
+        for gap in GAPS {
+            if search.may_improve(shape, gap) {
+                near(placer, pin, gap, size).for_each(|rect| search.consider(pin, shape, rect));
+            }
+        }
+    }
+    if search.limit() > GOOD_ENOUGH {
+        for (pin, shape, size) in choices() {
+            everywhere(placer.size(), size).for_each(|rect| search.consider(pin, shape, rect));
+        }
+    }
+    search.best
+}
+
+/// The best place so far.
+struct Search<'a> {
+    placer: &'a Placer,
+    best: Option<Place>,
+}
+
+impl Search<'_> {
+    fn limit(&self) -> f64 {
+        self.best.map_or(f64::INFINITY, |best| best.cost)
+    }
+
+    /// Whether a shape with a leader of this length can be better.
+    fn may_improve(&self, shape: usize, length: f64) -> bool {
+        OTHER_SHAPE * shape as f64 + length - REACH < self.limit()
+    }
+
+    fn consider(&mut self, pin: Rect, shape: usize, rect: Rect) {
+        let across = (rect.centre.x - pin.centre.x).abs() - (rect.size.width + pin.size.width) / 2.0;
+        let down = (rect.centre.y - pin.centre.y).abs() - (rect.size.height + pin.size.height) / 2.0;
+        if !self.may_improve(shape, across.max(down) - OFF) {
+            return;
+        }
+        let leader = leader(pin, rect);
+        let length = leader.length();
+        let from_middle = |at: Point| Segment::new(self.placer.size().centre(), at).length();
+        // The middle of a picture is where its messages fly.
+        let inwards = (from_middle(pin.centre) - from_middle(rect.centre)).max(0.0);
+        let direct = OTHER_SHAPE * shape as f64
+            + (length - REACH).max((REACH - length) * 3.0)
+            + inwards * 0.6
+            + Segment::new(pin.centre, rect.centre).length() * APART;
+        if length > SHORTEST
+            && direct < self.limit()
+            && self.placer.is_empty(rect)
+            && let Some(crossed) = self.crossed(leader, self.limit() - direct)
+        {
+            self.best = Some(Place { shape, rect, leader, cost: direct + crossed });
+        }
+    }
+
+    /// The cost of what a leader crosses beyond the rim of its subject, if that is below `limit`.
+    fn crossed(&self, leader: Segment, limit: f64) -> Option<f64> {
+        // A leader that passed nearer to a text would be interrupted.
+        let side = gaps::MARGIN * 2.0;
+        let steps = (leader.length() / side) as u32;
+        let cost = |step: u32| match self
+            .placer
+            .heaviest(Rect::square(leader.at(f64::from(step) / f64::from(steps)), side))
+        {
+            None => 0.0,
+            Some(Weight::Tint) => 1.5,
+            Some(Weight::Line(_) | Weight::Barrier) => 8.0,
+            Some(Weight::Solid | Weight::Text) => 100.0,
+        };
+        (1..steps).try_fold(0.0, |sum, step| Some(sum + cost(step)).filter(|sum| *sum < limit))
+    }
+}
+
+/// Whether a pin stands for a disc.
+fn is_round(pin: Rect) -> bool {
+    (pin.size.width - pin.size.height).abs() < 0.01
+}
+
+/// Places for a box all round a pin, about `gap` pixels from it.
+fn near(placer: &Placer, pin: Rect, gap: f64, size: Size) -> impl Iterator<Item = Rect> {
+    let places = if is_round(pin) {
+        placer.around(Circle::new(pin.centre, pin.size.width / 2.0 + gap), 0.0, size)
+    } else {
+        let both = Size::new(size.width + pin.size.width, size.height + pin.size.height);
+        placer.around(Circle::new(pin.centre, OFF + gap), 0.0, both)
+    };
+    places.map(move |rect| Rect::new(rect.centre, size))
+}
+
+/// Places for a box all over a picture.
+fn everywhere(picture: Size, size: Size) -> impl Iterator<Item = Rect> {
+    let middles = |side: f64, own: f64| {
+        let first = own / 2.0 + CLEARANCE.around;
+        (0_u32..).map(move |step| first + f64::from(step) * PITCH).take_while(move |at| at + first <= side)
+    };
+    middles(picture.height, size.height)
+        .flat_map(move |y| middles(picture.width, size.width).map(move |x| Rect::new(Point::new(x, y), size)))
+}
+
+/// The line from a pin to a box.
+fn leader(pin: Rect, rect: Rect) -> Segment {
+    // The line keeps off the round corners of the box.
+    let end = rect.nearest(pin.centre).towards(rect.centre, 0.04);
+    if is_round(pin) {
+        Segment::new(Segment::new(pin.centre, end).along((pin.size.width / 2.0).max(0.01)), end)
+    } else {
+        Segment::new(pin.grown(OFF).nearest(end), end)
+    }
+}

@@ -1,0 +1,163 @@
+//! The boxes of datacenters and racks, and what lies between them: distances, and the walls of a partition.
+
+use super::floor::{Floor, Rack, Site};
+use super::handles;
+use crate::View;
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::parts::{left, right};
+use crate::narration::{label, shorten, text};
+use crate::views::datacenters::delays::PairDelays;
+use ringside_core::NodeId;
+use ringside_sim::NodeState;
+
+/// The distance of a rack's texts from its left edge.
+const RACK_INDENT: f64 = 6.0;
+
+pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
+    for site in &floor.sites {
+        datacenter(view, floor, site, canvas);
+    }
+    if view.snapshot.is_split() {
+        walls(view, floor, canvas);
+    }
+    let delays = PairDelays::of(view);
+    for (upper, pair) in floor.sites.windows(2).enumerate() {
+        distance(floor, [&pair[0], &pair[1]], delays.below(upper), canvas);
+    }
+}
+
+/// Whether all members of a datacenter are down.
+fn is_down(view: &View<'_>, site: &Site<'_>) -> bool {
+    let mut members = site.nodes.iter().filter(|node| view.state(**node) != NodeState::Left).peekable();
+    members.peek().is_some() && members.all(|node| !view.is_up(*node))
+}
+
+fn datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, canvas: &mut Canvas) {
+    let is_down = is_down(view, site);
+    let plate = site.frame.rect().plaque();
+    canvas.draw(if is_down { plate.stroke(Stroke::dashed(Ink::Muted, 1.4)) } else { plate.fill(Ink::Shade) });
+    if let Some(name) = site.name {
+        let at = Point::new(site.frame.left + 8.0, site.frame.top + floor.small * 1.3);
+        let room = site.racks.first().map_or(f64::INFINITY, |rack| rack.frame.left) - at.x - 4.0;
+        let others = floor.sites.iter().filter_map(|site| site.name);
+        let rect = canvas.label(&among(others, name, left(floor.small + 1.0).bold(), Ink::Text), at, room);
+        canvas.pin(Pinned::Datacenter(name.to_owned()), rect);
+        // The word "down" is omitted if it would leave no room for the Restart button, which implies it.
+        if is_down && site.frame.height() > floor.small * 3.6 + floor.button + 6.0 {
+            let down = Label::new(view.word("down"), left(floor.small), Ink::Muted);
+            canvas.label(&down, at.moved(0.0, floor.small * 1.5), room);
+        }
+    }
+    for rack in &site.racks {
+        if !is_down && site.name.or(rack.name).is_some() {
+            canvas.draw(rack.frame.rect().plaque().fill(Ink::Ground));
+        }
+        rack_texts(view, floor, site, rack, canvas);
+    }
+}
+
+/// Writes a rack's name and, if its nodes are not all drawn, their summary.
+fn rack_texts(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, rack: &Rack<'_>, canvas: &mut Canvas) {
+    let lettering = left(floor.small);
+    let x = rack.frame.left + RACK_INDENT;
+    if let Some(name) = rack.name.filter(|_| rack.headed(floor.small)) {
+        let button = handles::switch(floor, rack).filter(|button| button.has_word);
+        let end = button.map_or(rack.frame.right, |button| button.frame.left);
+        let name = among(site.racks.iter().filter_map(|rack| rack.name), name, lettering, Ink::Muted);
+        canvas.label(&name, Point::new(x, rack.frame.top + floor.small * 0.9), end - x - 4.0);
+    }
+    if rack.drawn.len() < rack.nodes.len() {
+        let summary = Label::new(summary(view, rack), lettering, Ink::Muted);
+        canvas.label(
+            &summary,
+            Point::new(x, rack.frame.bottom - floor.small * 0.9),
+            rack.frame.right - x - 2.0,
+        );
+    }
+}
+
+/// The summary of a rack whose nodes are not all drawn: `20 nodes, 2 down`.
+fn summary(view: &View<'_>, rack: &Rack<'_>) -> String {
+    let down = rack.nodes.iter().filter(|node| view.state(**node) == NodeState::Down).count();
+    if down == 0 {
+        return view.count(rack.nodes.len(), label::NODES);
+    }
+    view.say("{n} nodes, {down} down", &[&rack.nodes.len().to_string(), &down.to_string()])
+}
+
+/// A name whose shorter forms keep the part that differs from the others, as in `us-east-1a`.
+fn among<'a>(
+    all: impl Iterator<Item = &'a str> + Clone,
+    name: &str,
+    lettering: Lettering,
+    ink: Ink,
+) -> Label {
+    let lengths = (2..=text::cells(name).max(2)).rev();
+    Label::of_forms(lengths.map(move |letters| shorten::among(all.clone(), name, letters)), lettering, ink)
+}
+
+/// Writes the one-way delay between two datacenters, where there is room for it.
+fn distance(
+    floor: &Floor<'_>,
+    [upper, lower]: [&Site<'_>; 2],
+    mut delays: impl Iterator<Item = String>,
+    canvas: &mut Canvas,
+) {
+    /// Half the length of the strokes at the ends of the line, and their distance from the boxes.
+    const SERIF: f64 = 4.0;
+    let top = Point::new(upper.frame.left + 18.0, upper.frame.bottom + SERIF);
+    let bottom = Point::new(top.x, lower.frame.top - SERIF);
+    if !floor.is_wide() || bottom.y - top.y < floor.small {
+        return;
+    }
+    let Some(mut wording) = delays.next() else { return };
+    let serif = |end: Point| Mark::line(end.moved(-SERIF, 0.0), end.moved(SERIF, 0.0));
+    canvas.draw_all(
+        [Mark::line(top, bottom), serif(top), serif(bottom)].map(|line| line.line_of(Ink::Muted, 1.0)),
+    );
+
+    let lettering = left(floor.small);
+    let at = top.towards(bottom, 0.5).moved(8.0, 0.0);
+    for further in delays {
+        let longer = format!("{wording} · {further}");
+        if at.x + lettering.width(&longer) > upper.frame.right {
+            break;
+        }
+        wording = longer;
+    }
+    let words = Mark::text(at, wording, lettering, Ink::Muted);
+    // The wall of a partition may pass behind the words.
+    canvas.draw_all(words.plate().into_iter().chain([words]));
+}
+
+/// Draws the walls of a partition: between datacenters that it separates, and between neighbours within one.
+fn walls(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
+    let side = |node: &NodeId| view.snapshot.side(*node);
+    let wall = |from: Point, to: Point| Mark::line(from, to).stroke(Stroke::dashed(Ink::Text, 2.5));
+    for (upper, lower) in floor.sites.iter().zip(floor.sites.iter().skip(1)) {
+        if upper.nodes.iter().all(|one| lower.nodes.iter().all(|other| side(one) != side(other))) {
+            let y = upper.frame.bottom.midpoint(lower.frame.top - floor.above);
+            let name = canvas.text(
+                Point::new(upper.frame.right, y),
+                view.word("partition"),
+                right(floor.small),
+                Ink::Text,
+            );
+            canvas.draw(wall(Point::new(upper.frame.left, y), Point::new(name.left() - 6.0, y)));
+        }
+    }
+    for site in &floor.sites {
+        let drawn: Vec<NodeId> = site.racks.iter().flat_map(|rack| &rack.drawn).copied().collect();
+        for pair in drawn.windows(2).filter(|pair| side(&pair[0]) != side(&pair[1])) {
+            let (Some(one), Some(other)) = (floor.node(pair[0]), floor.node(pair[1])) else { continue };
+            let middle = one.towards(other, 0.5);
+            // Nodes of one rack may lie below each other.
+            let are_side_by_side = (one.x - other.x).abs() > (one.y - other.y).abs();
+            let end = |by: f64| if are_side_by_side { middle.moved(0.0, by) } else { middle.moved(by, 0.0) };
+            let half = floor.disc * 1.4;
+            canvas.draw(wall(end(-half), end(half)));
+        }
+    }
+}

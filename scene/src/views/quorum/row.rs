@@ -1,0 +1,231 @@
+//! Replicas in a row, with a frame around those that were written and one around those that were read.
+
+use super::picture::{Discs, Quorums, Replica};
+use super::request::Request;
+use crate::View;
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
+use crate::draw::mark::{Anchor, Ink, Lettering, Point, Stroke};
+use crate::draw::parts::{arrow, wrapped};
+use crate::narration::label;
+use crate::views::ring::{node, values};
+use std::ops::Range;
+
+/// The font size of a chip that has room.
+pub(super) const CHIP_SIZE: f64 = 11.0;
+/// The smallest distance between replicas at which they get chips and notes instead of dots.
+const WORDY: f64 = 46.0;
+/// How far below the middle of a disc its notes are.
+const NOTES: [f64; 2] = [58.0, 73.0];
+/// The space between an arrow and a frame.
+const ARROW_GAP: f64 = 3.0;
+/// The space between a frame's side and its label.
+const LABEL_INDENT: f64 = 6.0;
+
+/// The vertical layout of the row, from its top.
+pub(super) struct Heights {
+    pub(super) whole: f64,
+    put: f64,
+    /// From the upper to the lower edge of each frame.
+    written: Range<f64>,
+    read: Range<f64>,
+    discs: f64,
+    largest_radius: f64,
+    /// How far below the middle of a disc its chip is.
+    chip: f64,
+    get: f64,
+    has_notes: bool,
+}
+
+impl Heights {
+    pub(super) const FULL: Self = Self {
+        whole: 276.0,
+        put: 18.0,
+        written: 54.0..194.0,
+        read: 80.0..220.0,
+        discs: 110.0,
+        largest_radius: 23.0,
+        chip: 38.0,
+        get: 258.0,
+        has_notes: true,
+    };
+    /// For one side of a comparison on a phone.
+    pub(super) const LOW: Self = Self {
+        whole: 146.0,
+        put: 8.0,
+        written: 27.0..96.0,
+        read: 46.0..115.0,
+        discs: 60.0,
+        largest_radius: 11.0,
+        chip: 23.0,
+        get: 135.0,
+        has_notes: false,
+    };
+
+    /// The distance of a frame's label from its edge: half of the strip that only this frame has.
+    const fn inset(&self) -> f64 {
+        (self.read.start - self.written.start) / 2.0
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Quorum {
+    Written,
+    Read,
+}
+
+pub(super) struct Row<'a> {
+    pub(super) view: &'a View<'a>,
+    pub(super) quorums: &'a Quorums<'a>,
+    pub(super) heights: &'a Heights,
+    pub(super) width: f64,
+    /// The horizontal distance between adjacent replicas.
+    pub(super) pitch: f64,
+    /// The smallest font size that is legible once the drawing is scaled.
+    pub(super) smallest_text: f64,
+    pub(super) chip_size: f64,
+}
+
+/// A line below a replica's chip.
+#[derive(Clone)]
+struct Note {
+    words: String,
+    lettering: Lettering,
+    ink: Ink,
+    pinned: Option<Pinned>,
+}
+
+impl Row<'_> {
+    pub(super) fn draw(&self, canvas: &mut Canvas) {
+        if let Some(put) = &self.quorums.put {
+            self.request(put, Quorum::Written, canvas);
+        }
+        if let Some(get) = &self.quorums.get {
+            self.request(get, Quorum::Read, canvas);
+        }
+        for (column, replica) in self.quorums.replicas.iter().enumerate() {
+            let at = Point::new(self.left_of(column) + self.pitch / 2.0, self.heights.discs);
+            self.replica(replica, at, canvas);
+        }
+    }
+
+    fn left_of(&self, column: usize) -> f64 {
+        (self.width - self.pitch * self.quorums.replicas.len() as f64) / 2.0 + self.pitch * column as f64
+    }
+
+    /// The frame around a request's quorum; `None` if no node has counted.
+    fn frame(&self, request: &Request<'_>, quorum: Quorum) -> Option<Rect> {
+        let first = self.quorums.replicas.iter().position(|replica| request.nodes.contains(&replica.node))?;
+        let edges = match quorum {
+            Quorum::Written => &self.heights.written,
+            Quorum::Read => &self.heights.read,
+        };
+        let columns = Rect::between(
+            Point::new(self.left_of(first), edges.start),
+            Point::new(self.left_of(first + request.nodes.len()), edges.end),
+        );
+        Some(columns.padded(-(self.pitch * 0.05).min(5.0), 0.0))
+    }
+
+    /// Draws a quorum's frame, its client, and the arrow between them.
+    fn request(&self, request: &Request<'_>, quorum: Quorum, canvas: &mut Canvas) {
+        let client = match quorum {
+            Quorum::Written => self.heights.put,
+            Quorum::Read => self.heights.get,
+        };
+        let Some(frame) = self.frame(request, quorum) else {
+            return request.draw_line(Point::new(self.width / 2.0, client), canvas);
+        };
+        // The fills are translucent, so the overlap of the quorums is darker.
+        canvas.draw(frame.plaque().fill(Ink::Text).faded(0.06));
+        canvas.draw(frame.plaque().stroke(Stroke {
+            ink: Ink::Text,
+            width: 1.6,
+            dashed: quorum == Quorum::Read,
+        }));
+        self.frame_label(request, quorum, frame, canvas);
+
+        let at = |y: f64| Point::new(frame.centre.x, y);
+        let inset = self.heights.inset();
+        canvas.draw_all(match quorum {
+            Quorum::Written => {
+                arrow(at(client + inset - ARROW_GAP), at(frame.top() - ARROW_GAP), request.ink())
+            }
+            Quorum::Read => arrow(at(frame.bottom() + ARROW_GAP), at(client - inset), request.ink()),
+        });
+        request.draw_line(at(client), canvas);
+    }
+
+    /// Names a quorum in the corner that only its frame has.
+    fn frame_label(&self, request: &Request<'_>, quorum: Quorum, frame: Rect, canvas: &mut Canvas) {
+        let level = label::level(self.view, request.level);
+        let label = |whole: &'static str, letter: &str, anchor: Anchor| {
+            let lettering = Lettering::plain(11.0).bold().anchor(anchor);
+            Label::new(self.view.say(whole, &[&level]), lettering, Ink::Text)
+                .or(format!("{letter} = {level}"))
+                .or(letter)
+        };
+        let corners = frame.padded(-LABEL_INDENT, -self.heights.inset());
+        let (label, at) = match quorum {
+            Quorum::Written => (label("written: W = {w}", "W", Anchor::Start), corners.corner()),
+            Quorum::Read => {
+                (label("read: R = {r}", "R", Anchor::End), Point::new(corners.right(), corners.bottom()))
+            }
+        };
+        canvas.draw_all(label.whole_within(frame.size.width - 8.0).map(|text| text.at(at)));
+    }
+
+    fn replica(&self, replica: &Replica, at: Point, canvas: &mut Canvas) {
+        let circle = Circle::new(at, (self.pitch * 0.38).min(self.heights.largest_radius));
+        match self.quorums.discs {
+            Discs::AllUp => node::running_disc(self.view, replica.node, circle, canvas),
+            Discs::AsInTheRun => node::labelled_disc(self.view, replica.node, circle, canvas),
+        }
+        let below = at.moved(0.0, self.heights.chip);
+        if self.pitch < WORDY {
+            return canvas.draw_all(values::dot(self.view, &replica.holding).at(below));
+        }
+        canvas.draw_all(values::row(self.view, &replica.holding, self.chip_size, self.pitch - 4.0).at(below));
+        if !self.heights.has_notes {
+            return;
+        }
+        for (down, note) in NOTES.into_iter().zip(self.notes(replica)) {
+            let label = Label::new(note.words, note.lettering, note.ink).down_to(self.smallest_text);
+            let rect = canvas.label(&label, at.moved(0.0, down), self.note_width());
+            if let Some(pinned) = note.pinned {
+                canvas.pin(pinned, rect);
+            }
+        }
+    }
+
+    fn note_width(&self) -> f64 {
+        self.pitch - 2.5
+    }
+
+    fn notes(&self, replica: &Replica) -> Vec<Note> {
+        let lettering = Lettering::plain((self.pitch / 5.0).clamp(10.0, 11.0).max(self.smallest_text));
+        let plain = |words: &str| Note { words: words.to_owned(), lettering, ink: Ink::Muted, pinned: None };
+        let mut notes = Vec::new();
+        if let Some(datacenter) = self.view.setup().centre(replica.node) {
+            notes.push(Note { pinned: Some(Pinned::Datacenter(datacenter.to_owned())), ..plain(datacenter) });
+        }
+        notes.extend(replica.notes.iter().map(|words| plain(words)));
+        if replica.is_in_both {
+            notes.push(Note {
+                lettering: lettering.bold(),
+                ink: Ink::Text,
+                ..plain(&self.view.word("in both"))
+            });
+        }
+        notes.retain(|note| !note.words.is_empty());
+        // Of three notes, the datacenter matters least.
+        notes.drain(..notes.len().saturating_sub(NOTES.len()));
+        if let [only] = &notes[..]
+            && let [first, second] = &wrapped(&only.words, only.lettering, self.note_width())[..]
+        {
+            return [first, second].map(|line| Note { words: line.clone(), ..only.clone() }).to_vec();
+        }
+        notes
+    }
+}

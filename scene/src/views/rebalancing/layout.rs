@@ -1,0 +1,141 @@
+//! The places of the ring, the bars and the curve.
+
+use super::{balance, is_loaded, movement};
+use crate::draw::geometry::Rect;
+use crate::draw::mark::Point;
+use crate::draw::parts::is_narrow;
+use crate::facts::balance::Balance;
+use crate::facts::movement::{Movement, Phase};
+use crate::story::Scene;
+use crate::views::ring::dial::Dial;
+use crate::views::ring::places;
+use crate::views::split::Split;
+use crate::{Size, View};
+
+/// The least height for the curve of all rings, or for the ring of `hash mod nodes`.
+const TALL: f64 = 320.0;
+/// Below this height, the headline is beside the ring rather than inside it.
+const LOW: f64 = 240.0;
+/// The least width for two rings with the bars beside them.
+const WIDE: f64 = 700.0;
+
+pub(super) struct Layout {
+    pub(super) dial: Dial,
+    /// The room for the bars; `None` for a ring with placed keys and no workload, whose keys are labelled individually.
+    pub(super) bars: Option<Rect>,
+    /// The room for the headline, if the ring is too small to hold it.
+    pub(super) aside: Option<Rect>,
+    /// The centre of the ring of `hash mod nodes`.
+    pub(super) twin: Option<Point>,
+    pub(super) curve: Option<Rect>,
+}
+
+impl Layout {
+    pub(super) fn new(scene: &Scene<'_>, size: Size) -> Self {
+        let view = &scene.view;
+        let has_bars = places::placed(view).next().is_none() || is_loaded(view);
+        let layout = match (size.height < LOW, has_bars) {
+            (true, true) => Self::low_with_bars(view, size),
+            (true, false) => Self::low(view, size),
+            (false, true) => Self::with_bars(scene, size),
+            (false, false) => {
+                Self::of(Dial::around(view, size, size.centre(), (size.height * 0.36).min(size.width * 0.32)))
+            }
+        };
+        Self { dial: layout.dial.inset(), ..layout }
+    }
+
+    const fn of(dial: Dial) -> Self {
+        Self { dial, bars: None, aside: None, twin: None, curve: None }
+    }
+
+    /// A ring in the left part of a low drawing. Returns it with the room beside it.
+    fn ring_on_the_left(view: &View<'_>, size: Size, part: f64, radius: f64) -> (Self, Rect) {
+        let room = Size::new(size.width * part, size.height);
+        let dial = Dial::around(view, room, room.centre(), room.height.min(room.width) * radius);
+        let beside = Size::new(size.width - room.width, size.height);
+        (Self::of(dial), Rect::from_corner(Point::new(room.width, 0.0), beside))
+    }
+
+    fn headline_in(beside: Rect, y: f64) -> Rect {
+        Rect::new(Point::new(beside.centre.x, y), Size::new(beside.size.width - 4.0, 30.0))
+    }
+
+    fn low(view: &View<'_>, size: Size) -> Self {
+        let (ring, beside) = Self::ring_on_the_left(view, size, 0.72, 0.37);
+        Self { aside: Some(Self::headline_in(beside, beside.centre.y)), ..ring }
+    }
+
+    fn low_with_bars(view: &View<'_>, size: Size) -> Self {
+        const HEAD: f64 = 34.0;
+        let (ring, beside) = Self::ring_on_the_left(view, size, 0.48, 0.33);
+        let bars = Size::new(beside.size.width - 4.0, size.height - HEAD);
+        Self {
+            bars: Some(Rect::from_corner(beside.corner().moved(0.0, HEAD), bars)),
+            aside: Some(Self::headline_in(beside, 16.0)),
+            ..ring
+        }
+    }
+
+    fn with_bars(scene: &Scene<'_>, size: Size) -> Self {
+        let view = &scene.view;
+        let explains = scene.explains() && size.height >= TALL;
+        let moved = movement(scene);
+        let compares = |moved: &Movement| moved.shares().is_some() && moved.phase(view) != Phase::Aborted;
+        // Beside a membership change, the curve is there only for the slider of hashed rings.
+        let suits = |balance: Balance| moved.is_none() || !is_narrow(size) && !balance.is_placed;
+        let has_curve = explains && balance(scene).is_some_and(suits);
+        let layout = if explains && moved.as_deref().is_some_and(compares) {
+            Self::two_rings(view, size)
+        } else {
+            let Split { dial, bars } = Split::new(view, size, 72.0, if has_curve { 150.0 } else { 118.0 });
+            Self { bars: Some(bars), ..Self::of(dial) }
+        };
+        if has_curve { layout.with_curve(size) } else { layout }
+    }
+
+    /// Gives a part of the bars' room to the curve: beside them on a phone, else below them.
+    fn with_curve(self, size: Size) -> Self {
+        let Some(room) = self.bars else { return self };
+        let Size { width, height } = room.size;
+        let part = |right: f64, down: f64, size: Size| {
+            Some(Rect::from_corner(room.corner().moved(right, down), size))
+        };
+        if is_narrow(size) {
+            Self {
+                bars: part(0.0, 0.0, Size::new(width * 0.36, height)),
+                curve: part(width * 0.41, 0.0, Size::new(width * 0.59, height)),
+                ..self
+            }
+        } else {
+            Self {
+                bars: part(0.0, 0.0, Size::new(width, height * 0.42)),
+                curve: part(0.0, height * 0.46, Size::new(width, height * 0.54)),
+                ..self
+            }
+        }
+    }
+
+    /// The ring, a second one of the same size, and the bars.
+    fn two_rings(view: &View<'_>, size: Size) -> Self {
+        let Size { width, height } = size;
+        let (rings, bars) = if width < WIDE {
+            let bars = Size::new(width.min(460.0) - 24.0, (height * 0.3).min(130.0));
+            let corner = Point::new((width - bars.width) / 2.0, height - bars.height);
+            (Size::new(width, corner.y), Rect::from_corner(corner, bars))
+        } else {
+            let bars = Size::new((width * 0.25).min(300.0), height - 16.0);
+            let corner = Point::new(width - bars.width - 14.0, 8.0);
+            (Size::new(corner.x - 14.0, height), Rect::from_corner(corner, bars))
+        };
+        let room = Size::new(rings.width / 2.0, rings.height);
+        // The titles stand above the rings, and the legend below.
+        let outer = (room.width / 2.0 - 3.0).min(room.height / 2.0 - 42.0);
+        let centre = room.centre().moved(0.0, 4.0);
+        Self {
+            bars: Some(bars),
+            twin: Some(centre.moved(room.width, 0.0)),
+            ..Self::of(Dial::around(view, room, centre, (outer - 5.0) / 1.36))
+        }
+    }
+}
