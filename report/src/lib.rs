@@ -5,6 +5,7 @@
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+mod compat;
 mod events;
 pub mod find;
 mod metrics;

@@ -7,6 +7,8 @@ mod moment;
 mod request;
 mod screen;
 
+#[expect(deprecated, reason = "released programs use it")]
+pub use crate::compat::documents::document;
 pub use markers::{END, marker, markers, time_named};
 pub use moment::{moment, moment_for};
 pub use request::Request;
@@ -38,17 +40,8 @@ const LAYOUTS: [(&str, Size); 2] = [
 /// The height of the labels in a player's upper corners.
 const PLAYER_LABELS: f64 = 20.0;
 
-/// Like [`of_view`], for the datacenters if `picture` is `Picture::Cluster`, else for the ring.
-#[deprecated(note = "use `figure::of_view` with `StageView::RING` or `StageView::DATACENTERS`")]
-#[expect(deprecated, reason = "`Picture` is deprecated with it")]
-#[must_use]
-pub fn document(view: &View<'_>, picture: crate::pictures::Picture, title: &str) -> String {
-    let shown = if picture.view() == StageView::DATACENTERS { picture.view() } else { StageView::RING };
-    standalone(view, shown, title)
-}
-
 /// [`of_view`] for the ring or the datacenters, which are never empty.
-fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
+pub(crate) fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
     let paint = Paint::of(view, None);
     Story::of(view.recording).show(view, false, |scene| on_boards(scene, shown, title, &paint, &Board::ALL))
 }

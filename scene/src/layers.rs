@@ -4,14 +4,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The modules, from the bottom up. Those of one layer may import from each other.
-const LAYERS: [&[&str]; 7] = [
+const LAYERS: [&[&str]; 8] = [
     &["facts"],
     &["draw", "narration"],
     &["story"],
     &["inspect", "views"],
-    &["compare", "pictures", "svg"],
+    &["compare", "svg"],
     &["figure"],
     &["layers", "lib", "testing"],
+    &["compat"],
 ];
 /// The types that the crate's root defines. Its other names are re-exports for other crates.
 const OF_THE_ROOT: [&str; 3] = ["Selection", "Size", "View"];
@@ -24,10 +25,12 @@ fn first_word(text: &str) -> Option<&str> {
     text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').find(|word| !word.is_empty())
 }
 
-/// The names that follow `root` in a file's paths, outside its tests and comments.
+/// The names that follow `root` in a file's paths, outside its tests, its comments and its re-exports of deprecated items.
 fn taken_from(root: &str, source: &str) -> Vec<String> {
     let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-    let code: String = code.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
+    let is_exempt =
+        |line: &str| line.trim_start().starts_with("//") || line.starts_with("pub use crate::compat::");
+    let code: String = code.lines().filter(|line| !is_exempt(line)).collect();
     let items = code.split(root).skip(1).flat_map(|path| match path.strip_prefix('{') {
         Some(group) => group.split(';').next().unwrap_or_default().split(',').collect(),
         None => vec![path],
@@ -79,4 +82,13 @@ fn a_higher_layer_and_a_re_export_are_noticed() {
     assert_eq!(count("draw/parts.rs", "use crate::views::ring;"), 1);
     assert_eq!(count("views/mod.rs", "use super::figure;"), 1);
     assert_eq!(count("views/ring/walk.rs", "use crate::{Mark, View, text};"), 2);
+}
+
+#[test]
+fn current_code_may_only_re_export_deprecated_items() {
+    let count = |path: &str, source| mistakes(Path::new(path), source).len();
+    assert_eq!(count("svg.rs", "pub use crate::compat::documents::spacetime_svg;"), 0);
+    assert_eq!(count("svg.rs", "use crate::compat::documents::spacetime_svg;"), 1);
+    assert_eq!(count("figure.rs", "use crate::pictures::Picture;"), 1);
+    assert_eq!(count("compat/documents.rs", "use crate::figure;"), 0);
 }

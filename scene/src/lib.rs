@@ -7,6 +7,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod compare;
+mod compat;
 mod draw;
 mod facts;
 pub mod figure;
@@ -14,7 +15,6 @@ pub mod inspect;
 #[cfg(test)]
 mod layers;
 mod narration;
-pub mod pictures;
 mod story;
 pub mod svg;
 #[cfg(test)]
@@ -22,6 +22,7 @@ mod testing;
 mod views;
 
 pub use board::{Board, Fit};
+pub use compat::pictures;
 pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::{progress as quorum, spells};

@@ -45,6 +45,7 @@ pub mod causality;
 pub mod challenge;
 pub mod check;
 mod claim;
+mod compat;
 pub mod explore;
 mod growing;
 pub mod guarantee;

@@ -8,7 +8,7 @@ use ringside_sim::explore::find::Fault;
 use serde_json::Value as Json;
 
 /// The value of a key.
-pub(super) trait Field: Sized {
+pub(crate) trait Field: Sized {
     /// `None` omits the key.
     fn write(&self) -> Option<Json>;
     /// `json` is `None` if the key is missing. Returns `None` unless `write` could have produced it.
@@ -38,7 +38,7 @@ macro_rules! objects {
 }
 pub(super) use objects;
 
-pub(super) fn insert(object: &mut Json, key: &str, value: Option<Json>) {
+pub(crate) fn insert(object: &mut Json, key: &str, value: Option<Json>) {
     if let Some(value) = value {
         object[key] = value;
     }

@@ -2,13 +2,12 @@
 //!
 //! A [`Table`] covers all properties, and a [`Finding`] one. The names of their fields are the keys of `ringside find --json`.
 
-mod json;
+pub(crate) mod json;
 #[cfg(test)]
 mod tests;
-mod untyped;
 
 #[allow(deprecated, reason = "they are released")]
-pub use untyped::{add_remedies, assumptions, effect, footnotes, one, table};
+pub use crate::compat::{add_remedies, assumptions, effect, footnotes, one, table};
 
 use json::{Field, objects};
 use ringside_sim::Claim;
@@ -268,7 +267,7 @@ impl Status {
 }
 
 impl RemedyStatus {
-    fn of(remedy: Option<&find::Remedy>) -> Self {
+    pub(crate) fn of(remedy: Option<&find::Remedy>) -> Self {
         remedy.map_or(Self::NoneFound, |remedy| {
             Self::Found(Remedy {
                 setting: remedy.setting.clone(),
@@ -332,7 +331,7 @@ fn with_format(object: Option<Json>) -> Json {
     object
 }
 
-fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+pub(crate) fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     let mut all = Vec::new();
     for text in texts {
         if !all.contains(&text) {
@@ -342,12 +341,12 @@ fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     all
 }
 
-fn footnote_numbers(assumptions: &[&str], applies: impl Fn(&str) -> bool) -> String {
+pub(crate) fn footnote_numbers(assumptions: &[&str], applies: impl Fn(&str) -> bool) -> String {
     let numbers = (1..).zip(assumptions).filter(|(_, one)| applies(one));
     numbers.map(|(number, _): (u32, _)| number.to_string()).collect::<Vec<_>>().join(",")
 }
 
-fn effect_in_words(
+pub(crate) fn effect_in_words(
     guaranteed: bool,
     assumed: &[String],
     runs: &dyn Display,

@@ -1,5 +1,8 @@
 //! The built-in scenarios.
 
+#[expect(deprecated, reason = "released programs use it")]
+pub use crate::compat::BUILTIN;
+
 /// The scenarios of these names, each with its file. The build script knows the folder; `in` names one below it.
 macro_rules! scenarios {
     ($($name:literal $(in $folder:literal)?,)*) => {
@@ -31,12 +34,8 @@ const NEWER: &[(&str, &str)] = scenarios![
     "design-partition",
 ];
 
-/// The name and the file of each built-in scenario that [`Scenario::parse`](super::Scenario::parse) reads.
-#[deprecated(note = "use `builtins()`, which also has the course and the playground")]
-pub const BUILTIN: &[(&str, &str)] = OLDER;
-
 /// The built-in scenarios that must keep to the keys that [`Scenario::parse`](super::Scenario::parse) reads.
-const OLDER: &[(&str, &str)] = scenarios![
+pub(crate) const OLDER: &[(&str, &str)] = scenarios![
     "consistent-hashing" in "superseded",
     "virtual-nodes" in "superseded",
     "one-put-three-copies" in "superseded",
@@ -118,15 +117,6 @@ mod tests {
         ];
         for (link, (name, _)) in links.into_iter().zip(super::EARLIER) {
             assert_eq!(Some(FileLink::parse(link).unwrap().file), super::earlier(name).next(), "{name}");
-        }
-    }
-
-    #[test]
-    #[expect(deprecated, reason = "released programs use it")]
-    fn released_programs_can_read_every_scenario_of_their_list() {
-        assert_eq!(super::BUILTIN.len(), 39);
-        for (name, file) in super::BUILTIN {
-            assert_eq!(crate::Scenario::parse(file).err(), None, "{name}");
         }
     }
 }

@@ -8,6 +8,9 @@
 
 mod changed;
 
+#[expect(deprecated, reason = "released programs use it")]
+pub use crate::compat::View;
+
 use super::base64;
 use super::code::{Code, Reader, fields, variants};
 use super::{Damaged, MAX_BYTES, copied, limits, read};
@@ -58,24 +61,6 @@ pub enum Place {
     Event(u64),
     /// At this moment.
     Moment(Time),
-}
-
-/// A view of a run. The page ignores it. It remains because links of version 1 encode it.
-#[deprecated(note = "use `StageView` of the scene crate, and put its name in the `&view=` part of the URL")]
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum View {
-    /// `ring`
-    Ring,
-    /// `spacetime`
-    Spacetime,
-    /// `merkle`
-    Merkle,
-    /// `members`
-    Members,
-    /// `versions`
-    Versions,
-    /// `both`: ring and space-time diagram.
-    Both,
 }
 
 /// The type of the fields that hold a view. An `#[expect]` on a field would not cover the derived impls.
@@ -129,26 +114,6 @@ variants! {
     Place { 0 => Event(event), 1 => Moment(time) }
 #[expect(deprecated, reason = "version 1 of links encodes a view")]
     View { 0 => Ring, 1 => Spacetime, 2 => Merkle, 3 => Members, 4 => Versions, 5 => Both }
-}
-
-#[expect(deprecated, reason = "these items are deprecated with the type")]
-impl View {
-    /// Every view.
-    pub const ALL: [Self; 6] =
-        [Self::Ring, Self::Spacetime, Self::Merkle, Self::Members, Self::Versions, Self::Both];
-
-    /// Its name in links and on the command line.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Ring => "ring",
-            Self::Spacetime => "spacetime",
-            Self::Merkle => "merkle",
-            Self::Members => "members",
-            Self::Versions => "versions",
-            Self::Both => "both",
-        }
-    }
 }
 
 impl FileLink {

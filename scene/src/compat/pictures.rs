@@ -79,7 +79,7 @@ impl Picture {
     }
 
     /// Its row in the table of all views.
-    pub(crate) const fn view(self) -> StageView {
+    pub(super) const fn view(self) -> StageView {
         match self {
             Self::Ring => StageView::RING,
             Self::Cluster => StageView::DATACENTERS,

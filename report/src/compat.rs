@@ -1,7 +1,7 @@
-//! The released functions that take or return JSON values. They forward to the result types.
+//! Deprecated: the functions of [`find`](crate::find) that take or return JSON values. They forward to the result types.
 
-use super::json::{Field, insert};
-use super::{Finding, RemedyStatus, Table, distinct, effect_in_words, footnote_numbers};
+use crate::find::json::{Field, insert};
+use crate::find::{Finding, RemedyStatus, Table, distinct, effect_in_words, footnote_numbers};
 use ringside_sim::Claim;
 use ringside_sim::explore::find::{Found, Remedy, Row, Search};
 use serde_json::Value as Json;
@@ -31,14 +31,14 @@ pub fn one(search: &Search, property: Claim, found: &Found, change: Option<&Reme
     Finding::of(search, property, found, change).to_json()
 }
 
-/// As [`Footnotes::of`](super::Footnotes::of), for rows of a [`table`]. Their order numbers the footnotes.
+/// As [`Footnotes::of`](crate::find::Footnotes::of), for rows of a [`table`]. Their order numbers the footnotes.
 #[must_use]
 #[deprecated(note = "use `Footnotes::of`")]
 pub fn assumptions(rows: &[Json]) -> Vec<&str> {
     distinct(rows.iter().filter_map(|row| row["cells"].as_array()).flatten().flat_map(assumed))
 }
 
-/// As [`Footnotes::numbers`](super::Footnotes::numbers), for cells of a [`table`].
+/// As [`Footnotes::numbers`](crate::find::Footnotes::numbers), for cells of a [`table`].
 #[must_use]
 #[deprecated(note = "use `Footnotes::numbers`")]
 pub fn footnotes(cells: &[Json], assumptions: &[&str]) -> String {
