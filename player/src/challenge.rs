@@ -5,9 +5,10 @@ mod counterexample;
 use super::Session;
 use super::outcome::Outcome;
 use counterexample::Counterexamples;
+use ringside_core::{ReadRepair, Versions};
 use ringside_scene::{Requirement, text};
 use ringside_sim::ScenarioFile;
-use ringside_sim::challenge::{Attempt, Design, Trial, Tunable};
+use ringside_sim::challenge::{Attempt, Choice, Design, Trial, Tunable};
 use ringside_sim::look::Words;
 
 /// A challenge, and the reader's latest settings.
@@ -97,20 +98,23 @@ impl Session {
             Some(Answer::GaveUp) => Some([words.word("The author's solution does not work."), ""]),
             None => None,
         };
-        let control = |(tunable, value): (Tunable, &str)| {
-            let values = attempt.design.choices(tunable, file.setup());
+        let control = |(tunable, value): (Tunable, Choice)| {
+            let options = attempt.design.options(tunable, file.setup());
             Control {
                 tunable,
                 label: name(tunable, words).to_owned(),
-                chosen: values.iter().position(|choice| choice == value).unwrap_or(0),
-                choices: values.into_iter().map(|value| (value.clone(), label(&value, words))).collect(),
+                chosen: options.iter().position(|choice| *choice == value).unwrap_or(0),
+                choices: options
+                    .into_iter()
+                    .map(|choice| (choice.to_string(), label(choice, words)))
+                    .collect(),
                 is_slider: tunable.is_number(file.setup()),
             }
         };
         let is_done = attempt.is_solved() || answer.is_some() && !is_possible;
         Some(ChallengeState {
             requirements,
-            controls: attempt.design.values().map(control).collect(),
+            controls: attempt.design.settings().map(control).collect(),
             verdict,
             is_done,
         })
@@ -255,13 +259,16 @@ fn name(tunable: Tunable, words: &Words) -> &str {
     }
 }
 
-fn label(value: &str, words: &Words) -> String {
-    match value {
-        "dotted" => words.word("Keep siblings").to_owned(),
-        "last-write-wins" => words.word("Last write wins").to_owned(),
-        "off" => words.word("Off").to_owned(),
-        "async" => words.word("After the answer").to_owned(),
-        "blocking" => words.word("Before the answer").to_owned(),
-        _ => text::capital(value),
-    }
+fn label(choice: Choice, words: &Words) -> String {
+    let label = match choice {
+        Choice::Versions(Versions::Dotted) => words.word("Keep siblings"),
+        Choice::Versions(Versions::LastWriteWins) => words.word("Last write wins"),
+        Choice::ReadRepair(ReadRepair::Off) => words.word("Off"),
+        Choice::ReadRepair(ReadRepair::Async) => words.word("After the answer"),
+        Choice::ReadRepair(ReadRepair::Blocking) => words.word("Before the answer"),
+        Choice::Number(_) | Choice::Level(_) | Choice::Quorum(_) | Choice::Versions(_) | _ => {
+            return text::capital(&choice.to_string());
+        }
+    };
+    label.to_owned()
 }

@@ -13,6 +13,8 @@ pub struct Branch {
     pub name: String,
     /// Whether a visitor has named it.
     pub(crate) named: bool,
+    /// Whether it was made by starting over.
+    pub(super) started_over: bool,
     pub(super) recording: Recording,
     pub(super) position: u64,
     pub(super) now: f64,
@@ -61,7 +63,17 @@ impl Branch {
     }
 
     pub(super) const fn new(id: u32, name: String, recording: Recording) -> Self {
-        Self { id, name, named: false, recording, position: 0, now: 0.0, parent: None, changes: 0 }
+        Self {
+            id,
+            name,
+            named: false,
+            started_over: false,
+            recording,
+            position: 0,
+            now: 0.0,
+            parent: None,
+            changes: 0,
+        }
     }
 }
 

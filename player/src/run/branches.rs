@@ -69,6 +69,7 @@ impl Run {
     pub(crate) fn replace(&mut self, name: String, recording: Recording) {
         self.change(recording);
         self.branch_mut().name = name;
+        self.branch_mut().started_over = false;
         self.move_to(0, 0.0);
         self.next_generation();
     }
@@ -113,9 +114,10 @@ impl Run {
         if let Some(at) = self.branches.iter().position(untouched) {
             self.current = at;
         } else {
-            let before = self.branches.iter().filter(|branch| branch.name.starts_with(OVER)).count();
+            let before = self.branches.iter().filter(|branch| branch.started_over && !branch.named).count();
             let name = if before == 0 { OVER.to_owned() } else { format!("{OVER}, {}", before + 1) };
             self.add(name, Recording::open(self.file.clone(), Vec::new()));
+            self.branch_mut().started_over = true;
         }
         self.next_generation();
         self.move_to(0, 0.0);

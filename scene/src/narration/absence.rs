@@ -160,9 +160,11 @@ pub fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
 
 /// The position at which the node last came back, and what it lacked then; `None` if it lacked nothing.
 fn came_back(view: &View<'_>, node: NodeId) -> Option<(u64, Vec<(Key, Siblings)>)> {
-    let spells = spells::of_nodes(view.trace());
+    let downtimes = spells::downtimes(view.trace());
     let ends_one = |position| {
-        spells.iter().any(|spell| spell.node == node && spell.to.is_some_and(|(end, _)| end == position))
+        downtimes
+            .iter()
+            .any(|downtime| downtime.node == node && downtime.to.is_some_and(|(end, _)| end == position))
     };
     let brings_back = |(position, event): &(u64, &Event)| {
         let What::Act { act, .. } = &event.what else { return false };

@@ -1,5 +1,7 @@
 //! The moment at which a run shows that a property is violated.
 
+use super::Scene;
+use super::path::Phase;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::scenario::Expected;
 use ringside_sim::{Judgement, Op, Recording};
@@ -20,6 +22,16 @@ pub(crate) fn expected(recording: &Recording) -> Vec<Claim> {
         if let Expected::Claim { claim, verdict: Verdict::Broken } = what { Some(*claim) } else { None }
     };
     recording.scenario().expectations.iter().filter_map(|expectation| violated(&expectation.what)).collect()
+}
+
+impl Scene<'_> {
+    /// Whether [`Scene::caption`] announces that a property is violated.
+    #[must_use]
+    pub fn announces_violation(&self) -> bool {
+        let is_beat = !self.presentation.bare && !self.exact;
+        let is_answered = self.phase.is_none_or(|(_, phase)| phase == Phase::Answer);
+        is_beat && is_answered && self.story.violation() == Some(self.beat.position)
+    }
 }
 
 impl Violation {

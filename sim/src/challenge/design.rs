@@ -1,10 +1,11 @@
 //! The settings that a reader of a challenge can change, and a choice of them.
 
+use super::Choice;
 use crate::act::Act;
 use crate::scenario::{Scenario, ScenarioFile, Versus};
 use crate::setup::Setup;
 use crate::spelling::text::listed;
-use crate::vocabulary::{LEVELS, Words, level_name};
+use crate::vocabulary::LEVELS;
 use ringside_core::{Config, Level, Quorum, ReadRepair, Versions};
 use std::fmt;
 
@@ -49,17 +50,17 @@ impl Tunable {
         matches!(self, Self::N | Self::R | Self::W) && setup.centres.is_empty()
     }
 
-    /// Its value in `config`, as a word or a number.
-    fn value(self, config: &Config, setup: &Setup) -> String {
+    /// Its value in `config`.
+    fn value(self, config: &Config, setup: &Setup) -> Choice {
         match self {
-            Self::N => config.n.to_string(),
-            Self::R if self.is_number(setup) => config.r.to_string(),
-            Self::W if self.is_number(setup) => config.w.to_string(),
-            Self::R => level_name(config.reads()),
-            Self::W => level_name(config.writes()),
-            Self::Quorum => config.quorum.word().name.to_owned(),
-            Self::Versions => config.versions.word().name.to_owned(),
-            Self::ReadRepair => config.read_repair.word().name.to_owned(),
+            Self::N => Choice::Number(config.n),
+            Self::R if self.is_number(setup) => Choice::Number(config.r),
+            Self::W if self.is_number(setup) => Choice::Number(config.w),
+            Self::R => Choice::of_level(config.reads()),
+            Self::W => Choice::of_level(config.writes()),
+            Self::Quorum => Choice::Quorum(config.quorum),
+            Self::Versions => Choice::Versions(config.versions),
+            Self::ReadRepair => Choice::ReadRepair(config.read_repair),
         }
     }
 
@@ -86,12 +87,27 @@ impl Tunable {
 /// A value for each setting that a challenge leaves to its reader. It is written like `n=3 r=2 quorum=strict`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Design {
-    pub(crate) values: Vec<(Tunable, String)>,
+    entries: Vec<Entry>,
+}
+
+/// One setting of a [`Design`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Entry {
+    tunable: Tunable,
+    choice: Choice,
+    /// The choice as text, which [`Design::values`] lends out.
+    text: String,
 }
 
 impl Design {
+    pub(crate) fn new(settings: impl IntoIterator<Item = (Tunable, Choice)>) -> Self {
+        let entry =
+            |(tunable, choice): (Tunable, Choice)| Entry { tunable, choice, text: choice.to_string() };
+        Self { entries: settings.into_iter().map(entry).collect() }
+    }
+
     pub(super) fn of(tune: &[Tunable], config: &Config, setup: &Setup) -> Self {
-        Self { values: tune.iter().map(|tunable| (*tunable, tunable.value(config, setup))).collect() }
+        Self::new(tune.iter().map(|tunable| (*tunable, tunable.value(config, setup))))
     }
 
     /// Reads changes to a file's own settings, written as for a [`Versus`].
@@ -114,23 +130,27 @@ impl Design {
         if let Some(key) = given.keys().find(|key| names().all(|name| name != *key) && !is_implied(key)) {
             return Err(format!("the reader cannot change \"{key}\", only {}", listed(names())));
         }
-        design.values().try_for_each(|(tunable, value)| design.check(tunable, value, setup))?;
+        if let Some(tunable) = design.unavailable(setup) {
+            return Err(design.refusal(tunable, setup));
+        }
         Ok(design)
     }
 
     /// Each setting with its value.
+    pub fn settings(&self) -> impl Iterator<Item = (Tunable, Choice)> {
+        self.entries.iter().map(|entry| (entry.tunable, entry.choice))
+    }
+
+    /// [`Design::settings`], with the values as text.
     pub fn values(&self) -> impl Iterator<Item = (Tunable, &str)> {
-        self.values.iter().map(|(tunable, value)| (*tunable, value.as_str()))
+        self.entries.iter().map(|entry| (entry.tunable, entry.text.as_str()))
     }
 
     /// The values that a reader can give a setting, while the others stay. The file's own is among them, unless it exceeds N.
     #[must_use]
-    pub fn choices(&self, tunable: Tunable, setup: &Setup) -> Vec<String> {
-        fn words<T: Words>(values: &[T]) -> Vec<String> {
-            values.iter().map(|value| value.word().name.to_owned()).collect()
-        }
-        let numbers = |most: u32| (1..=most).map(|number| number.to_string()).collect();
-        let mut choices: Vec<String> = match tunable {
+    pub fn options(&self, tunable: Tunable, setup: &Setup) -> Vec<Choice> {
+        let numbers = |most: u32| (1..=most).map(Choice::Number).collect();
+        let mut options: Vec<Choice> = match tunable {
             Tunable::N => {
                 let nodes = u32::try_from(setup.names.len()).unwrap_or(u32::MAX);
                 return numbers(nodes.min(Config::MAX_N).max(setup.config.n));
@@ -139,15 +159,25 @@ impl Design {
             Tunable::R | Tunable::W => LEVELS
                 .iter()
                 .filter(|(_, level)| *level != Level::Any)
-                .map(|(name, _)| (*name).to_owned())
+                .map(|(_, level)| Choice::Level(*level))
                 .collect(),
-            Tunable::Quorum => words(&[Quorum::Strict, Quorum::Sloppy]),
-            Tunable::Versions => words(&[Versions::Dotted, Versions::LastWriteWins]),
-            Tunable::ReadRepair => words(&[ReadRepair::Off, ReadRepair::Async, ReadRepair::Blocking]),
+            Tunable::Quorum => [Quorum::Strict, Quorum::Sloppy].map(Choice::Quorum).into(),
+            Tunable::Versions => [Versions::Dotted, Versions::LastWriteWins].map(Choice::Versions).into(),
+            Tunable::ReadRepair => {
+                [ReadRepair::Off, ReadRepair::Async, ReadRepair::Blocking].map(Choice::ReadRepair).into()
+            }
         };
-        let own = Some(tunable.value(&setup.config, setup)).filter(|own| !choices.contains(own));
-        choices.extend(own);
-        choices
+        let own = tunable.value(&setup.config, setup);
+        if !options.contains(&own) {
+            options.push(own);
+        }
+        options
+    }
+
+    /// [`Design::options`] as text.
+    #[must_use]
+    pub fn choices(&self, tunable: Tunable, setup: &Setup) -> Vec<String> {
+        self.options(tunable, setup).iter().map(Choice::to_string).collect()
     }
 
     /// A copy with another value for one setting. A lower N lowers R and W.
@@ -155,28 +185,25 @@ impl Design {
     /// # Errors
     /// The value is none of its [choices](Design::choices).
     pub fn with(&self, tunable: Tunable, value: &str, setup: &Setup) -> Result<Self, String> {
-        self.check(tunable, value, setup)?;
-        let mut next = self.clone();
-        next.values
-            .iter_mut()
-            .filter(|(known, _)| *known == tunable)
-            .for_each(|(_, old)| value.clone_into(old));
-        let n = next.n(setup);
-        for (_, count) in
-            next.values.iter_mut().filter(|(_, count)| count.parse().is_ok_and(|count: u32| count > n))
-        {
-            *count = n.to_string();
-        }
-        Ok(next)
+        let chosen = Choice::parse(tunable, value)
+            .filter(|choice| self.options(tunable, setup).contains(choice))
+            .ok_or_else(|| self.refusal(tunable, setup))?;
+        let changed = Self::new(
+            self.settings().map(|(known, old)| (known, if known == tunable { chosen } else { old })),
+        );
+        let n = changed.n(setup);
+        let lowered =
+            |choice| if let Choice::Number(number) = choice { Choice::Number(number.min(n)) } else { choice };
+        Ok(Self::new(changed.settings().map(|(known, choice)| (known, lowered(choice)))))
     }
 
     /// Every choice of the same settings.
     #[must_use]
     pub fn all(&self, setup: &Setup) -> Vec<Self> {
-        self.values.iter().fold(vec![Self { values: Vec::new() }], |begun, (tunable, _)| {
+        self.settings().fold(vec![Self::new([])], |begun, (tunable, _)| {
             let longer = |design: Self| {
-                let choices = design.choices(*tunable, setup).into_iter();
-                choices.map(move |value| Self { values: [&design.values[..], &[(*tunable, value)]].concat() })
+                let options = design.options(tunable, setup).into_iter();
+                options.map(move |choice| Self::new(design.settings().chain([(tunable, choice)])))
             };
             begun.into_iter().flat_map(longer).collect()
         })
@@ -184,29 +211,34 @@ impl Design {
 
     /// Whether a reader who may change `tune` can arrive at it.
     pub(super) fn is_choice_of(&self, tune: &[Tunable], setup: &Setup) -> bool {
-        self.values.iter().map(|(tunable, _)| tunable).eq(tune)
-            && self.values().all(|(tunable, value)| self.check(tunable, value, setup).is_ok())
+        self.entries.iter().map(|entry| &entry.tunable).eq(tune) && self.unavailable(setup).is_none()
     }
 
     pub(super) fn versus(&self, file: &ScenarioFile) -> Result<Versus, String> {
         Versus::parse_for(&self.to_string(), file, &file.setup().config)
     }
 
-    fn check(&self, tunable: Tunable, value: &str, setup: &Setup) -> Result<(), String> {
+    /// The first setting whose value a reader cannot choose.
+    fn unavailable(&self, setup: &Setup) -> Option<Tunable> {
+        let found = self.settings().find(|(tunable, choice)| !self.options(*tunable, setup).contains(choice));
+        found.map(|(tunable, _)| tunable)
+    }
+
+    /// The error for a value that a reader cannot give this setting.
+    fn refusal(&self, tunable: Tunable, setup: &Setup) -> String {
         let choices = self.choices(tunable, setup);
-        if choices.iter().any(|choice| choice == value) {
-            return Ok(());
-        }
-        Err(format!(
+        format!(
             "for \"{}\", the reader can choose only {}",
             tunable.name(),
             listed(choices.iter().map(String::as_str))
-        ))
+        )
     }
 
     fn n(&self, setup: &Setup) -> u32 {
-        let chosen = self.values().find(|(tunable, _)| *tunable == Tunable::N);
-        chosen.and_then(|(_, n)| n.parse().ok()).unwrap_or(setup.config.n).min(Config::MAX_N)
+        let chosen = self
+            .settings()
+            .find_map(|setting| if let (Tunable::N, Choice::Number(n)) = setting { Some(n) } else { None });
+        chosen.unwrap_or(setup.config.n).min(Config::MAX_N)
     }
 }
 

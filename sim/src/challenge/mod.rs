@@ -21,11 +21,13 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod choice;
 mod design;
 #[cfg(test)]
 mod tests;
 mod trial;
 
+pub use choice::Choice;
 pub use design::{Design, Tunable};
 pub use trial::{Attempt, Standing, Trial};
 

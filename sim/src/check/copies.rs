@@ -36,13 +36,37 @@ pub(super) struct Copies<'a> {
     /// synced, and on the disk that the node started on.
     came: BTreeMap<NodeId, BTreeMap<RequestId, Option<Time>>>,
     /// For each lost write, clauses that say where it had been and what happened there.
-    taken: BTreeMap<RequestId, Vec<String>>,
+    taken: BTreeMap<RequestId, Vec<Excuse>>,
     /// Nodes that lost data and so may follow an outdated membership plan, each with a clause that says how.
     forgetful: BTreeMap<NodeId, String>,
     /// Keys that these nodes have dropped since.
     dropped: BTreeSet<(NodeId, &'a Key)>,
     /// Dead nodes that were replaced or removed, each with a clause that says when that began.
     replaced: BTreeMap<NodeId, String>,
+}
+
+/// A fault that may have destroyed a copy.
+#[derive(Clone, PartialEq, Eq)]
+struct Excuse {
+    /// A clause that says where the copy was, and what happened there.
+    fault: String,
+    /// How that can lose a write, as the end of the clause; `None` where the fault says enough.
+    consequence: Option<&'static str>,
+}
+
+impl Excuse {
+    const fn of(fault: String) -> Self {
+        Self { fault, consequence: None }
+    }
+
+    /// Whether it says all that `other` does.
+    fn covers(&self, other: &Self) -> bool {
+        self.fault == other.fault && (other.consequence.is_none() || self.consequence == other.consequence)
+    }
+
+    fn clause(&self) -> String {
+        format!("{}{}", self.fault, self.consequence.unwrap_or_default())
+    }
 }
 
 impl<'a> Copies<'a> {
@@ -97,8 +121,12 @@ impl<'a> Copies<'a> {
         let taken = self.taken.get(&op.request)?;
         // A removed node may have been noted both when the write was found missing and at the end.
         let distinct =
-            (0..taken.len()).filter(|at| !taken[at + 1..].iter().any(|later| later.starts_with(&taken[*at])));
-        Some(format!("{} had reached {}", op.id, list(&distinct.map(|at| &taken[at]).collect::<Vec<_>>())))
+            (0..taken.len()).filter(|at| !taken[at + 1..].iter().any(|later| later.covers(&taken[*at])));
+        Some(format!(
+            "{} had reached {}",
+            op.id,
+            list(&distinct.map(|at| taken[at].clause()).collect::<Vec<_>>())
+        ))
     }
 
     fn act(&mut self, act: &Act, at: Time) {
@@ -118,7 +146,7 @@ impl<'a> Copies<'a> {
         self.record_fault(
             node,
             |_, came| came.map_or(wiped, |came| !(crashed && synced(every, came, at))),
-            &what,
+            &Excuse::of(what.clone()),
         );
         if wiped {
             self.came.remove(&node);
@@ -204,15 +232,18 @@ impl<'a> Copies<'a> {
             quoted(key.as_str()),
             name(owner)
         );
-        self.record_fault(holder, |of, _| of == key, &what);
+        self.record_fault(holder, |of, _| of == key, &Excuse::of(what));
     }
 
     /// A node that is replaced or removed takes with it the writes that only its disk held.
     fn replaces(&mut self) {
         for (dead, began) in std::mem::take(&mut self.replaced) {
             let name = self.evidence.setup.name(dead);
-            let what = format!("{name}, {began} and which may have had the only copy");
-            self.record_fault(dead, |_, _| true, &what);
+            let excuse = Excuse {
+                fault: format!("{name}, {began}"),
+                consequence: Some(" and which may have had the only copy"),
+            };
+            self.record_fault(dead, |_, _| true, &excuse);
         }
     }
 
@@ -225,7 +256,7 @@ impl<'a> Copies<'a> {
             let held = hinted.chain(node.store.iter().map(|(_, kept)| kept)).flat_map(Siblings::versions);
             let lost = held.filter_map(|version| self.stands_for.get(&version.request)).flatten();
             for request in inserted::<_, BTreeSet<_>>(lost.copied()) {
-                self.taken.entry(request).or_default().push(format!("{}, {began}", node.name));
+                self.taken.entry(request).or_default().push(Excuse::of(format!("{}, {began}", node.name)));
             }
         }
     }
@@ -235,18 +266,18 @@ impl<'a> Copies<'a> {
         for lost in lost.iter().filter_map(|lost| lost.earlier) {
             let nodes = lost.abandoned.iter().filter_map(|node| Some((*node, self.replaced.get(node)?)));
             let clauses = nodes.map(|(node, began)| format!("{}, {began}", self.evidence.setup.name(node)));
-            clauses.for_each(|clause| self.taken.entry(lost.request).or_default().push(clause));
+            clauses.for_each(|clause| self.taken.entry(lost.request).or_default().push(Excuse::of(clause)));
         }
     }
 
     /// A node that forgot that it is no longer an owner may take a write and then drop the key. It relies on the owners
     /// having all that it holds, which was true only before that write.
     fn misplaces(&mut self) {
-        for (node, what) in std::mem::take(&mut self.forgetful) {
+        for (node, fault) in std::mem::take(&mut self.forgetful) {
             let dropped = std::mem::take(&mut self.dropped);
             let gone = self.left(node);
-            let what = format!("{what}, and so may have lost its membership state");
-            self.record_fault(node, |key, _| gone || dropped.contains(&(node, key)), &what);
+            let excuse = Excuse { fault, consequence: Some(", and so may have lost its membership state") };
+            self.record_fault(node, |key, _| gone || dropped.contains(&(node, key)), &excuse);
             self.dropped = dropped;
         }
     }
@@ -258,13 +289,13 @@ impl<'a> Copies<'a> {
     }
 
     /// Notes what happened at a node for each lost write that had come there and matches `which`.
-    fn record_fault(&mut self, node: NodeId, which: impl Fn(&Key, Option<Time>) -> bool, what: &str) {
+    fn record_fault(&mut self, node: NodeId, which: impl Fn(&Key, Option<Time>) -> bool, excuse: &Excuse) {
         for (request, came) in self.came.get(&node).into_iter().flatten() {
             let (key, found_missing) = self.lost[request];
             if self.position <= found_missing && which(key, *came) {
                 let taken = self.taken.entry(*request).or_default();
-                if taken.last().is_none_or(|last| last != what) {
-                    taken.push(what.to_owned());
+                if taken.last() != Some(excuse) {
+                    taken.push(excuse.clone());
                 }
             }
         }

@@ -5,7 +5,8 @@
 
 use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
-use crate::challenge::{Challenge, Design, Need, Tunable};
+use super::limits::UNFIT_CHALLENGE;
+use crate::challenge::{Challenge, Choice, Design, Need, Tunable};
 use crate::lesson::Lesson;
 use crate::look::{Callout, Ground, Look, Side, Target, Words, check_lang};
 use crate::recording::{check_key, check_value};
@@ -95,7 +96,22 @@ fields! {
     Callout { target, text, from, until, side }
     Challenge { tune, solution, because, needs }
     Need { text, expectations }
-    Design { values }
+}
+
+impl Code for Design {
+    /// Each setting with its value as text.
+    fn write(&self, out: &mut Vec<u8>) {
+        let values: Vec<(Tunable, String)> =
+            self.values().map(|(tunable, text)| (tunable, text.to_owned())).collect();
+        values.write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
+        let values = Vec::<(Tunable, String)>::read(from)?;
+        let settings: Option<Vec<_>> =
+            values.iter().map(|(tunable, text)| Some((*tunable, Choice::parse(*tunable, text)?))).collect();
+        settings.map(Self::new).ok_or_else(|| Damaged(UNFIT_CHALLENGE.to_owned()))
+    }
 }
 
 impl Code for Extras {

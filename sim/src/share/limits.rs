@@ -17,6 +17,9 @@ use ringside_core::ring::Placement;
 use ringside_core::{Config, Level, NodeId, Span, Time};
 use std::collections::BTreeSet;
 
+/// The error for a challenge that no scenario file could have.
+pub(super) const UNFIT_CHALLENGE: &str = "the challenge does not fit the scenario";
+
 /// The longest name of an operation or a client, in bytes.
 const MAX_LABEL: usize = 256;
 
@@ -67,10 +70,7 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
 }
 
 pub(super) fn check_challenge(extras: &Extras, scenario: &Scenario) -> Result<(), Damaged> {
-    within(
-        extras.challenge.iter().all(|challenge| challenge.fits(scenario)),
-        "the challenge does not fit the scenario",
-    )
+    within(extras.challenge.iter().all(|challenge| challenge.fits(scenario)), UNFIT_CHALLENGE)
 }
 
 fn check_lesson(lesson: &Lesson, setup: &Setup, known: &dyn Fn(&str) -> bool) -> Result<(), Damaged> {

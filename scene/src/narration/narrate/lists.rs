@@ -3,7 +3,7 @@
 use crate::View;
 use crate::facts::transit::{Stand, under_way as moving};
 use crate::narration::text;
-use ringside_core::NodeId;
+use ringside_core::{Kind, NodeId};
 use ringside_sim::{MessageId, Op};
 
 /// One sentence for each node, in their order: its state, its keys, what it coordinates.
@@ -73,7 +73,8 @@ pub fn under_way(view: &View<'_>, most: usize) -> (Vec<(MessageId, String)>, usi
                 .map(|travel| format!(", arrives in {}", travel.due.since(view.now)))
                 .unwrap_or_default(),
         };
-        (*id, format!("A {kind} from {from} to {to}{how}.").replacen("A ack", "An ack", 1))
+        let article = if message.envelope.message.kind() == Kind::WriteAck { "An" } else { "A" };
+        (*id, format!("{article} {kind} from {from} to {to}{how}."))
     };
     (moving.iter().take(most).map(sentences).collect(), moving.len())
 }

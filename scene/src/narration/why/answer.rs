@@ -279,10 +279,7 @@ pub(super) fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> S
     let what = format!("the {kind} from {from} to {to}");
     match record.fate.filter(|fate| fate.position <= position) {
         Some(fate) => match fate.lost {
-            Some(loss) => {
-                let sentences = chain::lost(view, record, loss, fate.position);
-                format!("the{}", sentences.strip_prefix("The").unwrap_or(&sentences))
-            }
+            Some(loss) => format!("the {}", chain::lost(view, record, loss, fate.position)),
             None => format!("{what} had arrived"),
         },
         None if record.way(position).is_none() => {

@@ -45,7 +45,7 @@ fn link(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Option<u
         }
         What::Lost(id, loss) => {
             let record = view.trace().message(*id);
-            sentences.push(format!("{}.", lost(view, record, *loss, position)));
+            sentences.push(format!("The {}.", lost(view, record, *loss, position)));
             Some(record.sent_at)
         }
         What::Took(node, request) => {
@@ -123,7 +123,7 @@ fn delay(view: &View<'_>, id: MessageId, position: u64) -> Option<String> {
     Some(format!("The {kind} to {to} was held back until {waited}{why}."))
 }
 
-/// A sentence, without its full stop, that says that a message was lost and why.
+/// A clause, without its article, that says that a message was lost and why: `write from A to C was lost …`.
 pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position: u64) -> String {
     let (from, to) = (record.envelope.from, record.envelope.to);
     let act = match loss {
@@ -149,5 +149,5 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
         (Loss::Dropped, None) => ", since it was set to be dropped".to_owned(),
         (Loss::Corrupted, None) => ", since it was corrupted".to_owned(),
     };
-    format!("The {kind} from {from} to {to} was lost{why}")
+    format!("{kind} from {from} to {to} was lost{why}")
 }

@@ -52,12 +52,12 @@ pub(super) fn narrate(
         let clause = op.map_or_else(|| fault(setup, &step.act), |op| request(setup, op));
         // A period that is switched off takes no time.
         let wait = if waits.span(planned.wait).is_some() { planned.wait } else { Wait::Answer };
-        let said = format!("{}{clause}", opening(wait, overlaps));
+        let opening = opening(wait, overlaps);
         // A node's name keeps its case.
-        let said = if setup.names.iter().any(|name| said.starts_with(&format!("{name} "))) {
-            said
+        let said = if opening.is_empty() && begins_with_node(&step.act) {
+            clause
         } else {
-            capital(&said)
+            capital(&format!("{opening}{clause}"))
         };
         story.push(match op {
             Some(op)
@@ -144,6 +144,11 @@ fn outcome(recording: &Recording, op: &Op) -> String {
         OpOutcome::Ok if values.is_empty() => format!(", and gets nothing from {nodes}"),
         OpOutcome::Ok => format!(", and gets {} from {nodes}", words::list(&values)),
     }
+}
+
+/// Whether the clause of [`fault`] begins with the name of a node.
+const fn begins_with_node(act: &Act) -> bool {
+    matches!(act, Act::Slow { factor: 1, .. } | Act::Crash(_) | Act::Restart(_) | Act::Wipe(_))
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "the search draws no other faults")]

@@ -24,6 +24,9 @@ pub(crate) fn Narration() -> Html {
     let compared = session.pair(|pair| pair.caption(view));
     let compares = compared.is_some();
     let mut sentence = compared.unwrap_or_else(|| page.with_scene(|scene| view.caption(scene)));
+    // A view may have a caption of its own, which takes the place of the scene's.
+    let is_alarm =
+        !compares && page.with_scene(|scene| scene.announces_violation() && sentence == scene.caption());
     // The rest of the sentence may answer the question that is asked here.
     let open = |number| page.ui.answers.answer(number).is_none();
     let asks = session.stop().is_some_and(|(number, stop)| stop.question.is_some() && open(number));
@@ -37,7 +40,7 @@ pub(crate) fn Narration() -> Html {
     });
     let sentence = sentence.and(&missed);
     let long = (sentence.lead.len() + sentence.rest.len() > LONG).then_some("long");
-    let class = sentence.lead.starts_with('✕').then_some("alarm");
+    let class = is_alarm.then_some("alarm");
     let [lead, rest] = page.with_scene(|scene| scene.styled(&sentence));
     let sentence = html! { <><b {class}>{ styled(&lead, |text| text.into()) }</b>{ " " }{ styled(&rest, help::explained) }</> };
     let playing = session.playing();

@@ -14,18 +14,11 @@ const SHARES: [u32; 7] = [0, 1, 5, 10, 25, 50, 100];
 pub(crate) fn Network() -> Html {
     let page = use_page();
     let network = page.session().snapshot().network.clone();
-    let list = |name: &'static str, changes: Vec<(String, NetworkChange)>| {
+    let list = |name: &'static str,
+                changes: Vec<(String, NetworkChange)>,
+                other: fn(&ringside_sim::Network) -> String| {
         let in_force = |change: &NetworkChange| network.changed(change) == network;
-        let other = || {
-            let delay = network.delay.of(Kind::Write);
-            if name != "Delay" {
-                "other".to_owned()
-            } else if Delays::all(delay) == network.delay {
-                text::delay(&delay)
-            } else {
-                "by kind".to_owned()
-            }
-        };
+        let other = || other(&network);
         let handle = page.handle.clone();
         choices(name, changes, in_force, other, move |_, change| {
             let change = change.clone();
@@ -34,11 +27,21 @@ pub(crate) fn Network() -> Html {
     };
     html! {
         <>
-            { list("Delay", delays()) }
-            { list("Loss", shares(|loss| NetworkChange { loss: Some(loss), ..NetworkChange::default() })) }
-            { list("Duplicates", shares(|share| NetworkChange { duplicate: Some(share), ..NetworkChange::default() })) }
+            { list("Delay", delays(), other_delay) }
+            { list("Loss", shares(|loss| NetworkChange { loss: Some(loss), ..NetworkChange::default() }), other_share) }
+            { list("Duplicates", shares(|share| NetworkChange { duplicate: Some(share), ..NetworkChange::default() }), other_share) }
         </>
     }
+}
+
+/// The name of a delay that is in force and not offered.
+fn other_delay(network: &ringside_sim::Network) -> String {
+    let delay = network.delay.of(Kind::Write);
+    if Delays::all(delay) == network.delay { text::delay(&delay) } else { "by kind".to_owned() }
+}
+
+fn other_share(_: &ringside_sim::Network) -> String {
+    "other".to_owned()
 }
 
 fn delays() -> Vec<(String, NetworkChange)> {

@@ -30,15 +30,19 @@ pub(crate) fn NodeActions() -> Html {
 fn acts(page: &Page, snapshot: &Snapshot, node: Option<&NodeSnapshot>) -> Html {
     let cutting = page.ui.cutting.is_some();
     let button = |(verb, act): (&'static str, Act)| {
+        // The node's name is beside the button, so one word is enough. For screen readers, “Pause node” differs from
+        // the clock's “Pause”.
+        let name = if matches!(act, Act::Pause(_) | Act::Resume(_)) {
+            format!("{verb} node")
+        } else {
+            verb.to_owned()
+        };
         let page = page.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             let act = act.clone();
             page.handle.act(move |session| session.act(act));
         });
-        // The node's name is beside the button, so one word is enough. For screen readers, “Pause node” differs from
-        // the clock's “Pause”.
-        let shown = verb.trim_end_matches(" node");
-        html! { <button key={verb} type="button" aria-label={verb} {onclick}>{ shown }</button> }
+        html! { <button key={verb} type="button" aria-label={name} {onclick}>{ verb }</button> }
     };
     let of_node = |node: &NodeSnapshot| {
         let more = more(snapshot, node);
@@ -80,15 +84,15 @@ type NodeButton = (&'static str, fn(NodeId) -> Act);
 /// The actions for a node in this state. The first is also what the key K does.
 const fn deeds(state: NodeState) -> &'static [NodeButton] {
     match state {
-        NodeState::Up => &[("Crash", Act::Crash), ("Pause node", Act::Pause), ("Leave", Act::Leave)],
+        NodeState::Up => &[("Crash", Act::Crash), ("Pause", Act::Pause), ("Leave", Act::Leave)],
         NodeState::Joining | NodeState::Leaving => {
-            &[("Crash", Act::Crash), ("Pause node", Act::Pause), ("Abort", Act::Abort)]
+            &[("Crash", Act::Crash), ("Pause", Act::Pause), ("Abort", Act::Abort)]
         }
         NodeState::Down => {
             &[("Restart", Act::Restart), ("Wipe", Act::Wipe), ("Restore old snapshot", Act::RestartOld)]
         }
         NodeState::Left => &[("Join", Act::Join)],
-        NodeState::Paused => &[("Resume node", Act::Resume), ("Crash", Act::Crash)],
+        NodeState::Paused => &[("Resume", Act::Resume), ("Crash", Act::Crash)],
     }
 }
 
