@@ -1,6 +1,7 @@
 //! Repeats the run on another ring, manual actions included, and keeps the old run.
 
 use super::Session;
+use ringside_sim::plural;
 use ringside_sim::{Act, Recording, ScenarioFile, Setup};
 
 impl Session {
@@ -12,7 +13,7 @@ impl Session {
             self.run.undo();
         }
         let file = self.recording().file().with_vnodes(vnodes.clamp(1, Setup::MAX_VNODES));
-        self.repeat(format!("{} virtual nodes", file.setup().vnodes), file);
+        self.repeat(plural::count(file.setup().vnodes, "virtual node"), file);
         self.repeated = Some(self.generation());
     }
 

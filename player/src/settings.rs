@@ -7,7 +7,7 @@ use ringside_core::{Config, Level, NodeId};
 use ringside_scene::compare::Comparison;
 use ringside_scene::text;
 use ringside_sim::guarantee::quorums_overlap;
-use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup};
+use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup, plural};
 
 /// One of the three numbers that apply from the next request on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -211,7 +211,7 @@ impl Session {
         let (scenario, lost) = rescale::nodes(&before, nodes);
         let lowered = scenario.setup.config.n < before.setup.config.n;
         let n = scenario.setup.config.n;
-        let nodes = if nodes == 1 { "1 node".to_owned() } else { format!("{nodes} nodes") };
+        let nodes = plural::count(nodes, "node");
         let kept = self.restart(nodes.clone(), self.rerun(scenario));
         let mut said = format!("A new run on a ring of {nodes}{kept}.");
         if lowered {
@@ -236,9 +236,9 @@ impl Session {
             return;
         }
         let file = file.with_scenario(self.as_set()).with_vnodes(vnodes);
-        let kept = self.restart(format!("{vnodes} virtual nodes"), Recording::open(file, Vec::new()));
-        let of = if vnodes == 1 { "token" } else { "tokens" };
-        self.say(format!("A new run with {vnodes} {of} per node{kept}."));
+        let kept = self.restart(plural::count(vnodes, "virtual node"), Recording::open(file, Vec::new()));
+        let tokens = plural::count(vnodes, "token");
+        self.say(format!("A new run with {tokens} per node{kept}."));
     }
 
     /// Starts the run again with another seed, and keeps the old run.

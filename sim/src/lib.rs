@@ -55,6 +55,7 @@ pub mod labels;
 pub mod lesson;
 pub mod look;
 pub mod names;
+pub mod plural;
 pub mod predict;
 pub mod preset;
 pub mod race;

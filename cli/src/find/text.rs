@@ -1,7 +1,7 @@
 //! The results of `ringside find` as text.
 
 use ringside_report::find::{Cell, Counterexample, Finding, Footnotes, Row, Status, Table};
-use ringside_sim::Claim;
+use ringside_sim::{Claim, plural};
 use std::collections::BTreeSet;
 
 pub(super) fn warning(warning: Option<&str>) -> String {
@@ -50,7 +50,7 @@ pub(super) fn table(Table { runs, properties: rows, .. }: &Table) -> String {
 fn cell(row: &Row, cell: &Cell, notes: &Footnotes<'_>) -> String {
     match (cell.result, &row.counterexample) {
         (Status::Violated, Some(found)) if found.fault == cell.fault => {
-            format!("VIOLATED, {} steps", found.steps)
+            format!("VIOLATED, {}", plural::count(found.steps, "step"))
         }
         (Status::Violated, _) => "violated".to_owned(),
         (Status::NoneFound, _) => format!("none found ({})", cell.runs),

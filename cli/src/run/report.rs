@@ -7,7 +7,7 @@ use ringside_report::{Claimed, Property, Report, Stopped};
 use ringside_scene::markdown;
 use ringside_sim::check::words;
 use ringside_sim::import::assumed_replication;
-use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Scenario, Setup, Verdict};
+use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Scenario, Setup, Verdict, plural};
 use std::collections::BTreeMap;
 
 /// Without `--verbose`, a table has at most this many rows.
@@ -53,10 +53,8 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     operations(&mut out, checked, limit);
     nodes(&mut out, report, limit);
     let Report { seed, events, digest, .. } = report;
-    line(
-        &mut out,
-        &format!("\nseed {seed}, {events} events, ended at {}, digest {digest}", recording.ended()),
-    );
+    let events = plural::count(*events, "event");
+    line(&mut out, &format!("\nseed {seed}, {events}, ended at {}, digest {digest}", recording.ended()));
     out
 }
 

@@ -6,9 +6,9 @@ use crate::failure::Failure;
 use crate::{output, print, progress};
 use cpu_time::ThreadTime;
 pub(crate) use options::Options;
-use ringside_sim::ScenarioFile;
 use ringside_sim::explore::{Break, Examined, Extent, draw, examine_file, shrink_file};
 use ringside_sim::share::link::FileLink;
+use ringside_sim::{ScenarioFile, plural};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fs;
@@ -164,8 +164,11 @@ fn save(options: &Options, seed: u64, scenario: &ScenarioFile) -> Result<String,
 
 fn text(report: &Report) -> String {
     let mut text = format!(
-        "{} seeds, {} clean: {:.0} simulated seconds in {:.1} CPU seconds\n\n",
-        report.seeds, report.clean, report.simulated_s, report.cpu_s
+        "{}, {} clean: {:.0} simulated seconds in {:.1} CPU seconds\n\n",
+        plural::count(report.seeds, "seed"),
+        report.clean,
+        report.simulated_s,
+        report.cpu_s
     );
     text.push_str("Actions, lost messages and other events:\n");
     for (name, hits) in &report.faults {

@@ -254,7 +254,7 @@ const fn changes_store(note: &Note) -> bool {
 }
 
 fn keys(count: usize) -> String {
-    narrate::count(count as u32, "key")
+    narrate::count(count, "key")
 }
 
 #[cfg(test)]

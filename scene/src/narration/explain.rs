@@ -3,6 +3,7 @@
 
 use ringside_core::{Config, Detector, Level, Quorum, ReadRepair};
 use ringside_sim::guarantee::Settings;
+use ringside_sim::plural::count;
 use ringside_sim::{Claim, Setup};
 
 /// What N, R and W mean for this many members: [`failures`], and then [`freshness`] if every write is synced.
@@ -27,14 +28,14 @@ pub fn failures(config: &Config, in_use: u32, members: u32) -> Vec<String> {
     let mut sentences = Vec::new();
     let replicas = config.n.min(members);
     if in_use < replicas {
-        let copies = amount(in_use, "replica");
+        let copies = count(in_use, "replica");
         sentences.push(format!("Until the new replicas are ready, requests use {copies}. Then:"));
     }
     if replicas < config.n {
         sentences.push(format!(
             "There are only {}, so a key has {}.",
-            amount(members, "node"),
-            amount(replicas, "replica")
+            count(members, "node"),
+            count(replicas, "replica")
         ));
     }
     if has_fallbacks(config, members) {
@@ -50,7 +51,7 @@ pub fn failures(config: &Config, in_use: u32, members: u32) -> Vec<String> {
 pub fn sum_rule(settings: &Settings<'_>) -> Option<String> {
     let (config, replicas) = (settings.config(), settings.replica_count());
     let sign = if settings.quorums_overlap() { '>' } else { '≤' };
-    let n = if replicas < config.n { amount(replicas, "replica") } else { "N".to_owned() };
+    let n = if replicas < config.n { count(replicas, "replica") } else { "N".to_owned() };
     (settings.counts_alone_decide() && config.writes() != Level::Any).then(|| format!("R + W {sign} {n}"))
 }
 
@@ -60,7 +61,7 @@ pub fn freshness(settings: &Settings<'_>) -> String {
     let (config, replicas) = (settings.config(), settings.replica_count());
     for (request, level) in [("get", config.reads()), ("put", config.writes())] {
         if settings.counts_alone_decide() && level.of(config.n) > replicas {
-            return format!("Every {request} fails, since a key has only {}.", amount(replicas, "replica"));
+            return format!("Every {request} fails, since a key has only {}.", count(replicas, "replica"));
         }
     }
     let guarantee = settings.guarantee(Claim::FreshReads);
@@ -157,7 +158,7 @@ pub const fn read_repair(mode: ReadRepair) -> &'static str {
 }
 
 fn can_fail(replicas: u32, spare: u32, requests: &str) -> String {
-    let of = amount(replicas, "replica");
+    let of = count(replicas, "replica");
     match spare {
         0 if replicas == 1 => format!("A key’s only replica must be up for {requests} to succeed."),
         0 => format!("All of a key’s {of} must be up for {requests} to succeed."),
@@ -172,13 +173,9 @@ fn can_fail(replicas: u32, spare: u32, requests: &str) -> String {
 fn cannot(request: &str, need: u32, replicas: u32) -> String {
     format!(
         "No {request} can succeed: it needs {} and a key has {}.",
-        amount(need, "answer"),
-        amount(replicas, "replica")
+        count(need, "answer"),
+        count(replicas, "replica")
     )
-}
-
-fn amount(number: u32, one: &str) -> String {
-    format!("{} {one}{}", number.to_string().as_str(), if number == 1 { "" } else { "s" })
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ mod tombstones;
 
 pub use lists::{nodes, requests, under_way};
 pub use members::waits;
+pub(crate) use ringside_sim::plural::count;
 
 use crate::View;
 use crate::facts::harm::Harm;
@@ -186,12 +187,6 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
         }
         What::GaveUp(request) => requests::gave_up(view, *request),
     }
-}
-
-/// `1 ack`, `2 acks`.
-pub(crate) fn count(number: u32, one: &str) -> String {
-    let plural = if number == 1 { "" } else { "s" };
-    format!("{number} {one}{plural}")
 }
 
 /// The nodes' names with the matching verb: `B, C and D have`, `B has`.

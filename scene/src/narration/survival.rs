@@ -3,8 +3,8 @@
 use crate::narration::explain::{gets_need, notices_failures};
 use crate::narration::text::capital;
 use ringside_core::{Config, Level, Quorum, ReadRepair, Ring};
-use ringside_sim::Setup;
 use ringside_sim::setup::Centre;
+use ringside_sim::{Setup, plural};
 
 /// The failures that gets and puts survive on this ring under these settings; nothing without datacenters.
 ///
@@ -89,8 +89,7 @@ fn clause(
         {
             0 if n == 1 => "a key’s only copy must be up".to_owned(),
             0 => format!("all of a key’s {n} copies must be up"),
-            1 => "any 1 node may fail".to_owned(),
-            nodes => format!("any {nodes} nodes may fail"),
+            nodes => format!("any {} may fail", plural::count(nodes, "node")),
         }
     };
     let [gone, others @ ..] = datacenters else { return nodes };
@@ -114,7 +113,7 @@ fn clause(
 
 /// How many nodes of each datacenter may fail; a single number if it is the same for all.
 fn each_datacenter(datacenters: &[Datacenter<'_>], spare: impl Fn(u32) -> u32) -> String {
-    let nodes = |count| if count == 1 { "1 node".to_owned() } else { format!("{count} nodes") };
+    let nodes = |count: u32| plural::count(count, "node");
     let spares: Vec<u32> = datacenters
         .iter()
         .map(|datacenter| spare(datacenter.copies).saturating_sub(datacenter.lacks) + datacenter.fallbacks)

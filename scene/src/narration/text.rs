@@ -7,7 +7,7 @@ use ringside_core::{Content, Dot, Exchange, Kind, NodeId, Pulse, Siblings, Span,
 use ringside_sim::check::words;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Claim, Delay, NodeState, Op, Preset, Recording, Trace};
+use ringside_sim::{Claim, Delay, NodeState, Op, Preset, Recording, Trace, plural};
 
 pub use ringside_sim::vocabulary::lasting;
 
@@ -342,14 +342,9 @@ pub fn grouped(number: usize) -> String {
     }
 }
 
-/// `1 key`, `2,000 keys`, `16 hashes`.
+/// [`plural::count`] with the digits in groups: `1 key`, `2,000 keys`.
 pub(crate) fn counted(number: usize, noun: &str) -> String {
-    let plural = match number {
-        1 => "",
-        _ if noun.ends_with("sh") => "es",
-        _ => "s",
-    };
-    format!("{} {noun}{plural}", grouped(number))
+    format!("{} {}", grouped(number), plural::noun(number, noun))
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, few};
 use ringside_core::{Kind, NodeId, ReadRepair, Span};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Op, OpOutcome, Recording};
+use ringside_sim::{Op, OpOutcome, Recording, plural};
 
 /// The phases of a request, in order. The first two are shown before it begins, since its first event already includes the fan-out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -193,7 +193,7 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
         Phase::Answer if op.kind.is_write() && is_reached => format!("The {} succeeded", op.kind.name()),
         Phase::Answer if op.kind.is_write() || need == 0 => "The client gets its answer".to_owned(),
         Phase::Answer => {
-            format!("{coordinator} answers after R = {need} {}", if need == 1 { "reply" } else { "replies" })
+            format!("{coordinator} answers after R = {}", plural::count(need, "reply"))
         }
         Phase::Repair if view.snapshot.config.read_repair == ReadRepair::Off => {
             "Read repair is off".to_owned()

@@ -8,9 +8,10 @@
 use super::guarantees::Run;
 use super::history::History;
 use super::reached::{Reached, Record};
-use super::words::{content, count, quoted, written};
+use super::words::{content, quoted, written};
 use super::{Claim, Evidence, Finding};
 use crate::causality::{WriteId, Writes};
+use crate::plural::count;
 use crate::trace::Op;
 use ringside_core::{Key, NodeId, Siblings, Version};
 use std::sync::Arc;
@@ -60,7 +61,7 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
     }
     let why = format!(
         "Checked {}: each keeps exactly the writes that no other write there supersedes.",
-        count(checked, "key replica", "key replicas")
+        count(checked, "key replica")
     );
     Finding::holds(Claim::CausalSiblings, why)
 }

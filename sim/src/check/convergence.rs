@@ -10,8 +10,9 @@ pub(super) use guarantee::{hindered_anti_entropy, hindered_gossip};
 
 use super::history::History;
 use super::noted::noted;
-use super::words::{count, list, quoted, written};
+use super::words::{list, quoted, written};
 use super::{Claim, Finding};
+use crate::plural::count;
 use crate::snapshot::Snapshot;
 use crate::trace::Op;
 use ringside_core::{Dot, Key, NodeId, Note, Siblings, Tombstones, Version};
@@ -52,11 +53,8 @@ pub(super) fn check(history: &History<'_>, snapshot: &Snapshot) -> Finding {
     if compared == 0 {
         return Finding::nothing(Claim::Convergence, "No key has two replicas that are up and connected.");
     }
-    let why = format!(
-        "At {}, the live, connected replicas of {} are equal.",
-        snapshot.at,
-        count(checked, "key", "keys")
-    );
+    let why =
+        format!("At {}, the live, connected replicas of {} are equal.", snapshot.at, count(checked, "key"));
     Finding::holds(Claim::Convergence, why)
 }
 

@@ -2,8 +2,9 @@
 //! or one that superseded it.
 
 use super::history::{Due, History, Missed, grouped};
-use super::words::{content, count, quoted, returned_instead, who};
+use super::words::{content, quoted, returned_instead, who};
 use super::{Claim, Finding, reason};
+use crate::plural::count;
 
 /// How many gets were checked, and the first that violates the property.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
@@ -30,7 +31,7 @@ pub(super) fn check(history: &History<'_>) -> Finding {
             let why = format!(
                 "Checked {}: each returned every write acknowledged before it began, or one that supersedes \
                  it.",
-                count(checked, "get", "gets")
+                count(checked, "get")
             );
             Finding::holds(Claim::FreshReads, why)
         }

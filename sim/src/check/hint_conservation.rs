@@ -1,9 +1,10 @@
 //! `hint-conservation`: every hint that was stored is, at any time, exactly one of delivered, superseded, expired, lost
 //! with its disk, or held. A hint counts as delivered only if its owner has merged it since it was last stored.
 
-use super::words::{count, quoted};
+use super::words::{quoted, were};
 use super::{Claim, Evidence, Finding};
 use crate::hints::HintTally;
+use crate::plural::count;
 use crate::setup::Setup;
 use crate::trace::{HintFact, HintRecord};
 use ringside_core::{Key, NodeId};
@@ -48,8 +49,9 @@ pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     let HintTally { stored, delivered, superseded, expired, lost, held } = tally;
     let stored = usize::try_from(stored).unwrap_or(usize::MAX);
     let why = format!(
-        "{} stored: {delivered} delivered, {superseded} superseded, {expired} expired, {lost} lost, {held} held.",
-        count(stored, "hint was", "hints were")
+        "{} {} stored: {delivered} delivered, {superseded} superseded, {expired} expired, {lost} lost, {held} held.",
+        count(stored, "hint"),
+        were(stored)
     );
     Finding::holds(Claim::HintConservation, why)
 }

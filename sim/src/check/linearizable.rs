@@ -6,8 +6,9 @@
 use super::history::{Due, Get, History, Missed, grouped};
 use super::reason::{self, Reason};
 use super::register::{self, Call, Conflict, Did};
-use super::words::{content, count, found, list, quoted, returned, who, written};
+use super::words::{content, found, list, quoted, returned, who, written};
 use super::{Claim, Finding};
+use crate::plural::count;
 use crate::trace::{Op, OpOutcome};
 use ringside_core::order::by_number;
 use ringside_core::{Content, NodeId, RequestId, Version};
@@ -70,7 +71,7 @@ pub(super) fn check(history: &History<'_>) -> Finding {
             .shown(breach.shows_at, breach.reason),
         None => {
             let keys = grouped(history.gets(), |get| &get.op.key).len();
-            let (gets, keys) = (count(checked, "get", "gets"), count(keys, "key", "keys"));
+            let (gets, keys) = (count(checked, "get"), count(keys, "key"));
             let why = format!(
                 "Checked {gets} of {keys}: each key's operations fit one order that respects real time, in \
                  which every get returns the latest write."

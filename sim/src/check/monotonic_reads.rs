@@ -2,8 +2,9 @@
 //! for the key, or one that superseded it.
 
 use super::history::{Due, Get, History, Missed, grouped};
-use super::words::{count, found, returned_instead, who};
+use super::words::{found, returned_instead, who};
 use super::{Claim, Finding, reason};
+use crate::plural::count;
 
 /// How many gets were checked, and the first that violates the property.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
@@ -33,10 +34,8 @@ pub(super) fn check(history: &History<'_>) -> Finding {
             Finding::nothing(Claim::MonotonicReads, "No client read a key again after a successful read.")
         }
         None => {
-            let why = format!(
-                "Checked {}: no client saw older data than before.",
-                count(checked, "repeated read", "repeated reads")
-            );
+            let why =
+                format!("Checked {}: no client saw older data than before.", count(checked, "repeated read"));
             Finding::holds(Claim::MonotonicReads, why)
         }
     }

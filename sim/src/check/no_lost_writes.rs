@@ -4,8 +4,9 @@
 
 use super::copies::Copies;
 use super::history::{History, grouped};
-use super::words::{content, count, dot, nodes, quoted, were, who};
+use super::words::{content, dot, nodes, quoted, were, who};
 use super::{Claim, Evidence, Finding};
+use crate::plural::count;
 use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_evicted};
 use crate::trace::{Op, OpEnd, OpOutcome};
 use crate::world::LostWrite;
@@ -68,8 +69,7 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
     }
     let (collected, kept): (Vec<_>, Vec<_>) =
         standing(history).into_iter().partition(|op| history.is_collected(op));
-    let acknowledged =
-        format!("{} {} acknowledged.", count(acknowledged, "write", "writes"), were(acknowledged));
+    let acknowledged = format!("{} {} acknowledged.", count(acknowledged, "write"), were(acknowledged));
     let kept = match (kept.len(), collected.len()) {
         (0, 0) => " All have been superseded, so none is still needed.".to_owned(),
         (0, _) => String::new(),

@@ -15,9 +15,10 @@ use super::no_lost_writes;
 use super::reached::{Gain, Record};
 use super::reason::Reason;
 use super::settings::{configs, loses_disk};
-use super::words::{count, quoted, were, who, written};
+use super::words::{quoted, were, who, written};
 use super::{Claim, Evidence, Finding};
 use crate::act::Act;
+use crate::plural::count;
 use crate::trace::{Event, MessageId, MessageRecord, Op, OpKind, OpOutcome, What};
 use ringside_core::{Change, Config, Key, Message, NodeId, Note, Tombstones};
 use std::collections::BTreeMap;
@@ -51,11 +52,11 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
         0 => "no tombstone has been collected yet.".to_owned(),
         _ => format!(
             "{} {} collected, and no deleted data came back.",
-            count(collections, "tombstone", "tombstones"),
+            count(collections, "tombstone"),
             were(collections)
         ),
     };
-    let why = format!("{} {} acknowledged; {why}", count(deleted, "delete", "deletes"), were(deleted));
+    let why = format!("{} {} acknowledged; {why}", count(deleted, "delete"), were(deleted));
     Finding::holds(Claim::NoResurrection, why)
 }
 

@@ -1,8 +1,8 @@
 //! `ring-agreement`: once the run is over, members that are up and can reach each other have the same ring. Otherwise
 //! they would go on storing a key in different places.
 
-use super::words::count;
 use super::{Claim, Evidence, Finding};
+use crate::plural::count;
 use crate::snapshot::{NodeSnapshot, NodeState};
 use ringside_core::Ring;
 use std::sync::Arc;
@@ -23,7 +23,8 @@ pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     };
     if others.iter().all(|(_, ring)| same(first, ring)) {
         let number = rings.len();
-        let why = format!("{} up, and all have the same ring.", count(number, "node is", "nodes are"));
+        let are = if number == 1 { "is" } else { "are" };
+        let why = format!("{} {are} up, and all have the same ring.", count(number, "node"));
         return Finding::holds(claim, why);
     }
     let differs = rings.iter().enumerate().find_map(|(at, (one, ring))| {

@@ -1,8 +1,9 @@
 //! `unique-dots`: no dot is minted twice. Two writes with the same dot would be indistinguishable, and one would vanish.
 
 use super::history::History;
-use super::words::{count, dot, were, who};
+use super::words::{dot, were, who};
 use super::{Claim, Finding};
+use crate::plural::count;
 use crate::trace::Trace;
 use ringside_core::{Counters, Dot, Key, Note, RequestId};
 use std::collections::BTreeMap;
@@ -27,7 +28,7 @@ pub(super) fn check(history: &History<'_>, trace: &Trace) -> Finding {
         return Finding::nothing(Claim::UniqueDots, "No write has been given a dot yet.");
     }
     let number = minted.len();
-    let why = format!("{} {} issued, all distinct.", count(number, "dot", "dots"), were(number));
+    let why = format!("{} {} issued, all distinct.", count(number, "dot"), were(number));
     Finding::holds(Claim::UniqueDots, why)
 }
 

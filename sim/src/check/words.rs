@@ -86,11 +86,6 @@ pub fn values(returned: &Siblings) -> Vec<String> {
     values.into_iter().map(str::to_owned).collect()
 }
 
-/// `1 get`, `3 gets`.
-pub(crate) fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
-}
-
 /// The verb that agrees with a number.
 pub(super) const fn were(number: usize) -> &'static str {
     if number == 1 { "was" } else { "were" }

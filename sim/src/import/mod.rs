@@ -20,6 +20,7 @@ pub use keyspace::Replication;
 
 use crate::labels::Labels;
 use crate::names::MAX_NAME;
+use crate::plural;
 use crate::scenario::{Scenario, ScenarioError, ScenarioFile, source};
 use crate::setup::Setup;
 use crate::spelling::read::Read;
@@ -184,14 +185,10 @@ fn groups<'r>(rows: impl IntoIterator<Item = &'r Row>, name: fn(&Row) -> &String
     groups
 }
 
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
 fn summary((datacenter, factor): (&Group<'_>, Factor)) -> String {
     let Group { name, rows } = datacenter;
-    let nodes = counted(rows.len(), "node");
-    let racks = counted(groups(rows.iter().copied(), |row| &row.rack).len(), "rack");
+    let nodes = plural::count(rows.len(), "node");
+    let racks = plural::count(groups(rows.iter().copied(), |row| &row.rack).len(), "rack");
     let down = rows.iter().filter(|row| !row.is_up()).count();
     let down = if down == 0 { String::new() } else { format!(" ({down} down)") };
     let assumed = if factor.assumed { " (assumed)" } else { "" };
@@ -254,7 +251,7 @@ fn place_tokens(
         None => " Ownership differs from the real one.".to_owned(),
         Some(0) => String::new(),
         Some(points) => {
-            format!(" Ownership is within {} of the Owns column.", counted(points as usize, "point"))
+            format!(" Ownership is within {} of the Owns column.", plural::count(points as usize, "point"))
         }
     };
     assumptions.insert(0, format!("{assumed}{fit}"));

@@ -1,6 +1,7 @@
 //! How the values of settings are read, written, labelled and described.
 
 use super::{READS, Shape, WRITES, Words, lasting, words};
+use crate::plural;
 use crate::spelling::read::{Item, Read};
 use crate::spelling::write::{quoted, span, thousandths};
 use ringside_core::{Config, Detector, Span, Tombstones};
@@ -69,8 +70,7 @@ pub(super) const ENTRIES: Form<u32> = Form {
     write: |number| number.to_string(),
     label: |entries| match entries {
         0 => "none".to_owned(),
-        1 => "1 entry".to_owned(),
-        entries => format!("{entries} entries"),
+        entries => plural::count(entries, "entry"),
     },
 };
 

@@ -7,6 +7,7 @@ use super::forms::{
     ACKS, DETECTOR, ENTRIES, FANOUT, Form, INTERVAL, REPLICAS, REPLIES, SWITCH, TIME, TOMBSTONES, word,
 };
 use super::{Key, Words, lasting, level, level_name, written_level};
+use crate::plural;
 use crate::spelling::ScenarioError;
 use crate::spelling::read::{Item, Read, Table, mistake};
 use crate::spelling::write::Fields;
@@ -254,8 +255,7 @@ settings! {
         offered: [0, 1, 2, 3, 5, 10],
         said: |entries| match entries {
             0 => "version vectors of any length".to_owned(),
-            1 => "version vectors of at most 1 entry".to_owned(),
-            entries => format!("version vectors of at most {entries} entries"),
+            entries => format!("version vectors of at most {}", plural::count(entries, "entry")),
         },
     }
     pending_acks: PendingAcks {

@@ -5,7 +5,7 @@ use crate::View;
 use crate::narration::text;
 use ringside_core::{NodeId, Span};
 use ringside_sim::{
-    Act, Deed, LinkChange, Matcher, MessageId, MessageRecord, NetworkChange, Ratio, What, Workload,
+    Act, Deed, LinkChange, Matcher, MessageId, MessageRecord, NetworkChange, Ratio, What, Workload, plural,
 };
 
 /// The remark on what a skewed or drifting wall clock affects.
@@ -323,11 +323,7 @@ fn link(view: &View<'_>, change: &LinkChange) -> Sentence {
 /// `write from A to C`, or `writes` for more than one.
 fn matching(view: &View<'_>, matcher: &Matcher, count: u32) -> String {
     let one = matcher.kind.map_or("message", text::kind);
-    let mut words = match (count, one.strip_suffix('y')) {
-        (1, _) => one.to_owned(),
-        (_, Some(stem)) => format!("{stem}ies"),
-        (_, None) => format!("{one}s"),
-    };
+    let mut words = plural::noun(count, one);
     for (word, node) in [(" from ", matcher.from), (" to ", matcher.to)] {
         if let Some(node) = node {
             words.push_str(word);

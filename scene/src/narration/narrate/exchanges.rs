@@ -72,18 +72,13 @@ fn hashes(event: &Event, from: &str, to: &str, depth: u32) -> Sentence {
             } else {
                 "It answers with the hashes below."
             };
-            let shown = format!("{} of {}", plural(different, what), (equal + different));
+            let shown = format!("{} of {}", count(different, what), (equal + different));
             Sentence::new(
                 format!("{to} finds {shown} different, at level {level}."),
                 format!("The other subtrees match and are skipped. {next}"),
             )
         }
     }
-}
-
-/// `1 branch`, `2 branches`.
-fn plural(number: u32, one: &str) -> String {
-    if number > 1 && one.ends_with("ch") { count(number, &format!("{one}e")) } else { count(number, one) }
 }
 
 fn keys(event: &Event, from: &str, to: &str) -> Sentence {
@@ -143,7 +138,7 @@ fn versions(event: &Event, from: &str, to: &str, wanted: usize) -> Sentence {
         (true, false) => {
             Sentence::new(format!("{from} has sent {}, which {to} already holds.", names(same)), "")
         }
-        (true, true) => Sentence::new(format!("{from} asks {to} for {}.", count(wanted as u32, "key")), ""),
+        (true, true) => Sentence::new(format!("{from} asks {to} for {}.", count(wanted, "key")), ""),
     };
     let back = sent(event).map(|keys| format!("It sends back its versions of {keys}."));
     let ended = event.notes.iter().any(|note| matches!(note, Note::ExchangeEnded { .. }));

@@ -75,7 +75,7 @@ pub(super) fn home(view: &View<'_>, event: &Event, record: &MessageRecord) -> Se
     let rest = if new == 0 {
         "The owner was already up to date; it still sends an ack.".to_owned()
     } else {
-        format!("The owner had missed {}, and sends an ack.", count(new as u32, "write"))
+        format!("The owner had missed {}, and sends an ack.", count(new, "write"))
     };
     Sentence { lead, rest }
 }

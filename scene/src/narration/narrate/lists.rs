@@ -10,7 +10,7 @@ use ringside_sim::{MessageId, Op};
 #[must_use]
 pub fn nodes(view: &View<'_>) -> Vec<(NodeId, String)> {
     let sentences = |node: &ringside_sim::NodeSnapshot| {
-        let keys = super::count(node.store.len() as u32, "key");
+        let keys = super::count(node.store.len(), "key");
         let mut sentences = format!("{} is {} and holds {keys}", node.name, view.condition(node.id));
         let hints = node.hints.len() as u32;
         if hints > 0 {

@@ -1,6 +1,6 @@
 //! Sentences about membership changes and range transfers.
 
-use super::Sentence;
+use super::{Sentence, count};
 use crate::View;
 use crate::facts::movement::ranges_in;
 use crate::narration::text;
@@ -135,11 +135,7 @@ fn moving(view: &View<'_>, moves: &[Move]) -> String {
 }
 
 fn number(keys: usize) -> String {
-    match keys {
-        0 => "no keys".to_owned(),
-        1 => "1 key".to_owned(),
-        keys => format!("{keys} keys"),
-    }
+    if keys == 0 { "no keys".to_owned() } else { count(keys, "key") }
 }
 
 #[cfg(test)]

@@ -192,7 +192,7 @@ fn finished(view: &View<'_>, event: &Event, op: Option<&Op>) -> String {
             }
             format!(
                 "All {} of {} have the write.",
-                count(slots.len() as u32, "replica"),
+                count(slots.len(), "replica"),
                 text::typed(op.key.as_str())
             )
         }

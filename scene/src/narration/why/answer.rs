@@ -10,7 +10,7 @@ use crate::narration::text;
 use ringside_core::{Kind, Level, NodeId, Note, Siblings, Versions};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome};
+use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome, plural};
 
 /// At most `most` sentences: the causes, and then the outcome.
 pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
@@ -67,8 +67,7 @@ fn setting(view: &View<'_>, op: &Op, need: u32) -> String {
 
 /// `2 acks`, `1 answer`.
 pub(super) fn answers(op: &Op, number: u32) -> String {
-    let one = if op.kind.is_write() { " ack" } else { " answer" };
-    format!("{}{one}{}", number.to_string().as_str(), if number == 1 { "" } else { "s" })
+    plural::count(number, if op.kind.is_write() { "ack" } else { "answer" })
 }
 
 /// The names of the nodes that answered; the coordinator's is followed by `itself`.

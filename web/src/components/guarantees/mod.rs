@@ -19,7 +19,7 @@ use ringside_sim::guarantee::{Settings, Threat};
 use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
 use ringside_sim::share::link::FileLink;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Claim, ConfigChange, Scenario, ScenarioFile, Setup};
+use ringside_sim::{Claim, ConfigChange, Scenario, ScenarioFile, Setup, plural};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -92,8 +92,8 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
 /// A summary of the searched cluster. While N is being raised, that cluster differs from the one on the stage.
 fn summary(Setup { names, config, .. }: &Setup) -> String {
     let (r, w) = (level_name(config.reads()), level_name(config.writes()));
-    let nodes = if names.len() == 1 { "node" } else { "nodes" };
-    format!("{} {nodes} · N {} · R {r} · W {w}", names.len(), config.n)
+    let nodes = plural::count(names.len(), "node");
+    format!("{nodes} · N {} · R {r} · W {w}", config.n)
 }
 
 /// Whether fresh reads fail because the quorum is sloppy, although R + W > N.

@@ -2,6 +2,7 @@
 
 use crate::components::widgets::clipboard::copied;
 use crate::hooks::use_page;
+use ringside_sim::plural;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -11,8 +12,7 @@ pub(crate) fn Digest() -> Html {
     let session = page.session();
     let recording = session.recording();
     let digest = format!("{:016x}", recording.digest());
-    let events = recording.len();
-    let of = if events == 1 { "event" } else { "events" };
+    let events = plural::count(recording.len(), "event");
     let so_far = if recording.finished() { "" } else { " so far" };
     let copy = {
         let (page, digest) = (page.clone(), digest.clone());
@@ -30,7 +30,7 @@ pub(crate) fn Digest() -> Html {
     };
     html! {
         <p class="menu-row digest">
-            <span>{ format!("Digest of {events} {of}{so_far}") }{ " " }<code>{ &digest }</code></span>
+            <span>{ format!("Digest of {events}{so_far}") }{ " " }<code>{ &digest }</code></span>
             <button type="button" onclick={copy}>{ "Copy digest" }</button>
         </p>
     }

@@ -7,6 +7,7 @@ use ringside_core::node::hints::Hint;
 use ringside_core::{Key, NodeId};
 use ringside_scene::View;
 use ringside_scene::stretch::Stretch;
+use ringside_sim::plural;
 use yew::prelude::*;
 
 /// How wide the drawing of the walk is, in pixels.
@@ -17,7 +18,7 @@ fn walked(view: &View<'_>, key: &Key) -> Html {
     let Some(Stretch { marks, size, met, magnified }) = Stretch::of(view, key, WIDE) else {
         return Html::default();
     };
-    let tokens = if met == 1 { "1 token".to_owned() } else { format!("{met} tokens") };
+    let tokens = plural::count(met, "token");
     let larger =
         if magnified > 1 { format!("{magnified} times as large as on the ring. ") } else { String::new() };
     html! {

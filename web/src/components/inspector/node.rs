@@ -6,7 +6,7 @@ use crate::hooks::use_page;
 use ringside_core::{NodeId, Ring};
 use ringside_scene::inspect::suspicion::Suspicion;
 use ringside_scene::{Size, View, absence, inspect};
-use ringside_sim::NodeSnapshot;
+use ringside_sim::{NodeSnapshot, plural};
 use yew::prelude::*;
 
 /// The most rows of a table; a line below counts the others.
@@ -163,8 +163,8 @@ fn share(ring: &Ring, node: NodeId) -> String {
     let owned = ring.ranges().filter(|range| range.node == node);
     let (count, length) = owned.fold((0, 0), |(count, length), range| (count + 1, length + range.len()));
     let hundredths = length * 10_000 / Ring::WHOLE;
-    let ranges = if count == 1 { "range" } else { "ranges" };
-    format!("{}.{:02} % of the ring, in {count} {ranges}", hundredths / 100, hundredths % 100)
+    let ranges = plural::count(count, "range");
+    format!("{}.{:02} % of the ring, in {ranges}", hundredths / 100, hundredths % 100)
 }
 
 fn starts(node: &NodeSnapshot) -> String {

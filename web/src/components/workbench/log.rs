@@ -8,6 +8,7 @@ use crate::paint::after_layout;
 use crate::state::UiAction;
 use ringside_scene::sift::{Filter, Sifted};
 use ringside_scene::{View, narrate};
+use ringside_sim::plural;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -86,10 +87,10 @@ pub(crate) fn EventLog() -> Html {
                 if page.ui.filter.is_some() { <LogFilter/> }
                 <div class="log-lines" tabindex="0" ref={pane.clone()}
                     onkeydown={Callback::from(move |event| rove(&pane, &event))}>
-                    if before > 0 { <p class="quiet">{ counted(before, "earlier") }</p> }
+                    if before > 0 { <p class="quiet">{ plural::count(before, "earlier event") }</p> }
                     if shown.events.is_empty() { <p class="quiet">{ none }</p> }
                     <ol onclick={go}>{ page.with_view(lines) }</ol>
-                    if after > 0 { <p class="quiet">{ counted(after, "later") }</p> }
+                    if after > 0 { <p class="quiet">{ plural::count(after, "later event") }</p> }
                 </div>
             }
         </section>
@@ -153,10 +154,6 @@ impl Shown {
         let latest = place(here.saturating_sub(1)).filter(|_| last > 0);
         Self { events: (first..last).filter_map(place).collect(), latest, before: first, after: all - last }
     }
-}
-
-fn counted(events: u64, when: &str) -> String {
-    format!("{events} {when} event{}", if events == 1 { "" } else { "s" })
 }
 
 /// The index of the pressed line.
