@@ -51,6 +51,7 @@ fn main() -> ExitCode {
             StageView::ALL,
             FRAME,
         );
+        page::callouts(&mut table);
         page::experiments(&mut table, FRAME);
     }
     if wanted("large") {

@@ -34,14 +34,26 @@ pub(crate) fn frames(
     views: &[StageView],
     budgets: [f64; 2],
 ) {
-    let times: Vec<_> = views.iter().map(|view| play(scenario, *view)).collect();
+    let times: Vec<_> = views.iter().map(|view| play(&runs::fragment(scenario), *view)).collect();
     add(table, what, &times, budgets);
 }
 
-/// Plays a run in real time, and returns the median and the 99th percentile of its frame times.
-fn play(scenario: &Scenario, view: StageView) -> [f64; 2] {
+/// Plays the small run on the ring, without callouts and with ten.
+pub(crate) fn callouts(table: &mut Table) {
+    let [without, _] = play(&runs::fragment(&runs::small()), StageView::RING);
+    let [with, _] = play(&runs::small_with_callouts(), StageView::RING);
+    table.add_in(
+        "×",
+        "5 nodes, 200 requests/s, Ring: median frame with ten callouts against none",
+        with / without,
+        Some(1.5),
+    );
+}
+
+/// Plays the run of a link in real time, and returns the median and the 99th percentile of its frame times.
+fn play(fragment: &str, view: StageView) -> [f64; 2] {
     let site = Site::start(&dist(), &[]);
-    let page = open(&site, scenario, view);
+    let page = open(&site, fragment, view);
     page.slider("Speed").set_value("60");
     page.button("Play").click();
     page.button("Pause").wait();
@@ -206,7 +218,7 @@ pub(crate) fn counterexamples(table: &mut Table) {
 /// Drags the timeline all over a run of 100,000 events.
 pub(crate) fn seeks(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
-    let page = open(&site, &runs::small(), StageView::RING);
+    let page = open(&site, &runs::fragment(&runs::small()), StageView::RING);
     for _ in 0..40 {
         page.press("");
         let length = page.execute("return Number(document.querySelector('[aria-label=Timeline]').max)", &[]);
@@ -223,13 +235,8 @@ pub(crate) fn seeks(table: &mut Table) {
 
 /// Types into a scenario of 30 lines in the Editor, without callouts and with ten.
 pub(crate) fn keystrokes(table: &mut Table) {
-    let callout = |node| format!("[[callout]]\nnode = \"{node}\"\ntext = \"A note about node {node}\"\n");
     keystrokes_before(table, "keystroke to the picture", "");
-    keystrokes_before(
-        table,
-        "the same with ten callouts",
-        &"ABCDEABCDE".chars().map(callout).collect::<String>(),
-    );
+    keystrokes_before(table, "the same with ten callouts", &runs::ten_callouts());
 }
 
 /// Waits after each key for the frame with the new picture. `more` follows the steps.
@@ -277,8 +284,8 @@ fn profiled<T>(page: &Browser, measured: impl FnOnce() -> T) -> T {
     got
 }
 
-fn open(site: &Site, scenario: &Scenario, view: StageView) -> Browser {
-    hooked(site, &format!("{}&view={}", runs::fragment(scenario), view.name()))
+fn open(site: &Site, fragment: &str, view: StageView) -> Browser {
+    hooked(site, &format!("{fragment}&view={}", view.name()))
 }
 
 fn hooked(site: &Site, fragment: &str) -> Browser {

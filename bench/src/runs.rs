@@ -1,7 +1,7 @@
 //! The runs that are measured.
 
-use ringside_sim::Scenario;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::{FileLink, Link};
+use ringside_sim::{Scenario, ScenarioFile};
 
 /// Five nodes with every mechanism that the defaults switch on, and 200 requests a second: more than 100,000 events.
 pub(crate) fn small() -> Scenario {
@@ -15,18 +15,38 @@ pub(crate) fn large() -> Scenario {
 
 /// A cluster of `nodes` with `vnodes` tokens each, under 200 requests a second for `duration`.
 pub(crate) fn workload(nodes: u32, vnodes: u32, duration: &str) -> Scenario {
-    let text = format!(
+    Scenario::parse(&workload_file(nodes, vnodes, duration))
+        .unwrap_or_else(|error| panic!("the scenario of the benchmark: {error}"))
+}
+
+/// Ten callouts, as the end of a scenario file with the nodes A to E.
+pub(crate) fn ten_callouts() -> String {
+    let callout = |node| format!("[[callout]]\nnode = \"{node}\"\ntext = \"A note about node {node}\"\n");
+    "ABCDEABCDE".chars().map(callout).collect()
+}
+
+/// The URL fragment that opens [`small`] with ten callouts.
+pub(crate) fn small_with_callouts() -> String {
+    let file = ScenarioFile::parse(&(workload_file(5, 8, "100s") + &ten_callouts()))
+        .unwrap_or_else(|error| panic!("the scenario of the benchmark: {error}"));
+    with_hash(FileLink::to(file).to_text())
+}
+
+fn workload_file(nodes: u32, vnodes: u32, duration: &str) -> String {
+    format!(
         "ringside = 1\ntitle = \"Benchmark\"\nuntil = \"{duration}\"\n\
          [cluster]\nnodes = {nodes}\nvnodes = {vnodes}\n\
          [network]\ndelay = \"exponential 5ms\"\nloss = \"1/1000\"\n\
          [[step]]\nat = \"1ms\"\n\
          workload = {{ clients = 10, rate = 200, keys = 100, zipf = 1.0, reads = \"50%\", for = \"{duration}\" }}\n"
-    );
-    Scenario::parse(&text).unwrap_or_else(|error| panic!("the scenario of the benchmark: {error}"))
+    )
 }
 
 /// The URL fragment that opens a scenario.
 pub(crate) fn fragment(scenario: &Scenario) -> String {
-    let text = Link::to(scenario.clone()).to_text();
+    with_hash(Link::to(scenario.clone()).to_text())
+}
+
+fn with_hash(text: String) -> String {
     if text.starts_with('#') { text } else { format!("#{text}") }
 }

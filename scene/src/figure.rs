@@ -50,7 +50,8 @@ pub(crate) fn standalone(view: &View<'_>, shown: StageView, title: &str) -> Stri
 /// the smallest board, which no page needs.
 #[must_use]
 pub fn inline(view: &View<'_>, title: &str) -> String {
-    let (shown, boards) = (StageView::home(view.setup()), &Board::ALL[..Board::ALL.len() - 1]);
+    let shown = StageView::home(view.setup());
+    let boards = &Board::ALL[..Board::ALL.len() - 1];
     let paint = Paint::variables(Inks::of_nodes(view.recording.file(), Palette::default()));
     Story::of(view.recording).show(view, false, |scene| {
         svg::root(
@@ -84,7 +85,8 @@ fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, paint: &Paint, bo
 fn drawn_on(scene: &Scene<'_>, shown: StageView, paint: &Paint, boards: &[Board], visible: bool) -> String {
     let default = shown.board(SIZE).filter(|_| visible);
     let draw = |board: &Board| {
-        let (marks, class) = (shown.marks(scene, board.size), format!("board {}", board.name));
+        let marks = shown.marks(scene, board.size);
+        let class = format!("board {}", board.name);
         svg::nested(&marks, board.size, &class, paint, Some(board) == default)
     };
     boards.iter().chain(shown.boards().and_then(|boards| boards.further)).map(draw).collect()
@@ -114,8 +116,11 @@ fn data_attributes(scene: &Scene<'_>, shown: StageView) -> String {
 }
 
 fn attributes(view: &View<'_>, shown: StageView, caption: &narrate::Sentence, setting: &str) -> String {
-    let (lead, rest, name) = (svg::escape(&caption.lead), svg::escape(&caption.rest), shown.name());
-    let (position, events) = (view.position, view.recording.len());
+    let lead = svg::escape(&caption.lead);
+    let rest = svg::escape(&caption.rest);
+    let name = shown.name();
+    let position = view.position;
+    let events = view.recording.len();
     let at = view.now.as_micros() as f64 / 1_000.0;
     // A player needs the simulator to apply the author's words and colours to its controls.
     let is_styled = *view.recording.file().look() != ringside_sim::look::Look::default();
@@ -169,14 +174,17 @@ pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<Stri
 /// [`of_scene`] with a caption. With the author's texts around it, the picture has one layout, which is scaled as a whole. The
 /// others are still in the file, hidden, for a player that shows those texts itself.
 fn for_any_size(scene: &Scene<'_>, shown: StageView, title: &str, caption: &str) -> Result<String, String> {
-    let (paint, has_boards) = (Paint::of(scene.view(), None), shown.boards().is_some());
+    let paint = Paint::of(scene.view(), None);
+    let has_boards = shown.boards().is_some();
     let room = if has_boards { SIZE } else { shown.size() };
     let frame = Frame::new(scene, &said(scene), caption, room);
-    let (size, is_framed) = (Size { height: room.height + frame.height(), ..room }, frame.height() > 0.0);
+    let size = Size { height: room.height + frame.height(), ..room };
+    let is_framed = frame.height() > 0.0;
     if has_boards && !is_framed {
         return Ok(on_boards(scene, shown, title, &paint, &Board::ALL));
     }
-    let (mut content, mut attributes) = (svg::backdrop(&paint, ""), root_attributes(scene, shown));
+    let mut content = svg::backdrop(&paint, "");
+    let mut attributes = root_attributes(scene, shown);
     if is_framed {
         let marks = frame.around(shown.draw(&shown.for_still(scene, room), room)?.0, room.height);
         content += &svg::nested(&marks, size, "framed", &paint, true);
@@ -259,7 +267,8 @@ fn captioned(
     let (frame, size) = framed(scene, shown, size, caption);
     let marks =
         frame.fill(size, |room| shown.draw(&shown.for_still(scene, room), room).map(|(marks, _)| marks))?;
-    let (paint, name) = (Paint::of(scene.view(), palette), name(scene, &|| shown.alternative(scene)));
+    let paint = Paint::of(scene.view(), palette);
+    let name = name(scene, &|| shown.alternative(scene));
     Ok(svg::single(&marks, size, &paint, &name, &data_attributes(scene, shown)))
 }
 

@@ -272,8 +272,10 @@ pub fn remarks(view: &View<'_>, node: &NodeSnapshot) -> Vec<String> {
     if node.slow > 1 {
         remarks.push(format!("Its messages take {} times as long.", node.slow));
     }
-    let (wall, now) = (node.wall(view.snapshot.at), view.snapshot.at);
-    let (ahead, behind) = (wall.since(now), now.since(wall));
+    let wall = node.wall(view.snapshot.at);
+    let now = view.snapshot.at;
+    let ahead = wall.since(now);
+    let behind = now.since(wall);
     if ahead > Span::ZERO {
         remarks.push(format!("Its wall clock is {ahead} ahead."));
     }
@@ -334,7 +336,8 @@ pub fn message(view: &View<'_>, id: MessageId) -> Option<MessageCard> {
     use ringside_core::{Message, Transfer, Unserved};
     let record = view.trace().messages.get(id.0 as usize).filter(|record| record.sent_at <= view.position)?;
     let envelope = &record.envelope;
-    let (from, to) = (view.name(envelope.from), view.name(envelope.to));
+    let from = view.name(envelope.from);
+    let to = view.name(envelope.to);
     let carries = match &envelope.message {
         Message::Write { versions, .. }
         | Message::ReadReply { versions, .. }

@@ -22,7 +22,7 @@ mod testing;
 mod views;
 
 pub use board::{Board, Fit};
-pub use compat::pictures;
+pub use compat::{pictures, spacetime};
 pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::{progress as quorum, spells};
@@ -42,7 +42,6 @@ pub use views::merkle::exchange;
 pub use views::ring::{
     band, layers as ring, layout, legend, messages, overlap, part, reach, stretch, values, verdict, walk,
 };
-pub use views::sequence::spacetime;
 pub use views::versions::history as versions;
 
 use ringside_core::{Key, NodeId, RequestId, Span, Time};

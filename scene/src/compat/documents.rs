@@ -3,11 +3,11 @@
 #![expect(deprecated, reason = "the items that these use are deprecated with them")]
 
 use super::pictures::Picture;
+use super::spacetime;
 use crate::draw::palette::Palette;
 use crate::draw::svg;
 use crate::narration::narrate;
 use crate::views::StageView;
-use crate::views::sequence::spacetime;
 use crate::{Size, View, figure};
 use ringside_core::Time;
 

@@ -3,3 +3,4 @@
 pub(crate) mod documents;
 pub(crate) mod layout;
 pub mod pictures;
+pub mod spacetime;

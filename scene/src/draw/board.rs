@@ -64,7 +64,8 @@ impl Board {
     /// The board for datacenters in a room of this size.
     #[must_use]
     pub fn for_sites(room: Size) -> &'static Self {
-        let (board, least) = (Self::for_room(room), Self::WIDE.least());
+        let board = Self::for_room(room);
+        let least = Self::WIDE.least();
         let larger = board.size.width > Self::WIDE.size.width;
         if !larger && room.width >= least.width && room.height >= least.height { &Self::WIDE } else { board }
     }

@@ -19,7 +19,8 @@ pub fn thing(areas: &[Area], at: Point, slack: f64) -> Option<&Thing> {
 /// The distance from `at` to the line at the centre of an area, in pixels.
 #[must_use]
 pub fn distance(area: &Area, at: Point) -> f64 {
-    let (x, y) = (area.to.x - area.from.x, area.to.y - area.from.y);
+    let x = area.to.x - area.from.x;
+    let y = area.to.y - area.from.y;
     let length = x * x + y * y;
     if length < 1e-9 {
         return at.distance(area.from);

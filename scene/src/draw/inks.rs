@@ -32,7 +32,8 @@ impl Inks {
         let theme = is_dark.map_or(palette.theme, |is_dark| if is_dark { Theme::Dark } else { Theme::Light });
         let palette = Palette { theme, ..palette };
         let own = is_dark.map(|_| {
-            let (ground, usual) = (ground.unwrap_or(palette.rgb(Ink::Ground)), palette.rgb(Ink::Text));
+            let ground = ground.unwrap_or(palette.rgb(Ink::Ground));
+            let usual = palette.rgb(Ink::Text);
             (ground, ink.unwrap_or(if usual.contrast(ground) >= READABLE { usual } else { on(ground) }))
         });
         Self {

@@ -31,7 +31,8 @@ pub fn of(text: &str, lettering: Lettering) -> Option<Vec<Run<'_>>> {
     }
     let styles = text.matches(SWITCHES).flat_map(str::chars).map(|switch| switch as u32 as u8);
     let run = |(style, text): (u8, _)| {
-        let (bold, mono) = (lettering.bold || style & STRONG != 0, lettering.mono || style & CODE != 0);
+        let bold = lettering.bold || style & STRONG != 0;
+        let mono = lettering.mono || style & CODE != 0;
         Run { text, lettering: Lettering { bold, mono, ..lettering }, italic: style & EMPHASIS != 0 }
     };
     Some(styles.zip(text.split(SWITCHES).skip(1)).map(run).collect())
@@ -39,7 +40,8 @@ pub fn of(text: &str, lettering: Lettering) -> Option<Vec<Run<'_>>> {
 
 /// The text of a mark with these styled letters.
 pub(crate) fn coded(letters: &[(char, u8)]) -> String {
-    let (mut text, is_plain) = (String::new(), letters.iter().all(|(_, style)| *style == 0));
+    let mut text = String::new();
+    let is_plain = letters.iter().all(|(_, style)| *style == 0);
     for run in letters.chunk_by(|one, other| one.1 == other.1) {
         text.extend((!is_plain).then(|| SWITCHES[usize::from(run[0].1)]));
         text.extend(run.iter().map(|(letter, _)| letter).filter(|letter| !SWITCHES.contains(letter)));

@@ -77,7 +77,8 @@ impl Scale {
     /// The pieces: drawn to scale, folded, drawn to scale and so on.
     fn pieces(&self) -> impl Iterator<Item = Piece> {
         let micros = self.micros_a_pixel();
-        let (mut from, mut left) = (self.from, self.left);
+        let mut from = self.from;
+        let mut left = self.left;
         (0..=self.places.len().max(self.folds.len() * 2)).map(move |at| {
             let fold = self.folds.get(at / 2);
             let (to, right) = match fold {
@@ -139,7 +140,8 @@ impl Scale {
         }
         let drawn = self.pieces().step_by(2);
         let ticks = drawn.flat_map(|piece| {
-            let (first, last) = (piece.from.as_micros().div_ceil(step), piece.to.as_micros() / step);
+            let first = piece.from.as_micros().div_ceil(step);
+            let last = piece.to.as_micros() / step;
             (first..=last).map(|at| Time::from_micros(at * step))
         });
         ticks.collect()

@@ -72,7 +72,8 @@ impl<'a> Search<'a> {
     fn new(recording: &'a mut Recording) -> Self {
         let limit = (MAX_WORK / recording.setup().names.len().max(1) as u64).min(MAX_EVENTS);
         recording.run_story(limit.saturating_sub(recording.len()));
-        let (story, end) = (Story::of(recording), recording.len().min(limit));
+        let story = Story::of(recording);
+        let end = recording.len().min(limit);
         let search = Self { recording, story, end, violation: None };
         Self { violation: search.find_violation(), ..search }
     }
@@ -195,7 +196,8 @@ impl<'a> Search<'a> {
     /// When the last write of the key at `spot` has reached its replicas, or the next request begins. `None` if that is
     /// no later than `spot`.
     fn last_write(&self, spot: Spot) -> Option<Spot> {
-        let (trace, key) = (self.recording.trace(), self.look(spot, |scene| scene.view.key().cloned())?);
+        let trace = self.recording.trace();
+        let key = self.look(spot, |scene| scene.view.key().cloned())?;
         let writes =
             self.answers().filter(|(op, _)| op.key == key && op.dot.is_some() && !op.is_of_workload());
         let (op, end) = writes.last()?;
@@ -241,7 +243,8 @@ impl<'a> Search<'a> {
     }
 
     fn look<T>(&self, Spot { position, at }: Spot, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        let (snapshot, selection) = (&self.recording.snapshot(position), &Selection::default());
+        let snapshot = &self.recording.snapshot(position);
+        let selection = &Selection::default();
         self.story.show(
             &View { recording: self.recording, snapshot, position, now: at, selection },
             false,

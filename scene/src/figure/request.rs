@@ -53,7 +53,8 @@ impl Request {
     /// # Errors
     /// The first mistake in these lines.
     pub fn of_file(file: &[u8]) -> Result<(Self, &[u8]), ScenarioError> {
-        let (mut request, mut scenario) = (Self::default(), file);
+        let mut request = Self::default();
+        let mut scenario = file;
         for option in PlayerOption::all_in(file)? {
             request.set_attribute(&option.name, &option.value).map_err(|why| option.error(why))?;
             if option.name == "scenario" {
@@ -290,10 +291,12 @@ impl Request {
     fn draw_story(&self, recording: &mut Recording) {
         const MOST: usize = 150;
         moment(recording);
-        let (story, selection) = (Story::of(recording), &Selection::default());
+        let story = Story::of(recording);
+        let selection = &Selection::default();
         let beats = story.beats().iter().map(|beat| beat.position).take(MOST);
         for position in (0..=recording.len()).take(MOST).chain(beats) {
-            let (snapshot, now) = (&recording.snapshot(position), recording.trace().time_of(position));
+            let snapshot = &recording.snapshot(position);
+            let now = recording.trace().time_of(position);
             story.show(&View { recording, snapshot, position, now, selection }, false, |scene| {
                 let shown = self.asked_view().unwrap_or_else(|| scene.best_view());
                 shown.marks(&scene.presented(self.presentation), shown.size())
@@ -357,7 +360,8 @@ fn look<T>(
     Spot { position, at }: Spot,
     look: impl FnOnce(&Story, &View<'_>) -> T,
 ) -> T {
-    let (snapshot, selection) = (&recording.snapshot(position), &Selection::default());
+    let snapshot = &recording.snapshot(position);
+    let selection = &Selection::default();
     look(&Story::of(recording), &View { recording, snapshot, position, now: at, selection })
 }
 

@@ -94,8 +94,8 @@ impl Screen {
     #[must_use]
     pub fn svg(&self, shot: Shot<'_>) -> String {
         let scene = shot.scene().presented(self.presentation);
-        let (frame, shown) =
-            (Frame::new(&scene, &Styled::default(), &self.note, self.size), self.shown(shot));
+        let frame = Frame::new(&scene, &Styled::default(), &self.note, self.size);
+        let shown = self.shown(shot);
         let room = Size { height: self.size.height - self.band - frame.height(), ..self.size };
         let mut marks = match shot {
             // `draw` fails only for an empty view, which gets a blank picture.

@@ -28,7 +28,8 @@ impl Scene<'_> {
         }) {
             return StageView::REBALANCING;
         }
-        let (home, stop) = (StageView::home(view.setup()), stop_at(view));
+        let home = StageView::home(view.setup());
+        let stop = stop_at(view);
         match self.beat.subject {
             _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
             _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,

@@ -209,7 +209,8 @@ fn more_replicas(view: &View<'_>) -> Option<Sentence> {
 fn handoff(view: &View<'_>, id: MessageId) -> Option<Sentence> {
     let message = view.trace().message(id);
     let Message::Hint { hints, .. } = &message.envelope.message else { return None };
-    let (holder, owner) = (view.name(message.envelope.from), view.name(message.envelope.to));
+    let holder = view.name(message.envelope.from);
+    let owner = view.name(message.envelope.to);
     let kept = if hints.len() == 1 { "its hint".to_owned() } else { format!("{} hints", hints.len()) };
     let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else {
         let is_back = view.snapshot.reachable(message.envelope.from, message.envelope.to);

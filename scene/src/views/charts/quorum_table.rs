@@ -150,7 +150,8 @@ impl<'a> QuorumTable<'a> {
     /// R or W.
     #[must_use]
     pub fn sentence(&self) -> Option<String> {
-        let (r, w) = (self.config.r, self.config.w);
+        let r = self.config.r;
+        let w = self.config.w;
         if r.max(w) > self.replicas() {
             return None;
         }
@@ -165,7 +166,8 @@ impl<'a> QuorumTable<'a> {
             return Some(format!("{missed}."));
         }
         let after = |takes: String| if takes == AT_ONCE { takes } else { format!("after {takes}") };
-        let (get, put) = (after(self.get_takes(r)), after(self.put_takes(w)));
+        let get = after(self.get_takes(r));
+        let put = after(self.put_takes(w));
         Some(format!("a get answers {get}, a put {put}, and {missed}."))
     }
 }

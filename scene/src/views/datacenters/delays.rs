@@ -44,8 +44,10 @@ impl<'a> PairDelays<'a> {
         };
         let centres = &self.view.setup().centres;
         (upper + 1..centres.len()).take(count).map(move |lower| {
-            let (there, back) = (self.one_way(upper, lower), self.one_way(lower, upper));
-            let (from, to) = (&centres[upper].name, &centres[lower].name);
+            let there = self.one_way(upper, lower);
+            let back = self.one_way(lower, upper);
+            let from = &centres[upper].name;
+            let to = &centres[lower].name;
             if there != back {
                 self.view.say("{from} to {to}: {delay}, back: {back}", &[from, to, &there, &back])
             } else if lower == upper + 1 {

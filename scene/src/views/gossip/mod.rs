@@ -79,7 +79,8 @@ struct Observer {
 
 /// The member that the story last spoke of, with its request to join or leave if that was the subject.
 fn latest_member(scene: &Scene<'_>) -> Option<(NodeId, Option<News>)> {
-    let (view, earlier) = (&scene.view, scene.story.around(scene.view.position).0);
+    let view = &scene.view;
+    let earlier = scene.story.around(scene.view.position).0;
     earlier.iter().chain([&scene.beat]).rev().find_map(|beat| {
         let event = event(view.trace(), beat.position)?;
         let is_refused = event.notes.iter().any(|note| matches!(note, Note::Refused { .. }));
@@ -192,7 +193,8 @@ pub(super) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
 }
 
 pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
-    let (view, found) = (&scene.view, Suspicion::of(scene)?);
+    let view = &scene.view;
+    let found = Suspicion::of(scene)?;
     let name = view.name(found.member);
     if let Some((know, news)) = found.spread(view, name) {
         let lead = format!("Gossip: {know} of {} know {news}.", text::counted(found.observers.len(), "node"));

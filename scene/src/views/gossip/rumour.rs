@@ -54,7 +54,8 @@ impl Rumour {
         let later = sent(view).iter().skip(first).take(MOST);
         for message in later.filter(|message| message.envelope.to != self.of) {
             let Some(fate) = message.fate.filter(|fate| fate.lost.is_none()) else { continue };
-            let (node, position) = (message.envelope.to, fate.position);
+            let node = message.envelope.to;
+            let position = fate.position;
             let news = |pulse| pulse >= self.pulse;
             if position > view.position || !pulse(message, self.of, false).is_some_and(news) {
                 continue;
@@ -88,7 +89,8 @@ impl Rumour {
     /// The spread of the heartbeat so far, in sentences.
     #[must_use]
     pub fn told(&self, view: &View<'_>) -> Vec<String> {
-        let (name, heard) = (view.name(self.of), self.heard(view));
+        let name = view.name(self.of);
+        let heard = self.heard(view);
         let number = self.pulse.heartbeat;
         let Some(began) = self.began(view) else {
             return vec![format!("{name} has not gossiped its heartbeat {number} yet in this run.")];

@@ -65,7 +65,8 @@ fn replicas(scene: &Scene<'_>, exchange: &Exchange) -> Rc<Replicas> {
 }
 
 pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
-    let (view, exchange) = (&scene.view, shown(scene)?);
+    let view = &scene.view;
+    let exchange = shown(scene)?;
     let [one, other] = exchange.between.map(|node| view.name(node));
     let sent = counted(exchange.sent.len(), "key");
     let over = exchange.in_flight.is_empty();
@@ -123,9 +124,11 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
 }
 
 fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
-    let (view, replicas) = (&scene.view, replicas(scene, exchange));
+    let view = &scene.view;
+    let replicas = replicas(scene, exchange);
     let tree = |side: usize| {
-        let (name, keys) = (view.name(exchange.between[side]), counted(replicas.keys[side], "shared key"));
+        let name = view.name(exchange.between[side]);
+        let keys = counted(replicas.keys[side], "shared key");
         format!(
             "The tree of {name} covers {keys} and has the root hash {}.",
             picture::short(replicas.roots[side])

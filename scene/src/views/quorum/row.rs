@@ -200,7 +200,7 @@ impl Row<'_> {
     }
 
     fn note_width(&self) -> f64 {
-        self.pitch - 2.5
+        self.pitch - 2.0
     }
 
     fn notes(&self, replica: &Replica) -> Vec<Note> {

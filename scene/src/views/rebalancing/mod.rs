@@ -51,7 +51,8 @@ fn is_loaded(view: &View<'_>) -> bool {
 
 /// The balance of the ring, if the curve of all rings applies to it. Racks and datacenters balance replicas by other rules.
 fn balance(scene: &Scene<'_>) -> Option<Balance> {
-    let (view, setup) = (&scene.view, scene.view.setup());
+    let view = &scene.view;
+    let setup = scene.view.setup();
     let applies = is_loaded(view) && setup.centres.is_empty() && setup.zones.is_empty();
     applies.then(|| Balance::of(view.snapshot.plan.ring()))?
 }
@@ -152,8 +153,8 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         ));
     };
     let [heading, _] = summary(scene, few);
-    let (receivers, keys) =
-        (few(view, &movement.receivers_of_copies()), copies(&movement, movement.copies.len()));
+    let receivers = few(view, &movement.receivers_of_copies());
+    let keys = copies(&movement, movement.copies.len());
     let named = moved_keys(view, &movement);
     Some(match movement.phase(view) {
         Phase::Aborted => Sentence::new("The change was aborted.", "The ring stays as it was."),
@@ -239,7 +240,8 @@ fn key_name(key: &Key) -> String {
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
-    let (view, movement) = (&scene.view, movement(scene));
+    let view = &scene.view;
+    let movement = movement(scene);
     let [heading, below] = summary(scene, few);
     let mut lines =
         vec![if below.is_empty() { format!("{heading}.") } else { format!("{heading}: {below}.") }];

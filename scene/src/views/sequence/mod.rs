@@ -11,9 +11,9 @@ mod episodes;
 mod labels;
 mod lanes;
 mod picture;
-pub mod spacetime;
 #[cfg(test)]
 mod tests;
+pub(crate) mod windowed;
 
 use super::{Experiment, Row};
 use crate::narration::text;

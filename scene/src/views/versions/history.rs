@@ -95,7 +95,8 @@ impl Write<'_> {
 
     /// The caption at this write's box in the graph: its fate, and the nodes that hold it.
     fn below(&self, view: &View<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> Option<String> {
-        let (place, is_held) = (self.where_it_is(view, names), self.held_by.len() + self.hinted_by.len() > 0);
+        let place = self.where_it_is(view, names);
+        let is_held = self.held_by.len() + self.hinted_by.len() > 0;
         Some(match self.fate {
             Fate::Current => place,
             Fate::Won(_) => view.say("won, {place}", &[&place]),

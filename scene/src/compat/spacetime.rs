@@ -2,12 +2,10 @@
 
 #![expect(deprecated, reason = "its items are deprecated together")]
 
-use super::diagram::{Diagram, Window};
-use super::episodes::Party;
-use super::picture;
-use crate::draw::canvas::{Canvas, Layer};
+use crate::draw::canvas::Layer;
 use crate::draw::mark::{Ink, Mark, Point};
 use crate::draw::scale::Scale;
+use crate::views::sequence::windowed::Windowed;
 use crate::{Size, View};
 use ringside_core::{NodeId, Span, Time};
 
@@ -74,20 +72,16 @@ impl Chart {
     /// The diagram of a view, for a window of time.
     #[must_use]
     pub fn new(view: &View<'_>, size: Size, (from, to): (Time, Time)) -> Self {
-        let Diagram { lanes, axis, .. } = Diagram::new(view, &[], size, Window::Between(from, to));
-        let lane = |party: &Party<'_>| match *party {
-            Party::Client(name) => Lane::Client(name.to_owned()),
-            Party::Node(node) => Lane::Node(node),
-        };
-        let places = axis.columns.iter().map(|column| (column.at, column.x)).collect();
+        let diagram = Windowed::new(view, size, from, to);
+        let rows = diagram.rows();
         Self {
             size,
-            scale: Scale::new(from, to, lanes.left, lanes.right).through(places),
-            lanes: lanes.parties.iter().map(lane).collect(),
-            top: lanes.top,
-            step: lanes.step,
-            hidden: lanes.hidden_nodes as u32,
-            clients: lanes.hidden_clients,
+            scale: diagram.scale(),
+            lanes: diagram.lanes(|name| Lane::Client(name.to_owned()), Lane::Node),
+            top: rows.top,
+            step: rows.step,
+            hidden: rows.hidden_nodes as u32,
+            clients: rows.hidden_clients,
         }
     }
 
@@ -107,8 +101,8 @@ impl Chart {
         self.lanes.iter().position(wanted).map(|at| self.top + self.step * at as f64)
     }
 
-    fn diagram<'a>(&self, view: &View<'a>) -> Diagram<'a> {
-        Diagram::new(view, &[], self.size, Window::Between(self.scale.from, self.scale.to))
+    fn diagram<'a>(&self, view: &View<'a>) -> Windowed<'a> {
+        Windowed::new(view, self.size, self.scale.from, self.scale.to)
     }
 }
 
@@ -116,16 +110,14 @@ impl Chart {
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn still(view: &View<'_>, chart: &Chart) -> Layer {
-    Canvas::layer_of(chart.size, |canvas| picture::still(view, &chart.diagram(view), canvas))
+    chart.diagram(view).still()
 }
 
 /// What is in flight, and the playhead: changes with every moment.
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn moving(view: &View<'_>, chart: &Chart) -> Layer {
-    let diagram = chart.diagram(view);
-    let still = |canvas: &mut Canvas| picture::still(view, &diagram, canvas);
-    Canvas::layer_over(chart.size, still, |canvas| picture::moving(view, &diagram, canvas))
+    chart.diagram(view).moving()
 }
 
 /// The first and the last position that the diagram shows in its initial window.
