@@ -1,9 +1,12 @@
 //! Comparison mode: the latest story beside the same steps under other settings. The session's run is the left side and is not changed. Its
 //! clock follows the comparison, so links and seeks need no special case.
 
+mod proposal;
+
 use super::Session;
 use super::playback::Stretch;
 use super::run::Run;
+use proposal::Proposal;
 use ringside_scene::Selection;
 use ringside_scene::compare::{Comparison, Pair, Progress};
 use ringside_sim::ConfigChange;
@@ -34,9 +37,24 @@ pub(crate) struct Compared {
     stretch: Option<Stretch>,
     /// Whether the comparison still shows the point at which it opened. Play then starts from the beginning.
     is_untouched: bool,
+    /// The changes of settings that opened it, if any did.
+    proposal: Option<Proposal>,
 }
 
 impl Compared {
+    fn new(comparison: Comparison, generation: u64, before: Spot) -> Self {
+        Self {
+            comparison,
+            generation,
+            revision: 0,
+            before,
+            progress: (before, Progress::default()),
+            stretch: None,
+            is_untouched: true,
+            proposal: None,
+        }
+    }
+
     fn progress(&self, run: &Run) -> Progress {
         if self.progress.0 == run.spot() { self.progress.1 } else { self.comparison.progress(run.spot()) }
     }
@@ -55,6 +73,9 @@ impl Compared {
     /// Changes settings of the right side, and goes to the new point.
     pub(crate) fn change(&mut self, run: &mut Run, change: &ConfigChange) -> Result<(), String> {
         self.comparison = self.comparison.with(run.recording(), change)?;
+        if let Some(proposal) = &mut self.proposal {
+            proposal.add(change);
+        }
         self.revision += 1;
         self.go_to_point(run);
         Ok(())
@@ -104,19 +125,15 @@ impl Session {
         let left = |stop| comparison.spots(self.recording(), Progress::at(stop))[0];
         let has_seen = self.position() >= left(comparison.point()).position;
         let before = if has_seen { self.run.spot() } else { left(comparison.last()) };
-        let mut compared = Compared {
-            comparison,
-            generation: self.generation(),
-            revision: 0,
-            before,
-            progress: (before, Progress::default()),
-            stretch: None,
-            is_untouched: true,
-        };
+        self.open_comparison(Compared::new(comparison, self.generation(), before));
+        Ok(())
+    }
+
+    fn open_comparison(&mut self, mut compared: Compared) {
+        self.playback.stop();
         compared.go_to_point(&mut self.run);
         self.mode = Mode::Compared(Box::new(compared));
         self.say("");
-        Ok(())
     }
 
     /// Sets the change with which a comparison of this scenario opens, such as the remedy of a counterexample.

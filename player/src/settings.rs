@@ -58,16 +58,22 @@ impl Quorum {
         (config.writes() != Level::Any).then_some(quorums_overlap(config.n, config.r, config.w))
     }
 
+    /// The change that sets this number to `to`, and names no other.
+    pub fn alone(self, to: u32) -> ConfigChange {
+        match self {
+            Self::N => ConfigChange { n: Some(to), ..ConfigChange::default() },
+            Self::R => ConfigChange { r: Some(to), ..ConfigChange::default() },
+            Self::W => ConfigChange { w: Some(to), ..ConfigChange::default() },
+        }
+    }
+
     /// The change that sets this number to `to`. R and W never exceed N.
     fn change(self, now: &Config, to: u32) -> ConfigChange {
-        let (n, count) = (to.clamp(1, Config::MAX_N), Some(to.clamp(1, now.n)));
+        let n = to.clamp(1, Config::MAX_N);
         let lowered = |quorum: u32| (quorum > n).then_some(n);
         match self {
-            Self::N => {
-                ConfigChange { n: Some(n), r: lowered(now.r), w: lowered(now.w), ..ConfigChange::default() }
-            }
-            Self::R => ConfigChange { r: count, ..ConfigChange::default() },
-            Self::W => ConfigChange { w: count, ..ConfigChange::default() },
+            Self::N => ConfigChange { r: lowered(now.r), w: lowered(now.w), ..self.alone(n) },
+            Self::R | Self::W => self.alone(to.clamp(1, now.n)),
         }
     }
 }

@@ -92,6 +92,40 @@ fn a_fallback_breaks_an_overlap_and_a_strict_quorum_refuses_instead() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn after_a_fault_a_setting_opens_the_comparison_of_that_story_and_can_be_kept() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    let sloppy = page.get("checkbox", "Sloppy quorum");
+    visit.ask("Split the network");
+
+    page.slider("W").eval("this.value = 3; this.dispatchEvent(new Event('input', {bubbles: true}))");
+    page.next_frame();
+    visit.picture("Ring").wait_text("Stale read");
+    page.slider("W").eval("this.dispatchEvent(new Event('change', {bubbles: true}))");
+    page.button("Keep W = 3").wait();
+    page.slider("W").set_value("2");
+    visit.picture("Ring").wait_text("Stale read");
+
+    sloppy.click();
+    page.status().wait_text("CAP: the same partition, two choices.");
+    assert_eq!(sloppy.eval("return this.checked"), false);
+    page.button("Compare").click();
+    visit.picture("Ring").wait_text("Stale read");
+    assert_eq!(sloppy.eval("return this.checked"), true);
+
+    page.resize(390, 844);
+    sloppy.click();
+    let keep = page.button("Keep a strict quorum");
+    assert_in_sight(&keep);
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    keep.click();
+    visit.picture("Ring");
+    assert_eq!(sloppy.eval("return this.checked"), false);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_violations() {
     let visit = stale_read(Visit::to(""));
     let page = &visit.page;

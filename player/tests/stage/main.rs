@@ -11,5 +11,6 @@ mod manual;
 mod mechanisms;
 mod pictures;
 mod points;
+mod proposals;
 mod ring;
 mod steps;

@@ -1,9 +1,10 @@
 //! Finds the latest story of a run: an experiment, the manual actions since the last experiment, or else the scenario.
 
+use crate::facts::spells;
 use crate::narration::text;
 use crate::story::{Performed, Story};
 use ringside_core::Config;
-use ringside_sim::{Act, NodeState, Placed, Recording, What};
+use ringside_sim::{Act, NodeState, Op, Placed, Recording, What};
 
 /// The maximum number of events in a story, so that a comparison is ready quickly.
 const MAX_EVENTS: u64 = 60_000;
@@ -35,6 +36,26 @@ pub(super) fn too_long(most: u64) -> String {
     format!("this story takes more than {} events; compare a shorter one", text::grouped(most as usize))
 }
 
+/// Whether the latest story from position `origin` on has requests, and a fault that began by `position`: one that is still in force,
+/// or that one of those requests ran under. A fault is a node that is down or paused, a partition or a changed link, except for
+/// the links that time a race.
+#[must_use]
+pub fn follows_fault(run: &Recording, origin: u64, position: u64) -> bool {
+    let mut faults = spells::of_all(run.trace());
+    faults.retain(|(from, _)| *from <= position && Performed::race_until(run, *from).is_none());
+    if faults.is_empty() {
+        return false;
+    }
+    let begins = latest_beginning(run, origin);
+    let requests = run.trace().requests();
+    let requests = &requests[requests.partition_point(|op| op.start_at < begins)..];
+    faults.into_iter().any(|(from, to)| {
+        let Some(to) = to else { return !requests.is_empty() };
+        let ran_under = |op: &Op| op.start_at < to && op.end_by(from).is_none();
+        requests.iter().any(ran_under)
+    })
+}
+
 impl Extent {
     pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
         let most = most_events(run);
@@ -43,11 +64,10 @@ impl Extent {
             return Err(too_long(most));
         }
         let (run, story) = (&*run, Story::of(run));
-        let is_step = |placed: &Placed| !matches!(placed.act, Act::Set(_));
         let (steps, sets) =
             run.acts().split_at(run.acts().iter().rposition(is_step).map_or(0, |last| last + 1));
         let until = sets.first().filter(|_| !steps.is_empty()).map_or(run.len(), |set| set.after);
-        let begins = steps.last().map_or(origin, |last| beginning(run, last.after + 1));
+        let begins = latest_beginning(run, origin);
         let is_manual = |position: u64| sets.iter().any(|set| set.after + 1 == position);
         let acts = run.trace().acts().map(|(position, _)| position);
         let last =
@@ -100,6 +120,17 @@ fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     configs
 }
 
+/// Whether a manual action is part of a story. A change of settings is not.
+const fn is_step(placed: &Placed) -> bool {
+    !matches!(placed.act, Act::Set(_))
+}
+
+/// The first position of the latest story: `origin`, unless there are manual steps.
+fn latest_beginning(run: &Recording, origin: u64) -> u64 {
+    let last = run.acts().iter().rfind(|placed| is_step(placed));
+    last.map_or(origin, |last| beginning(run, last.after + 1))
+}
+
 /// The first position of the story that a manual action belongs to. It extends back over earlier stories whose faults still apply.
 fn beginning(run: &Recording, action: u64) -> u64 {
     let experiment = Performed::latest(run, action);
@@ -107,14 +138,12 @@ fn beginning(run: &Recording, action: u64) -> u64 {
         Some(experiment) if action <= experiment.ends => experiment.begins,
         _ => {
             let since = experiment.map_or(0, |experiment| experiment.ends);
-            let own =
-                run.acts().iter().find(|placed| placed.after >= since && !matches!(placed.act, Act::Set(_)));
+            let own = run.acts().iter().find(|placed| placed.after >= since && is_step(placed));
             own.map_or(action, |placed| placed.after + 1)
         }
     };
     let before = run.snapshot(begins - 1);
     let is_faulty = before.is_split() || before.nodes.iter().any(|node| node.state == NodeState::Down);
-    let earlier =
-        run.acts().iter().rfind(|placed| placed.after + 1 < begins && !matches!(placed.act, Act::Set(_)));
+    let earlier = run.acts().iter().rfind(|placed| placed.after + 1 < begins && is_step(placed));
     earlier.filter(|_| is_faulty).map_or(begins, |placed| beginning(run, placed.after + 1))
 }

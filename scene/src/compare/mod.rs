@@ -10,6 +10,7 @@ mod sides;
 mod so_far;
 mod suggestions;
 
+pub use extent::follows_fault;
 pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
@@ -22,7 +23,7 @@ use ringside_core::order::by_number;
 use ringside_core::{Config, RequestId, Span};
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::{Twin, TwinError};
-use ringside_sim::{Act, Cursor, Op, Recording, Snapshot, Versus, What};
+use ringside_sim::{Act, ConfigChange, Cursor, Op, Recording, Snapshot, Versus, What};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -91,11 +92,21 @@ impl Comparison {
         first.map_or_else(|| Self::new(left, origin, Some("")), Ok)
     }
 
+    /// As [`Comparison::new`], with `config` as the settings of the right side.
+    ///
+    /// # Errors
+    /// As [`Comparison::new`].
+    pub fn under(left: &mut Recording, origin: u64, config: &Config) -> Result<Self, String> {
+        let extent = Extent::latest(left, origin)?;
+        let versus = Versus::of(&ConfigChange::between(&extent.config, config), left.setup(), &extent.config);
+        Self::of(left, extent, &versus)
+    }
+
     /// A comparison of the same story, with `change` added to the right side's settings.
     ///
     /// # Errors
     /// As [`Comparison::new`].
-    pub fn with(&self, left: &Recording, change: &ringside_sim::ConfigChange) -> Result<Self, String> {
+    pub fn with(&self, left: &Recording, change: &ConfigChange) -> Result<Self, String> {
         Self::of(left, self.extent.clone(), &self.versus.with(change))
     }
 
@@ -125,6 +136,12 @@ impl Comparison {
     #[must_use]
     pub const fn versus(&self) -> &Versus {
         &self.versus
+    }
+
+    /// Those settings as part of a sentence: `R = 1 and a strict quorum`.
+    #[must_use]
+    pub fn right_side(&self) -> String {
+        self.point.names[1].to_string()
     }
 
     /// The index of the stop that shows the difference, or best shows that there is none.

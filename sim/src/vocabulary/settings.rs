@@ -74,7 +74,8 @@ macro_rules! settings {
             }
 
             /// This change followed by another one.
-            pub(crate) fn then(&self, later: &Self) -> Self {
+            #[must_use]
+            pub fn then(&self, later: &Self) -> Self {
                 let mut both = Self { $($field: later.$field.or(self.$field),)+ ..self.clone() };
                 $($(if later.$field.is_some() || later.$level.is_some() {
                     (both.$field, both.$level) = (later.$field, later.$level);

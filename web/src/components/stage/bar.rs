@@ -44,6 +44,17 @@ pub(super) fn offer(page: &Page, view: StageView) -> Html {
     html! { <button type="button" class="offer" onclick={experiments::run(page, experiment)}>{ label }</button> }
 }
 
+/// The row below a comparison of proposed settings, with the button that keeps them.
+pub(super) fn keep(page: &Page, settings: &str) -> Html {
+    let handle = page.handle.clone();
+    let onclick = Callback::from(move |_: MouseEvent| handle.keep_proposal());
+    html! {
+        <div class="stage-bar">
+            <button type="button" class="primary" {onclick}>{ format!("Keep {settings}") }</button>
+        </div>
+    }
+}
+
 /// The buttons that play the Quorum view's race, and its caveat, on the visitor's cluster.
 fn watch(page: &Page) -> Html {
     let caveat = page.with_scene(|scene| StageView::QUORUM.offer(scene));

@@ -126,6 +126,7 @@ fn Compared() -> Html {
             <div class="stage">{ for layers.map(|layer| html! { <canvas ref={layer} aria-hidden="true"/> }) }</div>
             // This slot stays in the tree even when empty. Otherwise Yew would replace the canvases, and the new ones are not painted.
             if let Some(lines) = lines { { alternative(lines) } }
+            if let Some(settings) = page.session().proposal() { { bar::keep(&page, &settings) } }
         </section>
     }
 }

@@ -1,5 +1,6 @@
 //! N, R and W where a cluster has datacenters or names its levels: replicas per datacenter, and a list of levels.
 
+use super::quorum::choose;
 use crate::components::widgets::controls::{Slider, choices};
 use crate::hooks::{Page, use_page};
 use crate::state::UiAction;
@@ -45,9 +46,8 @@ pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
         |change| change.apply(&config) == config,
         String::new,
         move |word, change| {
-            let (word, change) = (word.to_owned(), change.clone());
-            super::quorum::answers(&page);
-            page.handle.tune(move |session| session.set_mechanism(name, &word, change));
+            let word = word.to_owned();
+            choose(&page, change.clone(), move |session, change| session.set_mechanism(name, &word, change));
         },
     )
 }

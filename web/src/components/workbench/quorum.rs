@@ -3,13 +3,13 @@
 use super::levels::{self, Copies};
 use super::quorum_table::TradeOffs;
 use crate::components::dialogs::help;
-use crate::components::stage::views::ROOM_BESIDE;
+use crate::components::stage::{self, views::ROOM_BESIDE};
 use crate::components::widgets::controls::Slider;
 use crate::hooks::{Page, use_media, use_page};
 use crate::state::{Mode, UiAction};
 
 use ringside_core::Config;
-use ringside_player::Quorum;
+use ringside_player::{Quorum, Session};
 use ringside_scene::survival::survive;
 use ringside_scene::{StageView, explain};
 use ringside_sim::guarantee::Settings;
@@ -65,10 +65,14 @@ pub(crate) fn QuorumControls() -> Html {
 
 fn slider(page: &Page, which: Quorum, hint: &'static str, config: &Config) -> Html {
     let (name, [value, max]) = (which.name(), which.slider(config, page.session().recording().setup()));
-    let (handle, page) = (page.handle.clone(), page.clone());
-    let commit = Callback::from(move |to: i32| {
-        handle.tune(move |session| session.set_quorum(which, to.unsigned_abs()));
-    });
+    let commit = {
+        let page = page.clone();
+        Callback::from(move |to: i32| {
+            let to = to.unsigned_abs();
+            choose(&page, which.alone(to), move |session, _| session.set_quorum(which, to));
+        })
+    };
+    let page = page.clone();
     let preview = Callback::from(move |to: Option<i32>| {
         if answers(&page) {
             page.handle.change(|session| session.preview_quorum(to.map(|to| (which, to.unsigned_abs()))));
@@ -83,16 +87,40 @@ fn sloppy(page: &Page, config: &Config) -> Html {
     let onchange = Callback::from(move |_: Event| {
         let (quorum, word) = if checked { (Strict, "strict") } else { (Sloppy, "sloppy") };
         let change = ConfigChange { quorum: Some(quorum), ..ConfigChange::default() };
-        answers(&page);
-        page.handle.tune(move |session| session.set_mechanism("Quorum", word, change));
+        choose(&page, change, move |session, change| session.set_mechanism("Quorum", word, change));
     });
     html! { <label class="sloppy"><input type="checkbox" {checked} {onchange}/>{ "Sloppy quorum" }</label> }
 }
 
-/// In the playground, switches to the Quorum view, unless Guarantees or a comparison already shows the effect of a change. Returns whether
+/// Changes a setting with `set` or, after a fault, compares the story under `change`.
+pub(super) fn choose(
+    page: &Page,
+    change: ConfigChange,
+    set: impl FnOnce(&mut Session, ConfigChange) + 'static,
+) {
+    if proposes(page) {
+        page.dispatch(UiAction::Clear);
+        page.handle.propose(page.origin(), change);
+        stage::bring_into_view();
+    } else {
+        answers(page);
+        page.handle.tune(move |session| set(session, change));
+    }
+}
+
+/// Whether a change of settings is answered by a comparison of the story. A visitor who has opened Guarantees or the Quorum view is
+/// asking about the settings instead.
+fn proposes(page: &Page) -> bool {
+    let is_about_settings = page.ui.guarantees || page.ui.view == Some(StageView::QUORUM);
+    page.mode() == Mode::Playground
+        && (page.compares() || !is_about_settings)
+        && page.session().takes_proposals(page.origin())
+}
+
+/// In the playground, switches to the Quorum view, unless Guarantees or a comparison shows the effect of a change. Returns whether
 /// the Quorum view is shown, and so should preview a drag.
-pub(super) fn answers(page: &Page) -> bool {
-    if page.compares() {
+fn answers(page: &Page) -> bool {
+    if page.compares() || proposes(page) {
         return false;
     }
     let turns = page.mode() == Mode::Playground && !page.ui.guarantees;
