@@ -20,6 +20,8 @@ const SKIP: f64 = 700.0;
 const IDLE: f64 = 20_000.0;
 /// The time to notice a new caption, the time per new word, and the least for any caption.
 const READING: (f64, f64, f64) = (400.0, 210.0, 1_400.0);
+/// The least time for a level of two Merkle trees. Its caption hardly differs from the last, but its hashes have to be read.
+const LEVEL: f64 = 3_000.0;
 /// How many times faster than real time suspicion rises, and the longest that it takes.
 const WATCH: (f64, f64) = (4.5, 4_500.0);
 /// How long playback rests at a stale answer, a failed request or a violation, before anything moves on.
@@ -189,7 +191,8 @@ impl Playback {
             && let Some(caption) =
                 Some(caption_at(run, from)).filter(|caption| *caption != caption_at(run, to))
         {
-            let least = reading(&caption, &read) - before.shown;
+            let looking = if beat.compares_hashes(trace) { LEVEL } else { 0.0 };
+            let least = reading(&caption, &read).max(looking) - before.shown;
             stretch(&mut legs, start, least, |leg| leg.skips.is_none() || beat.watches());
             (read, shown) = (caption, 0.0);
         }

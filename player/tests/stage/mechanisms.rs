@@ -97,7 +97,36 @@ fn the_quorum_view_and_the_merkle_trees_show_their_rules() {
     let mut session = playground();
     assert!(texts(&session, StageView::QUORUM).join(" ").contains("the next 3 nodes clockwise"));
     jump(&mut session, Repair);
-    assert!(texts(&session, StageView::MERKLE).join(" ").contains("comes from its 16 children’s"));
+    assert!(texts(&session, StageView::MERKLE).join(" ").contains("comes from its 2 children’s"));
+}
+
+/// How the captions of the playground's exchange begin, from the roots down.
+const LEVELS: [&str; 4] = ["The roots of B and C differ.", "Level 1:", "Level 2:", "Level 3:"];
+
+#[test]
+fn a_repair_rests_on_each_level_of_a_tree_that_is_drawn_whole() {
+    let mut session = playground();
+    session.experiment(Repair, &cart(), false).unwrap();
+    let seen = watch(&mut session);
+    for level in LEVELS {
+        let shown = seen.iter().find(|seen| seen.caption.starts_with(level));
+        assert!(
+            shown.is_some_and(|seen| seen.view == StageView::MERKLE && seen.ms >= 2_400),
+            "{level} {seen:#?}"
+        );
+    }
+    let said = described(&session, StageView::MERKLE);
+    assert!(said.contains("Leaf 8 has") && said.contains("7 hashes compared and 2 keys sent"), "{said}");
+}
+
+#[test]
+fn a_step_through_a_repair_is_one_level() {
+    let mut session = playground();
+    jump(&mut session, Repair);
+    for beginning in LEVELS.into_iter().chain(["B sends C only", "Merkle trees find"]).rev() {
+        session.step_story(false, 0);
+        assert!(caption(&session).starts_with(beginning), "{beginning} {}", caption(&session));
+    }
 }
 
 #[test]

@@ -35,7 +35,7 @@ use crate::facts::harm::Harm;
 use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use reader::Reader;
-use ringside_core::{Config, Kind, Message, NodeId, RequestId};
+use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
 use ringside_sim::availability::Share;
 use ringside_sim::{Event, MessageId, Recording, Trace, What};
 use std::cell::RefCell;
@@ -217,6 +217,14 @@ impl Beat {
     #[must_use]
     pub fn is_workload(&self) -> bool {
         self.subject == Subject::Workload
+    }
+
+    /// Whether its event compares one level of two Merkle trees.
+    #[must_use]
+    pub fn compares_hashes(&self, trace: &Trace) -> bool {
+        let compares = |note: &Note| matches!(note, Note::HashesCompared { .. });
+        matches!(self.subject, Subject::Exchange(_))
+            && event(trace, self.position).is_some_and(|event| event.notes.iter().any(compares))
     }
 
     /// Whether this beat is an action that only prepares `next`, at the same instant. Its caption can be skipped.

@@ -3,7 +3,8 @@
 use super::{Beat, Performed, Subject, event, message_of};
 use crate::facts::exchange::Exchange;
 use crate::facts::movement::keys_in;
-use ringside_core::{Change, Kind, NodeId, Note, RequestId, Span, Time, Wake};
+use ringside_core::node::anti_entropy::Comparison;
+use ringside_core::{Change, Kind, Message, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
 use std::collections::BTreeSet;
 
@@ -247,7 +248,7 @@ impl Reader {
                 || matches!(subject, Subject::Exchange(_)) && subject.follows(trace, id)
         };
         if arrived.is_some_and(continues) {
-            return Some(subject);
+            return Some(subject).filter(|_| !only_asks_for_keys(trace, event));
         }
         let loaded = self.loaded.is_some_and(|at| event.at.since(at) < LULL);
         if self.position <= self.busy_until || self.episodes >= EPISODES || loaded {
@@ -310,6 +311,21 @@ impl Reader {
 
 fn sent(trace: &Trace, event: &Event, kind: Kind) -> impl Iterator<Item = MessageId> {
     event.sent.iter().copied().filter(move |id| trace.message(*id).envelope.message.kind() == kind)
+}
+
+/// Whether an event answers the key lists of an exchange without sending any version. A beat there would repeat the lowest level.
+fn only_asks_for_keys(trace: &Trace, event: &Event) -> bool {
+    let comparison = |id: MessageId| {
+        if let Message::Merkle { comparison, .. } = &trace.message(id).envelope.message {
+            Some(comparison)
+        } else {
+            None
+        }
+    };
+    let asks =
+        |id| matches!(comparison(id), Some(Comparison::Versions { versions, .. }) if versions.is_empty());
+    matches!(message_of(event).and_then(comparison), Some(Comparison::Keys { .. }))
+        && event.sent.iter().copied().any(asks)
 }
 
 /// The request that an event belongs to.

@@ -83,6 +83,7 @@ const EARLIER: &[(&str, &str)] = scenarios![
     "load-balance" in "earlier",
     "sloppy-quorum" in "earlier",
     "design-cart" in "earlier",
+    "five-nodes" in "earlier/4657587a",
 ];
 
 /// The earlier editions of the built-in scenario of that name.
@@ -104,6 +105,7 @@ pub fn builtin(name: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
+    use crate::ScenarioFile;
     use crate::share::link::FileLink;
 
     #[test]
@@ -114,9 +116,11 @@ mod tests {
             "#v1.p.AQxsb2FkLWJhbGFuY2Wmk-ayBQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVateDuBw",
             "#v1.p.AQ1zbG9wcHktcXVvcnVt9NvxuwsAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawwSD3s",
             "#v1.p.AQtkZXNpZ24tY2FydLOlppULAAAAAQAAAABkAQFBCgEBQh4BAUMyAQFERgEBRVoDBGNhcnRjDE9_6w",
+            "#v1.p.AQpmaXZlLW5vZGVzuJrm2wYAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawnoB2zAlus",
         ];
-        for (link, (name, _)) in links.into_iter().zip(super::EARLIER) {
-            assert_eq!(Some(FileLink::parse(link).unwrap().file), super::earlier(name).next(), "{name}");
+        assert_eq!(links.len(), super::EARLIER.len());
+        for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {
+            assert_eq!(FileLink::parse(link).unwrap().file, ScenarioFile::parse(file).unwrap(), "{name}");
         }
     }
 }
