@@ -127,6 +127,8 @@ impl StageView {
     pub const RING: Self = Self(&ring::ROW);
     /// The worst case for N, R and W.
     pub const QUORUM: Self = Self(&quorum::ROW);
+    /// The worst case for N, R and W on the ring: the page's answer to a moved slider. It is not among [`StageView::ALL`].
+    pub const WHAT_IF: Self = Self(&quorum::what_if::ROW);
     /// The quorums of the story's own latest put and get.
     pub const OVERLAP: Self = Self(&quorum::overlap::ROW);
     /// Datacenters, racks and clients.

@@ -7,6 +7,7 @@ mod picture;
 mod request;
 mod row;
 mod successors;
+pub(super) mod what_if;
 
 use super::Row;
 use crate::draw::canvas::Canvas;

@@ -60,12 +60,17 @@ impl Dial {
         Self { layout, seats: Vec::new(), headline: None, shows_violation: false, message: None, bare: false }
     }
 
+    /// The circle on which the Ring view seats its nodes.
+    pub(crate) fn circle(view: &View<'_>, size: Size) -> Circle {
+        // The labels of placed keys stand outside.
+        let tall = if places::placed(view).next().is_some() { 0.36 } else { 0.385 };
+        Circle::new(size.centre(), (size.height * tall).min(size.width * 0.335))
+    }
+
     /// The dial of the Ring view.
     pub(crate) fn of(scene: &Scene<'_>, size: Size) -> Self {
-        // The labels of placed keys stand outside.
-        let tall = if places::placed(&scene.view).next().is_some() { 0.36 } else { 0.385 };
-        let radius = (size.height * tall).min(size.width * 0.335);
-        let seated = Self::around(&scene.view, size, Point::new(size.width / 2.0, size.height / 2.0), radius);
+        let Circle { centre, radius } = Self::circle(&scene.view, size);
+        let seated = Self::around(&scene.view, size, centre, radius);
         let dial = if seated.is_seated() { seated } else { Self::even(layers::layout(&scene.view, size)) };
         let message = if let Subject::Handoff(id) | Subject::Exchange(id) = scene.beat.subject {
             Some(id)
