@@ -1,4 +1,4 @@
-//! The views of a run: a folder for each, and one table that lists them for the page, embeds and `ringside render`.
+//! The views of a run: a module for each, and one table that lists them for the page, embeds and `ringside render`.
 
 mod best;
 mod callouts;
@@ -49,8 +49,11 @@ type Draw = fn(&Scene<'_>, &mut Canvas);
 /// Everything that differs between views. Each layer is painted again only when it can have changed.
 #[derive(Debug)]
 struct Row {
+    /// In URLs, attributes and options.
     name: &'static str,
+    /// On its tab.
     title: &'static str,
+    /// The default size of its figure.
     size: Size,
     /// The fixed boards that the view is drawn on; `None` if it adapts to its room.
     boards: Option<Boards>,
@@ -70,6 +73,7 @@ struct Row {
     spare: fn(Size) -> f64,
     /// Why there is nothing to draw, as a clause.
     empty: fn(&Scene<'_>) -> Option<&'static str>,
+    /// An experiment that would give it something to show.
     offer: fn(&Scene<'_>) -> Option<Experiment>,
     /// What changes only with the ring and the condition of its nodes. The still layer must reserve its space.
     base: Draw,
@@ -78,9 +82,11 @@ struct Row {
     still: Draw,
     /// What changes with every moment. Its canvas knows the space and the texts of the still layer.
     moving: Option<Draw>,
+    /// Where the page puts its controls for the nodes. It draws and pins nothing.
     discs: fn(&Scene<'_>, Size) -> Vec<Disc>,
     /// The view's own caption, used when the story is about something that the view does not show.
     caption: fn(&Scene<'_>) -> Option<Sentence>,
+    /// Its text alternative, in sentences.
     describe: fn(&Scene<'_>) -> Vec<String>,
     /// The parts of the story that have no room, such as `2 earlier requests`.
     omitted: fn(&Scene<'_>, Size) -> Vec<String>,
