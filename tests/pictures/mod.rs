@@ -22,6 +22,7 @@ mod repairs;
 mod rules;
 mod statement;
 mod story;
+mod tally;
 mod unchecked;
 mod verdicts;
 
@@ -120,6 +121,7 @@ impl Findings {
         }
         let mut faults = drawn::untrue(scene, &subject);
         faults.extend(overlap::untrue(scene, &subject));
+        faults.extend(tally::untrue(scene, &subject));
         faults.extend(repairs::untold(scene, &then));
         if let Some(op) = op {
             let why = why::answer(scene.view(), op);

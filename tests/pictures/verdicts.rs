@@ -54,7 +54,10 @@ pub(crate) const RULES: &[Rule] = &[
         let previous = reading.returned(reading.run.trace().ops.iter().rfind(is_earlier)?);
         Some(previous.iter().any(|write| !reading.returned(get).contains(write)))
     }),
-    ("{}, get {} ✕ stale.", |s, _| Some(!s.reading.missed(s.op?).is_empty())),
+    ("{}, get {} ✕ stale, misses {}.", |s, said| {
+        let missed = s.reading.missed(s.op?);
+        Some(s.writes(said[2]).iter().any(|write| missed.contains(write)))
+    }),
     ("No version vector covers another.", |s, _| Some(are_concurrent(s.reading, &s.reading.returned(s.op?)))),
     ("It supersedes the {} siblings, which resolves the conflict.", |s, said| {
         let (put, writes) = (s.op?, s.reading.writes(s.key?));

@@ -400,12 +400,14 @@ fn no_caption_is_contradicted_by_its_run() {
     assert!(counts.values().sum::<u32>() >= LEAST && counts.len() >= 12, "{counts:?}");
 }
 
-/// The nodes that the ring marks with “acked the put”. Beside a get, they include those that acked after the quorum.
+/// The nodes whose acks the ring's tally shows, whether they counted or came late.
 fn marked_as_acked(view: &View<'_>) -> Vec<NodeId> {
     let lines = Story::of(view.recording).show(view, false, |scene| StageView::RING.describe(scene));
-    let roles =
-        lines.iter().filter_map(|line| line.split_once(": ")).filter(|(_, role)| role.contains("acked the"));
-    roles.filter_map(|(name, _)| view.setup().node(name)).collect()
+    let row = lines.iter().find(|line| line.starts_with("Tally of") && line.contains("W = "));
+    let clauses = row.into_iter().flat_map(|row| row.trim_end_matches('.').split("; "));
+    let lists =
+        clauses.filter_map(|clause| clause.strip_prefix("counted: ").or(clause.strip_prefix("late: ")));
+    lists.flat_map(|list| list.split([',', ' '])).filter_map(|name| view.setup().node(name)).collect()
 }
 
 /// Whether the ring marks the acks of exactly these nodes.

@@ -50,6 +50,8 @@ pub(crate) struct Canvas {
     marks: Vec<Mark>,
     areas: Vec<Area>,
     pins: Vec<Pin>,
+    /// The boxes that lines bend around.
+    kept_clear: Vec<Rect>,
     /// The space that is taken. It is worked out on demand, since many layers place nothing.
     taken: Option<Taken>,
     /// The layer that this one lies on. Its space is taken too, and lines keep clear of its texts.
@@ -73,6 +75,7 @@ impl Canvas {
             marks: Vec::new(),
             areas: Vec::new(),
             pins: Vec::new(),
+            kept_clear: Vec::new(),
             taken: None,
             below: None,
         }
@@ -159,7 +162,8 @@ impl Canvas {
         rect
     }
 
-    /// Draws the form of a label that fits a width, and returns its box.
+    /// Draws the form of a label that fits a width, and returns its box. `at` is its centre, unless its lettering has another anchor.
+    /// If no form fits, the last is cut with an ellipsis. That would falsify a number, so draw those with [`Label::whole_within`].
     pub(crate) fn label(&mut self, label: &Label, at: Point, width: f64) -> Rect {
         let text = label.within(width);
         let rect = text.lettering.rect(at, &text.words);
@@ -205,6 +209,18 @@ impl Canvas {
 
     pub(crate) fn pins(&self) -> &[Pin] {
         &self.pins
+    }
+
+    /// Takes boxes that lines should bend around, also those of the layer above.
+    pub(crate) fn keep_clear(&mut self, rects: Vec<Rect>) {
+        rects.iter().for_each(|rect| self.placer().take(*rect));
+        self.kept_clear.extend(rects);
+    }
+
+    pub(crate) fn kept_clear(&self) -> Vec<Rect> {
+        let mut rects = self.below.as_ref().map(|below| below.kept_clear()).unwrap_or_default();
+        rects.extend(&self.kept_clear);
+        rects
     }
 
     /// The space that is taken: by all that has been drawn, and by whatever is reserved through the result.

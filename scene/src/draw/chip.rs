@@ -72,6 +72,32 @@ impl<'a> Chip<'a> {
         marks
     }
 
+    /// The width of a tombstone's cross with the space after it, for letters of this size.
+    pub(crate) const fn cross_width(size: f64) -> f64 {
+        size * 0.85
+    }
+
+    /// Its marks as a tombstone: never filled like a value, and with a cross before its word.
+    pub(crate) fn tombstone(self, at: Point, finish: Finish) -> Vec<Mark> {
+        let finish = if finish == Finish::Filled { Finish::Outlined } else { finish };
+        let ink = if finish == Finish::Dashed { Ink::Muted } else { Ink::Text };
+        let size = self.lettering.size;
+        let mut marks = Self { text: "", ..self }.marks(at, finish);
+        let word = at.moved(Self::cross_width(size) / 2.0, 0.0);
+        let cross = if self.text.is_empty() {
+            at
+        } else {
+            at.moved(-self.lettering.width(self.text) / 2.0 - 1.0, 0.0)
+        };
+        let bar = cross.moved(0.0, -size * 0.15);
+        marks.extend([
+            Mark::line(cross.moved(0.0, -size * 0.45), cross.moved(0.0, size * 0.45)).line_of(ink, 1.7),
+            Mark::line(bar.moved(-size * 0.28, 0.0), bar.moved(size * 0.28, 0.0)).line_of(ink, 1.7),
+            Mark::text(word, self.text, self.lettering, ink),
+        ]);
+        marks
+    }
+
     /// Slanted lines, from the left to the right edge.
     fn hatching(self, at: Point) -> impl Iterator<Item = Mark> {
         let rect = Rect::new(at, self.size);

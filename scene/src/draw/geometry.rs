@@ -157,6 +157,27 @@ impl Rect {
         Self::new(Point::new(x, y), self.size)
     }
 
+    /// The part of a polygon that lies within it.
+    pub(crate) fn clip(self, polygon: &[Point]) -> Vec<Point> {
+        Self::DEPTHS.into_iter().fold(polygon.to_vec(), |points, depth| {
+            let mut kept = Vec::new();
+            for (from, to) in points.iter().zip(points.iter().cycle().skip(1)) {
+                let [here, there] = [depth(self, *from), depth(self, *to)];
+                kept.extend((here >= 0.0).then_some(*from));
+                kept.extend((here * there < 0.0).then(|| from.towards(*to, here / (here - there))));
+            }
+            kept
+        })
+    }
+
+    /// For each edge, how far a point lies on its inner side.
+    const DEPTHS: [fn(Self, Point) -> f64; 4] = [
+        |rect, at| at.x - rect.left(),
+        |rect, at| rect.right() - at.x,
+        |rect, at| at.y - rect.top(),
+        |rect, at| rect.bottom() - at.y,
+    ];
+
     /// The line from the middle of its left edge to the middle of its right edge.
     pub(crate) const fn midline(self) -> Segment {
         Segment::new(Point::new(self.left(), self.centre.y), Point::new(self.right(), self.centre.y))
@@ -230,6 +251,30 @@ impl Segment {
                 <= half.x * along.y.abs() + half.y * along.x.abs()
     }
 
+    /// Whether it crosses another line.
+    pub(crate) fn meets(self, other: Self) -> bool {
+        let side = |line: Self, at: Point| {
+            (line.to.x - line.from.x) * (at.y - line.from.y)
+                - (line.to.y - line.from.y) * (at.x - line.from.x)
+        };
+        side(self, other.from) * side(self, other.to) <= 0.0
+            && side(other, self.from) * side(other, self.to) < 0.0
+    }
+
+    /// Its part within a rectangle, if it has one.
+    pub(crate) fn within(self, room: Rect) -> Option<Self> {
+        Rect::DEPTHS.into_iter().try_fold(self, |line, depth| {
+            let [start, end] = [depth(room, line.from), depth(room, line.to)];
+            let edge = || line.at(start / (start - end));
+            match (start >= 0.0, end >= 0.0) {
+                (true, true) => Some(line),
+                (true, false) => Some(Self::new(line.from, edge())),
+                (false, true) => Some(Self::new(edge(), line.to)),
+                (false, false) => None,
+            }
+        })
+    }
+
     pub(crate) fn mark(self) -> Mark {
         Mark::line(self.from, self.to)
     }
@@ -255,6 +300,16 @@ mod tests {
         assert!(Rect::between(diagonal(0.0).from, diagonal(0.0).to).overlaps(RECT));
         assert!(!diagonal(0.0).crosses(RECT));
         assert!(diagonal(4.0).crosses(RECT));
+    }
+
+    #[test]
+    fn lines_and_polygons_are_cut_at_the_edges_of_a_room() {
+        let across = Segment::new(Point::new(0.0, 10.0), Point::new(40.0, 10.0));
+        assert_eq!(across.within(RECT), Some(RECT.midline()));
+        assert_eq!(Segment::new(Point::default(), Point::new(40.0, 0.0)).within(RECT), None);
+        assert!(across.meets(Segment::new(RECT.corner(), RECT.corners()[2])));
+        let upper_half = RECT.clip(&[across.from, across.to, Point::new(40.0, 0.0), Point::default()]);
+        assert_eq!(Rect::around(&upper_half), Rect::between(RECT.corner(), RECT.midline().to));
     }
 
     #[test]

@@ -13,6 +13,7 @@ pub(crate) mod news;
 pub mod progress;
 pub(crate) mod race;
 pub mod spells;
+pub(crate) mod tally;
 pub(crate) mod transit;
 pub(crate) mod versions;
 pub(crate) mod walk;

@@ -171,10 +171,10 @@ impl Progress {
             }
             Note::NotCounted { request, from, owner } if *request == op.request => {
                 if let Some(slot) = self.slot(*owner) {
-                    if from == owner {
-                        slot.answer = Answered::Late(at);
-                    } else {
+                    if from != owner {
                         slot.kept_by = Some(*from);
+                    } else if !matches!(slot.answer, Answered::Counted(..)) {
+                        slot.answer = Answered::Late(at);
                     }
                 }
             }

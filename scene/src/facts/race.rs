@@ -13,6 +13,8 @@ pub(crate) struct Case {
     pub(crate) reached: Vec<NodeId>,
     pub(crate) written: Vec<NodeId>,
     pub(crate) read: Vec<NodeId>,
+    /// Of the put, and of the get.
+    pub(crate) coordinators: Option<[NodeId; 2]>,
     pub(crate) result: Outcome,
 }
 
@@ -37,6 +39,7 @@ impl Case {
             reached: race.reached(),
             written,
             read,
+            coordinators: race.order().first().zip(race.order().last()).map(|(put, get)| [*put, *get]),
             result,
         }
     }

@@ -32,6 +32,13 @@ impl<'a> View<'a> {
         self.words().say(label, values)
     }
 
+    /// Whether `label` may be drawn in place of `older`. It may not if the author has replaced only the older one, since the
+    /// figure would lose the author's words.
+    pub(crate) fn has_word_like(&self, label: &'static str, older: &'static str) -> bool {
+        let is_replaced = |wanted: &str| self.words().replaced().any(|(label, _)| label == wanted);
+        is_replaced(label) || !is_replaced(older)
+    }
+
     /// The text of a label whose one placeholder is a number.
     pub(crate) fn say_number(&self, label: &'static str, number: usize) -> String {
         self.say(label, &[&text::grouped(number)])

@@ -90,7 +90,6 @@ impl Story {
             request: Some(op.request),
             key: Some(op.key.clone()),
             asked: view.selection.asked || phase == Phase::Asks,
-            node: if early { Some(op.via) } else { view.selection.node },
             ..view.selection.clone()
         };
         // The author's text for the step is shown at the fan-out, the first phase after the request has begun.

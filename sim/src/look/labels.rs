@@ -6,7 +6,7 @@ const LABELS: &[&str] = &[
     // Requests and answers.
     "client", "client {n}", "workload", "put", "get", "delete", "put {value}", "get {key}", "delete {key}",
     "put {key} = {value}", "ok", "ok, returns {value}", "not found", "failed", "timeout", "stale", "older",
-    "missed the tombstone",
+    "missed the tombstone", "misses {value}", "misses the delete",
     // Consistency levels.
     "one", "quorum", "all", "local-one", "local-quorum", "each-quorum", "any",
     // What a node holds.
@@ -16,8 +16,10 @@ const LABELS: &[&str] = &[
     "up", "down", "paused", "joining", "leaving", "left", "removed", "not joined yet", "new", "cut off", "slow",
     "clock {offset}", "{share} lost",
     // A node's part in a request.
-    "coordinator", "fallback", "fallback for {node}", "acked", "acked the {request}", "acked late", "stored",
-    "stored the {request}", "stored late", "answered", "answered the {request}", "answered late", "repaired",
+    "coordinator", "fallback", "fallback for {node}", "does not count", "late", "acked late", "repaired",
+    // No longer drawn.
+    "acked", "acked the {request}", "stored", "stored the {request}", "stored late", "answered",
+    "answered the {request}", "answered late",
     // Keys on the ring.
     "hash({key})", "{key} at {position}", "on {nodes}", "maps to {nodes}", "lost", "skipped",
     "skipped: {name} again",

@@ -17,7 +17,7 @@ use crate::facts::race::{Case, Cast, Outcome, operations};
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, shorten, text};
 use crate::story::{Experiment, Scene};
-use crate::views::ring::values::Holding;
+use crate::views::ring::chips::Chips;
 use crate::{Size, View};
 use caveat::Caveat;
 use picture::{Discs, Quorums, Replica};
@@ -145,11 +145,7 @@ impl Case {
         let value = parts.chip(view, if is_reached { Age::New } else { Age::Old }, text::LONGEST);
         Replica {
             node,
-            holding: Holding {
-                versions: vec![(value, is_reached)],
-                behind: !is_reached,
-                ..Holding::default()
-            },
+            chips: Chips::of_value(value, is_reached),
             notes: Vec::from_iter((!is_reached).then(|| view.word("not yet"))),
             is_in_both: self.in_both().contains(&node),
         }
@@ -283,7 +279,10 @@ impl Case {
             }
             Outcome::Unavailable => "Add a node, or lower R and W.".to_owned(),
         };
-        let sentence = Sentence::new("The worst case while no node fails.", happens);
+        self.with_caveats(view, Sentence::new("The worst case while no node fails.", happens))
+    }
+
+    fn with_caveats(&self, view: &View<'_>, sentence: Sentence) -> Sentence {
         // The picture lists the exceptions.
         self.caveats(view)
             .iter()

@@ -11,9 +11,9 @@ use crate::narration::{label, text};
 use crate::story::{Experiment, Scene};
 use crate::views::Row;
 use crate::views::highlight::Highlight;
+use crate::views::ring::chips::Chips;
 use crate::views::ring::clients::Answered;
 use crate::views::ring::part::Part;
-use crate::views::ring::values::{Holding, content_text};
 use crate::views::ring::verdict::{self, Verdict};
 use crate::{Size, View};
 use ringside_core::{NodeId, Rules, Siblings};
@@ -72,9 +72,9 @@ fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
         nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
     }
     let nodes = side_by_side(&nodes, &written, &read);
-    let replica = |(node, holding): (&NodeId, Holding)| Replica {
+    let replica = |(node, chips): (&NodeId, Chips)| Replica {
         node: *node,
-        holding,
+        chips,
         notes: notes(&then, *node, [put, get]),
         is_in_both: written.contains(node) && read.contains(node),
     };
@@ -124,12 +124,7 @@ fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>, room: Size) -> R
 }
 
 /// What each node replied to the get, or else what it held.
-fn holdings(
-    then: &View<'_>,
-    nodes: &[NodeId],
-    last: &Op,
-    [put, get]: [Option<&Asked<'_>>; 2],
-) -> Vec<Holding> {
+fn holdings(then: &View<'_>, nodes: &[NodeId], last: &Op, [put, get]: [Option<&Asked<'_>>; 2]) -> Vec<Chips> {
     let held = |node: &NodeId| {
         let reply =
             slots(get).iter().find(|slot| slot.answerer() == *node).and_then(|slot| slot.versions.clone());
@@ -146,16 +141,7 @@ fn holdings(
     for versions in held.iter().chain(acked) {
         rules.merge(&mut newest, versions);
     }
-    let holding = |held: &Siblings| {
-        let is_newest = |request| newest.versions().iter().any(|version| version.request == request);
-        let versions = held.versions().iter();
-        let mut versions: Vec<_> = versions
-            .map(|version| (content_text(then, &version.content), is_newest(version.request)))
-            .collect();
-        versions.extend(versions.is_empty().then(|| (then.word("nothing"), false)));
-        Holding { behind: !versions.iter().any(|(_, newest)| *newest), versions, hint_for: Vec::new() }
-    };
-    held.iter().map(holding).collect()
+    held.iter().map(|held| Chips::of(then, held, &newest)).collect()
 }
 
 /// The words below a node: its condition, and why it is or is not in a quorum.

@@ -7,7 +7,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{SMALLEST_TEXT, wrapped};
 use crate::narration::label;
-use crate::views::ring::values::{self, Holding};
+use crate::views::ring::chips::Chips;
 use crate::{Size, View};
 use ringside_core::NodeId;
 
@@ -48,7 +48,7 @@ pub(super) enum Discs {
 
 pub(super) struct Replica {
     pub(super) node: NodeId,
-    pub(super) holding: Holding,
+    pub(super) chips: Chips,
     /// The words below its chip.
     pub(super) notes: Vec<String>,
     pub(super) is_in_both: bool,
@@ -142,7 +142,7 @@ pub(super) fn draw(view: &View<'_>, quorums: &Quorums<'_>, canvas: &mut Canvas) 
     let heights = if head.is_low || is_cramped { &Heights::LOW } else { &Heights::FULL };
     let height = head.height() + heights.whole;
 
-    let chip_width = |replica: &Replica| values::row(view, &replica.holding, CHIP_SIZE, room.width).width();
+    let chip_width = |replica: &Replica| replica.chips.row(view, CHIP_SIZE, room.width).width();
     let widest_chip = quorums.replicas.iter().map(chip_width).fold(0.0, f64::max);
     let count = quorums.replicas.len() as f64;
     // The drawing is enlarged only as far as its chips stay whole.

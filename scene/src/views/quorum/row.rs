@@ -9,7 +9,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Lettering, Point, Stroke};
 use crate::draw::parts::{arrow, wrapped};
 use crate::narration::label;
-use crate::views::ring::{node, values};
+use crate::views::ring::node;
 use std::ops::Range;
 
 /// The font size of a chip that has room.
@@ -184,9 +184,9 @@ impl Row<'_> {
         }
         let below = at.moved(0.0, self.heights.chip);
         if self.pitch < WORDY {
-            return canvas.draw_all(values::dot(self.view, &replica.holding).at(below));
+            return canvas.draw_all(replica.chips.dot(self.view).at(below));
         }
-        canvas.draw_all(values::row(self.view, &replica.holding, self.chip_size, self.pitch - 4.0).at(below));
+        canvas.draw_all(replica.chips.row(self.view, self.chip_size, self.pitch - 4.0).at(below));
         if !self.heights.has_notes {
             return;
         }

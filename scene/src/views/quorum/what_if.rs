@@ -1,6 +1,23 @@
 //! The worst case on the ring, in a frame that marks it as hypothetical.
 
-use crate::views::{Row, ring};
+use super::{Age, Parts, key};
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::mark::{Ink, Stroke};
+use crate::facts::race::{Case, Outcome};
+use crate::facts::tally::Response;
+use crate::narration::narrate::Sentence;
+use crate::narration::{label, text};
+use crate::story::Scene;
+use crate::views::Row;
+use crate::views::ring::cards::{self, Client, Form, Line};
+use crate::views::ring::chips::Chips;
+use crate::views::ring::dial::Dial;
+use crate::views::ring::middle::{Middle, Surroundings};
+use crate::views::ring::tally::{self, Table};
+use crate::views::ring::{self, clients, labels, layers, node, places, walk};
+use crate::{Selection, View};
+use ringside_core::{Level, NodeId};
 
 pub(in crate::views) const ROW: Row = Row {
     name: "what-if",
@@ -8,5 +25,143 @@ pub(in crate::views) const ROW: Row = Row {
     has_tab: |_| false,
     size: ring::ROW.size,
     boards: ring::ROW.boards,
+    still: |scene, canvas| supposing(scene, |supposed| draw(supposed, &Case::of(scene), canvas)),
+    caption: |scene| Some(caption(&scene.view, &Case::of(scene))),
     ..super::ROW
 };
+
+/// Looks at the ring as if every replica of the settings had its copy, and no request had been made.
+fn supposing(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>)) {
+    let mut snapshot = scene.view.snapshot.clone();
+    // Without gossip, a higher N does not wait for transfers.
+    snapshot.config.gossip = None;
+    let selection = Selection { key: Some(key(&scene.view)), ..Selection::default() };
+    look(&Scene { view: View { snapshot: &snapshot, selection: &selection, ..scene.view }, ..*scene });
+}
+
+fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
+    let view = &scene.view;
+    let dial = Dial::of(scene, canvas.size());
+    let parts = Parts::of(view);
+    canvas.underlay(dial.band(view));
+    walk::pale_rest(view, &dial, canvas);
+    dial.reserve(canvas.placer());
+    let middle = middle(view, case, &parts);
+    middle.draw(view, &dial, &middle, &Surroundings::default(), canvas);
+
+    let mut values = Vec::new();
+    for node in view.snapshot.plan.ring().members().iter().copied() {
+        let is_replica = case.replicas.contains(&node);
+        let radius = if is_replica { dial.disc } else { node::small_radius(view, &dial, node) };
+        if is_replica || dial.nodes <= layers::CROWD {
+            node::running_disc(view, node, Circle::new(dial.node(node), radius), canvas);
+        }
+        if is_replica {
+            let has_put = case.reached.contains(&node);
+            let chips = Chips::of_value(
+                parts.chip(view, if has_put { Age::New } else { Age::Old }, text::LONGEST),
+                has_put,
+            );
+            values.push(node::label(view, &dial, node, radius, Some(&chips), None));
+        }
+    }
+    places::further_tokens(view, &dial, canvas);
+    layers::key_and_walk(view, &dial, canvas);
+    if let Some([writer, reader]) = racing_clients(view, case, &parts) {
+        let kept_free = labels::usual_places(&dial, canvas.placer(), &case.replicas, dial.small * 4.0);
+        cards::draw(&dial, &reader, Some(&writer), &kept_free, canvas);
+    }
+    labels::draw(&dial, &values, canvas);
+    let frame = Rect::new(canvas.size().centre(), canvas.size()).grown(-1.0);
+    canvas.underlay([frame.plaque().stroke(Stroke::dashed(Ink::Muted, 1.2))]);
+}
+
+fn middle(view: &View<'_>, case: &Case, parts: &Parts) -> Middle {
+    let config = &view.snapshot.config;
+    let columns = view.snapshot.owners(&key(view));
+    let row = |request: String, kind, letter: &str, level: Level, counted: &[NodeId]| tally::Row {
+        labels: tally::Row::labels(
+            request,
+            view.word(kind),
+            &format!("{letter} = {}", label::level(view, level)),
+        ),
+        cells: columns.iter().map(|node| counted.contains(node).then_some(Response::Counted)).collect(),
+        pins: Vec::new(),
+    };
+    let put = view.say("put {value}", &[&parts.chip(view, Age::New, clients::LETTERS)]);
+    let rows = vec![
+        row(put, "put", "W", config.writes(), &case.written),
+        row(view.word("get"), "get", "R", config.reads(), &case.read),
+    ];
+    let (short, cause) = match case.result {
+        Outcome::Fresh => ("Fresh", format!("{}: the quorums overlap", case.reason(view))),
+        Outcome::Stale => ("Can be stale", format!("{}: no node is in both", case.reason(view))),
+        Outcome::Unavailable => ("Fails", case.reason(view)),
+    };
+    let is_alarm = case.result != Outcome::Fresh;
+    let sign = if is_alarm { "✕ " } else { "" };
+    Middle {
+        headings: [case.headline(), short].map(|words| format!("{sign}{words}")).into(),
+        is_alarm,
+        table: (case.result != Outcome::Unavailable).then_some(Table { columns, rows, shows_overlap: true }),
+        cause: if super::are_counts(view) { cause } else { case.reason(view) },
+    }
+}
+
+/// The writer at the put's coordinator, and the reader at the get's. `None` if their requests fail.
+fn racing_clients(view: &View<'_>, case: &Case, parts: &Parts) -> Option<[Client; 2]> {
+    let key = text::typed(&text::clipped(key(view).as_str(), clients::LETTERS));
+    let new = text::typed(&parts.chip(view, Age::New, clients::LETTERS));
+    let got = parts.chip(view, case.returned(), clients::LETTERS);
+    let is_stale = case.result == Outcome::Stale;
+    let client = |name: &str, via: NodeId, cards: [Vec<Line>; 3], is_alarm: bool| Client {
+        name: name.to_owned(),
+        label: label::client(view, name),
+        request: None,
+        via,
+        cut_off: Vec::new(),
+        forms: cards.map(|lines| Form { now: lines.clone(), last: lines }).into(),
+        is_answered: true,
+        is_alarm,
+    };
+    let ok = || Line::Answer(view.word("ok"));
+    let puts = [
+        vec![Line::Request(view.say("put {key} = {value}", &[&key, &new])), ok()],
+        vec![Line::Request(view.say("put {value}", &[&new])), ok()],
+        vec![ok()],
+    ];
+    let get = || Line::Request(view.say("get {key}", &[&key]));
+    let gets = if is_stale {
+        let answer = format!("✕ {got}");
+        let misses = view.say("misses {value}", &[&new]);
+        [
+            vec![get(), Line::Answer(format!("{answer}, {misses}"))],
+            vec![get(), Line::Answer(answer.clone()), Line::Answer(misses)],
+            vec![Line::Answer(answer)],
+        ]
+    } else {
+        let answer = || Line::Answer(got.clone());
+        [vec![get(), answer()], vec![Line::Request(view.word("get")), answer()], vec![answer()]]
+    };
+    let [writer, reader] = case.coordinators.filter(|_| case.result != Outcome::Unavailable)?;
+    Some([client(&parts.writer, writer, puts, false), client(&parts.reader, reader, gets, is_stale)])
+}
+
+/// The condition of the verdict, and what happens.
+fn caption(view: &View<'_>, case: &Case) -> Sentence {
+    let lacking: Vec<NodeId> =
+        case.replicas.iter().copied().filter(|node| !case.reached.contains(node)).collect();
+    let happens = match case.result {
+        Outcome::Unavailable => "Add a node, or lower R and W.".to_owned(),
+        Outcome::Fresh | Outcome::Stale if lacking.is_empty() => {
+            "The put has reached every replica.".to_owned()
+        }
+        Outcome::Fresh | Outcome::Stale => {
+            format!("The put has not reached {} yet.", text::few(view, &lacking))
+        }
+    };
+    case.with_caveats(
+        view,
+        Sentence::new("What if: the worst order of messages, while no node fails.", happens),
+    )
+}

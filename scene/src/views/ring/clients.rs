@@ -1,15 +1,12 @@
-//! The clients of the current request. Each is outside the ring, with an arrow to or from the node that it asks.
+//! What the clients of the current request ask and get, in words.
 
-use super::dial::Dial;
-use super::labels::{Form, NodeLabel, Row, Topic};
-use crate::View;
-use crate::draw::chip::Chip;
-use crate::draw::geometry::Rect;
-use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::facts::answer::{Flaw, Reply};
+use super::cards::{Client, Form, Line};
+use super::part::Part;
+use super::verdict;
+use crate::draw::mark::Ink;
+use crate::facts::answer::{self, Flaw, Reply};
 use crate::narration::{label, shorten, text};
-use crate::views::ring::part::Part;
-use crate::views::ring::verdict;
+use crate::{Selection, View};
 use ringside_core::Value;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, OpOutcome};
@@ -55,80 +52,119 @@ impl Answered {
     }
 }
 
-/// The labels of the clients that are [`shown`], unless the scene is about something else than a request.
-pub(super) fn labels(view: &View<'_>, dial: &Dial) -> Vec<NodeLabel> {
-    let mut ops = if dial.headline.is_none() { shown(view) } else { Vec::new() };
-    ops.dedup_by_key(|op| &op.client);
-    let label = |op: &Op| {
-        let later = View { position: op.end.as_ref().map_or(view.position, |end| end.position), ..*view };
-        let form = |detail| form(view, dial, op, detail).with_room_for(&form(&later, dial, op, detail));
-        let ink = Answered::of(view, op, LETTERS).map(|answer| answer.ink());
-        let topic =
-            Topic::Client { request: op.request, answered: ink.is_some(), ink: ink.unwrap_or(Ink::Text) };
-        NodeLabel {
-            node: op.via,
-            radius: dial.edge() + 3.0,
-            forms: [Detail::Least, Detail::Answer, Detail::Request, Detail::Whole].map(form).into(),
-            topic,
-            cut_off: view
-                .setup()
-                .nodes()
-                .filter(|node| view.snapshot.side(*node) != view.snapshot.side(op.via))
-                .collect(),
-        }
-    };
-    ops.into_iter().map(label).collect()
+/// How much a card says.
+#[derive(Clone, Copy)]
+struct Detail {
+    /// The most characters of a value or key.
+    letters: usize,
+    shape: Shape,
 }
 
-/// How much a label says besides the client's name.
-#[derive(Clone, Copy, PartialEq, PartialOrd)]
-enum Detail {
-    /// The verdict, or else the beginning of the answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Shape {
+    /// A put names its key, and an answer has one line.
+    Wide,
+    Narrow,
+    /// Like `Narrow`, but the answer takes the place of the request.
+    Low,
+    /// One word or value: the kind of request, and then the verdict or the answer.
     Least,
-    Answer,
-    /// The request and its answer.
-    Request,
-    /// The request and its answer, with long values in full.
-    Whole,
 }
 
-fn form(view: &View<'_>, dial: &Dial, op: &Op, detail: Detail) -> Form {
-    let bold = Lettering::plain(dial.small).bold();
-    let (most, small) =
-        (if detail == Detail::Whole { text::LONGEST } else { LETTERS }, Lettering::plain(dial.small - 0.5));
-    let mut rows = vec![Row::text(text::clipped(&label::client(view, &op.client), most), bold, Ink::Text)];
-    if detail >= Detail::Request {
-        let lines = [request(view, op, most)].into_iter().chain(label::own_level(view, op));
-        rows.extend(lines.map(|line| Row::text(line, small, Ink::Muted)));
+const DETAILS: [Detail; 8] = [
+    Detail { letters: text::LONGEST, shape: Shape::Wide },
+    Detail { letters: text::LONGEST, shape: Shape::Narrow },
+    Detail { letters: 22, shape: Shape::Narrow },
+    Detail { letters: LETTERS, shape: Shape::Wide },
+    Detail { letters: LETTERS, shape: Shape::Narrow },
+    Detail { letters: LETTERS, shape: Shape::Low },
+    Detail { letters: 8, shape: Shape::Narrow },
+    Detail { letters: 8, shape: Shape::Low },
+];
+const TERSEST: Detail = Detail { letters: 8, shape: Shape::Least };
+
+/// The client of a request, which need not have begun.
+pub(super) fn client(view: &View<'_>, op: &Op) -> Client {
+    // The card has room for a verdict that an open question hides, so that it stays where it is.
+    let selection = Selection { quiz: false, ..view.selection.clone() };
+    let position = op.end.as_ref().map_or(view.position, |end| end.position.max(view.position));
+    let later = View { position, selection: &selection, ..*view };
+    let form = |detail| Form { now: card(view, op, detail), last: card(&later, op, detail) };
+    let mut forms: Vec<Form> = Vec::new();
+    for form in DETAILS.map(form) {
+        forms.extend(Some(form).filter(|form| !forms.contains(form)));
     }
-    let red = |words: String| {
-        let rect = Rect::new(Point::default(), Chip::new(&words, dial.small).size);
-        let marks =
-            vec![rect.plaque().fill(Ink::Alarm), Mark::text(rect.centre, words, bold.mono(), Ink::Ground)];
-        Row { marks, width: rect.size.width, height: rect.size.height + 2.0 }
-    };
-    let Answered { words, flaw } = Answered::of(view, op, if detail == Detail::Least { 9 } else { most })
-        .unwrap_or(Answered { words: String::new(), flaw: None });
+    forms.push(form(TERSEST));
+    let answer = Answered::of(view, op, LETTERS);
+    let is_cut_off = |node: &_| view.snapshot.side(*node) != view.snapshot.side(op.via);
+    Client {
+        name: op.client.clone(),
+        label: text::clipped(&label::client(view, &op.client), 22),
+        request: Some(op.request),
+        via: op.via,
+        cut_off: view.setup().nodes().filter(is_cut_off).collect(),
+        forms,
+        is_answered: answer.is_some(),
+        is_alarm: answer.is_some_and(|answer| answer.ink() == Ink::Alarm),
+    }
+}
+
+fn card(view: &View<'_>, op: &Op, Detail { letters, shape }: Detail) -> Vec<Line> {
+    let answer = Answered::of(view, op, letters);
+    let mut lines = Vec::new();
+    match (&op.kind, shape) {
+        (_, Shape::Least) => lines.extend(answer.is_none().then(|| Line::Request(view.word(op.kind.name())))),
+        (OpKind::Put(value), Shape::Wide) if view.has_word_like("put {key} = {value}", "put {value}") => {
+            let key = text::typed(&text::clipped(op.key.as_str(), letters));
+            let value = text::typed(&shorten::value(view.trace(), value.as_str(), letters));
+            lines.push(Line::Request(view.say("put {key} = {value}", &[&key, &value])));
+        }
+        (_, Shape::Low) if answer.is_some() => {}
+        (_, Shape::Wide | Shape::Narrow | Shape::Low) => {
+            lines.push(Line::Request(request(view, op, letters)))
+        }
+    }
+    lines.extend(
+        label::own_level(view, op).filter(|_| matches!(shape, Shape::Wide | Shape::Narrow)).map(Line::Remark),
+    );
+    lines.extend(
+        answer.into_iter().flat_map(|answer| answer_lines(view, op, answer, Detail { letters, shape })),
+    );
+    lines.retain(|line| !line.words().is_empty());
+    lines
+}
+
+fn answer_lines(view: &View<'_>, op: &Op, Answered { words, flaw }: Answered, detail: Detail) -> Vec<Line> {
+    let is_least = detail.shape == Shape::Least;
+    let has_succeeded = op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok);
     match flaw {
-        None if detail == Detail::Least
-            && op.kind.is_write()
-            && op.end_by(view.position).is_some_and(|end| end.outcome == OpOutcome::Ok) =>
-        {
-            rows.push(Row::text(view.word("ok"), bold, Ink::Text));
-        }
-        None => rows.push(Row::text(words, bold, Ink::Text)),
+        None if is_least && op.kind.is_write() && has_succeeded => vec![Line::Answer(view.word("ok"))],
+        None => vec![Line::Answer(words)],
         Some(flaw) if !flaw.is_alarm() => {
-            rows.push(Row::text(words, bold, Ink::Text));
-            rows.extend(
-                (detail > Detail::Least).then(|| Row::text(view.word(flaw.word()), small, Ink::Muted)),
-            );
+            let remark = (!is_least).then(|| Line::Remark(view.word(flaw.word())));
+            [Line::Answer(words)].into_iter().chain(remark).collect()
         }
-        Some(flaw) if detail == Detail::Least || flaw.is_failure() => {
-            rows.push(red(label::marked(view, flaw)));
+        Some(flaw) if is_least || flaw.is_failure() => vec![Line::Answer(label::marked(view, flaw))],
+        Some(flaw) => {
+            let why = missed(view, op, detail.letters).filter(|_| flaw == Flaw::Stale);
+            let both = [format!("✕ {words}"), why.unwrap_or_else(|| view.word(flaw.word()))];
+            if detail.shape == Shape::Wide {
+                vec![Line::Answer(label::joined(both, ", "))]
+            } else {
+                both.map(Line::Answer).into()
+            }
         }
-        Some(flaw) => rows.extend([red(words), Row::text(label::marked(view, flaw), bold, Ink::Alarm)]),
     }
-    Form::of(rows)
+}
+
+/// The write that a stale get misses: `misses jam`.
+pub(super) fn missed(view: &View<'_>, get: &Op, letters: usize) -> Option<String> {
+    let write = *answer::missed(view.recording, get).first()?;
+    let OpKind::Put(value) = &write.kind else {
+        return view.has_word_like("misses the delete", "stale").then(|| view.word("misses the delete"));
+    };
+    let value = text::visible(&shorten::value(view.trace(), value.as_str(), letters));
+    view.has_word_like("misses {value}", "stale").then(|| view.say("misses {value}", &[&value]))
 }
 
 /// The request with at most `most` letters of its value or key: `put oat milk`, `get cart`.

@@ -1,17 +1,16 @@
-//! The layout of the ring for one scene: its geometry, the places of its nodes, and the headline in its middle.
+//! The layout of the ring for one scene: its geometry, and the places of its nodes.
 
 use super::places;
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::placer::Placer;
 use crate::facts::walk::deciding;
-use crate::story::{Scene, Subject};
+use crate::story::Scene;
 use crate::views::ring::layout::{Layout, clockwise, direction};
 use crate::views::ring::{band, layers};
 use crate::{Size, View};
 use ringside_core::{Key, NodeId, Ring, hash};
-use ringside_sim::MessageId;
-use std::f64::consts::TAU;
+use std::f64::consts::{FRAC_PI_2, TAU};
 use std::ops::Deref;
 
 /// The most nodes that sit on the ring. More leave no room for their labels.
@@ -25,12 +24,6 @@ pub(crate) struct Dial {
     layout: Layout,
     /// The tokens that have discs, in ring order. Empty if the nodes are spaced evenly.
     seats: Vec<Seat>,
-    /// The headline that replaces a request's quorum and clients when the scene is not about a request.
-    pub(crate) headline: Option<[String; 2]>,
-    /// Whether that headline names a violation.
-    pub(crate) shows_violation: bool,
-    /// The message that the scene is about, if it is a handoff or an exchange.
-    pub(crate) message: Option<MessageId>,
     /// Whether the central text and the nodes' roles are omitted, which frees their space for labels and lines.
     pub(crate) bare: bool,
 }
@@ -57,7 +50,7 @@ pub(crate) struct TokenDisc {
 impl Dial {
     /// Nodes spaced evenly, whatever their tokens.
     pub(crate) const fn even(layout: Layout) -> Self {
-        Self { layout, seats: Vec::new(), headline: None, shows_violation: false, message: None, bare: false }
+        Self { layout, seats: Vec::new(), bare: false }
     }
 
     /// The circle on which the Ring view seats its nodes.
@@ -71,14 +64,17 @@ impl Dial {
     pub(crate) fn of(scene: &Scene<'_>, size: Size) -> Self {
         let Circle { centre, radius } = Self::circle(&scene.view, size);
         let seated = Self::around(&scene.view, size, centre, radius);
-        let dial = if seated.is_seated() { seated } else { Self::even(layers::layout(&scene.view, size)) };
-        let message = if let Subject::Handoff(id) | Subject::Exchange(id) = scene.beat.subject {
-            Some(id)
-        } else {
-            None
-        };
-        let shows_violation = scene.headline_violation().is_some();
-        Self { headline: scene.headline(), shows_violation, message, bare: scene.presentation.bare, ..dial }
+        let dial = if seated.is_seated() { seated } else { Self::within_band(&scene.view, size, radius) };
+        Self { bare: scene.presentation.bare, ..dial }
+    }
+
+    /// Nodes spaced evenly on a circle of about this radius, just inside the band. That leaves the middle to the tally and the
+    /// lines, and the corners to the clients.
+    fn within_band(view: &View<'_>, size: Size, radius: f64) -> Self {
+        let side = size.width.min(size.height).min((radius + 24.0) * 2.0 / 0.9);
+        let layout = layers::layout(view, Size::new(side, side));
+        let orbit = layout.orbit.max(layout.band_inner - layout.edge() - 1.0);
+        Self::even(Layout { size, centre: size.centre(), orbit, ..layout })
     }
 
     /// Puts nodes on a circle: at their tokens if each has one token or the scenario places a few, else evenly spaced.
@@ -139,6 +135,13 @@ impl Dial {
             .iter()
             .find(|seat| seat.is_main && seat.node == node)
             .map_or_else(|| self.layout.direction(node), |seat| seat.angle)
+    }
+
+    /// The direction in which a node has its label: to the side, where a line of text has room, unless it is at the top or bottom.
+    pub(crate) fn label_direction(&self, node: NodeId) -> f64 {
+        let outwards = self.direction(node);
+        let across = libm::sin(outwards);
+        if across.abs() < 0.45 { outwards } else { FRAC_PI_2.copysign(across) }
     }
 
     pub(crate) fn node(&self, node: NodeId) -> Point {

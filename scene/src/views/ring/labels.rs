@@ -1,14 +1,16 @@
-//! The labels of nodes and clients. Each has several forms, from terse to full, and gets the fullest that has room.
+//! The labels of nodes: what each holds, and notes beside that. Each has several forms, and gets the fullest that has room.
 
 use super::dial::Dial;
 use crate::Size;
-use crate::View;
-use crate::draw::canvas::{Canvas, Pinned};
-use crate::draw::geometry::{Circle, Rect, Segment};
-use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, Thing};
-use crate::draw::parts::{arrow, transform};
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape};
+use crate::draw::parts::transform;
 use crate::draw::placer::{ANY_LINES, Placer};
-use ringside_core::{NodeId, RequestId};
+use ringside_core::NodeId;
+
+/// The space between a node's value and its notes: beside it, and above or below it.
+const NOTES_GAP: Size = Size::new(6.0, 2.1);
 
 /// One row of a label, drawn around the origin.
 #[derive(Clone, PartialEq)]
@@ -22,35 +24,25 @@ pub(crate) struct Row {
 #[derive(Clone, PartialEq)]
 pub(super) struct Form {
     pub(super) rows: Vec<Row>,
-    /// Its size, including the room that it keeps for later rows.
     pub(super) size: Size,
 }
 
-/// A label at a node.
-pub(super) struct NodeLabel {
+/// The label at a node. Its forms go from terse to full.
+pub(crate) struct NodeLabel {
     pub(super) node: NodeId,
-    /// The distance from the middle of the node to its label or arrow.
+    /// The distance from the middle of the node to its label.
     pub(super) radius: f64,
-    /// The forms, from terse to full. Index 1 is the shortest with a node's value or a client's answer, so it has priority in placement.
-    pub(super) forms: Vec<Form>,
-    pub(super) topic: Topic,
-    /// The nodes across a partition from `node`. If there is room, a client is placed nearer to `node` than to any of these.
-    pub(super) cut_off: Vec<NodeId>,
+    /// Its chips, and its name if that does not fit into its disc. The first form has a dot in place of the chips.
+    pub(super) values: Vec<Form>,
+    pub(super) notes: Vec<Form>,
 }
 
-/// What a label is about.
+/// A form at its place.
 #[derive(Clone, Copy)]
-pub(super) enum Topic {
-    /// What the node holds, and its condition.
-    State,
-    /// The node's role in the request. This label is placed next to the node's `State` label if possible.
-    Role,
-    /// A client that asks the node. It stands at the end of an arrow.
-    Client { request: RequestId, answered: bool, ink: Ink },
+struct Placed<'a> {
+    form: &'a Form,
+    rect: Rect,
 }
-
-/// The position and form assigned to each label so far.
-type Placed<'a> = Vec<Option<(Rect, &'a Form)>>;
 
 impl Row {
     pub(crate) fn text(words: impl Into<String>, lettering: Lettering, ink: Ink) -> Self {
@@ -74,12 +66,6 @@ impl Form {
     pub(super) fn of(rows: Vec<Row>) -> Self {
         let width = rows.iter().map(|row| row.width).fold(0.0, f64::max);
         Self { size: Size::new(width, rows.iter().map(|row| row.height).sum()), rows }
-    }
-
-    /// Enlarges this form to also fit `later`, so that the label does not move when its content changes.
-    pub(super) fn with_room_for(self, later: &Self) -> Self {
-        let size = Size::new(self.size.width.max(later.size.width), self.size.height.max(later.size.height));
-        Self { size, ..self }
     }
 
     /// Draws the rows in the box around `at`.
@@ -124,179 +110,132 @@ impl Alignment {
 }
 
 impl NodeLabel {
-    /// A free position for a client, outside the ring if possible. With `insist`, its arrow may pass behind discs and labels.
-    fn at_a_distance(&self, dial: &Dial, placer: &Placer, size: Size, insist: bool) -> Option<Rect> {
-        let hub = dial.node(self.node);
-        // Most drawings have more room at the sides.
-        let wanted = libm::atan2(hub.x - dial.centre.x, (dial.centre.y - hub.y) * 0.4);
-        let beyond = (dial.band_outer - dial.orbit - self.radius).max(0.0);
-        let around = |gap: f64| placer.around(Circle::new(hub, self.radius + gap), wanted, size);
-        // The last distance reaches the corners of a small drawing.
-        let far = || [30.0, 18.0, 52.0, 80.0, 120.0, 300.0].into_iter().flat_map(|gap| around(beyond + gap));
-        let free = |rect: &Rect| {
-            Some(self.line(dial, *rect)).filter(|line| placer.is_free(*rect) && line.length() > 12.0)
-        };
-        let open =
-            |line: Segment| line.at(0.5).distance(dial.centre) > dial.orbit * 0.7 && placer.is_open(line);
-        let places = || {
-            far()
-                .filter(|rect| rect.centre.distance(dial.centre) > dial.band_outer)
-                .chain([20.0, 36.0].into_iter().flat_map(around))
-        };
-        let anywhere = |wanted: &dyn Fn(&Rect) -> bool| {
-            places().find(|rect| insist && wanted(rect) && free(rect).is_some())
-        };
-        let is_home = |Rect { centre, .. }: &Rect| {
-            self.cut_off.iter().all(|node| centre.distance(hub) < centre.distance(dial.node(*node)))
-        };
-        let anywhere = || anywhere(&is_home).or_else(|| anywhere(&|_| true));
-        places().find(|rect| is_home(rect) && free(rect).is_some_and(open)).or_else(anywhere)
+    /// Whether a box would be read as this node's. A note does not name its node, so it needs a `margin`.
+    fn is_its_own(&self, dial: &Dial, rect: Rect, margin: f64) -> bool {
+        let own = rect.distance(dial.node(self.node)) + margin;
+        let others = (0..dial.nodes).map(NodeId).filter(|node| dial.around && *node != self.node);
+        others.into_iter().all(|node| own <= rect.distance(dial.node(node)))
     }
 
-    /// A place at the node, or next to the box of its `state`, at which lines cost at most `limit`.
-    fn close_by(
-        &self,
-        dial: &Dial,
-        placer: &Placer,
-        size: Size,
-        state: Option<Rect>,
-        limit: u32,
-    ) -> Option<Rect> {
-        let hub = dial.node(self.node);
-        let outwards = dial.direction(self.node);
-        let joined = state.into_iter().flat_map(|state| {
-            let Alignment { side, down } = Alignment::facing(hub, state);
-            let across = (state.size.width - size.width) / 2.0;
-            let apart = f64::midpoint(state.size.height, size.height) + 2.1;
-            let ways = [(side, down), (side, -down), (0.0, down), (-1.0, down), (1.0, down)];
-            ways.map(|(side, down)| Rect::new(state.centre.moved(side * across, down * apart), size))
+    /// The places around the node at these distances. Those outside the ring come first, since its middle is for messages.
+    fn places(&self, dial: &Dial, placer: &Placer, size: Size, gaps: &[f64]) -> Vec<Rect> {
+        let hub = Circle::new(dial.node(self.node), self.radius);
+        let around = |gap: &f64| placer.around(hub.grown(*gap), dial.label_direction(self.node), size);
+        let (outside, inside): (Vec<Rect>, Vec<Rect>) = gaps
+            .iter()
+            .flat_map(around)
+            .partition(|rect| rect.centre.distance(dial.centre) > dial.band_outer);
+        [outside, inside].concat()
+    }
+
+    /// `round` is the index of the form. The first two with a value have priority over lines, and may lie beyond the band.
+    fn value_place(&self, dial: &Dial, placer: &Placer, size: Size, round: usize) -> Option<Rect> {
+        let mut places =
+            self.places(dial, placer, size, if dial.is_seated() { &[0.0, 8.0, 15.0] } else { &[0.0, 8.0] });
+        if (1..=2).contains(&round) && !dial.is_seated() {
+            let band = Circle::new(dial.node(self.node), dial.band_outer + 5.0 - dial.orbit);
+            places.extend(placer.around(band, dial.direction(self.node), size).take(3));
+        }
+        places.retain(|rect| self.is_its_own(dial, *rect, -4.0));
+        placer.cheapest(places, None, if round <= 2 { ANY_LINES } else { 0 })
+    }
+
+    /// A place next to the node's `value`, or else next to the node.
+    fn notes_place(&self, dial: &Dial, placer: &Placer, size: Size, value: Option<Rect>) -> Option<Rect> {
+        let joined = value.into_iter().flat_map(|value| {
+            let Alignment { side, down } = Alignment::facing(dial.node(self.node), value);
+            let flush = (value.size.width - size.width) / 2.0;
+            let over = f64::midpoint(value.size.height, size.height) + NOTES_GAP.height;
+            let beside = f64::midpoint(value.size.width, size.width) + NOTES_GAP.width;
+            let outwards = if side == 0.0 { 1.0 } else { -side };
+            let offsets = [
+                (side * flush, down * over),
+                (outwards * beside, 0.0),
+                (side * flush, -down * over),
+                (0.0, down * over),
+                (-flush, down * over),
+                (flush, down * over),
+                (-outwards * beside, 0.0),
+            ];
+            offsets.map(|(x, y)| Rect::new(value.centre.moved(x, y), size))
         });
-        let is_role = matches!(self.topic, Topic::Role);
-        let gaps = &[0.0, 8.0, 17.0, 26.0][..if is_role { 4 } else { 2 }];
-        let near = |gaps: &'static [f64]| {
-            gaps.iter()
-                .flat_map(move |gap| placer.around(Circle::new(hub, self.radius + gap), outwards, size))
+        let joined = joined.filter(|rect| self.is_its_own(dial, *rect, 0.0));
+        let is_with_its_node = |rect: &Rect| {
+            let is_across_the_band = !dial.is_seated() && rect.centre.distance(dial.centre) > dial.band_outer;
+            !is_across_the_band && self.is_its_own(dial, *rect, 10.0)
         };
-        // Seated nodes may touch each other, so the distance to a label's nearest edge decides which node it appears to
-        // belong to. A role label does not name its node, so it must be clearly nearer to that node than to any other.
-        let margin = if is_role && dial.is_seated() { 10.0 } else { -4.0 };
-        let is_nearer = |rect: Rect, other: Point| {
-            rect.distance(hub) + margin <= rect.distance(other)
-                && (dial.is_seated()
-                    || !is_role
-                    || rect.centre.distance(hub) * 1.35 < rect.centre.distance(other))
-        };
-        let is_its_own = |rect: Rect| {
-            !dial.around
-                || dial.discs().iter().all(|(node, other, _)| *node == self.node || is_nearer(rect, *other))
-        };
-        // On a seated ring the middle is for messages.
-        let outside = near(if dial.is_seated() { gaps } else { &[] })
-            .filter(|rect| rect.centre.distance(dial.centre) > dial.band_outer);
-        joined.chain(outside).chain(near(gaps)).find(|rect| placer.allows(*rect, limit) && is_its_own(*rect))
-    }
-
-    /// A client's arrow, from the node to the label.
-    fn line(&self, dial: &Dial, rect: Rect) -> Segment {
-        let node = dial.node(self.node);
-        let at = rect.centre;
-        let half = rect.grown(3.0).size.centre();
-        let border = (half.x / (node.x - at.x).abs()).min(half.y / (node.y - at.y).abs());
-        let rim = (self.radius / node.distance(at).max(1.0)).min(1.0);
-        Segment::new(node.towards(at, rim), at.towards(node, border.min(1.0 - rim)))
-    }
-
-    fn take(&self, dial: &Dial, rect: Rect, placer: &mut Placer) {
-        // Labels side by side need more room than one above the other.
-        placer.take(rect.padded(3.0, 0.0));
-        if let Topic::Client { .. } = self.topic {
-            let line = self.line(dial, rect);
-            placer.take_mark(&line.mark());
-            placer.take(Rect::square(line.at(0.5), 8.0));
-        }
-    }
-
-    fn draw(&self, view: &View<'_>, dial: &Dial, rect: Rect, form: &Form, canvas: &mut Canvas) {
-        let Topic::Client { request, answered, ink } = self.topic else {
-            let facing = Alignment::facing(dial.node(self.node), rect);
-            // State labels stack away from the node, so that chips stay next to it; role labels read from the top.
-            let down = if matches!(self.topic, Topic::State) { facing.down } else { 1.0 };
-            return form.draw(rect.centre, Alignment { down, ..facing }, canvas);
-        };
-        let line = self.line(dial, rect);
-        let line = if answered { line } else { line.reversed() };
-        canvas.underlay(arrow(line.from, line.to, ink));
-        form.draw(rect.centre, Alignment::CENTRED, canvas);
-        canvas.area(Thing::Request(request), rect.midline(), rect.size.height / 2.0);
-        canvas.pin(Pinned::Request(request), rect);
-        if let Some(op) = view.trace().op(request) {
-            canvas.pin(Pinned::Client(op.client.clone()), rect);
-        }
+        let apart = self.places(dial, placer, size, &[0.0, 8.0, 17.0]).into_iter().filter(is_with_its_node);
+        placer.first_free(joined.chain(apart))
     }
 }
 
-/// Places and draws the labels.
-pub(super) fn draw(view: &View<'_>, dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
-    let of = |wanted: fn(Topic) -> bool| {
-        (0..labels.len()).filter(|at| wanted(labels[*at].topic)).collect::<Vec<_>>()
+/// The room that the values of these nodes usually take, for what is placed before them.
+pub(crate) fn usual_places(dial: &Dial, placer: &Placer, nodes: &[NodeId], width: f64) -> Vec<Rect> {
+    let size = Size::new(width, dial.small * 1.8);
+    let place = |node: &NodeId| {
+        let label = NodeLabel { node: *node, radius: dial.disc + 4.0, values: Vec::new(), notes: Vec::new() };
+        placer.first_free(label.places(dial, placer, size, &[0.0, 8.0]))
     };
-    let states = of(|topic| matches!(topic, Topic::State));
-    let roles = of(|topic| matches!(topic, Topic::Role));
-    let clients = of(|topic| matches!(topic, Topic::Client { .. }));
-    let placer = canvas.placer();
-    // Clients can be farther from their nodes, so they are placed last, unless that leaves no room for an answer.
-    let mut placed = arrange(dial, placer, labels, [&states, &roles, &clients], false);
-    let has_answer = |at: &usize| placed[*at].is_some_and(|(_, form)| labels[*at].forms[1..].contains(form));
-    if !clients.iter().all(has_answer) {
-        placed = arrange(dial, placer, labels, [&states, &clients, &roles], true);
+    nodes.iter().filter_map(place).collect()
+}
+
+/// Places and draws the labels: all values first, so that no note moves a chip.
+pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
+    let values = arrange(
+        canvas.placer(),
+        labels,
+        |label| &label.values,
+        |index, round, size, placer| labels[index].value_place(dial, placer, size, round),
+    );
+    for (label, Placed { form, rect }) in
+        labels.iter().zip(&values).filter_map(|(label, it)| Some((label, (*it)?)))
+    {
+        // The rows stack away from the node, so that its chips stay next to it.
+        form.draw(rect.centre, Alignment::facing(dial.node(label.node), rect), canvas);
     }
-    if clients.iter().any(|client| placed[*client].is_none()) {
-        placed = arrange(dial, placer, labels, [&clients, &states, &roles], true);
-    }
-    for (label, place) in labels.iter().zip(placed) {
-        if let Some((rect, form)) = place {
-            label.draw(view, dial, rect, form, canvas);
-        }
+    let notes = arrange(
+        canvas.placer(),
+        labels,
+        |label| &label.notes,
+        |index, _, size, placer| {
+            labels[index].notes_place(dial, placer, size, values[index].map(|value| value.rect))
+        },
+    );
+    for (label, Placed { form, rect }) in
+        labels.iter().zip(notes).filter_map(|(label, it)| Some((label, it?)))
+    {
+        form.draw(
+            rect.centre,
+            Alignment { down: 1.0, ..Alignment::facing(dial.node(label.node), rect) },
+            canvas,
+        );
     }
 }
 
-/// Places one group of labels after the other. Within a group, all get their terse form before any gets a fuller one.
+/// Places a form of each label. All get their terse form before any gets a fuller one. `find` gets the index of a label, that of
+/// its form, and the form's size.
 fn arrange<'a>(
-    dial: &Dial,
     placer: &mut Placer,
     labels: &'a [NodeLabel],
-    groups: [&Vec<usize>; 3],
-    insist: bool,
-) -> Placed<'a> {
-    let mut placed: Placed<'a> = vec![None; labels.len()];
-    let rounds = labels.iter().map(|label| label.forms.len()).max().unwrap_or(0);
-    let turns = groups
-        .into_iter()
-        .flat_map(|group| (0..rounds).flat_map(move |round| group.iter().map(move |at| (round, *at))));
-    for (round, index) in turns {
-        let label = &labels[index];
-        let is_new =
-            |form: &&Form| !form.rows.is_empty() && placed[index].is_none_or(|(_, old)| old != *form);
-        let Some(form) = label.forms.get(round).filter(is_new) else { continue };
-        let found = placer.trying(|placer| {
-            let mut state = None;
-            for (at, other) in labels.iter().enumerate().filter(|(at, _)| *at != index) {
-                let Some((rect, _)) = placed[at] else { continue };
-                other.take(dial, rect, placer);
-                if other.node == label.node && matches!(other.topic, Topic::State) {
-                    state = Some(rect);
-                }
-            }
-            match label.topic {
-                Topic::Client { .. } => label.at_a_distance(dial, placer, form.size, insist && round < 2),
-                // Form 1 shows the node's value, which has priority over lines: if no place is free, it may cover one.
-                Topic::State if round == 1 => [0, ANY_LINES]
-                    .into_iter()
-                    .find_map(|limit| label.close_by(dial, placer, form.size, None, limit)),
-                Topic::State | Topic::Role => label.close_by(dial, placer, form.size, state, 0),
-            }
-        });
-        placed[index] = found.map(|rect| (rect, form)).or(placed[index]);
+    forms: fn(&NodeLabel) -> &Vec<Form>,
+    find: impl Fn(usize, usize, Size, &Placer) -> Option<Rect>,
+) -> Vec<Option<Placed<'a>>> {
+    let mut placed: Vec<Option<Placed<'a>>> = vec![None; labels.len()];
+    for round in 0..labels.iter().map(|label| forms(label).len()).max().unwrap_or(0) {
+        for (index, label) in labels.iter().enumerate() {
+            let is_new =
+                |form: &&Form| !form.rows.is_empty() && placed[index].is_none_or(|old| old.form != *form);
+            let Some(form) = forms(label).get(round).filter(is_new) else { continue };
+            let found = placer.trying(|placer| {
+                let others = placed.iter().enumerate().filter(|(other, _)| *other != index);
+                // Labels side by side need more room than one above the other.
+                others
+                    .filter_map(|(_, other)| *other)
+                    .for_each(|other| placer.take(other.rect.padded(3.0, 0.0)));
+                find(index, round, form.size, placer)
+            });
+            placed[index] = found.map(|rect| Placed { form, rect }).or(placed[index]);
+        }
     }
     placed
 }

@@ -2,18 +2,27 @@
 //! (condition of the nodes), [`still`] (position, selection) and [`moving`] (every frame).
 
 use super::dial::Dial;
-use super::{labels, middle, places};
+use super::layout::Layout;
+use super::lines::Lines;
+use super::middle::Surroundings;
+use super::partition::Partition;
+use super::routes::{Lane, Routes};
+use super::staging::Staging;
+use super::tally::Table;
+use super::values::Values;
+use super::{cards, clients, labels, messages, middle, node, part, places, reach, walk};
+use crate::draw::advances::MONO;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Mark, Thing};
 use crate::facts::progress;
+use crate::narration::text;
 use crate::views::callouts;
-use crate::views::ring::layout::Layout;
-use crate::views::ring::values::Values;
-use crate::views::ring::{clients, messages, node, part, reach, walk};
 use crate::{Size, View};
 use ringside_core::NodeId;
-use ringside_sim::NodeState;
+use ringside_sim::trace::OpKind;
+use ringside_sim::{NodeState, Op};
+use std::collections::BTreeMap;
 
 pub use crate::draw::canvas::Layer;
 
@@ -64,7 +73,8 @@ pub fn shape(view: &View<'_>) -> u64 {
         .fold(begin, |sum, (index, _)| sum.wrapping_mul(67).wrapping_add(*index as u64 + 1));
     view.snapshot.nodes.iter().fold(begin, |sum, node| {
         // The FNV prime, which scatters the numbers.
-        sum.wrapping_mul(0x0100_0000_01b3).wrapping_add(node.state as u64 + 1)
+        sum.wrapping_mul(0x0100_0000_01b3)
+            .wrapping_add(node.state as u64 + 1 + (u64::from(view.snapshot.side(node.id)) << 8))
     })
 }
 
@@ -83,40 +93,115 @@ fn apart(view: &View<'_>, node: NodeId, parties: &[NodeId], downs: usize) -> boo
 /// and selection.
 #[must_use]
 pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
-    Canvas::layer_of(layout.size, |canvas| draw_still(view, &Dial::even(*layout), canvas))
+    Canvas::layer_of(layout.size, |canvas| {
+        draw_still(view, &Dial::even(*layout), &Staging::of_view(view), canvas)
+    })
 }
 
-pub(super) fn draw_still(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+/// The part of the picture that a partition divides.
+pub(super) fn room(dial: &Dial) -> Rect {
+    Rect::new(dial.size.centre(), dial.size)
+}
+
+/// Draws what stays in its place during a request first, so that nothing that changes can move it.
+pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
     dial.reserve(canvas.placer());
-    reach::draw(view, dial, canvas);
-    messages::routes(view, dial).iter().for_each(|route| canvas.placer().take_mark(route));
-    let named = nodes(view, dial, canvas);
-    places::further_tokens(view, dial, canvas);
-    canvas.draw_all(node::badges(view, dial));
-    walk::draw(view, dial, canvas);
-    places::numbers(view, dial, canvas);
-    places::keys(view, dial, &named_keys(view, dial), canvas);
-    walk::skipped(view, dial, canvas);
+    if staging.follows_key {
+        walk::pale_rest(view, dial, canvas);
+    }
+    let partition = Partition::of(view, dial);
+    let lines = Lines::of(view, staging);
+    let changed = reach::changed(view);
+    let parties = columns(view, staging);
+    let chip = value_width(view, dial, staging);
     if !dial.bare {
-        middle::draw(view, dial, canvas);
+        let values = labels::usual_places(dial, canvas.placer(), &parties, chip);
+        let others = lines.earlier.iter().copied().chain(changed.iter().map(reach::Changed::link).take(4));
+        let links =
+            lines.links.iter().copied().chain(others.filter(|link| !lines.links.contains(link))).collect();
+        let around = Surroundings { links, values, walls: partition.walls(room(dial)) };
+        middle::draw(view, dial, staging, &around, canvas);
+    }
+    let middle = canvas.kept_clear();
+    let routes = Routes::new(dial, &middle);
+    partition.draw_walls(room(dial), canvas);
+    lines.reserve(routes, canvas);
+    let course = |changed: &reach::Changed<'_>| routes.course(changed.from, changed.to, Lane::First);
+    // A link has one line, and that of a message takes precedence.
+    for changed in changed.iter().filter(|changed| !lines.is_drawn(changed.link())) {
+        changed.draw_line(course(changed), canvas);
     }
 
-    let values = Values::of_key(view);
-    let roles = if dial.headline.is_none() && !dial.bare { part::roles(view) } else { Vec::new() };
-    let role = |node| roles.iter().find(|(of, _)| *of == node).map(|(_, role)| role);
-    let mut all: Vec<_> = named
-        .iter()
-        .flat_map(|(node, radius)| node::labels(view, dial, (*node, *radius), values.as_ref(), role(*node)))
-        .collect();
-    all.extend(clients::labels(view, dial));
-    labels::draw(view, dial, &all, canvas);
+    let named = nodes(view, dial, canvas);
+    places::further_tokens(view, dial, canvas);
+    key_and_walk(view, dial, canvas);
+    let kept_free = labels::usual_places(dial, canvas.placer(), &parties, chip);
+    draw_clients(view, dial, staging, &kept_free, canvas);
+    draw_labels(view, dial, staging, &named, canvas);
+    places::numbers(view, dial, canvas);
+    partition.name(view, dial, room(dial), canvas);
+    changed.iter().for_each(|changed| changed.draw_label(view, dial, course(changed), canvas));
 
-    // These come last, so that no label moves when a node is selected or a message arrives.
+    // These come last, so that no label moves when a node is selected.
     for (node, radius) in named {
         canvas.draw_all(node::halo(view, dial, node, radius));
     }
-    messages::trails(view, dial, canvas);
+    lines.draw(view, dial, routes, canvas);
     walk::spokes(view, dial, canvas);
+}
+
+/// Draws the keys, and the way of the current one to its replicas.
+pub(crate) fn key_and_walk(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    canvas.draw_all(node::badges(view, dial));
+    walk::draw(view, dial, canvas);
+    places::keys(view, dial, &named_keys(view, dial), canvas);
+    walk::skipped(view, dial, canvas);
+}
+
+/// The replicas and fallbacks that the staged request has sooner or later.
+fn columns<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<NodeId> {
+    let last = View { position: staging.last_position(view), ..*view };
+    let owners = || {
+        view.key().filter(|_| staging.follows_key).map(|key| view.snapshot.owners(key)).unwrap_or_default()
+    };
+    Table::of(&last, staging).map_or_else(owners, |table| table.columns)
+}
+
+/// The width of the chip of the staged put.
+fn value_width<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>) -> f64 {
+    let letters = |op: &Op| if let OpKind::Put(value) = &op.kind { text::cells(value.as_str()) } else { 0 };
+    let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(4, 9);
+    (letters as f64 + 1.5) * dial.small * MONO
+}
+
+fn draw_clients<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    staging: &Staging<'a>,
+    kept_free: &[Rect],
+    canvas: &mut Canvas,
+) {
+    let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return };
+    let earlier =
+        staging.counterpart(view).filter(|write| write.client != request.client && !write.is_of_workload());
+    let earlier = earlier.map(|write| clients::client(view, write));
+    cards::draw(dial, &clients::client(view, request), earlier.as_ref(), kept_free, canvas);
+}
+
+fn draw_labels<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    staging: &Staging<'a>,
+    named: &[(NodeId, f64)],
+    canvas: &mut Canvas,
+) {
+    let values = Values::of_key(view);
+    let roles = if dial.bare { BTreeMap::new() } else { part::roles(view, staging) };
+    let label = |(node, radius): &(NodeId, f64)| {
+        let role = roles.get(node).copied().unwrap_or_default();
+        node::whole_label(view, dial, *node, *radius, values.as_ref(), role)
+    };
+    labels::draw(dial, &named.iter().map(label).collect::<Vec<_>>(), canvas);
 }
 
 /// The keys to label: the current key (on a ring with a size) and the placed keys. Holders are listed only without a current key.
@@ -165,8 +250,9 @@ fn parties(view: &View<'_>) -> Vec<NodeId> {
 #[must_use]
 pub fn moving(view: &View<'_>, layout: &Layout) -> Layer {
     let dial = Dial::even(*layout);
-    let still = |canvas: &mut Canvas| draw_still(view, &dial, canvas);
-    Canvas::layer_over(layout.size, still, |canvas| messages::draw(view, &dial, canvas))
+    let staging = Staging::of_view(view);
+    let still = |canvas: &mut Canvas| draw_still(view, &dial, &staging, canvas);
+    Canvas::layer_over(layout.size, still, |canvas| messages::draw(view, &dial, &staging, canvas))
 }
 
 #[cfg(test)]

@@ -4,7 +4,8 @@ use crate::Size;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, cross};
-use crate::views::ring::{messages, node};
+use crate::facts::tally::Response;
+use crate::views::ring::{messages, node, tally};
 use ringside_core::{Kind, NodeId};
 use std::f64::consts::FRAC_PI_2;
 
@@ -24,7 +25,11 @@ pub type Entry = (Vec<Mark>, &'static str);
 /// All entries, under their headings.
 #[must_use]
 pub fn groups() -> [(&'static str, Vec<Entry>); 3] {
-    [("Ring and nodes", of_nodes()), ("Values", of_values()), ("Messages", of_messages())]
+    [
+        ("Ring and nodes", [of_nodes(), of_the_tally()].concat()),
+        ("Values", of_values()),
+        ("Other messages", of_messages()),
+    ]
 }
 
 fn of_nodes() -> Vec<Entry> {
@@ -37,7 +42,7 @@ fn of_nodes() -> Vec<Entry> {
     vec![
         (
             vec![arc(0, -0.44), arc(1, 0.02)],
-            "Ranges of keys, coloured as their first replica. The next replicas follow clockwise, as racks and datacenters allow.",
+            "Ranges of keys, coloured as their first replica. The next replicas follow clockwise, as racks and datacenters allow. Pale: not on the key's walk.",
         ),
         (node::badge(MIDDLE, 9.0, 1).into(), "A replica's place in the key's preference list."),
         (vec![disc(5.0)], "Small: has no copy of the key."),
@@ -49,6 +54,19 @@ fn of_nodes() -> Vec<Entry> {
     ]
 }
 
+fn of_the_tally() -> Vec<Entry> {
+    let sign = |response| tally::sign(response, Circle::new(MIDDLE, 9.0));
+    vec![
+        (
+            sign(Response::Counted),
+            "In the tally: the response counted. A shaded column counted for both requests.",
+        ),
+        (sign(Response::Late), "In the tally: the response came, but did not count."),
+        (sign(Response::Awaited), "In the tally: no response yet."),
+        (sign(Response::Missing), "In the tally: no response came."),
+    ]
+}
+
 fn of_values() -> Vec<Entry> {
     let letters = Lettering::plain(12.0).mono();
     let chip =
@@ -57,6 +75,11 @@ fn of_values() -> Vec<Entry> {
         (chip(Finish::Filled), "The newest value. Two side by side are siblings."),
         (chip(Finish::Dashed), "Stale: an older value, or nothing yet."),
         (chip(Finish::Hatched), "A hint, kept for another node."),
+        (
+            Chip { text: "", lettering: letters, size: Size::new(22.0, 18.0) }
+                .tombstone(MIDDLE, Finish::Filled),
+            "A tombstone: the key was deleted.",
+        ),
         (vec![Mark::text(MIDDLE, "D:1", letters, Ink::Text)], VERSION),
     ]
 }

@@ -1,30 +1,28 @@
-//! Messages in flight. Each is a dot on a curve, at (now − sent) / (due − sent) of its length, so that scrubbing and playing
-//! give the same picture. The dot's shape shows the kind of message.
+//! Messages in flight. Each is at (now − sent) / (due − sent) of its way, so that scrubbing and playing give the same picture. Those
+//! of the scene's subject are chips on bold lines. The others are small dots, whose shape shows their kind.
 
 mod bundle;
 mod form;
-mod trails;
+mod strong;
 
-use crate::draw::chip::{Chip, Finish};
-use crate::views::ring::dial::Dial;
-use bundle::bundle;
 pub(crate) use form::{bars, form};
-pub(super) use trails::{routes, trails};
 
-use crate::Size;
+use super::dial::Dial;
+use super::layout::Layout;
+use super::lines::{self, Lines};
+use super::partition::Partition;
+use super::routes::{Lane, Routes};
+use super::staging::Staging;
 use crate::View;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
-use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Mark, Point, Shape, Stroke, Thing, cross};
+use crate::draw::geometry::{Rect, Segment};
+use crate::draw::mark::{Ink, Mark, Point, Shape, Thing, cross};
 use crate::draw::placer::Weight;
-use crate::facts::delivery;
-use crate::narration::label::joined;
-use crate::narration::text;
-use crate::views::ring::clients;
-use crate::views::ring::layout::Layout;
-use ringside_core::{Kind, Message, NodeId, Siblings};
+use crate::facts::{delivery, writes};
+use bundle::bundle;
+use ringside_core::{Kind, NodeId};
 use ringside_sim::{MessageId, MessageRecord};
+use strong::Flight;
 
 pub use crate::facts::transit::{Stand, part, under_way};
 
@@ -101,6 +99,20 @@ impl Course {
         Self { from: self.from, control: self.from.towards(self.control, part), to: self.at(part) }
     }
 
+    /// Straight pieces that follow it.
+    pub(super) fn pieces(&self) -> Vec<Segment> {
+        const PIECES: u32 = 8;
+        let at = |piece: u32| self.at(f64::from(piece) / f64::from(PIECES));
+        (0..PIECES).map(|piece| Segment::new(at(piece), at(piece + 1))).collect()
+    }
+
+    /// The direction of travel at this part of the way, in radians clockwise from twelve o'clock.
+    fn heading(&self, part: f64) -> f64 {
+        let before = self.at((part - 0.02).max(0.0));
+        let after = self.at((part + 0.02).min(1.0));
+        libm::atan2(after.x - before.x, before.y - after.y)
+    }
+
     /// The whole curve, to be stroked.
     #[must_use]
     pub const fn mark(&self) -> Mark {
@@ -109,175 +121,115 @@ impl Course {
 }
 
 /// Draws the messages in flight.
-pub(crate) fn draw(view: &View<'_>, layout: &Dial, canvas: &mut Canvas) {
-    let moving = visible(view);
-    if moving.is_empty() {
+pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
+    let all = under_way(view);
+    if all.is_empty() {
         return;
     }
-    let chosen = view.op().filter(|op| view.key() == Some(&op.key)).map(|op| op.request);
-    let crowded = moving.len() > MOST;
-    if crowded {
-        bundle(view, layout, &moving, canvas);
+    let is_crowded = all.len() > MOST;
+    if is_crowded {
+        bundle(view, dial, &all, canvas);
     }
-    let course = |message: &MessageRecord| crate::views::ring::reach::course(view, layout, message);
-    let selected = |message: &MessageRecord| {
-        let of_request = chosen.is_some() && message.envelope.message.request() == chosen;
-        // Retries to a node that is out of reach would only distract.
-        let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
-        of_request || !crowded && arrives && brings(view, message)
-    };
-    let records = moving.iter().map(|(id, _)| view.trace().message(*id));
-    for message in records.filter(|message| selected(message)) {
-        canvas.placer().take_mark(&course(message).mark());
-    }
-    for (id, stand) in moving {
+    let lines = Lines::of(view, staging);
+    let partition = Partition::of(view, dial);
+    let middle = canvas.kept_clear();
+    let routes = Routes::new(dial, &middle);
+    let mut flights = Vec::new();
+    let mut dots = Vec::new();
+    for (id, stand) in all {
         let message = view.trace().message(id);
-        let (course, selected) = (course(message), selected(message));
-        if crowded && !selected && !marked(view, id) {
+        let has_line = lines.shows(id, message);
+        if has_line && matches!(stand, Stand::Lost(..)) || !has_line && is_confusing(view, id, stand) {
             continue;
         }
-        let flight = Flight { message, course, stand, is_strong: selected || marked(view, id) };
-        let at = flight.draw(view, layout, canvas);
-        canvas.spot(Thing::Message(id), at, 14.0);
+        // Retries to a node that is out of reach would only distract.
+        let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
+        if has_line
+            || marked(view, id)
+            || staging.follows_key && !is_crowded && arrives && brings(view, message)
+        {
+            let lane = if has_line { Lane::First } else { lines.other_lane(lines::link(message)) };
+            let course = lines::course(view, routes, &partition, message, lane);
+            flights.push(Flight { id, message, course, stand, is_blocked: lines::is_blocked(view, message) });
+        } else if !is_crowded {
+            dots.push((id, stand));
+        }
     }
+    let dots: Vec<Mark> =
+        dots.into_iter().flat_map(|(id, stand)| dot(view, dial, &partition, id, stand, canvas)).collect();
+    if !flights.is_empty() {
+        let courses: Vec<Course> =
+            lines.links.iter().map(|link| routes.of_link(*link, Lane::First)).collect();
+        let newest = view.key().map(|key| writes::newest(view.snapshot, key)).unwrap_or_default();
+        strong::draw(view, dial, &flights, &courses, &newest, canvas);
+    }
+    // The dots come last, so that they take no room from the chips.
+    canvas.underlay(dots);
 }
 
-/// The messages [`under_way`], without the responses and the futile retries that arrive in the very moment in which the view's
-/// request has ended. A figure shows that moment, and they would seem to have decided the request.
+/// The marks of a message that is not part of the scene's subject. It is also made selectable.
+fn dot(
+    view: &View<'_>,
+    dial: &Dial,
+    partition: &Partition,
+    id: MessageId,
+    stand: Stand,
+    canvas: &mut Canvas,
+) -> Vec<Mark> {
+    const SIZE: f64 = 4.0;
+    let message = view.trace().message(id);
+    let whole = Course::on(dial, message.envelope.from, message.envelope.to, None);
+    let course = if lines::is_blocked(view, message) { partition.until_wall(whole) } else { whole };
+    let part = match stand {
+        Stand::Absent => return Vec::new(),
+        // Any closer to its sender, a held message would overlap the messages arriving there.
+        Stand::Held => 0.2,
+        Stand::Moving(part) | Stand::Lost(part, _) => part,
+    };
+    let at = course.at(part);
+    canvas.spot(Thing::Message(id), at, 14.0);
+    let mut marks = match stand {
+        Stand::Lost(_, left) => cross(at, SIZE, Ink::Muted, 0.25 + left * 0.75).to_vec(),
+        Stand::Absent | Stand::Held | Stand::Moving(_) => {
+            form(message.envelope.message.kind(), at, course.heading(part), SIZE, Ink::Muted)
+        }
+    };
+    marks.extend((stand == Stand::Held).then(|| bars(at.moved(SIZE + 6.0, 0.0))).into_iter().flatten());
+    // A dot passes behind what is written, where it would read as a sign.
+    let is_hidden = canvas.placer().heaviest(Rect::square(at, SIZE * 2.0)) >= Some(Weight::Solid);
+    if is_hidden { Vec::new() } else { marks }
+}
+
+/// The messages [`under_way`], without the [confusing](is_confusing) ones.
 pub(crate) fn visible(view: &View<'_>) -> Vec<(MessageId, Stand)> {
     let mut all = under_way(view);
-    let Some(op) = view.op().filter(|op| op.end_by(view.position).is_some_and(|end| end.at == view.now))
-    else {
-        return all;
-    };
-    all.retain(|(id, stand)| {
-        let MessageRecord { envelope, fate, .. } = view.trace().message(*id);
+    all.retain(|(id, stand)| !is_confusing(view, *id, *stand));
+    all
+}
+
+/// Whether a response or a futile retry arrives in the very moment in which the view's request has ended. A figure shows that
+/// moment, and the message would seem to have decided the request.
+fn is_confusing(view: &View<'_>, id: MessageId, stand: Stand) -> bool {
+    if stand != Stand::Moving(1.0) || marked(view, id) {
+        return false;
+    }
+    let ends_now = |op: &&ringside_sim::Op| op.end_by(view.position).is_some_and(|end| end.at == view.now);
+    view.op().filter(ends_now).is_some_and(|op| {
+        let MessageRecord { envelope, fate, .. } = view.trace().message(id);
         let is_futile =
             envelope.message.request() != Some(op.request) && fate.is_some_and(|fate| fate.lost.is_some());
-        let is_response = matches!(envelope.message.kind(), Kind::WriteAck | Kind::ReadReply);
-        *stand != Stand::Moving(1.0) || !is_response && !is_futile || marked(view, *id)
-    });
-    all
+        is_futile || matches!(envelope.message.kind(), Kind::WriteAck | Kind::ReadReply)
+    })
 }
 
 fn marked(view: &View<'_>, id: MessageId) -> bool {
     view.selection.message == Some(id) || view.selection.hover == Some(Thing::Message(id))
 }
 
-/// A message on its way.
-struct Flight<'a> {
-    message: &'a MessageRecord,
-    course: Course,
-    stand: Stand,
-    /// Whether it belongs to the selected request, delivers versions of the current key, or is selected or hovered itself.
-    is_strong: bool,
-}
-
-impl Flight<'_> {
-    /// Draws it, and returns where it is.
-    fn draw(&self, view: &View<'_>, layout: &Dial, canvas: &mut Canvas) -> Point {
-        let Self { message, course, stand, is_strong } = *self;
-        let (ink, size) = if is_strong { (Ink::Text, 6.5) } else { (Ink::Muted, 4.5) };
-        let kind = message.envelope.message.kind();
-        match stand {
-            Stand::Absent => course.from,
-            Stand::Moving(part) => {
-                let at = course.at(part);
-                if is_strong {
-                    canvas.underlay([
-                        course.mark().line_of(Ink::Muted, 1.0).faded(0.45),
-                        course.until(part).mark().line_of(ink, 1.6),
-                    ]);
-                }
-                if is_strong && let Some(value) = carried(view, layout, message) {
-                    let lettering = Lettering::plain(layout.small - 1.0).mono();
-                    let size = Size::new(lettering.width(&value) + 8.0, layout.chip() - 2.0);
-                    // Where the value's chip would cover a node or a text, a smaller dot is drawn instead.
-                    if canvas.placer().heaviest(Rect::new(at, size).grown(1.0)) < Some(Weight::Solid) {
-                        let finish = if kind == Kind::Hint { Finish::Hatched } else { Finish::Filled };
-                        canvas.draw_all(Chip { text: &value, lettering, size }.marks(at, finish));
-                        return at;
-                    }
-                }
-                let dot = form(kind, at, heading(&course, part), size, ink);
-                if canvas.hides_a_text(Rect::square(at, size * 2.0)) {
-                    canvas.draw_all(dot.into_iter().map(|mark| mark.faded(0.2)));
-                    return at;
-                }
-                canvas.draw_all(dot);
-                if is_strong {
-                    label(layout, at, caption(view, message), canvas);
-                }
-                at
-            }
-            Stand::Held => {
-                // Any closer to its sender, a held message would overlap the messages arriving there.
-                let at = course.at(0.2);
-                let beside = at.moved(size + 6.0, 0.0);
-                canvas.underlay(
-                    is_strong.then(|| course.mark().stroke(Stroke::dashed(Ink::Muted, 1.0)).faded(0.7)),
-                );
-                canvas.draw_all(form(kind, at, heading(&course, 0.0), size, ink));
-                canvas.underlay(bars(beside));
-                if is_strong {
-                    label(layout, beside, view.word("held"), canvas);
-                }
-                at
-            }
-            Stand::Lost(part, left) => {
-                canvas.underlay(
-                    is_strong.then(|| course.until(part).mark().line_of(ink, 1.4).faded(left * 0.7)),
-                );
-                canvas.underlay(cross(course.at(part), 5.0, ink, 0.25 + left * 0.75));
-                course.at(part)
-            }
-        }
-    }
-}
-
 /// Whether the message carries versions of the current key for any reason, such as a hinted handoff or the transfer of a
 /// range to a joining node.
 fn brings(view: &View<'_>, message: &MessageRecord) -> bool {
     view.key().is_some_and(|key| delivery::carried(&message.envelope.message, key).is_some())
-}
-
-/// The value that a message brings, where there is room for it on the line.
-fn carried(view: &View<'_>, layout: &Dial, message: &MessageRecord) -> Option<String> {
-    let words = values_of(view, delivery::carried(&message.envelope.message, view.key()?)?, "delete");
-    (layout.is_seated()
-        || layout.around && layout.band_outer >= Layout::ROOMY && layout.nodes <= Layout::WITH_VALUES)
-        .then_some(words)
-}
-
-/// The caption of a dot: the kind, and for a reply also its value.
-fn caption(view: &View<'_>, message: &MessageRecord) -> String {
-    let kind = view.word(text::kind(message.envelope.message.kind()));
-    let Message::ReadReply { versions, .. } = &message.envelope.message else { return kind };
-    joined([kind, values_of(view, versions, if versions.is_empty() { "nothing" } else { "deleted" })], ": ")
-}
-
-fn values_of(view: &View<'_>, versions: &Siblings, none: &'static str) -> String {
-    clients::values(view, &versions.values().collect::<Vec<_>>(), clients::LETTERS, none)
-}
-
-/// Writes a caption beside a dot, if there is room for it inside the ring.
-fn label(layout: &Dial, at: Point, words: String, canvas: &mut Canvas) {
-    const OFFSETS: [(f64, f64); 6] =
-        [(1.0, 0.0), (0.0, 18.0), (0.0, -18.0), (1.0, 14.0), (1.0, -14.0), (1.0, 22.0)];
-    let label = Label::new(words, Lettering::plain(layout.small - 0.5).halo(), Ink::Text);
-    canvas.place(&label, |placer, size| {
-        let beside = size.width / 2.0 + 12.0;
-        let places =
-            OFFSETS.into_iter().flat_map(|(x, y)| [at.moved(x * beside, y), at.moved(-x * beside, y)]);
-        let inside = places.filter(|place| layout.centre.distance(*place) < layout.band_inner);
-        placer.first_free(inside.map(|place| Rect::new(place, size)))
-    });
-}
-
-/// The direction of travel, in radians clockwise from twelve o'clock.
-fn heading(course: &Course, part: f64) -> f64 {
-    let (one, two) = (course.at((part - 0.02).max(0.0)), course.at((part + 0.02).min(1.0)));
-    libm::atan2(two.x - one.x, one.y - two.y)
 }
 
 #[cfg(test)]

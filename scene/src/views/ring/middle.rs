@@ -1,94 +1,310 @@
-//! Draws the words in the middle of the ring, where the lines of the subject leave room for them.
+//! The middle of the ring: a heading, the tally, and a line that gives the cause. They are laid out for the end of their request,
+//! and where its lines can pass them, so that nothing moves while it plays.
 
 use super::dial::Dial;
-use super::labels::{Alignment, Form, Row};
-use crate::View;
+use super::routes::{Link, Routes};
+use super::staging::Staging;
+use super::tally::{Metrics, Table, Wording};
+use super::verdict::{self, Verdict};
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Rect, Segment};
+use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
-use crate::draw::placer::ANY_LINES;
+use crate::draw::parts::wrapped;
+use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::answer::Flaw;
-use crate::views::ring::verdict::{self, Verdict};
-use std::f64::consts::FRAC_PI_4;
+use crate::{Selection, Size, View};
+use std::f64::consts::TAU;
 
-/// Draws the scene's headline, or the verdict on its request.
-pub(super) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    let (headings, below, ink) = if let Some([heading, below]) = &dial.headline {
-        (vec![heading.clone()], below.clone(), if dial.shows_violation { Ink::Alarm } else { Ink::Text })
-    } else if let Some((Verdict { heading, .. }, op)) = Verdict::of(view).zip(view.op()) {
-        let is_alarm = verdict::flaw(view, op).is_some_and(Flaw::is_alarm);
-        let (sign, ink) = if is_alarm { ("✕ ", Ink::Alarm) } else { ("", Ink::Text) };
-        (heading.iter().map(|words| format!("{sign}{words}")).collect(), verdict::cause(view), ink)
-    } else {
-        return;
-    };
-    let largest = (dial.band_outer * 0.06 + if ink == Ink::Alarm { 11.0 } else { 7.5 }).clamp(12.0, 28.0);
-    let heading =
-        |words: &str, share: f64| Row::text(words, Lettering::plain((largest * share).max(12.0)).bold(), ink);
-    let small = |words: &str| Row {
-        height: dial.small * 1.35,
-        ..Row::text(words, Lettering::plain(dial.small), Ink::Muted)
-    };
-    let causes = match halves(&below) {
-        _ if below.is_empty() => Vec::new(),
-        Some([first, second]) => vec![vec![small(&below)], vec![small(first), small(second)]],
-        None => vec![vec![small(&below)]],
-    };
-    let forms = |causes: &[Vec<Row>]| {
-        let sized = headings.iter().flat_map(|words| [1.0, 0.85, 0.7].map(|share| heading(words, share)));
-        let with =
-            |row: Row| causes.iter().map(move |cause| Form::of([std::slice::from_ref(&row), cause].concat()));
-        sized.flat_map(with).collect::<Vec<_>>()
-    };
-    let (whole, terse) = (forms(&causes), forms(&[Vec::new()]));
-    // The cause of a failure may interrupt lines; any other second line of text is dropped instead.
-    let urgent = if ink == Ink::Alarm { &whole[..] } else { &[] };
-    let air = dial.orbit * 0.05;
-    let placer = canvas.placer();
-    let place = |forms: &[Form], limit: u32| {
-        let place = |form: &Form| {
-            let rects = || places(dial).map(|at| Rect::new(at, form.size));
-            let with = |air: f64| rects().find(|rect| placer.allows(rect.padded(air, air / 2.0), limit));
-            with(air).or_else(|| with(air / 4.0))
+const SMALLEST_HEADING: f64 = 12.0;
+/// The height of a line, as a multiple of its font size.
+const LINE: f64 = 1.3;
+/// The space above and below the tally.
+const GAP: f64 = 3.0;
+/// The costs of lying a whole radius off the centre, of lying on a wall or where a value belongs, and of leaving out the cause of a
+/// failure. They compare with those of [`Routes::cost`].
+const OFF_CENTRE: f64 = 110.0;
+const IN_THE_WAY: f64 = 120.0;
+const WITHOUT_ALARMS_CAUSE: f64 = 150.0;
+
+#[derive(Clone)]
+pub(crate) struct Middle {
+    /// The wordings of the heading, the longest first.
+    pub(crate) headings: Vec<String>,
+    pub(crate) is_alarm: bool,
+    pub(crate) table: Option<Table>,
+    pub(crate) cause: String,
+}
+
+/// What the middle must leave room for.
+#[derive(Default)]
+pub(crate) struct Surroundings {
+    pub(super) links: Vec<Link>,
+    pub(super) walls: Vec<Segment>,
+    /// The usual places of the nodes' values.
+    pub(super) values: Vec<Rect>,
+}
+
+/// One way to set the middle.
+#[derive(Clone, Copy)]
+struct Style {
+    /// How much worse it is than the first style.
+    cost: f64,
+    /// The width of its texts, as a share of the ring's radius.
+    width: f64,
+    /// The size of its heading and of the tally's cells, as a share of the largest.
+    scale: f64,
+    tally: Option<Wording>,
+    counts: bool,
+    has_cause: bool,
+}
+
+const ROOMY: Style =
+    Style { cost: 0.0, width: 1.3, scale: 1.0, tally: Some(Wording::Full), counts: false, has_cause: true };
+const NARROW: Style = Style { cost: 130.0, width: 0.85, scale: 0.8, tally: Some(Wording::Kind), ..ROOMY };
+const STYLES: [Style; 9] = [
+    ROOMY,
+    Style { cost: 25.0, width: 1.05, scale: 0.9, ..ROOMY },
+    Style { cost: 60.0, width: 0.95, scale: 0.85, tally: Some(Wording::Level), ..ROOMY },
+    NARROW,
+    Style { cost: 150.0, width: 1.25, ..NARROW },
+    Style { cost: 190.0, has_cause: false, ..NARROW },
+    Style { cost: 560.0, has_cause: false, counts: true, ..NARROW },
+    Style { cost: 1_000.0, width: 1.2, tally: None, ..NARROW },
+    Style { cost: 1_100.0, tally: None, has_cause: false, ..NARROW },
+];
+
+/// The boxes of the middle's parts, around the origin.
+struct Block {
+    style: Style,
+    metrics: Metrics,
+    heading: Rect,
+    table: Option<Rect>,
+    cause: Option<Rect>,
+}
+
+impl Middle {
+    /// The staging's headline, or else the verdict on its request.
+    fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
+        let table = Table::of(view, staging).filter(|_| !view.selection.asked);
+        if let Some([heading, below]) = staging.headline.clone() {
+            // The columns of a tally already name the preference list.
+            let cause = if table.is_some() && !staging.is_violation { String::new() } else { below };
+            return Some(Self { headings: vec![heading], is_alarm: staging.is_violation, table, cause });
+        }
+        let is_alarm = verdict::flaw(view, view.op()?).is_some_and(Flaw::is_alarm);
+        let signed = |words: String| if is_alarm { format!("✕ {words}") } else { words };
+        let headings = Verdict::of(view)?.heading.into_iter().map(signed).collect();
+        Some(Self { headings, is_alarm, table, cause: verdict::cause(view) })
+    }
+
+    /// What it becomes once nothing more happens to the staged request.
+    fn at_last<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
+        let request = staging.request.filter(|_| !staging.is_violation)?;
+        let selection = Selection { request: Some(request.request), asked: false, ..view.selection.clone() };
+        let later = View { position: staging.last_position(view), selection: &selection, ..*view };
+        Middle::of(&later, &Staging::of_view(&later))
+    }
+
+    fn heading(&self, dial: &Dial, style: Style) -> Label {
+        let largest = (dial.band_outer * 0.06 + 8.5).clamp(SMALLEST_HEADING, 28.0);
+        let size = (largest * style.scale).max(SMALLEST_HEADING);
+        let ink = if self.is_alarm { Ink::Alarm } else { Ink::Text };
+        Label::of_forms(&self.headings, Lettering::plain(size).bold(), ink)
+            .down_to((size * 0.68).max(SMALLEST_HEADING))
+    }
+
+    /// The heading in one line of this width, or else its shortest form in several.
+    fn heading_lines(&self, dial: &Dial, style: Style, width: f64) -> Vec<(String, Lettering)> {
+        if let Some(text) = self.heading(dial, style).whole_within(width) {
+            return vec![(text.words, text.lettering)];
+        }
+        let lettering = Lettering::plain(SMALLEST_HEADING).bold();
+        let lines = wrapped(self.headings.last().map_or("", String::as_str), lettering, width);
+        lines.into_iter().map(|line| (line, lettering)).collect()
+    }
+
+    fn cause_lines(&self, dial: &Dial, width: f64) -> Vec<(String, Lettering)> {
+        let lettering = Lettering::plain(dial.small - 0.5);
+        let count = wrapped(&self.cause, lettering, width).len();
+        // Lines of about equal length look better than a full one above a single word.
+        let even = lettering.width(&self.cause) / count as f64;
+        let widths = (0..4).map(|step| (even + f64::from(step) * dial.small).min(width)).chain([width]);
+        let lines =
+            widths.map(|width| wrapped(&self.cause, lettering, width)).find(|lines| lines.len() <= count);
+        lines.into_iter().flatten().filter(|line| !line.is_empty()).map(|line| (line, lettering)).collect()
+    }
+
+    fn block(&self, view: &View<'_>, dial: &Dial, style: Style) -> Block {
+        let metrics = Metrics {
+            wording: style.tally.unwrap_or(Wording::Kind),
+            pitch: (dial.small * 2.0 * style.scale).max(21.0),
+            letters: dial.small - if style.scale < 0.9 { 1.0 } else { 0.5 },
+            counts: style.counts || self.table.as_ref().is_some_and(|table| table.must_count(view)),
         };
-        // A wider text would leave the nodes beside it no room for their values.
-        let mut narrow = forms.iter().filter(|form| form.size.width < dial.orbit * 1.7);
-        narrow.find_map(|form| Some((place(form)?, form.clone())))
-    };
-    let broken = headings
-        .iter()
-        .filter_map(|words| Some(Form::of(halves(words)?.map(|line| heading(line, 0.0)).into())));
-    let broken: Vec<Form> = broken.collect();
-    let in_a_corner = || {
+        let table = self.table.as_ref().filter(|_| style.tally.is_some()).map(|table| table.size(metrics));
+        let table_width = table.map_or(0.0, |size| size.width);
+        let width = (dial.orbit * style.width).max(table_width);
+        let mut heading = extent(&self.heading_lines(dial, style, width));
+        // The headings before the last one need room too.
+        if self.table.is_some() {
+            heading.width = heading.width.max(table_width.max(dial.small * 6.8).min(dial.small * 10.0));
+        }
+        let cause =
+            Some(extent(&self.cause_lines(dial, width))).filter(|size| style.has_cause && size.height > 0.0);
+
+        let height =
+            [Some(heading), table, cause].iter().flatten().map(|size| size.height + GAP).sum::<f64>() - GAP;
+        let mut top = -height / 2.0;
+        let mut stacked = |size: Size| {
+            let rect = Rect::new(Point::new(0.0, top + size.height / 2.0), size);
+            top = rect.bottom() + GAP;
+            rect
+        };
+        Block {
+            style,
+            metrics,
+            heading: stacked(heading),
+            table: table.map(&mut stacked),
+            cause: cause.map(&mut stacked),
+        }
+    }
+
+    /// The style and place that cost least.
+    fn arrange(&self, view: &View<'_>, dial: &Dial, around: &Surroundings, placer: &Placer) -> Option<Block> {
+        let mut best: Option<(f64, Block)> = None;
+        for style in STYLES {
+            let lacks_cause = self.is_alarm && !style.has_cause && !self.cause.is_empty();
+            let base = style.cost + if lacks_cause { WITHOUT_ALARMS_CAUSE } else { 0.0 };
+            let limit = |best: &Option<(f64, Block)>| best.as_ref().map_or(f64::INFINITY, |(cost, _)| *cost);
+            if base >= limit(&best) {
+                continue;
+            }
+            let block = self.block(view, dial, style);
+            for offset in offsets(dial) {
+                let moved = block.moved(dial.centre.moved(offset.x, offset.y));
+                let base = base + Segment::new(Point::default(), offset).length() / dial.orbit * OFF_CENTRE;
+                if let Some(cost) = moved.cost(dial, around, placer, limit(&best) - base) {
+                    best = Some((base + cost, moved));
+                }
+            }
+        }
+        best.map(|(_, block)| block)
+    }
+
+    /// For a ring without room in its middle: the heading alone, in a corner of the picture.
+    fn in_a_corner(&self, view: &View<'_>, dial: &Dial, placer: &Placer) -> Option<Block> {
+        let block = self.block(view, dial, STYLES[STYLES.len() - 1]);
         let room = Rect::new(dial.size.centre(), dial.size).grown(-3.0);
-        let mut forms = terse.iter().rev().chain(&broken);
-        forms.find_map(|form| {
-            let corners = room.corners().map(|at| Rect::new(at, form.size).kept_within(room));
-            Some((corners.into_iter().find(|rect| placer.allows(*rect, ANY_LINES))?, form.clone()))
-        })
-    };
-    let tries =
-        [(&whole[..], 0), (urgent, ANY_LINES), (&terse, 0), (&terse, ANY_LINES), (&broken, ANY_LINES)];
-    let Some((rect, form)) =
-        tries.into_iter().find_map(|(forms, limit)| place(forms, limit)).or_else(in_a_corner)
-    else {
-        return;
-    };
-    // On a small ring, reserve no padding around the text: the nodes need that space for their values.
-    placer.take(rect.grown(if dial.orbit < 100.0 { 0.0 } else { air }));
-    form.draw(rect.centre, Alignment::CENTRED, canvas);
+        let corners = room.corners().map(|at| Rect::new(at, block.heading.size).kept_within(room));
+        corners.into_iter().find(|rect| placer.allows(*rect, ANY_LINES)).map(|rect| block.moved(rect.centre))
+    }
+
+    /// Draws it in the room that `last` needs, and tells the canvas which boxes lines must pass.
+    pub(crate) fn draw(
+        &self,
+        view: &View<'_>,
+        dial: &Dial,
+        last: &Self,
+        around: &Surroundings,
+        canvas: &mut Canvas,
+    ) {
+        let placer = canvas.placer();
+        let Some(block) =
+            last.arrange(view, dial, around, placer).or_else(|| last.in_a_corner(view, dial, placer))
+        else {
+            return;
+        };
+        canvas.keep_clear(block.rects());
+        // A number right beside the words would read as one of them.
+        block.rects().iter().for_each(|rect| canvas.placer().take_line(rect.padded(8.0, 0.0).midline(), 1));
+        let whole = Rect::around(&block.rects().iter().flat_map(|rect| rect.corners()).collect::<Vec<_>>());
+        let heading = self.heading_lines(dial, block.style, block.heading.size.width + 1.0);
+        let ink = if self.is_alarm { Ink::Alarm } else { Ink::Text };
+        let mut cause = Vec::new();
+        if block.style.has_cause {
+            cause = self.cause_lines(
+                dial,
+                (dial.orbit * block.style.width).max(block.table.map_or(0.0, |it| it.size.width)),
+            );
+        }
+        let mut below = block.heading.bottom();
+        if let (Some(table), Some(room)) = (&self.table, block.table) {
+            table.draw(view, last.table.as_ref().unwrap_or(table), block.metrics, room, canvas);
+            below = room.bottom();
+        }
+        write(
+            &heading,
+            Point::new(whole.centre.x, block.heading.bottom() - extent(&heading).height),
+            ink,
+            canvas,
+        );
+        write(&cause, Point::new(whole.centre.x, below + GAP), Ink::Muted, canvas);
+    }
+}
+
+impl Block {
+    fn rects(&self) -> Vec<Rect> {
+        [Some(self.heading), self.table, self.cause].into_iter().flatten().collect()
+    }
+
+    fn moved(&self, to: Point) -> Self {
+        let moved = |rect: Rect| Rect::new(to.moved(rect.centre.x, rect.centre.y), rect.size);
+        Self {
+            heading: moved(self.heading),
+            table: self.table.map(moved),
+            cause: self.cause.map(moved),
+            ..*self
+        }
+    }
+
+    /// What the lines around it cost; `None` if it has no room here, or costs `limit` or more.
+    fn cost(&self, dial: &Dial, around: &Surroundings, placer: &Placer, limit: f64) -> Option<f64> {
+        let rects = self.rects();
+        if limit <= 0.0 || !rects.iter().all(|rect| placer.allows(rect.padded(3.0, 0.0), ANY_LINES)) {
+            return None;
+        }
+        let is_on_a_wall =
+            around.walls.iter().any(|wall| rects.iter().any(|rect| wall.crosses(rect.grown(4.0))));
+        let covered =
+            around.values.iter().filter(|value| rects.iter().any(|rect| rect.overlaps(**value))).count();
+        let own = (covered + usize::from(is_on_a_wall)) as f64 * IN_THE_WAY;
+        Some(own + Routes::new(dial, &rects).cost(&around.links, limit - own)?)
+    }
+}
+
+/// Draws the middle of a scene.
+pub(super) fn draw<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    staging: &Staging<'a>,
+    around: &Surroundings,
+    canvas: &mut Canvas,
+) {
+    if let Some(middle) = Middle::of(view, staging) {
+        middle.draw(view, dial, Middle::at_last(view, staging).as_ref().unwrap_or(&middle), around, canvas);
+    }
 }
 
 /// The centre of the ring, then places farther and farther from it.
-fn places(dial: &Dial) -> impl Iterator<Item = Point> {
-    let around = |off: f64| {
-        [0, 4, 6, 2, 7, 1, 5, 3].map(|way| dial.centre.polar(off * dial.orbit, f64::from(way) * FRAC_PI_4))
+fn offsets(dial: &Dial) -> impl Iterator<Item = Point> {
+    const DIRECTIONS: u32 = 10;
+    let around = move |share: f64| {
+        let direction = |nth: u32| TAU * f64::from(nth) / f64::from(DIRECTIONS);
+        (0..DIRECTIONS).map(move |nth| Point::default().polar(share * dial.orbit, direction(nth)))
     };
-    [dial.centre].into_iter().chain([0.1, 0.2, 0.3, 0.42].into_iter().flat_map(around))
+    [Point::default()].into_iter().chain([0.1, 0.2, 0.3, 0.42].into_iter().flat_map(around))
 }
 
-/// A text in two lines, split at the space nearest to its middle.
-fn halves(words: &str) -> Option<[&str; 2]> {
-    let (at, _) = words.match_indices(' ').min_by_key(|(at, _)| at.abs_diff(words.len() / 2))?;
-    Some([&words[..at], &words[at + 1..]])
+fn extent(lines: &[(String, Lettering)]) -> Size {
+    let width = lines.iter().map(|(words, lettering)| lettering.width(words)).fold(0.0, f64::max);
+    Size::new(width, lines.iter().map(|(_, lettering)| lettering.size * LINE).sum())
+}
+
+/// Writes centred lines downwards from a point.
+fn write(lines: &[(String, Lettering)], mut top: Point, ink: Ink, canvas: &mut Canvas) {
+    for (words, lettering) in lines {
+        canvas.text(top.moved(0.0, lettering.size * LINE / 2.0), words, *lettering, ink);
+        top = top.moved(0.0, lettering.size * LINE);
+    }
 }

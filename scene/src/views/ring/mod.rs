@@ -1,31 +1,44 @@
 //! The Ring view: where a key lives, and the fan-out of a request.
 
 pub mod band;
+pub(crate) mod cards;
+pub(crate) mod chips;
 pub(crate) mod clients;
 pub(crate) mod dial;
 pub(crate) mod labels;
 pub mod layers;
 pub mod layout;
 pub mod legend;
+mod lines;
 pub mod messages;
-mod middle;
+pub(crate) mod middle;
 pub(crate) mod node;
 pub mod overlap;
 pub mod part;
+mod partition;
 pub(crate) mod places;
 pub mod reach;
+mod routes;
+mod staging;
 pub mod stretch;
+pub(crate) mod tally;
+#[cfg(test)]
+mod tests;
 pub mod values;
 pub mod verdict;
 pub mod walk;
 
 use super::{Boards, Row};
 use crate::draw::board::Board;
-use crate::narration::text;
+use crate::facts::answer::Flaw;
+use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::{Size, View};
 use dial::Dial;
+use partition::Partition;
 use ringside_sim::Op;
+use staging::Staging;
+use tally::Table;
 
 pub(super) const ROW: Row = Row {
     name: "ring",
@@ -37,11 +50,16 @@ pub(super) const ROW: Row = Row {
     spare: |size| (size.width * size.height - libm::pow(size.width.min(size.height), 2.0) * 1.15) / 3.0,
     base: |scene, canvas| {
         let dial = Dial::of(scene, canvas.size());
+        Partition::of(&scene.view, &dial).tint(layers::room(&dial), canvas);
         canvas.draw_all(dial.band(&scene.view));
         canvas.draw_all(layers::crowd(&scene.view, &dial).marks);
     },
-    still: |scene, canvas| layers::draw_still(&scene.view, &Dial::of(scene, canvas.size()), canvas),
-    moving: Some(|scene, canvas| messages::draw(&scene.view, &Dial::of(scene, canvas.size()), canvas)),
+    still: |scene, canvas| {
+        layers::draw_still(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas)
+    },
+    moving: Some(|scene, canvas| {
+        messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas)
+    }),
     discs: |scene, size| Dial::of(scene, size).discs(),
     describe,
     ..Row::BLANK
@@ -60,10 +78,20 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
             let cause = if cause.is_empty() { cause } else { format!(": {cause}") };
             lines.extend(verdict.heading.first().map(|heading| format!("{heading}{cause}.")));
         }
-        lines.extend(clients::shown(view).into_iter().map(|op| told(view, op)));
-        for (node, role) in part::roles(view) {
-            lines.push(format!("{}: {}.", view.name(node), role.words(view, true).join(", ")));
-        }
+    }
+    let staging = Staging::of(scene);
+    lines.extend(
+        staging
+            .request
+            .into_iter()
+            .chain(staging.counterpart(view))
+            .filter(|op| !op.is_of_workload())
+            .map(|op| told(view, op)),
+    );
+    let table = Table::of(view, &staging).filter(|_| !view.selection.asked);
+    lines.extend(table.iter().flat_map(|table| table.describe(view)));
+    for (node, role) in part::roles(view, &staging) {
+        lines.push(format!("{}: {}.", view.name(node), role.words(view, false).join(", ")));
     }
     if let Some(key) = view.key().filter(|_| !view.selection.asked && !view.selection.quiz) {
         lines.push(format!(
@@ -81,7 +109,11 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
 
 /// A request and its answer as a sentence.
 pub(super) fn told(view: &View<'_>, op: &Op) -> String {
-    let answer = clients::Answered::of(view, op, text::LONGEST).map(|answer| answer.whole(view));
-    let (client, asked) = (text::client_first(&op.client), clients::asked(view, op, text::LONGEST));
+    let answer = clients::Answered::of(view, op, text::LONGEST).map(|answer| {
+        let missed = clients::missed(view, op, text::LONGEST).filter(|_| answer.flaw == Some(Flaw::Stale));
+        label::joined([answer.whole(view)].into_iter().chain(missed), ", ")
+    });
+    let client = text::client_first(&op.client);
+    let asked = clients::asked(view, op, text::LONGEST);
     format!("{client}, {asked}: {}.", answer.as_deref().unwrap_or("pending"))
 }

@@ -1,6 +1,7 @@
 //! A node on the ring: its disc, its versions of the current key, and a short label.
 
-use super::labels::{Form, NodeLabel, Row, Topic};
+use super::chips::Chips;
+use super::labels::{Form, NodeLabel, Row};
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Circle;
@@ -12,7 +13,7 @@ use crate::views::ring::layers::CROWD;
 use crate::views::ring::layout::LETTERED;
 use crate::views::ring::part::Role;
 use crate::views::ring::reach;
-use crate::views::ring::values::{self, Values};
+use crate::views::ring::values::Values;
 use ringside_core::NodeId;
 use ringside_sim::{NodeSnapshot, NodeState};
 
@@ -64,6 +65,18 @@ pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, canva
     disc(view, node, circle, canvas);
     if view.setup().names.len() <= FEW as usize / 2 {
         label_across(view, node, circle, canvas);
+    }
+}
+
+/// Draws a disc that stands for a node in a table: as if it were up, and without a pin. If no letters fit, a replica has its number.
+pub(super) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+    canvas.draw(circle.mark().fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
+    if let Some((words, lettering)) = letters_inside(view, node, circle.radius) {
+        canvas.text(circle.centre, words, lettering, Ink::OnNode(node));
+    } else if let Some(rank) =
+        view.key().and_then(|key| view.snapshot.owners(key).iter().position(|it| *it == node))
+    {
+        canvas.text(circle.centre, (rank + 1).to_string(), Lettering::plain(11.0).bold(), Ink::OnNode(node));
     }
 }
 
@@ -153,7 +166,6 @@ pub(crate) fn slash(Circle { centre, radius }: Circle) -> [Mark; 2] {
 }
 
 /// The radius of a node's disc: smaller if the node is not a replica of the current key, holds none of it, and did not get the request.
-/// A disc keeps the size that its name needs.
 pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
     let concerned =
         |key| view.snapshot.owners(key).contains(&node) || view.op().is_some_and(|op| op.via == node);
@@ -165,10 +177,15 @@ pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
         };
         node.zip(view.key()).is_some_and(|(node, key)| of(node, key))
     };
-    let reduced = (layout.disc * 0.72).max(9.0);
+    if small && !holds() { small_radius(view, layout, node) } else { layout.disc }
+}
+
+/// The radius of a node that takes no part. A disc keeps the size that its name needs.
+pub(crate) fn small_radius(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
+    let reduced = (dial.disc * 0.66).max(LETTERED).min(dial.disc);
     let loses_name =
-        || name_inside(view, node, reduced).is_none() && name_inside(view, node, layout.disc).is_some();
-    if small && !holds() && !loses_name() { reduced } else { layout.disc }
+        name_inside(view, node, reduced).is_none() && name_inside(view, node, dial.disc).is_some();
+    if loses_name { dial.disc } else { reduced }
 }
 
 /// The mark around a node that is selected, cut off from the selected node, or joining or leaving.
@@ -193,7 +210,7 @@ pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64) ->
 }
 
 /// Numbers the replicas of the key in the order of its preference list.
-pub(super) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
+pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     let key = view.key().filter(|_| dial.around && dial.lettered() && !view.selection.asked);
     let radius = (dial.disc * 0.4).clamp(7.0, 10.0);
     // A longer name fills its disc, so a badge may then cover only the rim.
@@ -202,7 +219,9 @@ pub(super) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     // Badges go on the outer side of a disc, since messages arrive and leave on the inner side.
     let at = |node| {
         let (hub, outwards) = (dial.node(node), dial.direction(node));
-        let aside = hub.polar((dial.disc + radius * 0.45).max(least), outwards + 1.15);
+        // Of its two sides, a badge takes the one that the node's value leaves free.
+        let turn = if libm::sin(dial.label_direction(node) - outwards) > 0.0 { -1.15 } else { 1.15 };
+        let aside = hub.polar((dial.disc + radius * 0.45).max(least), outwards + turn);
         let is_free =
             dial.tokens().all(|other| other.at == hub || other.at.distance(aside) > other.radius + radius);
         if is_free { aside } else { hub.polar((dial.disc + radius * 0.7).max(least), outwards) }
@@ -216,68 +235,67 @@ pub(super) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {
     [Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.1), number]
 }
 
-/// What a node holds of the key, its condition, and its part in the request.
-pub(super) fn labels(
+/// The label of a node with these chips and this name, without notes.
+pub(crate) fn label(
     view: &View<'_>,
     dial: &Dial,
-    (node, radius): (NodeId, f64),
-    values: Option<&Values>,
-    role: Option<&Role>,
-) -> [NodeLabel; 2] {
+    node: NodeId,
+    radius: f64,
+    chips: Option<&Chips>,
+    name: Option<String>,
+) -> NodeLabel {
+    /// The widths to which chips are cut, as multiples of their font size.
+    const WIDTHS: [f64; 6] = [3.8, 5.8, 8.5, 12.0, 17.0, 26.0];
     let small = Lettering::plain(dial.small - 0.5);
-    let line = |words: &String| Row::text(words, small, Ink::Muted);
-    let holding = values.and_then(|values| values.at(view, node));
-    let dot: Vec<Row> = holding.iter().map(|holding| values::dot(view, holding)).collect();
-    let chips = |letters: f64| match &holding {
-        Some(holding) if dial.around => vec![values::row(view, holding, small.size, letters * small.size)],
-        _ => dot.clone(),
-    };
-    let named = name_inside(view, node, radius).is_some();
-    let mut state = words(view, dial, node, named);
-    let name: Vec<Row> = state.iter().take(usize::from(!named)).map(line).collect();
-    let heard = view
-        .selection
-        .rumour
-        .filter(|_| dial.nodes <= FEW)
-        .into_iter()
-        .flat_map(|rumour| rumour.beside(view));
+    let name = name.map(|name| Row::text(name, small, Ink::Muted));
+    let with_name = |row: Option<Row>| Form::of(row.into_iter().chain(name.clone()).collect());
+    let mut values = vec![with_name(chips.map(|chips| chips.dot(view)))];
+    if let Some(chips) = chips.filter(|_| dial.around) {
+        values
+            .extend(WIDTHS.map(|letters| with_name(Some(chips.row(view, small.size, letters * small.size)))));
+    }
+    NodeLabel { node, radius: radius + (radius * 0.2).clamp(2.5, 5.0), values, notes: Vec::new() }
+}
+
+/// What a node holds of the key, its condition, and its role in the request.
+pub(super) fn whole_label(
+    view: &View<'_>,
+    dial: &Dial,
+    node: NodeId,
+    radius: f64,
+    values: Option<&Values>,
+    role: Role,
+) -> NodeLabel {
+    let is_named = name_inside(view, node, radius).is_some();
+    let mut state = words(view, dial, node, is_named);
+    let name = (!is_named && !state.is_empty()).then(|| state.remove(0));
+    let rumour = view.selection.rumour.filter(|_| dial.nodes <= FEW);
+    let heard = rumour.into_iter().flat_map(|rumour| rumour.beside(view));
     state.extend(heard.filter(|(of, _)| *of == node).map(|(_, heard)| heard));
-    let role = role.filter(|_| dial.around);
-    let owner = role.and_then(|role| role.fallback_for);
-    state.extend(
-        holding.iter().filter(|_| dial.around).filter_map(|holding| values?.word(view, node, holding, owner)),
-    );
-    state.retain(|words| !words.is_empty());
-    let joined = state.join(" · ");
-    let is_one_line = state.len() > 1 && small.width(&joined) <= dial.orbit.max(120.0);
-    let state: Vec<Row> = if is_one_line { vec![line(&joined)] } else { state.iter().map(line).collect() };
-    let stamp = values.filter(|_| dial.around).and_then(|values| {
+
+    let chips = values.and_then(|values| values.chips(view, node));
+    let values = values.filter(|_| dial.around);
+    state.extend(values.and_then(|values| values.word(view, node)));
+    let has_hint = chips.as_ref().is_some_and(|chips| chips.is_hint);
+    let role = if dial.around { role.words(view, has_hint) } else { Vec::new() };
+    let stamp = values.and_then(|values| {
         values.timestamp(view, node).or_else(|| values.vector(view, node).filter(|_| !dial.bare))
     });
-    let stamp: Vec<Row> = stamp.iter().map(line).collect();
-    let states = [
-        [dot.clone(), Vec::new(), name.clone()],
-        [chips(5.5), Vec::new(), name.clone()],
-        [chips(12.0), Vec::new(), name.clone()],
-        [chips(12.0), stamp.clone(), name],
-        [chips(12.0), stamp.clone(), state.clone()],
-        [chips(17.0), stamp.clone(), state.clone()],
-        [chips(26.0), stamp, state],
+    let stamp = Vec::from_iter(stamp);
+
+    let small = Lettering::plain(dial.small - 0.5);
+    let form = |groups: &[&[String]]| {
+        let lines = groups.concat().into_iter().filter(|words| !words.is_empty());
+        Form::of(lines.map(|words| Row::text(words, small, Ink::Muted)).collect())
+    };
+    let first = &state[..state.len().min(1)];
+    let notes = vec![
+        form(&[&stamp]),
+        form(&[&stamp, first]),
+        form(&[&stamp, &state]),
+        form(&[&stamp, &state, &role]),
     ];
-    let words = |full| {
-        Form::of(role.iter().flat_map(|role| role.words(view, full)).map(|words| line(&words)).collect())
-    };
-    let label = |topic, forms| NodeLabel {
-        node,
-        radius: radius + (radius * 0.2).clamp(2.5, 5.0),
-        forms,
-        topic,
-        cut_off: Vec::new(),
-    };
-    [
-        label(Topic::State, states.map(|rows| Form::of(rows.concat())).into()),
-        label(Topic::Role, vec![words(false), words(true)]),
-    ]
+    NodeLabel { notes, ..label(view, dial, node, radius, chips.as_ref(), name) }
 }
 
 /// The words for a node: its name where that does not fit inside, its zone, its condition.

@@ -1,12 +1,15 @@
 //! The nodes that took part in a request, and the label for each one's role.
 
+use super::staging::Staging;
 use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::cause::acked_before;
 use crate::facts::harm::Harm;
 use crate::facts::progress::{Answered, Progress, Slot};
+use crate::facts::tally::{Fallback, Tally};
 use ringside_core::NodeId;
-use ringside_sim::{Op, OpOutcome};
+use ringside_sim::Op;
+use std::collections::BTreeMap;
 
 /// A put, or a get and the put before it, with the nodes that answered each.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -63,85 +66,56 @@ fn came_but(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeId> {
     came.map(Slot::answerer).filter(|node| !known.contains(node)).collect()
 }
 
-/// The part of one node in a request, and in the put before it.
-#[derive(Default)]
+/// The part of one node in a request that its tally does not show.
+#[derive(Clone, Copy, Default)]
 pub(super) struct Role {
     coordinates: bool,
     /// The label for a read repair of the request that has reached it.
     repair: Option<&'static str>,
-    pub(super) fallback_for: Option<NodeId>,
-    /// For each request: what the node did, the kind of request, and whether the response counted.
-    did: Vec<(Verb, &'static str, bool)>,
+    fallback: Option<Fallback>,
 }
-
-/// The labels for a response: in one word, with its request, and if it came too late.
-type Verb = [&'static str; 3];
-const ACKED: Verb = ["acked", "acked the {request}", "acked late"];
-const STORED: Verb = ["stored", "stored the {request}", "stored late"];
-const ANSWERED: Verb = ["answered", "answered the {request}", "answered late"];
 
 impl Role {
-    /// A phrase for each role: `coordinator`, `fallback for C`, `acked the put`. If `full` is false, each is one word.
-    pub(super) fn words(&self, view: &View<'_>, full: bool) -> Vec<String> {
-        let coordinator = self.coordinates.then(|| view.word("coordinator"));
-        let fallback = self.fallback_for.map(|owner| {
-            if full { view.say("fallback for {node}", &[view.label(owner)]) } else { view.word("fallback") }
-        });
-        let did = self.did.iter().filter_map(|([short, long, late], kind, counted)| match (full, counted) {
-            (true, true) => Some(view.say(long, &[&view.word(kind)])),
-            (true, false) => Some(view.word(late)),
-            (false, counted) => counted.then(|| view.word(short)),
-        });
-        coordinator
-            .into_iter()
-            .chain(fallback)
-            .chain(did)
-            .chain(self.repair.map(|label| view.word(label)))
-            .collect()
+    /// A phrase for each role. A node with a hint names its owner there, so it does not get `fallback for C` too.
+    pub(super) fn words(self, view: &View<'_>, has_hint: bool) -> Vec<String> {
+        let mut words = Vec::new();
+        if let Some(fallback) = self.fallback {
+            words.extend((!has_hint).then(|| view.say("fallback for {node}", &[view.label(fallback.owner)])));
+            words.extend((!fallback.counts).then(|| view.word("does not count")));
+        }
+        words.extend(self.coordinates.then(|| view.word("coordinator")));
+        words.extend(self.repair.map(|label| view.word(label)));
+        words
     }
 }
 
-/// The nodes with a part in the view's request, in the order of their numbers.
-pub(super) fn roles(view: &View<'_>) -> Vec<(NodeId, Role)> {
-    let Some(part) = Part::of(view) else { return Vec::new() };
-    let mut roles = std::collections::BTreeMap::<NodeId, Role>::new();
-    let requests = [
-        (part.put, if view.has_single_copies() { STORED } else { ACKED }, &part.acked, &part.late.0),
-        (part.get, ANSWERED, &part.answered, &part.late.1),
-    ];
-    for (op, verb, counted, late) in requests {
-        let Some((op, progress)) =
-            op.filter(|op| !op.is_preloaded()).and_then(|op| Some((op, Progress::outline(view, op)?)))
-        else {
-            continue;
-        };
-        let is_current = part.get.is_none_or(|get| get.request == op.request);
-        if is_current {
-            roles.entry(progress.coordinator).or_default().coordinates = true;
-        }
-        for slot in &progress.slots {
-            if let Some(fallback) = slot.fallback.filter(|fallback| is_current || counted.contains(fallback))
-            {
-                roles.entry(fallback).or_default().fallback_for = Some(slot.node);
-            }
-        }
-        // When a get is shown, late acks of the put are omitted: "acked late" would not say which request it refers to.
-        // At the coordinator of a failed get, "answered" would contradict the verdict.
-        let is_refused =
-            !op.kind.is_write() && op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok);
-        let responded = counted.iter().chain(late.iter().filter(|_| is_current));
-        for node in responded.filter(|node| !is_refused || **node != progress.coordinator) {
-            roles.entry(*node).or_default().did.push((verb, op.kind.name(), counted.contains(node)));
+/// The nodes with a role in the staged requests.
+pub(super) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<NodeId, Role> {
+    let mut roles = BTreeMap::<NodeId, Role>::new();
+    let Some(request) = staging.request else { return roles };
+    // The request's own fallbacks come last, and so replace those of the write before it.
+    for tally in staging.requests(view).filter_map(|op| Tally::of(view, op)) {
+        for fallback in tally.fallbacks {
+            roles.entry(fallback.node).or_default().fallback = Some(fallback);
         }
     }
-    if let Some(get) = part.get {
-        let harmed = Harm::of_read_repair(view, get).map(|harm| harm.nodes).unwrap_or_default();
-        for node in crate::story::requests::repaired(view, get) {
+    // The node that a client asks is known to coordinate from the first step on.
+    let is_known = |(node, since): &(NodeId, u64)| *node == request.via || *since <= view.position;
+    if let Some((node, _)) = request
+        .coordinator
+        .filter(is_known)
+        .filter(|_| !view.selection.quiz || request.start_at <= view.position)
+    {
+        roles.entry(node).or_default().coordinates = true;
+    }
+    if !request.kind.is_write() {
+        let harmed = Harm::of_read_repair(view, request).map(|harm| harm.nodes).unwrap_or_default();
+        for node in crate::story::requests::repaired(view, request) {
             let label = if harmed.contains(&node) { "read repair" } else { "repaired" };
             roles.entry(node).or_default().repair = Some(label);
         }
     }
-    roles.into_iter().collect()
+    roles
 }
 
 #[cfg(test)]

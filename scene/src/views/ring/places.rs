@@ -107,6 +107,10 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     if options.size().is_none() {
         return;
     }
+    // The dots of keys are drawn later.
+    for key in placed(view).take(MOST).chain(view.key()) {
+        canvas.placer().take_disc(Circle::new(dial.key_dot(view, key), dial.small * 0.4));
+    }
     let mut numbered: Vec<(u64, f64)> = dial.tokens().map(|token| (token.position, token.radius)).collect();
     if !dial.is_seated() {
         let placed = options.tokens().map(|(_, at)| options.to_ring(at));
@@ -146,7 +150,8 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 
 /// Draws a dot on the band for each key, and as many labels as there is room for.
 pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mut Canvas) {
-    let (ring, radius) = (view.snapshot.plan.ring(), dial.small * 0.4);
+    let ring = view.snapshot.plan.ring();
+    let radius = dial.small * 0.4;
     for named in keys {
         let dot = dial.key_dot(view, named.key);
         canvas.draw(Mark::circle(dot, radius).fill(Ink::Text).line_of(Ink::Ground, 1.5));

@@ -1,86 +1,86 @@
-//! Which nodes can reach each other: the walls of a partition, and the links that are cut, slow or lossy, on the ring's
-//! drawing.
+//! Which nodes can reach each other: the links that are cut, slow or lossy, on the ring's drawing and in words.
 
+use super::dial::Dial;
+use super::messages::Course;
+use super::partition::Partition;
+use super::routes::Link;
 use crate::View;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
-use crate::draw::mark::{self, Ink, Lettering, Mark, Shape, Stroke};
-use crate::draw::placer::ANY_LINES;
+use crate::draw::mark::{self, Ink, Lettering, Stroke};
 use crate::narration::{label, text};
-use crate::views::ring::dial::Dial;
-use crate::views::ring::layout::clockwise;
-use crate::views::ring::messages::Course;
 use ringside_core::NodeId;
 use ringside_sim::look::Words;
-use ringside_sim::{LinkState, Loss, MessageRecord, NodeSnapshot};
-use std::f64::consts::TAU;
+use ringside_sim::{LinkState, NodeSnapshot, NodeState};
 
-/// The maximum number of walls or links that are drawn. More would be unreadable, so they are only described in text.
+/// The maximum number of links that are drawn. More would be unreadable, so they are only described in text.
 const MOST: usize = 48;
 
-/// Draws the walls of a partition and the changed links.
-pub(crate) fn draw(view: &View<'_>, layout: &Dial, canvas: &mut Canvas) {
-    canvas.underlay(walls(view, layout));
-    // The label of a link to a node that is down would read as the reason for its silence.
-    let is_down = |node: NodeId| view.state(node) == ringside_sim::NodeState::Down;
-    let in_use = view.snapshot.changed_links().filter(|((from, to), _)| !is_down(*from) && !is_down(*to));
-    let changed: Vec<_> = in_use.take(MOST + 1).collect();
-    if !changed.is_empty() && changed.len() <= MOST && !view.is_racing() {
-        links(view.words(), layout, &changed, canvas);
+/// A link with a changed property.
+pub(super) struct Changed<'a> {
+    pub(super) from: NodeId,
+    pub(super) to: NodeId,
+    state: &'a LinkState,
+    /// Whether the other direction has the same change.
+    is_mutual: bool,
+}
+
+/// Draws the walls of a partition and the changed links, for a view that has other things beside its ring.
+pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    Partition::of(view, dial).draw_walls(Circle::new(dial.centre, dial.band_outer + 16.0).bounds(), canvas);
+    for changed in changed(view) {
+        let course = Course::on(dial, changed.from, changed.to, None);
+        changed.draw_line(course, canvas);
+        changed.draw_label(view, dial, course, canvas);
     }
 }
 
-/// A wall between any two neighbours on different sides.
-fn walls(view: &View<'_>, layout: &Dial) -> Vec<Mark> {
-    let order = layout.order();
-    let neighbours = order.iter().zip(order.iter().cycle().skip(1));
-    let between: Vec<f64> = neighbours
-        .filter(|(one, next)| view.snapshot.side(**one) != view.snapshot.side(**next))
-        .map(|(one, next)| {
-            layout.direction(*one) + clockwise(layout.direction(*one), layout.direction(*next)) / 2.0
-        })
-        .collect();
-    if between.is_empty() || between.len() > MOST {
+/// The changed links that are drawn.
+pub(super) fn changed<'a>(view: &View<'a>) -> Vec<Changed<'a>> {
+    // The label of a link to a node that is down would read as the reason for its silence.
+    let is_down = |node: NodeId| view.state(node) == NodeState::Down;
+    let in_use = view.snapshot.changed_links().filter(|((from, to), _)| !is_down(*from) && !is_down(*to));
+    let all: Vec<_> = in_use.take(MOST + 1).collect();
+    if all.is_empty() || all.len() > MOST || view.is_racing() {
         return Vec::new();
     }
-    let stroke = Stroke::dashed(Ink::Text, 2.5);
-    let reach = if layout.is_seated() { layout.band_outer + 16.0 } else { layout.band_inner - 3.0 };
-    let end = |angle: f64| layout.centre.polar(reach, angle);
-    // Two contiguous sides get a single curved wall, which bends towards the middle but avoids the text there.
-    if let [one, other] = between[..] {
-        let (middle, sweep) = ((one + other) / 2.0, other - one);
-        let smaller = if sweep > TAU / 2.0 { middle + TAU / 2.0 } else { middle };
-        let control = layout.centre.polar(layout.orbit * 0.4, smaller);
-        let curve = Shape::Curve { from: end(one), control, to: end(other) };
-        return vec![Mark::new(curve).stroke(stroke)];
-    }
-    let spoke =
-        |angle| Mark::line(layout.centre.polar(layout.orbit * 0.45, angle), end(angle)).stroke(stroke);
-    between.into_iter().map(spoke).collect()
+    let changed = all.iter().map(|((from, to), state)| {
+        let is_mutual = all.iter().any(|(ends, other)| *ends == (*to, *from) && other == state);
+        Changed { from: *from, to: *to, state, is_mutual }
+    });
+    changed.filter(|changed| !changed.is_mutual || changed.from < changed.to).collect()
 }
 
-/// Draws the links with a changed property.
-fn links(words: &Words, layout: &Dial, changed: &[&((NodeId, NodeId), LinkState)], canvas: &mut Canvas) {
-    for ((from, to), state) in changed {
-        let both = changed.iter().any(|(ends, other)| *ends == (*to, *from) && other == state);
-        if both && from > to {
-            continue;
-        }
-        // A link follows the same curve as its messages, which avoids the middle of the ring.
-        let course = Course::on(layout, *from, *to, None);
+impl Changed<'_> {
+    pub(super) fn link(&self) -> Link {
+        Link::new(self.from, self.to)
+    }
+
+    pub(super) fn draw_line(&self, course: Course, canvas: &mut Canvas) {
         let head = |tip| mark::arrowhead(course.control, tip, 8.0, Ink::Muted);
-        canvas.underlay([course.mark().stroke(Stroke::dashed(Ink::Muted, 1.4)), head(course.to)]);
-        canvas.underlay(both.then(|| head(course.from)));
-        if state.cut {
-            canvas.underlay(mark::cross(course.at(0.3), 5.0, Ink::Text, 1.0));
-            continue;
+        canvas.underlay([course.mark().stroke(Stroke::dashed(Ink::Muted, 1.2)), head(course.to)]);
+        canvas.underlay(self.is_mutual.then(|| head(course.from)));
+        canvas.underlay(
+            self.state.cut.then(|| mark::cross(course.at(0.3), 5.0, Ink::Text, 1.0)).into_iter().flatten(),
+        );
+    }
+
+    /// Writes the change beside its line, where the chips on it do not cover the words.
+    pub(super) fn draw_label(&self, view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas) {
+        if self.state.cut {
+            return;
         }
-        let label =
-            Label::new(state_label(words, state), Lettering::plain(layout.small - 0.5).halo(), Ink::Muted);
+        let label = Label::new(
+            state_label(view.words(), self.state),
+            Lettering::plain(dial.small - 0.5).halo(),
+            Ink::Muted,
+        );
         canvas.place(&label, |placer, size| {
-            let places = [0.5, 0.35, 0.65].map(|part| Rect::new(course.at(part), size));
-            places.into_iter().find(|rect| placer.allows(*rect, ANY_LINES))
+            let around = |part: f64| placer.around(Circle::new(course.at(part), 4.0), 0.0, size).step_by(3);
+            let beside = [0.5, 0.35, 0.65, 0.2, 0.8].into_iter().flat_map(around);
+            let inside = beside.filter(|rect: &Rect| rect.centre.distance(dial.centre) < dial.band_inner);
+            placer.cheapest(inside, None, 8)
         });
     }
 }
@@ -129,27 +129,11 @@ pub fn cut_off_words(view: &View<'_>, node: NodeId) -> Option<String> {
     Some(format!("cut off from {names}"))
 }
 
-/// The course of a message. One that crosses a partition ends at the wall.
-pub(crate) fn course(view: &View<'_>, dial: &Dial, message: &MessageRecord) -> Course {
-    const STEPS: u32 = 24;
-    let (from, to) = (message.envelope.from, message.envelope.to);
-    let (course, mut drawn) = (Course::on(dial, from, to, None), Vec::new());
-    if view.snapshot.side(from) != view.snapshot.side(to)
-        && message.fate.is_some_and(|fate| fate.lost == Some(Loss::Cut))
-    {
-        drawn = walls(view, dial);
-    }
-    let [Mark { shape: Shape::Curve { from, control, to }, .. }] = drawn[..] else { return course };
-    let (wall, parts) =
-        (Course { from, control, to }, || (1..=STEPS).map(|step| f64::from(step) / f64::from(STEPS)));
-    let gap = |part: &f64| parts().map(|along| wall.at(along).distance(course.at(*part)) as u32).min();
-    parts().min_by_key(gap).map_or(course, |part| course.until(part))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::Size;
+    use crate::draw::mark::{Mark, Shape};
     use crate::testing::{Run, setup};
     use crate::views::ring::layout::Layout;
     use ringside_sim::{Act, LinkChange, Ratio};
@@ -173,9 +157,9 @@ mod tests {
     fn a_side_in_one_piece_has_one_wall_and_a_scattered_one_has_several() {
         assert_eq!(drawn(vec![]), []);
         let one = drawn(vec![(1, Act::Partition(vec![vec![NodeId(0), NodeId(1)]]))]);
-        assert!(matches!(one[..], [Mark { shape: Shape::Curve { .. }, .. }]), "{one:?}");
+        assert!(matches!(one[..], [Mark { shape: Shape::Path { .. }, .. }]), "{one:?}");
         let scattered = drawn(vec![(1, Act::Partition(vec![vec![NodeId(0), NodeId(2)]]))]);
-        assert_eq!(scattered.len(), 4);
+        assert_eq!(scattered.len(), 8, "two wedges of four pieces");
         let all = drawn(vec![(1, Act::Partition(vec![(0..5).map(NodeId).collect()]))]);
         assert_eq!(all, [], "all are on one side");
         let healed = drawn(vec![(1, Act::Partition(vec![vec![NodeId(0)]])), (2, Act::Heal)]);

@@ -1,20 +1,12 @@
-//! Chips that show each node's versions of the current key: the newest version is filled, an older one hollow and dashed, a
-//! hint hatched.
+//! What each node holds of the current key.
 
-use super::labels::Row;
-use crate::draw::advances::MONO;
-use crate::draw::chip::{Chip, Finish};
-use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use super::chips::{Chips, content_text};
+use crate::View;
+use crate::draw::chip::Finish;
 use crate::facts::writes::{Defeat, newest};
-use crate::narration::{label, shorten, text, wording};
-use crate::{Size, View};
-use ringside_core::{Content, Key, Kind, NodeId, Siblings};
+use crate::narration::{label, text, wording};
+use ringside_core::{Key, Kind, NodeId, Siblings};
 use ringside_sim::Op;
-
-/// The space in a chip beside its letters, on both sides together.
-const CHIP_PADDING: f64 = 7.0;
-/// The space between the chips of siblings.
-const CHIP_GAP: f64 = 3.0;
 
 /// The key in question, and its newest versions: those that its replicas would agree on.
 #[derive(Clone, Debug)]
@@ -65,6 +57,16 @@ impl Values {
         Some(Holding { versions, hint_for, behind })
     }
 
+    /// The chips of a node; `None` where [`at`](Self::at) is.
+    pub(crate) fn chips(&self, view: &View<'_>, node: NodeId) -> Option<Chips> {
+        let holding = self.at(view, node)?;
+        let node = view.snapshot.nodes.get(node.index())?;
+        let own = node.store.get(&self.key).filter(|kept| !kept.versions().is_empty());
+        let held = own.or_else(|| node.hints.of_key(&self.key).map(|(_, hint)| &hint.versions).next());
+        let chips = Chips::of(view, held.unwrap_or(&Siblings::new()), &self.newest);
+        Some(Chips { is_hint: !holding.hint_for.is_empty(), ..chips })
+    }
+
     /// The write whose version a node shows, if it shows one.
     fn write_at<'a>(&self, view: &View<'a>, node: NodeId) -> Option<&'a Op> {
         let node = view.snapshot.nodes.get(node.index())?;
@@ -90,17 +92,9 @@ impl Values {
     }
 
     /// The note at a node's chip: the owner of a hint, or why the replicas will drop the node's version. That reason is hidden during a
-    /// quiz question, whose answer it would give away. An owner that is already `named` at the node is not repeated.
-    pub(super) fn word(
-        &self,
-        view: &View<'_>,
-        node: NodeId,
-        holding: &Holding,
-        named: Option<NodeId>,
-    ) -> Option<String> {
-        if named.is_some_and(|owner| holding.hint_for == [owner]) {
-            return Some(view.word("hint"));
-        }
+    /// quiz question, whose answer it would give away.
+    pub(super) fn word(&self, view: &View<'_>, node: NodeId) -> Option<String> {
+        let holding = self.at(view, node)?;
         if !holding.hint_for.is_empty() {
             return Some(view.say("hint for {node}", &[&label::nodes(view, &holding.hint_for)]));
         }
@@ -169,79 +163,6 @@ impl Holding {
     pub(crate) const fn finish(&self, is_newest: bool) -> Finish {
         if self.hint_for.is_empty() { Finish::current(is_newest) } else { Finish::Hatched }
     }
-}
-
-/// The substitute for a chip that does not fit: a dot, hollow if the node is stale.
-pub(crate) fn dot(view: &View<'_>, holding: &Holding) -> Row {
-    let dot = Mark::circle(Point::default(), 3.0);
-    let dot = if holding.behind && !view.selection.quiz {
-        dot.line_of(Ink::Muted, 1.2)
-    } else {
-        dot.fill(Ink::Text)
-    };
-    Row { marks: vec![dot], width: 5.0, height: 5.0 }
-}
-
-/// A node's chips side by side, with letters of this size and at most `widest` pixels wide.
-pub(crate) fn row(view: &View<'_>, holding: &Holding, size: f64, widest: f64) -> Row {
-    chips(view, holding, Lettering::plain(size).mono(), size + 6.0, widest)
-}
-
-/// Like [`row`], for chips of any height.
-pub(crate) fn chips(
-    view: &View<'_>,
-    holding: &Holding,
-    lettering: Lettering,
-    height: f64,
-    widest: f64,
-) -> Row {
-    let wordings = fitting(view, holding, lettering, widest);
-    let width = |wording: &str| lettering.width(wording) + CHIP_PADDING;
-    let whole = wordings.iter().map(|(wording, _)| width(wording) + CHIP_GAP).sum::<f64>() - CHIP_GAP;
-    let mut marks = Vec::new();
-    let mut left = -whole / 2.0;
-    for (wording, is_newest) in wordings {
-        let chip = Chip { text: &wording, lettering, size: Size::new(width(&wording), height) };
-        let finish = holding.finish(is_newest);
-        // During a quiz question, a dashed rim would give away that the node is stale.
-        let finish = if view.selection.quiz && finish == Finish::Dashed { Finish::Outlined } else { finish };
-        marks.extend(chip.marks(Point::new(left + chip.size.width / 2.0, 0.0), finish));
-        left += chip.size.width + CHIP_GAP;
-    }
-    Row { marks, width: whole, height: height + 2.0 }
-}
-
-/// The text of a version's chip, before it is cut to fit.
-pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
-    /// The most characters that fit in any view.
-    const MOST: usize = 60;
-    match content {
-        Content::Value(value) => text::visible(&shorten::value(view.trace(), value.as_str(), MOST)),
-        Content::Tombstone => view.word("deleted"),
-    }
-}
-
-/// The text of each chip, and whether it is among the newest. There is one for each version if they fit, else a single one with
-/// their number.
-fn fitting(view: &View<'_>, holding: &Holding, lettering: Lettering, widest: f64) -> Vec<(String, bool)> {
-    /// The most siblings that get a chip each.
-    const MOST: usize = 2;
-    let count = holding.versions.len();
-    let letter = lettering.size * MONO;
-    let each = if count > 1 { widest / count as f64 - CHIP_GAP } else { widest };
-    let letters = ((each - CHIP_PADDING) / letter).max(1.0) as usize;
-    if count > 1 && (count > MOST || letters < 4) {
-        let words = view.say_number("{n} siblings", count);
-        let fits = text::cells(&words) as f64 * letter + CHIP_PADDING <= widest;
-        return vec![(if fits { words } else { format!("{count}×") }, !holding.behind)];
-    }
-    // A short sibling leaves its room to a longer one.
-    let cells: usize = holding.versions.iter().map(|(wording, _)| text::cells(wording)).sum();
-    let all_fit = cells as f64 * letter + count as f64 * (CHIP_PADDING + CHIP_GAP) - CHIP_GAP <= widest;
-    let letters = if all_fit { cells } else { letters };
-    let cut =
-        |(wording, is_newest): &(String, bool)| (shorten::value(view.trace(), wording, letters), *is_newest);
-    holding.versions.iter().map(cut).collect()
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Mark, Thing, arrowhead};
+use crate::draw::mark::{Ink, Lettering, Mark, Shape, Thing, arrowhead};
 use crate::facts::walk::{Visit, visits};
 use crate::narration::text::{LONGEST, clipped};
 use crate::views::ring::layout::{Layout, clockwise, direction};
@@ -19,8 +19,24 @@ use std::f64::consts::TAU;
 /// Radius of a badge, in pixels.
 const BADGE: f64 = 8.5;
 
+/// Makes the band pale, except from the key to its last replica.
+pub(crate) fn pale_rest(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    let Some(key) = view.key().filter(|_| !view.selection.asked) else { return };
+    let start = dial.angle(view.position_of(key));
+    let turns = deciding(view, key).into_iter().map(|token| clockwise(start, dial.angle(token.position)));
+    let walked = turns.fold(0.0, f64::max);
+    let rest = Shape::Arc {
+        centre: dial.centre,
+        inner: dial.band_inner - 0.7,
+        outer: dial.band_outer + 0.7,
+        start: start + walked,
+        sweep: TAU - walked,
+    };
+    canvas.underlay([Mark::new(rest).fill(Ink::Ground).faded(0.7)]);
+}
+
 /// Draws the walk of the view's key, outside the band.
-pub(super) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key() else { return };
     let start = dial.angle(view.position_of(key));
     let mut names = [LONGEST, 12, 8, 5].map(|letters| clipped(key.as_str(), letters));
@@ -98,7 +114,7 @@ fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
 }
 
 /// Labels the tokens that the walk skips, where there is room outside the ring.
-pub(super) fn skipped(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+pub(crate) fn skipped(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key().filter(|_| dial.is_seated()) else { return };
     let lettering = Lettering::plain(dial.small - 0.5);
     for (token, visit) in drawn_visits(view, key).into_iter().filter(|(_, visit)| *visit != Visit::Replica) {
@@ -149,7 +165,7 @@ fn along_tokens(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut Vec<Mar
 
 /// Whether there is room outside the band for badges of the nodes that a walk finds.
 fn has_badges(layout: &Layout) -> bool {
-    layout.band_outer >= 150.0
+    layout.band_outer >= 135.0
 }
 
 /// The angles from the key's tick to the badges of these tokens, clockwise, in radians.
@@ -204,7 +220,6 @@ pub(super) fn spokes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 mod tests {
     use super::*;
     use crate::Size;
-    use crate::draw::mark::Shape;
     use crate::testing::{Run, key, setup};
     use crate::views::ring::layers;
 

@@ -8,7 +8,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Thing};
 use crate::narration::{label, text};
 use crate::views::ring::node;
-use crate::views::ring::values::{self, Values};
+use crate::views::ring::values::Values;
 use ringside_core::NodeId;
 use ringside_sim::availability::Share;
 
@@ -60,20 +60,14 @@ impl Seat<'_> {
 
     fn chip(&self, values: &Values, canvas: &mut Canvas) {
         let Self { view, floor, .. } = *self;
-        let Some(holding) = values.at(view, self.node) else { return };
+        let Some(chips) = values.chips(view, self.node) else { return };
         let lettering = Lettering::plain(floor.small - 0.5).mono();
         let room = floor.chip_room(self.node, |other| values.at(view, other).is_some());
         let beyond_rim = |pixels: f64| self.at.moved(0.0, self.site.away * (floor.disc + pixels));
         if floor.disc < CHIPPED || room < lettering.width("a word") {
-            // There is no room for a chip, so draw a dot: hollow if the node is stale, else filled.
-            let dot = Mark::circle(beyond_rim(4.0), 2.5);
-            return canvas.draw(if holding.behind {
-                dot.line_of(Ink::Muted, 1.2)
-            } else {
-                dot.fill(Ink::Text)
-            });
+            return canvas.draw_all(chips.dot(view).at(beyond_rim(4.5)));
         }
-        let chips = values::chips(view, &holding, lettering, floor.chip_height(), room);
+        let chips = chips.row_of_height(view, lettering.size, floor.chip_height(), room);
         // The chip overlaps the rim a little, as if it were pinned to the disc.
         canvas.draw_all(chips.at(beyond_rim(floor.chip_height() / 2.0 - 2.0)));
     }

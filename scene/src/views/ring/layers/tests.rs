@@ -8,7 +8,7 @@ use ringside_sim::Setup;
 
 #[test]
 fn no_words_lie_on_one_another_or_outside_of_any_board() {
-    let mut faults = std::collections::BTreeMap::new();
+    let mut faults = BTreeMap::new();
     for (name, run) in builtin().filter(|(_, run)| run.recording.setup().names.len() <= 8) {
         let every = (run.end() / 25).max(1);
         for position in (0..=run.end()).step_by(usize::try_from(every).expect("it is small")) {

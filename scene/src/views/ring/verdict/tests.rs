@@ -73,15 +73,21 @@ fn at_the_end_of(run: &Run, id: &str, shown: StageView) -> (String, Vec<String>,
 #[test]
 fn a_stale_answer_is_red_in_both_views_unless_a_question_is_open() {
     let mut run = stale_read(Vec::new());
-    for shown in [StageView::RING, StageView::DATACENTERS] {
+    for (shown, verdict) in [(StageView::RING, "misses milk"), (StageView::DATACENTERS, "✕ stale")] {
         run.selection.quiz = false;
         let (words, texts, red) = at_the_end_of(&run, "r1", shown);
-        assert!(red && texts.contains(&"✕ stale".to_owned()), "{texts:?}");
+        assert!(red && texts.iter().any(|text| text.ends_with(verdict)), "{texts:?}");
         assert!(
-            words.starts_with("Stale read: the quorums did not overlap. Bob, get cart: not found ✕ stale."),
+            words.starts_with(
+                "Stale read: the quorums did not overlap. Bob, get cart: not found ✕ stale, misses milk."
+            ),
             "{words}"
         );
-        assert!(words.contains("B: coordinator, answered the get. D: acked the put."), "{words}");
+        assert!(
+            words.contains("Tally of put milk, W = 1; counted: D;")
+                && words.contains("Tally of get, R = 1; counted: B;"),
+            "{words}"
+        );
         run.selection.quiz = true;
         let (words, texts, red) = at_the_end_of(&run, "r1", shown);
         assert!(!red && texts.contains(&"not found".to_owned()), "{texts:?}");
@@ -98,7 +104,7 @@ fn each_flaw_names_its_cause() {
             ["✕ Older than the last read", "it missed a write that the last get saw", "carol"],
         ),
         ("unknown", "w1", ["✕ The put timed out", "only 1 of 2 acks", "✕ timeout"]),
-        ("both-sides-say-ok", "r1", ["✕ Stale read", "a fallback took the write", "fallback for C"]),
+        ("both-sides-say-ok", "r1", ["✕ Stale read", "a fallback took the write", "hint for C"]),
     ] {
         let (_, run) = builtin().find(|(known, _)| *known == name).expect("it is built in");
         let (_, texts, _) = at_the_end_of(&run, id, StageView::RING);
@@ -131,7 +137,7 @@ fn a_get_during_a_put_is_called_concurrent_and_shows_the_whole_write_quorum() {
     };
     let (words, _, red) = race(walk[1], 101);
     assert!(!red && words.starts_with("Fresh read: concurrent with the put."), "{words}");
-    assert_eq!(words.matches("acked the put").count(), 2, "{words}");
+    assert!(words.contains("Tally of put tea, W = 2; counted: D and B; late: C."), "{words}");
     let (words, _, red) = race(walk[0], 96);
     assert!(!red && words.starts_with("Fresh read: a newer put was still in flight."), "{words}");
     let (words, ..) = race(walk[2], 200);

@@ -1,0 +1,163 @@
+//! The tally of a request: for each replica and each fallback, what became of its response.
+
+use super::event;
+use crate::View;
+use ringside_core::{Kind, NodeId, Note};
+use ringside_sim::{MessageRecord, Op, What};
+
+/// A node's response to a request, as its coordinator has it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Response {
+    /// It can still arrive.
+    Awaited,
+    Counted,
+    /// It arrived, but the quorum no longer needed it.
+    Late,
+    /// It cannot arrive, or did not arrive before the timeout.
+    Missing,
+    /// A fallback acked a hint, which does not count towards W.
+    Hint,
+}
+
+/// A node that a request uses in place of a replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Fallback {
+    pub(crate) node: NodeId,
+    pub(crate) owner: NodeId,
+    /// Whether its response can count towards the quorum.
+    pub(crate) counts: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Tally {
+    /// In the order of the preference list.
+    pub(crate) replicas: Vec<NodeId>,
+    /// In the order in which they were asked.
+    pub(crate) fallbacks: Vec<Fallback>,
+    responses: Vec<(NodeId, Response)>,
+}
+
+/// What the coordinator has noted about a request.
+#[derive(Default)]
+struct Notes {
+    fallbacks: Vec<Fallback>,
+    counted: Vec<NodeId>,
+    uncounted: Vec<NodeId>,
+    /// Whether it has finished or crashed.
+    is_over: bool,
+}
+
+impl Tally {
+    /// The tally at the view's position. Until the coordinator has the request, every replica is awaited. `None` for a request
+    /// that asks no replica.
+    pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
+        let (coordinator, since) = op.coordinator?;
+        let replicas = event(view.trace(), since)?.notes.iter().find_map(|note| {
+            let Note::Coordinates { request, preference, .. } = note else { return None };
+            (*request == op.request).then(|| preference.to_vec())
+        })?;
+        if view.position < since {
+            let responses = replicas.iter().map(|node| (*node, Response::Awaited)).collect();
+            return Some(Self { replicas, fallbacks: Vec::new(), responses });
+        }
+        let notes = Notes::of(view, op, coordinator, since);
+        let is_local = view.trace().level(view.setup(), op).is_local();
+        let response = |node: NodeId| {
+            let talk = Talk::of(view, op, node);
+            let is_elsewhere = is_local && view.setup().centre(node) != view.setup().centre(coordinator);
+            let response = if notes.counted.contains(&node) {
+                Response::Counted
+            } else if notes.uncounted.contains(&node) || talk.has_answered() {
+                let is_hint =
+                    notes.fallbacks.iter().any(|fallback| fallback.node == node && !fallback.counts);
+                if is_hint { Response::Hint } else { Response::Late }
+            } else if is_elsewhere && talk.asks.is_empty() {
+                return None;
+            } else if notes.is_over || node != coordinator && talk.is_broken_off() {
+                Response::Missing
+            } else {
+                Response::Awaited
+            };
+            Some((node, response))
+        };
+        let nodes = replicas.iter().copied().chain(notes.fallbacks.iter().map(|fallback| fallback.node));
+        let responses = nodes.filter_map(response).collect();
+        Some(Self { replicas, fallbacks: notes.fallbacks, responses })
+    }
+
+    /// `None` for a node that has no part in the request.
+    pub(crate) fn response(&self, node: NodeId) -> Option<Response> {
+        self.responses.iter().find(|(of, _)| *of == node).map(|(_, response)| *response)
+    }
+}
+
+impl Notes {
+    fn of(view: &View<'_>, op: &Op, coordinator: NodeId, since: u64) -> Self {
+        let mut notes = Self::default();
+        for event in (since..=view.position).map_while(|position| event(view.trace(), position)) {
+            event.notes.iter().for_each(|note| notes.take(op, note));
+            notes.is_over |= matches!(&event.what, What::Act { act, .. } if act.stops() == Some(coordinator));
+            if notes.is_over {
+                break;
+            }
+        }
+        notes
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no other note is about a response")]
+    fn take(&mut self, op: &Op, note: &Note) {
+        match *note {
+            Note::Counted { request, from, .. } if request == op.request => self.counted.push(from),
+            Note::CountedLate { request, from } | Note::NotCounted { request, from, .. }
+                if request == op.request =>
+            {
+                self.uncounted.push(from);
+            }
+            Note::StandsIn { request, fallback, owner, counts, .. } if request == op.request => {
+                self.fallbacks.push(Fallback { node: fallback, owner, counts });
+            }
+            Note::Finished { request, .. } if request == op.request => self.is_over = true,
+            _ => {}
+        }
+    }
+}
+
+/// The writes or reads that a request has sent to one node so far, and that node's responses.
+struct Talk<'a> {
+    position: u64,
+    asks: Vec<&'a MessageRecord>,
+    responses: Vec<&'a MessageRecord>,
+}
+
+impl<'a> Talk<'a> {
+    fn of(view: &View<'a>, op: &Op, node: NodeId) -> Self {
+        let mut talk = Self { position: view.position, asks: Vec::new(), responses: Vec::new() };
+        let sent = op.sent.iter().map(|id| view.trace().message(*id));
+        for message in sent.filter(|message| message.sent_at <= view.position) {
+            let envelope = &message.envelope;
+            let kind = envelope.message.kind();
+            if matches!(kind, Kind::Write | Kind::Read) && envelope.to == node {
+                talk.asks.push(message);
+            } else if matches!(kind, Kind::WriteAck | Kind::ReadReply) && envelope.from == node {
+                talk.responses.push(message);
+            }
+        }
+        talk
+    }
+
+    fn has_answered(&self) -> bool {
+        let arrived = |message: &&MessageRecord| {
+            message.fate.is_some_and(|fate| fate.position <= self.position && fate.lost.is_none())
+        };
+        self.responses.iter().any(arrived)
+    }
+
+    /// Whether no response can arrive: the node was not asked, or all that it was sent or has sent back is lost.
+    fn is_broken_off(&self) -> bool {
+        let is_lost = |message: &&MessageRecord| {
+            message.fate.is_some_and(|fate| fate.position <= self.position && fate.lost.is_some())
+        };
+        let unlost = self.asks.iter().filter(|ask| !is_lost(ask)).count();
+        unlost <= self.responses.len() && self.responses.iter().all(is_lost)
+    }
+}

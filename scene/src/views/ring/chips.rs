@@ -1,0 +1,147 @@
+//! Versions as chips: a current one filled, a superseded one hollow and dashed, a hint hatched, and a tombstone with a cross.
+
+use super::labels::Row;
+use crate::draw::advances::MONO;
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::narration::{shorten, text};
+use crate::{Size, View};
+use ringside_core::{Content, Siblings};
+
+/// The space in a chip beside its letters, on both sides together.
+const PADDING: f64 = 7.0;
+/// The space between the chips of siblings.
+const GAP: f64 = 3.0;
+
+/// The versions that a node holds or a message carries.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Chips {
+    pub(crate) versions: Vec<Version>,
+    pub(crate) is_hint: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Version {
+    pub(crate) words: String,
+    pub(crate) is_tombstone: bool,
+    /// Whether no stored write supersedes or displaces it.
+    pub(crate) is_current: bool,
+}
+
+/// The text of a version's chip, before it is cut to fit.
+pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
+    /// The most characters that fit in any view.
+    const MOST: usize = 60;
+    match content {
+        Content::Value(value) => text::visible(&shorten::value(view.trace(), value.as_str(), MOST)),
+        Content::Tombstone => view.word("deleted"),
+    }
+}
+
+impl Chips {
+    /// `newest` are the versions that the key's replicas would agree on. Without versions, there is one chip: `nothing`.
+    pub(crate) fn of(view: &View<'_>, held: &Siblings, newest: &Siblings) -> Self {
+        if held.versions().is_empty() {
+            return Self::of_value(view.word("nothing"), false);
+        }
+        let versions = held.versions().iter().map(|version| Version {
+            words: content_text(view, &version.content),
+            is_tombstone: matches!(version.content, Content::Tombstone),
+            is_current: newest.versions().iter().any(|new| new.request == version.request),
+        });
+        Self { versions: versions.collect(), is_hint: false }
+    }
+
+    pub(crate) fn of_value(words: String, is_current: bool) -> Self {
+        Self { versions: vec![Version { words, is_tombstone: false, is_current }], is_hint: false }
+    }
+
+    fn has_current(&self) -> bool {
+        self.versions.iter().any(|version| version.is_current)
+    }
+
+    /// The substitute for chips that do not fit: a dot, hollow if no version is current.
+    pub(crate) fn dot(&self, view: &View<'_>) -> Row {
+        let dot = Mark::circle(Point::default(), 3.0);
+        let is_filled = self.has_current() || view.selection.quiz;
+        let dot = if is_filled { dot.fill(Ink::Text) } else { dot.line_of(Ink::Muted, 1.2) };
+        Row { marks: vec![dot], width: 5.0, height: 5.0 }
+    }
+
+    /// The chips side by side, with letters of this size and at most `widest` pixels wide.
+    pub(crate) fn row(&self, view: &View<'_>, size: f64, widest: f64) -> Row {
+        self.row_of_height(view, size, size + 6.0, widest)
+    }
+
+    pub(crate) fn row_of_height(&self, view: &View<'_>, size: f64, height: f64, widest: f64) -> Row {
+        let versions = self.fitting(view, size, widest);
+        let chips: Vec<Chip<'_>> = versions.iter().map(|version| version.chip(size, height)).collect();
+        let whole = chips.iter().map(|chip| chip.size.width + GAP).sum::<f64>() - GAP;
+        let mut marks = Vec::new();
+        let mut left = -whole / 2.0;
+        for (version, chip) in versions.iter().zip(chips) {
+            let at = Point::new(left + chip.size.width / 2.0, 0.0);
+            let finish = self.finish(view, version);
+            marks.extend(if version.is_tombstone {
+                chip.tombstone(at, finish)
+            } else {
+                chip.marks(at, finish)
+            });
+            left += chip.size.width + GAP;
+        }
+        Row { marks, width: whole, height: height + 2.0 }
+    }
+
+    const fn finish(&self, view: &View<'_>, version: &Version) -> Finish {
+        match version.is_current {
+            _ if self.is_hint => Finish::Hatched,
+            // During a quiz question, a dashed rim would give away that the node is stale.
+            false if view.selection.quiz => Finish::Outlined,
+            is_current => Finish::current(is_current),
+        }
+    }
+
+    /// A chip for each version if they fit, else a single one with their number.
+    fn fitting(&self, view: &View<'_>, size: f64, widest: f64) -> Vec<Version> {
+        /// The most siblings that get a chip each.
+        const MOST: usize = 2;
+        let count = self.versions.len();
+        let letter = size * MONO;
+        let each = if count > 1 { widest / count as f64 - GAP } else { widest };
+        let letters = ((each - PADDING) / letter).max(1.0) as usize;
+        if count > 1 && (count > MOST || letters < 4) {
+            let words = view.say_number("{n} siblings", count);
+            let fits = text::cells(&words) as f64 * letter + PADDING <= widest;
+            return Self::of_value(if fits { words } else { format!("{count}×") }, self.has_current())
+                .versions;
+        }
+        // A short sibling leaves its room to a longer one.
+        let whole: f64 = self.versions.iter().map(|version| version.chip(size, 0.0).size.width + GAP).sum();
+        if whole - GAP <= widest {
+            return self.versions.clone();
+        }
+        let cut = |version: &Version| {
+            // The cross of a tombstone needs no word.
+            let words = if version.is_tombstone {
+                String::new()
+            } else {
+                shorten::value(view.trace(), &version.words, letters)
+            };
+            Version { words, ..*version }
+        };
+        self.versions.iter().map(cut).collect()
+    }
+}
+
+impl Version {
+    fn chip(&self, size: f64, height: f64) -> Chip<'_> {
+        // A tombstone's word is not a value, so it is not set like one.
+        let lettering = Lettering { mono: !self.is_tombstone, ..Lettering::plain(size) };
+        let cross = if self.is_tombstone { Chip::cross_width(size) } else { 0.0 };
+        Chip {
+            text: &self.words,
+            lettering,
+            size: Size::new(lettering.width(&self.words) + cross + PADDING, height),
+        }
+    }
+}

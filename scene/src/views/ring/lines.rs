@@ -1,0 +1,130 @@
+//! The lines of a scene's subject: one for each link that it uses, which points the way that its latest message goes.
+
+use super::dial::Dial;
+use super::messages::{Course, part};
+use super::partition::Partition;
+use super::routes::{Lane, Link, Routes};
+use super::staging::Staging;
+use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::mark::{Ink, Mark, arrowhead, cross};
+use ringside_core::Kind;
+use ringside_sim::{Loss, MessageId, MessageRecord};
+use std::collections::BTreeMap;
+
+/// The width of a bold line.
+pub(super) const BOLD: f64 = 2.4;
+/// The length of its arrowhead.
+pub(super) const HEAD: f64 = 11.0;
+/// How far along its line a message is lost at least and at most, so that its cross stays off the nodes.
+const LOSS: std::ops::Range<f64> = 0.3..0.85;
+
+pub(super) struct Lines<'a> {
+    /// The links that the subject uses, sooner or later.
+    pub(super) links: Vec<Link>,
+    /// The links on which the write that is shown with a get was still in flight when the get began.
+    pub(super) earlier: Vec<Link>,
+    /// The latest message on each link so far.
+    latest: BTreeMap<Link, (MessageId, &'a MessageRecord)>,
+}
+
+pub(super) fn link(message: &MessageRecord) -> Link {
+    Link::new(message.envelope.from, message.envelope.to)
+}
+
+impl<'a> Lines<'a> {
+    pub(super) fn of(view: &View<'a>, staging: &Staging<'a>) -> Self {
+        let began = staging.request.map_or(0, |request| request.start_at);
+        let sent = staging.counterpart(view).into_iter().flat_map(|write| &write.sent);
+        let in_flight = sent.map(|id| view.trace().message(*id)).filter(|message| {
+            let arrives_later = message.fate.is_none_or(|fate| fate.position > began && fate.lost.is_none());
+            message.envelope.message.kind() == Kind::Write && message.sent_at <= began && arrives_later
+        });
+        let mut lines =
+            Self { links: Vec::new(), earlier: in_flight.map(link).collect(), latest: BTreeMap::new() };
+        // The ack of a repair would turn its line round, and hide which node was repaired.
+        let turns_a_line = |message: &MessageRecord| {
+            message.envelope.from != message.envelope.to && message.envelope.message.kind() != Kind::RepairAck
+        };
+        for (id, message) in staging.messages(view).filter(|(_, message)| turns_a_line(message)) {
+            lines.links.extend(Some(link(message)).filter(|link| !lines.links.contains(link)));
+            if message.sent_at <= view.position {
+                lines.latest.insert(link(message), (id, message));
+            }
+        }
+        lines
+    }
+
+    /// Whether a message is the one that its link's line shows.
+    pub(super) fn shows(&self, id: MessageId, message: &MessageRecord) -> bool {
+        self.latest.get(&link(message)).is_some_and(|(latest, _)| *latest == id)
+    }
+
+    /// The lane of a message that is not the subject's.
+    pub(super) fn other_lane(&self, link: Link) -> Lane {
+        if self.links.contains(&link) { Lane::Second } else { Lane::First }
+    }
+
+    pub(super) fn is_drawn(&self, link: Link) -> bool {
+        self.latest.contains_key(&link)
+    }
+
+    /// Keeps labels off the lines, and off the way of the chips on them.
+    pub(super) fn reserve(&self, routes: Routes<'_>, canvas: &mut Canvas) {
+        let own = self.links.iter().map(|link| routes.of_link(*link, Lane::First));
+        for course in own.chain(self.earlier.iter().map(|link| routes.of_link(*link, self.other_lane(*link))))
+        {
+            canvas.placer().take_mark(&course.mark().line_of(Ink::Text, HEAD));
+            for part in [0.3, 0.4, 0.5, 0.6, 0.7] {
+                let chip = Rect::new(course.at(part), routes.chip());
+                canvas.placer().take_mark(&chip.midline().mark().line_of(Ink::Text, chip.size.height * 0.6));
+            }
+        }
+    }
+
+    /// Draws the lines whose messages have arrived or are lost. The moving layer has the others.
+    pub(super) fn draw(&self, view: &View<'_>, dial: &Dial, routes: Routes<'_>, canvas: &mut Canvas) {
+        let partition = Partition::of(view, dial);
+        for (_, message) in self.latest.values() {
+            let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else { continue };
+            let course = course(view, routes, &partition, message, Lane::First);
+            if fate.lost.is_none() {
+                canvas.underlay(arrow(course));
+                continue;
+            }
+            let flown = message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
+            let end = if is_blocked(view, message) { 1.0 } else { flown.clamp(LOSS.start, LOSS.end) };
+            canvas.underlay([course.until(end).mark().line_of(Ink::Text, BOLD)]);
+            canvas.underlay(cross(course.at(end), 6.0, Ink::Text, 1.0));
+        }
+    }
+}
+
+/// Whether the partition stops a message.
+pub(super) fn is_blocked(view: &View<'_>, message: &MessageRecord) -> bool {
+    view.snapshot.side(message.envelope.from) != view.snapshot.side(message.envelope.to)
+        && message.fate.is_some_and(|fate| fate.lost == Some(Loss::Cut))
+}
+
+/// The course of a message. One that the partition stops ends at the wall.
+pub(super) fn course(
+    view: &View<'_>,
+    routes: Routes<'_>,
+    partition: &Partition,
+    message: &MessageRecord,
+    lane: Lane,
+) -> Course {
+    let whole = routes.course(message.envelope.from, message.envelope.to, lane);
+    if is_blocked(view, message) { partition.until_wall(whole) } else { whole }
+}
+
+/// The share of a course that lies before its arrowhead.
+pub(super) fn shaft(course: Course) -> f64 {
+    1.0 - HEAD * 0.7 / course.from.distance(course.to).max(HEAD)
+}
+
+pub(super) fn arrow(course: Course) -> [Mark; 2] {
+    let shaft = course.until(shaft(course));
+    [shaft.mark().line_of(Ink::Text, BOLD), arrowhead(shaft.to, course.to, HEAD, Ink::Text)]
+}

@@ -1,0 +1,181 @@
+//! The messages that stand out: each is a chip on a bold line, with its value or else its kind.
+
+use super::{Course, Stand, bars, form};
+use crate::Size;
+use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::geometry::{Rect, Segment};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Point, Stroke, Thing, arrowhead, cross};
+use crate::draw::placer::{Placer, Weight};
+use crate::facts::delivery;
+use crate::narration::text;
+use crate::views::ring::chips::Chips;
+use crate::views::ring::dial::Dial;
+use crate::views::ring::labels::Row;
+use crate::views::ring::lines::{self, BOLD, HEAD};
+use ringside_core::{Kind, Message, Siblings};
+use ringside_sim::{MessageId, MessageRecord};
+use std::ops::Range;
+
+/// The places along a line that are tried for a chip.
+const STEPS: u32 = 32;
+/// The widths to which a chip is cut, as multiples of its font size.
+const WIDTHS: [f64; 4] = [26.0, 17.0, 11.0, 6.0];
+/// The least share of its line along which a chip should travel.
+const LEAST_WAY: f64 = 0.2;
+
+pub(super) struct Flight<'a> {
+    pub(super) id: MessageId,
+    pub(super) message: &'a MessageRecord,
+    pub(super) course: Course,
+    pub(super) stand: Stand,
+    /// Whether a wall stops it.
+    pub(super) is_blocked: bool,
+}
+
+/// Draws messages. `lines` are the courses that their chips should keep off, and `newest` the key's current versions.
+pub(super) fn draw(
+    view: &View<'_>,
+    dial: &Dial,
+    flights: &[Flight<'_>],
+    lines: &[Course],
+    newest: &Siblings,
+    canvas: &mut Canvas,
+) {
+    // A chip's way depends on the still layer alone, so that it does not change while other chips pass.
+    let placer = canvas.placer();
+    let ways: Vec<_> = flights.iter().map(|flight| flight.way(view, dial, lines, newest, placer)).collect();
+    for (flight, way) in flights.iter().zip(ways) {
+        flight.draw(view, dial, way, canvas);
+    }
+}
+
+impl Flight<'_> {
+    /// The forms of its chip, the fullest first.
+    fn chips(&self, view: &View<'_>, dial: &Dial, newest: &Siblings) -> Vec<Row> {
+        let message = &self.message.envelope.message;
+        let size = dial.small - 0.5;
+        let replied = if let Message::ReadReply { versions, .. } = message { Some(versions) } else { None };
+        let is_of_key = message
+            .request()
+            .and_then(|request| view.trace().op(request))
+            .is_some_and(|op| Some(&op.key) == view.key());
+        let versions = replied.filter(|_| is_of_key).or_else(|| delivery::carried(message, view.key()?));
+        if let Some(versions) = versions {
+            let chips = Chips { is_hint: message.kind() == Kind::Hint, ..Chips::of(view, versions, newest) };
+            return WIDTHS.map(|letters| chips.row(view, size, letters * size)).into();
+        }
+        let word =
+            view.word(if message.kind() == Kind::Forward { "forward" } else { text::kind(message.kind()) });
+        let lettering = Lettering::plain(size).bold();
+        let chip =
+            Chip { text: &word, lettering, size: Size::new(lettering.width(&word) + 12.0, size + 6.0) };
+        let row = Row {
+            marks: chip.marks(Point::default(), Finish::Outlined),
+            width: chip.size.width,
+            height: chip.size.height,
+        };
+        Vec::from_iter((!word.is_empty()).then_some(row))
+    }
+
+    /// Its chip, and the part of its line along which that covers nothing. `None` if the line has no room for a chip.
+    fn way(
+        &self,
+        view: &View<'_>,
+        dial: &Dial,
+        lines: &[Course],
+        newest: &Siblings,
+        placer: &Placer,
+    ) -> Option<(Row, Range<f64>)> {
+        let others: Vec<Segment> = lines
+            .iter()
+            .filter(|line| line.control != self.course.control && !self.is_blocked)
+            .flat_map(Course::pieces)
+            .collect();
+        let way = |chip: &Row, from_lines: Option<f64>| {
+            longest_run(|part| {
+                let rect = Rect::new(self.course.at(part), Size::new(chip.width, chip.height));
+                let is_on_a_line = from_lines.is_some_and(|share| {
+                    let padded = rect.padded(chip.width * share, chip.height * share);
+                    others.iter().any(|other| other.crosses(padded))
+                });
+                !is_on_a_line
+                    && rect.distance(self.course.to) > HEAD * 0.6
+                    && placer.heaviest(rect.grown(2.0)) < Some(Weight::Solid)
+            })
+        };
+        let chips = self.chips(view, dial, newest);
+        // Chips that keep half their size from the other lines cannot cover each other.
+        let is_long = |way: &Range<f64>| way.end - way.start >= LEAST_WAY;
+        let roomy = |chip: &Row| {
+            [Some(0.5), Some(0.0), None].into_iter().find_map(|share| way(chip, share).filter(is_long))
+        };
+        let found = chips.iter().find_map(|chip| Some((chip, roomy(chip)?)));
+        let (chip, way) = found.or_else(|| chips.iter().find_map(|chip| Some((chip, way(chip, None)?))))?;
+        Some((chip.clone(), way))
+    }
+
+    fn draw(&self, view: &View<'_>, dial: &Dial, way: Option<(Row, Range<f64>)>, canvas: &mut Canvas) {
+        let course = self.course;
+        let flown = match self.stand {
+            Stand::Absent => return,
+            Stand::Lost(part, left) => {
+                let part = if self.is_blocked { 1.0 } else { part };
+                canvas.underlay([course.until(part).mark().line_of(Ink::Text, 1.4).faded(left * 0.7)]);
+                return canvas.underlay(cross(course.at(part), 5.0, Ink::Text, 0.25 + left * 0.75));
+            }
+            Stand::Held => 0.0,
+            Stand::Moving(part) => part,
+        };
+        let range = way.as_ref().map_or(0.1..0.85, |(_, range)| range.clone());
+        let part = range.start + (range.end - range.start) * flown;
+        let at = course.at(part);
+        let shaft = course.until(lines::shaft(course));
+        canvas.underlay([
+            shaft.mark().stroke(Stroke::dashed(Ink::Muted, 1.3)),
+            course.until(part).mark().line_of(Ink::Text, BOLD),
+        ]);
+        canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
+        let mut width = 12.0;
+        if let Some((chip, _)) = way {
+            width = chip.width;
+            canvas.draw_all(chip.at(at));
+        } else {
+            canvas.draw_all(form(
+                self.message.envelope.message.kind(),
+                at,
+                course.heading(part),
+                6.0,
+                Ink::Text,
+            ));
+        }
+        if self.stand == Stand::Held {
+            held(view, dial, Rect::new(at, Size::new(width, dial.chip())), canvas);
+        }
+        canvas.spot(Thing::Message(self.id), at, 14.0_f64.max(width / 2.0));
+    }
+}
+
+/// Says beside its chip that a message is held back: in a word, or else with two bars.
+fn held(view: &View<'_>, dial: &Dial, chip: Rect, canvas: &mut Canvas) {
+    let label = Label::new(view.word("held"), Lettering::plain(dial.small - 0.5).halo(), Ink::Text);
+    let placed = canvas.place(&label, |placer, size| {
+        let right = (chip.size.width + size.width) / 2.0 + 4.0;
+        let down = (chip.size.height + size.height) / 2.0 + 4.0;
+        let places = [(right, 0.0), (-right, 0.0), (0.0, down), (0.0, -down)];
+        placer.cheapest(places.map(|(x, y)| Rect::new(chip.centre.moved(x, y), size)), None, 2)
+    });
+    if placed.is_none() {
+        canvas.underlay(bars(Point::new(chip.right() + 5.0, chip.centre.y)));
+    }
+}
+
+/// The longest stretch of a line, from 0 to 1, along which `is_free` holds.
+fn longest_run(is_free: impl Fn(f64) -> bool) -> Option<Range<f64>> {
+    let part = |step: &u32| f64::from(*step) / f64::from(STEPS);
+    let free: Vec<u32> = (0..=STEPS).filter(|step| is_free(part(step))).collect();
+    let run = free.chunk_by(|one, next| one + 1 == *next).max_by_key(|run| run.len())?;
+    Some(part(run.first()?)..part(run.last()?))
+}

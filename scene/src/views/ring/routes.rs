@@ -1,0 +1,156 @@
+//! The lines between nodes. Each bends as little as it can to pass the middle of the ring and the other nodes.
+
+use super::dial::Dial;
+use super::messages::Course;
+use crate::Size;
+use crate::draw::geometry::{Rect, Segment};
+use crate::draw::mark::Point;
+use ringside_core::NodeId;
+
+/// The step between the bends that are tried, and the largest one, as shares of the ring's radius.
+const STEP: f64 = 0.045;
+const STEPS: i32 = 16;
+/// The points of a curve that are checked.
+const SAMPLES: u32 = 16;
+/// The least distance between the middles of two lines of one link.
+const LANES_APART: f64 = 26.0;
+/// With more nodes than this, they are too small to be in a line's way.
+const MOST_DISCS: u32 = 24;
+/// The costs of a line that bends by the ring's radius, of one that leaves no room for a chip, of one that cannot pass at all, and
+/// of two that cross.
+const BENT: f64 = 220.0;
+const TIGHT: f64 = 45.0;
+const BLOCKED: f64 = 400.0;
+const CROSSING: f64 = 70.0;
+
+/// Two nodes, whichever of them sends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Link([NodeId; 2]);
+
+/// The lines of one link.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Lane {
+    First,
+    /// For a message that is in flight beside that of the scene's subject.
+    Second,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Routes<'a> {
+    dial: &'a Dial,
+    /// The boxes of what is written in the middle.
+    middle: &'a [Rect],
+}
+
+struct Bend {
+    /// The distance of the curve's middle from the straight line, away from the centre of the ring.
+    pixels: f64,
+    cost: f64,
+}
+
+impl Link {
+    pub(super) fn new(one: NodeId, other: NodeId) -> Self {
+        Self([one.min(other), one.max(other)])
+    }
+}
+
+impl<'a> Routes<'a> {
+    pub(super) const fn new(dial: &'a Dial, middle: &'a [Rect]) -> Self {
+        Self { dial, middle }
+    }
+
+    /// The room that a chip with a short value takes.
+    pub(super) fn chip(self) -> Size {
+        Size::new(self.dial.small * 3.4, self.dial.chip())
+    }
+
+    /// The line of a link, in the direction from its first node.
+    pub(super) fn of_link(self, Link([from, to]): Link, lane: Lane) -> Course {
+        self.course(from, to, lane)
+    }
+
+    pub(super) fn course(self, from: NodeId, to: NodeId, lane: Lane) -> Course {
+        let link = Link::new(from, to);
+        let first = self.bend(link, None).pixels;
+        let pixels = if lane == Lane::First { first } else { self.bend(link, Some(first)).pixels };
+        self.bent(from, to, pixels)
+    }
+
+    fn bent(self, from: NodeId, to: NodeId, pixels: f64) -> Course {
+        let control = self.control(Link::new(from, to), pixels);
+        let rim = |node: NodeId| Segment::new(self.dial.node(node), control).along(self.dial.disc + 5.0);
+        Course { from: rim(from), control, to: rim(to) }
+    }
+
+    /// How bad the lines of these links look; `None` if that reaches `limit`.
+    pub(super) fn cost(self, links: &[Link], limit: f64) -> Option<f64> {
+        let mut cost = 0.0;
+        let mut earlier: Vec<Vec<Segment>> = Vec::new();
+        for link in links {
+            let bend = self.bend(*link, None);
+            let pieces = self.bent(link.0[0], link.0[1], bend.pixels).pieces();
+            let crosses =
+                |other: &&Vec<Segment>| pieces.iter().any(|piece| other.iter().any(|it| it.meets(*piece)));
+            cost += bend.cost + earlier.iter().filter(crosses).count() as f64 * CROSSING;
+            if cost >= limit {
+                return None;
+            }
+            earlier.push(pieces);
+        }
+        (cost < limit).then_some(cost)
+    }
+
+    fn bend(self, link: Link, taken: Option<f64>) -> Bend {
+        let steps = (0..=STEPS * 2).map(|nth| if nth % 2 == 0 { -nth / 2 } else { (nth + 1) / 2 });
+        let bends = steps
+            .map(|step| f64::from(step) * STEP * self.dial.orbit)
+            .filter(|pixels| taken.is_none_or(|taken| (pixels - taken).abs() >= LANES_APART));
+        let within = |margin: Size, extra: f64| {
+            let pixels = bends.clone().find(|pixels| self.is_clear(link, *pixels, margin))?;
+            Some(Bend { pixels, cost: pixels.abs() / self.dial.orbit * BENT + extra })
+        };
+        let chip = self.chip();
+        let roomy = within(Size::new(chip.width / 2.0 + 2.0, chip.height / 2.0 + 2.0), 0.0);
+        let is_best = roomy.as_ref().is_some_and(|bend| bend.cost <= TIGHT);
+        let tight = if is_best { None } else { within(Size::new(5.0, 5.0), TIGHT) };
+        let best = roomy.into_iter().chain(tight).min_by(|one, other| one.cost.total_cmp(&other.cost));
+        best.unwrap_or_else(|| Bend { pixels: bends.clone().next().unwrap_or(0.0), cost: BLOCKED })
+    }
+
+    fn control(self, Link(ends): Link, pixels: f64) -> Point {
+        let [start, end] = ends.map(|node| self.dial.node(node));
+        let length = Segment::new(start, end).length().max(1.0);
+        let normal = Point::new((end.y - start.y) / length, (start.x - end.x) / length);
+        let middle = start.towards(end, 0.5);
+        let outwards =
+            (middle.x - self.dial.centre.x) * normal.x + (middle.y - self.dial.centre.y) * normal.y;
+        // The middle of a curve lies half as far out as its control point.
+        let reach = pixels * 2.0 * if outwards < -1e-6 { -1.0 } else { 1.0 };
+        middle.moved(normal.x * reach, normal.y * reach)
+    }
+
+    /// Whether a curve keeps this margin from the middle, and stays off the band and the other nodes.
+    fn is_clear(self, link: Link, pixels: f64, margin: Size) -> bool {
+        let dial = self.dial;
+        let [from, to] = link.0.map(|node| dial.node(node));
+        let course = Course { from, control: self.control(link, pixels), to };
+        if Segment::new(course.at(0.5), dial.centre).length() > dial.band_inner - margin.height - 6.0 {
+            return false;
+        }
+        let points: [Point; SAMPLES as usize - 1] =
+            std::array::from_fn(|sample| course.at((sample + 1) as f64 / f64::from(SAMPLES)));
+        let touches = |rect: &Rect| {
+            let rect = rect.padded(margin.width, margin.height);
+            points.windows(2).any(|ends| Segment::new(ends[0], ends[1]).crosses(rect))
+        };
+        if self.middle.iter().any(touches) {
+            return false;
+        }
+        let others =
+            (0..dial.nodes).map(NodeId).filter(|node| dial.nodes <= MOST_DISCS && !link.0.contains(node));
+        let mut others = others.map(|node| dial.node(node));
+        !others.any(|other| {
+            points.iter().any(|at| Segment::new(*at, other).length() < dial.disc + margin.height)
+        })
+    }
+}

@@ -1,0 +1,78 @@
+//! What a scene puts on the ring besides its nodes: a request, a message between two nodes, or only a headline.
+
+use crate::View;
+use crate::facts::answer::counterpart;
+use crate::story::path::Phase;
+use crate::story::{Scene, Subject};
+use ringside_sim::{MessageId, MessageRecord, Op};
+
+pub(super) struct Staging<'a> {
+    /// The request that the scene is about. In the first steps of its path it has not begun.
+    pub(super) request: Option<&'a Op>,
+    /// The words that take the place of a request's verdict.
+    pub(super) headline: Option<[String; 2]>,
+    /// Whether that headline names a violation.
+    pub(super) is_violation: bool,
+    /// The message of a handoff or an exchange.
+    message: Option<MessageId>,
+    /// Whether the scene is about one key, so that its walk and its messages stand out.
+    pub(super) follows_key: bool,
+}
+
+impl<'a> Staging<'a> {
+    pub(super) fn of(scene: &Scene<'a>) -> Self {
+        let view = &scene.view;
+        let coming = scene.phase.filter(|(_, phase)| Phase::precedes_request(*phase));
+        let mut staging = Self {
+            request: coming.and_then(|(request, _)| view.trace().op(request)),
+            headline: scene.headline(),
+            is_violation: scene.headline_violation().is_some(),
+            message: None,
+            follows_key: view.key().is_some(),
+        };
+        match scene.beat.subject {
+            Subject::Request(_) => staging.request = Self::of_view(view).request,
+            Subject::Handoff(id) | Subject::Exchange(id) => staging.message = Some(id),
+            Subject::Workload => staging.follows_key = false,
+            Subject::Cluster | Subject::Suspicion(_) | Subject::Rebalance(_) => {}
+        }
+        staging
+    }
+
+    /// Without a story, a picture is about the view's request.
+    pub(super) fn of_view(view: &View<'a>) -> Self {
+        let request = view.op().filter(|op| view.key() == Some(&op.key));
+        Self {
+            request,
+            headline: None,
+            is_violation: false,
+            message: None,
+            follows_key: view.key().is_some(),
+        }
+    }
+
+    /// The write that is shown with a get.
+    pub(super) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
+        let get = self.request.filter(|op| !op.kind.is_write())?;
+        counterpart(view, get).filter(|write| !write.is_preloaded())
+    }
+
+    /// The requests that are shown, the earlier one first.
+    pub(super) fn requests(&self, view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
+        self.counterpart(view).into_iter().chain(self.request)
+    }
+
+    /// The subject's messages in the order of sending, also those that are still to come.
+    pub(super) fn messages(&self, view: &View<'a>) -> impl Iterator<Item = (MessageId, &'a MessageRecord)> {
+        let trace = view.trace();
+        let ids = self.request.into_iter().flat_map(|op| &op.sent).copied().chain(self.message);
+        ids.map(|id| (id, trace.message(id)))
+    }
+
+    /// The position from which nothing more happens to the request. A layout for that position suits all earlier ones.
+    pub(super) fn last_position(&self, view: &View<'a>) -> u64 {
+        let end = self.request.map(|op| op.end.as_ref().map_or(op.start_at, |end| end.position));
+        let fates = self.messages(view).filter_map(|(_, message)| Some(message.fate?.position));
+        fates.chain(end).fold(view.position, u64::max)
+    }
+}
