@@ -7,7 +7,7 @@ use crate::narration::text;
 use ringside_core::Time;
 use ringside_sim::scenario::span;
 
-/// The options that change what a view draws of a moment. The page has none of them.
+/// The options that change what a view draws of a moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Presentation {
@@ -19,6 +19,8 @@ pub struct Presentation {
     pub heading: bool,
     /// Whether the picture keeps no strip free for callouts. Only a still can do without, since no other callout follows.
     pub(crate) is_tight: bool,
+    /// See [`Presentation::with_ring_panel`]; in thousandths.
+    pub(crate) ring_panel: u16,
 }
 
 impl Presentation {
@@ -40,6 +42,18 @@ impl Presentation {
             _ => return Err(format!("{name} is not an option of a figure")),
         }
         Ok(())
+    }
+
+    /// For a host that has a panel to the right of the Ring view, but not of other views. `share` is the panel's part of the
+    /// width, from 0 to 0.5. Views that draw a ring then put it where the Ring view has it.
+    #[must_use]
+    pub fn with_ring_panel(self, share: f64) -> Self {
+        Self { ring_panel: libm::round(share.clamp(0.0, 0.5) * 1_000.0) as u16, ..self }
+    }
+
+    /// The Ring view's part of the room that another view has.
+    pub(crate) fn ring_room(self, room: Size) -> Size {
+        Size { width: room.width * (1.0 - f64::from(self.ring_panel) / 1_000.0), ..room }
     }
 
     /// An empty canvas for a picture with these options.

@@ -1,17 +1,23 @@
 //! The layout of views that have a ring and a bar for each node: side by side, or stacked on a phone.
 
 use super::ring::dial::Dial;
+use crate::draw::board::Fit;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::{is_narrow, left};
+use crate::story::Scene;
 use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 
 /// The most discs that are drawn on a ring. Of more nodes, every second or third gets one.
 const MOST_DISCS: u32 = 200;
+/// The least and the greatest width of the bars beside a ring, and the margin to their right.
+const NARROWEST_BARS: f64 = 250.0;
+const WIDEST_BARS: f64 = 370.0;
+const GUTTER: f64 = 16.0;
 
 /// A ring, and the room for its bars.
 pub(super) struct Split {
@@ -21,7 +27,23 @@ pub(super) struct Split {
 
 impl Split {
     /// Divides a drawing. The ring keeps `margin` pixels free around itself; on a phone, the bars get `below` pixels.
-    pub(super) fn new(view: &View<'_>, size: Size, margin: f64, below: f64) -> Self {
+    pub(super) fn new(scene: &Scene<'_>, size: Size, margin: f64, below: f64) -> Self {
+        Self::in_place(scene, size, margin).unwrap_or_else(|| Self::divided(&scene.view, size, margin, below))
+    }
+
+    /// Leaves the ring where the Ring view has it; `None` if the bars do not fit beside it.
+    fn in_place(scene: &Scene<'_>, size: Size, margin: f64) -> Option<Self> {
+        let ring = ring_in_place(scene, size)?;
+        let left = ring.centre.x + ring.radius + margin + GUTTER;
+        let free = size.width - GUTTER - left;
+        let bars = Size::new(free.min(WIDEST_BARS), size.height - 16.0);
+        (free >= NARROWEST_BARS).then(|| Self {
+            dial: Dial::around(&scene.view, Size::new(left - 10.0, size.height), ring.centre, ring.radius),
+            bars: Rect::new(Point::new(left + free / 2.0, size.height / 2.0), bars),
+        })
+    }
+
+    fn divided(view: &View<'_>, size: Size, margin: f64, below: f64) -> Self {
         let Size { width, height } = size;
         // The ring lies in `room`, to the right of `inset`.
         let ring = |room: Size, inset: f64| {
@@ -35,14 +57,28 @@ impl Split {
                 bars: Rect::from_corner(Point::new(12.0, height - below), Size::new(width - 24.0, below)),
             };
         }
-        let bars_width = (width * 0.37).min(370.0);
+        let bars_width = (width * 0.37).min(WIDEST_BARS);
         let inset = ((width - bars_width - height * 1.3) / 2.0).max(0.0);
-        let left = width - inset - bars_width - 16.0;
+        let left = width - inset - bars_width - GUTTER;
         Self {
             dial: ring(Size::new(left - 10.0, height), inset),
             bars: Rect::from_corner(Point::new(left, 8.0), Size::new(bars_width, height - 16.0)),
         }
     }
+}
+
+/// The circle of the Ring view, whose board is scaled into the same room. `None` on a phone, where labels need more of the width.
+fn ring_in_place(scene: &Scene<'_>, size: Size) -> Option<Circle> {
+    let fit = Fit::new(scene.presentation.ring_room(size));
+    let on_board = Dial::circle(&scene.view, fit.board.size);
+    (!is_narrow(size)).then(|| Circle::new(fit.place(on_board.centre), on_board.radius * fit.scale))
+}
+
+/// A ring without bars: where the Ring view has it or, on a phone, in the middle with at most `part` of the width as its radius.
+pub(super) fn ring_alone(scene: &Scene<'_>, size: Size, part: f64) -> Dial {
+    let in_the_middle = || Circle::new(size.centre(), (size.height * 0.36).min(size.width * part));
+    let ring = ring_in_place(scene, size).unwrap_or_else(in_the_middle);
+    Dial::around(&scene.view, size, ring.centre, ring.radius)
 }
 
 /// Draws the nodes on a ring.
@@ -67,4 +103,69 @@ pub(super) fn bar_label(view: &View<'_>, node: NodeId, at: Point, row: f64, canv
     let width = nodes().map(|node| lettering.width(view.label(node))).fold(0.0, f64::max).min(WIDEST_NAME);
     canvas.label(&Label::new(view.label(node), lettering, Ink::Text), at, width);
     at.moved(width + 6.0, 0.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::story::{Presentation, Story};
+    use crate::testing::{Run, builtin, extent, overlap};
+    use crate::views::StageView;
+
+    const OTHERS: [StageView; 2] = [StageView::GOSSIP, StageView::REBALANCING];
+    /// The width of the playground's panel beside the Ring view.
+    const PANEL: f64 = 296.0;
+
+    fn playground() -> Run {
+        builtin().find(|(name, _)| *name == ringside_sim::scenario::PLAYGROUND).expect("it is built in").1
+    }
+
+    fn at_the_end<T>(run: &Run, panel_share: f64, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        let presentation = Presentation::default().with_ring_panel(panel_share);
+        let story = Story::of(&run.recording);
+        run.at(run.end(), |view| story.show(view, false, |scene| look(&scene.presented(presentation))))
+    }
+
+    /// Where the nodes are in a room.
+    fn places(shown: StageView, scene: &Scene<'_>, room: Size) -> Vec<Point> {
+        let (size, fit) = shown.fit(room);
+        shown.discs(scene, size).into_iter().map(|(_, at, _)| fit.place(at)).collect()
+    }
+
+    #[test]
+    fn nodes_stay_where_the_ring_view_has_them_if_the_bars_fit_beside_it() {
+        let run = playground();
+        for (room, panel) in [
+            (Size::new(1_062.0, 540.0), PANEL),
+            (Size::new(896.0, 570.0), PANEL),
+            (Size::new(1_616.0, 850.0), PANEL),
+            (Size::new(1_200.0, 480.0), 0.0),
+        ] {
+            at_the_end(&run, panel / room.width, |scene| {
+                let on_the_ring = places(StageView::RING, scene, Size { width: room.width - panel, ..room });
+                for shown in OTHERS {
+                    let here = places(shown, scene, room);
+                    let stay = here.iter().zip(&on_the_ring).filter(|(one, two)| one.distance(**two) < 1.0);
+                    assert_eq!(stay.count(), 5, "{} in {room:?}: {here:?}, {on_the_ring:?}", shown.name());
+                }
+            });
+        }
+    }
+
+    #[test]
+    fn no_room_has_texts_that_overlap_or_leave_it() {
+        let run = playground();
+        for width in (700..1_400).step_by(50).map(f64::from) {
+            for shown in OTHERS {
+                let room = Size::new(width, 540.0);
+                let marks = at_the_end(&run, PANEL / width, |scene| shown.draw(scene, room).unwrap().0);
+                let texts: Vec<_> = marks.iter().filter_map(extent).collect();
+                for (index, (text, bounds)) in texts.iter().enumerate() {
+                    let covered = texts[..index].iter().find(|(_, other)| overlap(bounds, other));
+                    assert_eq!(covered, None, "{} at {width}: {text}", shown.name());
+                    assert!(bounds[0] >= 0.0 && bounds[2] <= width, "{} at {width}: {text}", shown.name());
+                }
+            }
+        }
+    }
 }

@@ -35,18 +35,16 @@ pub(super) const ROW: Row = Row {
     },
     still: |scene, canvas| {
         if let Some(found) = Suspicion::of(scene) {
-            Picture::new(&scene.view, &found, canvas.size()).still(canvas);
+            Picture::new(scene, &found, canvas.size()).still(canvas);
         }
     },
     moving: Some(|scene, canvas| {
         if let Some(found) = Suspicion::of(scene) {
-            Picture::new(&scene.view, &found, canvas.size()).moving(canvas);
+            Picture::new(scene, &found, canvas.size()).moving(canvas);
         }
     }),
     discs: |scene, size| {
-        Suspicion::of(scene)
-            .map(|found| Picture::new(&scene.view, &found, size).dial.discs())
-            .unwrap_or_default()
+        Suspicion::of(scene).map(|found| Picture::new(scene, &found, size).dial.discs()).unwrap_or_default()
     },
     caption,
     describe,

@@ -11,6 +11,7 @@ use crate::draw::mark::{Ink, Mark, Point, arrowhead, cross};
 use crate::draw::parts::{headline, is_narrow};
 use crate::draw::placer::Placer;
 use crate::narration::text;
+use crate::story::Scene;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::messages::Course;
 use crate::views::ring::reach;
@@ -38,13 +39,13 @@ struct Belief {
 }
 
 impl<'a> Picture<'a> {
-    pub(super) fn new(view: &'a View<'a>, found: &'a Suspicion, size: Size) -> Self {
+    pub(super) fn new(scene: &'a Scene<'a>, found: &'a Suspicion, size: Size) -> Self {
+        let view = &scene.view;
         if !found.has_bars() {
-            let radius = (size.height * 0.36).min(size.width * 0.3);
-            let dial = Dial::around(view, size, size.centre(), radius).without_further_tokens();
+            let dial = split::ring_alone(scene, size, 0.3).without_further_tokens();
             return Self { view, found, dial, bars: None };
         }
-        let Split { dial, bars } = Split::new(view, size, 62.0, 112.0);
+        let Split { dial, bars } = Split::new(scene, size, 62.0, 112.0);
         let bars =
             if is_narrow(size) { Bars::below(view, found, bars) } else { Bars::beside(view, found, bars) };
         Self { view, found, dial: dial.without_further_tokens(), bars }

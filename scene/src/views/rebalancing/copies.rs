@@ -39,7 +39,10 @@ enum Dot {
 impl Belt {
     pub(super) fn around(dial: &Dial) -> Self {
         let gap = if dial.is_seated() { dial.disc } else { 4.0 };
-        Self { inner: dial.band_outer + gap, depth: dial.band_outer * 0.2 }
+        let inner = dial.band_outer + gap;
+        // A ring as large as in the Ring view leaves less room above it.
+        let free = (dial.centre.y - inner - 2.0).max(dial.band_outer * 0.1);
+        Self { inner, depth: (dial.band_outer * 0.2).min(free) }
     }
 
     fn outer(self) -> f64 {

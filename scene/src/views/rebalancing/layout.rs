@@ -9,7 +9,7 @@ use crate::facts::movement::{Movement, Phase};
 use crate::story::Scene;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::places;
-use crate::views::split::Split;
+use crate::views::split::{self, Split};
 use crate::{Size, View};
 
 /// The least height for the curve of all rings, or for the ring of `hash mod nodes`.
@@ -38,9 +38,7 @@ impl Layout {
             (true, true) => Self::low_with_bars(view, size),
             (true, false) => Self::low(view, size),
             (false, true) => Self::with_bars(scene, size),
-            (false, false) => {
-                Self::of(Dial::around(view, size, size.centre(), (size.height * 0.36).min(size.width * 0.32)))
-            }
+            (false, false) => Self::of(split::ring_alone(scene, size, 0.32)),
         };
         Self { dial: layout.dial.inset(), ..layout }
     }
@@ -88,7 +86,7 @@ impl Layout {
         let layout = if explains && moved.as_deref().is_some_and(compares) {
             Self::two_rings(view, size)
         } else {
-            let Split { dial, bars } = Split::new(view, size, 72.0, if has_curve { 150.0 } else { 118.0 });
+            let Split { dial, bars } = Split::new(scene, size, 72.0, if has_curve { 150.0 } else { 118.0 });
             Self { bars: Some(bars), ..Self::of(dial) }
         };
         if has_curve { layout.with_curve(size) } else { layout }
