@@ -173,7 +173,7 @@ pub(crate) fn sliders(table: &mut Table) {
     const QUORUMS: &[(&str, u64)] = &[("N", 5), ("R", 3), ("W", 3)];
     let site = Site::start(&dist(), &[]);
     for (fragment, sliders, region, answer) in [
-        ("", QUORUMS, "Quorum", "the Quorum view"),
+        ("", QUORUMS, "What if", "the worst case"),
         ("#s=five-nodes&view=rebalancing", &[("Virtual nodes", 64)], "Rebalancing", "the balance of a ring"),
         ("#s=design-cart", QUORUMS, "Challenge", "a challenge's requirements"),
     ] {

@@ -1,6 +1,12 @@
-//! The Quorum view, which answers the playground's sliders.
+//! The worst case, which answers the playground's sliders on the ring or in the Quorum view.
 
 use super::visit::{Visit, assert_in_sight};
+use ringside_tests::browser::keys;
+use serde_json::Value;
+
+fn open_tab(visit: &Visit) -> Value {
+    visit.page.get("tablist", "View").eval("return this.querySelector('[aria-selected=true]').textContent")
+}
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
@@ -13,13 +19,16 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
     };
     let before = visit.moment();
     drag(1);
-    visit.picture("Quorum").wait_text("A read can be stale: 1 + 2 is not more than 3");
+    visit.picture("What if").wait_text("can be stale: 1 + 2 is not more than 3");
+    assert_eq!(open_tab(&visit), "Ring");
     drag(2);
-    visit.picture("Quorum").wait_text("a fallback can still break this");
+    visit.picture("What if").wait_text("a fallback can still break this");
     assert_eq!(visit.moment(), before);
+    // The picture has the one verdict.
+    assert!(!page.slider("R").description().contains("stale"), "{}", page.slider("R").description());
 
     page.get("checkbox", "Sloppy quorum").click();
-    let picture = visit.picture("Quorum");
+    let picture = visit.picture("What if");
     page.poll(|| Some(()).filter(|()| !picture.text().contains("fallback")).ok_or_else(|| picture.text()));
     page.slider("W").set_value("1");
     picture.wait_text("Bob gets milk");
@@ -29,6 +38,7 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
         page.next_frame();
         page.get("button", "R = 2, W = 2: gets are never stale").wait();
         assert_in_sight(&page.slider("W"));
+        assert_in_sight(&page.button("Watch it happen"));
         assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{size:?}");
     }
     visit.ask("Get");
@@ -38,11 +48,64 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn every_way_back_leads_from_the_worst_case_to_the_run() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    let ways: [&dyn Fn(); 7] = [
+        &|| page.get("tab", "Ring").click(),
+        &|| page.button("Back to your run").click(),
+        &|| page.region("What if").press(keys::ESCAPE),
+        &|| page.button("Step forward").click(),
+        &|| page.button("Step back").click(),
+        &|| page.button("Undo").click(),
+        &|| page.button("Put").click(),
+    ];
+    for way in ways {
+        let key = if page.slider("W").value() == "1" { keys::RIGHT } else { keys::LEFT };
+        page.slider("W").press(key);
+        visit.picture("What if");
+        way();
+        visit.picture("Ring");
+    }
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn links_embeds_and_pictures_name_the_quorum_view_which_goes_on_answering() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.slider("R").set_value("1");
+    page.get("button", "R = 2, W = 2: gets are never stale").wait();
+    visit.picture("What if");
+    page.button("Embed").click();
+    let embed = page.get("dialog", "Embed");
+    embed.get("combobox", "View").wait_chosen("quorum");
+    page.press(keys::ESCAPE);
+    embed.wait_gone();
+    page.button("More").click();
+    page.button("Save picture").click();
+    let picture = page.get("dialog", "Save picture");
+    picture.get("combobox", "View").wait_chosen("Quorum");
+    page.press(keys::ESCAPE);
+    picture.wait_gone();
+
+    let link = visit.link();
+    visit.reload_at(&link[link.find('#').expect("a link has a fragment")..]);
+    visit.picture("Quorum").wait_text("A read can be stale");
+    page.slider("R").set_value("2");
+    visit.picture("Quorum").wait_text("The read is fresh");
+    assert_eq!(open_tab(&visit), "Quorum");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_table_for_five_replicas_is_whole() {
     let visit = Visit::to("#s=five-nodes");
     visit.page.resize(1366, 768);
     visit.page.slider("N").set_value("5");
-    let is_whole = "[...document.querySelectorAll('.cells[data-columns=\"5\"], .trade-offs')]
+    let is_whole = "[...document.querySelectorAll('.cells[data-columns=\"5\"], .what-if')]
         .filter((it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight).length === 2";
     visit.page.wait_until("nothing of the table is cut", is_whole);
 }

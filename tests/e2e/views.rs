@@ -87,3 +87,47 @@ fn a_lesson_shows_the_view_of_its_mechanism() {
     visit.page.region("Merkle trees").wait();
     visit.page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_ring_stays_in_place_between_its_views_and_under_the_legend() {
+    /// The centres of the nodes' buttons in the window.
+    const PLACES: &str =
+        "[...document.querySelectorAll('.nodes .hit')].map((disc) => disc.getBoundingClientRect())
+        .map((box) => [box.x + box.width / 2, box.y + box.height / 2])";
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.resize(1366, 768);
+    page.button("Legend").wait();
+    page.next_frame();
+    page.next_frame();
+    page.execute(&format!("window.before = {PLACES}"), &[]);
+    let stays = format!(
+        "{PLACES}.filter(([x, y], at) => Math.hypot(x - before[at][0], y - before[at][1]) < 2).length === 5"
+    );
+    for view in ["Gossip", "Rebalancing", "Ring"] {
+        visit.pick(view);
+        page.next_frame();
+        page.wait_until(&format!("{view} has the nodes in their places"), &stays);
+    }
+    let stage = "return JSON.stringify(document.querySelector('.stage').getBoundingClientRect())";
+    let closed = page.execute(stage, &[]);
+    page.button("Legend").click();
+    page.get("group", "Marks of the ring").wait();
+    assert_eq!(page.execute(stage, &[]), closed);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn on_a_phone_the_word_legend_is_below_the_picture() {
+    const BELOW: &str = "const word = new Range();
+        word.selectNodeContents(this);
+        return word.getBoundingClientRect().top >= document.querySelector('.stage').getBoundingClientRect().bottom";
+    for fragment in ["", "#s=sandbox", "#s=write-path&stage=story"] {
+        let visit = Visit::to(fragment);
+        visit.page.resize(390, 844);
+        visit.page.next_frame();
+        assert_eq!(visit.page.button("Legend").eval(BELOW), true, "{fragment}");
+    }
+}

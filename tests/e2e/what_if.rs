@@ -14,8 +14,8 @@ const PAINTED: &str = "[0, 1].every((half) => {
 /// The playground, paused at the stale answer of the race.
 fn stale_read(visit: Visit) -> Visit {
     visit.page.slider("R").set_value("1");
-    visit.picture("Quorum").wait_text("A read can be stale");
-    visit.page.button("Watch it").click();
+    visit.picture("What if").wait_text("can be stale");
+    visit.page.button("Watch it happen").click();
     visit.page.status().wait_text("Eventual consistency: Bob read an old value");
     visit
 }

@@ -104,7 +104,7 @@ fn a_long_run_reports_a_violation_that_was_passed_before_it_was_found() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn the_quorum_view_answers_a_slider_while_it_is_dragged() {
+fn the_worst_case_answers_a_slider_while_it_is_dragged() {
     for controls in ["sliders", "full"] {
         let host = Host::with_script(&format!(
             r#"<main><h1>Quorums</h1><ringside-player controls="{controls}" scenario="one-put-three-copies"></ringside-player></main>"#
@@ -114,7 +114,9 @@ fn the_quorum_view_answers_a_slider_while_it_is_dragged() {
         assert_eq!(page.button("Play").exists(), controls == "full");
         page.slider("R")
             .eval("window.dragged = this; this.value = 1; this.dispatchEvent(new Event('input'))");
-        host.wait_text(0, "drawing", "A read can be stale");
+        host.wait_text(0, "drawing", "can be stale");
+        let is_quorum_view = host.value("part(0, 'board').classList.contains('quorum')");
+        assert_eq!(is_quorum_view, controls == "sliders", "only `full` answers on the ring");
         assert_eq!(host.value("dragged.isConnected"), true, "the drag can go on");
         assert_eq!(host.value("players[0].config()")["r"], 2);
         page.slider("R").set_value("1");

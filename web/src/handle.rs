@@ -2,6 +2,7 @@
 
 mod aside;
 mod comparing;
+mod what_if;
 
 use ringside_core::Key;
 use ringside_player::Session;
@@ -47,6 +48,8 @@ struct Shared {
     still: Cell<bool>,
     /// Whether actions are played out, as in the playground: see [`Session::play_out`].
     plays_out: Cell<bool>,
+    /// Whether a moved slider has asked for the worst case.
+    what_if: Cell<bool>,
     listener: RefCell<Option<Listener>>,
     /// The name of the open scenario; `None` if it is not built in.
     name: RefCell<Option<String>>,
@@ -96,6 +99,7 @@ impl Handle {
             stale: Cell::new(false),
             still: Cell::new(false),
             plays_out: Cell::new(false),
+            what_if: Cell::new(false),
             listener: RefCell::default(),
             frames: Cell::new(0),
             waiting: RefCell::default(),
@@ -109,7 +113,7 @@ impl Handle {
 
     /// Changes the session and updates the page at once.
     pub(crate) fn change(&self, change: impl FnOnce(&mut Session)) {
-        change(&mut self.0.session.borrow_mut());
+        self.apply(change);
         self.publish();
     }
 

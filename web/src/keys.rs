@@ -45,7 +45,10 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
         "arrowup" => select_message(page, false),
         "p" if page.mode() == Mode::Workbench => shortcuts::partition(page),
         "?" => page.dispatch(UiAction::Help(true)),
-        "escape" => page.dispatch(UiAction::Clear),
+        "escape" => {
+            page.handle.end_what_if();
+            page.dispatch(UiAction::Clear);
+        }
         "w" | "r" => shortcuts::ask_by_key(page, &key.to_ascii_lowercase()),
         "k" => match page.ui.selection.node {
             Some(node) => shortcuts::crash_or_restart(page, node),

@@ -55,6 +55,16 @@ pub fn sum_rule(settings: &Settings<'_>) -> Option<String> {
     (settings.counts_alone_decide() && config.writes() != Level::Any).then(|| format!("R + W {sign} {n}"))
 }
 
+/// What R + W > N means, as a sentence without a verdict; `None` unless it holds and requests can succeed. It stands beside a
+/// picture of the worst case, whose fresh read would seem to contradict [`freshness`].
+#[must_use]
+pub fn overlap(settings: &Settings<'_>) -> Option<String> {
+    let (config, replicas) = (settings.config(), settings.replica_count());
+    let succeed = [config.reads(), config.writes()].iter().all(|level| level.of(config.n) <= replicas);
+    (sum_rule(settings).is_some() && settings.quorums_overlap() && succeed)
+        .then(|| "Any R of a key’s replicas and any W of them have one in common.".to_owned())
+}
+
 /// Whether a get sees the latest write, and what can keep it from that, as a sentence.
 #[must_use]
 pub fn freshness(settings: &Settings<'_>) -> String {

@@ -190,6 +190,18 @@ impl StageView {
         if setup.centres.is_empty() { Self::RING } else { Self::DATACENTERS }
     }
 
+    /// The view that answers a moved slider: the worst case on the ring or, with datacenters, the Quorum view.
+    #[must_use]
+    pub const fn worst_case(setup: &Setup) -> Self {
+        if setup.centres.is_empty() { Self::WHAT_IF } else { Self::QUORUM }
+    }
+
+    /// The view that stands for it in links, embeds and files: itself, if it is among [`StageView::ALL`].
+    #[must_use]
+    pub fn shared(self) -> Self {
+        if self == Self::WHAT_IF { Self::QUORUM } else { self }
+    }
+
     /// Its name in URLs, attributes and options.
     #[must_use]
     pub const fn name(self) -> &'static str {

@@ -48,7 +48,7 @@ pub(crate) struct Cluster {
     awaited: Option<StageView>,
     /// Whether the reader has acted on the cluster. The stage then stays on the view with the nodes.
     pinned: bool,
-    /// The generation and position at which the reader moved a slider. The Quorum view is shown there.
+    /// The generation and position at which the reader moved a slider. The worst case is shown there.
     tuned: Option<(u64, u64)>,
     presentation: Presentation,
     answers: Answers,

@@ -38,7 +38,8 @@ impl Cluster {
         }
         Ok(self.scene(|scene| match asked {
             Some(view) if asked != self.awaited || view.empty(scene).is_none() => view,
-            _ if self.is_tuned() => StageView::QUORUM,
+            _ if self.is_tuned() && scene.best_view() == StageView::QUORUM => StageView::QUORUM,
+            _ if self.is_tuned() => StageView::worst_case(scene.view().setup()),
             _ if self.pinned => StageView::home(scene.view().setup()),
             _ => scene.best_view(),
         }))
@@ -127,10 +128,11 @@ impl Cluster {
         let shown = self.shown(view).ok().filter(|_| view.is_some() || self.is_tuned());
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
-        let rest = match self.still_caption().filter(|_| shown != Some(StageView::QUORUM)) {
-            Some(said) if !format!("{lead} {rest}").contains(&said) => format!("{rest} {said}"),
-            _ => rest,
-        };
+        let rest =
+            match self.still_caption().filter(|_| shown.map(StageView::shared) != Some(StageView::QUORUM)) {
+                Some(said) if !format!("{lead} {rest}").contains(&said) => format!("{rest} {said}"),
+                _ => rest,
+            };
         Sentence { lead, rest }
     }
 

@@ -49,7 +49,7 @@ pub(crate) fn App() -> Html {
             }
         });
     }
-    let (look, name) = (Look::of(&page.ui), page.ui.scenario.clone());
+    let (look, name) = (Look::of(&page.shared_ui()), page.ui.scenario.clone());
     share::remember(&page.session(), name.as_deref(), look);
     use_effect_with(page.ui.screen.is_none().then_some(look), move |look| {
         if let Some(look) = look {
@@ -59,7 +59,7 @@ pub(crate) fn App() -> Html {
     use_saved_visit(&page);
     page.handle.play_out(page.mode() == Mode::Playground);
     page.stage.set_appearance(&page.selection(), palette, still, forced);
-    page.stage.pick(page.ui.view);
+    page.stage.pick(page.picked());
     html! { <ContextProvider<Page> context={page.clone()}>{ layout(&page) }</ContextProvider<Page>> }
 }
 

@@ -38,7 +38,7 @@ impl Handle {
     /// Changes a setting: of the right side of a comparison, or else as [`Handle::act`] does.
     pub(crate) fn tune(&self, change: impl FnOnce(&mut Session) + 'static) {
         if self.read().comparison().is_none() {
-            return self.act(change);
+            return self.act(self.keeping_what_if(change));
         }
         let slowly = self.read().returns_slowly();
         self.change_maybe_slowly(slowly, BUSY, Box::new(change));

@@ -76,10 +76,38 @@ impl Page {
         self.session().scene(&self.selection(), look)
     }
 
+    /// As [`Page::with_scene`], laid out as on the stage.
+    pub(crate) fn with_staged_scene<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        self.with_scene(|scene| look(&scene.presented(self.stage.presentation())))
+    }
+
+    /// The view that the visitor has asked for, with a tab or a slider.
+    pub(crate) fn picked(&self) -> Option<StageView> {
+        if self.shows_what_if() { Some(StageView::WHAT_IF) } else { self.ui.view }
+    }
+
+    /// Whether the ring shows the worst case for the settings instead of the run.
+    pub(crate) fn shows_what_if(&self) -> bool {
+        self.handle.is_what_if()
+            && self.mode() == Mode::Playground
+            && !self.ui.guarantees
+            && self.ui.view.is_none_or(|view| view == StageView::RING)
+    }
+
+    /// Whether the stage shows the worst case for the settings, on the ring or in the Quorum view.
+    pub(crate) fn shows_worst_case(&self) -> bool {
+        self.shows_what_if() || self.ui.view == Some(StageView::QUORUM)
+    }
+
+    /// The page's own state as links, embeds and the saved visit keep it. They know the worst case only as the Quorum view.
+    pub(crate) fn shared_ui(&self) -> Ui {
+        Ui { view: self.picked().map(StageView::shared), ..(*self.ui).clone() }
+    }
+
     /// The view on the stage: the visitor's pick, or else that of the story.
     pub(crate) fn view(&self) -> StageView {
         let compared = || self.session().pair(|pair| pair.best_view());
-        self.ui.view.or_else(compared).unwrap_or_else(|| self.with_scene(|scene| scene.best_view()))
+        self.picked().or_else(compared).unwrap_or_else(|| self.with_scene(|scene| scene.best_view()))
     }
 
     /// Whether the stage shows a comparison.
@@ -95,6 +123,8 @@ impl Page {
     /// One step. A `large` one by events takes the next larger unit.
     pub(crate) fn step(&self, forward: bool, large: bool) {
         let (by_events, origin) = (self.steps_by_events(), self.origin());
+        // At the end of the run, a step moves nothing.
+        self.handle.end_what_if();
         let unit = if large { self.ui.unit.larger() } else { self.ui.unit };
         self.handle.change(|session| match (by_events, forward) {
             (true, true) => session.step_forward(unit),

@@ -60,7 +60,7 @@ fn keep(page: &Page) {
                 Some((name, own)) => {
                     visit::write(own, &Ui { scenario: name.clone(), ..(*page.ui).clone() }, &address)
                 }
-                None => visit::write(&page.session(), &page.ui, &address),
+                None => visit::write(&page.session(), &page.shared_ui(), &address),
             };
             store.set_item(NAME, &text).is_ok()
         });

@@ -5,7 +5,7 @@ use super::surface::Surface;
 use crate::handle::Handle;
 use ringside_core::{Time, hash};
 use ringside_scene::compare::Pair;
-use ringside_scene::{Inks, Mark, Palette, Scene, Selection, Size, StageView};
+use ringside_scene::{Inks, Mark, Palette, Presentation, Scene, Selection, Size, StageView};
 use ringside_sim::lesson::Spot;
 use std::cell::{Cell, RefCell};
 use std::fmt;
@@ -51,9 +51,10 @@ pub(crate) struct Stage {
     palette: Cell<Palette>,
     /// The view that the visitor has picked.
     picked: Cell<Option<StageView>>,
+    presentation: Cell<Presentation>,
     still: Cell<bool>,
     forced: Cell<bool>,
-    /// Counts changes of the selection. `appearance` counts those of the palette, `still` and `forced`.
+    /// Counts changes of the selection. `appearance` counts those of the palette, the presentation, `still` and `forced`.
     selected: Cell<u64>,
     appearance: Cell<u64>,
     pictures: RefCell<Vec<Rc<Shown>>>,
@@ -147,6 +148,7 @@ impl Stage {
             selection: RefCell::default(),
             palette: Cell::default(),
             picked: Cell::new(None),
+            presentation: Cell::default(),
             still: Cell::new(false),
             forced: Cell::new(false),
             selected: Cell::new(0),
@@ -183,6 +185,18 @@ impl Stage {
     /// Sets the view on the stage; without one, the stage follows the story.
     pub(crate) fn pick(&self, view: Option<StageView>) {
         self.picked.set(view);
+    }
+
+    /// Sets how the views on the stage are laid out.
+    pub(crate) fn present(&self, presentation: Presentation) {
+        if self.presentation.replace(presentation) != presentation {
+            self.appearance.set(self.appearance.get() + 1);
+        }
+    }
+
+    /// How the views on the stage are laid out.
+    pub(crate) fn presentation(&self) -> Presentation {
+        self.presentation.get()
     }
 
     /// One frame: moves the session on, then paints what has changed.
@@ -242,7 +256,7 @@ impl Stage {
                 self.paint(scene, Some(pair), drawn, turn);
             });
             if compared.is_none() {
-                self.paint(scene, None, drawn, turn);
+                self.paint(&scene.presented(self.presentation()), None, drawn, turn);
             }
         });
     }

@@ -34,7 +34,7 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 pub(crate) fn Embed() -> Html {
     let page = use_page();
 
-    let view = use_state_eq(|| page.ui.view.map_or(AUTO, StageView::name));
+    let view = use_state_eq(|| page.shared_ui().view.map_or(AUTO, StageView::name));
     let controls = use_state_eq(|| if page.mode() == Mode::Challenge { CHALLENGE } else { CONTROLS[0] });
     let is_challenge = *controls == CHALLENGE;
     let written = use_written(&page, is_challenge);

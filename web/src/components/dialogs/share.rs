@@ -30,7 +30,7 @@ pub(crate) fn Share() -> Html {
         let fragment = if *is_unsolved {
             share::unsolved(&session, name)
         } else {
-            share::fragment(&session, name, Look::of(&page.ui))
+            share::fragment(&session, name, Look::of(&page.shared_ui()))
         };
         format!("{}{fragment}", here.split('#').next().unwrap_or_default())
     });

@@ -20,7 +20,7 @@ pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
         (Mode::Workbench, _) => html! { <NodeActions/> },
         (Mode::Lesson | Mode::Challenge | Mode::Lecture, _) => Html::default(),
         _ if empty => Html::default(),
-        _ if view == StageView::QUORUM => watch(page),
+        _ if view.shared() == StageView::QUORUM => watch(page),
         _ if view == StageView::REBALANCING => html! { <>{ vnodes(page) }{ offer(page, view) }</> },
         (_, Some(node)) => of_node(page, node),
         _ if view == StageView::RING => {
@@ -55,12 +55,12 @@ pub(super) fn keep(page: &Page, settings: &str) -> Html {
     }
 }
 
-/// The buttons that play the Quorum view's race, and its caveat, on the visitor's cluster.
-fn watch(page: &Page) -> Html {
+/// The buttons that play the race of the worst case, and its caveat, on the visitor's cluster.
+pub(super) fn watch(page: &Page) -> Html {
     let caveat = page.with_scene(|scene| StageView::QUORUM.offer(scene));
     html! {
         <>
-            <button type="button" class="primary" onclick={experiments::run(page, Experiment::Race)}>{ "Watch it" }</button>
+            <button type="button" class="primary" onclick={experiments::run(page, Experiment::Race)}>{ "Watch it happen" }</button>
             if let Some(caveat) = caveat {
                 <button type="button" onclick={experiments::run(page, caveat)}>{ caveat.label() }</button>
             }

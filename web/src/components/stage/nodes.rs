@@ -42,8 +42,9 @@ pub(crate) fn Nodes(props: &NodesProps) -> Html {
     let group = use_node_ref();
     let shown = page.view();
     let (size, fit) = shown.fit(props.size);
-    let places = page
-        .with_scene(|scene| if shown.empty(scene).is_some() { Vec::new() } else { shown.discs(scene, size) });
+    let places = page.with_staged_scene(|scene| {
+        if shown.empty(scene).is_some() { Vec::new() } else { shown.discs(scene, size) }
+    });
     let narrow = use_media("(max-width: 699px)");
     let listed = if places.is_empty() {
         page.mode() == Mode::Workbench

@@ -21,7 +21,7 @@ impl Pointer {
         let pointed = {
             let page = page.clone();
             move |at| {
-                let areas = page.with_scene(|scene| {
+                let areas = page.with_staged_scene(|scene| {
                     [view.still(scene, size).areas, view.moving(scene, size).areas].concat()
                 });
                 let areas: Vec<Area> = match fit {

@@ -16,7 +16,7 @@ use crate::hooks::{Page, use_media, use_page, use_picture, use_size};
 use crate::keys;
 use crate::paint::Layer;
 use crate::state::{Mode, UiAction};
-use ringside_scene::{Size, StageView, View, narrate, text};
+use ringside_scene::{Presentation, Size, StageView, View, narrate, text};
 use yew::prelude::*;
 
 /// The most messages that are listed one by one; a last line counts the others.
@@ -40,17 +40,22 @@ pub(crate) fn StageViews() -> Html {
     {
         return html! { <div class="theatre">{ stage }</div> };
     }
-    let shown = page.view();
+    let shown = if page.shows_what_if() { StageView::RING } else { page.view() };
     let offered = |view: &StageView| *view == shown || view.has_tab(page.session().recording().setup());
     let views: Vec<StageView> = StageView::ALL.iter().copied().filter(offered).collect();
     let names: Vec<_> = views.iter().map(|view| view.title()).chain([guarantees::TITLE]).collect();
     let last = views.len();
     let open = views.iter().position(|view| *view == shown && !page.ui.guarantees).unwrap_or(last);
     let (chooser, follower) = (page.clone(), page.clone());
-    let choose = Callback::from(move |at: usize| match views.get(at) {
-        Some(view) => chooser.dispatch(UiAction::View(Some(*view))),
-        None => guarantees::open(&chooser),
+    let choose = Callback::from(move |at: usize| {
+        chooser.handle.end_what_if();
+        match views.get(at) {
+            Some(view) => chooser.dispatch(UiAction::View(Some(*view))),
+            None => guarantees::open(&chooser),
+        }
     });
+    let handle = page.handle.clone();
+    let back = Callback::from(move |_: MouseEvent| handle.end_what_if());
     let follow = Callback::from(move |_: MouseEvent| follower.dispatch(UiAction::View(None)));
     html! {
         <div class="theatre">
@@ -59,6 +64,8 @@ pub(crate) fn StageViews() -> Html {
             </Tabs>
             if page.handle.set_aside().is_some() {
                 <button type="button" class="follow primary" onclick={choose.reform(move |_| last)}>{ "Back to your run" }</button>
+            } else if page.shows_what_if() {
+                <button type="button" class="follow" onclick={back}>{ "Back to your run" }</button>
             } else if page.ui.view.is_some() {
                 <button type="button" class="follow" title="Let the stage follow what is being narrated"
                     onclick={follow}>{ "Follow" }</button>
@@ -70,13 +77,21 @@ pub(crate) fn StageViews() -> Html {
 #[function_component]
 fn Stage() -> Html {
     let (page, stage) = (use_page(), use_node_ref());
+    let (section, gauge) = (use_node_ref(), use_node_ref());
+    let (whole, panel) = (use_size(&section), use_size(&gauge));
     let (size, view) = (use_size(&stage), page.view());
     let beside = use_media(ROOM_BESIDE) && !page.ui.lecture;
+    let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
+    let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };
+    page.stage.present(Presentation::default().with_ring_panel(panel_share));
+    let watches_beside = beside && view == StageView::WHAT_IF;
     let (playing, skipping) = (page.session().playing(), page.session().skipping());
     let (empty, lines) =
         page.with_scene(|scene| (view.empty(scene), if playing { Vec::new() } else { view.describe(scene) }));
     html! {
-        <section class="ring" aria-label={view.title()} tabindex="0" onkeydown={keys::listener(&page)}>
+        <section class={classes!("ring", (view.shared() == StageView::QUORUM).then_some("worst-case"))} ref={section}
+            aria-label={view.title()} tabindex="0" onkeydown={keys::listener(&page)}>
+            <div class="panel-gauge" ref={gauge}/>
             <div class="stage" ref={stage}>
                 if let Some(why) = empty {
                     <div class="empty"><p>{ sentence(why) }</p>{ bar::offer(&page, view) }</div>
@@ -89,6 +104,9 @@ fn Stage() -> Html {
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
             if beside && view == StageView::QUORUM { <TradeOffs/> }
+            if watches_beside {
+                <div class="what-if"><div class="buttons">{ bar::watch(&page) }</div><TradeOffs/></div>
+            }
             if beside && has_request_path(&page) { <RequestPath/> }
             if !playing {
                 { alternative(lines) }
@@ -96,7 +114,7 @@ fn Stage() -> Html {
             }
             <div class="stage-bar">
                 <Nodes {size} beside=true/>
-                { bar::controls(&page, view, empty.is_some()) }
+                if !watches_beside { { bar::controls(&page, view, empty.is_some()) } }
                 if view == StageView::DATACENTERS && !matches!(page.mode(), Mode::Lesson | Mode::Challenge | Mode::Lecture) { <Survival/> }
             </div>
             if view == StageView::RING && !page.ui.lecture { <Legend/> }
@@ -106,8 +124,12 @@ fn Stage() -> Html {
 
 /// Whether the request's path belongs to the view on the stage.
 pub(crate) fn has_request_path(page: &Page) -> bool {
+    has_request_path_in(page, page.view())
+}
+
+fn has_request_path_in(page: &Page, view: StageView) -> bool {
     let home = StageView::home(page.session().recording().setup());
-    page.mode() == Mode::Playground && !page.compares() && !page.ui.guarantees && page.view() == home
+    page.mode() == Mode::Playground && !page.compares() && !page.ui.guarantees && view == home
 }
 
 /// Both sides of a comparison. Nothing in them can be selected.

@@ -27,6 +27,7 @@ pub(crate) fn QuorumControls() -> Html {
     // The R and W sliders only count answers, from any datacenter, so levels need lists instead.
     let levels = levels::are_in_use(&page);
     let settings = Settings::at(setup, &snapshot, &shown);
+    let shows_worst_case = page.shows_worst_case() && !page.compares();
     let meaning = if levels && !setup.centres.is_empty() {
         let is_degraded = snapshot.nodes.iter().any(|node| node.state == NodeState::Down);
         let condition = if is_degraded { "If no node were down: " } else { "" };
@@ -36,7 +37,8 @@ pub(crate) fn QuorumControls() -> Html {
         html! { <><b>{ "N is rising." }</b>{ " " }{ why }</> }
     } else {
         let rule = explain::sum_rule(&settings).unwrap_or_else(|| "W is any".to_owned());
-        html! { <><b>{ rule }{ "." }</b>{ " " }{ explain::freshness(&settings) }</> }
+        let meaning = explain::overlap(&settings).filter(|_| shows_worst_case);
+        html! { <><b>{ rule }{ "." }</b>{ " " }{ meaning.unwrap_or_else(|| explain::freshness(&settings)) }</> }
     };
     html! {
         <>
@@ -58,7 +60,7 @@ pub(crate) fn QuorumControls() -> Html {
             // The workbench has this switch among its mechanisms.
             if page.mode() == Mode::Playground { { sloppy(&page, config) } }
             <p id={MEANING} class="meaning">{ meaning }</p>
-            if !wide && !page.compares() && page.ui.view == Some(StageView::QUORUM) { <TradeOffs/> }
+            if !wide && shows_worst_case { <TradeOffs/> }
         </>
     }
 }
@@ -108,24 +110,33 @@ pub(super) fn choose(
     }
 }
 
-/// Whether a change of settings is answered by a comparison of the story. A visitor who has opened Guarantees or the Quorum view is
+/// Whether a change of settings is answered by a comparison of the story. A visitor who looks at Guarantees or the worst case is
 /// asking about the settings instead.
 fn proposes(page: &Page) -> bool {
-    let is_about_settings = page.ui.guarantees || page.ui.view == Some(StageView::QUORUM);
+    let is_about_settings = page.ui.guarantees || page.shows_worst_case();
     page.mode() == Mode::Playground
         && (page.compares() || !is_about_settings)
         && page.session().takes_proposals(page.origin())
 }
 
-/// In the playground, switches to the Quorum view, unless Guarantees or a comparison shows the effect of a change. Returns whether
-/// the Quorum view is shown, and so should preview a drag.
+/// In the playground, turns to the worst case, unless Guarantees or a comparison shows the effect of a change. Returns whether
+/// the worst case is shown, and so should preview a drag.
 fn answers(page: &Page) -> bool {
     if page.compares() || proposes(page) {
         return false;
     }
-    let turns = page.mode() == Mode::Playground && !page.ui.guarantees;
-    if turns {
-        page.dispatch(UiAction::View(Some(StageView::QUORUM)));
+    if page.ui.view == Some(StageView::QUORUM) {
+        return true;
     }
-    turns || page.ui.view == Some(StageView::QUORUM)
+    if page.mode() != Mode::Playground || page.ui.guarantees {
+        return false;
+    }
+    let worst_case = StageView::worst_case(page.session().recording().setup());
+    if worst_case == StageView::WHAT_IF {
+        page.dispatch(UiAction::View(page.ui.view.filter(|view| *view == StageView::RING)));
+        page.handle.begin_what_if();
+    } else {
+        page.dispatch(UiAction::View(Some(worst_case)));
+    }
+    true
 }

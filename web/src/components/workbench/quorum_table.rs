@@ -1,4 +1,4 @@
-//! Beside the Quorum view: what the settings cost, and the table of all R and W for this N. A cell says how often a get misses
+//! Beside the worst case: what the settings cost, and the table of all R and W for this N. A cell says how often a get misses
 //! the put before it; choosing one sets both numbers.
 
 use super::levels;
