@@ -54,6 +54,7 @@ impl<'a> Picture<'a> {
     pub(super) fn still(&self, canvas: &mut Canvas) {
         let ring = Circle::new(self.dial.centre, self.dial.orbit);
         canvas.underlay([ring.mark().line_of(Ink::Hair, 3.0)]);
+        reach::draw_walls(self.view, &self.dial, canvas);
         split::discs(self.view, &self.dial, canvas);
         let placer = canvas.placer();
         placer.take_band(ring, 0.0);
@@ -69,7 +70,7 @@ impl<'a> Picture<'a> {
         // The labels of links lie where the still layer keeps callouts out, so the links get a canvas of their own.
         let mut links = canvas.part(canvas.size());
         self.dial.reserve(links.placer());
-        reach::draw(self.view, &self.dial, &mut links);
+        reach::draw_links(self.view, &self.dial, &mut links);
         canvas.paste(links, 1.0, Point::default());
         canvas.underlay(match self.found.news.filter(|_| self.found.observers.len() <= FEW) {
             Some(news) => told(&self.dial, &news.told(self.view, self.found.member)),

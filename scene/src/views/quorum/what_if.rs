@@ -45,7 +45,7 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     let parts = Parts::of(view);
     canvas.underlay(dial.band(view));
     walk::pale_rest(view, &dial, canvas);
-    dial.reserve(canvas.placer());
+    layers::reserve(view, &dial, canvas);
     let middle = middle(view, case, &parts);
     middle.draw(view, &dial, &middle, &Surroundings::default(), canvas);
 

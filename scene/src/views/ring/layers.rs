@@ -105,7 +105,7 @@ pub(super) fn room(dial: &Dial) -> Rect {
 
 /// Draws what stays in its place during a request first, so that nothing that changes can move it.
 pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
-    dial.reserve(canvas.placer());
+    reserve(view, dial, canvas);
     if staging.follows_key {
         walk::pale_rest(view, dial, canvas);
     }
@@ -148,6 +148,12 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     }
     lines.draw(view, dial, routes, canvas);
     walk::spokes(view, dial, canvas);
+}
+
+/// Takes the room of the band, the discs and their badges, which are drawn after the middle.
+pub(crate) fn reserve(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    dial.reserve(canvas.placer());
+    node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
 }
 
 /// Draws the keys, and the way of the current one to its replicas.

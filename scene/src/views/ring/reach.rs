@@ -26,9 +26,13 @@ pub(super) struct Changed<'a> {
     is_mutual: bool,
 }
 
-/// Draws the walls of a partition and the changed links, for a view that has other things beside its ring.
-pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+/// Draws the walls of a partition, for a view that has other things beside its ring.
+pub(crate) fn draw_walls(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     Partition::of(view, dial).draw_walls(Circle::new(dial.centre, dial.band_outer + 16.0).bounds(), canvas);
+}
+
+/// Draws the changed links with their labels.
+pub(crate) fn draw_links(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for changed in changed(view) {
         let course = Course::on(dial, changed.from, changed.to, None);
         changed.draw_line(course, canvas);
@@ -144,7 +148,9 @@ mod tests {
         let run = Run::of(setup(), acts);
         run.at(run.end(), |view| {
             let mut canvas = Canvas::new(SIZE);
-            draw(view, &Dial::even(Layout::new(SIZE, 5)), &mut canvas);
+            let dial = Dial::even(Layout::new(SIZE, 5));
+            draw_walls(view, &dial, &mut canvas);
+            draw_links(view, &dial, &mut canvas);
             canvas.into_layer().marks
         })
     }

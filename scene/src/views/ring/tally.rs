@@ -75,6 +75,12 @@ impl Row {
         self.cells.iter().filter(|cell| **cell == Some(response)).count()
     }
 
+    /// The most kinds of response that it has had at once: until the last one came, some were awaited.
+    fn most_counts(&self) -> usize {
+        let settled = self.counts().filter(|(response, _)| *response != Response::Awaited).count();
+        (settled + 1).min(self.cells.iter().flatten().count())
+    }
+
     /// The responses that it has, each with its number.
     fn counts(&self) -> impl Iterator<Item = (Response, usize)> {
         RESPONSES.into_iter().map(|response| (response, self.count(response))).filter(|(_, count)| *count > 0)
@@ -140,7 +146,7 @@ impl Table {
     }
 
     pub(super) fn size(&self, metrics: Metrics) -> Size {
-        let most_counts = self.rows.iter().map(|row| row.counts().count()).fold(2, usize::max);
+        let most_counts = self.rows.iter().map(Row::most_counts).fold(2, usize::max);
         let across = if metrics.counts { most_counts as f64 * COUNT } else { self.columns.len() as f64 };
         let down = self.rows.len() + usize::from(!metrics.counts);
         Size::new(self.labels_width(metrics) + across * metrics.pitch, down as f64 * metrics.pitch)

@@ -149,16 +149,16 @@ fn along_tokens(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut Vec<Mar
     let sweep = places.iter().copied().fold(0.0, f64::max).min(TAU);
     marks.push(Mark::arc(layout.centre, path, start, sweep).line_of(Ink::Text, 1.5));
     let below = marks.len();
+    let lettering = Lettering::plain(11.0).bold();
+    // Unless all names fit, the badges show the numbers in the walk.
+    let names_fit = tokens.iter().all(|token| lettering.width(view.label(token.node)) <= BADGE * 2.0);
     for (at, (token, place)) in tokens.iter().zip(&places).enumerate() {
         let badge = layout.centre.polar(path, start + place);
         let tip = layout.centre.polar(layout.band_outer - 1.0, direction(token.position));
         // The leader line goes below all badges, since it may pass under another badge.
         marks.insert(below, Mark::line(badge, tip).line_of(Ink::Text, 1.2));
         marks.push(Mark::circle(badge, BADGE).fill(Ink::Node(token.node)).line_of(Ink::Text, 1.2));
-        let lettering = Lettering::plain(11.0).bold();
-        // If the node's name does not fit, the badge shows its number in the walk.
-        let name = Some(view.label(token.node)).filter(|name| lettering.width(name) <= BADGE * 2.0);
-        let name = name.map_or_else(|| (at + 1).to_string(), str::to_owned);
+        let name = if names_fit { view.label(token.node).to_owned() } else { (at + 1).to_string() };
         marks.push(Mark::text(badge, name, lettering, Ink::OnNode(token.node)));
     }
 }
