@@ -121,7 +121,7 @@ fn card(view: &View<'_>, op: &Op, Detail { letters, shape }: Detail) -> Vec<Line
         }
         (_, Shape::Low) if answer.is_some() => {}
         (_, Shape::Wide | Shape::Narrow | Shape::Low) => {
-            lines.push(Line::Request(request(view, op, letters)))
+            lines.push(Line::Request(request(view, op, letters)));
         }
     }
     lines.extend(

@@ -94,7 +94,7 @@ fn apart(view: &View<'_>, node: NodeId, parties: &[NodeId], downs: usize) -> boo
 #[must_use]
 pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
     Canvas::layer_of(layout.size, |canvas| {
-        draw_still(view, &Dial::even(*layout), &Staging::of_view(view), canvas)
+        draw_still(view, &Dial::even(*layout), &Staging::of_view(view), canvas);
     })
 }
 

@@ -103,7 +103,7 @@ impl Middle {
         let request = staging.request.filter(|_| !staging.is_violation)?;
         let selection = Selection { request: Some(request.request), asked: false, ..view.selection.clone() };
         let later = View { position: staging.last_position(view), selection: &selection, ..*view };
-        Middle::of(&later, &Staging::of_view(&later))
+        Self::of(&later, &Staging::of_view(&later))
     }
 
     fn heading(&self, dial: &Dial, style: Style) -> Label {

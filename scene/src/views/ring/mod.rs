@@ -55,10 +55,10 @@ pub(super) const ROW: Row = Row {
         canvas.draw_all(layers::crowd(&scene.view, &dial).marks);
     },
     still: |scene, canvas| {
-        layers::draw_still(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas)
+        layers::draw_still(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
     },
     moving: Some(|scene, canvas| {
-        messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas)
+        messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
     }),
     discs: |scene, size| Dial::of(scene, size).discs(),
     describe,
