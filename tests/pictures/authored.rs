@@ -80,9 +80,14 @@ fn covered(marks: &[Mark]) -> Vec<String> {
         let is_inside = |at: Point| across.contains(&at.x) && down.contains(&at.y);
         let middle = Point::new(across.start.midpoint(across.end), down.start.midpoint(down.end));
         let is_below = |mark: &&Mark| {
-            // The playhead of the Sequence view passes behind callouts.
-            (mark.opacity - 0.7).abs() > 0.01 && layout::points(mark).into_iter().any(is_inside)
-                || mark.reaches_into(middle, middle.x - across.start, middle.y - down.start)
+            // The playhead of the Sequence view passes behind callouts, and so does the tint of a partition's side.
+            let is_tint = matches!(mark.shape, Shape::Path { .. })
+                && mark.fill == Some(Ink::Text)
+                && mark.opacity < 0.25;
+            let is_covered = (mark.opacity - 0.7).abs() > 0.01
+                && layout::points(mark).into_iter().any(is_inside)
+                || mark.reaches_into(middle, middle.x - across.start, middle.y - down.start);
+            is_covered && !is_tint
         };
         faults.extend(marks[..index].iter().find(is_below).map(|mark| format!("{text:?} covers {mark:?}")));
     }

@@ -172,7 +172,7 @@ fn each_membership_change_has_its_own_transfers_and_loads() {
     says("view=rebalancing at=42s", MEMBERSHIP, &["stream 2 copies to cass-05.", "!|cass-02|"]);
     says("", MEMBERSHIP, &["cass-06 has joined|", "before cleanup|", "!max/min"]);
     says("view=rebalancing at=15s", MEMBERSHIP, &["max/min 2.0|"]);
-    says("at=end", MEMBERSHIP, &["cass-04 has been removed", "cass-02 · left|", "!suspect"]);
+    says("at=end", MEMBERSHIP, &["cass-04 has been removed", "|left|", "!suspect"]);
 }
 
 #[test]
@@ -232,12 +232,12 @@ fn a_node_without_a_copy_is_not_called_stale_and_one_that_is_down_says_so() {
     let file = "RING\ncluster = { quorum = 'strict', hinted_handoff = false, r = 3 }
         step = [{ crash = 'B' }, { put = { key = 'cart', value = 'tea', via = 'A' } },
                 { at = '2s', restart = 'B' }, { get = { key = 'cart', via = 'C' } }]";
-    says("view=ring at=1500ms", file, &["nothing|down|", "!stale|"]);
+    says("view=ring at=1500ms", file, &["|nothing|", "|down|", "!stale|"]);
     says("view=spacetime at=end", file, &["nothing|", "!|stale|"]);
 }
 
 #[test]
-fn a_reply_that_has_just_missed_the_quorum_is_not_drawn() {
+fn a_reply_that_has_just_missed_the_quorum_is_drawn_only_beside_a_tally() {
     let file = "ringside = 1\ndata.k = 'v'\nstep = [{ get = { key = 'k', via = 'A' } }]
         cluster = { racks = { a = ['A'], b = ['B'], c = ['C'] }, gossip = 'off', anti_entropy = 'off' }";
     let mut run = Recording::open(ScenarioFile::parse(file).expect("it is valid"), Vec::new());
@@ -250,7 +250,7 @@ fn a_reply_that_has_just_missed_the_quorum_is_not_drawn() {
             &View { recording: &run, snapshot, position, now: end.at, selection },
             false,
             |scene| {
-                for shown in [StageView::RING, StageView::DATACENTERS] {
+                for (shown, drawn) in [(StageView::RING, in_flight), (StageView::DATACENTERS, drawn)] {
                     assert_eq!(shown.moving(scene, shown.size()).areas.len(), drawn, "{}", shown.name());
                 }
             },

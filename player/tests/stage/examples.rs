@@ -23,7 +23,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 12] = [
     ("successors", &["cart at 4", "A", "G", "0", "60", "1", "2", "3", "tea"], &["4"]),
     ("versions", &["D1", "D2", "D3", "D4", "D5", "[Sx:3, Sy:1, Sz:1]"], &[]),
     ("stale", &["milk", "eggs", "Bob", "✕ Stale read", "Fresh read"], &["put milk"]),
-    ("hint", &["cart at 2", "tea", "hint"], &[]),
+    ("hint", &["cart at 2", "tea", "hint for C"], &[]),
     ("merkle", &["k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "b", "was a"], &[]),
     (
         "read-repair",
@@ -31,7 +31,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 12] = [
         &["Not shown: 1 earlier request"],
     ),
     ("quiz", &["cart at 5", "tea"], &["Fresh read", "Bob"]),
-    ("challenge", &["milk", "tea", "✕ stale"], &[]),
+    ("challenge", &["milk", "tea", "✕ Stale read"], &[]),
     ("walk", &["45", "1", "2", "3"], &["4 nodes"]),
     ("clock", &["first", "clock +3 s", "✕ stale"], &[]),
     (

@@ -17,9 +17,7 @@ const LABELS: &[&str] = &[
     "clock {offset}", "{share} lost",
     // A node's part in a request.
     "coordinator", "fallback", "fallback for {node}", "does not count", "late", "acked late", "repaired",
-    // No longer drawn.
-    "acked", "acked the {request}", "stored", "stored the {request}", "stored late", "answered",
-    "answered the {request}", "answered late",
+    "acked", "stored", "answered",
     // Keys on the ring.
     "hash({key})", "{key} at {position}", "on {nodes}", "maps to {nodes}", "lost", "skipped",
     "skipped: {name} again",
@@ -59,6 +57,10 @@ const LABELS: &[&str] = &[
     // Callouts that have no room.
     "callouts not shown: {n}",
 ];
+
+/// Labels that no picture has, and that released files may still replace.
+pub(super) const UNUSED: [&str; 5] =
+    ["acked the {request}", "stored the {request}", "stored late", "answered the {request}", "answered late"];
 
 /// The labels of a player's controls, by the part of the player that has them.
 #[rustfmt::skip]

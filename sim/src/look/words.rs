@@ -1,6 +1,6 @@
 //! `[words]`: looks up built-in labels by their English text, and fills in their placeholders.
 
-use super::labels::all;
+use super::labels::{UNUSED, all};
 use super::{RIGHT_TO_LEFT, is_right_to_left};
 use crate::spelling::text::{meant, quoted};
 use crate::spelling::write;
@@ -96,7 +96,7 @@ impl Words {
 
     /// The label with this English text.
     pub(crate) fn label(english: &str) -> Result<&'static str, String> {
-        all().find(|label| *label == english).ok_or_else(|| {
+        all().chain(UNUSED).find(|label| *label == english).ok_or_else(|| {
             // An author may copy a label from the picture, with a name where the table has a placeholder.
             let is_instance = |label: &&str| {
                 next_placeholder(label)

@@ -136,7 +136,7 @@ fn racing_clients(view: &View<'_>, case: &Case, parts: &Parts) -> Option<[Client
         let misses = view.say("misses {value}", &[&new]);
         [
             vec![get(), Line::Answer(format!("{answer}, {misses}"))],
-            vec![get(), Line::Answer(answer.clone()), Line::Answer(misses)],
+            vec![get(), Line::Answer(answer.clone()), Line::Remark(misses)],
             vec![Line::Answer(answer)],
         ]
     } else {

@@ -72,8 +72,12 @@ struct Place<'a> {
 enum Effort {
     /// The client covers nothing, and its arrow passes everything.
     Clean,
-    /// It may cover lines, and its arrow may pass behind what is in the way.
-    Anyhow,
+    /// Its arrow may pass behind what is in the way.
+    Passing,
+    /// It may also cover lines.
+    Covering,
+    /// It may stand inside the ring, where it covers nothing.
+    Inside,
 }
 
 impl Line {
@@ -136,6 +140,13 @@ impl Client {
         })
     }
 
+    /// The last resort: a place for its figure alone.
+    fn place_without_card(&self, dial: &Dial, placer: &Placer) -> Option<Place<'_>> {
+        static EMPTY: Form = Form { now: Vec::new(), last: Vec::new() };
+        let at = |length: &f64| self.place_at(dial, placer, &EMPTY, *length, Effort::Passing);
+        NEAR.iter().chain(&FAR).find_map(at)
+    }
+
     /// A clean place for more than its tersest card.
     fn roomy_place(&self, dial: &Dial, placer: &Placer) -> Option<Place<'_>> {
         self.place(dial, placer, Effort::Clean).filter(|place| self.forms.last() != Some(place.form))
@@ -153,23 +164,29 @@ impl Client {
         let node = Circle::new(dial.node(self.via), dial.disc + 5.0);
         let [now, last] = [&form.now, &form.last].map(|lines| card_size(dial, lines));
         let size = Size::new(now.width.max(last.width), now.height.max(last.height));
-        let limit = if effort == Effort::Clean { 0 } else { ANY_LINES };
-        let is_outside =
-            |rect: Rect| rect.distance(dial.centre) > dial.band_outer && placer.allows(rect, limit);
+        let limit = if effort == Effort::Covering { ANY_LINES } else { 0 };
+        let has_room = |rect: Rect| {
+            (effort == Effort::Inside || rect.distance(dial.centre) > dial.band_outer)
+                && placer.allows(rect, limit)
+        };
         let is_home = |at: Point| {
             self.cut_off.iter().all(|other| at.distance(node.centre) < at.distance(dial.node(*other)))
         };
         let to_band = (dial.band_outer - dial.orbit - node.radius).max(0.0);
         let figures =
             placer.around(node.grown(to_band + length), dial.direction(self.via), self.figure_size(dial));
-        figures.take(DIRECTIONS).filter(|figure| is_outside(*figure)).find_map(|figure| {
+        let directions = if effort == Effort::Inside { usize::MAX } else { DIRECTIONS };
+        figures.take(directions).filter(|figure| has_room(*figure)).find_map(|figure| {
             let start = figure.grown(3.0).nearest(node.centre);
             let arrow = Segment::new(start, Segment::new(node.centre, start).along(node.radius));
             let is_clean = || {
                 is_home(figure.centre)
                     && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
             };
-            if arrow.length() < 14.0 || effort == Effort::Clean && !is_clean() {
+            // An arrow across the ring would read as a message between nodes.
+            let crosses_the_ring =
+                arrow.at(0.5).distance(dial.centre) < dial.orbit && effort != Effort::Inside;
+            if arrow.length() < 14.0 || crosses_the_ring || effort == Effort::Clean && !is_clean() {
                 return None;
             }
             let outwards = if figure.centre.x < dial.centre.x {
@@ -180,7 +197,7 @@ impl Client {
             let sides = [outwards[0], Side::Below, Side::Above, outwards[1]];
             let mut cards = sides.into_iter().map(|side| (side, side.card(figure, size, placer.size())));
             let (side, card) = cards.find(|(_, card)| {
-                is_outside(*card) && !card.overlaps(figure) && !arrow.crosses(card.grown(3.0))
+                has_room(*card) && !card.overlaps(figure) && !arrow.crosses(card.grown(3.0))
             })?;
             Some(Place { form, figure, card, side, arrow })
         })
@@ -211,9 +228,8 @@ impl Client {
                 .corner()
                 .moved(PADDING.width, PADDING.height + line_height(dial) * (f64::from(row) + 0.5));
             let ink = match line {
-                Line::Request(_) => Ink::Text,
+                Line::Request(_) | Line::Remark(_) => Ink::Text,
                 Line::Answer(_) => ink,
-                Line::Remark(_) => Ink::Muted,
             };
             canvas.text(at, line.words(), line.lettering(dial.small), ink);
         }
@@ -284,9 +300,9 @@ pub(crate) fn draw(
         both.or_else(|| Some(vec![(client, client.roomy_place(dial, placer)?)]))
     });
     let anyhow = || {
-        let place =
-            [Effort::Clean, Effort::Anyhow].into_iter().find_map(|effort| client.place(dial, placer, effort));
-        place.map(|place| vec![(client, place)])
+        let efforts = [Effort::Clean, Effort::Passing, Effort::Covering, Effort::Inside];
+        let place = efforts.into_iter().find_map(|effort| client.place(dial, placer, effort));
+        place.or_else(|| client.place_without_card(dial, placer)).map(|place| vec![(client, place)])
     };
     for (client, place) in tidy.or_else(anyhow).unwrap_or_default() {
         place.take(canvas.placer());

@@ -147,11 +147,12 @@ fn answer_lines(view: &View<'_>, op: &Op, Answered { words, flaw }: Answered, de
         Some(flaw) if is_least || flaw.is_failure() => vec![Line::Answer(label::marked(view, flaw))],
         Some(flaw) => {
             let why = missed(view, op, detail.letters).filter(|_| flaw == Flaw::Stale);
-            let both = [format!("✕ {words}"), why.unwrap_or_else(|| view.word(flaw.word()))];
+            let why = why.unwrap_or_else(|| view.word(flaw.word()));
+            let answer = format!("✕ {words}");
             if detail.shape == Shape::Wide {
-                vec![Line::Answer(label::joined(both, ", "))]
+                vec![Line::Answer(label::joined([answer, why], ", "))]
             } else {
-                both.map(Line::Answer).into()
+                vec![Line::Answer(answer), Line::Remark(why)]
             }
         }
     }

@@ -149,11 +149,13 @@ fn along_tokens(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut Vec<Mar
     let sweep = places.iter().copied().fold(0.0, f64::max).min(TAU);
     marks.push(Mark::arc(layout.centre, path, start, sweep).line_of(Ink::Text, 1.5));
     let below = marks.len();
+    let room = Rect::new(layout.size.centre(), layout.size).grown(-1.0);
     let lettering = Lettering::plain(11.0).bold();
     // Unless all names fit, the badges show the numbers in the walk.
     let names_fit = tokens.iter().all(|token| lettering.width(view.label(token.node)) <= BADGE * 2.0);
     for (at, (token, place)) in tokens.iter().zip(&places).enumerate() {
-        let badge = layout.centre.polar(path, start + place);
+        let badge =
+            Rect::square(layout.centre.polar(path, start + place), BADGE * 2.0).kept_within(room).centre;
         let tip = layout.centre.polar(layout.band_outer - 1.0, direction(token.position));
         // The leader line goes below all badges, since it may pass under another badge.
         marks.insert(below, Mark::line(badge, tip).line_of(Ink::Text, 1.2));

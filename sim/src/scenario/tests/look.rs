@@ -50,6 +50,16 @@ fn each_label_is_in_the_table_once() {
 }
 
 #[test]
+fn a_label_that_no_picture_has_is_still_read_and_written() {
+    let file = read("words = { 'acked the {request}' = '{request} bestätigt' }").unwrap();
+    assert!(
+        file.to_toml().contains("\"acked the {request}\" = \"{request} bestätigt\""),
+        "{}",
+        file.to_toml()
+    );
+}
+
+#[test]
 fn a_callout_goes_when_its_subject_does() {
     let file = read(
         "callout = [{ op = 'w1', text = 'a' }, { node = 'A', text = 'b' }, { node = 'B', text = 'c', from = 'w1' }]",

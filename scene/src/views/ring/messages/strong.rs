@@ -25,6 +25,10 @@ const STEPS: u32 = 32;
 const WIDTHS: [f64; 4] = [26.0, 17.0, 11.0, 6.0];
 /// The least share of its line along which a chip should travel.
 const LEAST_WAY: f64 = 0.2;
+/// The side of the sign that stands for a message without a chip.
+const SIGN: f64 = 12.0;
+/// The part of its line along which a message without a chip travels.
+const WAY_OF_A_SIGN: Range<f64> = 0.1..0.85;
 
 pub(super) struct Flight<'a> {
     pub(super) id: MessageId,
@@ -33,6 +37,13 @@ pub(super) struct Flight<'a> {
     pub(super) stand: Stand,
     /// Whether a wall stops it.
     pub(super) is_blocked: bool,
+}
+
+/// Where on its line a message is drawn.
+struct Stop {
+    part: f64,
+    /// `None` if there is room only for the sign of its kind.
+    chip: Option<Row>,
 }
 
 /// Draws messages. `lines` are the courses that their chips should keep off, and `newest` the key's current versions.
@@ -47,8 +58,11 @@ pub(super) fn draw(
     // A chip's way depends on the still layer alone, so that it does not change while other chips pass.
     let placer = canvas.placer();
     let ways: Vec<_> = flights.iter().map(|flight| flight.way(view, dial, lines, newest, placer)).collect();
+    let mut drawn: Vec<(&Flight<'_>, Rect)> = Vec::new();
     for (flight, way) in flights.iter().zip(ways) {
-        flight.draw(view, dial, way, canvas);
+        let stop = flight.stop(way, &drawn);
+        drawn.extend(stop.chip.as_ref().map(|chip| (flight, flight.rect(chip, stop.part))));
+        flight.draw(view, dial, stop, canvas);
     }
 }
 
@@ -96,7 +110,7 @@ impl Flight<'_> {
             .collect();
         let way = |chip: &Row, from_lines: Option<f64>| {
             longest_run(|part| {
-                let rect = Rect::new(self.course.at(part), Size::new(chip.width, chip.height));
+                let rect = self.rect(chip, part);
                 let is_on_a_line = from_lines.is_some_and(|share| {
                     let padded = rect.padded(chip.width * share, chip.height * share);
                     others.iter().any(|other| other.crosses(padded))
@@ -117,20 +131,45 @@ impl Flight<'_> {
         Some((chip.clone(), way))
     }
 
-    fn draw(&self, view: &View<'_>, dial: &Dial, way: Option<(Row, Range<f64>)>, canvas: &mut Canvas) {
-        let course = self.course;
+    fn rect(&self, chip: &Row, part: f64) -> Rect {
+        Rect::new(self.course.at(part), Size::new(chip.width, chip.height))
+    }
+
+    /// Its place on its way. A chip that would cover one of those `drawn` keeps ahead of it where their lines part, and behind it
+    /// where they meet.
+    fn stop(&self, way: Option<(Row, Range<f64>)>, drawn: &[(&Self, Rect)]) -> Stop {
         let flown = match self.stand {
+            Stand::Absent | Stand::Lost(..) => return Stop { part: 0.0, chip: None },
+            Stand::Held => 0.0,
+            Stand::Moving(part) => part,
+        };
+        let along = |range: &Range<f64>| range.start + (range.end - range.start) * flown;
+        let Some((chip, range)) = way else { return Stop { part: along(&WAY_OF_A_SIGN), chip: None } };
+        let wanted = along(&range);
+        let covered =
+            |part: f64| drawn.iter().find(|(_, rect)| rect.grown(1.0).overlaps(self.rect(&chip, part)));
+        let Some((other, _)) = covered(wanted) else { return Stop { part: wanted, chip: Some(chip) } };
+        let sender = self.message.envelope.from;
+        let lines_part = [other.message.envelope.from, other.message.envelope.to].contains(&sender);
+        let ends = if lines_part { [range.end, range.start] } else { [range.start, range.end] };
+        let towards = |end: f64| {
+            (1..=STEPS).map(move |step| wanted + (end - wanted) * f64::from(step) / f64::from(STEPS))
+        };
+        let free = ends.into_iter().flat_map(towards).find(|part| covered(*part).is_none());
+        Stop { part: free.unwrap_or(wanted), chip: free.map(|_| chip) }
+    }
+
+    fn draw(&self, view: &View<'_>, dial: &Dial, Stop { part, chip }: Stop, canvas: &mut Canvas) {
+        let course = self.course;
+        match self.stand {
             Stand::Absent => return,
             Stand::Lost(part, left) => {
                 let part = if self.is_blocked { 1.0 } else { part };
                 canvas.underlay([course.until(part).mark().line_of(Ink::Text, 1.4).faded(left * 0.7)]);
                 return canvas.underlay(cross(course.at(part), 5.0, Ink::Text, 0.25 + left * 0.75));
             }
-            Stand::Held => 0.0,
-            Stand::Moving(part) => part,
-        };
-        let range = way.as_ref().map_or(0.1..0.85, |(_, range)| range.clone());
-        let part = range.start + (range.end - range.start) * flown;
+            Stand::Held | Stand::Moving(_) => {}
+        }
         let at = course.at(part);
         let shaft = course.until(lines::shaft(course));
         canvas.underlay([
@@ -138,18 +177,13 @@ impl Flight<'_> {
             course.until(part).mark().line_of(Ink::Text, BOLD),
         ]);
         canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
-        let mut width = 12.0;
-        if let Some((chip, _)) = way {
+        let mut width = SIGN;
+        if let Some(chip) = chip {
             width = chip.width;
             canvas.draw_all(chip.at(at));
-        } else {
-            canvas.draw_all(form(
-                self.message.envelope.message.kind(),
-                at,
-                course.heading(part),
-                6.0,
-                Ink::Text,
-            ));
+        } else if !canvas.hides_a_text(Rect::square(at, SIGN)) {
+            let kind = self.message.envelope.message.kind();
+            canvas.underlay(form(kind, at, course.heading(part), SIGN / 2.0, Ink::Text));
         }
         if self.stand == Stand::Held {
             held(view, dial, Rect::new(at, Size::new(width, dial.chip())), canvas);
