@@ -191,7 +191,7 @@ fn an_experiment_that_cannot_run_says_why_and_changes_nothing() {
     page.button("Add a node").click();
     page.status().wait_text("A new node needs its keys from their previous owners. Heal the network first.");
     assert_eq!(visit.moment(), split);
-    visit.ask("Heal");
+    page.button("Start over").click();
     page.slider("N").set_value("1");
     page.button("Repair a stale replica").click();
     page.status().wait_text("Raise N first.");

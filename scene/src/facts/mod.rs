@@ -31,7 +31,11 @@ pub(crate) fn event(trace: &Trace, position: u64) -> Option<&Event> {
 }
 
 /// The latest requests of a key that began before a position, the latest first. Preloaded data counts as written.
-fn before<'a>(trace: &'a Trace, key: &'a Key, position: u64) -> impl Iterator<Item = &'a Op> + Clone {
+pub(crate) fn before<'a>(
+    trace: &'a Trace,
+    key: &'a Key,
+    position: u64,
+) -> impl Iterator<Item = &'a Op> + Clone {
     let begun = &trace.ops[..trace.ops.partition_point(|op| op.start_at < position)];
     begun.iter().rev().take(SEARCHED * 8).filter(move |op| op.key == *key).take(SEARCHED)
 }

@@ -49,9 +49,11 @@ impl Story {
         let mut exact = exact;
         let taught = stop_at(view).is_some();
         // A lesson's text refers to the latest request, and its question may depend on which nodes took part in that request.
+        // But over a later crash or partition, that request's lines would seem to get through.
+        let cuts_off = matches!(action_at(view, beat.position), Some(Act::Crash(_) | Act::Partition(_)));
         let latest = taught
             && (matches!(beat.subject, Subject::Request(_))
-                || view.selection.quiz && beat.subject == Subject::Cluster);
+                || view.selection.quiz && beat.subject == Subject::Cluster && !cuts_off);
         if let Some(op) = view.op().filter(|op| latest || view.selection.request == Some(op.request))
             && beat.subject != Subject::Request(op.request)
         {
@@ -145,9 +147,13 @@ impl<'a> Scene<'a> {
 
     /// The action of the beat's event, if that event is an action.
     pub(crate) fn action(&self) -> Option<&'a Act> {
-        let What::Act { act, .. } = &event(self.view.trace(), self.beat.position)?.what else { return None };
-        Some(act)
+        action_at(&self.view, self.beat.position)
     }
+}
+
+fn action_at<'a>(view: &View<'a>, position: u64) -> Option<&'a Act> {
+    let What::Act { act, .. } = &event(view.trace(), position)?.what else { return None };
+    Some(act)
 }
 
 /// The subject of an event that is no beat. Gossip is part of a suspicion and of a membership change.

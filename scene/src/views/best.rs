@@ -42,6 +42,8 @@ impl Scene<'_> {
             Subject::Workload if stop.is_some() && measures(view) => StageView::CHARTS,
             // The Versions view would give away the answer to the current quiz question.
             _ if view.selection.quiz => home,
+            // A lesson may have turned to another key, which has no versions yet.
+            Subject::Request(_) if view.op().is_some_and(|op| view.key() != Some(&op.key)) => home,
             Subject::Request(_) if view.op().is_some_and(|op| read_siblings(view, op)) => StageView::VERSIONS,
             Subject::Request(_) if read_hides_loss(view) => StageView::VERSIONS,
             Subject::Request(_) if read_truncated(view) && has_conflict(view) => StageView::VERSIONS,

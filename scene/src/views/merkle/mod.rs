@@ -31,7 +31,7 @@ pub(super) const ROW: Row = Row {
         let replicas = replicas(scene, &exchange);
         let room = rule::room(scene, canvas.size());
         picture::draw(&scene.view, &exchange, &replicas, room, canvas);
-        rule::draw(&exchange, &replicas, room.height, canvas);
+        rule::draw(&scene.view, &exchange, &replicas, room.height, canvas);
         if let Some(flight) = Flight::of(&scene.view, &exchange, room) {
             canvas.placer().take(flight.track());
         }

@@ -1,13 +1,13 @@
 //! The rule of a Merkle tree, shown once below the trees: the first root, and the hashes of its children.
 
 use super::picture::{EMPTY, short};
-use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{arrow, is_narrow};
 use crate::facts::exchange::{Exchange, Replicas};
 use crate::story::Scene;
+use crate::{Size, View};
 
 const HEIGHT: f64 = 46.0;
 /// The most children that are shown.
@@ -29,12 +29,17 @@ pub(super) fn sentence(replicas: &Replicas) -> String {
 }
 
 /// Draws the rule below `top`, if the canvas goes on there.
-pub(super) fn draw(exchange: &Exchange, replicas: &Replicas, top: f64, canvas: &mut Canvas) {
+pub(super) fn draw(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, top: f64, canvas: &mut Canvas) {
     let size = canvas.size();
     if top >= size.height {
         return;
     }
-    let why = if is_narrow(size) { "" } else { " So one changed key changes every hash above it." };
+    // The consequence may answer an open question.
+    let why = if is_narrow(size) || view.selection.quiz {
+        ""
+    } else {
+        " So one changed key changes every hash above it."
+    };
     canvas.text(
         Point::new(size.width / 2.0, top + 12.0),
         sentence(replicas) + why,

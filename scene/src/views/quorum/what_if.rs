@@ -157,7 +157,7 @@ fn caption(view: &View<'_>, case: &Case) -> Sentence {
             "The put has reached every replica.".to_owned()
         }
         Outcome::Fresh | Outcome::Stale => {
-            format!("The put has not reached {} yet.", text::few(view, &lacking))
+            format!("The put has yet to reach {}.", text::few(view, &lacking))
         }
     };
     case.with_caveats(

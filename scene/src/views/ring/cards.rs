@@ -105,6 +105,11 @@ fn card_size(dial: &Dial, lines: &[Line]) -> Size {
     Size::new(widest + PADDING.width * 2.0, line_height(dial) * lines.len() as f64 + PADDING.height * 2.0)
 }
 
+/// The part of a picture that clients keep within. A frame may run along its edge, but a low picture has no room to spare.
+fn inner(picture: Size) -> Rect {
+    Rect::new(picture.centre(), picture).grown(if picture.height < 300.0 { -3.0 } else { -6.0 })
+}
+
 /// The height of the sign for a person.
 fn person_height(dial: &Dial) -> f64 {
     (dial.disc * 1.2).clamp(15.0, 34.0)
@@ -176,31 +181,35 @@ impl Client {
         let figures =
             placer.around(node.grown(to_band + length), dial.direction(self.via), self.figure_size(dial));
         let directions = if effort == Effort::Inside { usize::MAX } else { DIRECTIONS };
-        figures.take(directions).filter(|figure| has_room(*figure)).find_map(|figure| {
-            let start = figure.grown(3.0).nearest(node.centre);
-            let arrow = Segment::new(start, Segment::new(node.centre, start).along(node.radius));
-            let is_clean = || {
-                is_home(figure.centre)
-                    && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
-            };
-            // An arrow across the ring would read as a message between nodes.
-            let crosses_the_ring =
-                arrow.at(0.5).distance(dial.centre) < dial.orbit && effort != Effort::Inside;
-            if arrow.length() < 14.0 || crosses_the_ring || effort == Effort::Clean && !is_clean() {
-                return None;
-            }
-            let outwards = if figure.centre.x < dial.centre.x {
-                [Side::Left, Side::Right]
-            } else {
-                [Side::Right, Side::Left]
-            };
-            let sides = [outwards[0], Side::Below, Side::Above, outwards[1]];
-            let mut cards = sides.into_iter().map(|side| (side, side.card(figure, size, placer.size())));
-            let (side, card) = cards.find(|(_, card)| {
-                has_room(*card) && !card.overlaps(figure) && !arrow.crosses(card.grown(3.0))
-            })?;
-            Some(Place { form, figure, card, side, arrow })
-        })
+        let picture = inner(placer.size());
+        let figures = figures.take(directions).filter(|figure| placer.allows(*figure, ANY_LINES));
+        figures.map(|figure| figure.kept_within(picture)).filter(|figure| has_room(*figure)).find_map(
+            |figure| {
+                let start = figure.grown(3.0).nearest(node.centre);
+                let arrow = Segment::new(start, Segment::new(node.centre, start).along(node.radius));
+                let is_clean = || {
+                    is_home(figure.centre)
+                        && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
+                };
+                // An arrow across the ring would read as a message between nodes.
+                let crosses_the_ring =
+                    arrow.at(0.5).distance(dial.centre) < dial.orbit && effort != Effort::Inside;
+                if arrow.length() < 14.0 || crosses_the_ring || effort == Effort::Clean && !is_clean() {
+                    return None;
+                }
+                let outwards = if figure.centre.x < dial.centre.x {
+                    [Side::Left, Side::Right]
+                } else {
+                    [Side::Right, Side::Left]
+                };
+                let sides = [outwards[0], Side::Below, Side::Above, outwards[1]];
+                let mut cards = sides.into_iter().map(|side| (side, side.card(figure, size, placer.size())));
+                let (side, card) = cards.find(|(_, card)| {
+                    has_room(*card) && !card.overlaps(figure) && !arrow.crosses(card.grown(3.0))
+                })?;
+                Some(Place { form, figure, card, side, arrow })
+            },
+        )
     }
 
     fn draw(&self, dial: &Dial, place: &Place<'_>, canvas: &mut Canvas) {
@@ -264,7 +273,7 @@ impl Side {
             Self::Below => figure.centre.moved(0.0, over),
             Self::Above => figure.centre.moved(0.0, -over),
         };
-        Rect::new(centre, size).kept_within(Rect::new(picture.centre(), picture).grown(-3.0))
+        Rect::new(centre, size).kept_within(inner(picture))
     }
 
     /// A card of this size in its room, against the figure.

@@ -106,10 +106,12 @@ pub(super) fn room(dial: &Dial) -> Rect {
 /// Draws what stays in its place during a request first, so that nothing that changes can move it.
 pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
     reserve(view, dial, canvas);
-    if staging.follows_key {
+    // With one copy of each key, a picture without a request is about the ranges.
+    if staging.follows_key && (staging.request.is_some() || !view.has_single_copies()) {
         walk::pale_rest(view, dial, canvas);
     }
     let partition = Partition::of(view, dial);
+    let walls = partition.walls(room(dial));
     let lines = Lines::of(view, staging);
     let changed = reach::changed(view);
     let parties = columns(view, staging);
@@ -119,11 +121,11 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
         let others = lines.earlier.iter().copied().chain(changed.iter().map(reach::Changed::link).take(4));
         let links =
             lines.links.iter().copied().chain(others.filter(|link| !lines.links.contains(link))).collect();
-        let around = Surroundings { links, values, walls: partition.walls(room(dial)) };
+        let around = Surroundings { links, values, walls: walls.clone() };
         middle::draw(view, dial, staging, &around, canvas);
     }
     let middle = canvas.kept_clear();
-    let routes = Routes::new(dial, &middle);
+    let routes = Routes::new(dial, &middle, &walls);
     partition.draw_walls(room(dial), canvas);
     lines.reserve(routes, canvas);
     let course = |changed: &reach::Changed<'_>| routes.course(changed.from, changed.to, Lane::First);
@@ -144,7 +146,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
 
     // These come last, so that no label moves when a node is selected.
     for (node, radius) in named {
-        canvas.draw_all(node::halo(view, dial, node, radius));
+        canvas.underlay(node::halo(view, dial, node, radius));
     }
     lines.draw(view, dial, routes, canvas);
     walk::spokes(view, dial, canvas);
@@ -188,9 +190,7 @@ fn draw_clients<'a>(
     canvas: &mut Canvas,
 ) {
     let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return };
-    let earlier =
-        staging.counterpart(view).filter(|write| write.client != request.client && !write.is_of_workload());
-    let earlier = earlier.map(|write| clients::client(view, write));
+    let earlier = staging.other_writer(view).map(|write| clients::client(view, write));
     cards::draw(dial, &clients::client(view, request), earlier.as_ref(), kept_free, canvas);
 }
 

@@ -133,7 +133,8 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
     let lines = Lines::of(view, staging);
     let partition = Partition::of(view, dial);
     let middle = canvas.kept_clear();
-    let routes = Routes::new(dial, &middle);
+    let walls = partition.walls(super::layers::room(dial));
+    let routes = Routes::new(dial, &middle, &walls);
     let mut flights = Vec::new();
     let mut dots = Vec::new();
     for (id, stand) in all {

@@ -127,6 +127,11 @@ impl Middle {
     fn cause_lines(&self, dial: &Dial, width: f64) -> Vec<(String, Lettering)> {
         let lettering = Lettering::plain(dial.small - 0.5);
         let count = wrapped(&self.cause, lettering, width).len();
+        let clauses = self.cause.split_inclusive(": ").map(str::trim_end);
+        if count == clauses.clone().count() && clauses.clone().all(|clause| lettering.width(clause) <= width)
+        {
+            return clauses.map(|clause| (clause.to_owned(), lettering)).collect();
+        }
         // Lines of about equal length look better than a full one above a single word.
         let even = lettering.width(&self.cause) / count as f64;
         let widths = (0..4).map(|step| (even + f64::from(step) * dial.small).min(width)).chain([width]);
@@ -269,7 +274,7 @@ impl Block {
         let covered =
             around.values.iter().filter(|value| rects.iter().any(|rect| rect.overlaps(**value))).count();
         let own = (covered + usize::from(is_on_a_wall)) as f64 * IN_THE_WAY;
-        Some(own + Routes::new(dial, &rects).cost(&around.links, limit - own)?)
+        Some(own + Routes::new(dial, &rects, &around.walls).cost(&around.links, limit - own)?)
     }
 }
 

@@ -14,7 +14,7 @@ use crate::views::ring::layout::LETTERED;
 use crate::views::ring::part::Role;
 use crate::views::ring::reach;
 use crate::views::ring::values::Values;
-use ringside_core::NodeId;
+use ringside_core::{Key, NodeId};
 use ringside_sim::{NodeSnapshot, NodeState};
 
 /// The most nodes with room for words beside them.
@@ -167,8 +167,8 @@ pub(crate) fn slash(Circle { centre, radius }: Circle) -> [Mark; 2] {
 
 /// The radius of a node's disc: smaller if the node is not a replica of the current key, holds none of it, and did not get the request.
 pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
-    let concerned =
-        |key| view.snapshot.owners(key).contains(&node) || view.op().is_some_and(|op| op.via == node);
+    let was_asked = |key: &Key| view.op().is_some_and(|op| op.key == *key && op.via == node);
+    let concerned = |key| view.snapshot.owners(key).contains(&node) || was_asked(key);
     let small = layout.around && !view.selection.asked && view.key().is_some_and(|key| !concerned(key));
     let holds = || {
         let node = view.snapshot.nodes.get(node.index());

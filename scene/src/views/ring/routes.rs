@@ -40,6 +40,8 @@ pub(super) struct Routes<'a> {
     dial: &'a Dial,
     /// The boxes of what is written in the middle.
     middle: &'a [Rect],
+    /// The walls of a partition.
+    walls: &'a [Segment],
 }
 
 struct Bend {
@@ -55,8 +57,8 @@ impl Link {
 }
 
 impl<'a> Routes<'a> {
-    pub(super) const fn new(dial: &'a Dial, middle: &'a [Rect]) -> Self {
-        Self { dial, middle }
+    pub(super) const fn new(dial: &'a Dial, middle: &'a [Rect], walls: &'a [Segment]) -> Self {
+        Self { dial, middle, walls }
     }
 
     /// The room that a chip with a short value takes.
@@ -129,7 +131,7 @@ impl<'a> Routes<'a> {
         middle.moved(normal.x * reach, normal.y * reach)
     }
 
-    /// Whether a curve keeps this margin from the middle, and stays off the band and the other nodes.
+    /// Whether a curve keeps this margin from the middle, and stays off the band, the other nodes and the other side of a partition.
     fn is_clear(self, link: Link, pixels: f64, margin: Size) -> bool {
         let dial = self.dial;
         let [from, to] = link.0.map(|node| dial.node(node));
@@ -143,7 +145,10 @@ impl<'a> Routes<'a> {
             let rect = rect.padded(margin.width, margin.height);
             points.windows(2).any(|ends| Segment::new(ends[0], ends[1]).crosses(rect))
         };
-        if self.middle.iter().any(touches) {
+        let is_walled = |line: Segment| self.walls.iter().any(|wall| wall.meets(line));
+        let strays = !is_walled(Segment::new(from, to))
+            && points.windows(2).any(|ends| is_walled(Segment::new(ends[0], ends[1])));
+        if strays || self.middle.iter().any(touches) {
             return false;
         }
         let others =

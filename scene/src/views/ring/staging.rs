@@ -2,6 +2,7 @@
 
 use crate::View;
 use crate::facts::answer::counterpart;
+use crate::facts::before;
 use crate::story::path::Phase;
 use crate::story::{Scene, Subject};
 use ringside_sim::{MessageId, MessageRecord, Op};
@@ -55,6 +56,21 @@ impl<'a> Staging<'a> {
     pub(super) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
         let get = self.request.filter(|op| !op.kind.is_write())?;
         counterpart(view, get).filter(|write| !write.is_preloaded())
+    }
+
+    /// The write of another client that stands beside the request: for a get, the latest write of its counterpart's client; for a
+    /// write, the previous one if the two are concurrent.
+    pub(super) fn other_writer(&self, view: &View<'a>) -> Option<&'a Op> {
+        let request = self.request?;
+        let mut writes = before(view.trace(), &request.key, request.start_at).filter(|op| op.kind.is_write());
+        let write = if request.kind.is_write() {
+            let order = view.recording.write_order();
+            writes.next().filter(|write| !write.is_preloaded() && !order.supersedes(request, write))?
+        } else {
+            let counterpart = self.counterpart(view)?;
+            writes.find(|write| write.client == counterpart.client).unwrap_or(counterpart)
+        };
+        Some(write).filter(|write| write.client != request.client && !write.is_of_workload())
     }
 
     /// The requests that are shown, the earlier one first.

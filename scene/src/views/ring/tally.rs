@@ -17,6 +17,8 @@ use ringside_sim::Op;
 const MOST_COLUMNS: usize = 7;
 /// The space between a row's label and its first cell.
 const GAP: f64 = 6.0;
+/// The least space between the words in two cells.
+const WORD_SPACE: f64 = 3.5;
 /// The width of a sign with its number, in pitches.
 const COUNT: f64 = 1.9;
 /// The responses in the order in which they are counted and described.
@@ -73,6 +75,11 @@ impl Row {
 
     fn count(&self, response: Response) -> usize {
         self.cells.iter().filter(|cell| **cell == Some(response)).count()
+    }
+
+    fn has_adjacent_words(&self) -> bool {
+        let is_word = |cell: &Option<Response>| matches!(cell, Some(Response::Late | Response::Hint));
+        self.cells.windows(2).any(|pair| pair.iter().all(is_word))
     }
 
     /// The most kinds of response that it has had at once: until the last one came, some were awaited.
@@ -181,8 +188,11 @@ impl Table {
                 draw_counts(view, row, cell(0, line), metrics, canvas);
                 continue;
             }
+            let room = pitch - if row.has_adjacent_words() { WORD_SPACE } else { 1.0 };
             for (column, response) in row.cells.iter().enumerate() {
-                canvas.draw_all(response.iter().flat_map(|it| metrics.sign(view, *it, cell(column, line))));
+                canvas.draw_all(
+                    response.iter().flat_map(|it| metrics.sign(view, *it, cell(column, line), room)),
+                );
             }
         }
     }
@@ -220,7 +230,7 @@ const fn spoken(response: Response) -> &'static str {
 fn draw_counts(view: &View<'_>, row: &Row, first: Point, metrics: Metrics, canvas: &mut Canvas) {
     for (index, (response, count)) in (0..).zip(row.counts()) {
         let at = first.moved(f64::from(index) * COUNT * metrics.pitch, 0.0);
-        canvas.draw_all(metrics.sign(view, response, at));
+        canvas.draw_all(metrics.sign(view, response, at, metrics.pitch - 1.0));
         canvas.text(
             at.moved(metrics.pitch * 0.58, 0.0),
             count.to_string(),
@@ -239,8 +249,8 @@ impl Metrics {
         (self.pitch * 0.41).max(super::layout::LETTERED)
     }
 
-    /// The sign of a response, or its word if it has one that fits.
-    fn sign(self, view: &View<'_>, response: Response, at: Point) -> Vec<Mark> {
+    /// The sign of a response, or its word if it has one that is at most `room` wide.
+    fn sign(self, view: &View<'_>, response: Response, at: Point, room: f64) -> Vec<Mark> {
         let word = match response {
             Response::Late => Some(view.word("late")),
             Response::Hint => Some(view.word("hint")),
@@ -249,7 +259,7 @@ impl Metrics {
         let label = word.filter(|word| !word.is_empty()).and_then(|word| {
             Label::new(word, Lettering::plain(self.letters - 1.0), Ink::Muted)
                 .down_to(10.0)
-                .whole_within(self.pitch - 1.0)
+                .whole_within(room)
         });
         label.map_or_else(|| sign(response, Circle::new(at, self.radius())), |word| vec![word.at(at)])
     }

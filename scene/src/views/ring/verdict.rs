@@ -1,16 +1,17 @@
 //! The text in the middle of the ring: the progress of the current request, then its outcome and the cause.
 
 use crate::View;
-use crate::facts::answer::{Failure, Flaw};
+use crate::facts::answer::{Failure, Flaw, reflects};
 use crate::facts::cause::{Freshness, Staleness};
 use crate::facts::harm::Harm;
 use crate::facts::progress::Progress;
+use crate::facts::succeeded;
 use crate::narration::text;
 use crate::story::requests::discards;
 use crate::views::ring::part::Part;
 use ringside_core::NodeId;
-use ringside_sim::Op;
 use ringside_sim::vocabulary::level_name;
+use ringside_sim::{Op, OpEnd};
 
 /// The words in the middle.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -87,7 +88,11 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
         (None, None) if progress.as_ref().is_some_and(|progress| progress.crashed) => {
             said(&["The coordinator crashed", "coordinator down", "down"])
         }
-        (None, Some(_)) if part.get.and(part.put).is_some() => said(&["Fresh read", "Fresh"]),
+        (None, Some(end))
+            if part.get.and(part.put).is_some_and(|put| !misses_unacknowledged(view, end, put)) =>
+        {
+            said(&["Fresh read", "Fresh"])
+        }
         (None, _) => count(),
     }
 }
@@ -118,6 +123,11 @@ pub(crate) fn cause(view: &View<'_>) -> String {
         }
     };
     words().unwrap_or_default()
+}
+
+/// Whether an answer lacks a write that has not succeeded. That is not stale, but neither is it fresh.
+fn misses_unacknowledged(view: &View<'_>, end: &OpEnd, write: &Op) -> bool {
+    !succeeded(write, end.position) && !reflects(view.recording, end, write)
 }
 
 fn staleness<'a>(view: &View<'a>, part: &Part<'a>) -> Option<Staleness<'a>> {
