@@ -241,3 +241,24 @@ fn no_texts_collide_in_the_playground() {
     }
     assert!(found.is_empty(), "{found:#?}");
 }
+
+#[test]
+fn a_callout_comes_to_rest_during_a_workload() {
+    let text = "ringside = 1\n[[step]]\nworkload = { clients = 5, rate = 200, keys = 50, for = '5s' }\n\
+                [[callout]]\nnode = 'B'\ntext = 'Note'\n";
+    let mut session = Session::open(ScenarioFile::parse(text).expect("it is valid"), Vec::new());
+    session.run_to_end();
+    let place = |mark: &Mark| {
+        let Shape::Text { at, text, .. } = &mark.shape else { return None };
+        (text == "Note").then_some(*at)
+    };
+    let places: Vec<Point> = (1..=100)
+        .map(|frame| {
+            session.go_to(frame * 30);
+            look(&session, |scene| StageView::RING.marks(scene, DESKTOP).iter().find_map(place))
+                .expect("it is drawn")
+        })
+        .collect();
+    let jumps = places.windows(2).filter(|pair| pair[0] != pair[1]).count();
+    assert!(jumps <= 5, "{jumps} jumps");
+}

@@ -3,6 +3,7 @@
 use super::path::Phase;
 use super::{Beat, Presentation, Scene};
 use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
 use crate::draw::mark::Mark;
 use crate::{Selection, Size};
 use ringside_core::{Config, RequestId};
@@ -14,7 +15,11 @@ use std::rc::Rc;
 pub(crate) struct Still {
     pub(crate) canvas: Rc<Canvas>,
     pub(crate) callouts: Rc<[Mark]>,
+    pub(crate) boxes: Boxes,
 }
+
+/// The box of each callout that is drawn, with the callout's index.
+pub(crate) type Boxes = Vec<(usize, Rect)>;
 
 /// All that a still layer depends on, besides its run.
 #[derive(Debug, PartialEq)]
@@ -62,6 +67,21 @@ impl Stamp {
 impl Stills {
     pub(crate) fn find(&self, stamp: &Stamp) -> Option<Still> {
         self.0.borrow().iter().find(|(known, _)| known == stamp).map(|(_, still)| still.clone())
+    }
+
+    /// The boxes of the last still of the same workload. Its picture changes with every frame, and callouts that jumped along could
+    /// not be read.
+    pub(crate) fn boxes_of_workload(&self, stamp: &Stamp) -> Boxes {
+        let continues = |known: &Stamp| {
+            stamp.beat.is_workload()
+                && (known.view, known.side, known.size) == (stamp.view, stamp.side, stamp.size)
+                && (known.beat, known.presentation) == (stamp.beat, stamp.presentation)
+        };
+        let all = self.0.borrow();
+        all.iter()
+            .find(|(known, _)| continues(known))
+            .map(|(_, still)| still.boxes.clone())
+            .unwrap_or_default()
     }
 
     pub(crate) fn keep(&self, stamp: Stamp, still: Still) {

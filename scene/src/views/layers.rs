@@ -62,13 +62,14 @@ impl StageView {
     fn draw_still(self, scene: &Scene<'_>, size: Size) -> (Canvas, Placed) {
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
         (self.0.still)(scene, &mut canvas);
-        let placed = callouts::place(scene, &mut canvas, size);
+        let earlier = scene.story.stills.boxes_of_workload(&self.stamp(scene, size));
+        let placed = callouts::place(scene, &mut canvas, size, &earlier);
         (canvas, placed)
     }
 
     fn draw_and_keep(self, scene: &Scene<'_>, size: Size) -> Still {
         let (canvas, placed) = self.draw_still(scene, size);
-        let still = Still { canvas: Rc::new(canvas), callouts: placed.marks.into() };
+        let still = Still { canvas: Rc::new(canvas), callouts: placed.marks.into(), boxes: placed.boxes };
         scene.story.stills.keep(self.stamp(scene, size), still.clone());
         still
     }
@@ -95,13 +96,15 @@ impl StageView {
         let tight = scene.presented(Presentation { is_tight: true, ..scene.presentation });
         let with = self.callouts(scene, size);
         let without = self.callouts(&tight, size);
-        without.drawn.len() < with.drawn.len() || without.cost > with.cost + SLACK
+        without.boxes.len() < with.boxes.len() || without.cost > with.cost + SLACK
     }
 
     /// What its picture at exactly this size leaves out: parts of the story, and callouts that are due.
     pub(crate) fn omitted(self, scene: &Scene<'_>, size: Size) -> Vec<String> {
-        let drawn = self.callouts(scene, size).drawn;
-        let missing = callouts::wanted(scene).into_iter().filter(|(index, _)| !drawn.contains(index));
+        let drawn = self.callouts(scene, size).boxes;
+        let missing = callouts::wanted(scene)
+            .into_iter()
+            .filter(|(index, _)| drawn.iter().all(|(drawn, _)| drawn != index));
         let named = |(_, callout)| {
             format!("the callout “{}”", text::clipped(&callouts::describe(&scene.view, callout), 32))
         };

@@ -107,13 +107,17 @@ impl Table {
         for node in replicas.chain(fallbacks) {
             columns.extend(Some(node).filter(|node| !columns.contains(node)));
         }
+        let is_one_of_two = staging.request?.kind.is_write() && staging.other_writer(view).is_some();
         let row = |(op, tally): &(&Op, Tally)| {
             let kind = view.word(op.kind.name());
             let request =
                 if op.kind.is_write() { clients::request(view, op, text::LONGEST) } else { kind.clone() };
             let is_long = text::cells(&request) > clients::LETTERS + 4;
+            let request = if is_long { kind.clone() } else { request };
+            // Beside the cards of two writers, the kind alone would not say whose row it is.
+            let short = if is_one_of_two { request.clone() } else { kind };
             Row {
-                labels: Row::labels(if is_long { kind.clone() } else { request }, kind, &level(view, op)),
+                labels: Row::labels(request, short, &level(view, op)),
                 cells: columns.iter().map(|node| tally.response(*node)).collect(),
                 pins: vec![Pinned::Request(op.request), Pinned::Client(op.client.clone())],
             }
