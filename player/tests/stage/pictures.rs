@@ -243,7 +243,7 @@ fn no_texts_collide_in_the_playground() {
 }
 
 #[test]
-fn a_callout_comes_to_rest_during_a_workload() {
+fn a_callout_keeps_its_place_during_a_workload() {
     let text = "ringside = 1\n[[step]]\nworkload = { clients = 5, rate = 200, keys = 50, for = '5s' }\n\
                 [[callout]]\nnode = 'B'\ntext = 'Note'\n";
     let mut session = Session::open(ScenarioFile::parse(text).expect("it is valid"), Vec::new());
@@ -259,6 +259,5 @@ fn a_callout_comes_to_rest_during_a_workload() {
                 .expect("it is drawn")
         })
         .collect();
-    let jumps = places.windows(2).filter(|pair| pair[0] != pair[1]).count();
-    assert!(jumps <= 5, "{jumps} jumps");
+    assert!(places.iter().all(|place| *place == places[0]), "{places:?}");
 }

@@ -3,8 +3,7 @@
 use super::path::Phase;
 use super::{Beat, Presentation, Scene};
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
-use crate::draw::mark::Mark;
+use crate::draw::mark::{Mark, Point};
 use crate::{Selection, Size};
 use ringside_core::{Config, RequestId};
 use std::cell::RefCell;
@@ -15,11 +14,9 @@ use std::rc::Rc;
 pub(crate) struct Still {
     pub(crate) canvas: Rc<Canvas>,
     pub(crate) callouts: Rc<[Mark]>,
-    pub(crate) boxes: Boxes,
+    /// The middles of what the callouts point at.
+    pub(crate) subjects: Vec<Point>,
 }
-
-/// The box of each callout that is drawn, with the callout's index.
-pub(crate) type Boxes = Vec<(usize, Rect)>;
 
 /// All that a still layer depends on, besides its run.
 #[derive(Debug, PartialEq)]
@@ -69,19 +66,16 @@ impl Stills {
         self.0.borrow().iter().find(|(known, _)| known == stamp).map(|(_, still)| still.clone())
     }
 
-    /// The boxes of the last still of the same workload. Its picture changes with every frame, and callouts that jumped along could
-    /// not be read.
-    pub(crate) fn boxes_of_workload(&self, stamp: &Stamp) -> Boxes {
-        let continues = |known: &Stamp| {
-            stamp.beat.is_workload()
-                && (known.view, known.side, known.size) == (stamp.view, stamp.side, stamp.size)
-                && (known.beat, known.presentation) == (stamp.beat, stamp.presentation)
-        };
+    /// The callouts of the last still of the same workload, if their subjects have not moved. A workload changes the picture in every
+    /// frame, and callouts that jumped along could not be read.
+    pub(crate) fn callouts_of_workload(&self, stamp: &Stamp, subjects: &[Point]) -> Option<Rc<[Mark]>> {
         let all = self.0.borrow();
-        all.iter()
-            .find(|(known, _)| continues(known))
-            .map(|(_, still)| still.boxes.clone())
-            .unwrap_or_default()
+        let (known, still) =
+            all.iter().find(|(known, _)| known.view == stamp.view && known.side == stamp.side)?;
+        let is_same_story =
+            stamp.beat.is_workload() && known.beat == stamp.beat && known.callouts == stamp.callouts;
+        let is_same_layout = known.size == stamp.size && known.presentation == stamp.presentation;
+        (is_same_story && is_same_layout && still.subjects == subjects).then(|| Rc::clone(&still.callouts))
     }
 
     pub(crate) fn keep(&self, stamp: Stamp, still: Still) {

@@ -58,19 +58,21 @@ impl StageView {
         [self.base(scene, size), self.still(scene, size).marks, self.moving(scene, size).marks].concat()
     }
 
-    /// Draws the still layer, and places the callouts from it.
-    fn draw_still(self, scene: &Scene<'_>, size: Size) -> (Canvas, Placed) {
+    fn draw_still(self, scene: &Scene<'_>, size: Size) -> Canvas {
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
         (self.0.still)(scene, &mut canvas);
-        let earlier = scene.story.stills.boxes_of_workload(&self.stamp(scene, size));
-        let placed = callouts::place(scene, &mut canvas, size, &earlier);
-        (canvas, placed)
+        canvas
     }
 
+    /// Draws the still layer, and places the callouts from it.
     fn draw_and_keep(self, scene: &Scene<'_>, size: Size) -> Still {
-        let (canvas, placed) = self.draw_still(scene, size);
-        let still = Still { canvas: Rc::new(canvas), callouts: placed.marks.into(), boxes: placed.boxes };
-        scene.story.stills.keep(self.stamp(scene, size), still.clone());
+        let mut canvas = self.draw_still(scene, size);
+        let stamp = self.stamp(scene, size);
+        let subjects = callouts::subjects(scene, &canvas);
+        let kept = scene.story.stills.callouts_of_workload(&stamp, &subjects);
+        let callouts = kept.unwrap_or_else(|| callouts::place(scene, &mut canvas, size).marks.into());
+        let still = Still { canvas: Rc::new(canvas), callouts, subjects };
+        scene.story.stills.keep(stamp, still.clone());
         still
     }
 
@@ -80,7 +82,10 @@ impl StageView {
     }
 
     fn callouts(self, scene: &Scene<'_>, size: Size) -> Placed {
-        if callouts::wanted(scene).is_empty() { Placed::default() } else { self.draw_still(scene, size).1 }
+        if callouts::wanted(scene).is_empty() {
+            return Placed::default();
+        }
+        callouts::place(scene, &mut self.draw_still(scene, size), size)
     }
 
     /// The scene for a still in a room: without the strip for callouts, unless they need it.
@@ -96,15 +101,13 @@ impl StageView {
         let tight = scene.presented(Presentation { is_tight: true, ..scene.presentation });
         let with = self.callouts(scene, size);
         let without = self.callouts(&tight, size);
-        without.boxes.len() < with.boxes.len() || without.cost > with.cost + SLACK
+        without.drawn.len() < with.drawn.len() || without.cost > with.cost + SLACK
     }
 
     /// What its picture at exactly this size leaves out: parts of the story, and callouts that are due.
     pub(crate) fn omitted(self, scene: &Scene<'_>, size: Size) -> Vec<String> {
-        let drawn = self.callouts(scene, size).boxes;
-        let missing = callouts::wanted(scene)
-            .into_iter()
-            .filter(|(index, _)| drawn.iter().all(|(drawn, _)| drawn != index));
+        let drawn = self.callouts(scene, size).drawn;
+        let missing = callouts::wanted(scene).into_iter().filter(|(index, _)| !drawn.contains(index));
         let named = |(_, callout)| {
             format!("the callout “{}”", text::clipped(&callouts::describe(&scene.view, callout), 32))
         };

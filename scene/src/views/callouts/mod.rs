@@ -5,7 +5,7 @@
 
 mod placing;
 
-pub(super) use placing::{Placed, place};
+pub(super) use placing::{Placed, place, subjects};
 
 use crate::draw::canvas::Pinned;
 use crate::draw::geometry::Rect;

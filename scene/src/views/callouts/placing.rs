@@ -9,7 +9,6 @@ use crate::draw::placer::Clearance;
 use crate::draw::placer::{Placer, Weight};
 use crate::narration::markdown::Styled;
 use crate::story::Scene;
-use crate::story::stills::Boxes;
 use crate::{Size, View};
 use ringside_sim::look::Callout;
 
@@ -37,9 +36,11 @@ const DOT: f64 = 2.3;
 #[derive(Default)]
 pub(in crate::views) struct Placed {
     pub(in crate::views) marks: Vec<Mark>,
-    pub(in crate::views) boxes: Boxes,
+    /// The indices of those that are drawn.
+    pub(in crate::views) drawn: Vec<usize>,
     /// The cost of the worst place.
     pub(in crate::views) cost: f64,
+    boxes: Vec<Rect>,
 }
 
 /// A callout that has a subject in the picture.
@@ -48,8 +49,6 @@ struct Wanted {
     /// The places at which it may point.
     pins: Vec<Rect>,
     shapes: Vec<Note>,
-    /// The box that it keeps while that is free.
-    earlier: Option<Rect>,
 }
 
 #[derive(Clone, Copy)]
@@ -63,14 +62,13 @@ struct Place {
 
 /// Places the scene's callouts that have a pin on the canvas, and takes their space. They may use all of `size`, which is larger
 /// than the canvas if a strip is kept for them. The picture says how many have no room.
-pub(in crate::views) fn place(scene: &Scene<'_>, canvas: &mut Canvas, size: Size, earlier: &Boxes) -> Placed {
+pub(in crate::views) fn place(scene: &Scene<'_>, canvas: &mut Canvas, size: Size) -> Placed {
     let pinned = |(index, callout): (usize, &Callout)| {
         let pins = pins(&scene.view, callout, canvas.pins());
         (!pins.is_empty()).then(|| Wanted {
             index,
             pins,
             shapes: Note::shapes(&Styled::parse(&callout.text), size),
-            earlier: earlier.iter().find(|(known, _)| *known == index).map(|(_, rect)| *rect),
         })
     };
     let wanted: Vec<Wanted> = wanted(scene).into_iter().filter_map(pinned).collect();
@@ -85,11 +83,17 @@ pub(in crate::views) fn place(scene: &Scene<'_>, canvas: &mut Canvas, size: Size
         placer.take_line(pin.midline(), 1);
     }
     let mut placed = placer.trying(|placer| place_all(placer, &wanted, &texts));
-    if placed.boxes.len() < wanted.len() {
+    if placed.drawn.len() < wanted.len() {
         placed = place_with_notice(&scene.view, &mut placer, &wanted, &texts);
     }
-    placed.boxes.iter().for_each(|(_, rect)| canvas.placer().take(*rect));
+    placed.boxes.iter().for_each(|rect| canvas.placer().take(*rect));
     placed
+}
+
+/// The middles of all that the scene's callouts may point at.
+pub(in crate::views) fn subjects(scene: &Scene<'_>, canvas: &Canvas) -> Vec<Point> {
+    let pins = wanted(scene).into_iter().flat_map(|(_, callout)| pins(&scene.view, callout, canvas.pins()));
+    pins.map(|pin| pin.centre).collect()
 }
 
 /// The places at which a callout may point: its last two points, or else its largest box.
@@ -115,7 +119,7 @@ fn place_with_notice(view: &View<'_>, placer: &mut Placer, wanted: &[Wanted], te
     let notice = free.min_by_key(|rect| rect.distance(corner) as u64).unwrap_or(in_the_corner);
     placer.take(notice);
     let mut placed = place_all(placer, wanted, texts);
-    let missing = wanted.len() - placed.boxes.len();
+    let missing = wanted.len() - placed.drawn.len();
     placed
         .marks
         .extend((missing > 0).then(|| Mark::text(notice.centre, words(missing), lettering, Ink::Muted)));
@@ -143,7 +147,8 @@ fn place_all(placer: &mut Placer, wanted: &[Wanted], texts: &[Rect]) -> Placed {
             dots.push(dot.mark().fill(Ink::Text));
         }
         notes.extend(callout.shapes[place.shape].marks(place.rect));
-        placed.boxes.push((callout.index, place.rect));
+        placed.drawn.push(callout.index);
+        placed.boxes.push(place.rect);
         placed.cost = placed.cost.max(place.cost);
     }
     Placed { marks: [gaps::around(&solid, &leaders), dots, notes].concat(), ..placed }
@@ -155,16 +160,6 @@ fn best_place(placer: &Placer, callout: &Wanted) -> Option<Place> {
         let shapes = callout.shapes.iter().enumerate();
         shapes.flat_map(|(shape, note)| callout.pins.iter().map(move |pin| (*pin, shape, note.size)))
     };
-    for (pin, shape, size) in choices() {
-        callout
-            .earlier
-            .into_iter()
-            .filter(|rect| rect.size == size)
-            .for_each(|rect| search.consider(pin, shape, rect));
-    }
-    if search.best.is_some() {
-        return search.best;
-    }
     for (pin, shape, size) in choices() {
         for gap in GAPS {
             if search.may_improve(shape, gap) {
