@@ -6,13 +6,23 @@ const address = (relative) => new URL(relative, document.baseURI).href;
 // All scripts with fixed names carry the version of their release in their addresses.
 let version = new URL(import.meta.url).search;
 
+/** Fills the first picture's progress bar while the wasm arrives. @param {Response} answer */
+const showDownload = async (answer) => {
+  const bar = document.querySelector("#first progress");
+  const reader = answer.body.getReader();
+  for (let bytes = 0, part = await reader.read(); !part.done; part = await reader.read()) {
+    bytes += part.value.length;
+    if (bar) bar.value = bytes / Number(named.bytes);
+  }
+};
+
 const load = async ({ glue, wasm }) => {
   const [code, answer] = await Promise.all([import(address(glue)), fetch(address(wasm))]);
   if (!answer.ok || !code.mountPage) throw new Error(`${wasm} is not of this release`);
   // A browser compiles what still arrives, but only if the server knows the type of wasm.
   const known = answer.headers.get("content-type")?.startsWith("application/wasm");
-  const compiled = known ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
-  const module = await compiled;
+  const compile = async () => (known ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
+  const [, module] = await Promise.all([showDownload(answer.clone()), compile()]);
   await code.default({ module_or_path: module });
   return { glue: address(glue), code, module };
 };
@@ -94,8 +104,13 @@ const frame = () => new Promise((resolve) => (document.hidden ? setTimeout : req
 
 const task = () => new Promise((resolve) => setTimeout(resolve));
 
-// Repeats on the live page what was typed, dragged and pressed in the first picture since the last call.
+// The step of the opening that the live page has been taken to.
+let step = 0;
+
+// Repeats on the live page what was stepped, typed, dragged and pressed in the first picture since the last call.
 const carryOver = async (page) => {
+  for (; step < globalThis.ringsideStep; step += 1) page.querySelector(".next-step")?.click();
+  for (; step > globalThis.ringsideStep; step -= 1) page.querySelector("[aria-label='Step back']")?.click();
   const fields = [...document.querySelectorAll("#first input[data-live]")];
   const changed = () => fields.find(({ value, defaultValue }) => value !== defaultValue);
   for (let early = changed(); early; early = changed()) {
@@ -108,8 +123,8 @@ const carryOver = async (page) => {
   }
   const pressed = globalThis.ringsidePressed;
   globalThis.ringsidePressed = undefined;
-  // An icon has no text, only a label.
-  const name = (button) => button.textContent.trim() || button.ariaLabel;
+  // An icon has no text, and two buttons may have the same one.
+  const name = (button) => button.ariaLabel ?? button.textContent.trim();
   if (pressed) [...page.querySelectorAll("button")].find((button) => name(button) === name(pressed))?.click();
 };
 
@@ -139,7 +154,8 @@ try {
   // The visitor may have gone on meanwhile, and may be in the middle of a word.
   await carryOver(page);
   const early = document.activeElement;
-  const live = early?.dataset.live && page.querySelector(early.dataset.live);
+  const twin = early?.matches(".next-step") ? ".next-step" : early?.dataset.live;
+  const live = twin && page.querySelector(twin);
   live?.focus();
   if (live?.type === "text") live.setSelectionRange(early.selectionStart, early.selectionEnd);
   document.getElementById("first").remove();

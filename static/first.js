@@ -8,19 +8,42 @@ try {
 }
 if (kept || location.hash.length > 1) document.documentElement.dataset.link = "";
 
-// Remembers the last button pressed in the first picture: boot.js presses it again as soon as the page is live. Until
-// then the narration says that the press has not been lost.
+/** The step of the opening that the first picture shows, from 0. boot.js takes the live page there. */
+globalThis.ringsideStep = 0;
+/** The caption, the figure and the path of each step that has been shown. @type {Node[][][]} */
+const shownSteps = [];
+
+/** Shows another step of the opening, from the stills that the build has drawn. @param {number} step */
+const showStep = (step) => {
+  const parts = [...document.querySelectorAll("#first :is(.sentence, .stage, .trail)")];
+  const still = document.querySelectorAll("#first template.step")[step - 1];
+  shownSteps[ringsideStep] = parts.map((part) => [...part.childNodes]);
+  const content = shownSteps[step] ?? (still && [...still.content.children].map((part) => [...part.childNodes]));
+  if (!content) return;
+  for (const [index, part] of parts.entries()) part.replaceChildren(...content[index]);
+  globalThis.ringsideStep = step;
+};
+
+/** The stills are at the end of the document. @param {() => void} act */
+const whenParsed = (act) => (document.readyState === "loading" ? document.addEventListener("readystatechange", act, { once: true }) : act());
+
+const showProgress = () => document.querySelector("#first progress")?.removeAttribute("hidden");
+
+// The steps of the opening need no wasm. Of the other buttons, the last one pressed is remembered: boot.js presses it again as soon as
+// the page is live.
 globalThis.ringsidePressed = undefined;
 addEventListener("click", ({ target }) => {
   const button = target.closest?.("#first button");
   if (!button || document.documentElement.dataset.state) return;
+  if (button.dataset.step) return whenParsed(() => showStep(ringsideStep + Number(button.dataset.step)));
   ringsidePressed = button;
-  document.querySelector("#first .sentence")?.replaceChildren("One moment: the simulator is loading …");
+  showProgress();
 });
+addEventListener("input", showProgress);
 
 // Enter in a field puts, as on the live page.
 addEventListener("keydown", ({ target, key }) => {
-  if (key === "Enter" && target.matches?.("#first .request input")) document.querySelector("#first .request .primary").click();
+  if (key === "Enter" && target.matches?.("#first .request input")) document.querySelector("#first .request button").click();
 });
 
 // boot.js tells of every failure but its own absence. It has begun before the document is loaded.

@@ -36,6 +36,7 @@ jobs:
         env:
           # Previews in chats name the page and its picture by their full addresses.
           RINGSIDE_URL: ${{ steps.site.outputs.base_url }}/
+          RINGSIDE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -10,44 +10,81 @@ use std::path::{Path, PathBuf};
 
 /// The number of visits, each in a new browser.
 const VISITS: usize = 5;
-/// Bits per second, and the round trip in milliseconds.
-const NETWORK: (f64, f64) = (9_000_000.0, 85.0);
 /// The factor by which the CPU is throttled.
 const SLOWER: u32 = 4;
-/// The longest wait for a click, in milliseconds.
-const BUDGET: f64 = 1_900.0;
 
-/// Presses *Get* as soon as the button is there, and notes when the live page narrates that get. The next frame shows it.
-const HOOK: &str = "new MutationObserver((_, watch) => {
-    const get = document.querySelector('#first .request button:not(.primary)');
-    if (get && !window.pressed) setTimeout(() => get.click(), window.pressed = 1);
-    if (!document.querySelector('#app .sentence')?.textContent.includes('gets cart')) return;
+/// A first visit with one click.
+struct Click {
+    /// The row of the table, and its budget in milliseconds.
+    row: &'static str,
+    budget: f64,
+    /// Bits per second, and the round trip in milliseconds.
+    network: (f64, f64),
+    /// The selector of the button in the first picture.
+    button: &'static str,
+    /// The selector of the caption that answers, and words that it then has.
+    answer: [&'static str; 2],
+}
+
+const GET: Click = Click {
+    row: "first visit: answer to *Get*, median",
+    budget: 1_900.0,
+    network: (9_000_000.0, 85.0),
+    button: "#first .request button:last-child",
+    answer: ["#app .sentence", "gets cart"],
+};
+const SLOW_GET: Click = Click {
+    row: "on a slow line: answer to *Get*, median",
+    budget: 9_000.0,
+    network: (1_600_000.0, 150.0),
+    ..GET
+};
+const SLOW_NEXT: Click = Click {
+    row: "on a slow line: answer to *Next*, median",
+    budget: 2_250.0,
+    button: "#first .next-step",
+    answer: ["#first .sentence", "Preference list"],
+    ..SLOW_GET
+};
+
+/// Presses the button as soon as it is there, and notes when the caption answers. The next frame shows that.
+const HOOK: &str = "(button, [caption, words]) => new MutationObserver((_, watch) => {
+    const found = document.querySelector(button);
+    if (found && !window.pressed) setTimeout(() => found.click(), window.pressed = 1);
+    if (!document.querySelector(caption)?.textContent.includes(words)) return;
     window.answered = performance.now();
     watch.disconnect();
 }).observe(document, { childList: true, subtree: true, characterData: true })";
 
-/// Visits the page [`VISITS`] times and adds the medians to the table.
+/// Visits the page [`VISITS`] times for each click, and adds the medians to the table.
 pub(crate) fn visits(table: &mut Table) {
     let folder = compressed(&dist());
     let site = Site::start(&folder, &[]);
-    let (mut figure, mut answer) = (Vec::new(), Vec::new());
-    for _ in 0..VISITS {
-        let page = Browser::in_real_time();
-        let (speed, latency) = NETWORK;
-        page.cdp("Network.enable", &json!({}));
-        let conditions = json!({ "offline": false, "latency": latency, "downloadThroughput": speed / 8.0, "uploadThroughput": speed / 8.0 });
-        page.cdp("Network.emulateNetworkConditions", &conditions);
-        page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": HOOK }));
-        page.throttle_cpu(SLOWER);
-        page.open_raw(&site.url(""));
-        page.wait_until("answered", "window.answered");
-        let script = "return performance.getEntriesByName('first-contentful-paint')[0].startTime";
-        figure.extend(page.execute(script, &[]).as_f64());
-        answer.extend(page.execute("return window.answered", &[]).as_f64());
+    for (index, click) in [GET, SLOW_NEXT, SLOW_GET].iter().enumerate() {
+        let (figure, answer): (Vec<f64>, Vec<f64>) = (0..VISITS).map(|_| visit(&site, click)).unzip();
+        if index == 0 {
+            table.add("first visit: figure, median", quantile(&figure, 0.5), None);
+        }
+        table.add(click.row, quantile(&answer, 0.5), Some(click.budget));
     }
     fs::remove_dir_all(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-    table.add("first visit: figure, median", quantile(&figure, 0.5), None);
-    table.add("first visit: answer to a click, median", quantile(&answer, 0.5), Some(BUDGET));
+}
+
+/// The milliseconds until the figure appears, and until the click is answered.
+fn visit(site: &Site, click: &Click) -> (f64, f64) {
+    let page = Browser::in_real_time();
+    let (speed, latency) = click.network;
+    page.cdp("Network.enable", &json!({}));
+    let conditions = json!({ "offline": false, "latency": latency, "downloadThroughput": speed / 8.0, "uploadThroughput": speed / 8.0 });
+    page.cdp("Network.emulateNetworkConditions", &conditions);
+    let source = format!("({HOOK})({}, {})", json!(click.button), json!(click.answer));
+    page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }));
+    page.throttle_cpu(SLOWER);
+    page.open_raw(&site.url(""));
+    let painted = "performance.getEntriesByName('first-contentful-paint')[0]?.startTime";
+    page.wait_until("answered", &format!("window.answered && {painted}"));
+    let time = |what: &str| page.execute(&format!("return {what}"), &[]).as_f64().expect("it is a time");
+    (time(painted), time("window.answered"))
 }
 
 /// A copy of the page with a compressed file beside each one, which the server sends in its place.

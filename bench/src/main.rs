@@ -66,6 +66,7 @@ fn main() -> ExitCode {
     if wanted("seeks") {
         page::seeks(&mut table);
         page::sliders(&mut table);
+        page::grips(&mut table);
         page::counterexamples(&mut table);
     }
     if wanted("editor") {

@@ -69,6 +69,7 @@ fn play(fragment: &str, view: StageView) -> [f64; 2] {
 pub(crate) fn guarantees(table: &mut Table, budgets: [f64; 2]) {
     let site = Site::start(&dist(), &[]);
     let page = hooked(&site, "");
+    page.button("More views").click();
     let script = "const done = arguments[0], began = performance.now();
         let first, shown;
         window.framesTaken.length = 0;
@@ -95,7 +96,6 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
         (function look() {
             document.querySelector('[aria-label=Play]') ? done(window.framesTaken) : setTimeout(look, 20);
         })();";
-    page.execute_async(until_paused, &[]);
     let mut times = Vec::new();
     for name in [
         "Read right after a write",
@@ -108,6 +108,9 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
         "Add a node",
     ] {
         page.button(name).click();
+        // It waits at its first stop. From there, Play runs through the others.
+        page.execute_async(until_paused, &[]);
+        page.button("Play").click();
         page.button("Pause").wait();
         let took = profiled(&page, || numbers(&page.execute_async(until_paused, &[])));
         times.push(summary(name, &took));
@@ -174,11 +177,11 @@ pub(crate) fn sliders(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
     for (fragment, sliders, region, answer) in [
         ("", QUORUMS, "What if", "the worst case"),
-        ("#s=five-nodes&view=rebalancing", &[("Virtual nodes", 64)], "Rebalancing", "the balance of a ring"),
+        ("#s=five-nodes&view=rebalancing", &[("Virtual nodes", 6)], "Rebalancing", "the balance of a ring"),
         ("#s=design-cart", QUORUMS, "Challenge", "a challenge's requirements"),
     ] {
         let page = hooked(&site, fragment);
-        page.button("Play").wait();
+        page.button("Step back").wait();
         let moves = 90 / sliders.len() as u64;
         let dragged = |(name, most): &(&str, u64)| drag(&page, name, (0..moves).map(|turn| 1 + turn % most));
         let took: Vec<f64> = sliders.iter().flat_map(dragged).collect();
@@ -187,6 +190,35 @@ pub(crate) fn sliders(table: &mut Table) {
         table.add(format!("slider to {answer}, p95"), quantile(&took, 0.95), Some(50.0));
         page.assert_no_errors();
     }
+}
+
+/// Drags the playground's key and a node once round the ring.
+pub(crate) fn grips(table: &mut Table) {
+    const SCRIPT: &str = "const [name, done] = arguments;
+        const middle = (box) => [box.x + box.width / 2, box.y + box.height / 2];
+        const stage = document.querySelector('.ring .stage'), [x, y] = middle(stage.getBoundingClientRect());
+        const from = middle(document.querySelector(`[aria-label='Position of ${name}']`).getBoundingClientRect());
+        const send = (kind, [clientX, clientY]) =>
+            stage.dispatchEvent(new PointerEvent(kind, { bubbles: true, isPrimary: true, buttons: 1, clientX, clientY }));
+        (async () => {
+            const took = [];
+            send('pointerdown', from);
+            for (let step = 1; step <= 45; step += 1) {
+                const began = performance.now(), angle = step / 45 * 2 * Math.PI;
+                send('pointermove', [x + 150 * Math.sin(angle), y - 150 * Math.cos(angle)]);
+                await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+                took.push(performance.now() - began);
+            }
+            done(document.querySelector('.sentence').textContent.includes('Release') ? took : null);
+            send('pointercancel', from);
+        })();";
+    let site = Site::start(&dist(), &[]);
+    let page = hooked(&site, "");
+    page.slider("Position of cart").wait();
+    let drag = |name: &&str| numbers(&page.execute_async(SCRIPT, &[json!(name)]));
+    let took: Vec<f64> = ["cart", "B"].iter().flat_map(drag).collect();
+    table.add("dragged key or node to the ring, p95", quantile(&took, 0.95), Some(50.0));
+    page.assert_no_errors();
 }
 
 /// Clicks *Watch* at requirements that hold in their story, but are not guaranteed.

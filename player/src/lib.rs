@@ -14,6 +14,8 @@ mod compared;
 mod compound_actions;
 mod destination;
 mod experiments;
+mod gestures;
+mod guide;
 mod lecture;
 mod lesson;
 mod lesson_step;
@@ -77,8 +79,12 @@ pub struct Session {
     remedy: Option<String>,
     /// The way back from hashed rings: see [`Session::placed_ring`].
     placed: Option<ScenarioFile>,
-    /// The generation that [`Session::repeat_with_vnodes`] last made.
-    repeated: Option<u64>,
+    /// The generation that the last move of a slider or a grip made, and what it varied.
+    repeated: Option<(u64, other_rings::Varied)>,
+    guide: guide::Guide,
+    /// The picture of a gesture, and the number of times that it has changed.
+    sketch: Option<gestures::Sketch>,
+    sketches: u64,
     challenge: Option<challenge::Trying>,
 }
 
@@ -137,6 +143,9 @@ impl Session {
             remedy: None,
             placed: None,
             repeated: None,
+            guide: guide::Guide::default(),
+            sketch: None,
+            sketches: 0,
             challenge: None,
         }
     }

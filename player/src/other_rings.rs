@@ -1,20 +1,56 @@
 //! Repeats the run on another ring, manual actions included, and keeps the old run.
 
 use super::Session;
+use ringside_core::ring::Placement;
+use ringside_scene::{Experiment, Movable, instructive_salt};
 use ringside_sim::plural;
-use ringside_sim::{Act, Recording, ScenarioFile, Setup};
+use ringside_sim::{Act, Placed, Recording, ScenarioFile, Setup};
+
+/// What consecutive moves of one control vary.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Varied {
+    Tokens,
+    Position(Movable),
+}
 
 impl Session {
     /// Repeats the run with another number of hashed tokens per node. Consecutive calls, as from a dragged slider, all repeat
     /// the same run and leave one branch.
     pub fn repeat_with_vnodes(&mut self, vnodes: u32) {
-        if self.repeated == Some(self.generation()) && !self.branch().named {
+        let vnodes = vnodes.clamp(1, Setup::MAX_VNODES);
+        let file = self.recording().file().with_vnodes(vnodes);
+        self.vary(Varied::Tokens, plural::count(vnodes, "virtual node"), file);
+    }
+
+    /// Repeats the run on the ring of `file`, under its name. If the last action varied the same, that is taken back first.
+    pub(crate) fn vary(&mut self, varied: Varied, name: String, file: ScenarioFile) {
+        let acts = self.repeatable_acts();
+        if self.repeated == Some((self.generation(), varied.clone())) && !self.branch().named {
             self.playback.halt();
             self.run.undo();
         }
-        let file = self.recording().file().with_vnodes(vnodes.clamp(1, Setup::MAX_VNODES));
-        self.repeat(plural::count(file.setup().vnodes, "virtual node"), file);
-        self.repeated = Some(self.generation());
+        self.repeat_with(name, file, acts);
+        self.repeated = Some((self.generation(), varied));
+    }
+
+    /// Repeats the scenario as it was opened, with one hashed token per node.
+    ///
+    /// # Errors
+    /// Why its ring has no balance to show.
+    pub(crate) fn repeat_unbalanced(&mut self) -> Result<(), String> {
+        let file = self.opened_file().with_vnodes(1);
+        let setup = file.setup();
+        let founders = setup.names.len() - setup.joiners as usize;
+        let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();
+        let is_plain =
+            setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
+        let salt = instructive_salt(&members).filter(|_| is_plain && file.filler() > 0).ok_or(
+            "This needs 2 to 16 nodes without racks or datacenters, and many keys. The playground has them.",
+        )?;
+        let file = file.with_ring_options(file.ring_options().clone().with_salt(salt));
+        self.repeat_with(Experiment::Balance.label().to_owned(), file, Vec::new());
+        self.repeated = Some((self.generation(), Varied::Tokens));
+        Ok(())
     }
 
     /// Repeats the run with as many tokens per node, at other hashed positions.
@@ -39,13 +75,23 @@ impl Session {
     }
 
     fn repeat(&mut self, name: String, file: ScenarioFile) {
+        let acts = self.repeatable_acts();
+        self.repeat_with(name, file, acts);
+    }
+
+    /// Lets the last action play out, and returns the manual actions up to there. Message numbers are not stable across rings, so
+    /// actions on single messages are left out.
+    fn repeatable_acts(&mut self) -> Vec<Placed> {
         self.finish();
+        let mut acts = self.recording().acts().to_vec();
+        acts.retain(|placed| placed.after < self.position() && !matches!(placed.act, Act::ToMessage { .. }));
+        acts
+    }
+
+    fn repeat_with(&mut self, name: String, file: ScenarioFile, acts: Vec<Placed>) {
         if self.recording().file().ring_options().tokens().next().is_some() {
             self.placed = Some(self.recording().file().clone());
         }
-        let mut acts = self.recording().acts().to_vec();
-        // Message numbers are not stable across rings, so actions on single messages are dropped.
-        acts.retain(|placed| placed.after < self.position() && !matches!(placed.act, Act::ToMessage { .. }));
         self.restart(name, Recording::open(file, acts));
         self.go_to_end();
     }

@@ -276,6 +276,7 @@ impl Session {
     /// It also ends a comparison, and completes a race, whose slow links would otherwise stay.
     pub fn finish(&mut self) {
         self.end_comparison();
+        self.end_opening();
         self.skip_to_outcome();
         if let Some(end) = Performed::race_until(self.recording(), self.position()) {
             self.go_to(end);

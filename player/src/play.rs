@@ -4,12 +4,11 @@ use super::Session;
 use super::clock;
 use super::compared::Mode;
 use super::destination::To;
-use super::outcome::{Outcome, how_it_ended};
+use super::outcome::how_it_ended;
 use super::run::BEYOND;
 use super::units::Unit;
 use crate::status::Status;
 use ringside_core::{RequestId, Span};
-use ringside_scene::Performed;
 use ringside_sim::{OpOutcome, Standstill, What};
 
 impl Session {
@@ -28,8 +27,8 @@ impl Session {
 
     fn play_run(&mut self) {
         let scripted = self.run.is_scripted();
-        if let Some(end) = Performed::race_until(self.recording(), self.position()).filter(|_| !scripted) {
-            self.play_to(Outcome::Reached(end), Vec::new());
+        if self.play_through() {
+            return;
         }
         if scripted && self.is_complete() && self.position() == self.recording().len() {
             self.go_to(0);
@@ -48,6 +47,7 @@ impl Session {
 
     /// Stops the clock where it stands.
     pub fn pause(&mut self) {
+        self.end_tour();
         if self.playing() {
             self.playback.halt();
             self.say(format!("Paused at {}.", self.time()));
@@ -61,10 +61,10 @@ impl Session {
 
     /// Moves the clock on by a frame, if it runs. Returns whether anything changed.
     pub fn frame(&mut self, frame_ms: f64) -> bool {
-        if !self.playing() {
-            return false;
-        }
         let frame_ms = frame_ms.clamp(0.0, clock::LONGEST_FRAME_MS);
+        if !self.playing() {
+            return self.tour(frame_ms);
+        }
         match self.mode_mut() {
             (Mode::Run, _) => self.advance_run(frame_ms),
             (Mode::Compared(compared), run) => {

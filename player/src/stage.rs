@@ -13,6 +13,9 @@ impl Session {
 
     /// Looks at the scene at any simulated moment, as for an animation towards the clock.
     pub fn show<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        if let Some(sketch) = &self.sketch {
+            return sketch.show(look);
+        }
         self.run.view(spot, selection, |view| {
             let previewed = self.preview.filter(|_| self.comparison().is_none()).map(|_| {
                 let mut snapshot = view.snapshot.clone();

@@ -67,7 +67,8 @@ impl Session {
         self.playback.waypoint(&self.run).unwrap_or_else(|| Waypoint::at(self.run.spot()))
     }
 
-    fn go_to_waypoint(&mut self, to: Waypoint) {
+    /// Pauses at a waypoint of the run.
+    pub fn go_to_waypoint(&mut self, to: Waypoint) {
         self.go_to(to.spot().position);
         self.run.move_to_spot(to.spot());
         self.playback.narrate_step(&self.run, to);

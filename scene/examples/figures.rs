@@ -6,13 +6,15 @@
 use ringside_core::{Span, Time};
 use ringside_scene::staleness::{Curve, Panel};
 use ringside_scene::{
-    Point, Presentation, Selection, Size, StageView, Story, View, figure, narrate, staleness, svg,
+    Board, Opening, Point, Presentation, Selection, Size, StageView, Story, View, Waypoint, figure, narrate,
+    staleness, svg,
 };
 use ringside_sim::delay::Preset;
 use ringside_sim::lesson::Spot;
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction};
 use ringside_sim::scenario::{PLAYGROUND, builtin, builtins};
 use ringside_sim::{Delay, Recording, Scenario, ScenarioFile};
+use std::cmp::Ordering;
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -85,15 +87,16 @@ fn first_visit(html: &str) -> Result<String, Box<dyn Error>> {
     let mut recording =
         Recording::open(ScenarioFile::parse(builtin(PLAYGROUND).ok_or("it is built in")?)?, Vec::new());
     recording.run_to_end();
-    let put = recording.trace().ops.last().ok_or("a first visit plays a put")?;
-    let (position, at) = (put.start_at, put.start);
-    let (snapshot, selection) = (recording.snapshot(position), Selection::default());
-    let view = View { recording: &recording, snapshot: &snapshot, position, now: at, selection: &selection };
-    let sentence = Story::of(&recording).show(&view, false, |scene| scene.caption());
+    let steps = opening_steps(&recording)?;
+    let (first, later) = steps.split_first().ok_or("the opening has no steps")?;
+    let template = |Step { small_figure: figure, sentence, path, .. }: &Step| {
+        format!("<template class=\"step\"><p>{sentence}</p><div>{figure}</div><div>{path}</div></template>\n")
+    };
     let known = [
-        ("figure", figure::inline(&view, &recording.scenario().title)),
-        ("lead", svg::escape(&sentence.lead)),
-        ("rest", svg::escape(&sentence.rest)),
+        ("figure", first.figure.clone()),
+        ("sentence", first.sentence.clone()),
+        ("path", first.path.clone()),
+        ("steps", later.iter().map(template).collect()),
     ];
     let filled = known
         .iter()
@@ -151,4 +154,62 @@ fn prediction() -> String {
                  is no replica, R = 2, W = 1 is fresher from the beginning: 76 % against 71 %. With a replica as \
                  coordinator it begins lower, 68 % against 70 %, and overtakes R = 1, W = 2 soon after 1 ms.";
     svg::for_both_themes(&marks.collect::<Vec<_>>(), size, title)
+}
+
+/// A step of the opening, as HTML.
+struct Step {
+    figure: String,
+    /// The figure on two boards only, since a visit downloads those of all steps. static/story.css chooses between them.
+    small_figure: String,
+    sentence: String,
+    path: String,
+}
+
+/// The steps that `static/first.js` shows until the wasm has loaded.
+fn opening_steps(recording: &Recording) -> Result<Vec<Step>, String> {
+    let opening = Opening::of(recording).ok_or("a first visit plays a put")?;
+    let mut ahead = recording.clone();
+    // The nodes gossip on after the end of the run.
+    ahead.run_on(200);
+    let mut with_get =
+        ahead.branch(ahead.position_at(opening.get_at()), opening.get_at(), opening.get().clone())?;
+    with_get.run_to_end();
+    let get = Waypoint::of_path(&with_get, with_get.trace().ops.last().ok_or("the get was sent")?);
+    let mut steps: Vec<Step> = opening.put().iter().map(|step| step_at(recording, *step)).collect();
+    steps.extend(get.iter().map(|step| step_at(&with_get, *step)));
+    steps.last_mut().ok_or("the opening has no steps")?.sentence = sentence(&Opening::invitation());
+    Ok(steps)
+}
+
+fn step_at(recording: &Recording, step: Waypoint) -> Step {
+    let Spot { position, at } = step.spot();
+    let (snapshot, selection) = (recording.snapshot(position), Selection::default());
+    let view = View { recording, snapshot: &snapshot, position, now: at, selection: &selection };
+    let title = &recording.scenario().title;
+    let two_boards: Vec<Board> =
+        Board::ALL.into_iter().filter(|board| ["window", "phone"].contains(&board.name)).collect();
+    Story::of(recording).show_step(&view, step, |scene| Step {
+        figure: figure::inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]),
+        small_figure: figure::inline_scene(scene, title, &two_boards),
+        sentence: sentence(&scene.caption()),
+        path: scene.path().map(|path| path_list(&path)).unwrap_or_default(),
+    })
+}
+
+fn sentence(caption: &narrate::Sentence) -> String {
+    format!("<b>{}</b> {}", svg::escape(&caption.lead), svg::escape(&caption.rest))
+}
+
+/// The list of web/src/components/stage/request_path.rs.
+fn path_list(path: &ringside_scene::Path) -> String {
+    let line = |(index, words): (usize, &String)| {
+        let state = match index.cmp(&path.current) {
+            Ordering::Less => "",
+            Ordering::Equal => " aria-current=\"step\"",
+            Ordering::Greater => " class=\"ahead\"",
+        };
+        format!("<li{state}><button type=\"button\">{}</button></li>", svg::escape(words))
+    };
+    let lines: String = path.lines.iter().enumerate().map(line).collect();
+    format!("<h2>{}</h2><ol class=\"path\">{lines}</ol>", path.title)
 }

@@ -50,17 +50,17 @@ pub(crate) fn standalone(view: &View<'_>, shown: StageView, title: &str) -> Stri
 /// the smallest board, which no page needs.
 #[must_use]
 pub fn inline(view: &View<'_>, title: &str) -> String {
-    let shown = StageView::home(view.setup());
-    let boards = &Board::ALL[..Board::ALL.len() - 1];
-    let paint = Paint::variables(Inks::of_nodes(view.recording.file(), Palette::default()));
-    Story::of(view.recording).show(view, false, |scene| {
-        svg::root(
-            SIZE,
-            &root_attributes(scene, shown),
-            &markdown::plain(title),
-            &drawn_on(scene, shown, &paint, boards, true),
-        )
-    })
+    Story::of(view.recording)
+        .show(view, false, |scene| inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]))
+}
+
+/// As [`inline`], for a scene such as a step along a request's path, on these boards.
+#[must_use]
+pub fn inline_scene(scene: &Scene<'_>, title: &str, boards: &[Board]) -> String {
+    let shown = StageView::home(scene.view.setup());
+    let paint = Paint::variables(Inks::of_nodes(scene.view.recording.file(), Palette::default()));
+    let content = drawn_on(scene, shown, &paint, boards, true);
+    svg::root(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &content)
 }
 
 /// The figure of a run at [`moment`], in the view that shows it best, with nothing selected.

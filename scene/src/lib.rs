@@ -25,20 +25,22 @@ pub use board::{Board, Fit};
 pub use compat::{pictures, spacetime};
 pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
+pub use facts::balance::instructive_salt;
 pub use facts::{progress as quorum, spells};
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{
-    Answer, Beat, Chapter, Experiment, Path, Performed, Presentation, Requirement, Scene, Story, Timeline,
-    Waypoint,
+    Answer, Beat, Chapter, Experiment, Gesture, Opening, Path, Performed, Presentation, Requirement, Scene,
+    Story, Timeline, Waypoint,
 };
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};
 pub use views::datacenters::sites;
 pub use views::gossip::rumour;
 pub use views::merkle::exchange;
+pub use views::ring::grips::{Grip, Grips, Movable};
 pub use views::ring::{
     band, layers as ring, layout, legend, messages, overlap, part, reach, stretch, values, verdict, walk,
 };

@@ -187,7 +187,8 @@ fn experiments_in_mixed_order_with_two_replicas() {
 fn an_experiment_that_cannot_run_says_why_and_changes_nothing() {
     let visit = Visit::to("");
     let page = &visit.page;
-    let split = visit.ask("Split the network");
+    visit.select_node("A", "up");
+    let split = visit.ask("Cut off A");
     page.button("Add a node").click();
     page.status().wait_text("A new node needs its keys from their previous owners. Heal the network first.");
     assert_eq!(visit.moment(), split);
@@ -208,11 +209,11 @@ fn virtual_nodes_repeat_the_join_on_a_more_even_ring() {
     let mut lab = Lab::with(&[]);
     lab.run("Add a node");
     let (uneven, before) = (spread(&lab.after), lab.visit.moment());
-    lab.visit.page.region("Rebalancing").get("slider", "Virtual nodes").set_value("64");
+    lab.visit.page.region("Rebalancing").get("slider", "Virtual nodes").set_value("6");
     lab.visit.wait_moment("another run", |now| *now != before);
     lab.after = report(&lab.visit);
     lab.shows_the_join();
     assert!(spread(&lab.after) < uneven, "{}", lab.after["nodes"]);
-    lab.visit.page.slider("Virtual nodes").wait_value("64");
+    assert_eq!(lab.visit.page.slider("Virtual nodes").attribute("aria-valuetext").as_deref(), Some("64"));
     lab.visit.page.assert_no_errors();
 }

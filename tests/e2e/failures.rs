@@ -139,11 +139,11 @@ fn a_press_before_the_wasm_is_acknowledged_at_once_and_done_later() {
     // The document becomes interactive before its modules run.
     let early = "document.addEventListener('readystatechange', () => {
         document.querySelector('#first .legend button').click();
-        window.told = document.querySelector('#first .sentence').textContent;
+        window.told = document.querySelector('#first progress').checkVisibility();
       }, { once: true })";
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": early }));
     page.open(&site.url(""));
-    assert_eq!(page.execute("return window.told", &[]), "One moment: the simulator is loading …");
+    assert_eq!(page.execute("return window.told", &[]), true);
     page.get("group", "Marks of the ring").wait();
     page.assert_no_errors();
 }

@@ -1,6 +1,6 @@
 //! The first screen: the playground, and the static copy that is shown until the wasm has loaded.
 
-use super::visit::{Visit, assert_in_sight, native};
+use super::visit::{Visit, assert_in_sight};
 use ringside_tests::browser::{Browser, Site, dist, keys};
 use serde_json::json;
 
@@ -29,19 +29,17 @@ fn load(page: &Browser) {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn the_first_screen_says_what_it_is_and_plays_one_put_unless_motion_is_reduced() {
+fn the_first_screen_says_what_it_is_and_goes_on_by_itself_unless_motion_is_reduced() {
     for (motion, plays) in [("no-preference", true), ("reduce", false)] {
         let visit = loading(motion);
         let page = &visit.page;
         load(page);
         page.all("banner").wait_text("Dynamo-style key-value store");
-        page.status().wait_text("The put succeeded.");
-        visit.picture("Ring").wait_text("holds eggs");
-        assert_eq!(
-            visit.at_rest().of,
-            native(ringside_sim::scenario::PLAYGROUND).len(),
-            "nothing else was done"
-        );
+        page.status().wait_text(if plays {
+            "Your turn: move R to 1."
+        } else {
+            "The client puts cart = eggs."
+        });
         assert_eq!(page.execute("return played", &[]), plays);
         for (role, name) in [
             ("button", "Put"),
@@ -58,6 +56,33 @@ fn the_first_screen_says_what_it_is_and_plays_one_put_unless_motion_is_reduced()
         assert!(!visit.site.asked().contains(&"worker.js".to_owned()), "the playground shows no verdicts");
         page.assert_no_errors();
     }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn next_steps_through_stills_and_the_live_run_takes_over_at_that_step() {
+    let visit = loading("no-preference");
+    let page = &visit.page;
+    let mut captions = vec![page.status().text()];
+    for _ in 0..6 {
+        page.button("Next").click();
+        captions.push(page.status().text());
+    }
+    page.button("Step back").click();
+    assert!(
+        captions[5].starts_with("Bob gets cart.") && page.status().text() == captions[5],
+        "{captions:#?}"
+    );
+    assert_eq!(page.execute("return [...document.querySelectorAll('.board')].filter((it) => getComputedStyle(it).display !== 'none').length", &[]), 1);
+    assert!(!page.get("progressbar", "Loading").exists());
+    page.button("Legend").click();
+    page.get("progressbar", "Loading").wait();
+    load(page);
+    page.button("Play").wait();
+    page.status().wait_text(&captions[5]);
+    page.button("Next").click();
+    page.status().wait_text(&captions[6]);
+    page.assert_no_errors();
 }
 
 #[test]
@@ -97,7 +122,7 @@ fn a_click_between_the_start_of_the_wasm_and_its_first_picture_is_not_lost() {
     let late = "new MutationObserver((_, watch) => {
         watch.disconnect();
         // On a busy machine the first picture may be gone by then, and a visitor would hit the live button.
-        const get = () => ['#first', '#app'].map((part) => document.querySelector(`${part} .request button:not(.primary)`)).find(Boolean);
+        const get = () => ['#first', '#app'].map((part) => document.querySelector(`${part} .request button:last-child`)).find(Boolean);
         setTimeout(() => requestAnimationFrame(() => requestAnimationFrame(() => get().click())));
     }).observe(document.querySelector('#app'), { childList: true });";
     visit.page.execute(late, &[]);

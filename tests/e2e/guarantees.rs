@@ -16,7 +16,7 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
     let (visit, own) = with("quorum = 'strict', r = 1, w = 1");
     let page = &visit.page;
     let before = visit.ask("Put");
-    page.tab("Guarantees").click();
+    visit.view_tab("Guarantees").click();
     page.button("Fresh reads: violated with slow messages or worse").click();
     page.button("Compare with w = 2, r = 2").wait();
     page.button("Cancel").wait_gone();
@@ -51,7 +51,7 @@ fn the_search_is_cancelled_and_restarts_when_a_slider_moves() {
         if (button) observer.disconnect(), button.click();
     }).observe(document.body, { childList: true, subtree: true })";
     page.execute(cancel, &[]);
-    page.tab("Guarantees").click();
+    visit.view_tab("Guarantees").click();
     page.button("Search again").click();
     let synced = "Assumes that every write is synced before it is acknowledged.";
     assert_eq!(page.button("Fresh reads: guaranteed up to clock skew").description(), synced);
@@ -74,7 +74,7 @@ fn the_playground_is_searched_by_a_worker_per_core_and_folds_its_internal_proper
             terminate() { super.terminate(); window.ended++; }
         }";
     page.execute(count, &[]);
-    page.tab("Guarantees").click();
+    visit.view_tab("Guarantees").click();
     page.region("Guarantees").wait_text("Fresh reads fail although R + W > N");
     page.button("No lost writes: not searched up to clock skew").wait();
     page.wait_until("three workers have come and gone", "started === 3 && ended === 3");
@@ -94,7 +94,7 @@ fn a_page_without_workers_searches_by_itself() {
     for script in [refused, no_script] {
         let (visit, _) = with("quorum = 'strict', r = 1, w = 1");
         visit.page.execute(script, &[]);
-        visit.page.tab("Guarantees").click();
+        visit.view_tab("Guarantees").click();
         visit.page.button("Read your writes: violated with slow messages or worse").wait();
     }
 }
@@ -103,6 +103,6 @@ fn a_page_without_workers_searches_by_itself() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_cluster_that_is_too_large_is_reported() {
     let (visit, _) = with("nodes = 100");
-    visit.page.tab("Guarantees").click();
+    visit.view_tab("Guarantees").click();
     visit.page.region("Guarantees").wait_text("100 nodes is too large to search");
 }

@@ -136,7 +136,7 @@ fn captions_cover_no_controls_in_lessons_four_and_five() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn node_buttons_and_tabs_cover_nothing_of_the_picture() {
     const OVER: &str = "const picture = document.querySelector('.ring .stage').getBoundingClientRect();
-        return [...document.querySelectorAll('.theatre :is(button, summary):not(.legend *)')].filter((e) => {
+        return [...document.querySelectorAll('.theatre :is(button, summary):not(.legend *, .actions *, .trail *)')].filter((e) => {
             const { top, bottom } = e.getBoundingClientRect();
             return e.checkVisibility() && bottom > picture.top + 0.5 && top < picture.bottom - 0.5;
         }).map((e) => e.textContent);";

@@ -22,9 +22,10 @@ fn wait_for_the_cluster(visit: &Visit) {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_pasted_cluster_runs_after_two_clicks_from_the_first_screen() {
+fn a_pasted_cluster_runs_from_the_menu_of_the_first_screen() {
     let visit = Visit::to("");
     let page = &visit.page;
+    page.button("More").click();
     page.button("Paste a cluster").click();
     let dialog = page.get("dialog", "Paste a cluster");
     paste(&visit, &STATUS.replace("192.0.2.12 ", "192.0.2.11 "));

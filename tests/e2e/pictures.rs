@@ -51,7 +51,7 @@ fn the_figure_that_embed_saves_is_of_the_chosen_view_and_stands_in_a_player() {
     let page = &visit.page;
     page.execute("HTMLAnchorElement.prototype.click = function () { window.saved = this.href; }", &[]);
     page.button("Embed").click();
-    page.get("dialog", "Embed").get("combobox", "View").choose("charts");
+    page.get("dialog", "Embed").get("combobox", "View").choose("Charts");
     page.button("Save stale-read-25ms.svg").click();
     let figure = text(&page.execute("return decodeURIComponent(saved.slice(saved.indexOf(',') + 1))", &[]));
     let document = r#"<!doctype html><script type="module" src="ringside.js"></script>

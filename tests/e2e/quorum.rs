@@ -80,7 +80,7 @@ fn links_embeds_and_pictures_name_the_quorum_view_which_goes_on_answering() {
     visit.picture("What if");
     page.button("Embed").click();
     let embed = page.get("dialog", "Embed");
-    embed.get("combobox", "View").wait_chosen("quorum");
+    embed.get("combobox", "View").wait_chosen("Quorum");
     page.press(keys::ESCAPE);
     embed.wait_gone();
     page.button("More").click();

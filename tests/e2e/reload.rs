@@ -17,7 +17,7 @@ fn loading_the_page_again_brings_the_run_back_with_what_was_chosen() {
     visit.crash_or_restart("Crash", node, ["up", "down"]);
     page.button("More").click();
     page.combobox("Theme").choose("dark");
-    page.combobox("Palette").choose("tol");
+    page.combobox("Palette").choose("muted");
     page.button("More").click();
     page.textbox("Value").fill("butter");
     let seen = visit.moment();

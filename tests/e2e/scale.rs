@@ -138,7 +138,7 @@ fn the_other_palette_recolours_the_ring() {
     let picture = || page.execute("return document.querySelector('.ring canvas').toDataURL()", &[]);
     let before = picture();
     page.button("More").click();
-    page.combobox("Palette").choose("tol");
+    page.combobox("Palette").choose("muted");
     page.poll(|| if picture() == before { Err("the band is as it was".to_owned()) } else { Ok(()) });
     let tol = picture();
     page.emulate_media(&[("forced-colors", "active")]);

@@ -8,6 +8,8 @@ use serde_json::json;
 fn the_stage_follows_the_story_until_a_view_is_picked() {
     let visit = Visit::to("");
     let page = &visit.page;
+    assert_eq!(page.get("tablist", "View").all("tab").names(), ["Ring", "Quorum", "Sequence"]);
+    page.button("More views").click();
     assert_eq!(
         page.get("tablist", "View").all("tab").names(),
         ["Ring", "Quorum", "Sequence", "Versions", "Merkle trees", "Gossip", "Rebalancing", "Guarantees"]
@@ -62,9 +64,10 @@ fn playback_passes_through_the_views_and_shows_that_it_skips() {
         }).observe(document.body, { subtree: true, childList: true, attributes: true });";
     let visit = Visit::moving("");
     let page = &visit.page;
-    visit.at_rest();
     page.execute(WATCH, &[]);
     page.button("Crash a replica").click();
+    page.status().wait_text("C crashes.");
+    page.button("Play").click();
     page.wait_until("suspicion is shown", "views.includes('Gossip')");
     page.wait_until("the put is shown", "views.at(-1) === 'Ring'");
     page.status().wait_text("as a hint for");
@@ -93,7 +96,7 @@ fn a_lesson_shows_the_view_of_its_mechanism() {
 fn the_ring_stays_in_place_between_its_views_and_under_the_legend() {
     /// The centres of the nodes' buttons in the window.
     const PLACES: &str =
-        "[...document.querySelectorAll('.nodes .hit')].map((disc) => disc.getBoundingClientRect())
+        "[...document.querySelectorAll('.nodes [data-node] .hit')].map((disc) => disc.getBoundingClientRect())
         .map((box) => [box.x + box.width / 2, box.y + box.height / 2])";
     let visit = Visit::to("");
     let page = &visit.page;

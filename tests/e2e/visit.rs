@@ -65,8 +65,40 @@ impl Visit {
     /// Picks a view, and gives its text alternative.
     #[track_caller]
     pub(crate) fn pick(&self, view: &str) -> Locator<'_> {
-        self.page.get("tablist", "View").get("tab", view).click();
+        self.view_tab(view).click();
         self.picture(view)
+    }
+
+    /// The tab of a view. In the playground, it may have to be revealed first.
+    #[track_caller]
+    pub(crate) fn view_tab(&self, view: &str) -> Locator<'_> {
+        let tabs = self.page.get("tablist", "View");
+        tabs.wait();
+        let tab = tabs.get("tab", view);
+        if !tab.exists() {
+            self.page.button("More views").click();
+        }
+        tab
+    }
+
+    /// Presses `Next` until the running experiment has reached its last stop.
+    #[track_caller]
+    pub(crate) fn to_last_stop(&self) -> Moment {
+        while self.stop().is_some_and(|[reached, all]| reached < all) {
+            let before = self.stop();
+            self.page.button("Next").click();
+            self.page.poll(|| {
+                if self.stop() == before { Err(format!("Next stays at {before:?}")) } else { Ok(()) }
+            });
+        }
+        self.moment()
+    }
+
+    /// The stop of the running experiment, and the number of its stops.
+    pub(crate) fn stop(&self) -> Option<[u32; 2]> {
+        let title = self.page.execute("return document.querySelector('#app .next-step')?.title ?? ''", &[]);
+        let (reached, all) = title.as_str()?.strip_prefix("Stop ")?.split_once(" of ")?;
+        Some([reached.parse().ok()?, all.parse().ok()?])
     }
 
     /// Waits until the stage rests on a view, and gives its text alternative.
@@ -105,7 +137,8 @@ impl Visit {
     /// Unfolds everything that is folded, except popovers, which would cover other things.
     pub(crate) fn unfold(&self) {
         self.page.execute(
-            "document.querySelectorAll('details:not(.popover)').forEach((fold) => fold.open = true)",
+            "document.querySelectorAll('details:not(.popover)').forEach((fold) => fold.open = true);
+             document.querySelector('.spacetime.folded button')?.click()",
             &[],
         );
         self.page.next_frame();
@@ -168,10 +201,11 @@ impl Visit {
         self.page.textbox("Value").fill(value);
     }
 
-    /// Presses `Put`, `Get` or `Delete` and waits until the run has the request.
+    /// Presses `Put`, `Get`, `Delete` or an experiment, and waits until the run has the request, or the experiment its last stop.
     #[track_caller]
     pub(crate) fn ask(&self, button: &str) -> Moment {
-        self.move_by(button)
+        self.move_by(button);
+        self.to_last_stop()
     }
 
     /// Waits until playback pauses by itself, as it does at the outcome of a manual action.

@@ -27,7 +27,7 @@ fn a_slider_leads_to_a_stale_read_in_one_click_and_to_its_fresh_twin_in_another(
     let page = &visit.page;
     visit.picture("Ring").wait_text("Stale read");
     page.get("list", "What clients saw").wait_text("eggs ✕ stale");
-    assert_eq!(page.button("Read right after a write").description(), "quorum overlap");
+    assert_eq!(page.button("Read right after a write").description(), "quorums");
 
     page.button("Compare").click();
     page.status().wait_text("With R = 1, the get returns eggs, which is stale; with R = 2, it returns tea.");
@@ -139,7 +139,13 @@ fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_viola
                 return words.scrollHeight <= words.clientHeight && (innerWidth > 899 || box('.meaning').bottom <= box('.transport').top)";
             assert_eq!(page.execute(clear, &[]), true, "{stage}, {size:?}: a text is cut");
             assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{stage}, {size:?}");
-            page.button("Compare").click();
+            if page.button("Compare").exists() {
+                page.button("Compare").click();
+            } else {
+                visit.pop_up("More controls");
+                page.button("Compare").click();
+                visit.pop_up("More controls");
+            }
         }
     }
     visit.pick("Rebalancing");

@@ -59,7 +59,16 @@ fn stage() -> Vec<View> {
         after("stage-versions", &["Split the network", "Heal"]),
         after("stage-merkle", &["Repair a stale replica"]),
         after("stage-rebalancing", &["Add a node"]),
-        named("stage-gossip", "#s=five-nodes", vec![Act::Press("Crash a replica"), Act::Tab("Gossip")]),
+        named(
+            "stage-gossip",
+            "#s=five-nodes",
+            vec![
+                Act::Press("Crash a replica"),
+                Act::Press("Next"),
+                Act::Press("More views"),
+                Act::Tab("Gossip"),
+            ],
+        ),
         named("stage-sequence", "#s=five-nodes&view=spacetime", vec![]),
         named("stage-members", "#s=five-nodes&view=members", vec![]),
         named("stage-charts", "#s=five-nodes&view=charts", vec![]),
@@ -123,7 +132,7 @@ fn views() -> Vec<View> {
         own("view-twenty", &load("nodes = 20"), vec![Act::Slide("Timeline", "700"), Act::Node("Node H")]),
         own("view-thousand", &many, vec![Act::Slide("Timeline", "300"), Act::Tab("Members")]),
         named("view-sandbox", "#s=sandbox", vec![]),
-        named("view-menu", "#s=sandbox", vec![Act::Press("More"), Act::Choose("Palette", "tol")]),
+        named("view-menu", "#s=sandbox", vec![Act::Press("More"), Act::Choose("Palette", "muted")]),
         named("view-damaged-link", "#v1.p.AAAA", vec![]),
     ]
 }

@@ -2,12 +2,12 @@
 
 mod aside;
 mod comparing;
+mod kept;
 mod what_if;
 
 use ringside_core::Key;
 use ringside_player::Session;
 use ringside_scene::Experiment;
-use ringside_scene::markdown::plain;
 use ringside_sim::{Deed, MessageId, Placed, ScenarioFile, Setup};
 use std::cell::{Cell, Ref, RefCell};
 use std::collections::VecDeque;
@@ -53,8 +53,8 @@ struct Shared {
     listener: RefCell<Option<Listener>>,
     /// The name of the open scenario; `None` if it is not built in.
     name: RefCell<Option<String>>,
-    /// The most recent sessions with manual actions that were left for another scenario, each with its scenario's name.
-    left: RefCell<Vec<(String, Session)>>,
+    /// The sessions that were left for another scenario.
+    kept: RefCell<Vec<kept::Kept>>,
     /// The visitor's own session and its name, while a counterexample is on the stage.
     aside: RefCell<Option<(Option<String>, Session)>>,
     /// How many frames there have been.
@@ -62,6 +62,9 @@ struct Shared {
     /// Queued slow changes, each with the frame in which it is due. By then the page has painted its busy status.
     waiting: RefCell<VecDeque<(u64, Change)>>,
 }
+
+/// A method of the session that runs an experiment.
+pub(crate) type BeginExperiment = fn(&mut Session, Experiment, &Key, bool) -> Result<(), String>;
 
 type Change = Box<dyn FnOnce(&mut Session)>;
 
@@ -89,7 +92,7 @@ impl Handle {
     pub(crate) fn with_acts(name: Option<String>, scenario: ScenarioFile, acts: Vec<Placed>) -> Self {
         Self(Rc::new(Shared {
             name: RefCell::new(name),
-            left: RefCell::default(),
+            kept: RefCell::default(),
             aside: RefCell::default(),
             session: RefCell::new(Session::open(scenario, acts)),
             revisions: Cell::default(),
@@ -176,15 +179,31 @@ impl Handle {
     }
 
     /// Runs an experiment, or says why it cannot run.
-    pub(crate) fn experiment(&self, experiment: Experiment, key: Key) {
+    pub(crate) fn experiment(&self, begin: BeginExperiment, experiment: Experiment, key: Key) {
         let (slowly, still) = (self.read().acts_slowly(), self.0.still.get());
         let run = move |session: &mut Session| {
-            if let Err(why) = session.experiment(experiment, &key, still) {
+            if let Err(why) = begin(session, experiment, &key, still) {
                 session.pause();
                 session.warn(&why);
             }
         };
         self.change_maybe_slowly(slowly, Self::REPLAYING, Box::new(run));
+    }
+
+    /// Goes on in the playground; see [`Session::next`].
+    pub(crate) fn next(&self, origin: u64) {
+        let still = self.0.still.get();
+        self.end_what_if();
+        self.change(|session| session.next(origin, still));
+    }
+
+    /// Plays, or pauses what plays.
+    pub(crate) fn play_or_pause(&self) {
+        self.change(
+            |session| {
+                if session.playing() || session.is_touring() { session.pause() } else { session.play() }
+            },
+        );
     }
 
     /// Whether [`Handle::act_and_replay`] takes noticeably long.
@@ -283,68 +302,6 @@ impl Handle {
         !self.0.waiting.borrow().is_empty()
     }
 
-    /// Opens a scenario that is not built in. A challenge opens where it fails.
-    pub(crate) fn open(&self, scenario: ScenarioFile) {
-        let show = |session: &mut Session| session.show_attempt();
-        self.open_with(None, scenario, Vec::new(), Box::new(show));
-    }
-
-    /// Opens a scenario with its manual actions, then calls `then`. The previous session is kept under its scenario's name if it has manual
-    /// actions.
-    pub(crate) fn open_with(
-        &self,
-        name: Option<String>,
-        scenario: ScenarioFile,
-        acts: Vec<Placed>,
-        then: Change,
-    ) {
-        let big = is_big(scenario.setup());
-        let handle = self.clone();
-        let open = move |session: &mut Session| {
-            handle.restore(session);
-            let next = handle.begun(name.as_deref(), scenario, acts);
-            handle.replace(session, name, next);
-            if session.status().is_empty() {
-                // Most scenarios begin with the same sentence; the title distinguishes them.
-                let title = plain(&session.recording().scenario().title);
-                session.say(title);
-            }
-            then(session);
-        };
-        self.change_maybe_slowly(big, LAID_OUT, Box::new(open));
-    }
-
-    /// A session at the beginning of a scenario. A kept session of the same scenario is reused, with its branches.
-    fn begun(&self, name: Option<&str>, scenario: ScenarioFile, acts: Vec<Placed>) -> Session {
-        let mut left = self.0.left.borrow_mut();
-        let same = |(known, session): &(String, Session)| {
-            acts.is_empty() && name == Some(known) && *session.opened_file() == scenario
-        };
-        let Some(at) = left.iter().position(same) else { return Session::open(scenario, acts) };
-        let (_, mut session) = left.remove(at);
-        session.start_over();
-        session.say(format!("A new run. What you did here before is kept: see “{}”.", session.runs_kept()));
-        session
-    }
-
-    /// Replaces the session by `next`. The old one is kept if anything was done in it and its scenario has a name.
-    fn replace(&self, session: &mut Session, name: Option<String>, next: Session) {
-        /// The most sessions that are kept.
-        const MOST: usize = 4;
-
-        let mut last = std::mem::replace(session, next);
-        session.succeed(&last);
-        let name = self.0.name.replace(name);
-        if let Some(name) = name.filter(|_| last.is_touched()) {
-            last.pause();
-            let mut left = self.0.left.borrow_mut();
-            left.retain(|(known, _)| *known != name);
-            left.push((name, last));
-            let more = left.len().saturating_sub(MOST);
-            left.drain(..more);
-        }
-    }
-
     /// Makes a change that restarts the run, which includes laying out its ring.
     pub(crate) fn change_and_restart(&self, change: impl FnOnce(&mut Session) + 'static) {
         let big = is_big(self.read().recording().setup());
@@ -366,6 +323,7 @@ impl Handle {
         self.catch_up();
         self.search(&out_of_time);
         let was_playing = self.read().playing();
+        let was_touring = self.read().is_touring();
         let mut changed = false;
         // A clock that outruns the simulation stands at the last simulated event, whose snapshot needs no replay.
         while self.0.session.borrow_mut().look_ahead(BATCH) {
@@ -377,14 +335,15 @@ impl Handle {
         let before = self.read().position();
         let narrated = || (self.read().beat(), self.read().skipping().is_some());
         let was_narrated = narrated();
-        changed |= self.0.session.borrow_mut().frame(frame_ms);
+        let has_moved = self.0.session.borrow_mut().frame(frame_ms);
+        changed |= has_moved;
         self.0.session.borrow_mut().stop_at_words(before);
         changed |= self.0.session.borrow_mut().head_on();
         if changed {
             self.0.stale.set(true);
         }
         let turn = self.0.turn.get();
-        if was_playing && !self.read().playing() {
+        if was_playing && !self.read().playing() || was_touring && has_moved {
             self.publish();
         } else if narrated() != was_narrated {
             // The caption and the name of the view change in the same frame as the picture.

@@ -1,11 +1,13 @@
-//! Keys that work while the focus is in the ring or in the sequence diagram, and nowhere else.
+//! The keys of the stage. Letters work while the focus is in the ring or in the sequence diagram; Space and the arrows also outside.
 
 use crate::components::shortcuts;
 use crate::hooks::Page;
 use crate::state::{Mode, UiAction};
+use gloo_events::{EventListener, EventListenerOptions};
 use ringside_player::Session;
 use ringside_scene::{Thing, messages, narrate};
 use ringside_sim::Deed;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -29,6 +31,42 @@ pub(crate) fn listener(page: &Page) -> Callback<KeyboardEvent> {
     })
 }
 
+/// Lets Space and the left and right arrows move the run while the focus is on nothing that has its own use for them.
+#[hook]
+pub(crate) fn use_transport_keys(page: &Page) {
+    let latest = use_mut_ref(|| page.clone());
+    latest.replace(page.clone());
+    use_effect_with((), move |()| {
+        let pressed = move |event: &Event| {
+            let page = latest.borrow().clone();
+            let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|event| is_for_transport(event)) else {
+                return;
+            };
+            if page.ui.screen.is_none() && !page.ui.guarantees && act(&page, &event.key(), event.shift_key())
+            {
+                event.prevent_default();
+            }
+        };
+        let options = EventListenerOptions::enable_prevent_default();
+        let listening = web_sys::window()
+            .map(|window| EventListener::new_with_options(&window, "keydown", options, pressed));
+        move || drop(listening)
+    });
+}
+
+fn is_for_transport(event: &KeyboardEvent) -> bool {
+    let free = match event.key().as_str() {
+        " " => "body",
+        "ArrowLeft" | "ArrowRight" => "body, :is(button, a, summary):not(dialog *, .menu *)",
+        _ => return false,
+    };
+    let is_modified = event.ctrl_key() || event.meta_key() || event.alt_key();
+    let target: Option<Element> = event.target_dyn_into();
+    !is_modified
+        && !event.default_prevented()
+        && target.is_some_and(|target| target.matches(free) == Ok(true))
+}
+
 /// Carries out the command of a key. Returns whether it has one.
 fn act(page: &Page, key: &str, shift: bool) -> bool {
     if !page.ui.letters && key.chars().count() == 1 && key != " " {
@@ -36,7 +74,7 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
     }
     let change = |change: &dyn Fn(&mut Session)| page.handle.change(|session| change(session));
     match key.to_ascii_lowercase().as_str() {
-        " " => change(&|session| if session.playing() { session.pause() } else { session.play() }),
+        " " => page.handle.play_or_pause(),
         "arrowright" => page.step(true, shift),
         "arrowleft" => page.step(false, shift),
         "home" => shortcuts::to_start(page),

@@ -8,8 +8,7 @@ mod recipes;
 mod trial;
 
 use super::Session;
-use super::outcome::Outcome;
-use ringside_core::Key;
+use ringside_core::{Key, NodeId, Span};
 use ringside_scene::{Experiment, Performed};
 use ringside_sim::Act;
 use trial::Trial;
@@ -30,6 +29,35 @@ impl Session {
     /// Why it cannot run on this cluster, and what would make it possible.
     pub fn experiment(&mut self, experiment: Experiment, key: &Key, still: bool) -> Result<(), String> {
         self.finish();
+        if experiment == Experiment::Balance {
+            return self.repeat_unbalanced();
+        }
+        let outcome = self.simulate(experiment, key, None)?;
+        self.play_or_jump(outcome, still);
+        Ok(())
+    }
+
+    /// The experiment that ends the fault of the latest one, if that lasts and would get in the way of `next`.
+    pub(crate) fn remedy_before(&self, next: Experiment) -> Option<Experiment> {
+        let latest = Performed::latest(self.recording(), self.position())?.kind();
+        let snapshot = self.snapshot();
+        if matches!(next, Experiment::Put | Experiment::Restart | Experiment::Heal) {
+            None
+        } else if latest == Experiment::Crash && !recipes::down(&snapshot).is_empty() {
+            Some(Experiment::Restart)
+        } else {
+            (matches!(latest, Experiment::Split | Experiment::Fallback) && snapshot.is_split())
+                .then_some(Experiment::Heal)
+        }
+    }
+
+    /// Adds an experiment to the run, after its `remedy`, and moves the clock to its beginning. Returns the position of its outcome.
+    pub(crate) fn simulate(
+        &mut self,
+        experiment: Experiment,
+        key: &Key,
+        remedy: Option<Experiment>,
+    ) -> Result<u64, String> {
         let position = self.position();
         let mut setup = self.recording().setup().clone();
         let joiner = if experiment == Experiment::AddNode {
@@ -49,34 +77,41 @@ impl Session {
             self.run.with_setup(setup)
         };
         let mut trial = Trial::new(recording, self.run.spot(), self.run.at_once() * 20);
-        let is_marked = experiment != Experiment::Put;
-        if is_marked {
-            trial.begin()?;
+        if let Some(remedy) = remedy {
+            perform(&mut trial, remedy, key, None)?;
+            trial.postpone(Span::from_millis(1))?;
         }
-        match (experiment, joiner) {
-            (Experiment::Race, _) => reads::race(&mut trial, key),
-            (Experiment::Fallback, _) => reads::fallback(&mut trial, key),
-            (Experiment::ReadRepair, _) => reads::read_repair(&mut trial, key),
-            (_, Some(node)) => recipes::add(&mut trial, node),
-            (Experiment::Crash, _) => recipes::crash(&mut trial, key),
-            (Experiment::Restart, _) => recipes::restart(&mut trial),
-            (Experiment::Split, _) => recipes::split(&mut trial, key),
-            (Experiment::Heal, _) => recipes::heal(&mut trial, key),
-            (Experiment::Repair, _) => recipes::repair(&mut trial, key),
-            _ => recipes::put(&mut trial, key).map(drop),
-        }?;
-        if is_marked {
-            trial.act(Act::Note)?;
-        }
+        perform(&mut trial, experiment, key, joiner)?;
         // Read repair would hide the cause of a stale answer, so playback pauses before it.
         let stale = trial.stale_answer().filter(|_| experiment == Experiment::Race);
         let (recording, begun, end) = trial.finish();
         self.run.take(recording, experiment.label(), begun - position);
-        self.say("");
-        self.play_to(Outcome::Reached(stale.unwrap_or(end)), Vec::new());
-        if still {
-            self.arrive();
-        }
-        Ok(())
+        Ok(stale.unwrap_or(end))
     }
+}
+
+/// Carries out an experiment between its two notes. `joiner` is the node that it adds.
+fn perform(
+    trial: &mut Trial,
+    experiment: Experiment,
+    key: &Key,
+    joiner: Option<NodeId>,
+) -> Result<(), String> {
+    if experiment == Experiment::Put {
+        return recipes::put(trial, key).map(drop);
+    }
+    trial.begin()?;
+    match (experiment, joiner) {
+        (Experiment::Race, _) => reads::race(trial, key),
+        (Experiment::Fallback, _) => reads::fallback(trial, key),
+        (Experiment::ReadRepair, _) => reads::read_repair(trial, key),
+        (_, Some(node)) => recipes::add(trial, node),
+        (Experiment::Crash, _) => recipes::crash(trial, key),
+        (Experiment::Restart, _) => recipes::restart(trial),
+        (Experiment::Split, _) => recipes::split(trial, key),
+        (Experiment::Heal, _) => recipes::heal(trial, key),
+        (Experiment::Repair, _) => recipes::repair(trial, key),
+        _ => recipes::put(trial, key).map(drop),
+    }?;
+    trial.act(Act::Note)
 }

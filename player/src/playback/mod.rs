@@ -3,6 +3,7 @@
 mod pace;
 mod stretch;
 
+pub(crate) use pace::reading;
 pub(crate) use stretch::Stretch;
 
 use crate::clock::{self, Speed};

@@ -252,7 +252,7 @@ fn stretch(legs: &mut Vec<Leg>, start: f64, least: f64, elastic: impl Fn(&Leg) -
 }
 
 /// The time to read a caption. Words at the same index as in the previous caption, `before`, do not count.
-pub(super) fn reading(caption: &str, before: &str) -> f64 {
+pub(crate) fn reading(caption: &str, before: &str) -> f64 {
     let mut known = before.split(' ');
     // Chinese and Japanese have no spaces. A word of English corresponds to a little more than two of their wide characters.
     let words = |word: &str| (text::cells(word).saturating_sub(word.chars().count()) * 4 / 9).max(1);

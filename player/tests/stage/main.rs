@@ -6,6 +6,7 @@ mod comparison;
 mod course;
 mod examples;
 mod experiments;
+mod guide;
 mod lessons;
 mod manual;
 mod mechanisms;

@@ -58,6 +58,27 @@ impl Balance {
     }
 }
 
+/// A salt for hashed rings of these nodes that is near the median with 1 to 64 tokens each, and more even with each doubling. Few
+/// rings are both. `None` if the curve does not apply to so many nodes, or no such salt is found.
+#[must_use]
+pub fn instructive_salt(members: &[(NodeId, &str)]) -> Option<u64> {
+    const SALTS: u64 = 400;
+    const TOKENS: u32 = 64;
+    let curve = (2..=MOST_MEMBERS).contains(&members.len()).then(|| Curve::of(members.len()))?;
+    let distance = |salt: u64| {
+        let mut last = f64::INFINITY;
+        let mut sum = 0.0;
+        for doubling in 0..=TOKENS.ilog2() {
+            let largest = Balance::of(&Ring::new(Placement::Random, 1 << doubling, salt, members))?.largest;
+            last = Some(largest).filter(|largest| *largest < last)?;
+            let [low, typical, high] = curve.0[doubling as usize];
+            sum += (largest - typical).abs() / (high - low);
+        }
+        Some(((sum * 1e6) as u64, salt))
+    };
+    (1..=SALTS).filter_map(distance).min().map(|(_, salt)| salt)
+}
+
 /// A share of the ring, rounded to a whole percentage.
 pub(crate) const fn percent(share: u128) -> usize {
     ((share * 100 + Ring::WHOLE / 2) / Ring::WHOLE) as usize

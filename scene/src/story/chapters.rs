@@ -2,7 +2,7 @@
 //! wide.
 
 use super::waypoints::Waypoint;
-use super::{Beat, Story, Subject, answers, event};
+use super::{Beat, Performed, Story, Subject, answers, event};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery;
 use crate::narration::text;
@@ -89,6 +89,29 @@ impl Story {
                 Some(Waypoint::at(Spot { position, at: recording.trace().time_of(position) }))
             }
         }
+    }
+
+    /// The positions at which an experiment waits: at most five, of which the last is its end. They are the ends of its chapters, its
+    /// stale or failed answers, and the levels of its Merkle trees.
+    #[must_use]
+    pub fn stops(&self, recording: &Recording, experiment: Performed) -> Vec<u64> {
+        const MOST: usize = 5;
+        let trace = recording.trace();
+        let last = self.at(experiment.ends).position;
+        let mut stops = Vec::new();
+        for chapter in self.chapters(recording, experiment.begins) {
+            let beats = &self.beats[chapter.clone()];
+            let is_point = |beat: &&Beat| self.is_key_moment(recording, beat) || beat.compares_hashes(trace);
+            let points: Vec<&Beat> = beats.iter().filter(is_point).collect();
+            let prepares =
+                |beat: &&Beat| self.beats.get(chapter.end).is_some_and(|next| beat.prepares(trace, next));
+            let end = beats.last().filter(|beat| points.is_empty() && !prepares(beat));
+            stops.extend(points.into_iter().chain(end).map(Beat::position).filter(|stop| *stop < last));
+        }
+        stops.push(experiment.ends);
+        // The first stop shows the cause, and the last ones the outcome.
+        stops.drain(1..stops.len().saturating_sub(MOST - 1).max(1));
+        stops
     }
 
     /// The indices of each chapter's beats.

@@ -26,6 +26,8 @@ pub enum Experiment {
     Fallback,
     /// Has a replica miss a write, and reads through another one, which repairs it.
     ReadRepair,
+    /// Repeats the scenario on hashed rings with more and more tokens per node.
+    Balance,
 }
 
 impl Experiment {
@@ -43,6 +45,7 @@ impl Experiment {
             Self::Race => "Read right after a write",
             Self::Fallback => "Show a fallback",
             Self::ReadRepair => "Read after a lost write",
+            Self::Balance => "Even out the load",
         }
     }
 
@@ -51,15 +54,16 @@ impl Experiment {
     pub const fn mechanisms(self) -> &'static str {
         match self {
             Self::Put => "replication",
-            Self::Crash => "gossip, hinted handoff",
+            Self::Crash => "hinted handoff",
             Self::Restart => "hinted handoff",
-            Self::Split => "CAP, sloppy quorum",
-            Self::Heal => "vector clocks, siblings",
-            Self::Repair => "Merkle anti-entropy",
-            Self::AddNode => "consistent hashing, gossip",
-            Self::Race => "quorum overlap",
+            Self::Split => "CAP",
+            Self::Heal => "siblings",
+            Self::Repair => "Merkle trees",
+            Self::AddNode => "consistent hashing",
+            Self::Race => "quorums",
             Self::ReadRepair => "read repair",
             Self::Fallback => "sloppy quorum",
+            Self::Balance => "virtual nodes",
         }
     }
 }

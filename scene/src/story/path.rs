@@ -1,7 +1,7 @@
 //! The write path and the read path: the phases of one request, each with its moment and its caption.
 
 use super::requests::repaired;
-use super::{Scene, Subject, answers, requests};
+use super::{Scene, Subject, Waypoint, answers, requests};
 use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::delivery;
@@ -38,6 +38,8 @@ pub struct Path {
     pub lines: Vec<String>,
     /// The index of the current phase in `lines`.
     pub current: usize,
+    /// The waypoint of each line.
+    pub steps: Vec<Waypoint>,
 }
 
 impl Phase {
@@ -114,6 +116,7 @@ impl Scene<'_> {
             title: if op.kind.is_write() { "Write path" } else { "Read path" },
             lines: lines.collect(),
             current,
+            steps: Waypoint::of_path(view.recording, op),
         })
     }
 }

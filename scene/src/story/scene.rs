@@ -2,7 +2,7 @@
 
 use super::path::Phase;
 use super::reader::request_of;
-use super::{Beat, Presentation, Story, Subject, Waypoint, message_of};
+use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, message_of};
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
@@ -24,6 +24,7 @@ pub struct Scene<'a> {
     pub(crate) presentation: Presentation,
     /// Its side in a comparison, 0 for the left. A side leaves out the explanations beside a picture.
     pub(crate) side: Option<usize>,
+    pub(crate) gesture: Option<Gesture>,
 }
 
 impl Story {
@@ -32,7 +33,7 @@ impl Story {
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (beat, exact, selection) = self.focus(view, exact);
         let (view, presentation) = (View { selection: &selection, ..*view }, Presentation::default());
-        look(&Scene { view, story: self, beat, exact, phase: None, presentation, side: None })
+        look(&Scene { view, story: self, beat, exact, phase: None, presentation, side: None, gesture: None })
     }
 
     /// The beat of a moment, whether it stands for a single event, and the selection. This is separate from [`Story::show`],
@@ -83,6 +84,7 @@ impl Story {
             phase: step.phase,
             presentation: Presentation::default(),
             side: None,
+            gesture: None,
         })
     }
 

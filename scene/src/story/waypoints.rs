@@ -3,8 +3,8 @@
 use super::path::{self, Phase};
 use super::{Beat, Story, Subject};
 use ringside_core::{RequestId, Time};
-use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
+use ringside_sim::{Op, Recording};
 
 /// How many beats on either side of the current position are searched for the next step.
 const NEAR: usize = 32;
@@ -27,6 +27,19 @@ impl Waypoint {
     #[must_use]
     pub const fn spot(&self) -> Spot {
         self.spot
+    }
+
+    /// A waypoint for each phase of a request, as far as that is simulated.
+    #[must_use]
+    pub fn of_path(recording: &Recording, op: &Op) -> Vec<Self> {
+        let phases = path::phases(recording, op).into_iter();
+        phases.map(|(phase, spot)| Self { spot, phase: Some((op.request, phase)) }).collect()
+    }
+
+    /// The first of `steps` that comes after it.
+    #[must_use]
+    pub fn next_among(self, steps: &[Self]) -> Option<Self> {
+        steps.iter().copied().find(|step| step.order() > self.order())
     }
 
     /// Whether it shows all that has happened at its moment.

@@ -17,6 +17,9 @@ impl Scene<'_> {
     #[must_use]
     pub fn best_view(&self) -> StageView {
         let view = &self.view;
+        if self.gesture.is_some() {
+            return StageView::RING;
+        }
         if let Some(asked) = asked_view(view).filter(|asked| asked.empty(self).is_none()) {
             return asked;
         }

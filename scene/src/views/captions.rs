@@ -16,6 +16,9 @@ impl Scene<'_> {
     /// What is happening, in a sentence or two.
     #[must_use]
     pub fn caption(&self) -> Sentence {
+        if let Some(gesture) = self.gesture {
+            return gesture.caption(&self.view);
+        }
         if self.presentation.bare {
             return Sentence::new("", self.said().unwrap_or_default());
         }
@@ -121,6 +124,9 @@ impl Scene<'_> {
     /// The subject in a few words, and a line below them. `None` for a request, whose quorum is the headline.
     pub(crate) fn headline(&self) -> Option<[String; 2]> {
         let view = &self.view;
+        if let Some(gesture) = self.gesture {
+            return Some(gesture.headline(view));
+        }
         if let Some((op, phase)) = self.stepped().filter(|(_, phase)| *phase != Phase::Answer) {
             return path::headline(view, op, phase);
         }

@@ -161,7 +161,7 @@ pub(super) const MODULO: &[Rule] = &[
 ];
 
 pub(super) const SHARES: &[Rule] = &[
-    ("{} is the first replica for {} % of the ring, {} times its fair share.{}", |s, said| {
+    ("{} is the first replica for {} % of the keys; a fair share is {} %.{}", |s, said| {
         let ring = s.reading.now.plan.ring();
         let own = share(ring, s.node(said[0])?);
         let is_near = |shown: &str, exact: f64, step: f64| {
@@ -170,13 +170,13 @@ pub(super) const SHARES: &[Rule] = &[
         Some(
             ring.members().iter().all(|node| share(ring, *node) <= own + 1e-9)
                 && is_near(said[1], own * 100.0, 1.0)
-                && is_near(said[2], own * ring.members().len() as f64, 0.1),
+                && is_near(said[2], 100.0 / ring.members().len() as f64, 1.0),
         )
     }),
-    ("With {} each, a maximum of {} is typical, and with {}, {}.", |s, said| {
-        Some(is_typical(s, said[0], said[1])? && is_typical(s, said[2], said[3])?)
+    ("With {} each, a largest share of {} % is typical.", |s, said| {
+        let times = said[1].parse::<f64>().ok()? / 100.0 * s.reading.now.plan.ring().members().len() as f64;
+        is_typical(s, said[0], &times.to_string())
     }),
-    ("With {} each, a maximum of {} is typical.", |s, said| is_typical(s, said[0], said[1])),
     ("These tokens were placed by hand.", |s, _| {
         let ring = s.reading.now.plan.ring();
         Some(ring.options().tokens().count() >= ring.tokens().len())

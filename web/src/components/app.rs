@@ -14,6 +14,7 @@ use super::widgets::staggered::Staggered;
 use super::workbench;
 use crate::handle::Revisions;
 use crate::hooks::{Page, STILL, saved_visit, use_checks, use_media, use_palette, use_saved_visit};
+use crate::keys::use_transport_keys;
 use crate::paint::{Frames, Stage};
 use crate::state::route::Look;
 use crate::state::{Mode, Panel, Screen, share};
@@ -56,7 +57,14 @@ pub(crate) fn App() -> Html {
             opening::remember(*look, name.as_deref());
         }
     });
+    let title = opening::title(page.mode(), &page.session().recording().scenario().title);
+    use_effect_with(title, |title| {
+        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+            document.set_title(title);
+        }
+    });
     use_saved_visit(&page);
+    use_transport_keys(&page);
     page.handle.play_out(page.mode() == Mode::Playground);
     page.stage.set_appearance(&page.selection(), palette, still, forced);
     page.stage.pick(page.picked());

@@ -1,11 +1,11 @@
 //! The page's URL: what it asks to open, and keeping it in step with what is shown.
 
 use crate::handle::Handle;
-use crate::hooks::{STILL, media};
+use crate::hooks::{STILL, is_revisited, media};
 use crate::scenarios;
 use crate::state::route::{Look, Route, clipped};
 use crate::state::visit::Visit;
-use crate::state::{Depth, Screen, Ui, UiAction};
+use crate::state::{Depth, Mode, Screen, Ui, UiAction};
 use ringside_player::Session;
 use ringside_player::clock::Speed;
 use ringside_scene::StageView;
@@ -13,7 +13,7 @@ use ringside_scene::markdown::plain;
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Placed, ScenarioFile};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HashChangeEvent;
@@ -22,10 +22,15 @@ use yew::prelude::*;
 thread_local! {
     /// While a [`Screen`] is shown, the fragment from which the visitor came. Going back there keeps the run.
     static BEHIND: RefCell<Option<String>> = RefCell::default();
+    /// The fragment that opened the run on the page.
+    static OPENED: RefCell<String> = RefCell::default();
+    /// Whether the next fragment returns to a kept run, although its history entry is new.
+    static RETURNS: Cell<bool> = Cell::default();
 }
 
 /// The initial session and UI state: those of the saved visit, or what the URL asks for.
 pub(super) fn first(visit: Option<Visit>) -> (Handle, Ui) {
+    OPENED.set(Some(fragment()).filter(|now| Screen::at(now).is_none()).unwrap_or_default());
     let opening = visit.as_ref().map_or_else(Opening::of_link, Opening::again);
     let handle = Handle::with_acts(opening.name.clone(), opening.scenario.clone(), opening.acts.clone());
     handle.change(|session| opening.finish(session));
@@ -44,19 +49,42 @@ pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<
         }
         return handle.change(Session::pause);
     }
-    if BEHIND.take() == Some(now) {
+    let is_traversal = change.has_type::<HashChangeEvent>() && is_revisited();
+    let is_same_run = Route::is_same_run(&OPENED.replace(now.clone()), &now);
+    let returns = RETURNS.take();
+    if BEHIND.take() == Some(now) && !is_traversal && !returns {
         return;
     }
     let opening = Opening::of_link();
-    ui.dispatch(UiAction::Opened(opening.name.clone()));
+    let stays = is_traversal && is_same_run;
+    if !stays {
+        ui.dispatch(UiAction::Opened(opening.name.clone()));
+    }
     ui.dispatch(UiAction::Depth(opening.look.depth));
     ui.dispatch(if opening.look.guarantees {
         UiAction::Guarantees
     } else {
         UiAction::View(opening.look.view)
     });
+    if stays || (is_traversal || returns) && handle.resume(opening.name.as_deref(), &opening.scenario) {
+        return;
+    }
     let (name, scenario, acts) = (opening.name.clone(), opening.scenario.clone(), opening.acts.clone());
     handle.open_with(name, scenario, acts, Box::new(move |session| opening.finish(session)));
+}
+
+/// Goes to the playground, with the run that was left there.
+pub(super) fn return_to_playground() {
+    RETURNS.set(true);
+    go_to(PLAYGROUND, Depth::Story);
+}
+
+/// Copies the current history entry, so that Back returns to it after the layout has changed.
+pub(super) fn add_history_entry() {
+    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
+        // Where a page may not do this, such as in a sandboxed frame, Back leaves the page.
+        let _ = history.push_state(&history.state().unwrap_or_default(), "");
+    }
 }
 
 /// The fragment that opens a built-in scenario.
@@ -207,14 +235,14 @@ impl Opening {
 
     /// Once its scenario is open, goes to the moment that the link asks for and shows the notice.
     fn finish(&self, session: &mut Session) {
-        set_window_title(&plain(&session.recording().scenario().title));
         let mistake = self.tune.as_ref().and_then(|tune| session.tune_all(tune).err());
         let go = |session: &mut Session| match self.place {
             Some(Place::Moment(at)) => session.go_to_time(at),
             Some(Place::Event(position)) => session.go_to_event(position),
             None if let Some(stop) = self.stop => session.resume_lesson(stop - 1),
             None if scenarios::is_playground(self.name.as_deref()) && session.comparison().is_none() => {
-                session.play_last_step(media(STILL) || self.notice.is_some());
+                // A notice would be gone with the first step.
+                session.begin_opening(media(STILL) || self.notice.is_some());
             }
             None if self.look.depth == Depth::Story && self.acts.is_empty() && self.versus.is_none() => {
                 session.show_attempt();
@@ -236,10 +264,15 @@ impl Opening {
     }
 }
 
-/// Puts the scenario into the window's title.
-fn set_window_title(about: &str) {
-    if let Some(document) = web_sys::window().and_then(|window| window.document()) {
-        let about = if about.is_empty() { "a seat at the ring" } else { about };
-        document.set_title(&format!("Ringside: {about}"));
+/// The window's title for an area of the page, with the scenario's title.
+pub(super) fn title(mode: Mode, scenario: &str) -> String {
+    let scenario = plain(scenario);
+    let about = if scenario.is_empty() { "a seat at the ring" } else { &scenario };
+    match mode {
+        Mode::Screen(Screen::Lessons) => "Ringside: Lessons".to_owned(),
+        Mode::Screen(Screen::Recap) => "Ringside: Recap".to_owned(),
+        Mode::Screen(Screen::Editor) => "Ringside: Editor".to_owned(),
+        Mode::Workbench => format!("Ringside: {about} (Workbench)"),
+        Mode::Playground | Mode::Lesson | Mode::Challenge | Mode::Lecture => format!("Ringside: {about}"),
     }
 }

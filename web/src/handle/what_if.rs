@@ -33,6 +33,9 @@ impl Handle {
 
     /// Asks for the worst case.
     pub(crate) fn begin_what_if(&self) {
+        if self.read().is_touring() {
+            self.0.session.borrow_mut().pause();
+        }
         if !self.0.what_if.replace(true) {
             self.publish();
         }

@@ -11,7 +11,7 @@ mod use_window_keys;
 pub(crate) use use_checks::use_checks;
 pub(crate) use use_page::{Page, use_page};
 pub(crate) use use_picture::use_picture;
-pub(crate) use use_saved_visit::{saved_visit, use_saved_visit};
+pub(crate) use use_saved_visit::{is_revisited, saved_visit, use_saved_visit};
 pub(crate) use use_size::use_size;
 pub(crate) use use_theme::{STILL, media, use_media, use_palette};
 pub(crate) use use_window_keys::use_window_keys;

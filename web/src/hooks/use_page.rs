@@ -166,6 +166,18 @@ impl Page {
         self.dispatch(UiAction::Select(thing));
     }
 
+    /// Selects a thing that was pressed on the stage. The playground has one at a time, and pauses so that it stays in its place.
+    pub(crate) fn touch(&self, thing: Thing) {
+        if self.mode() != Mode::Playground {
+            return self.select(thing);
+        }
+        if matches!(thing, Thing::Message(_)) || self.session().is_touring() {
+            self.handle.change(Session::pause);
+        }
+        self.dispatch(UiAction::Deselect);
+        self.dispatch(UiAction::Select(thing));
+    }
+
     /// The selection. If it has no key, it gets the typed key before the first request, and afterwards the key of a task of selecting
     /// nodes.
     pub(crate) fn selection(&self) -> Selection {

@@ -29,6 +29,11 @@ fn is_marked(window: &Window) -> bool {
     state.is_ok_and(|state| state.as_string().as_deref() == Some(NAME))
 }
 
+/// Whether Back or Forward has led to the current history entry.
+pub(crate) fn is_revisited() -> bool {
+    web_sys::window().is_some_and(|window| is_marked(&window))
+}
+
 /// Marks this history entry, so that a reload resumes the saved visit.
 fn mark(window: &Window) {
     if !is_marked(window)

@@ -81,6 +81,7 @@ struct Drawn {
     selected: u64,
     appearance: u64,
     previewed: Option<(ringside_player::Quorum, u32)>,
+    sketch: u64,
     /// In a comparison: its revision, and the shape, position and time of its right side.
     compared: Option<[u64; 4]>,
 }
@@ -235,6 +236,7 @@ impl Stage {
                 selected: self.selected.get().wrapping_add(scene.view().key().map_or(0, hash::position)),
                 appearance: self.appearance.get(),
                 previewed: session.previewed(),
+                sketch: session.sketch_revision(),
                 compared: None,
             };
             let turn = if hurries { self.turn(&self.pictures.borrow(), updates_panels) } else { None };

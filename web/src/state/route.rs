@@ -96,6 +96,16 @@ impl Route {
         route
     }
 
+    /// Whether two fragments open the same run, perhaps in another layout or view.
+    pub(crate) fn is_same_run(one: &str, other: &str) -> bool {
+        let run = |fragment| {
+            let route = Self::parse(fragment);
+            let scenario = route.scenario.or_else(|| Some(PLAYGROUND.to_owned()));
+            Self { scenario, depth: Depth::Story, view: None, ..route }
+        };
+        run(one) == run(other)
+    }
+
     /// Whether the parts so far name something to open, even if it is damaged.
     const fn names_something(&self) -> bool {
         self.scenario.is_some() || self.link.is_some() || self.notice.is_some()
@@ -145,7 +155,9 @@ impl Look {
         if self.depth != Route::parse(&parts.join("&")).depth {
             parts.push(if self.depth == Depth::Story { "stage=story" } else { "stage=explore" }.to_owned());
         }
-        parts.extend(self.view.map(|view| format!("view={}", view.name())));
+        // A visitor sees the URL, and knows this view by its title.
+        let name = |view: StageView| if view == StageView::SEQUENCE { "sequence" } else { view.name() };
+        parts.extend(self.view.map(|view| format!("view={}", name(view))));
         parts.extend(self.guarantees.then(|| "view=guarantees".to_owned()));
         format!("#{}", parts.join("&"))
     }

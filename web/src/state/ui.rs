@@ -116,6 +116,8 @@ pub(crate) enum UiAction {
     Select(Thing),
     /// Selects nothing.
     Clear,
+    /// Selects no node, message or request, and keeps the key.
+    Deselect,
     /// Selects the latest request again, whatever was selected before.
     FollowLatest,
     /// Selects a rumour that spreads by gossip, or none.
@@ -266,6 +268,9 @@ impl Reducible for Ui {
             UiAction::Cutting(side) => next.cutting = side,
             UiAction::CutToggle(node) => drop(next.toggle(node)),
             UiAction::Clear => next.selection = Selection::default(),
+            UiAction::Deselect => {
+                next.selection = Selection { key: next.selection.key, ..Selection::default() }
+            }
             UiAction::FollowLatest => {
                 next.selection.request = None;
                 next.selection.key = None;

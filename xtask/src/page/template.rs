@@ -22,7 +22,9 @@ pub(super) fn write(root: &Path, compiled: &Compiled, folder: &Path) -> Result<(
     let sheets = template.lines().filter_map(sheet).map(|name| Ok(plain(&read(name)?)));
     let styles = sheets.collect::<Result<String, Failure>>()?;
     let styles_name = format!("page-{:016x}.css", hashed(styles.bytes()));
-    let html = filled(&template, &styles_name, compiled);
+    let wasm = compiled.folder.join(&compiled.wasm);
+    let bytes = fs::metadata(&wasm).map_err(|error| Failure::at(&wasm, &error))?.len();
+    let html = filled(&template, &styles_name, compiled).replace("{{bytes}}", &bytes.to_string());
     for (name, text) in [(styles_name.as_str(), styles), ("index.html", html)] {
         let path = folder.join(name);
         fs::write(&path, text).map_err(|error| Failure::at(&path, &error))?;
@@ -93,9 +95,11 @@ mod tests {
         folders::empty(&out).unwrap();
         let template = "<title>\n  <link rel=\"stylesheet\" href=\"b.css\">\r\n<link rel=\"stylesheet\" href=\"a.css\">\n\
                         <link data-trunk data-trunk-skip>\n{{glue}} {{wasm}} {{figure}}\n";
-        for (name, text) in
-            [("index.html", template), ("b.css", "/* One. */\n\nb {\n  c: d; /* Two. */\n}\n")]
-        {
+        for (name, text) in [
+            ("index.html", template),
+            ("w.wasm", "wasm"),
+            ("b.css", "/* One. */\n\nb {\n  c: d; /* Two. */\n}\n"),
+        ] {
             fs::write(root.join(name), text).unwrap();
         }
         let compiled = Compiled { folder: root.clone(), glue: "g.js".into(), wasm: "w.wasm".into() };

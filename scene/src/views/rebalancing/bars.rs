@@ -83,6 +83,14 @@ impl Bars {
         Self { measure: Measure::Share, note: String::new(), loads: loads.collect() }
     }
 
+    /// The least number that a full bar stands for. Shares keep one scale, so that the largest is seen to shrink with more tokens.
+    fn least_scale(&self) -> usize {
+        match self.measure {
+            Measure::Keys => 1,
+            Measure::Share => (250 / self.loads.len().max(1)).clamp(1, 100),
+        }
+    }
+
     pub(super) fn draw(&self, view: &View<'_>, room: Rect, canvas: &mut Canvas) {
         let (letters, head) = if room.size.height < LOW { (12.5, 20.0) } else { (15.0, 30.0) };
         let height = room.size.height - head;
@@ -101,7 +109,8 @@ impl Bars {
         let title = Label::of_forms(titles, left(letters).bold(), Ink::Text);
         canvas.comment(title.within(room.size.width + 12.0).at(corner.moved(0.0, 9.0)));
 
-        let most = loads.iter().map(|load| load.before.max(load.now)).max().unwrap_or(0).max(1);
+        let most =
+            loads.iter().map(|load| load.before.max(load.now)).max().unwrap_or(0).max(self.least_scale());
         let numbers = left(letters - 1.5);
         let right = room.right() - numbers.width(&self.measure.widest(most)) - 8.0;
         for (index, &Load { node, before, now }) in (0..).zip(loads) {

@@ -1,6 +1,6 @@
 //! The balance of this ring, on the curve of all hashed rings.
 
-use crate::Size;
+use super::loads;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
@@ -10,6 +10,7 @@ use crate::facts::balance::{Balance, Curve, DOUBLINGS};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::counted;
 use crate::story::Scene;
+use crate::{Size, View};
 use std::rc::Rc;
 
 const SMALL: Lettering = Lettering::plain(11.0);
@@ -20,34 +21,42 @@ fn curve(scene: &Scene<'_>, balance: Balance) -> Rc<Curve> {
     scene.story.curve.get(balance.members, || Curve::of(balance.members))
 }
 
-/// `2.3` for 2.25 to 2.35. Formatting a float would add its whole machinery to the wasm.
-fn tenths(number: f64) -> String {
-    let tenths = libm::round(number * 10.0) as u64;
-    format!("{}.{}", tenths / 10, tenths % 10)
+/// A multiple of the fair share, in per cent of the ring.
+fn percent(times: f64, balance: Balance) -> u64 {
+    libm::round(times * 100.0 / balance.members as f64) as u64
 }
 
 pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
     let own = format!(
-        "{} is the first replica for {} % of the ring, {} times its fair share.",
+        "{} is the first replica for {} % of the keys; a fair share is {} %.",
         scene.view.name(balance.node),
         balance.percent,
-        tenths(balance.largest)
+        percent(1.0, balance)
     );
-    let typical = tenths(curve(scene, balance).typical(balance.tokens));
+    let typical = percent(curve(scene, balance).typical(balance.tokens), balance);
     if balance.is_placed {
         let tokens = counted(balance.tokens, "hashed token");
         return Sentence::new(
             "These tokens were placed by hand.",
-            format!("{own} With {tokens} each, a maximum of {typical} is typical."),
+            format!("{own} With {tokens} each, a largest share of {typical} % is typical."),
         );
     }
-    let single = tenths(curve(scene, balance).typical(1));
-    let more =
-        if balance.tokens > 1 { format!(", and with {}, {typical}", balance.tokens) } else { String::new() };
+    if balance.tokens == 1 {
+        return Sentence::new("With one hashed token each, the loads are a matter of luck.", own);
+    }
+    let copies = if copies_even_it_out(&scene.view, balance) { " Copies even it out further." } else { "" };
     Sentence::new(
-        "More tokens, or virtual nodes, even out the luck of the hash.",
-        format!("{own} With 1 token each, a maximum of {single} is typical{more}."),
+        format!("With {} tokens each (virtual nodes), luck averages out.", balance.tokens),
+        own + copies,
     )
+}
+
+/// Whether the fullest node's share of all copies is nearer to the fair one than the largest share as first replica.
+fn copies_even_it_out(view: &View<'_>, balance: Balance) -> bool {
+    let loads = loads(view, None);
+    let fullest = loads.iter().map(|load| load.now).max().unwrap_or(0);
+    let all: usize = loads.iter().map(|load| load.now).sum();
+    !view.has_single_copies() && ((fullest * balance.members) as f64) < balance.largest * all as f64
 }
 
 /// The axes: doublings of the tokens to the right, and the largest share upwards from the fair one.
@@ -76,14 +85,14 @@ impl Plot {
         canvas.draw(Mark::path(&typical).line_of(Ink::Text, 2.0));
     }
 
-    fn draw_axes(&self, canvas: &mut Canvas) {
+    fn draw_axes(&self, balance: Balance, canvas: &mut Canvas) {
         /// The least distance between two numbers above each other.
         const APART: f64 = 14.0;
         let Size { width, height } = canvas.size();
         for times in (1..=self.most as u32).step_by((self.most * APART / self.rect.size.height) as usize + 1)
         {
             let at = self.at(0.0, times.into()).moved(-9.0, 0.0);
-            canvas.text(at, format!("{times}×"), right(SMALL.size), Ink::Muted);
+            canvas.text(at, format!("{} %", percent(times.into(), balance)), right(SMALL.size), Ink::Muted);
         }
         for doubling in (0..=DOUBLINGS).step_by(if width < 290.0 { 2 } else { 1 }) {
             canvas.text(
@@ -107,22 +116,17 @@ impl Plot {
 
 pub(super) fn draw(scene: &Scene<'_>, balance: Balance, canvas: &mut Canvas) {
     let Size { width, height } = canvas.size();
-    let titles = [
-        "Largest share as first replica / fair share",
-        "First replica: largest / fair share",
-        "First replica: max / fair",
-        "Max / fair share",
-    ];
+    let titles = ["Largest share as first replica", "Largest share"];
     let title = Label::of_forms(titles, left(if height < LOW { 12.5 } else { 15.0 }).bold(), Ink::Text);
     canvas.label(&title, Point::new(0.0, 9.0), width);
 
     let curve = curve(scene, balance);
     let plot = Plot {
-        rect: Rect::between(Point::new(30.0, 30.0), Point::new(width - 14.0, height - 36.0)),
+        rect: Rect::between(Point::new(46.0, 30.0), Point::new(width - 14.0, height - 36.0)),
         most: curve.0[0][2].max(balance.largest),
     };
     plot.draw_curve(&curve, canvas);
-    plot.draw_axes(canvas);
+    plot.draw_axes(balance, canvas);
 
     let dot = Circle::new(plot.at(libm::log2(balance.tokens as f64), balance.largest), 5.5);
     let words = match (balance.is_placed, height < LOW) {

@@ -5,6 +5,7 @@ pub(crate) mod cards;
 pub(crate) mod chips;
 pub(crate) mod clients;
 pub(crate) mod dial;
+pub(crate) mod grips;
 pub(crate) mod labels;
 pub mod layers;
 pub mod layout;
@@ -55,7 +56,9 @@ pub(super) const ROW: Row = Row {
         canvas.draw_all(layers::crowd(&scene.view, &dial).marks);
     },
     still: |scene, canvas| {
-        layers::draw_still(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
+        let dial = Dial::of(scene, canvas.size());
+        layers::draw_still(&scene.view, &dial, &Staging::of(scene), canvas);
+        scene.gesture.into_iter().for_each(|gesture| grips::draw_trace(&scene.view, &dial, gesture, canvas));
     },
     moving: Some(|scene, canvas| {
         messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);

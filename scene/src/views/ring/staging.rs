@@ -4,7 +4,7 @@ use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::before;
 use crate::story::path::Phase;
-use crate::story::{Scene, Subject};
+use crate::story::{Gesture, Scene, Subject};
 use ringside_sim::{MessageId, MessageRecord, Op};
 
 pub(super) struct Staging<'a> {
@@ -29,7 +29,8 @@ impl<'a> Staging<'a> {
             headline: scene.headline(),
             is_violation: scene.headline_violation().is_some(),
             message: None,
-            follows_key: view.key().is_some(),
+            // A dragged node is about the ranges.
+            follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,

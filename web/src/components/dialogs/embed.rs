@@ -61,7 +61,7 @@ pub(crate) fn Embed() -> Html {
     };
     let choice = |name: &'static str, all: Vec<&'static str>, state: &UseStateHandle<&'static str>| {
         let (options, value) = (
-            all.iter().map(|one| ((*one).to_owned(), (*one).to_owned())).collect::<Vec<_>>(),
+            all.iter().map(|one| ((*one).to_owned(), label(one).to_owned())).collect::<Vec<_>>(),
             (**state).to_owned(),
         );
         let set = state.setter();
@@ -189,6 +189,11 @@ fn Snippet(props: &SnippetProps) -> Html {
             <textarea ref={field} readonly=true spellcheck="false" aria-label={props.name} {rows} value={props.text.clone()}/>
         </div>
     }
+}
+
+/// A view goes by its title.
+fn label(choice: &'static str) -> &'static str {
+    StageView::named(choice).map_or(choice, StageView::title)
 }
 
 /// The views of an embed.

@@ -112,7 +112,7 @@ pub(crate) fn Help() -> Html {
         <Dialog class="help" name="Keys and terms" title="Keys and terms" {closed}>
             <div class="help-body" tabindex="0" role="region" aria-label="All keys and terms">
                 <h3>{ "Keys" }</h3>
-                <p class="quiet">{ "With the focus in the ring or the space-time diagram. Letters can be switched off in the menu." }</p>
+                <p class="quiet">{ "Space and ← → work anywhere, the others with the focus in the ring or the sequence diagram. Letters can be switched off in the menu." }</p>
                 { list(&KEYS) }
                 <h3>{ "Terms" }</h3>
                 { list(&TERMS) }

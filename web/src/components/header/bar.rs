@@ -1,7 +1,7 @@
 //! The header: the tagline, navigation and the menu.
 
 use super::menu::Menu;
-use super::open_file::open_file;
+use super::open_file::{file_input, open_file};
 use crate::components::dialogs::embed::embed_button;
 use crate::components::dialogs::share::share_button;
 use crate::components::opening;
@@ -10,7 +10,6 @@ use crate::hooks::{Page, use_page};
 use crate::scenarios;
 use crate::state::{Depth, Mode, Screen, UiAction};
 use ringside_scene::markdown::plain;
-use ringside_sim::scenario::PLAYGROUND;
 use yew::prelude::*;
 
 /// The value of the list's entry for a file of the visitor's own.
@@ -26,12 +25,6 @@ pub(crate) fn Header() -> Html {
     html! {
         <header class="header">
             <h1>{ "Ringside" }</h1>
-            if mode == Mode::Workbench {
-                <Scenarios/>
-                { fewer }
-            } else {
-                <p class="tagline">{ "Watch a Dynamo-style key-value store at work" }</p>
-            }
             <nav class="places" aria-label="Places">
                 { playground }
                 <button type="button" aria-current={is_lessons.then_some("page")}
@@ -39,8 +32,15 @@ pub(crate) fn Header() -> Html {
                 { workbench }
                 { editor }
             </nav>
+            if mode == Mode::Workbench {
+                <Scenarios/>
+                { fewer }
+            } else {
+                <p class="tagline">{ "Watch a Dynamo-style key-value store at work" }</p>
+            }
+            if mode == Mode::Workbench { { open_file(Some("spread")) } }
             if page.ui.screen.is_none() {
-                { open_file(&page) }
+                { file_input(&page) }
                 { share_button(&page) }
                 { embed_button(&page) }
             }
@@ -50,13 +50,16 @@ pub(crate) fn Header() -> Html {
 }
 
 /// The buttons Playground, Workbench, Editor and Fewer controls, which leaves the workbench for the run's simpler layout. All but
-/// Playground keep the run.
+/// Playground keep the run, and that returns to its own.
 pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
     let button = |name: &'static str, current: bool, depth: Option<Depth>| {
         let (page, pressed) = (page.clone(), pressed.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             pressed.emit(());
-            let Some(depth) = depth else { return opening::go_to(PLAYGROUND, Depth::Story) };
+            let Some(depth) = depth else { return opening::return_to_playground() };
+            if page.ui.screen.is_some() || page.ui.depth != depth {
+                opening::add_history_entry();
+            }
             page.dispatch(UiAction::Screen(None));
             page.dispatch(UiAction::Depth(depth));
             if depth == Depth::Story {

@@ -5,11 +5,14 @@ use super::open_file::open_file;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::icons::{self, icon};
 use crate::hooks::{Page, use_page};
-use crate::state::{ThemeChoice, UiAction};
+use crate::state::{Mode, ThemeChoice, UiAction};
 use ringside_scene::Hues;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, Node};
 use yew::prelude::*;
+
+/// The URL of the repository, if the build knows it.
+const SOURCE: Option<&str> = option_env!("RINGSIDE_SOURCE_URL");
 
 #[function_component]
 pub(crate) fn Menu() -> Html {
@@ -67,7 +70,7 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
             }
         })
     };
-    let palettes = Hues::ALL.map(|hues| (hues.name().to_owned(), hues.name().to_owned()));
+    let palettes = Hues::ALL.map(|hues| (hues.name().to_owned(), hues_label(hues).to_owned()));
     let hues = {
         let page = page.clone();
         Callback::from(move |name: String| {
@@ -94,7 +97,7 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
     html! {
         <>
             if page.ui.screen.is_none() {
-                { open_file(page) }
+                { open_file((page.mode() == Mode::Workbench).then_some("spread")) }
                 <button type="button" class="spread" onclick={shows(UiAction::Share(true))}>{ "Share" }</button>
                 <button type="button" class="spread" onclick={shows(UiAction::Embed(true))}>{ "Embed" }</button>
                 <button type="button" onclick={shows(UiAction::Picture(true))}>{ "Save picture" }</button>
@@ -110,12 +113,24 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
                     <span>{ "Single-key shortcuts on the stage" }</span>
                     <input type="checkbox" checked={page.ui.letters} onchange={letters}/>
                 </label>
+            }
+            if page.mode() == Mode::Workbench {
                 { seed(page) }
                 <Digest/>
             }
             <button type="button" onclick={shows(UiAction::Help(true))}>{ "Keys and terms" }</button>
+            if let Some(source) = SOURCE.filter(|url| !url.is_empty()).map(|url| url.trim_end_matches('/')) {
+                <p class="menu-links">
+                    <a href={format!("{source}/tree/HEAD/docs")} target="_blank" rel="noopener">{ "Manual" }</a>
+                    <a href={source} target="_blank" rel="noopener">{ "Source" }</a>
+                </p>
+            }
         </>
     }
+}
+
+fn hues_label(hues: Hues) -> &'static str {
+    if hues == Hues::default() { "bright" } else { "muted" }
 }
 
 /// The seed of the run, and a button for a new one.

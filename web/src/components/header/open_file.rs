@@ -8,19 +8,25 @@ use ringside_sim::Scenario;
 use ringside_sim::import::Import;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Element, File, HtmlInputElement};
+use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The Open file button, and the hidden file input that it clicks.
-pub(crate) fn open_file(page: &Page) -> Html {
-    let open = Callback::from(|event: MouseEvent| {
-        let button = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let chooser = button.and_then(|button| button.next_element_sibling());
-        if let Some(input) = chooser.and_then(|chooser| chooser.dyn_into::<HtmlInputElement>().ok()) {
+const INPUT: &str = "file-to-open";
+
+/// The Open file button. It clicks the [`file_input`].
+pub(crate) fn open_file(class: Option<&'static str>) -> Html {
+    let open = |_: MouseEvent| {
+        let input = web_sys::window().and_then(|window| window.document()?.get_element_by_id(INPUT));
+        if let Some(input) = input.and_then(|input| input.dyn_into::<HtmlInputElement>().ok()) {
             input.click();
         }
-    });
+    };
+    html! { <button type="button" {class} onclick={open}>{ "Open file" }</button> }
+}
+
+/// The hidden input. It stays on the page while the menu with its button closes.
+pub(crate) fn file_input(page: &Page) -> Html {
     let chosen = {
         let page = page.clone();
         Callback::from(move |event: Event| {
@@ -35,11 +41,8 @@ pub(crate) fn open_file(page: &Page) -> Html {
         })
     };
     html! {
-        <>
-            <button type="button" class="spread" onclick={open}>{ "Open file" }</button>
-            <input type="file" accept=".toml,.txt,.log,.out,text/plain" class="off" tabindex="-1" aria-hidden="true"
-                onchange={chosen}/>
-        </>
+        <input id={INPUT} type="file" accept=".toml,.txt,.log,.out,text/plain" class="off" tabindex="-1" aria-hidden="true"
+            onchange={chosen}/>
     }
 }
 

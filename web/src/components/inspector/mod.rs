@@ -12,6 +12,7 @@ mod request;
 use crate::components::inspector::next::WhatNext;
 use crate::components::inspector::properties::Properties;
 use crate::components::widgets::about::FoldedAbout;
+use crate::components::widgets::fold::use_fold;
 use crate::components::widgets::tabs::Tabs;
 use crate::hooks::use_page;
 use crate::state::{ClusterTab, Tab, UiAction};
@@ -27,6 +28,7 @@ use yew::prelude::*;
 pub(crate) fn Inspector() -> Html {
     let page = use_page();
     let (tab, cluster) = (page.ui.tab, page.ui.cluster);
+    let (is_folded, title) = use_fold("Selection and cluster", false);
 
     let select = {
         let page = page.clone();
@@ -62,8 +64,9 @@ pub(crate) fn Inspector() -> Html {
     };
 
     html! {
-        <section class="inspector" aria-label="Inspector">
-            <div class="panes">{ selected }{ cluster }</div>
+        <section class={classes!("inspector", is_folded.then_some("folded"))} aria-label="Inspector">
+            { title }
+            if !is_folded { <div class="panes">{ selected }{ cluster }</div> }
             <WhatNext/>
         </section>
     }

@@ -11,7 +11,7 @@ use super::workbench::request::RequestForm;
 use crate::components::widgets::markdown::markdown;
 use crate::hooks::{use_media, use_page};
 use crate::scenarios;
-use crate::state::{Depth, UiAction};
+use crate::state::Depth;
 use experiments::Experiments;
 use ringside_sim::import::Import;
 use yew::prelude::*;
@@ -25,10 +25,6 @@ pub(super) fn Playground() -> Html {
         "" => "Your scenario",
         Import::TITLE => "What the import assumed",
         title => title,
-    };
-    let paste = {
-        let page = page.clone();
-        Callback::from(move |_: MouseEvent| page.dispatch(UiAction::Paste(true)))
     };
     html! {
         <div class="side playground">
@@ -44,11 +40,7 @@ pub(super) fn Playground() -> Html {
                 <h2>{ "See what happens" }</h2>
                 <Experiments/>
             </section>
-            <p class="onward">
-                { "New to quorums? " }<a href={lesson}>{ "Take the lesson" }</a><br/>
-                { "Running Cassandra? " }
-                <button type="button" class="link" aria-haspopup="dialog" onclick={paste}>{ "Paste a cluster" }</button>
-            </p>
+            <p class="onward">{ "New to quorums? " }<a href={lesson}>{ "Take the lesson" }</a></p>
             if !wide && has_request_path(&page) { <RequestPath/> }
         </div>
     }

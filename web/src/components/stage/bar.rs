@@ -3,30 +3,40 @@
 use crate::components::playground::experiments;
 use crate::components::widgets::controls::Slider;
 use crate::components::workbench::node_actions::NodeActions;
-use crate::components::workbench::request::ask_near;
 use crate::components::workbench::settings::VNODES;
 use crate::hooks::Page;
 use crate::scenarios;
 use crate::state::{Mode, UiAction};
-use ringside_core::{Config, NodeId};
+use ringside_core::Config;
 use ringside_player::Session;
 use ringside_scene::{Experiment, StageView};
+use ringside_sim::ConfigChange;
 use ringside_sim::scenario::PLAYGROUND;
-use ringside_sim::{Act, ConfigChange, NodeState};
 use yew::prelude::*;
 
 pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
-    match (page.mode(), page.selection().node) {
-        (Mode::Workbench, _) => html! { <NodeActions/> },
-        (Mode::Lesson | Mode::Challenge | Mode::Lecture, _) => Html::default(),
-        _ if empty => Html::default(),
-        _ if view.shared() == StageView::QUORUM => watch(page),
-        _ if view == StageView::REBALANCING => html! { <>{ vnodes(page) }{ offer(page, view) }</> },
-        (_, Some(node)) => of_node(page, node),
-        _ if view == StageView::RING => {
-            html! { <p class="quiet hint">{ "Select a node to crash it, or to put or get through it." }</p> }
+    match page.mode() {
+        Mode::Workbench => html! { <NodeActions/> },
+        Mode::Lesson | Mode::Challenge | Mode::Lecture | Mode::Screen(_) => Html::default(),
+        Mode::Playground if empty => Html::default(),
+        Mode::Playground if view.shared() == StageView::QUORUM => watch(page),
+        Mode::Playground if view == StageView::REBALANCING => {
+            html! { <>{ vnodes(page) }{ offer(page, view) }</> }
         }
-        _ => offer(page, view),
+        Mode::Playground if view == StageView::RING => html! { <p class="quiet hint">{ hint(page) }</p> },
+        Mode::Playground => offer(page, view),
+    }
+}
+
+/// What can be done in the ring.
+fn hint(page: &Page) -> &'static str {
+    let snapshot = page.session().snapshot();
+    if snapshot.is_split() {
+        "Select the line to heal the network."
+    } else if snapshot.plan.ring().options().size().is_some() {
+        "Drag the key, select or drag a node, or draw a line across the ring."
+    } else {
+        "Select a node, or draw a line across the ring."
     }
 }
 
@@ -86,45 +96,29 @@ fn vnodes(page: &Page) -> Html {
     let button = |change| repeats(change).reform(|_: MouseEvent| 0);
     // After a reload the session no longer knows the placed ring, but that of the playground is built in.
     let has_way_back = is_placed || page.is_preloaded() || page.session().placed_ring().is_some();
-    let back = button(|session, _| {
+    let back = repeats(|session, _| {
         if let Some(file) = session.placed_ring().cloned().or_else(|| scenarios::open(PLAYGROUND)) {
             session.repeat_on_ring_of(&file);
         }
     });
-    let words = is_placed.then(|| {
-        Callback::from(move |to: i32| if to == value as i32 { "placed".to_owned() } else { to.to_string() })
+    // Each step doubles the tokens. A placed ring has a step of its own, to the left of one hashed token.
+    let step = if is_placed { -1 } else { value.max(1).ilog2() as i32 };
+    let words = Callback::from(move |to: i32| match to {
+        ..0 => "placed".to_owned(),
+        _ if to == step => value.to_string(),
+        _ => (1 << to).to_string(),
     });
+    let doubled = repeats(Session::repeat_with_vnodes);
+    let to_placed = back.clone();
+    let commit =
+        Callback::from(move |to: i32| if to < 0 { to_placed.emit(0) } else { doubled.emit(1 << to) });
     html! {
         <>
-            <Slider name="Virtual nodes" patient=true min=1 max={VNODES.max(value) as i32} value={value as i32} {words}
-                live={!page.handle.replays_slowly()} commit={repeats(Session::repeat_with_vnodes)}/>
+            <Slider name="Virtual nodes" patient=true min={-i32::from(has_way_back)} max={VNODES.max(value).ilog2() as i32}
+                value={step} words={Some(words)} live={!page.handle.replays_slowly()} {commit}/>
             <button type="button" onclick={button(|session, _| session.hash_again())}>{ "Hash again" }</button>
             // If the button appeared during a drag, it would move the slider.
-            if has_way_back { <button type="button" disabled={is_placed} onclick={back}>{ "Placed ring" }</button> }
+            if has_way_back { <button type="button" disabled={is_placed} onclick={back.reform(|_| 0)}>{ "Placed ring" }</button> }
         </>
-    }
-}
-
-fn of_node(page: &Page, node: NodeId) -> Html {
-    let (name, state) = page.with_view(|view| (view.name(node).to_owned(), view.state(node)));
-    let button = |verb: &str, onclick: Callback<MouseEvent>| html! { <button type="button" {onclick}>{ format!("{verb} {name}") }</button> };
-    let acts = |verb, act: fn(NodeId) -> Act| button(verb, page.does(move |session| session.act(act(node))));
-    let asks = |verb, writes: bool| {
-        let page = page.clone();
-        button(
-            verb,
-            Callback::from(move |_| {
-                let client = page.session().client_at(node);
-                ask_near(&page, writes, client, vec![node]);
-            }),
-        )
-    };
-    match state {
-        NodeState::Down => acts("Restart", Act::Restart),
-        NodeState::Paused => acts("Resume", Act::Resume),
-        NodeState::Left => acts("Join", Act::Join),
-        NodeState::Up | NodeState::Joining | NodeState::Leaving => {
-            html! { <>{ acts("Crash", Act::Crash) }{ asks("Put via", true) }{ asks("Get via", false) }</> }
-        }
     }
 }

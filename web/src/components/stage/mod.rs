@@ -1,8 +1,11 @@
 //! The stage: the current view, its caption, and what can be pressed on it.
 
+mod actions;
 mod availability;
 mod bar;
 pub(super) mod datacenters;
+mod gestures;
+mod handles;
 pub(super) mod legend;
 pub(super) mod narration;
 pub(super) mod nodes;

@@ -8,7 +8,7 @@ use crate::components::widgets::markdown::styled;
 use crate::hooks::use_page;
 use crate::state::Mode;
 use ringside_player::StatusKind;
-use ringside_scene::absence;
+use ringside_scene::{StageView, absence};
 use ringside_sim::warnings::{differences, obstacles};
 use yew::prelude::*;
 
@@ -23,7 +23,9 @@ pub(crate) fn Narration() -> Html {
     let at_stop = !session.playing() && session.stop_here().is_some();
     let compared = session.pair(|pair| pair.caption(view));
     let compares = compared.is_some();
-    let mut sentence = compared.unwrap_or_else(|| page.with_scene(|scene| view.caption(scene)));
+    let invitation = || session.invitation().filter(|_| mode == Mode::Playground && view == StageView::RING);
+    let mut sentence =
+        compared.or_else(invitation).unwrap_or_else(|| page.with_scene(|scene| view.caption(scene)));
     // A view may have a caption of its own, which takes the place of the scene's.
     let is_alarm =
         !compares && page.with_scene(|scene| scene.announces_violation() && sentence == scene.caption());
@@ -42,7 +44,8 @@ pub(crate) fn Narration() -> Html {
     let long = (sentence.lead.len() + sentence.rest.len() > LONG).then_some("long");
     let class = is_alarm.then_some("alarm");
     let [lead, rest] = page.with_scene(|scene| scene.styled(&sentence));
-    let sentence = html! { <><b {class}>{ styled(&lead, |text| text.into()) }</b>{ " " }{ styled(&rest, help::explained) }</> };
+    let prelude = session.prelude().map(|words| html! { <span class="prelude">{ words }{ " " }</span> });
+    let sentence = html! { <>{ for prelude }<b {class}>{ styled(&lead, |text| text.into()) }</b>{ " " }{ styled(&rest, help::explained) }</> };
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
@@ -75,7 +78,7 @@ pub(crate) fn Narration() -> Html {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }
             </p>
-            if !playing && !yields && !compares {
+            if !playing && !yields && !compares && !session.is_sketching() {
                 <div class="asides" key={page.ui.scenario.clone().unwrap_or_default()}>
                     if *differs { <Why of={Of::Differences}/> }
                     <Why of={Of::Event}/>

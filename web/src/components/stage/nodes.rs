@@ -151,7 +151,7 @@ fn list(page: &Page, discs: &[Disc], selected: Option<NodeId>) -> Html {
 
 fn select<E: 'static>(page: &Page, node: NodeId) -> Callback<E> {
     let page = page.clone();
-    Callback::from(move |_| page.dispatch(UiAction::Select(Thing::Node(node))))
+    Callback::from(move |_| page.touch(Thing::Node(node)))
 }
 
 /// Enter and Space select; arrows, Home and End go to another node.
@@ -177,7 +177,7 @@ fn node_keys(page: &Page, group: &NodeRef, node: NodeId) -> Callback<KeyboardEve
             }
         };
         match event.key().as_str() {
-            "Enter" | " " => page.dispatch(UiAction::Select(Thing::Node(node))),
+            "Enter" | " " => page.touch(Thing::Node(node)),
             "ArrowRight" | "ArrowDown" => go(Some(true), false),
             "ArrowLeft" | "ArrowUp" => go(Some(false), false),
             "Home" => go(None, false),

@@ -28,16 +28,23 @@ impl Pointer {
                     Some(fit) => areas.into_iter().map(|area| fit.area(area)).collect(),
                     None => areas,
                 };
-                // Only the workbench has an inspector for things other than nodes.
+                // Only the workbench has an inspector. The playground has actions for nodes, and for the messages in its ring.
+                let has_actions = page.mode() == Mode::Playground && view == StageView::RING;
                 hit::thing(&areas, at, SLACK)
-                    .filter(|thing| page.mode() == Mode::Workbench || matches!(thing, Thing::Node(_)))
+                    .filter(|thing| match thing {
+                        Thing::Node(_) => true,
+                        Thing::Message(_) if has_actions => true,
+                        Thing::Message(_) | Thing::Request(_) | Thing::Key(_) => {
+                            page.mode() == Mode::Workbench
+                        }
+                    })
                     .cloned()
             }
         };
         let onclick = {
             let (page, pointed) = (page.clone(), pointed.clone());
             Callback::from(move |event: MouseEvent| match pointed(place(&event)) {
-                Some(thing) => page.select(thing),
+                Some(thing) => page.touch(thing),
                 None if view == StageView::SEQUENCE => {
                     let x = place(&event).x / fit.map_or(1.0, |fit| fit.scale);
                     let time = page.with_scene(|scene| scene.time_in_sequence(size, x));

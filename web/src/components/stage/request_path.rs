@@ -1,7 +1,7 @@
 //! Beside the ring: the path of the request on the stage, and what clients saw.
 
-use crate::hooks::use_page;
-use ringside_scene::{Answer, Path};
+use crate::hooks::{Page, use_page};
+use ringside_scene::{Answer, Path, Waypoint};
 use yew::prelude::*;
 
 /// The most answers that are listed.
@@ -10,10 +10,11 @@ const SEEN: &str = "What clients saw";
 
 #[function_component]
 pub(crate) fn RequestPath() -> Html {
-    let (path, answers) = use_page().with_scene(|scene| (scene.path(), scene.answers(ANSWERS)));
+    let page = use_page();
+    let (path, answers) = page.with_scene(|scene| (scene.path(), scene.answers(ANSWERS)));
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">
-            { for path.map(phases) }
+            { for path.map(|path| phases(&page, path)) }
             if !answers.is_empty() {
                 <h2>{ SEEN }</h2>
                 <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>
@@ -22,12 +23,14 @@ pub(crate) fn RequestPath() -> Html {
     }
 }
 
-fn phases(Path { title, lines, current, .. }: Path) -> Html {
-    let line = |(at, line): (usize, String)| {
+fn phases(page: &Page, Path { title, lines, current, steps, .. }: Path) -> Html {
+    let line = |(at, (line, step)): (usize, (String, Waypoint))| {
         let class = (at > current).then_some("ahead");
-        html! { <li {class} aria-current={(at == current).then_some("step")}>{ line }</li> }
+        let onclick = page.on(move |session| session.go_to_waypoint(step));
+        html! { <li {class} aria-current={(at == current).then_some("step")}><button type="button" {onclick}>{ line }</button></li> }
     };
-    html! { <><h2>{ title }</h2><ol class="path" aria-label={title}>{ for lines.into_iter().enumerate().map(line) }</ol></> }
+    let lines = lines.into_iter().zip(steps).enumerate().map(line);
+    html! { <><h2>{ title }</h2><ol class="path" aria-label={title}>{ for lines }</ol></> }
 }
 
 fn answer(Answer { client, request, result, alarm, .. }: Answer) -> Html {

@@ -1,7 +1,10 @@
 //! The stage and its tabs. A view has three canvases, which are repainted at different rates, buttons over its nodes, and a text
 //! alternative.
 
+use super::actions::Actions;
 use super::availability::Survival;
+use super::gestures::{Gestures, use_gestures};
+use super::handles::Handles;
 use super::legend::Legend;
 use super::nodes::Nodes;
 use super::pointer::Pointer;
@@ -16,7 +19,7 @@ use crate::hooks::{Page, use_media, use_page, use_picture, use_size};
 use crate::keys;
 use crate::paint::Layer;
 use crate::state::{Mode, UiAction};
-use ringside_scene::{Presentation, Size, StageView, View, narrate, text};
+use ringside_scene::{Point, Presentation, Size, StageView, View, narrate, text};
 use yew::prelude::*;
 
 /// The most messages that are listed one by one; a last line counts the others.
@@ -28,6 +31,7 @@ pub(crate) const ROOM_BESIDE: &str = "(min-width: 1200px)";
 pub(crate) fn StageViews() -> Html {
     let page = use_page();
     let memory = use_mut_ref(Memory::default);
+    let shows_more = use_state_eq(|| false);
     let stage = if page.session().pair(|_| ()).is_some() {
         html! { <Compared/> }
     } else {
@@ -41,9 +45,15 @@ pub(crate) fn StageViews() -> Html {
         return html! { <div class="theatre">{ stage }</div> };
     }
     let shown = if page.shows_what_if() { StageView::RING } else { page.view() };
-    let offered = |view: &StageView| *view == shown || view.has_tab(page.session().recording().setup());
+    let is_folded = page.mode() == Mode::Playground && !*shows_more;
+    let offered = |view: &StageView| {
+        let is_common = [StageView::RING, StageView::QUORUM, StageView::SEQUENCE].contains(view);
+        *view == shown || (is_common || !is_folded) && view.has_tab(page.session().recording().setup())
+    };
     let views: Vec<StageView> = StageView::ALL.iter().copied().filter(offered).collect();
-    let names: Vec<_> = views.iter().map(|view| view.title()).chain([guarantees::TITLE]).collect();
+    let has_guarantees = !is_folded || page.ui.guarantees || page.handle.set_aside().is_some();
+    let names: Vec<_> =
+        views.iter().map(|view| view.title()).chain(has_guarantees.then_some(guarantees::TITLE)).collect();
     let last = views.len();
     let open = views.iter().position(|view| *view == shown && !page.ui.guarantees).unwrap_or(last);
     let (chooser, follower) = (page.clone(), page.clone());
@@ -62,6 +72,10 @@ pub(crate) fn StageViews() -> Html {
             <Tabs label="View" {names} {open} choose={choose.clone()} focusable=false>
                 if page.ui.guarantees { <Guarantees {memory}/> } else { { stage } }
             </Tabs>
+            if page.mode() == Mode::Playground {
+                <button type="button" class="more-views" aria-label="More views" aria-expanded={shows_more.to_string()}
+                    onclick={move |_| shows_more.set(!*shows_more)}>{ "More" }</button>
+            }
             if page.handle.set_aside().is_some() {
                 <button type="button" class="follow primary" onclick={choose.reform(move |_| last)}>{ "Back to your run" }</button>
             } else if page.shows_what_if() {
@@ -80,6 +94,8 @@ fn Stage() -> Html {
     let (section, gauge) = (use_node_ref(), use_node_ref());
     let (whole, panel) = (use_size(&section), use_size(&gauge));
     let (size, view) = (use_size(&stage), page.view());
+    let Gestures { onpointerdown, onpointermove, onpointerup, onpointercancel, line } =
+        use_gestures(&page, &stage, size);
     let beside = use_media(ROOM_BESIDE) && !page.ui.lecture;
     let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
     let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };
@@ -92,14 +108,14 @@ fn Stage() -> Html {
         <section class={classes!("ring", (view.shared() == StageView::QUORUM).then_some("worst-case"))} ref={section}
             aria-label={view.title()} tabindex="0" onkeydown={keys::listener(&page)}>
             <div class="panel-gauge" ref={gauge}/>
-            <div class="stage" ref={stage}>
+            <div class="stage" ref={stage} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
                 if let Some(why) = empty {
                     <div class="empty"><p>{ sentence(why) }</p>{ bar::offer(&page, view) }</div>
                 } else if view == StageView::CHARTS {
                     // These charts get their prediction from the worker, and have a table of staleness.
                     <div class="exhibit tab-panel" role="group" aria-label="Latency and staleness" tabindex="0"><ChartsTab/></div>
                 } else {
-                    <Canvases {size}/>
+                    <Canvases {size} {line}/>
                 }
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
@@ -160,6 +176,8 @@ fn alternative(lines: Vec<String>) -> Html {
 #[derive(Properties, PartialEq)]
 struct CanvasesProps {
     size: Size,
+    /// The line that is being drawn across the ring.
+    line: Option<[Point; 2]>,
 }
 
 #[function_component]
@@ -176,7 +194,9 @@ fn Canvases(props: &CanvasesProps) -> Html {
             <canvas ref={base} aria-hidden="true"/>
             <canvas ref={still} aria-hidden="true"/>
             <canvas ref={moving} aria-hidden="true" {onclick} {onmousemove} {onmouseleave}/>
+            <Handles room={props.size} line={props.line}/>
             <Nodes size={props.size}/>
+            <Actions room={props.size}/>
             if view == StageView::DATACENTERS { { datacenters::buttons(&page, size) } }
         </>
     }

@@ -18,9 +18,11 @@ use yew::prelude::*;
 pub(crate) fn Transport() -> Html {
     let page = use_page();
     let (mode, wide) = (page.mode(), use_media("(min-width: 900px)"));
-    let playing = page.session().playing();
-    let play =
-        page.on(|session: &mut Session| if session.playing() { session.pause() } else { session.play() });
+    let playing = page.session().playing() || page.session().is_touring();
+    let play = {
+        let handle = page.handle.clone();
+        Callback::from(move |_: MouseEvent| handle.play_or_pause())
+    };
     let to_end = {
         let handle = page.handle.clone();
         Callback::from(move |_: MouseEvent| handle.go_to_end())
@@ -45,10 +47,10 @@ pub(crate) fn Transport() -> Html {
             <div class="buttons">
                 if mode != Mode::Playground { { button("To start", icons::START, rewind) } }
                 { button("Step back", icons::BACK, step(false)) }
-                <button type="button" class="square primary" aria-label={play_name} title={play_name}
+                <button type="button" class={classes!("square", (mode != Mode::Playground).then_some("primary"))} aria-label={play_name} title={play_name}
                     onclick={play}>{ icon(play_icon) }</button>
                 { button("Step forward", icons::FORWARD, step(true)) }
-                if mode != Mode::Playground { { button("To end", icons::END, to_end) } }
+                if mode == Mode::Playground { { next(&page) } } else { { button("To end", icons::END, to_end) } }
             </div>
             if has_chapters { <Chapters/> } else { <Timeline/> }
             if wide && mode == Mode::Workbench {
@@ -58,14 +60,24 @@ pub(crate) fn Transport() -> Html {
                 if mode == Mode::Playground { { history(&page) }{ compare(&page) } }
                 <Popover class="options" {title}>{ options(&page) }</Popover>
             } else {
-                if mode == Mode::Playground { { compare(&page) } }
                 <Popover class="options" title="More controls">
                     { history(&page) }
-                    if mode == Mode::Workbench { { compare(&page) } }
+                    if matches!(mode, Mode::Playground | Mode::Workbench) { { compare(&page) } }
                     { options(&page) }
                 </Popover>
             }
         </section>
+    }
+}
+
+fn next(page: &Page) -> Html {
+    let session = page.session();
+    let progress = session.experiment_progress().map(|(reached, all)| format!("Stop {reached} of {all}"));
+    let (handle, origin) = (page.handle.clone(), page.origin());
+    // A disabled button would lose the focus.
+    html! {
+        <button type="button" class="next-step primary" aria-disabled={(!session.has_next()).then_some("true")}
+            title={progress} onclick={move |_| handle.next(origin)}>{ "Next" }</button>
     }
 }
 
@@ -91,7 +103,7 @@ fn compare(page: &Page) -> Html {
         page.handle.compare(page.origin());
     });
     html! {
-        <button type="button" class="compare" aria-pressed={compares.to_string()} {onclick}
+        <button type="button" class="compare minor" aria-pressed={compares.to_string()} {onclick}
             title="The same steps under other settings">{ "Compare" }</button>
     }
 }
@@ -108,8 +120,8 @@ fn history(page: &Page) -> Html {
     });
     html! {
         <>
-            <button type="button" onclick={page.does(Session::undo)}>{ "Undo" }</button>
-            <button type="button" onclick={start_over}>{ "Start over" }</button>
+            <button type="button" class="minor" onclick={page.does(Session::undo)}>{ "Undo" }</button>
+            <button type="button" class="minor" onclick={start_over}>{ "Start over" }</button>
         </>
     }
 }

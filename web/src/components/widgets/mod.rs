@@ -6,6 +6,7 @@ pub(super) mod controls;
 pub(super) mod dialog;
 pub(super) mod disclosure;
 pub(super) mod drawing;
+pub(super) mod fold;
 pub(super) mod icons;
 pub(super) mod markdown;
 pub(super) mod popover;

@@ -51,7 +51,7 @@ pub(crate) fn RequestForm() -> Html {
             </div>
             if full { <Coordinator/> }
             <div class="buttons">
-                <button type="submit" class="primary">{ "Put" }</button>
+                <button type="submit" class={(page.mode() == Mode::Workbench).then_some("primary")}>{ "Put" }</button>
                 <button type="button" onclick={send.reform(|_: MouseEvent| get as fn(&Page) -> OperationKind)}>
                     { "Get" }
                 </button>

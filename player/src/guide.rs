@@ -1,0 +1,267 @@
+//! The playground's *Next*. It leads through the opening and through the stops of an experiment, and elsewhere steps through the story.
+
+use super::Session;
+use super::outcome::{Outcome, settled};
+use super::playback::reading;
+use ringside_core::Key;
+use ringside_scene::narrate::Sentence;
+use ringside_scene::{Experiment, Opening, Performed, Selection, Waypoint};
+
+/// The tokens per node at the stops of [`Experiment::Balance`].
+const TOKENS: [u32; 3] = [1, 8, 64];
+/// The least time for which a step stays while the guide goes on by itself, in milliseconds.
+const LEAST_REST: f64 = 2_600.0;
+
+/// What is being shown step by step.
+#[derive(Debug, Default)]
+pub(crate) struct Guide {
+    /// It holds only in its generation of the run.
+    course: Option<(u64, Course)>,
+    /// While it goes on by itself: the step that it rests at, and the milliseconds that are left there.
+    rest: Option<(Waypoint, f64)>,
+    /// What an experiment did first, with the generation and the last position at which that is said.
+    prelude: Option<(u64, u64, &'static str)>,
+}
+
+#[derive(Clone, Debug)]
+enum Course {
+    Put(Opening),
+    Get(Vec<Waypoint>),
+    /// The index in [`TOKENS`].
+    Tokens(usize),
+}
+
+/// How far an experiment plays by itself.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Goal {
+    FirstStop,
+    Outcome,
+}
+
+impl Session {
+    /// Goes to the first step of the scenario's last put. Unless `still`, it then goes on by itself, through that put and a get.
+    pub fn begin_opening(&mut self, still: bool) {
+        self.run_to_end();
+        let Some(opening) = Opening::of(self.recording()) else { return self.play_last_step(still) };
+        self.go_to_waypoint(opening.put()[0]);
+        self.follow(Course::Put(opening));
+        if !still {
+            self.rest();
+        }
+    }
+
+    /// Runs an experiment, and plays to its first stop. With `still`, it jumps there. It first ends what the previous experiment has left.
+    ///
+    /// # Errors
+    /// Why it cannot run on this cluster, and what would make it possible.
+    pub fn begin_experiment(&mut self, experiment: Experiment, key: &Key, still: bool) -> Result<(), String> {
+        self.start_experiment(experiment, key, Goal::FirstStop, still)
+    }
+
+    /// As [`Session::begin_experiment`], but it plays through to the experiment's outcome.
+    ///
+    /// # Errors
+    /// Why it cannot run on this cluster, and what would make it possible.
+    pub fn watch_experiment(&mut self, experiment: Experiment, key: &Key, still: bool) -> Result<(), String> {
+        self.start_experiment(experiment, key, Goal::Outcome, still)
+    }
+
+    fn start_experiment(
+        &mut self,
+        experiment: Experiment,
+        key: &Key,
+        goal: Goal,
+        still: bool,
+    ) -> Result<(), String> {
+        // A node that joins shows what the tokens are good for, so they stay for that.
+        let had_tokens =
+            matches!(self.course(), Some(Course::Tokens(_))) && experiment != Experiment::AddNode;
+        self.finish();
+        if had_tokens {
+            self.undo();
+        }
+        if let Some(running) = self.running_experiment() {
+            self.go_to(running.ends());
+        }
+        if experiment == Experiment::Balance {
+            self.repeat_unbalanced()?;
+            self.follow(Course::Tokens(0));
+            return Ok(());
+        }
+        let remedy = self.remedy_before(experiment);
+        let outcome = self.simulate(experiment, key, remedy)?;
+        let first = self.stops().into_iter().find(|stop| *stop >= self.position()).unwrap_or(outcome);
+        let prelude = match remedy {
+            Some(Experiment::Heal) => Some("First, the network was healed."),
+            Some(_) => Some("First, the crashed node was restarted."),
+            None => had_tokens.then_some("First, the nodes got their earlier tokens back."),
+        };
+        self.guide.prelude = prelude.map(|words| (self.generation(), first, words));
+        self.play_or_jump(if goal == Goal::FirstStop { first } else { outcome }, still);
+        Ok(())
+    }
+
+    /// Goes on: to the next step of the opening, to the next stop of an experiment, or else one step through the story from `origin` on.
+    /// While the clock runs to a stop, or with `still`, it jumps there.
+    pub fn next(&mut self, origin: u64, still: bool) {
+        self.guide.rest = None;
+        if self.advance_course() {
+            return;
+        }
+        match self.stops().into_iter().find(|stop| *stop > self.position()) {
+            Some(stop) => self.play_or_jump(stop, still || self.playing()),
+            None => self.step_story(true, origin),
+        }
+    }
+
+    /// Whether [`Session::next`] has somewhere to go.
+    pub fn has_next(&self) -> bool {
+        if let Some((comparison, progress)) = self.compared_progress() {
+            return progress.stop < comparison.last();
+        }
+        self.course_goes_on()
+            || self.stops().last().is_some_and(|last| *last > self.position())
+            || !self.is_complete()
+            || self.run.story().step(self.recording(), self.waypoint(), true, &[]).is_some()
+    }
+
+    /// The number of stops that the running experiment has reached, and the number of all its stops.
+    pub fn experiment_progress(&self) -> Option<(usize, usize)> {
+        if let Some(Course::Tokens(index)) = self.course() {
+            return Some((index + 1, TOKENS.len()));
+        }
+        let stops = self.stops();
+        (!stops.is_empty()).then(|| (stops.partition_point(|stop| *stop <= self.position()), stops.len()))
+    }
+
+    /// Whether the guide goes on by itself, while the clock stands at each step.
+    pub fn is_touring(&self) -> bool {
+        self.guide.rest.is_some_and(|(step, _)| step == self.waypoint() && !self.playing())
+            && self.course_goes_on()
+    }
+
+    /// The caption of the opening's last step, while the clock stands there.
+    pub fn invitation(&self) -> Option<Sentence> {
+        let Some(Course::Get(steps)) = self.course() else { return None };
+        (steps.last() == Some(&self.waypoint()) && !self.is_sketching()).then(Opening::invitation)
+    }
+
+    /// What the running experiment did before it began, up to its first stop.
+    pub fn prelude(&self) -> Option<&'static str> {
+        let (generation, until, words) = self.guide.prelude?;
+        (generation == self.generation() && self.position() <= until && self.running_experiment().is_some())
+            .then_some(words)
+    }
+
+    /// Lets the guide go on by itself, or plays a running experiment through all its stops. Returns whether there was either.
+    pub(crate) fn play_through(&mut self) -> bool {
+        if self.course_goes_on() {
+            self.advance_course();
+            self.rest();
+            return true;
+        }
+        let running = self.running_experiment().filter(|running| running.ends() > self.position());
+        if let Some(running) = running.filter(|_| !self.run.is_scripted()) {
+            self.play_to(Outcome::Reached(running.ends()), Vec::new());
+        }
+        false
+    }
+
+    /// Counts a frame of the rest at a step, and goes on after it. Returns whether it did.
+    pub(crate) fn tour(&mut self, frame_ms: f64) -> bool {
+        let rest = self.guide.rest.filter(|_| self.is_touring());
+        self.guide.rest = rest.map(|(step, left)| (step, left - frame_ms));
+        self.guide.rest.is_some_and(|(_, left)| left <= 0.0) && self.play_through()
+    }
+
+    pub(crate) const fn end_tour(&mut self) {
+        self.guide.rest = None;
+    }
+
+    /// Ends the opening where its current request has played out, so that the next request does not overlap that.
+    pub(crate) fn end_opening(&mut self) {
+        self.end_tour();
+        if matches!(self.course(), Some(Course::Put(_) | Course::Get(_))) {
+            self.guide.course = None;
+            let last = self.recording().trace().ops.last().and_then(|op| settled(self.recording(), op));
+            self.go_to(last.unwrap_or(0).max(self.position()));
+        }
+    }
+
+    fn course(&self) -> Option<&Course> {
+        let (generation, course) = self.guide.course.as_ref()?;
+        (*generation == self.generation() && self.comparison().is_none()).then_some(course)
+    }
+
+    fn follow(&mut self, course: Course) {
+        self.guide.course = Some((self.generation(), course));
+    }
+
+    fn course_goes_on(&self) -> bool {
+        match self.course() {
+            Some(Course::Put(_)) => true,
+            Some(Course::Get(steps)) => self.waypoint().next_among(steps).is_some(),
+            Some(Course::Tokens(index)) => index + 1 < TOKENS.len(),
+            None => false,
+        }
+    }
+
+    /// Takes the next step of the course. Returns whether it had one.
+    fn advance_course(&mut self) -> bool {
+        let Some(course) = self.course().filter(|_| self.course_goes_on()).cloned() else { return false };
+        let next = match course {
+            Course::Put(opening) => {
+                self.waypoint().next_among(opening.put()).or_else(|| self.send_get(&opening))
+            }
+            Course::Get(steps) => self.waypoint().next_among(&steps),
+            Course::Tokens(index) => {
+                self.repeat_with_vnodes(TOKENS[index + 1]);
+                self.follow(Course::Tokens(index + 1));
+                None
+            }
+        };
+        if let Some(next) = next {
+            self.go_to_waypoint(next);
+        }
+        true
+    }
+
+    /// Sends the opening's get, and returns its first step.
+    fn send_get(&mut self, opening: &Opening) -> Option<Waypoint> {
+        self.go_to_time(opening.get_at());
+        self.act(opening.get().clone());
+        let steps = Waypoint::of_path(self.recording(), self.recording().trace().ops.last()?);
+        let first = steps.first().copied();
+        self.follow(Course::Get(steps));
+        first
+    }
+
+    /// Rests at this step until its caption can have been read.
+    fn rest(&mut self) {
+        let caption = self.scene(&Selection::default(), |scene| scene.caption().whole());
+        // The balance of a ring has bars and a curve to look at as well.
+        let least =
+            if matches!(self.course(), Some(Course::Tokens(_))) { LEAST_REST * 3.0 } else { LEAST_REST };
+        self.guide.rest = Some((self.waypoint(), reading(&caption, "").max(least)));
+    }
+
+    /// The experiment that the clock stands in, or at the end of.
+    fn running_experiment(&self) -> Option<Performed> {
+        let latest = Performed::latest(self.recording(), self.position())?;
+        (self.position() <= latest.ends() && self.comparison().is_none()).then_some(latest)
+    }
+
+    fn stops(&self) -> Vec<u64> {
+        self.running_experiment()
+            .map(|running| self.run.story().stops(self.recording(), running))
+            .unwrap_or_default()
+    }
+
+    pub(crate) fn play_or_jump(&mut self, position: u64, jumps: bool) {
+        self.say("");
+        self.play_to(Outcome::Reached(position), Vec::new());
+        if jumps {
+            self.arrive();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! The opening, and the stops of the experiments.
+
+use crate::common::{FRAME, caption, cart, look, open, playground, tuned};
+use ringside_player::Session;
+use ringside_scene::Experiment::{AddNode, Balance, Crash, Race, ReadRepair, Repair, Split};
+use ringside_scene::{Experiment, StageView};
+use ringside_sim::scenario::PLAYGROUND;
+use ringside_sim::{Act, NodeState};
+
+const ALL: [Experiment; 6] = [AddNode, Race, ReadRepair, Crash, Split, Repair];
+
+fn play_on(session: &mut Session) {
+    while session.playing() {
+        session.frame(FRAME.into());
+    }
+}
+
+/// The position and the caption of each stop.
+fn stops(session: &mut Session, experiment: Experiment, still: bool) -> Vec<(u64, String)> {
+    session
+        .begin_experiment(experiment, &cart(), still)
+        .unwrap_or_else(|why| panic!("{experiment:?}: {why}"));
+    let mut stops = Vec::new();
+    loop {
+        play_on(session);
+        stops.push((session.position(), caption(session)));
+        let (reached, all) = session.experiment_progress().expect("it is running");
+        assert_eq!(reached, stops.len(), "{experiment:?}: {stops:#?}");
+        if reached == all {
+            return stops;
+        }
+        session.next(0, still);
+    }
+}
+
+#[test]
+fn the_opening_rests_at_each_step_of_a_put_and_a_get_and_ends_with_an_invitation() {
+    let mut session = open(PLAYGROUND);
+    session.begin_opening(false);
+    let mut seen = vec![(caption(&session), 0)];
+    while session.is_touring() {
+        assert!(session.invitation().is_none());
+        seen.last_mut().expect("there is one").1 += FRAME;
+        if session.frame(FRAME.into()) {
+            seen.push((caption(&session), 0));
+        }
+    }
+    assert!(seen[0].0.starts_with("The client puts") && seen[5].0.starts_with("Bob gets"), "{seen:#?}");
+    assert!(seen.len() == 9 && seen[..8].iter().all(|(_, ms)| *ms >= 2_500), "{seen:#?}");
+    assert!(session.invitation().is_some() && !session.has_next());
+}
+
+#[test]
+fn an_action_during_the_opening_comes_after_its_put() {
+    let mut session = open(PLAYGROUND);
+    session.begin_opening(false);
+    session.finish();
+    assert_eq!((session.position(), session.is_touring()), (playground().position(), false));
+}
+
+#[test]
+fn an_experiment_has_at_most_five_different_stops_and_the_same_under_reduced_motion() {
+    for quorum in [[3, 2, 2], [3, 1, 1], [5, 1, 1], [2, 1, 1]] {
+        for experiment in ALL {
+            let [played, jumped] = [false, true].map(|still| stops(&mut tuned(quorum), experiment, still));
+            assert_eq!(played, jumped, "{experiment:?}");
+            assert!((2..=5).contains(&played.len()), "{experiment:?}: {played:#?}");
+            assert!(played.windows(2).all(|pair| pair[0].1 != pair[1].1), "{experiment:?}: {played:#?}");
+        }
+    }
+}
+
+#[test]
+fn play_runs_through_the_stops_to_the_last() {
+    for experiment in ALL {
+        let last = stops(&mut playground(), experiment, true).pop().expect("it has stops");
+        let mut session = playground();
+        session.begin_experiment(experiment, &cart(), true).expect("it can run");
+        session.play();
+        play_on(&mut session);
+        assert_eq!((session.position(), caption(&session)), last);
+    }
+}
+
+#[test]
+fn any_experiment_can_follow_any_other_and_says_which_fault_it_ended() {
+    for first in ALL.into_iter().chain([Balance]) {
+        for second in ALL {
+            let mut session = playground();
+            session.begin_experiment(first, &cart(), true).expect("it can run");
+            session
+                .begin_experiment(second, &cart(), true)
+                .unwrap_or_else(|why| panic!("{first:?}, {second:?}: {why}"));
+            let has_left_something = matches!(first, Crash | Split) || first == Balance && second != AddNode;
+            assert_eq!(session.prelude().is_some(), has_left_something, "{first:?}, {second:?}");
+            let snapshot = session.snapshot();
+            assert_eq!(snapshot.is_split(), second == Split, "{first:?}, {second:?}");
+            assert_eq!(snapshot.nodes.iter().any(|node| node.state == NodeState::Down), second == Crash);
+        }
+    }
+}
+
+#[test]
+fn a_fault_of_the_visitors_own_stays() {
+    let mut session = playground();
+    let node = session.recording().setup().node("E").expect("it is there");
+    session.act(Act::Crash(node));
+    session.begin_experiment(Split, &cart(), true).expect("it can run");
+    assert_eq!((session.snapshot().nodes[node.index()].state, session.prelude()), (NodeState::Down, None));
+}
+
+#[test]
+fn the_load_gets_more_even_at_each_stop_and_each_doubling() {
+    let largest = |session: &Session| session.snapshot().plan.ring().balance().max_over_mean();
+    let mut session = playground();
+    let before = session.recording().digest();
+    session.begin_experiment(Balance, &cart(), true).expect("it can run");
+    assert!(largest(&session) > 1_900_000, "the problem comes first");
+    for tokens in [8, 64] {
+        session.next(0, true);
+        assert_eq!(session.recording().setup().vnodes, tokens);
+        let told = look(&session, |scene| StageView::REBALANCING.caption(scene).whole());
+        assert!(told.contains("Copies even it out further."), "{told}");
+    }
+    assert!(!session.has_next());
+    let doubled = (0..=6).map(|doubling| {
+        session.repeat_with_vnodes(1 << doubling);
+        largest(&session)
+    });
+    assert!(doubled.collect::<Vec<_>>().is_sorted_by(|one, next| next < one));
+    session.undo();
+    assert_eq!(session.recording().digest(), before);
+}

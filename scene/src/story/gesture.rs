@@ -1,0 +1,92 @@
+//! What a visitor's hand is doing to the ring, in words. The scene's run is a cluster on which that is already done.
+
+use super::Scene;
+use crate::View;
+use crate::facts::balance::percent;
+use crate::narration::narrate::Sentence;
+use crate::narration::text;
+use ringside_core::{NodeId, Ring};
+
+/// A change to the ring that is not released yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Gesture {
+    /// The selected key is dragged away from this position on the 64-bit ring.
+    Key(u64),
+    /// A node is dragged away from its token.
+    Node {
+        /// The node.
+        node: NodeId,
+        /// The token that it had.
+        from: u64,
+        /// The share of the ring that it had as first replica, out of [`Ring::WHOLE`].
+        share: u128,
+    },
+    /// A line is drawn across the ring.
+    Cut,
+}
+
+impl Gesture {
+    /// The drag of a node from its first token on `ring`; `None` if it has none.
+    #[must_use]
+    pub fn of_node(ring: &Ring, node: NodeId) -> Option<Self> {
+        Some(Self::Node { node, from: ring.tokens_of(node).next()?.position, share: share_of(ring, node) })
+    }
+
+    pub(crate) fn headline(self, view: &View<'_>) -> [String; 2] {
+        match self {
+            Self::Key(_) => [format!("Replicas: {}", replicas(view)), String::new()],
+            Self::Node { node, share, .. } => {
+                let now = percent(share_of(view.snapshot.plan.ring(), node));
+                [format!("{} owns {now} %", view.label(node)), format!("{} % before", percent(share))]
+            }
+            Self::Cut => [sides(view).join(" | "), String::new()],
+        }
+    }
+
+    pub(crate) fn caption(self, view: &View<'_>) -> Sentence {
+        const REPEATS: &str = "Release to repeat the run on this ring.";
+        match self {
+            Self::Key(_) => Sentence::new("A key’s replicas are the next nodes clockwise.", REPEATS),
+            Self::Node { node, .. } => Sentence::new(
+                format!("{} is the first replica for the range that ends at its token.", view.name(node)),
+                REPEATS,
+            ),
+            Self::Cut => {
+                Sentence::new("No message will cross the line.", "Release to partition the network.")
+            }
+        }
+    }
+}
+
+impl Scene<'_> {
+    /// The same moment as the picture of a gesture.
+    #[must_use]
+    pub const fn during(&self, gesture: Gesture) -> Self {
+        Self { gesture: Some(gesture), ..*self }
+    }
+}
+
+fn share_of(ring: &Ring, node: NodeId) -> u128 {
+    ring.balance().shares().iter().find(|(owner, _)| *owner == node).map_or(0, |(_, share)| *share)
+}
+
+fn listed(view: &View<'_>, nodes: &[NodeId]) -> String {
+    /// More names than this do not fit the middle of the ring.
+    const MOST: usize = 6;
+    if nodes.len() > MOST {
+        return text::counted(nodes.len(), "node");
+    }
+    nodes.iter().map(|node| view.label(*node).to_string()).collect::<Vec<_>>().join(", ")
+}
+
+fn replicas(view: &View<'_>) -> String {
+    listed(view, &view.key().map(|key| view.snapshot.owners(key)).unwrap_or_default())
+}
+
+/// The side of the first node, and the other one.
+fn sides(view: &View<'_>) -> [String; 2] {
+    let is_first = |node: &NodeId| view.snapshot.side(*node) == view.snapshot.side(NodeId(0));
+    let (first, other): (Vec<NodeId>, Vec<NodeId>) = view.setup().nodes().partition(is_first);
+    [listed(view, &first), listed(view, &other)]
+}

@@ -1,0 +1,222 @@
+//! Touching the playground's ring, with a mouse, a finger and the keyboard.
+
+use super::visit::Visit;
+use ringside_tests::browser::{Browser, Locator, keys};
+use serde_json::json;
+
+/// A place in the window, in CSS pixels.
+type Place = [f64; 2];
+
+#[derive(Clone, Copy, Debug)]
+enum Hand {
+    Mouse,
+    Finger,
+}
+
+impl Hand {
+    const BOTH: [Self; 2] = [Self::Mouse, Self::Finger];
+
+    /// The playground in a window that suits it.
+    fn visit(self) -> Visit {
+        let visit = Visit::to("");
+        if let Self::Finger = self {
+            visit.page.resize(390, 844);
+            visit.page.cdp("Emulation.setTouchEmulationEnabled", &json!({ "enabled": true }));
+        }
+        visit.page.next_frame();
+        visit.page.next_frame();
+        visit
+    }
+
+    fn send(self, page: &Browser, [mouse, touch]: [&str; 2], [x, y]: Place) {
+        let is_up = mouse == "mouseReleased";
+        let points = if is_up { json!([]) } else { json!([{ "x": x, "y": y }]) };
+        let pressed = json!({ "type": mouse, "x": x, "y": y, "button": "left", "buttons": u8::from(!is_up), "clickCount": 1 });
+        match self {
+            Self::Mouse => page.cdp("Input.dispatchMouseEvent", &pressed),
+            Self::Finger => {
+                page.cdp("Input.dispatchTouchEvent", &json!({ "type": touch, "touchPoints": points }))
+            }
+        };
+    }
+
+    /// Presses and moves, without letting go.
+    fn pull(self, page: &Browser, from: Place, to: Place) {
+        self.send(page, ["mousePressed", "touchStart"], from);
+        for step in 1..=8 {
+            self.send(page, ["mouseMoved", "touchMove"], between(from, to, f64::from(step) / 8.0));
+        }
+    }
+
+    fn release(self, page: &Browser, at: Place) {
+        self.send(page, ["mouseReleased", "touchEnd"], at);
+    }
+
+    fn tap(self, page: &Browser, element: &Locator<'_>) {
+        let at = middle(element);
+        self.send(page, ["mousePressed", "touchStart"], at);
+        self.release(page, at);
+    }
+}
+
+fn between(from: Place, to: Place, part: f64) -> Place {
+    [0, 1].map(|axis| from[axis] + (to[axis] - from[axis]) * part)
+}
+
+fn middle(element: &Locator<'_>) -> Place {
+    let bounds = element.bounds();
+    [bounds.x + bounds.width / 2.0, bounds.y + bounds.height / 2.0]
+}
+
+fn grip<'a>(page: &'a Browser, name: &str) -> Locator<'a> {
+    page.slider(&format!("Position of {name}"))
+}
+
+fn place(page: &Browser, name: &str) -> Place {
+    middle(&grip(page, name))
+}
+
+#[track_caller]
+fn wait_position(page: &Browser, name: &str, wanted: &str) {
+    page.poll(|| match grip(page, name).attribute("aria-valuenow") {
+        Some(now) if now == wanted => Ok(()),
+        now => Err(format!("{name} is at {now:?}, not at {wanted}")),
+    });
+}
+
+fn undo(visit: &Visit) {
+    if !visit.page.button("Undo").exists() {
+        visit.pop_up("More controls");
+    }
+    visit.page.button("Undo").click();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_dragged_key_gets_other_replicas_at_once_and_the_run_is_repeated_on_release() {
+    for hand in Hand::BOTH {
+        let visit = hand.visit();
+        let page = &visit.page;
+        let to = between(place(page, "B"), place(page, "C"), 0.5);
+        hand.pull(page, place(page, "cart"), to);
+        visit.picture("Ring").wait_text("Replicas: C, D, E.");
+        hand.release(page, to);
+        visit.picture("Ring").wait_text("E holds eggs");
+        wait_position(page, "cart", "40");
+        undo(&visit);
+        wait_position(page, "cart", "99");
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_dragged_node_takes_over_a_range_and_is_not_selected_by_that() {
+    for hand in Hand::BOTH {
+        let visit = hand.visit();
+        let page = &visit.page;
+        let to = between(place(page, "B"), place(page, "C"), 0.5);
+        hand.pull(page, place(page, "B"), to);
+        visit.picture("Ring").wait_text("B owns 30 %.");
+        hand.release(page, to);
+        page.status().wait_text("The put succeeded.");
+        visit.picture("Ring").wait_text("B at 40");
+        assert!(!page.button("Crash B").exists(), "{hand:?}");
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn arrow_keys_move_the_key_and_a_node_and_one_undo_takes_back_each() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    grip(page, "cart").press(&keys::RIGHT.repeat(12));
+    wait_position(page, "cart", "11");
+    visit.picture("Ring").wait_text("Replicas of cart: B, C and D.");
+    grip(page, "A").press(&keys::RIGHT.repeat(20));
+    wait_position(page, "A", "31");
+    undo(&visit);
+    wait_position(page, "A", "10");
+    wait_position(page, "cart", "11");
+    undo(&visit);
+    wait_position(page, "cart", "99");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_line_across_the_ring_partitions_it_and_selecting_the_line_heals_it() {
+    for hand in Hand::BOTH {
+        let visit = hand.visit();
+        let page = &visit.page;
+        let height = between(place(page, "A"), place(page, "B"), 0.5)[1];
+        let (from, to) = ([place(page, "D")[0] - 20.0, height], [place(page, "B")[0] + 20.0, height]);
+        hand.pull(page, from, between(from, to, 0.5));
+        hand.release(page, between(from, to, 0.5));
+        assert!(!page.button("Heal the partition").exists(), "half a line cuts nothing: {hand:?}");
+        hand.pull(page, from, to);
+        visit.picture("Ring").wait_text("A, E | B, C, D");
+        hand.release(page, to);
+        page.status().wait_text("A and E cannot reach the others.");
+        assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+        hand.tap(page, &page.button("Heal the partition"));
+        page.button("Heal the partition").wait_gone();
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_swipe_that_scrolls_cuts_nothing() {
+    let visit = Hand::Finger.visit();
+    let page = &visit.page;
+    let across = between(place(page, "C"), place(page, "B"), 0.5)[0];
+    let (from, to) = ([across, place(page, "C")[1] + 10.0], [across, place(page, "cart")[1] - 10.0]);
+    let before = visit.moment();
+    Hand::Finger.pull(page, from, to);
+    Hand::Finger.release(page, to);
+    page.next_frame();
+    assert_eq!(visit.moment(), before);
+    assert!(!page.button("Heal the partition").exists());
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_keyboard_cuts_nodes_off_and_heals() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    for node in ["A", "E"] {
+        page.button(&format!("Node {node}, up")).press(keys::ENTER);
+        page.button(&format!("Cut off {node}")).press(keys::ENTER);
+    }
+    page.status().wait_text("A and E cannot reach the others.");
+    page.button("Heal the partition").press(keys::ENTER);
+    page.button("Heal the partition").wait_gone();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_message_in_flight_is_dropped_from_a_card_beside_it() {
+    for hand in [Some(Hand::Mouse), Some(Hand::Finger), None] {
+        let visit = hand.unwrap_or(Hand::Mouse).visit();
+        let page = &visit.page;
+        page.button("A writes, and sends it to B and C").click();
+        let handles = page.get("group", "Handles");
+        let name =
+            page.poll(|| handles.all("button").names().pop().ok_or("no message has a button".to_owned()));
+        let message = handles.get("button", &name);
+        match hand {
+            Some(hand) => hand.tap(page, &message),
+            None => message.press(keys::ENTER),
+        }
+        let (card, at) = (page.get("group", "Actions of the message").bounds(), middle(&message));
+        assert!((card.x - at[0]).max(at[0] - card.x - card.width) < 50.0, "{card:?} is far from {at:?}");
+        assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+        page.button("Drop").press(keys::ENTER);
+        visit.ask("Get");
+        visit.picture("Ring").wait_text("no response: C");
+        page.assert_no_errors();
+    }
+}

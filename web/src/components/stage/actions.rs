@@ -1,0 +1,156 @@
+//! The actions of the selected node or message in the playground, on a card beside it.
+
+use super::handles::message_areas;
+use crate::components::workbench::request::ask_near;
+use crate::hooks::{Page, use_page};
+use crate::state::{Mode, UiAction};
+use ringside_core::NodeId;
+use ringside_scene::{Point, Size, StageView};
+use ringside_sim::{Act, Deed, MessageId, NodeState, Snapshot};
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// The space between the card and its subject, and between the card and the stage's edge, in pixels.
+const GAP: f64 = 10.0;
+const EDGE: f64 = 4.0;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ActionsProps {
+    pub(super) room: Size,
+}
+
+/// What the card is about.
+struct Subject {
+    name: String,
+    /// Its middle and its radius on the stage.
+    at: Point,
+    radius: f64,
+    buttons: Html,
+}
+
+#[function_component]
+pub(super) fn Actions(&ActionsProps { room }: &ActionsProps) -> Html {
+    let (page, card) = (use_page(), use_node_ref());
+    let subject = subject(&page, room).filter(|_| page.mode() == Mode::Playground);
+    {
+        let (card, place) = (card.clone(), subject.as_ref().map(|subject| (subject.at, subject.radius)));
+        use_effect(move || {
+            if let Some((card, (at, radius))) = card.cast::<HtmlElement>().zip(place) {
+                let size = Size { width: card.offset_width().into(), height: card.offset_height().into() };
+                let corner = beside(at, radius, size, room);
+                // The page's policy allows no style attribute. Setting a valid property never fails.
+                let _ = card.style().set_property("translate", &format!("{}px {}px", corner.x, corner.y));
+            }
+        });
+    }
+    let Some(Subject { name, buttons, .. }) = subject else { return Html::default() };
+    html! { <div class="actions" ref={card} role="group" aria-label={format!("Actions of {name}")}>{ buttons }</div> }
+}
+
+/// The top left corner of a card beside a disc: on its outer side, or else on its inner one, and within the room.
+fn beside(at: Point, radius: f64, card: Size, room: Size) -> Point {
+    let (left, right) = (at.x - radius - GAP - card.width, at.x + radius + GAP);
+    let fits_right = right + card.width + EDGE <= room.width;
+    let x = if fits_right && (at.x >= room.width / 2.0 || left < EDGE) { right } else { left };
+    let y = (at.y - card.height / 2.0).min(room.height - card.height - EDGE);
+    Point::new(x.max(EDGE), y.max(EDGE))
+}
+
+fn subject(page: &Page, room: Size) -> Option<Subject> {
+    let (view, selection) = (page.view(), page.selection());
+    let (size, fit) = view.fit(room);
+    let on_stage = |name, at: Point, radius: f64, buttons| Subject {
+        name,
+        at: fit.corner.moved(at.x * fit.scale, at.y * fit.scale),
+        radius: radius * fit.scale,
+        buttons,
+    };
+    if let Some(id) = selection.message.filter(|_| view == StageView::RING && !page.session().playing()) {
+        let (_, area) = message_areas(page, size).into_iter().find(|(known, _)| *known == id)?;
+        return Some(on_stage("the message".to_owned(), area.from, area.reach, of_message(page, id)?));
+    }
+    let node = selection.node?;
+    let discs = page.with_staged_scene(|scene| view.discs(scene, size));
+    let (_, at, radius) = discs.into_iter().find(|(known, ..)| *known == node)?;
+    let name = page.session().recording().setup().name(node).to_owned();
+    let buttons = of_node(page, node, &name);
+    Some(on_stage(name, at, radius, buttons))
+}
+
+/// A button that closes the card, which would cover what it starts.
+fn closing(page: &Page, label: String, act: impl Fn(&Page) + 'static) -> Html {
+    let page = page.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        page.dispatch(UiAction::Deselect);
+        act(&page);
+    });
+    html! { <button type="button" {onclick}>{ label }</button> }
+}
+
+/// `None` if the message is no longer in flight.
+fn of_message(page: &Page, id: MessageId) -> Option<Html> {
+    let hold = page.session().hold_or_release(id)?;
+    let button =
+        |label: &str, deed| closing(page, label.to_owned(), move |page| page.handle.act_on_message(id, deed));
+    Some(
+        html! { <>{ button("Drop", Deed::Drop) }{ button(if hold == Deed::Hold { "Hold" } else { "Release" }, hold) }</> },
+    )
+}
+
+fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
+    // The card stays, with the action that undoes this one.
+    let changes = |verb: &str, act: fn(NodeId) -> Act| {
+        let onclick = page.does(move |session| session.act(act(node)));
+        html! { <button type="button" {onclick}>{ format!("{verb} {name}") }</button> }
+    };
+    let asks = |verb: &str, writes: bool| {
+        closing(page, format!("{verb} {name}"), move |page| {
+            let client = page.session().client_at(node);
+            ask_near(page, writes, client, vec![node]);
+        })
+    };
+    let cuts = |side: Vec<NodeId>| {
+        closing(page, format!("Cut off {name}"), move |page| {
+            let side = side.clone();
+            page.handle.act(move |session| session.act(Act::Partition(vec![side])));
+        })
+    };
+    match page.with_view(|view| view.state(node)) {
+        NodeState::Down => changes("Restart", Act::Restart),
+        NodeState::Paused => changes("Resume", Act::Resume),
+        NodeState::Left => changes("Join", Act::Join),
+        NodeState::Up | NodeState::Joining | NodeState::Leaving => {
+            let side = cut_off_with(&page.session().snapshot(), node);
+            html! { <>{ changes("Crash", Act::Crash) }{ asks("Put via", true) }{ asks("Get via", false) }{ for side.map(cuts) }</> }
+        }
+    }
+}
+
+/// The nodes that are outside the largest side, together with `node`. `None` if it is among them, or nobody would be left.
+fn cut_off_with(snapshot: &Snapshot, node: NodeId) -> Option<Vec<NodeId>> {
+    let all = || snapshot.nodes.iter().map(|node| node.id);
+    let members = |side: u32| all().filter(|other| snapshot.side(*other) == side).count();
+    let own = snapshot.side(node);
+    let is_largest = all().all(|other| members(snapshot.side(other)) <= members(own));
+    (is_largest && members(own) > 1)
+        .then(|| all().filter(|other| *other == node || snapshot.side(*other) != own).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_card_stays_on_the_stage_and_off_its_subject() {
+        let (card, room) = (Size { width: 110.0, height: 180.0 }, Size { width: 390.0, height: 340.0 });
+        for x in (20..380).step_by(30) {
+            for y in [20.0, 170.0, 320.0] {
+                let at = Point::new(f64::from(x), y);
+                let corner = beside(at, 16.0, card, room);
+                assert!(corner.x >= 0.0 && corner.x + card.width <= room.width, "{at:?}");
+                assert!(corner.y >= 0.0 && corner.y + card.height <= room.height, "{at:?}");
+                assert!(corner.x >= at.x + 16.0 || corner.x + card.width <= at.x - 16.0, "{at:?}");
+            }
+        }
+    }
+}

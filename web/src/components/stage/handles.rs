@@ -1,0 +1,131 @@
+//! The controls over the playground's ring, besides its nodes: a slider for the key and for each node, a button for each message in
+//! flight, and one for a partition's wall.
+
+use super::gestures::{self, REACH};
+use crate::hooks::{Page, use_page};
+use ringside_core::Kind;
+use ringside_scene::{Area, Grip, Point, Size, StageView, Thing, narrate};
+use ringside_sim::{Act, MessageId};
+use yew::prelude::*;
+
+/// The most messages that get a button.
+const MOST_MESSAGES: usize = 12;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct HandlesProps {
+    pub(super) room: Size,
+    /// The line that is being drawn.
+    pub(super) line: Option<[Point; 2]>,
+}
+
+#[function_component]
+pub(super) fn Handles(&HandlesProps { room, line }: &HandlesProps) -> Html {
+    let page = use_page();
+    let Some(grips) = gestures::grips(&page, room) else { return Html::default() };
+    let size = StageView::RING.fit(room).0;
+    let slider = |grip| slider(&page, room, grips.last(), grip);
+    let is_drawing = page.session().is_sketching();
+    html! {
+        <svg class="nodes handles" viewBox={format!("0 0 {} {}", size.width, size.height)} role="group" aria-label="Handles">
+            if !grips.walls().is_empty() && !is_drawing { { wall(&page, grips.walls()) } }
+            <g>{ for grips.all().iter().map(slider) }</g>
+            <g>{ for messages(&page, size).into_iter().map(|(id, area, told)| message(&page, id, &area, told)) }</g>
+            if let Some(line) = line { <path class="drawn" d={path(&[line])}/> }
+        </svg>
+    }
+}
+
+fn path(lines: &[[Point; 2]]) -> String {
+    lines.iter().map(|[from, to]| format!("M{} {}L{} {}", from.x, from.y, to.x, to.y)).collect()
+}
+
+fn circle(class: &'static str, at: Point, radius: f64) -> Html {
+    html! { <circle {class} cx={at.x.to_string()} cy={at.y.to_string()} r={radius.to_string()}/> }
+}
+
+/// Enter and Space press an element that is not a native button.
+fn pressed_by_key(press: Callback<()>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            press.emit(());
+        }
+    })
+}
+
+fn wall(page: &Page, walls: &[[Point; 2]]) -> Html {
+    let heal: Callback<()> = page.does(|session| session.act(Act::Heal));
+    html! {
+        <g class="wall" role="button" tabindex="0" aria-label="Heal the partition" onclick={heal.reform(|_| ())}
+            onkeydown={pressed_by_key(heal)}>
+            <title>{ "Heal the partition" }</title>
+            <path class="hit" d={path(walls)}/>
+            <path class="focus" d={path(walls)}/>
+        </g>
+    }
+}
+
+/// `last` is the last position of the ring.
+fn slider(page: &Page, room: Size, last: u64, grip: &Grip) -> Html {
+    let reach = REACH / StageView::RING.fit(room).1.scale;
+    let onkeydown = {
+        let (page, what) = (page.clone(), grip.of.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let steps = match event.key().as_str() {
+                "ArrowRight" | "ArrowUp" => 1,
+                "ArrowLeft" | "ArrowDown" => -1,
+                "PageUp" => 10,
+                "PageDown" => -10,
+                _ => return,
+            };
+            event.prevent_default();
+            // A key that is held repeats faster than the page renders, so the position is read again.
+            let Some(grips) = gestures::grips(&page, room) else { return };
+            if let Some(grip) = grips.all().iter().find(|grip| grip.of == what) {
+                gestures::move_to(&page, what.clone(), grips.stepped(grip, steps));
+            }
+        })
+    };
+    let number = |position| page.session().recording().file().ring_options().number(position);
+    html! {
+        <g role="slider" tabindex="0" aria-label={format!("Position of {}", grip.name)} aria-valuemin="0"
+            aria-valuemax={number(last)} aria-valuenow={number(grip.position)} {onkeydown}>
+            { circle("hit", grip.at, grip.radius.max(reach)) }
+            { circle("focus", grip.at, grip.radius + 6.0) }
+        </g>
+    }
+}
+
+/// The areas of the messages that a visitor can act on: all but gossip.
+pub(super) fn message_areas(page: &Page, size: Size) -> Vec<(MessageId, Area)> {
+    page.with_staged_scene(|scene| {
+        let is_gossip = |id| scene.view().trace().message(id).envelope.message.kind() == Kind::Gossip;
+        let of_message =
+            |area: Area| if let Thing::Message(id) = area.thing { Some((id, area)) } else { None };
+        let areas = StageView::RING.moving(scene, size).areas.into_iter().filter_map(of_message);
+        areas.filter(|(id, _)| !is_gossip(*id)).take(MOST_MESSAGES).collect()
+    })
+}
+
+/// The messages that stand still, each with its sentence.
+fn messages(page: &Page, size: Size) -> Vec<(MessageId, Area, String)> {
+    if page.session().playing() {
+        return Vec::new();
+    }
+    let told = page.with_view(|view| narrate::under_way(view, usize::MAX).0);
+    let with_words = |(id, area)| Some((id, area, told.iter().find(|(known, _)| *known == id)?.1.clone()));
+    message_areas(page, size).into_iter().filter_map(with_words).collect()
+}
+
+fn message(page: &Page, id: MessageId, area: &Area, told: String) -> Html {
+    let is_selected = page.ui.selection.message == Some(id);
+    let page = page.clone();
+    let select = Callback::from(move |()| page.touch(Thing::Message(id)));
+    html! {
+        <g key={id.0} role="button" tabindex="0" aria-label={told} aria-pressed={is_selected.to_string()}
+            onclick={select.reform(|_| ())} onkeydown={pressed_by_key(select)}>
+            { circle("hit", area.from, area.reach) }
+            { circle("focus", area.from, area.reach + 3.0) }
+        </g>
+    }
+}
