@@ -5,7 +5,8 @@ use super::outcome::{Outcome, settled};
 use super::playback::reading;
 use ringside_core::Key;
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{Experiment, Opening, Performed, Selection, Waypoint};
+use ringside_scene::{Experiment, Opening, Performed, Selection, Timeline, Waypoint};
+use ringside_sim::plural;
 
 /// The tokens per node at the stops of [`Experiment::Balance`].
 const TOKENS: [u32; 3] = [1, 8, 64];
@@ -153,25 +154,28 @@ impl Session {
             .then_some(words)
     }
 
-    /// Lets the guide go on by itself, or plays a running experiment through all its stops. Returns whether there was either.
-    pub(crate) fn play_through(&mut self) -> bool {
-        if self.course_goes_on() {
-            self.advance_course();
+    /// Lets the guide go on by itself. Returns whether it had a further step.
+    pub(crate) fn resume_tour(&mut self) -> bool {
+        let goes_on = self.advance_course();
+        if goes_on {
             self.rest();
-            return true;
         }
+        goes_on
+    }
+
+    /// Lets the clock run through all stops of a running experiment, and halt at its end.
+    pub(crate) fn pass_stops(&mut self) {
         let running = self.running_experiment().filter(|running| running.ends() > self.position());
         if let Some(running) = running.filter(|_| !self.run.is_scripted()) {
             self.play_to(Outcome::Reached(running.ends()), Vec::new());
         }
-        false
     }
 
     /// Counts a frame of the rest at a step, and goes on after it. Returns whether it did.
     pub(crate) fn tour(&mut self, frame_ms: f64) -> bool {
         let rest = self.guide.rest.filter(|_| self.is_touring());
         self.guide.rest = rest.map(|(step, left)| (step, left - frame_ms));
-        self.guide.rest.is_some_and(|(_, left)| left <= 0.0) && self.play_through()
+        self.guide.rest.is_some_and(|(_, left)| left <= 0.0) && self.resume_tour()
     }
 
     pub(crate) const fn end_tour(&mut self) {
@@ -186,6 +190,19 @@ impl Session {
             let last = self.recording().trace().ops.last().and_then(|op| settled(self.recording(), op));
             self.go_to(last.unwrap_or(0).max(self.position()));
         }
+    }
+
+    /// The stops of [`Experiment::Balance`], while it runs.
+    pub(crate) fn tokens_timeline(&self) -> Option<Timeline> {
+        let Some(Course::Tokens(index)) = self.course() else { return None };
+        Some(Timeline::of_stops(&TOKENS.map(|tokens| plural::count(tokens, "token")), *index))
+    }
+
+    /// Goes to the stop of [`Experiment::Balance`] with this index, or to its last.
+    pub(crate) fn go_to_tokens(&mut self, index: usize) {
+        let index = index.min(TOKENS.len() - 1);
+        self.repeat_with_vnodes(TOKENS[index]);
+        self.follow(Course::Tokens(index));
     }
 
     fn course(&self) -> Option<&Course> {
@@ -215,8 +232,7 @@ impl Session {
             }
             Course::Get(steps) => self.waypoint().next_among(&steps),
             Course::Tokens(index) => {
-                self.repeat_with_vnodes(TOKENS[index + 1]);
-                self.follow(Course::Tokens(index + 1));
+                self.go_to_tokens(index + 1);
                 None
             }
         };

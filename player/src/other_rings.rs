@@ -44,7 +44,7 @@ impl Session {
         let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();
         let is_plain =
             setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
-        let salt = instructive_salt(&members).filter(|_| is_plain && file.filler() > 0).ok_or(
+        let salt = (is_plain && file.filler() > 0).then(|| instructive_salt(&members)).flatten().ok_or(
             "This needs 2 to 16 nodes without racks or datacenters, and many keys. The playground has them.",
         )?;
         let file = file.with_ring_options(file.ring_options().clone().with_salt(salt));

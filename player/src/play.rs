@@ -27,9 +27,10 @@ impl Session {
 
     fn play_run(&mut self) {
         let scripted = self.run.is_scripted();
-        if self.play_through() {
+        if self.resume_tour() {
             return;
         }
+        self.pass_stops();
         if scripted && self.is_complete() && self.position() == self.recording().len() {
             self.go_to(0);
         }

@@ -20,6 +20,9 @@ impl Session {
                 back
             }));
         }
+        if let Some(stop) = self.tokens_timeline().map(|timeline| timeline.current()) {
+            return self.go_to_tokens(if forward { stop + 1 } else { stop.saturating_sub(1) });
+        }
         self.playback.halt();
         let from = self.waypoint();
         let next = |session: &Self| {
@@ -44,7 +47,9 @@ impl Session {
     pub fn timeline(&self, origin: u64) -> Timeline {
         match self.compared_progress() {
             Some((comparison, progress)) => comparison.timeline(self.recording(), progress),
-            None => self.run.story().timeline(self.recording(), origin, self.waypoint()),
+            None => self
+                .tokens_timeline()
+                .unwrap_or_else(|| self.run.story().timeline(self.recording(), origin, self.waypoint())),
         }
     }
 
@@ -54,6 +59,9 @@ impl Session {
             let mut progress = Progress::at((reached as usize).min(comparison.last()));
             progress.elapsed = comparison.span(progress.stop) * reached.fract();
             return self.go_to_progress(progress);
+        }
+        if self.tokens_timeline().is_some() {
+            return self.go_to_tokens((reached.ceil() as usize).saturating_sub(1));
         }
         let to = self.run.story().scrubbed(self.recording(), origin, reached);
         match to {

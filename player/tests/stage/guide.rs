@@ -131,3 +131,15 @@ fn the_load_gets_more_even_at_each_stop_and_each_doubling() {
     session.undo();
     assert_eq!(session.recording().digest(), before);
 }
+
+#[test]
+fn the_timeline_of_the_load_has_its_numbers_of_tokens_and_leads_back_to_them() {
+    let mut session = playground();
+    session.begin_experiment(Balance, &cart(), true).expect("it can run");
+    let labels: Vec<String> = session.timeline(0).chapters.into_iter().map(|chapter| chapter.label).collect();
+    assert_eq!(labels, ["1 token", "8 tokens", "64 tokens"]);
+    session.scrub(0, 2.5);
+    assert_eq!(session.recording().setup().vnodes, 64);
+    session.step_story(false, 0);
+    assert_eq!((session.recording().setup().vnodes, session.timeline(0).current()), (8, 1));
+}

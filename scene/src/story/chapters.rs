@@ -43,6 +43,13 @@ impl Timeline {
         Self { count, chapters: (0..listed).map(chapter).collect(), reached }
     }
 
+    /// A timeline of stops that are no moments of one run, at the stop with the index `current`.
+    #[must_use]
+    pub fn of_stops(labels: &[String], current: usize) -> Self {
+        let chapter = |at: usize| Chapter { label: labels[at].clone(), alarm: false };
+        Self::new(labels.len(), current as f64 + 1.0, chapter)
+    }
+
     /// The index of the chapter that is being played.
     #[must_use]
     pub fn current(&self) -> usize {

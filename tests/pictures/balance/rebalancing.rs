@@ -170,8 +170,13 @@ pub(super) const SHARES: &[Rule] = &[
         Some(
             ring.members().iter().all(|node| share(ring, *node) <= own + 1e-9)
                 && is_near(said[1], own * 100.0, 1.0)
-                && is_near(said[2], 100.0 / ring.members().len() as f64, 1.0),
+                && is_near(said[2], 100.0 / ring.members().len() as f64, 1.0)
+                && (!said[3].contains("Copies even it out") || fullest_share(s)? < own),
         )
+    }),
+    ("Copies even it out further.", |s, _| {
+        let (ring, fullest) = (s.reading.now.plan.ring(), fullest_share(s)?);
+        Some(ring.members().iter().any(|node| share(ring, *node) > fullest))
     }),
     ("With {} each, a largest share of {} % is typical.", |s, said| {
         let times = said[1].parse::<f64>().ok()? / 100.0 * s.reading.now.plan.ring().members().len() as f64;
@@ -303,6 +308,13 @@ fn share(ring: &Ring, node: NodeId) -> f64 {
     let tokens = ring.tokens();
     let ranges = tokens.iter().zip(tokens.iter().cycle().skip(1)).filter(|(_, end)| end.node == node);
     ranges.map(|(start, end)| end.position.wrapping_sub(start.position) as f64 / 2_f64.powi(64)).sum()
+}
+
+/// The part of all copies, from 0 to 1, that the fullest member stores.
+fn fullest_share(s: &Subject<'_>) -> Option<f64> {
+    let now = &s.reading.now;
+    let copies = || now.plan.members().iter().map(|node| now.nodes[node.index()].store.len());
+    Some(copies().max()? as f64 / copies().sum::<usize>() as f64)
 }
 
 /// Whether a ratio is in the middle third of those that really hashed rings have.
