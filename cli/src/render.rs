@@ -45,6 +45,15 @@ pub(crate) struct Options {
     /// Draw the scenario's title above the picture
     #[arg(long, value_name = "false", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     heading: Option<String>,
+    /// What to leave out: positions, timestamps, vectors, tally, late, background
+    #[arg(long, value_name = "LIST")]
+    hide: Option<String>,
+    /// The member that the Gossip view is about
+    #[arg(long, value_name = "NAME")]
+    node: Option<String>,
+    /// The length of a GIF, such as 8s
+    #[arg(long, value_name = "TIME")]
+    duration: Option<String>,
     /// Your own text below the picture, in inline Markdown
     #[arg(long, value_name = "TEXT")]
     caption: Option<String>,
@@ -66,7 +75,23 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
-    let Options { file, at, from, view, versus, bare, heading, caption, words, theme, size, out } = options;
+    let Options {
+        file,
+        at,
+        from,
+        view,
+        versus,
+        bare,
+        heading,
+        hide,
+        node,
+        duration,
+        caption,
+        words,
+        theme,
+        size,
+        out,
+    } = options;
     let out = output::file("--out", out.as_deref(), &file)?;
     let format = out.map_or(Ok(Format::Svg), Format::of)?;
     let bytes = input::scenario_bytes(&file)?;
@@ -79,6 +104,9 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
         ("versus", versus),
         ("bare", bare),
         ("heading", heading),
+        ("hide", hide),
+        ("node", node),
+        ("duration", duration),
         ("caption", caption),
         ("theme", theme),
         ("size", size),

@@ -115,8 +115,26 @@ impl Add for Span {
     }
 }
 
-/// Formats as scenario files do: in the largest unit that fits, with at most three decimals.
+/// Formats as people say it, and as scenario files read it: `1.5 s`, `3 h 20 min`. From a second on, it stops at milliseconds.
 fn write_micros(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    const MINUTE: u64 = 60_000_000;
+    const HOUR: u64 = 60 * MINUTE;
+    const DAY: u64 = 24 * HOUR;
+    let days = if micros / DAY == 1 { "day" } else { "days" };
+    let units = [(DAY, days), (HOUR, "h"), (MINUTE, "min")];
+    let Some((unit, name)) = units.into_iter().find(|(unit, _)| micros >= *unit) else {
+        return write_below_a_minute(micros, f);
+    };
+    write!(f, "{} {name}", micros / unit)?;
+    let rest = micros % unit / 1_000 * 1_000;
+    if rest > 0 {
+        f.write_str(" ")?;
+        write_micros(rest, f)?;
+    }
+    Ok(())
+}
+
+fn write_below_a_minute(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let (unit, name) = match micros {
         0 => return f.write_str("0 ms"),
         1..1_000 => return write!(f, "{micros} µs"),
@@ -159,6 +177,11 @@ mod tests {
         assert_eq!(shown(5_003), "5.003 ms");
         assert_eq!(shown(1_240_000), "1.24 s");
         assert_eq!(shown(1_000_000), "1 s");
+        assert_eq!(shown(90_000_000), "1 min 30 s");
+        assert_eq!(shown(10_800_000_000), "3 h");
+        assert_eq!(shown(18_000_005_300), "5 h 5 ms");
+        assert_eq!(shown(86_400_000_000), "1 day");
+        assert_eq!(shown(950_460_000_000), "11 days 1 min");
     }
 
     #[test]

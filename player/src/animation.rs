@@ -1,5 +1,7 @@
 //! A story as the frames of a GIF, for the command line and the page. A session plays it at the automatic pace.
 
+mod schedule;
+
 use super::Session;
 use super::clock::LONGEST_FRAME_MS;
 use ringside_scene::compare::Progress;
@@ -7,6 +9,7 @@ use ringside_scene::figure::{Request, Screen, Shot};
 use ringside_scene::{Selection, Size, text};
 use ringside_sim::ScenarioFile;
 use ringside_sim::lesson::Spot;
+use schedule::Schedule;
 
 /// The time between two frames. All durations here are real milliseconds; a GIF counts in tens of them.
 const TICK: u32 = 50;
@@ -16,6 +19,8 @@ const OPENING: u32 = 1_000;
 const REST: u32 = 3_000;
 /// The limits of a GIF: its duration, the events of its story, and each side in pixels.
 const LONGEST: u32 = 120_000;
+/// How long a story may take at its own pace, if it is fitted into a `duration`.
+const LONGEST_FITTED: u32 = 600_000;
 const MOST_EVENTS: u64 = 100_000;
 const LARGEST: f64 = 2_000.0;
 
@@ -37,6 +42,8 @@ pub struct Animation {
     session: Session,
     screen: Screen,
     speed: f64,
+    /// The pace that a `duration` asks for, in place of `speed`.
+    schedule: Option<Schedule>,
     /// The requested last moment. `None` ends at the outcome: the end of the story, or the point of a comparison.
     end: Option<Spot>,
     duration_ms: u32,
@@ -53,7 +60,7 @@ impl Animation {
     /// # Errors
     /// Why there is nothing to draw, or which limit the story exceeds.
     pub fn new(request: &Request, file: &ScenarioFile) -> Result<Self, String> {
-        let (screen, speed) = (Screen::new(request), request.speed()?);
+        let (screen, speed) = (Screen::for_cluster(request, file.setup())?, request.speed()?);
         if screen.size().width.max(screen.size().height) > LARGEST {
             return Err(format!(
                 "this size is too large for a GIF: the limit is {} pixels a side",
@@ -65,25 +72,44 @@ impl Animation {
         if let Some(versus) = &request.versus {
             session.compare(0, Some(versus))?;
         }
-        let mut animation =
-            Self { session, screen, speed, end, duration_ms: 0, played_ms: 0, has_ended: false, ahead: None };
-        let mut empty = Some("");
+        let mut animation = Self {
+            session,
+            screen,
+            speed,
+            schedule: None,
+            end,
+            duration_ms: 0,
+            played_ms: 0,
+            has_ended: false,
+            ahead: None,
+        };
+        let longest = if request.duration().is_some() { LONGEST_FITTED } else { LONGEST };
+        let (mut empty, mut moves, mut previous) = (Some(""), Vec::new(), None);
         while animation.tick().is_some() {
-            if animation.played_ms > LONGEST {
+            if animation.played_ms > longest {
                 return Err(too_long(
-                    &format!("{} seconds", LONGEST / 1_000),
+                    &format!("{} seconds", longest / 1_000),
                     ", or add \"#:player speed=4\"",
                 ));
             }
             look(&animation.session, &mut |shot| {
                 animation.screen.make_room(shot);
                 empty = empty.and(animation.screen.empty(shot));
+                if request.duration().is_some() {
+                    let svg = animation.screen.svg(shot);
+                    moves.extend(previous.as_ref().map(|previous| *previous != svg));
+                    previous = Some(svg);
+                }
             });
         }
         if let Some(why) = empty {
             return Err(format!("there is nothing to draw in this view: {why}"));
         }
         (animation.duration_ms, animation.played_ms, animation.has_ended) = (animation.played_ms, 0, false);
+        if let Some(duration) = request.duration() {
+            animation.duration_ms = (duration.as_micros() / 10_000 * 10) as u32;
+            animation.schedule = Some(Schedule::new(animation.duration_ms, &moves));
+        }
         animation.ahead = animation.frame();
         Ok(animation)
     }
@@ -118,7 +144,7 @@ impl Animation {
         self.session.go_to(0);
         self.session.go_to_progress(Progress::default());
         self.session.play();
-        OPENING
+        self.schedule.as_ref().map_or(OPENING, |schedule| schedule.opening_ms)
     }
 
     fn advance(&mut self) -> u32 {
@@ -127,14 +153,15 @@ impl Animation {
         if !session.playing() {
             session.play();
         }
-        let mut left = f64::from(TICK) * self.speed;
+        let step = self.schedule.as_mut().map_or(Some(f64::from(TICK)), |schedule| schedule.steps.next());
+        let mut left = step.unwrap_or(0.0) * self.speed;
         while left > 0.0 {
             session.frame(left);
             left -= LONGEST_FRAME_MS;
         }
         if let Some((comparison, progress)) = session.compared_progress() {
             let end = self.end.map_or(Progress::at(comparison.point()), |end| comparison.progress(end));
-            self.has_ended = (progress.stop, progress.elapsed) >= (end.stop, end.elapsed);
+            self.has_ended = step.is_none() || (progress.stop, progress.elapsed) >= (end.stop, end.elapsed);
             if self.has_ended {
                 session.go_to_progress(end);
             }
@@ -143,13 +170,17 @@ impl Animation {
             let recording = session.recording();
             let end = self.end.unwrap_or(Spot { position: recording.len(), at: recording.ended() });
             let has_passed = session.position() > end.position || session.time() > end.at;
-            self.has_ended = has_passed || !session.playing();
+            self.has_ended = step.is_none() || has_passed || !session.playing();
             if self.has_ended {
                 session.pause();
                 session.run.move_to_spot(end);
             }
         }
-        if session.playing() { TICK } else { REST }
+        match &self.schedule {
+            Some(schedule) if self.has_ended => schedule.duration_ms - self.played_ms,
+            None if !session.playing() => REST,
+            Some(_) | None => TICK,
+        }
     }
 }
 
@@ -222,6 +253,18 @@ mod tests {
     fn it_ends_at_the_moment_that_is_asked_for() {
         let frames = frames("scenario=stale-read at=3ms speed=10");
         assert!(frames.len() > 2 && frames.iter().all(|frame| !frame.svg.contains("Stale read<")));
+    }
+
+    #[test]
+    fn a_duration_is_kept_exactly_and_most_of_it_moves() {
+        for options in ["duration=2s", "duration=8s", "duration=40s", "duration=6.5s versus=r=1"] {
+            let animation = animation(&format!("scenario=read-path view=ring {options}")).unwrap();
+            let (duration, frames) = (animation.duration_ms(), animation.collect::<Vec<_>>());
+            assert!(options.starts_with(&format!("duration={}s", f64::from(duration) / 1_000.0)));
+            assert_eq!(frames.iter().map(|frame| frame.duration_ms).sum::<u32>(), duration);
+            let moving = frames.iter().map(|frame| frame.duration_ms).filter(|shown| *shown == TICK);
+            assert!(moving.sum::<u32>() * 2 > duration, "{options}");
+        }
     }
 
     #[test]

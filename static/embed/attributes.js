@@ -1,8 +1,8 @@
 // The attributes of <ringside-player>, and the mistakes in them that can be found without the simulator.
 
 /** A change of one of these opens another run. */
-export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure"];
-export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare", "heading"];
+export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure", "hide", "node"];
+export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare", "heading", "duration"];
 /** These need no value. */
 export const FLAGS = ["autoplay", "bare", "heading"];
 
@@ -44,7 +44,9 @@ export function mistakeIn(name, value) {
 export function misspelt(name) {
   const shortened = (/** @type {string} */ word) => [word, ...Array.from(word, (_, at) => word.slice(0, at) + word.slice(at + 1))];
   if (name.length < 4 || ATTRIBUTES.includes(name)) return undefined;
-  return ATTRIBUTES.find((known) => shortened(known).some((word) => shortened(name).includes(word)));
+  // Hosts have attributes such as `mode` and `side`.
+  const guessed = ATTRIBUTES.filter((known) => !["hide", "node"].includes(known));
+  return guessed.find((known) => shortened(known).some((word) => shortened(name).includes(word)));
 }
 
 /**

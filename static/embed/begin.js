@@ -38,8 +38,11 @@ export function viewFor(attribute, link = "") {
  * @throws {AttributeError}
  */
 export async function begin(cluster, attribute, view, pause) {
-  const [at, from, step, controls, versus] = ["at", "from", "step", "controls", "versus"].map(attribute);
-  if (from) applying("from", () => cluster.present("from", from));
+  const [at, step, controls, versus] = ["at", "step", "controls", "versus"].map(attribute);
+  for (const name of ["from", "hide", "node"]) {
+    const value = attribute(name);
+    if (value) applying(name, () => cluster.present(name, value));
+  }
   if (controls === "lesson") applying("controls", () => cluster.teach());
   if (controls === "challenge") applying("controls", () => cluster.beginChallenge());
   if (versus) applying("versus", () => cluster.compare(versus));

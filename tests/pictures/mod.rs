@@ -11,6 +11,7 @@ mod balance;
 mod dice;
 mod drawn;
 mod explanations;
+mod incidents;
 mod kinds;
 mod known;
 mod layout;
@@ -205,8 +206,10 @@ fn all_rules() -> impl Iterator<Item = &'static Rule> {
 fn examine(seeds: Range<u64>, lays_out: bool, forgery: Option<Forgery>) -> Findings {
     let mut findings = Findings { forgery, ..Findings::default() };
     let stories = seeds.clone().map(|seed| (format!("seed {seed}"), story::Story::of(seed)));
+    let incidents =
+        seeds.clone().step_by(8).map(|seed| (format!("incident {seed}"), story::Story::of_incident(seed)));
     let repairs = seeds.step_by(2).map(|seed| (format!("repairs {seed}"), story::Story::of_repairs(seed)));
-    for (name, story) in stories.chain(repairs) {
+    for (name, story) in stories.chain(repairs).chain(incidents) {
         findings.examine(&name, &story.file, story.versus, lays_out);
     }
     findings

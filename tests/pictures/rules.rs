@@ -324,7 +324,12 @@ fn holds(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
     let (values, stamp) =
         values.split_once(", @ ").map_or((values, None), |(values, stamp)| (values, Some(stamp)));
     let is_stamped = |stamp: &str| {
-        span(stamp).is_ok_and(|stamp| reading.timestamp(own[0]).abs_diff(stamp.as_micros()) < 1_000)
+        span(stamp).map(|stamp| stamp.as_micros()).is_ok_and(|shown| {
+            // From a minute on, a timestamp may stop at its minutes or seconds.
+            let is_last = |unit: &u64| shown >= 60_000_000 && shown.is_multiple_of(*unit);
+            let unit = [60_000_000, 1_000_000].into_iter().find(is_last).unwrap_or(1_000);
+            (shown..shown + unit).contains(&reading.timestamp(own[0]))
+        })
     };
     let nodes = reading.run.setup().nodes().filter(|node| reading.counts(*node, key));
     let is_news = |write: &Op| own.iter().all(|held| *held != write && !reading.beats(held, write));

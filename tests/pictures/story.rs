@@ -64,6 +64,35 @@ const REPAIRS: [&[&str]; 10] = [
     &["put all", "crash X", "delete Y one", "wait", "restart X", "leave X", "get"],
     &["partition X", "put X one", "put Y one", "heal", "repair Y", "get"],
 ];
+/// Stories that are too long for a small diagram.
+const INCIDENTS: [&[&str]; 4] = [
+    &[
+        "put all",
+        "crash X",
+        "put Y one",
+        "wait",
+        "restart X",
+        "get X one",
+        "wait",
+        "repair X",
+        "get X one",
+        "get",
+    ],
+    &[
+        "put all",
+        "crash X",
+        "delete Y one",
+        "wait",
+        "restart X",
+        "wait",
+        "repair X",
+        "get",
+        "wait",
+        "get Y all",
+    ],
+    &["partition X", "put Y one", "get Y one", "wait", "get X one", "heal", "repair Y", "wait", "put", "get"],
+    &["put all", "wait", "wipe X", "get Y one", "get X one", "wait", "repair X", "put Y", "get"],
+];
 const CLIENTS: [&str; 3] = ["Alice", "Bob", "Carol"];
 
 /// A scenario file, and settings to compare it with.
@@ -92,6 +121,18 @@ impl Story {
     /// A story about repairs and handoffs.
     pub(crate) fn of_repairs(seed: u64) -> Self {
         Self::with_plot(seed, |author| author.dice.pick(&REPAIRS))
+    }
+
+    /// An incident over hours: a write that a node misses, long waits in which hints expire and tombstones are collected, and repairs.
+    pub(crate) fn of_incident(seed: u64) -> Self {
+        let mut story = Self::with_plot(seed, |author| author.dice.pick(&INCIDENTS));
+        let mut dice = Dice::new(seed);
+        let mut parts = story.file.split("plus = \"6s\"");
+        let first = parts.next().unwrap_or_default().to_owned();
+        story.file = parts
+            .fold(first, |file, part| format!("{file}plus = {:?}{part}", dice.pick(&["90s", "20m", "3h"])))
+            .replace("[cluster]\n", "[cluster]\ngossip = \"off\"\nanti_entropy = \"off\"\n");
+        story
     }
 
     fn with_plot(seed: u64, choose: fn(&mut Author) -> &'static [&'static str]) -> Self {

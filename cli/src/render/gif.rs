@@ -3,6 +3,7 @@
 use super::png::Painter;
 use crate::failure::Failure;
 use crate::progress;
+use ringside_core::Span;
 use ringside_gif::Encoder;
 use ringside_player::Animation;
 use ringside_scene::figure::Request;
@@ -11,7 +12,7 @@ use ringside_sim::ScenarioFile;
 /// The whole file. It is small, so nothing is written until it is complete.
 pub(super) fn encode(request: &Request, scenario: &ScenarioFile) -> Result<Vec<u8>, Failure> {
     let animation = Animation::new(request, scenario).map_err(Failure::usage)?;
-    let size = animation.size();
+    let (size, length) = (animation.size(), Span::from_millis(animation.duration_ms().into()));
     let failure = |cause| Failure::usage(format!("the GIF cannot be encoded: {cause}"));
     let mut encoder = Encoder::new(size.width as u16, size.height as u16).map_err(failure)?;
     let (mut painter, bar) =
@@ -23,5 +24,6 @@ pub(super) fn encode(request: &Request, scenario: &ScenarioFile) -> Result<Vec<u
     }
     drop(bar);
     painter.finish();
+    eprintln!("The GIF plays for {length}.");
     encoder.finish().map_err(failure)
 }

@@ -1,6 +1,6 @@
 //! Finds the latest story of a run: an experiment, the manual actions since the last experiment, or else the scenario.
 
-use crate::facts::spells;
+use crate::facts::{spells, timing};
 use crate::narration::text;
 use crate::story::{Performed, Story};
 use ringside_core::Config;
@@ -74,7 +74,11 @@ impl Extent {
             acts.filter(|position| (begins..=until).contains(position) && !is_manual(*position)).last();
         let last = last.ok_or("nothing has happened yet; put and get something, or run an experiment")?;
         let ops = run.trace().requests().iter().filter(|op| (begins..=last).contains(&op.start_at));
-        let answered = ops.filter_map(|op| Some(op.end.as_ref()?.position)).fold(last, u64::max);
+        let played_out = |op: &Op| {
+            let end = op.end.as_ref()?.position;
+            Some(timing::last_position(run.trace(), op).min(until).max(end))
+        };
+        let answered = ops.filter_map(played_out).fold(last, u64::max);
         let violation = story.violation().filter(|_| steps.is_empty());
         let words = story
             .around(until)

@@ -15,8 +15,9 @@ pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
 use crate::facts::answer::Flaw;
+use crate::facts::timing::{self, Period};
 use crate::narration::narrate::Sentence;
-use crate::story::{Chapter, Scene, Story, Timeline, chapters, requests};
+use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests};
 use crate::{Selection, View};
 use extent::Extent;
 use ringside_core::order::by_number;
@@ -38,6 +39,8 @@ pub struct Comparison {
     stops: Vec<Stop>,
     /// The conclusion: the stop that shows the difference, and the sentence that states it.
     point: difference::Point,
+    /// What each side draws to scale, if the sides differ only in time.
+    periods: [Vec<Period>; 2],
     /// Caches the most recently shown snapshot of the right-hand side.
     shown: RefCell<(Cursor, Option<Rc<Snapshot>>)>,
 }
@@ -129,7 +132,8 @@ impl Comparison {
             last.spots[1] = spot(twin.run(), violation.max(last.spots[1].position));
         }
         let point = difference::Point::of([left, twin.run()], &stops, &extent, &versus, twin.omitted());
-        Ok(Self { extent, versus, twin, story, stops, point, shown: RefCell::default() })
+        let periods = periods([left, twin.run()], &stops).unwrap_or_default();
+        Ok(Self { extent, versus, twin, story, stops, point, periods, shown: RefCell::default() })
     }
 
     /// The settings in which the right-hand side differs.
@@ -148,6 +152,11 @@ impl Comparison {
     #[must_use]
     pub const fn point(&self) -> usize {
         self.point.stop
+    }
+
+    /// Whether the sides differ only in how long their requests take.
+    pub(crate) const fn is_about_time(&self) -> bool {
+        !self.periods[0].is_empty()
     }
 
     /// The index of the last stop.
@@ -276,7 +285,9 @@ impl Comparison {
         story.show(&View { selection: &selections[0], ..*left }, false, |left: &Scene<'_>| {
             self.story.show(&right, false, |right| {
                 let caption = self.caption(left.view.recording, progress);
-                look(&Pair { scenes: [*left, *right], names: &self.point.names, caption, view: None })
+                let scenes = [(left, 0), (right, 1)]
+                    .map(|(scene, side)| Scene { periods: &self.periods[side], ..*scene });
+                look(&Pair { scenes, names: &self.point.names, caption, view: None })
             })
         })
     }
@@ -299,6 +310,18 @@ impl Stop {
         let [left, right] = self.requests?;
         Some([runs[0].trace().op(left)?, runs[1].trace().op(right)?])
     }
+}
+
+/// See [`timing::periods`]. A story with a handoff, a repair or a transfer is about more than time.
+fn periods(runs: [&Recording; 2], stops: &[Stop]) -> Option<[Vec<Period>; 2]> {
+    let periods = timing::periods(runs, stops.iter().filter_map(|stop| stop.ops(runs)).collect())?;
+    let is_plain = |side: usize| {
+        let story = Story::of(runs[side]);
+        story.around(stops[0].spots[side].position).1.iter().all(|beat| {
+            matches!(beat.subject, Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_))
+        })
+    };
+    (is_plain(0) && is_plain(1)).then_some(periods)
 }
 
 fn spot(run: &Recording, position: u64) -> Spot {

@@ -4,7 +4,7 @@ use super::event;
 use super::writes::{Defeat, has};
 use crate::View;
 use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Key, Kind, Message, NodeId, Note, Siblings, Transfer};
+use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Siblings, Transfer};
 use ringside_sim::{MessageRecord, Op, Recording, Trace, What};
 
 /// A node dropped a write on arrival, since it held one that wins under last-write-wins.
@@ -145,4 +145,28 @@ pub(crate) fn hint_changed(trace: &Trace, message: &MessageRecord, key: &Key) ->
             None
         }
     })
+}
+
+/// Whether a message is a response that counts towards its request's quorum when it arrives.
+pub(crate) fn counts(trace: &Trace, message: &MessageRecord) -> bool {
+    let arrival = message.fate.filter(|fate| fate.lost.is_none());
+    let request = message.envelope.message.request();
+    arrival
+        .zip(request)
+        .is_some_and(|(arrival, request)| is_counted(trace, arrival.position, request, message.envelope.from))
+}
+
+/// Whether the event that leads to a position counts a node's response to a request.
+pub(crate) fn is_counted(trace: &Trace, position: u64, request: RequestId, node: NodeId) -> bool {
+    let counts = |note: &Note| matches!(*note, Note::Counted { request: of, from, .. } if (of, from) == (request, node));
+    event(trace, position).is_some_and(|event| event.notes.iter().any(counts))
+}
+
+/// Whether a message is a response that arrives after its client has the answer.
+pub(crate) fn is_late(trace: &Trace, message: &MessageRecord) -> bool {
+    let content = &message.envelope.message;
+    let end = content.request().and_then(|request| trace.op(request)?.end.as_ref());
+    let arrival = message.fate.filter(|fate| fate.lost.is_none());
+    matches!(content.kind(), Kind::WriteAck | Kind::ReadReply | Kind::RepairAck)
+        && arrival.zip(end).is_some_and(|(arrival, end)| arrival.position > end.position)
 }

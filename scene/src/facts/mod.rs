@@ -14,6 +14,7 @@ pub mod progress;
 pub(crate) mod race;
 pub mod spells;
 pub(crate) mod tally;
+pub(crate) mod timing;
 pub(crate) mod transit;
 pub(crate) mod versions;
 pub(crate) mod walk;

@@ -9,15 +9,15 @@ use crate::narration::text;
 use crate::story::{Presentation, Scene, Story};
 use crate::views::StageView;
 use crate::{Selection, Size, View};
-use ringside_core::Time;
+use ringside_core::{Span, Time};
 use ringside_sim::lesson::Spot;
 use ringside_sim::look::Look;
-use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin};
+use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin, span};
 use ringside_sim::warnings::differences;
-use ringside_sim::{Recording, ScenarioFile};
+use ringside_sim::{Recording, ScenarioFile, Setup};
 
 /// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
-const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading";
+const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration";
 
 /// The options of a figure. Those that are not set are derived from the run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -36,6 +36,9 @@ pub struct Request {
     /// Forces a single layout, as a raster image needs.
     pub single: bool,
     pub(super) presentation: Presentation,
+    /// The name of the member that the Gossip view is about; empty for that of the story.
+    node: String,
+    duration: Option<Span>,
     /// The author's text below the figure, in inline Markdown.
     pub(super) caption: String,
     /// The number of the marker to use instead of `at`, from 1.
@@ -65,7 +68,8 @@ impl Request {
         Ok((request, scenario))
     }
 
-    /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, or one of a [`Presentation`].
+    /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, `node`, `duration`, or one
+    /// of a [`Presentation`].
     ///
     /// # Errors
     /// What is wrong with the value. The message begins with the name.
@@ -79,6 +83,13 @@ impl Request {
             }
             "versus" => self.versus = Some(value.to_owned()),
             "caption" => value.clone_into(&mut self.caption),
+            "node" => value.clone_into(&mut self.node),
+            "duration" => {
+                let limits = Span::from_millis(1_000)..=Span::from_millis(120_000);
+                let duration = span(value).ok().filter(|duration| limits.contains(duration));
+                self.duration =
+                    Some(duration.ok_or_else(|| wrong("is not a duration from 1s to 2m, such as 8s"))?);
+            }
             "controls" => value.clone_into(&mut self.controls),
             "theme" => {
                 self.palette.get_or_insert_default().theme = match value {
@@ -154,6 +165,16 @@ impl Request {
         let speed = digits.map(|digits| digits as f64 / part.bytes().fold(1.0, |scale, _| scale * 10.0));
         let speed = speed.filter(|speed| (0.05..=100.0).contains(speed));
         speed.ok_or_else(|| wrong("speed", given, "is not a factor from 0.05 to 100, such as 2"))
+    }
+
+    /// How long a GIF is to be. By default it plays at its `speed`.
+    #[must_use]
+    pub const fn duration(&self) -> Option<Span> {
+        self.duration
+    }
+
+    pub(super) fn presentation(&self, setup: &Setup) -> Result<Presentation, String> {
+        self.presentation.about(setup, &self.node)
     }
 
     pub(super) fn asked_view(&self) -> Option<StageView> {
@@ -235,16 +256,19 @@ impl Request {
             None if self.controls == "lesson" => Some(run_to_marker(recording, 1)?),
             asked => asked,
         };
-        let view = self.asked_view();
+        let (view, presentation) = (self.asked_view(), self.presentation(recording.setup())?);
         let picked = view.or(self.at.map(|_| StageView::home(recording.setup())));
         if let Some(versus) = &self.versus {
             let comparison = Comparison::new(recording, 0, Some(versus))?;
-            let progress = asked.map_or(Progress::at(comparison.point()), |spot| comparison.progress(spot));
+            // The slower side's answer would leave a late message of the faster side in flight.
+            let shows_times = view == Some(StageView::SEQUENCE) && comparison.is_about_time();
+            let point = if shows_times { comparison.last() } else { comparison.point() };
+            let progress = asked.map_or(Progress::at(point), |spot| comparison.progress(spot));
             let [spot, _] = comparison.spots(recording, progress);
             return look(recording, spot, |story, view| {
                 comparison.show(story, view, progress, |pair| {
                     draw(
-                        Drawn::Pair(&pair.presented(self.presentation)),
+                        Drawn::Pair(&pair.presented(presentation)),
                         picked.unwrap_or_else(|| pair.best_view()),
                     )
                 })
@@ -257,10 +281,7 @@ impl Request {
         };
         look(recording, spot, |story, view| {
             story.show(view, false, |scene| {
-                draw(
-                    Drawn::One(&scene.presented(self.presentation)),
-                    picked.unwrap_or_else(|| scene.best_view()),
-                )
+                draw(Drawn::One(&scene.presented(presentation)), picked.unwrap_or_else(|| scene.best_view()))
             })
         })
     }

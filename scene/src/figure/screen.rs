@@ -11,6 +11,7 @@ use crate::draw::svg::{self, Paint};
 use crate::narration::markdown::Styled;
 use crate::story::{Presentation, Scene};
 use crate::views::StageView;
+use ringside_sim::Setup;
 
 /// The size of an animation, unless another is asked for.
 const SIZE: Size = Size { width: 720.0, height: 450.0 };
@@ -67,6 +68,14 @@ impl Screen {
             note: request.caption.clone(),
             band: 0.0,
         }
+    }
+
+    /// As [`Screen::new`], also with the options that name a part of the cluster.
+    ///
+    /// # Errors
+    /// The cluster has no such part.
+    pub fn for_cluster(request: &Request, setup: &Setup) -> Result<Self, String> {
+        Ok(Self { presentation: request.presentation(setup)?, ..Self::new(request) })
     }
 
     /// The size of each frame, in pixels.

@@ -109,6 +109,11 @@ impl Styled {
         lines.into_iter().map(coded).collect()
     }
 
+    /// Its parts between line breaks.
+    pub(crate) fn paragraphs(&self) -> Vec<Self> {
+        self.0.split(|(letter, _)| *letter == '\n').map(|letters| Self(letters.to_vec())).collect()
+    }
+
     /// Like `wrapped`, with lines of about equal length.
     pub(crate) fn balanced(&self, lettering: Lettering, width: f64) -> Vec<String> {
         let mut lines = self.wrapped(lettering, width);

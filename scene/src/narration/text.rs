@@ -11,6 +11,12 @@ use ringside_sim::{Claim, Delay, NodeState, Op, Preset, Recording, Trace, plural
 
 pub use ringside_sim::vocabulary::lasting;
 
+/// Units of time, in microseconds.
+const SECOND: u64 = 1_000_000;
+const MINUTE: u64 = 60 * SECOND;
+const HOUR: u64 = 60 * MINUTE;
+const DAY: u64 = 24 * HOUR;
+
 /// A version's name, as reports have it: `B:4`, after a restart of the node `B′:1`.
 #[must_use]
 pub fn dot(view: &View<'_>, dot: Dot) -> String {
@@ -223,17 +229,27 @@ pub(crate) fn takes(rule: &Delay) -> String {
     delay(rule)
 }
 
-/// A span in the largest unit that it fills, with one decimal at most: `3 s`, `22.5 ms`. A span that would round to zero is
-/// given exactly: `30 µs`.
+/// A span in the largest unit that it fills, with one decimal or one further unit at most: `22.5 ms`, `3 s`, `3 h 20 min`. A span that
+/// would round to zero is given exactly: `30 µs`.
 #[must_use]
 pub fn rounded(span: Span) -> String {
+    let steps = [(DAY, HOUR), (HOUR, MINUTE), (MINUTE, SECOND), (SECOND, SECOND / 10)];
+    let step = steps.into_iter().find(|(unit, _)| span.as_micros() >= *unit).map_or(100, |(_, step)| step);
+    Some(to_multiple(span, step)).filter(|rounded| *rounded > Span::ZERO).unwrap_or(span).to_string()
+}
+
+/// A wait as people say it, to within a twentieth: `3 h` for 3 h 1 min, but `3 h 30 min` for that.
+pub(crate) fn roughly(span: Span) -> String {
     let micros = span.as_micros();
-    let unit = if micros >= 1_000_000 { 1_000_000 } else { 1_000 };
-    let tenths = (micros + unit / 20) / (unit / 10);
-    if tenths == 0 {
-        return span.to_string();
-    }
-    Span::from_micros(tenths * (unit / 10)).to_string()
+    let tens = 10_u64.pow(micros.max(10).ilog10() - 1);
+    let steps = [DAY, HOUR, 10 * MINUTE, MINUTE, 10 * SECOND, SECOND];
+    let is_near = |step: &u64| to_multiple(span, *step).as_micros().abs_diff(micros) <= micros / 20;
+    let step = steps.into_iter().filter(|_| micros >= MINUTE - MINUTE / 20).find(is_near);
+    rounded(to_multiple(span, step.unwrap_or(tens)))
+}
+
+const fn to_multiple(span: Span, step: u64) -> Span {
+    Span::from_micros(span.as_micros().saturating_add(step / 2) / step * step)
 }
 
 /// A number of thousandths as a decimal, as in `8` or `0.25`.
@@ -312,9 +328,10 @@ pub(crate) fn timestamp(recording: &Recording, write: &Op) -> Option<String> {
     let near = ops[at.saturating_sub(32)..(at + 32).min(ops.len())].iter().filter(|op| op.key == write.key);
     let others = near.filter_map(|op| Some(order.timestamp(op)?.as_micros())).filter(|other| *other != own);
     let is_enough = |unit: &u64| others.clone().all(|other| other / unit != own / unit);
-    let unit = [1_000, 100, 10].into_iter().find(is_enough).unwrap_or(1);
+    let coarse = [MINUTE, SECOND].into_iter().filter(|_| own >= MINUTE);
+    let unit = coarse.chain([1_000, 100, 10]).find(is_enough).unwrap_or(1);
     let micros = own / unit * unit;
-    if unit == 1_000 || micros < 1_000_000 {
+    if unit >= 1_000 || micros < 1_000_000 {
         return Some(Time::from_micros(micros).to_string());
     }
     // In seconds, a time shows no fraction of a millisecond.
@@ -355,6 +372,14 @@ mod tests {
     fn a_short_span_is_not_rounded_to_zero() {
         let sentences = [0, 1, 49, 50, 22_460, 3_049_999].map(|micros| rounded(Span::from_micros(micros)));
         assert_eq!(sentences, ["0 ms", "1 µs", "49 µs", "100 µs", "22.5 ms", "3 s"].map(str::to_owned));
+    }
+
+    #[test]
+    fn a_wait_is_told_as_people_say_it() {
+        let seconds = [59, 90, 3_599, 10_860, 12_600, 88_000, 129_600, 950_500];
+        let said = ["1 min", "1 min 30 s", "1 h", "3 h", "3 h 30 min", "1 day", "1 day 12 h", "11 days"];
+        assert_eq!(seconds.map(|seconds| roughly(Span::from_micros(seconds * SECOND))), said);
+        assert_eq!(roughly(Span::from_micros(487_300)), "490 ms");
     }
 
     #[test]

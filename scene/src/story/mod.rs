@@ -6,10 +6,12 @@
 pub(crate) mod answers;
 pub(crate) mod chapters;
 pub(crate) mod conclusions;
+pub(crate) mod detail;
 mod experiment;
 mod gesture;
 mod opening;
 pub(crate) mod path;
+mod point;
 mod presentation;
 mod reader;
 pub(crate) mod requests;
@@ -63,6 +65,8 @@ pub struct Story {
     pub(crate) curve: Memo<Curve, usize>,
     pub(crate) snapshot: Memo<ringside_sim::Snapshot>,
     harm: Memo<Option<Harm>, Beat>,
+    /// By the position of the latest answer, and whether the run is over.
+    point: Memo<Vec<RequestId>, (Option<u64>, bool)>,
     pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
     pub(crate) stills: Stills,
 }
@@ -118,6 +122,7 @@ impl Story {
             curve: Memo(RefCell::new(None)),
             snapshot: Memo(RefCell::new(None)),
             harm: Memo(RefCell::new(None)),
+            point: Memo(RefCell::new(None)),
             race: Memo(RefCell::new(None)),
             stills: Stills::default(),
         };

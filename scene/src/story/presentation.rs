@@ -1,10 +1,12 @@
 //! An author's choices of how a figure or an embed presents a run.
 
 use super::Scene;
+use super::detail::Hidden;
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::narration::text;
-use ringside_core::Time;
+use ringside_core::{NodeId, Time};
+use ringside_sim::Setup;
 use ringside_sim::scenario::span;
 
 /// The options that change what a view draws of a moment.
@@ -13,10 +15,13 @@ use ringside_sim::scenario::span;
 pub struct Presentation {
     /// No generated headline, counter, legend or caption: only the picture and the author's own text.
     pub bare: bool,
-    /// Where a sequence diagram begins. By default it shows the whole story, or the latest requests that fit.
+    /// Where a sequence diagram begins. By default it shows the whole story, or its most important parts.
     pub from: Option<Time>,
     /// Whether the scenario's title stands above the picture.
     pub heading: bool,
+    pub(crate) hidden: Hidden,
+    /// See [`Presentation::about`].
+    pub(crate) member: Option<NodeId>,
     /// Whether the picture keeps no strip free for callouts. Only a still can do without, since no other callout follows.
     pub(crate) is_tight: bool,
     /// See [`Presentation::with_ring_panel`]; in thousandths.
@@ -38,10 +43,24 @@ impl Presentation {
         match name {
             "bare" => self.bare = flag()?,
             "heading" => self.heading = flag()?,
+            "hide" => self.hidden = Hidden::parse(value)?,
             "from" => self.from = Some(Time::ZERO + span(value).map_err(|why| format!("from: {why}"))?),
             _ => return Err(format!("{name} is not an option of a figure")),
         }
         Ok(())
+    }
+
+    /// With the member that the Gossip view is about. An empty name leaves that to the story.
+    ///
+    /// # Errors
+    /// The cluster has no such node. The message begins with `node`.
+    pub fn about(self, setup: &Setup, node: &str) -> Result<Self, String> {
+        let unknown = || {
+            let names = text::clipped(&setup.names.join(", "), 120);
+            format!("node {:?} is not in this cluster; its nodes are: {names}", text::clipped(node, 40))
+        };
+        let member = (!node.is_empty()).then(|| setup.node(node).ok_or_else(unknown)).transpose()?;
+        Ok(Self { member, ..self })
     }
 
     /// For a host that has a panel to the right of the Ring view, but not of other views. `share` is the panel's part of the

@@ -6,6 +6,7 @@ use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, message_of};
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
+use crate::facts::timing::Period;
 use crate::{Selection, View};
 use ringside_core::{Key, Kind, Message, RequestId};
 use ringside_sim::lesson::{Spot, Stop};
@@ -24,6 +25,8 @@ pub struct Scene<'a> {
     pub(crate) presentation: Presentation,
     /// Its side in a comparison, 0 for the left. A side leaves out the explanations beside a picture.
     pub(crate) side: Option<usize>,
+    /// In a comparison whose sides differ only in time: what both draw to one scale. Otherwise empty.
+    pub(crate) periods: &'a [Period],
     pub(crate) gesture: Option<Gesture>,
 }
 
@@ -33,7 +36,17 @@ impl Story {
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (beat, exact, selection) = self.focus(view, exact);
         let (view, presentation) = (View { selection: &selection, ..*view }, Presentation::default());
-        look(&Scene { view, story: self, beat, exact, phase: None, presentation, side: None, gesture: None })
+        look(&Scene {
+            view,
+            story: self,
+            beat,
+            exact,
+            phase: None,
+            presentation,
+            side: None,
+            periods: &[],
+            gesture: None,
+        })
     }
 
     /// The beat of a moment, whether it stands for a single event, and the selection. This is separate from [`Story::show`],
@@ -84,6 +97,7 @@ impl Story {
             phase: step.phase,
             presentation: Presentation::default(),
             side: None,
+            periods: &[],
             gesture: None,
         })
     }

@@ -174,18 +174,37 @@ fn duration(text: &str, longest: Span, limit: &str) -> Result<Span, String> {
             "{text} is no duration; write a number and a unit (us, ms, s, m, h or d), such as \"250ms\" or \"1.5s\""
         )
     };
-    let (digits, unit) = measure(text);
-    let unit = self::unit(unit).ok_or_else(shape)?;
-    let (whole, fraction, scale) = decimal(digits).ok_or_else(shape)?;
-    let unit = u128::from(unit);
-    if !(fraction * unit).is_multiple_of(scale) {
-        return Err(format!(
-            "{} is no whole number of microseconds, the smallest step of time",
-            quoted(text)
-        ));
+    let mut micros = 0_u128;
+    let mut previous = u128::MAX;
+    for term in terms(text) {
+        let (digits, unit) = measure(term);
+        let unit = self::unit(unit).map(u128::from).filter(|unit| *unit < previous).ok_or_else(shape)?;
+        let (whole, fraction, scale) = decimal(digits).ok_or_else(shape)?;
+        if !(fraction * unit).is_multiple_of(scale) {
+            return Err(format!(
+                "{} is no whole number of microseconds, the smallest step of time",
+                quoted(text)
+            ));
+        }
+        micros += whole * unit + fraction * unit / scale;
+        previous = unit;
     }
-    let span = u64::try_from(whole * unit + fraction * unit / scale).ok().map(Span::from_micros);
+    let span = u64::try_from(micros).ok().map(Span::from_micros);
     span.filter(|span| *span <= longest).ok_or_else(|| format!("{} is longer than {limit}", quoted(text)))
+}
+
+/// The parts of a duration such as `3h 30min`, each a number with its unit. An empty text has one empty part.
+fn terms(text: &str) -> Vec<&str> {
+    let (mut terms, mut start, mut has_unit) = (Vec::new(), 0, false);
+    for (at, letter) in text.char_indices() {
+        if has_unit && letter.is_ascii_digit() {
+            terms.push(&text[start..at]);
+            (start, has_unit) = (at, false);
+        }
+        has_unit |= letter.is_alphabetic();
+    }
+    terms.push(&text[start..]);
+    terms
 }
 
 /// Reads a ratio from 0 to 1; the error says what would be right.
@@ -266,6 +285,10 @@ mod tests {
         assert_eq!(micros("3h"), Ok(10_800_000_000));
         assert_eq!(micros("24h"), Ok(MAX_SPAN.as_micros()));
         assert_eq!(micros("0s"), Ok(0));
+        assert_eq!(micros("3h1m"), Ok(10_860_000_000));
+        for printed in [61_500_000, 18_000_005_000, DAY] {
+            assert_eq!(span(&Span::from_micros(printed).to_string()), Ok(Span::from_micros(printed)));
+        }
         for text in ["10 ms", " 10  MS ", "10\u{a0}ms", "10\u{2009}ms", "10\u{202f}Ms", "0.01 S", "0.01\tsec"]
         {
             assert_eq!(micros(text), Ok(10_000), "{text:?}");
@@ -286,6 +309,8 @@ mod tests {
             "1.ms",
             ".5ms",
             "1 moon",
+            "1m 3h",
+            "1h 30",
             "9999999999999999s",
             "١s",
         ] {

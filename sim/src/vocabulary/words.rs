@@ -1,7 +1,6 @@
 //! Settings whose value is one of a few keywords.
 
 use super::Shape;
-use crate::spelling::value::DAY;
 use ringside_core::{Counters, PendingAcks, Quorum, ReadRepair, Span, StreamFrom, Versions};
 
 /// A type whose values have words in scenario files.
@@ -94,16 +93,8 @@ pub(crate) const fn shape<T: Words>() -> Shape {
     Shape::Words(|| T::WORDS.iter().map(|word| word.name).collect())
 }
 
-/// A span of time, in days or hours if it is a whole number of them: `10 days`, `3 h`.
+/// A span of time as people say it: `10 days`, `3 h`.
 #[must_use]
 pub fn lasting(span: Span) -> String {
-    const HOUR: u64 = 3_600_000_000;
-    let micros = span.as_micros();
-    if micros > DAY && micros.is_multiple_of(DAY) {
-        return format!("{} days", micros / DAY);
-    }
-    if micros > 0 && micros.is_multiple_of(HOUR) {
-        return format!("{} h", micros / HOUR);
-    }
     span.to_string()
 }

@@ -20,6 +20,8 @@ Usage: ringside-player COMMAND
     --versus TEXT  beside the run, the same steps under other settings, such as "r=2 w=2"
     --bare         no generated headlines, counters, legends or captions
     --heading      the scenario's title above the picture
+    --hide LIST    what to leave out: positions, timestamps, vectors, tally, late, background
+    --node NAME    the member that the Gossip view is about
     --caption TEXT your own text below the picture
     --words        instead of the figure, a [words] table with each label that it uses
     --theme NAME   light or dark; by default one file for both

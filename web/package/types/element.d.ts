@@ -31,6 +31,12 @@ export interface RingsidePlayerAttributes {
   bare?: boolean;
   /** Shows the scenario's title above the picture. */
   heading?: boolean;
+  /** What to leave out, separated by commas or spaces: positions, timestamps, vectors, tally, late, background. */
+  hide?: string;
+  /** The member that the Gossip view is about. */
+  node?: string;
+  /** The length of a GIF, such as `8s`. A player ignores it. */
+  duration?: string;
 }
 
 /** The `detail` of each event. */

@@ -309,7 +309,13 @@ impl Class {
     /// # Errors
     /// The attribute or its value is invalid.
     pub fn present(&mut self, name: JsValue, value: JsValue) -> Thrown<()> {
-        self.0.presentation.set(&text(&name)?, &text(&value)?).map_err(thrown)
+        let (name, value) = (text(&name)?, text(&value)?);
+        if name == "node" {
+            let setup = self.0.session.recording().setup();
+            self.0.presentation = self.0.presentation.about(setup, &value).map_err(thrown)?;
+            return Ok(());
+        }
+        self.0.presentation.set(&name, &value).map_err(thrown)
     }
 
     /// Makes playback pause at the stops of the scenario's lesson.

@@ -72,6 +72,19 @@ pub(super) fn beginnings(view: &View<'_>) -> Vec<Time> {
     due(view).into_iter().filter_map(|(_, callout)| beginning(view, callout)).collect()
 }
 
+/// The moments in the whole run at which callouts about nodes and clients begin, in order, each with the width of its box.
+pub(super) fn moments(view: &View<'_>, picture: Size) -> Vec<(Time, f64)> {
+    let end = View { position: view.recording.len(), now: view.recording.ended(), ..*view };
+    let on_lanes =
+        all(view).iter().filter(|callout| matches!(callout.target, Target::Node(_) | Target::Client(_)));
+    let width =
+        |callout: &Callout| Note::wrapped(&Styled::parse(&callout.text), picture, WIDTHS[0]).size.width;
+    let mut moments: Vec<_> =
+        on_lanes.filter_map(|callout| Some((beginning(&end, callout)?, width(callout)))).collect();
+    ringside_core::order::by_number(&mut moments, |(moment, _)| moment.as_micros());
+    moments
+}
+
 /// The callouts that are due at this moment on either side of a comparison, with their indices.
 pub(super) fn due<'a>(view: &View<'a>) -> Vec<(usize, &'a Callout)> {
     let has_come = |when: &When| passed(view, when).is_some();
@@ -130,7 +143,7 @@ pub(super) fn describe(view: &View<'_>, callout: &Callout) -> String {
         Target::Token(at) => view.recording.file().ring_options().number(*at),
         _ => String::new(),
     };
-    format!("{subject}: {}", crate::narration::markdown::plain(&callout.text))
+    format!("{subject}: {}", crate::narration::markdown::plain(&callout.text).replace('\n', " "))
 }
 
 /// The text of a callout in one shape.
@@ -153,7 +166,8 @@ impl Note {
 
     fn wrapped(text: &Styled, picture: Size, letters: f64) -> Self {
         let lettering = Self::lettering(picture);
-        let lines = text.balanced(lettering, Self::width(picture, letters));
+        let balanced = |paragraph: &Styled| paragraph.balanced(lettering, Self::width(picture, letters));
+        let lines: Vec<String> = text.paragraphs().iter().flat_map(balanced).collect();
         let widest = lines.iter().map(|line| lettering.width(line)).fold(0.0, f64::max);
         let height = lines.len() as f64 * lettering.size * LINE;
         Self {

@@ -11,7 +11,7 @@ use crate::facts::event;
 use crate::facts::news::{Fanout, News};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
-use crate::story::{Scene, Subject};
+use crate::story::{Beat, Scene, Subject};
 use crate::views::highlight::Highlight;
 use picture::Picture;
 use ringside_core::{Detector, NodeId, Note, Span};
@@ -75,11 +75,12 @@ struct Observer {
     phi: Option<u64>,
 }
 
-/// The member that the story last spoke of, with its request to join or leave if that was the subject.
-fn latest_member(scene: &Scene<'_>) -> Option<(NodeId, Option<News>)> {
+/// The member that the story last spoke of, with its request to join or leave if that was the subject. With `only`, other members
+/// are passed over.
+fn latest_member(scene: &Scene<'_>, only: Option<NodeId>) -> Option<(NodeId, Option<News>)> {
     let view = &scene.view;
     let earlier = scene.story.around(scene.view.position).0;
-    earlier.iter().chain([&scene.beat]).rev().find_map(|beat| {
+    let member = |beat: &Beat| {
         let event = event(view.trace(), beat.position)?;
         let is_refused = event.notes.iter().any(|note| matches!(note, Note::Refused { .. }));
         match (beat.subject, &event.what) {
@@ -101,18 +102,30 @@ fn latest_member(scene: &Scene<'_>) -> Option<(NodeId, Option<News>)> {
             ) => Some((*node, None)),
             _ => None,
         }
-    })
+    };
+    let is_action = |beat: &Beat| view.trace().acts.binary_search(&beat.position).is_ok();
+    // That a suspicion rises is no news until a node suspects.
+    let is_news = |beat: &&Beat| {
+        let notes = event(view.trace(), beat.position).map_or(&[][..], |event| &event.notes);
+        let suspects = notes.iter().any(|note| matches!(note, Note::Suspects { .. }));
+        suspects || !(beat.watches() && matches!(beat.subject, Subject::Suspicion(_))) || is_action(beat)
+    };
+    let members = earlier.iter().chain([&scene.beat]).rev().filter(is_news).filter_map(member);
+    members.into_iter().find(|(member, _)| only.is_none_or(|only| only == *member))
 }
 
 impl Suspicion {
-    /// The beliefs about the member that is being suspected or is selected, else about the one that the story last spoke of,
+    /// The beliefs about the member that the author names, is being suspected or is selected, else about the one that the story last spoke of,
     /// else about the first member.
     fn of(scene: &Scene<'_>) -> Option<Self> {
         let view = &scene.view;
         let snapshot = view.snapshot;
         snapshot.config.gossip?;
-        let selected = view.selection.node.filter(|_| !matches!(scene.beat.subject, Subject::Suspicion(_)));
-        let narrated = latest_member(scene).filter(|(member, _)| selected.is_none_or(|node| node == *member));
+        let chosen = scene.presentation.member.filter(|node| node.index() < snapshot.nodes.len());
+        let selected =
+            chosen.or(view.selection.node.filter(|_| !matches!(scene.beat.subject, Subject::Suspicion(_))));
+        let narrated =
+            latest_member(scene, chosen).filter(|(member, _)| selected.is_none_or(|node| node == *member));
         let member =
             narrated.map(|(member, _)| member).or(selected).or(snapshot.plan.members().first().copied())?;
         let news = narrated

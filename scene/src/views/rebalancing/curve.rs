@@ -1,6 +1,5 @@
 //! The balance of this ring, on the curve of all hashed rings.
 
-use super::loads;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
@@ -53,9 +52,9 @@ pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
 
 /// Whether the fullest node's share of all copies is nearer to the fair one than the largest share as first replica.
 fn copies_even_it_out(view: &View<'_>, balance: Balance) -> bool {
-    let loads = loads(view, None);
-    let fullest = loads.iter().map(|load| load.now).max().unwrap_or(0);
-    let all: usize = loads.iter().map(|load| load.now).sum();
+    let copies =
+        || view.snapshot.plan.members().iter().map(|node| view.snapshot.nodes[node.index()].store.len());
+    let (fullest, all) = (copies().max().unwrap_or(0), copies().sum::<usize>());
     !view.has_single_copies() && ((fullest * balance.members) as f64) < balance.largest * all as f64
 }
 
@@ -103,7 +102,7 @@ impl Plot {
             );
         }
         canvas.text(Point::new(self.rect.centre.x, height - 7.0), "tokens per node", SMALL, Ink::Muted);
-        for (row, words) in (0..).zip(["line: a typical hashed ring", "band: 8 of 10 rings"]) {
+        for (row, words) in (0..).zip(["line: a typical hashed ring", "band: 80 % of them"]) {
             canvas.text(
                 Point::new(width, self.rect.top() + 13.0 * f64::from(row)),
                 words,

@@ -35,6 +35,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let view = &scene.view;
     let mut layout = Layout::new(scene, canvas.size());
     layout.dial.bare = scene.presentation.bare;
+    layout.dial.hidden = scene.presentation.hidden;
     let dial = &layout.dial;
     let movement = movement(scene);
     let movement = movement.as_deref().filter(|movement| movement.phase(view) != Phase::Aborted);

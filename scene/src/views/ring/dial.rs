@@ -6,6 +6,7 @@ use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::placer::Placer;
 use crate::facts::walk::deciding;
 use crate::story::Scene;
+use crate::story::detail::Hidden;
 use crate::views::ring::layout::{Layout, clockwise, direction};
 use crate::views::ring::{band, layers};
 use crate::{Size, View};
@@ -26,6 +27,7 @@ pub(crate) struct Dial {
     seats: Vec<Seat>,
     /// Whether the central text and the nodes' roles are omitted, which frees their space for labels and lines.
     pub(crate) bare: bool,
+    pub(crate) hidden: Hidden,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -50,7 +52,7 @@ pub(crate) struct TokenDisc {
 impl Dial {
     /// Nodes spaced evenly, whatever their tokens.
     pub(crate) const fn even(layout: Layout) -> Self {
-        Self { layout, seats: Vec::new(), bare: false }
+        Self { layout, seats: Vec::new(), bare: false, hidden: Hidden::NONE }
     }
 
     /// The circle on which the Ring view seats its nodes.
@@ -65,7 +67,7 @@ impl Dial {
         let Circle { centre, radius } = Self::circle(&scene.view, size);
         let seated = Self::around(&scene.view, size, centre, radius);
         let dial = if seated.is_seated() { seated } else { Self::within_band(&scene.view, size, radius) };
-        Self { bare: scene.presentation.bare, ..dial }
+        Self { bare: scene.presentation.bare, hidden: scene.presentation.hidden, ..dial }
     }
 
     /// Nodes spaced evenly on a circle of about this radius, just inside the band. That leaves the middle to the tally and the

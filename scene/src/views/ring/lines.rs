@@ -1,14 +1,17 @@
 //! The lines of a scene's subject: one for each link that it uses, which points the way that its latest message goes.
 
+use super::chips::Chips;
 use super::dial::Dial;
 use super::messages::{Course, part};
 use super::partition::Partition;
 use super::routes::{Lane, Link, Routes};
 use super::staging::Staging;
-use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
-use crate::draw::mark::{Ink, Mark, arrowhead, cross};
+use crate::draw::mark::{Ink, Mark, Point, arrowhead, cross};
+use crate::draw::placer::Weight;
+use crate::facts::{delivery, writes};
+use crate::{Size, View};
 use ringside_core::Kind;
 use ringside_sim::{Loss, MessageId, MessageRecord};
 use std::collections::BTreeMap;
@@ -91,6 +94,7 @@ impl<'a> Lines<'a> {
             let course = course(view, routes, &partition, message, Lane::First);
             if fate.lost.is_none() {
                 canvas.underlay(arrow(course));
+                draw_cargo(view, dial, message, course, canvas);
                 continue;
             }
             let flown = message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
@@ -98,6 +102,24 @@ impl<'a> Lines<'a> {
             canvas.underlay([course.until(end).mark().line_of(Ink::Text, BOLD)]);
             canvas.underlay(cross(course.at(end), 6.0, Ink::Text, 1.0));
         }
+    }
+}
+
+/// Puts on the line of a handoff or a repair what it has brought. No client's card says that.
+fn draw_cargo(view: &View<'_>, dial: &Dial, message: &MessageRecord, course: Course, canvas: &mut Canvas) {
+    let content = &message.envelope.message;
+    let Some(key) = view.key().filter(|_| content.request().is_none() && !view.selection.quiz) else {
+        return;
+    };
+    let Some(versions) = delivery::carried(content, key) else { return };
+    let size = dial.small - 0.5;
+    let chip = Chips::of(view, versions, &writes::newest(view.snapshot, key)).row(view, size, size * 11.0);
+    let is_free = |at: &Point| {
+        canvas.placer().heaviest(Rect::new(*at, Size::new(chip.width, chip.height)).grown(2.0))
+            < Some(Weight::Solid)
+    };
+    if let Some(at) = [0.5, 0.4, 0.6, 0.3].map(|part| course.at(part)).into_iter().find(is_free) {
+        canvas.draw_all(chip.at(at));
     }
 }
 

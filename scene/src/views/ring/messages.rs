@@ -122,7 +122,8 @@ impl Course {
 
 /// Draws the messages in flight.
 pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
-    let all = under_way(view);
+    let mut all = under_way(view);
+    all.retain(|(id, _)| !staging.hidden.hides(view.trace(), view.trace().message(*id)));
     if all.is_empty() {
         return;
     }

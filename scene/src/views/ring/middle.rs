@@ -13,6 +13,7 @@ use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::wrapped;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::answer::Flaw;
+use crate::story::detail::Detail;
 use crate::{Selection, Size, View};
 use std::f64::consts::TAU;
 
@@ -86,7 +87,8 @@ struct Block {
 impl Middle {
     /// The staging's headline, or else the verdict on its request.
     fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
-        let table = Table::of(view, staging).filter(|_| !view.selection.asked);
+        let table =
+            Table::of(view, staging).filter(|_| !view.selection.asked && !staging.hidden.has(Detail::Tally));
         if let Some([heading, below]) = staging.headline.clone() {
             // The columns of a tally already name the preference list.
             let cause = if table.is_some() && !staging.is_violation { String::new() } else { below };
@@ -103,7 +105,9 @@ impl Middle {
         let request = staging.request.filter(|_| !staging.is_violation)?;
         let selection = Selection { request: Some(request.request), asked: false, ..view.selection.clone() };
         let later = View { position: staging.last_position(view), selection: &selection, ..*view };
-        Self::of(&later, &Staging::of_view(&later))
+        let mut last = Staging::of_view(&later);
+        last.hidden = staging.hidden;
+        Self::of(&later, &last)
     }
 
     fn heading(&self, dial: &Dial, style: Style) -> Label {

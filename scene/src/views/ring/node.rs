@@ -8,6 +8,7 @@ use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
 use crate::draw::palette::{Pattern, pattern};
 use crate::narration::{label, text};
+use crate::story::detail::Detail;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::layers::CROWD;
 use crate::views::ring::layout::LETTERED;
@@ -279,7 +280,10 @@ pub(super) fn whole_label(
     let has_hint = chips.as_ref().is_some_and(|chips| chips.is_hint);
     let role = if dial.around { role.words(view, has_hint) } else { Vec::new() };
     let stamp = values.and_then(|values| {
-        values.timestamp(view, node).or_else(|| values.vector(view, node).filter(|_| !dial.bare))
+        let vector = || values.vector(view, node).filter(|_| !dial.bare && !dial.hidden.has(Detail::Vectors));
+        values
+            .timestamp(view, node)
+            .map_or_else(vector, |stamp| (!dial.hidden.has(Detail::Timestamps)).then_some(stamp))
     });
     let stamp = Vec::from_iter(stamp);
 

@@ -10,6 +10,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, Thing};
 use crate::draw::placer::Placer;
 use crate::facts::movement::Whereabouts;
 use crate::narration::{label, text};
+use crate::story::detail::Detail;
 use crate::views::ring::node;
 use ringside_core::{Key, NodeId, Ring};
 use std::f64::consts::PI;
@@ -126,7 +127,10 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     }
     numbered.dedup_by_key(|(token, _)| *token);
     let zero = dial.on_band(0);
-    if numbered.iter().all(|(token, radius)| dial.on_band(*token).distance(zero) > radius + 8.0) {
+    let is_numbered = !dial.hidden.has(Detail::Positions);
+    if is_numbered
+        && numbered.iter().all(|(token, radius)| dial.on_band(*token).distance(zero) > radius + 8.0)
+    {
         let tick = [dial.band_inner - 4.0, dial.band_outer + 4.0]
             .map(|radius| dial.centre.polar(radius, dial.angle(0)));
         canvas.draw(Mark::path(&tick).line_of(Ink::Muted, 1.3));
@@ -136,6 +140,9 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for (token, radius) in numbered {
         let disc = Circle::new(dial.on_band(token), radius);
         canvas.pin(Pinned::Token(token), disc.bounds());
+        if !is_numbered {
+            continue;
+        }
         let is_its_own = |Rect { centre, .. }: &Rect| {
             dial.tokens().all(|other| centre.distance(disc.centre) <= centre.distance(other.at) + 1.0)
         };
@@ -169,6 +176,7 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
             Row::text(words, if named.matters { lettering.bold() } else { lettering }, Ink::Text)
         };
         let full = row(&number(ring, position)
+            .filter(|_| !dial.hidden.has(Detail::Positions))
             .map_or_else(|| name.clone(), |at| view.say("{key} at {position}", &[&name, &at])));
         let notes = named.notes.iter().filter(|_| has_room || named.matters);
         let forms = notes

@@ -3,6 +3,10 @@
 use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::before;
+use crate::facts::delivery::carried;
+use crate::facts::event;
+use crate::facts::exchange::Exchange;
+use crate::story::detail::Hidden;
 use crate::story::path::Phase;
 use crate::story::{Gesture, Scene, Subject};
 use ringside_sim::{MessageId, MessageRecord, Op};
@@ -14,8 +18,9 @@ pub(super) struct Staging<'a> {
     pub(super) headline: Option<[String; 2]>,
     /// Whether that headline names a violation.
     pub(super) is_violation: bool,
-    /// The message of a handoff or an exchange.
-    message: Option<MessageId>,
+    /// The message of a handoff, or those of a repair that have carried the key.
+    background: Vec<MessageId>,
+    pub(super) hidden: Hidden,
     /// Whether the scene is about one key, so that its walk and its messages stand out.
     pub(super) follows_key: bool,
 }
@@ -28,13 +33,15 @@ impl<'a> Staging<'a> {
             request: coming.and_then(|(request, _)| view.trace().op(request)),
             headline: scene.headline(),
             is_violation: scene.headline_violation().is_some(),
-            message: None,
+            background: Vec::new(),
+            hidden: scene.presentation.hidden,
             // A dragged node is about the ranges.
             follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
-            Subject::Handoff(id) | Subject::Exchange(id) => staging.message = Some(id),
+            Subject::Handoff(id) => staging.background = vec![id],
+            Subject::Exchange(root) => staging.background = repair_messages(view, root),
             Subject::Workload => staging.follows_key = false,
             Subject::Cluster | Subject::Suspicion(_) | Subject::Rebalance(_) => {}
         }
@@ -48,7 +55,8 @@ impl<'a> Staging<'a> {
             request,
             headline: None,
             is_violation: false,
-            message: None,
+            background: Vec::new(),
+            hidden: Hidden::NONE,
             follows_key: view.key().is_some(),
         }
     }
@@ -82,8 +90,8 @@ impl<'a> Staging<'a> {
     /// The subject's messages in the order of sending, also those that are still to come.
     pub(super) fn messages(&self, view: &View<'a>) -> impl Iterator<Item = (MessageId, &'a MessageRecord)> {
         let trace = view.trace();
-        let ids = self.request.into_iter().flat_map(|op| &op.sent).copied().chain(self.message);
-        ids.map(|id| (id, trace.message(id)))
+        let ids = self.request.into_iter().flat_map(|op| &op.sent).chain(&self.background);
+        ids.map(|id| (*id, trace.message(*id))).filter(|(_, message)| !self.hidden.hides(trace, message))
     }
 
     /// The position from which nothing more happens to the request. A layout for that position suits all earlier ones.
@@ -92,4 +100,17 @@ impl<'a> Staging<'a> {
         let fates = self.messages(view).filter_map(|(_, message)| Some(message.fate?.position));
         fates.chain(end).fold(view.position, u64::max)
     }
+}
+
+/// The first message of an exchange, and then those that carry the view's key in any exchange that began together with it. A repair
+/// compares with several replicas at once.
+fn repair_messages(view: &View<'_>, root: MessageId) -> Vec<MessageId> {
+    let trace = view.trace();
+    let together = event(trace, trace.message(root).sent_at).into_iter();
+    let messages =
+        together.flat_map(|event| Exchange::begun_by(trace, event)).flat_map(|exchange| exchange.messages);
+    let carries = |id: &MessageId| {
+        view.key().is_some_and(|key| carried(&trace.message(*id).envelope.message, key).is_some())
+    };
+    [root].into_iter().chain(messages.filter(carries)).collect()
 }

@@ -4,11 +4,12 @@ use super::episodes::{Party, Tick};
 use crate::View;
 use crate::draw::mark::Thing;
 use crate::facts::answer::{Reply, last_write};
-use crate::facts::delivery::{carried, discards, hint_changed, repairs};
+use crate::facts::delivery::{carried, discards, hint_changed, is_counted, repairs};
 use crate::facts::event;
 use crate::facts::movement::keys_in;
 use crate::facts::writes::Defeat;
 use crate::narration::{label, shorten, text};
+use crate::story::detail::{Detail, Hidden};
 use crate::views::ring::values::Holding;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::order::by_number;
@@ -29,6 +30,8 @@ pub(super) struct Arrow<'a> {
     pub(super) start: Tick,
     pub(super) end: Tick,
     pub(super) label: Label,
+    /// Whether it stands for a whole exchange, handoff or transfer.
+    pub(super) is_folded: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -38,6 +41,8 @@ pub(super) enum Role<'a> {
     Message(&'a MessageRecord),
     /// What a node does to its own copy. It has a label, but no line.
     Local,
+    /// The coordinator counts its own copy towards the quorum.
+    Counted,
 }
 
 /// What is written on an arrow.
@@ -77,10 +82,18 @@ pub(super) struct Letters {
     pub(super) nodes: usize,
 }
 
+/// How much the labels say.
+#[derive(Clone, Copy)]
+pub(super) struct Wording {
+    pub(super) letters: Letters,
+    pub(super) hidden: Hidden,
+}
+
 /// Makes the labels of one episode.
-struct Labeller<'v, 'a> {
+pub(super) struct Labeller<'v, 'a> {
     view: &'v View<'a>,
     letters: Letters,
+    hidden: Hidden,
     /// The newest versions, against which the replies to a get are checked for staleness.
     newest: Option<Siblings>,
 }
@@ -90,13 +103,15 @@ pub(super) fn of<'a>(
     view: &View<'a>,
     op: Option<&'a Op>,
     messages: &[MessageId],
-    letters: Letters,
+    wording: Wording,
 ) -> Vec<Arrow<'a>> {
     let newest = op.filter(|op| !op.kind.is_write()).map(|get| newest(view, get));
-    let labeller = Labeller { view, letters, newest };
+    let labeller = Labeller { newest, ..Labeller::new(view, wording) };
     let mut arrows: Vec<Arrow<'a>> = op.map(|op| labeller.request(op)).into_iter().collect();
-    arrows.extend(messages.iter().map(|id| labeller.message(*id)));
+    let is_shown = |id: &&MessageId| !wording.hidden.hides(view.trace(), view.trace().message(**id));
+    arrows.extend(messages.iter().filter(is_shown).map(|id| labeller.message(*id)));
     if let Some(op) = op {
+        arrows.extend(own_response(view, op));
         arrows.extend(labeller.local(op));
         arrows.extend(labeller.answer(op));
     }
@@ -146,6 +161,13 @@ pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
     Some(Arrow::local(Thing::Node(node), node, position, Label::words(words, Tone::Mechanism)))
 }
 
+/// The coordinator's own ack or reply, if that counts.
+fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
+    let (node, since) = op.coordinator?;
+    let arrow = Arrow::local(Thing::Request(op.request), node, since, Label::default());
+    is_counted(view.trace(), since, op.request, node).then_some(Arrow { role: Role::Counted, ..arrow })
+}
+
 fn arrives(message: &MessageRecord) -> bool {
     message.fate.is_none_or(|fate| fate.lost.is_none())
 }
@@ -173,7 +195,7 @@ impl Arrow<'_> {
     /// A label on a node's lane.
     const fn local(thing: Thing, node: NodeId, position: u64, label: Label) -> Self {
         let (lane, at) = (Party::Node(node), Tick::at(position));
-        Self { thing, role: Role::Local, from: lane, to: lane, start: at, end: at, label }
+        Self { thing, role: Role::Local, from: lane, to: lane, start: at, end: at, label, is_folded: false }
     }
 
     /// Whether it is the label of a [`loss`].
@@ -187,7 +209,7 @@ impl Label {
         Self::default().with(words, tone)
     }
 
-    fn with(self, words: impl Into<String>, tone: Tone) -> Self {
+    pub(super) fn with(self, words: impl Into<String>, tone: Tone) -> Self {
         Self { words: words.into(), tone, ..self }
     }
 
@@ -196,7 +218,15 @@ impl Label {
     }
 }
 
-impl<'a> Labeller<'_, 'a> {
+impl<'v, 'a> Labeller<'v, 'a> {
+    pub(super) const fn new(view: &'v View<'a>, Wording { letters, hidden }: Wording) -> Self {
+        Self { view, letters, hidden, newest: None }
+    }
+
+    fn timestamp(&self, write: &Op) -> Option<String> {
+        text::timestamp(self.view.recording, write).filter(|_| !self.hidden.has(Detail::Timestamps))
+    }
+
     fn value(&self, value: &str, letters: usize) -> String {
         text::visible(&shorten::value(self.view.trace(), value, letters))
     }
@@ -222,6 +252,7 @@ impl<'a> Labeller<'_, 'a> {
             start: at,
             end: at,
             label,
+            is_folded: false,
         }
     }
 
@@ -256,18 +287,19 @@ impl<'a> Labeller<'_, 'a> {
             start: at,
             end: at,
             label,
+            is_folded: false,
         })
     }
 
     /// The chips of versions that are written.
-    fn written(&self, versions: &Siblings) -> Label {
+    pub(super) fn written(&self, versions: &Siblings) -> Label {
         let chip = |content: &Content| match content {
             Content::Value(value) => (self.value(value.as_str(), self.letters.nodes), true),
             Content::Tombstone => (self.view.word("deleted"), true),
         };
         let first = versions.versions().first().and_then(|version| self.view.trace().op(version.request));
         let versions = versions.versions().iter().map(|version| chip(&version.content)).collect();
-        let timestamp = first.and_then(|write| text::timestamp(self.view.recording, write));
+        let timestamp = first.and_then(|write| self.timestamp(write));
         Label { values: Holding { versions, ..Holding::default() }, timestamp, ..Label::default() }
     }
 
@@ -279,7 +311,7 @@ impl<'a> Labeller<'_, 'a> {
             self.view.word("deleted")
         };
         let values = Holding { versions: vec![(value, is_kept)], behind: !is_kept, ..Holding::default() };
-        Label { values, timestamp: text::timestamp(self.view.recording, write), ..Label::default() }
+        Label { values, timestamp: self.timestamp(write), ..Label::default() }
     }
 
     /// The chips of what a replica holds, with a word if none of it is among the newest versions.
@@ -423,6 +455,15 @@ impl<'a> Labeller<'_, 'a> {
         let (from, to) = (Party::Node(record.envelope.from), Party::Node(record.envelope.to));
         let start = Tick::at(record.sent_at);
         let end = Tick::ending(record.fate.map_or(0, |fate| fate.position), record.sent_at);
-        Arrow { thing: Thing::Message(id), role: Role::Message(record), from, to, start, end, label }
+        Arrow {
+            thing: Thing::Message(id),
+            role: Role::Message(record),
+            from,
+            to,
+            start,
+            end,
+            label,
+            is_folded: false,
+        }
     }
 }

@@ -1,6 +1,10 @@
 //! The horizontal axis. Events keep their order but not their distances: each arrow gets the room that its label needs, the
 //! remaining room is divided by elapsed time, and idle time is cut out.
 
+mod scaled;
+
+pub(super) use scaled::Ruler;
+
 use super::arrows::{Arrow, Role};
 use super::episodes::Tick;
 use super::labels::Style;
@@ -8,11 +12,14 @@ use super::lanes::Lanes;
 use ringside_core::order::by_number;
 use ringside_core::{Span, Time};
 use ringside_sim::Trace;
+use std::ops::Range;
 
 /// A gap is idle time if it is this many times as long as a typical message takes.
 const IDLE: u64 = 12;
 /// The shortest gap that counts as idle time.
 const LEAST_IDLE: Span = Span::from_millis(40);
+/// A message in flight is no idle time, unless it takes as long as this.
+const LONGEST_FLIGHT: Span = Span::from_millis(1_000);
 /// The most pixels that the time of a typical message gets. A short story leaves the rest of the width free.
 const STRETCH: f64 = 110.0;
 
@@ -25,6 +32,10 @@ pub(super) struct Column {
     pub(super) idle: Option<Span>,
     /// The least distance from the previous column in pixels, and its share of the spare room.
     gap: (f64, f64),
+    /// Whether an arrow passes over the gap before it.
+    is_busy: bool,
+    /// Half the width of a callout that begins here.
+    reach: f64,
 }
 
 pub(super) struct Axis {
@@ -35,6 +46,10 @@ pub(super) struct Axis {
     margins: Vec<(Tick, f64, f64)>,
     /// The least width, in pixels.
     pub(super) needed: f64,
+    /// The share of their width that callouts get, from 0 to 1.
+    callout_room: f64,
+    /// Empty unless the axis is to scale.
+    pub(super) rulers: Vec<Ruler>,
 }
 
 impl Axis {
@@ -91,13 +106,63 @@ impl Axis {
         }
         let columns = columns(trace, arrows, &distances, style);
         by_number(&mut distances, |distance| distance.1.0);
-        let mut axis = Self { columns, distances, margins, needed: 0.0 };
+        let mut axis =
+            Self { columns, distances, margins, needed: 0.0, callout_room: 0.0, rulers: Vec::new() };
         axis.needed = axis.solve(0.0);
         axis
     }
 
-    /// Spreads the columns between two edges, or squeezes them in.
-    pub(super) fn spread(&mut self, left: f64, right: f64) {
+    /// Gives the beginning of a callout a column, unless one is near it. Call it in the order of time.
+    pub(super) fn add_callout(&mut self, position: u64, moment: Time, width: f64, style: Style) {
+        let reach = width / 2.0;
+        let next = self.columns.partition_point(|column| column.tick.position() <= position);
+        if self.columns.get(next).is_some_and(|next| next.is_busy && next.idle.is_none()) {
+            return;
+        }
+        if let Some(near) = self.column_near(moment) {
+            self.columns[near].reach = self.columns[near].reach.max(reach);
+            return;
+        }
+        let earlier = self.columns[..next].iter().filter(|column| column.tick >= Tick::after(position, 0));
+        let tick = Tick::after(position, earlier.count());
+        let idle = self.columns[..next].last().map(|last| moment.since(last.at));
+        let gap = if idle.is_some() { cut(style) } else { (0.0, 0.0) };
+        let is_busy = self.columns.get(next).is_some_and(|next| next.is_busy);
+        self.columns.insert(next, Column { tick, at: moment, x: 0.0, idle, gap, is_busy, reach });
+        if let Some(next) = self.columns.get_mut(next + 1) {
+            (next.idle, next.gap) = (Some(next.at.since(moment)), cut(style));
+        }
+    }
+
+    /// The first column that is nearest to a moment, if no idle time lies between them.
+    fn column_near(&self, moment: Time) -> Option<usize> {
+        let apart = |index: &usize| self.columns[*index].at.as_micros().abs_diff(moment.as_micros());
+        (0..self.columns.len()).min_by_key(apart).filter(|near| apart(near) < LEAST_IDLE.as_micros())
+    }
+
+    /// The place at which a callout points, given the position and the moment of its beginning.
+    pub(super) fn callout(&self, position: u64, moment: Time) -> Option<f64> {
+        let own =
+            self.column_near(moment).map(|near| &self.columns[near]).filter(|column| column.reach > 0.0);
+        own.map(|column| column.x).or_else(|| self.playhead(position, moment))
+    }
+
+    /// The place of each cut, with the time that it stands for and the position before it.
+    pub(super) fn cuts(&self) -> impl Iterator<Item = (f64, Span, u64)> {
+        self.columns.windows(2).filter_map(|two| {
+            let [before, after] = [two[0].reach, two[1].reach].map(|reach| reach * self.callout_room);
+            let x = match self.rulers.iter().rfind(|ruler| ruler.left <= two[1].x) {
+                Some(ruler) => ruler.left - scaled::APART / 2.0,
+                None => (two[0].x + before).midpoint(two[1].x - after),
+            };
+            Some((x, two[1].idle?, two[0].tick.position()))
+        })
+    }
+
+    /// Spreads the columns over the room, or squeezes them in. Callouts get their room first.
+    pub(super) fn spread(&mut self, Range { start: left, end: right }: Range<f64>) {
+        let (without, with) = (self.width(0.0), self.width(1.0));
+        self.callout_room = ((right - left - without) / (with - without).max(1.0)).clamp(0.0, 1.0);
         let (mut stretch, mut step) = (0.0, STRETCH / 2.0);
         while step > 0.3 {
             if self.solve(stretch + step) <= right - left {
@@ -109,12 +174,24 @@ impl Axis {
         self.columns.iter_mut().for_each(|column| column.x = left + column.x * scale);
     }
 
+    /// The least width if callouts get this share of theirs.
+    pub(super) fn width(&mut self, callout_room: f64) -> f64 {
+        if self.columns.iter().all(|column| column.reach == 0.0) {
+            return self.needed;
+        }
+        self.callout_room = callout_room;
+        self.solve(0.0)
+    }
+
     /// Puts each column as far left as it may be, and returns the width.
     fn solve(&mut self, stretch: f64) -> f64 {
         let (mut x, mut width, mut next) = (4.0, 1.0_f64, 0);
         for index in 0..self.columns.len() {
-            let Column { tick, gap: (least, share), .. } = self.columns[index];
-            x += least + share * stretch;
+            let Column { tick, gap: (least, share), is_busy, reach, .. } = self.columns[index];
+            let previous = index.checked_sub(1).map_or(0.0, |previous| self.columns[previous].reach);
+            let callouts = if is_busy { 0.0 } else { (previous + reach) * self.callout_room };
+            x += least + share * stretch + callouts;
+            width = width.max(x + reach * self.callout_room);
             while let Some((from, _, distance)) = self.distances.get(next).filter(|next| next.1 == tick) {
                 if *from < tick {
                     x = x.max(self.x(*from) + distance + (stretch * 0.8).min(distance * 0.5));
@@ -153,10 +230,9 @@ impl Axis {
     }
 }
 
-impl Column {
-    pub(super) const fn position(&self) -> u64 {
-        self.tick.position()
-    }
+/// The gap of a column after idle time.
+fn cut(style: Style) -> (f64, f64) {
+    (style.size * 2.6, 0.3)
 }
 
 /// The extra length that a message with chips needs because of other messages in flight at the same time. Messages of the
@@ -192,15 +268,24 @@ fn columns(
     for tick in ticks.into_iter().map(Tick) {
         let at = trace.time_of(tick.position());
         let elapsed = columns.last().map(|last| at.since(last.at));
-        let idle = elapsed.filter(|elapsed| *elapsed >= LEAST_IDLE && elapsed.as_micros() >= IDLE * typical);
-        let share = (elapsed.map_or(0, Span::as_micros) as f64 / typical as f64).min(2.0);
+        let over = || arrows.iter().filter(|arrow| arrow.start < tick && tick <= arrow.end);
+        let flies = |arrow: &Arrow<'_>| {
+            let Role::Message(message) = arrow.role else { return false };
+            message.way(message.sent_at).is_some() && message.fate.is_none_or(|fate| fate.lost.is_none())
+        };
+        let least = if over().any(flies) { LONGEST_FLIGHT } else { LEAST_IDLE };
+        let idle = elapsed.filter(|elapsed| *elapsed >= least && elapsed.as_micros() >= IDLE * typical);
+        let share = elapsed.map_or(0, Span::as_micros) as f64 / typical as f64;
+        let is_busy = over().next().is_some();
         let gap = match elapsed {
             None => (0.0, 0.0),
-            Some(_) if idle.is_some() => (style.size * 2.6, 0.3),
-            Some(_) if arrows.iter().any(|arrow| arrow.start < tick && tick <= arrow.end) => (3.0, share),
-            Some(_) => (style.padding * 0.6 + 5.0, 0.1 + share * 0.15),
+            Some(_) if idle.is_some() => cut(style),
+            // A slow message stays longer than a typical one, even if the axis is not stretched.
+            Some(_) if is_busy && share > 3.0 => (style.size * 5.0, 3.0),
+            Some(_) if is_busy => (3.0, share.min(2.0)),
+            Some(_) => (style.padding * 0.6 + 5.0, 0.1 + share.min(2.0) * 0.15),
         };
-        columns.push(Column { tick, at, x: 0.0, idle, gap });
+        columns.push(Column { tick, at, x: 0.0, idle, gap, is_busy, reach: 0.0 });
     }
     columns
 }

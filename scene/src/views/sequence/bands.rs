@@ -16,10 +16,18 @@ pub(super) struct Band {
     pub(super) to: Option<u64>,
     /// Its label, and shorter ones for where that does not fit.
     pub(super) words: Vec<String>,
-    pub(super) is_partition: bool,
+    pub(super) fault: Fault,
 }
 
-/// The crashes, pauses and partitions of a run, in the order in which they begin. Each side of a partition but the
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fault {
+    Partition,
+    /// The node is down or paused.
+    Outage,
+    Slow,
+}
+
+/// The crashes, pauses, partitions and slow nodes of a run, in the order in which they begin. Each side of a partition but the
 /// largest has a band.
 pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
@@ -46,13 +54,31 @@ pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
                 view.word("partitioned"),
                 view.word("split"),
             ];
-            bands.push(Band { nodes: side.clone(), from, to: None, words, is_partition: true });
+            bands.push(Band { nodes: side.clone(), from, to: None, words, fault: Fault::Partition });
         }
     }
     bands.extend(spells::of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| {
         let (to, words) = (to.map(|to| to.0), vec![view.word(what)]);
-        Band { nodes: vec![node], from: from.0, to, words, is_partition: false }
+        Band { nodes: vec![node], from: from.0, to, words, fault: Fault::Outage }
     }));
+    bands.extend(slow_nodes(view));
     by_number(&mut bands, |band| band.from);
+    bands
+}
+
+fn slow_nodes(view: &View<'_>) -> Vec<Band> {
+    let mut bands: Vec<Band> = Vec::new();
+    for (from, event) in view.trace().acts() {
+        let What::Act { act: Act::Slow { node, factor }, .. } = event.what else { continue };
+        let lasting = bands.iter_mut().find(|band| band.nodes == [node] && band.to.is_none());
+        match lasting {
+            Some(band) if factor <= 1 => band.to = Some(from),
+            None if factor > 1 => {
+                let words = vec![view.word("slow")];
+                bands.push(Band { nodes: vec![node], from, to: None, words, fault: Fault::Slow });
+            }
+            Some(_) | None => {}
+        }
+    }
     bands
 }

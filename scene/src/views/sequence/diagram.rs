@@ -1,16 +1,20 @@
 //! Chooses the episodes that fit a room, and lays them out.
 
-use super::arrows::{Arrow, Letters};
+use super::arrows::{Arrow, Letters, Wording};
 use super::axis::Axis;
 use super::bands::{Band, bands};
+use super::choice::Order;
 use super::episodes::{self, Episode, Party, Tick, Topic};
 use super::labels::Style;
 use super::lanes::Lanes;
 use crate::draw::parts::is_narrow;
+use crate::facts::timing::Period;
 use crate::narration::text;
 use crate::story::Beat;
+use crate::story::detail::{Detail, Hidden};
+use crate::views::callouts;
 use crate::{Size, View};
-use ringside_core::Time;
+use ringside_core::{RequestId, Time};
 use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
 use std::ops::Range;
@@ -31,12 +35,24 @@ const LONGER: [Letters; 4] = [
 /// The part of a story to show, if the whole does not fit.
 #[derive(Clone, Copy)]
 pub(super) enum Window {
-    /// The latest episodes. If this topic is not among them, the diagram begins with it.
+    /// This topic or else the latest episode, and what [`Order`] puts next.
     Latest(Option<Topic>),
     /// Like `Latest`, but without the other handoffs. That leaves room for the writes that explain what this one destroyed.
     Handoff(Topic),
     /// The first episodes that begin between two moments.
     Between(Time, Time),
+}
+
+/// What a diagram is to show of its run.
+#[derive(Clone, Copy)]
+pub(super) struct Brief<'s> {
+    pub(super) window: Window,
+    pub(super) beats: &'s [Beat],
+    /// The requests of the first violation.
+    pub(super) point: &'s [RequestId],
+    /// The requests that are drawn to scale, in place of all else.
+    pub(super) periods: &'s [Period],
+    pub(super) hidden: Hidden,
 }
 
 pub(super) struct Diagram<'a> {
@@ -49,6 +65,7 @@ pub(super) struct Diagram<'a> {
     pub(super) bands: Vec<Band>,
     /// What is left out, such as `2 earlier requests`.
     pub(super) omitted: Vec<String>,
+    pub(super) hidden: Hidden,
 }
 
 /// The inputs from which candidate diagrams are laid out.
@@ -59,13 +76,24 @@ struct Source<'v, 'a> {
     bands: Vec<Band>,
     /// The positions that may be shown.
     limits: Range<u64>,
-    letters: Letters,
+    wording: Wording,
+    /// The moments at which callouts begin, each with the width of its box.
+    callouts: Vec<(Time, f64)>,
+}
+
+/// One way to draw some episodes.
+#[derive(Clone)]
+struct Plan {
+    /// Their indices, in order.
+    shown: Vec<usize>,
+    style: Style,
+    folds: bool,
 }
 
 impl<'a> Diagram<'a> {
     /// Lays out the diagram. Long values are cut only as far as that makes room for more of the story.
-    pub(super) fn new(view: &View<'a>, beats: &[Beat], size: Size, window: Window) -> Self {
-        let short = Self::with_letters(view, beats, size, window, SHORT);
+    pub(super) fn new(view: &View<'a>, size: Size, brief: Brief<'_>) -> Self {
+        let short = Self::with_letters(view, size, brief, SHORT);
         let is_long = |op: &Op| {
             let value = if let OpKind::Put(value) = &op.kind { value.as_str() } else { "" };
             [value, op.key.as_str()].iter().any(|words| words.len() > SHORT.nodes)
@@ -73,40 +101,60 @@ impl<'a> Diagram<'a> {
         if !view.trace().ops.iter().rev().take(64).any(is_long) {
             return short;
         }
-        let mut longer = LONGER.iter().map(|letters| Self::with_letters(view, beats, size, window, *letters));
+        let mut longer = LONGER.iter().map(|letters| Self::with_letters(view, size, brief, *letters));
         longer.find(|long| long.fits() && long.arrows.len() >= short.arrows.len()).unwrap_or(short)
     }
 
-    fn with_letters(view: &View<'a>, beats: &[Beat], size: Size, window: Window, letters: Letters) -> Self {
+    fn with_letters(view: &View<'a>, size: Size, brief: Brief<'_>, letters: Letters) -> Self {
         let trace = view.trace();
-        let source = |position, topic, limits: Range<u64>| {
-            let mut episodes = episodes::near(view, beats, position, topic);
-            episodes.retain(|episode| limits.contains(&episode.start));
-            if let Window::Handoff(shown) = window {
-                episodes
-                    .retain(|episode| episode.topic == shown || !matches!(episode.topic, Topic::Round(_)));
+        let (topic, position, limits) = match brief.window {
+            Window::Latest(None) => (None, view.position, 0..u64::MAX),
+            Window::Latest(Some(topic)) | Window::Handoff(topic) => {
+                (Some(topic), topic.start(trace), 0..u64::MAX)
             }
-            Source { view, size, episodes, bands: bands(view), limits, letters }
-        };
-        let topic = match window {
-            Window::Latest(topic) => topic,
-            Window::Handoff(topic) => Some(topic),
             Window::Between(from, to) => {
                 let first = trace.events.partition_point(|event| event.at < from) as u64 + 1;
                 let last = trace.events.partition_point(|event| event.at <= to) as u64;
-                let source = source(first, None, first..last + 1);
-                return source.draw(source.choose(0));
+                (None, first, first..last + 1)
             }
         };
-        let latest = source(view.position, topic, 0..u64::MAX);
-        let begun = latest.episodes.partition_point(|episode| episode.start <= view.position);
-        let chosen = latest.choose(begun.saturating_sub(1));
-        let first = latest.episodes.get(chosen.0.start).map_or(0, |episode| episode.start);
-        let Some(start) = topic.map(|topic| topic.start(trace)).filter(|start| *start < first) else {
-            return latest.draw(chosen);
+        let scaled: Vec<Topic> = brief
+            .periods
+            .iter()
+            .flat_map(|period| &period.requests)
+            .map(|request| Topic::Request(*request))
+            .collect();
+        let point = brief.point.iter().map(|request| Topic::Request(*request));
+        let wanted: Vec<Topic> = topic.into_iter().chain(point).chain(scaled.iter().copied()).collect();
+        let mut episodes = episodes::near(view, brief.beats, position, &wanted);
+        episodes.retain(|episode| {
+            let is_other_handoff = matches!((brief.window, episode.topic), (Window::Handoff(shown), Topic::Round(_)) if shown != episode.topic);
+            let is_hidden = brief.hidden.has(Detail::Background) && episode.is_background(view);
+            limits.contains(&episode.start) && !is_other_handoff && !is_hidden
+        });
+        let latest = episodes.partition_point(|episode| episode.start <= position).saturating_sub(1);
+        let anchor = episodes.iter().position(|episode| Some(episode.topic) == topic).unwrap_or(latest);
+        let source = Source {
+            view,
+            size,
+            episodes,
+            bands: bands(view),
+            limits,
+            wording: Wording { letters, hidden: brief.hidden },
+            callouts: callouts::moments(view, size),
         };
-        let earlier = source(start, topic, start..u64::MAX);
-        earlier.draw(earlier.choose(0))
+        if scaled.is_empty() || matches!(brief.window, Window::Between(..)) {
+            let mut diagram =
+                source.lay_out(&source.choose(&Order::of(view, &source.episodes, anchor, brief.point)));
+            diagram.axis.spread(diagram.lanes.room());
+            return diagram;
+        }
+        let shown =
+            (0..source.episodes.len()).filter(|index| scaled.contains(&source.episodes[*index].topic));
+        let mut diagram =
+            source.lay_out(&Plan { shown: shown.collect(), style: source.styles()[0], folds: false });
+        diagram.axis.draw_to_scale(brief.periods, &diagram.arrows, diagram.style, diagram.lanes.room());
+        diagram
     }
 
     /// Wordings of what is left out, after `lead`, longest first. Empty if the diagram is complete.
@@ -123,48 +171,90 @@ impl<'a> Diagram<'a> {
     }
 }
 
+impl Plan {
+    fn add(&mut self, episode: usize) {
+        if let Err(at) = self.shown.binary_search(&episode) {
+            self.shown.insert(at, episode);
+        }
+    }
+}
+
 impl<'a> Source<'_, 'a> {
-    /// Chooses all episodes if they fit, in small text if necessary; otherwise the one at `anchor`, then earlier ones, then later ones.
-    fn choose(&self, anchor: usize) -> (Range<usize>, Style) {
-        let all = 0..self.episodes.len();
-        let (large, small) = match is_narrow(self.size) {
-            _ if self.size.height < 240.0 => (Style::FLAT, Style::FLAT),
-            true => (Style::PHONE, Style::PHONE),
-            false => (Style::ROOMY, Style::TIGHT),
-        };
-        let style = if self.size.width < 860.0 { small } else { large };
-        let fits = |range: &Range<usize>, style| self.lay_out(range, style).fits();
-        let mut range = anchor..(anchor + 1).min(all.end);
-        while range.start > 0 && fits(&(range.start - 1..range.end), style) {
-            range.start -= 1;
+    /// The largest and the smallest text for the room.
+    fn styles(&self) -> [Style; 2] {
+        match is_narrow(self.size) {
+            _ if self.size.height < 240.0 => [Style::FLAT; 2],
+            true => [Style::PHONE; 2],
+            false => [Style::ROOMY, Style::TIGHT],
         }
-        while range.end < all.end && fits(&(range.start..range.end + 1), style) {
-            range.end += 1;
-        }
-        // Small text cannot double the number of episodes that fit, so it is tried only if at least half fit already.
-        if style != small && range != all && all.end <= range.len() * 2 && fits(&all, small) {
-            return (all, small);
-        }
-        let style = if range == all { large } else { style };
-        let fitting = style == small || fits(&range, style);
-        (range, if fitting { style } else { small })
     }
 
-    fn lay_out(&self, range: &Range<usize>, style: Style) -> Diagram<'a> {
-        let (view, size, shown) = (self.view, self.size, &self.episodes[range.clone()]);
-        let mut arrows: Vec<Arrow<'a>> =
-            shown.iter().flat_map(|episode| episode.arrows(view, self.letters)).cloned().collect();
+    /// Chooses all episodes if they fit, folded and in small text if necessary, and otherwise as many as fit, in their order.
+    fn choose(&self, order: &Order) -> Plan {
+        let [large, small] = self.styles();
+        let style = if self.size.width < 860.0 { small } else { large };
+        let fits = |plan: &Plan| self.lay_out(plan).fits();
+        let mut plan = Plan { shown: Vec::new(), style, folds: true };
+        order.needed.iter().for_each(|index| plan.add(*index));
+        for group in &order.wanted {
+            for index in group {
+                let mut longer = plan.clone();
+                longer.add(*index);
+                if longer.shown.len() > plan.shown.len() && !fits(&longer) {
+                    break;
+                }
+                plan = longer;
+            }
+        }
+        let all = Plan { shown: (0..self.episodes.len()).collect(), ..plan };
+        let mut better = Vec::new();
+        if plan.shown == all.shown {
+            let ways = [(large, false), (style, false), (large, true)];
+            better.extend(ways.map(|(style, folds)| Plan { style, folds, ..all.clone() }));
+        } else if style != small && all.shown.len() <= plan.shown.len() * 2 {
+            // Small text cannot double the number of episodes that fit.
+            better.push(Plan { style: small, ..all });
+        }
+        let smallest = Plan { style: small, ..plan.clone() };
+        better.push(plan);
+        // A box may reach a little over its neighbours.
+        let has_room_for_callouts = |plan: &&Plan| {
+            let mut diagram = self.lay_out(plan);
+            diagram.fits() && diagram.axis.width(0.7) <= diagram.lanes.right - diagram.lanes.left
+        };
+        let is_whole = smallest.shown.len() == self.episodes.len();
+        let found = better
+            .iter()
+            .find(has_room_for_callouts)
+            .or_else(|| better.iter().find(|plan| !is_whole && fits(plan)));
+        found.cloned().unwrap_or(smallest)
+    }
+
+    fn lay_out(&self, plan: &Plan) -> Diagram<'a> {
+        let (view, size, style) = (self.view, self.size, plan.style);
+        let shown: &[&Episode<'a>] =
+            &plan.shown.iter().map(|index| &self.episodes[*index]).collect::<Vec<_>>();
+        let mut arrows: Vec<Arrow<'a>> = Vec::new();
+        for episode in shown {
+            let own = if plan.folds {
+                episode.folded(view, self.wording)
+            } else {
+                episode.arrows(view, self.wording)
+            };
+            arrows.extend_from_slice(own);
+        }
         let mut lanes = Lanes::new(view, &arrows, size, 0.0, style);
-        if !self.omitted(shown, &lanes, 0).is_empty() {
+        if !self.omitted(plan, &lanes, 0).is_empty() {
             lanes = Lanes::new(view, &arrows, size, HEAD, style);
         }
         let all = arrows.len();
         arrows.retain(|arrow| lanes.y(arrow.from).and(lanes.y(arrow.to)).is_some());
-        let omitted = self.omitted(shown, &lanes, all - arrows.len());
+        let omitted = self.omitted(plan, &lanes, all - arrows.len());
         // Show faults from the first episode to the last arrow, and beyond those where the diagram reaches an end of the story.
-        let first = shown.first().filter(|_| range.start > 0).map_or(self.limits.start, |first| first.start);
-        let last =
-            arrows.iter().map(|arrow| arrow.end.position()).max().filter(|_| range.end < self.episodes.len());
+        let first =
+            shown.first().filter(|_| plan.shown[0] > 0).map_or(self.limits.start, |first| first.start);
+        let is_cut_short = plan.shown.last().is_some_and(|last| last + 1 < self.episodes.len());
+        let last = arrows.iter().map(|arrow| arrow.end.position()).max().filter(|_| is_cut_short);
         let within = first..last.map_or(self.limits.end, |last| last + 1);
         let meets = |band: &&Band| band.from < within.end && band.to.is_none_or(|to| to > first);
         let has_lane = |band: &&Band| band.nodes.iter().any(|node| lanes.y(Party::Node(*node)).is_some());
@@ -176,35 +266,44 @@ impl<'a> Source<'_, 'a> {
             let from = Some(band.from).filter(|from| within.contains(from));
             ends.extend(from.or(band.to).map(|from| (Tick::at(from), Tick::at(band.to.unwrap_or(from)))));
         }
-        let axis = Axis::new(view.trace(), &arrows, &ends, &lanes, style);
-        Diagram { size, style, lanes, axis, arrows, bands, omitted }
+        let mut axis = Axis::new(view.trace(), &arrows, &ends, &lanes, style);
+        for (moment, width) in &self.callouts {
+            let position = view.recording.position_at(*moment);
+            if within.contains(&position) {
+                axis.add_callout(position, *moment, *width, style);
+            }
+        }
+        Diagram { size, style, lanes, axis, arrows, bands, omitted, hidden: self.wording.hidden }
     }
 
-    fn draw(&self, (range, style): (Range<usize>, Style)) -> Diagram<'a> {
-        let mut diagram = self.lay_out(&range, style);
-        diagram.axis.spread(diagram.lanes.left, diagram.lanes.right.max(diagram.lanes.left + 1.0));
-        diagram
-    }
-
-    /// What a diagram of these episodes leaves out, if `dropped` of their arrows have no lanes.
-    fn omitted(&self, shown: &[Episode<'_>], lanes: &Lanes<'_>, dropped: usize) -> Vec<String> {
-        let ops = self.view.trace().requests();
+    /// What a diagram leaves out, if `dropped` of its arrows have no lanes.
+    fn omitted(&self, plan: &Plan, lanes: &Lanes<'_>, dropped: usize) -> Vec<String> {
+        let (view, ops) = (self.view, self.view.trace().requests());
+        let shown = || plan.shown.iter().map(|index| &self.episodes[*index]);
         let before = |position: u64| ops.partition_point(|op| op.start_at < position);
-        let earlier = before(shown.first().map_or(self.limits.start, |first| first.start));
-        let later = ops.len() - shown.last().map_or(earlier, |last| before(last.start + 1));
-        let requests = shown.iter().filter(|episode| matches!(episode.topic, Topic::Request(_))).count();
-        let hidden = |kind: fn(&Topic) -> bool| {
-            let count =
-                |episodes: &[Episode<'_>]| episodes.iter().filter(|episode| kind(&episode.topic)).count();
-            count(&self.episodes) - count(shown)
+        let earlier = before(shown().next().map_or(self.limits.start, |first| first.start));
+        let later = ops.len() - shown().next_back().map_or(earlier, |last| before(last.start + 1));
+        let is_shown = |op: &&Op| shown().any(|episode| episode.topic == Topic::Request(op.request));
+        let between = ops[earlier..ops.len() - later].iter().filter(|op| !is_shown(op));
+        let of_workloads = between.clone().filter(|op| op.is_of_workload()).count();
+        let hidden = |kind: &dyn Fn(&Episode<'_>) -> bool| {
+            self.episodes.iter().filter(|episode| kind(episode)).count()
+                - shown().filter(|episode| kind(episode)).count()
         };
+        let unfolded = shown().filter(|episode| !(plan.folds && episode.is_folded(view)));
         let counts = [
             (earlier, "earlier request"),
             (later, "later request"),
-            (ops.len() - earlier - later - requests, "workload request"),
-            (hidden(|topic| matches!(topic, Topic::Rebalance(_))), "membership change"),
-            (hidden(|topic| matches!(topic, Topic::Exchange(_))), "Merkle exchange"),
-            (shown.iter().map(Episode::omitted).sum::<usize>() + dropped, "message"),
+            (between.count() - of_workloads, "intervening request"),
+            (of_workloads, "workload request"),
+            (hidden(&|episode| matches!(episode.topic, Topic::Rebalance(_))), "membership change"),
+            (hidden(&|episode| matches!(episode.topic, Topic::Exchange(_))), "Merkle exchange"),
+            (
+                hidden(&|episode| matches!(episode.topic, Topic::Round(_)) && episode.is_background(view)),
+                "handoff",
+            ),
+            (hidden(&|episode| matches!(episode.topic, Topic::Loss(_))), "data-loss event"),
+            (unfolded.map(Episode::omitted).sum::<usize>() + dropped, "message"),
             (lanes.hidden_nodes, "node"),
             (lanes.hidden_clients, "client"),
         ];

@@ -1,14 +1,15 @@
 //! The episodes of a story: a request, a handoff, an anti-entropy exchange, the transfers of a membership change, or a loss of data.
 
-use super::arrows::{self, Arrow, Letters};
+use super::arrows::{self, Arrow, Labeller, Wording};
+use super::folded;
 use crate::View;
-use crate::facts::delivery::hint_changed;
+use crate::facts::delivery::{carried, hint_changed};
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::narration::label;
 use crate::story::{Beat, Subject};
 use ringside_core::order::by_number;
-use ringside_core::{Change, Kind, NodeId, Note, RequestId};
+use ringside_core::{Change, Key, Kind, NodeId, Note, RequestId};
 use ringside_sim::{Event, MessageId, Op, Trace, What};
 use std::cell::OnceCell;
 
@@ -26,7 +27,8 @@ pub(super) enum Party<'a> {
     Node(NodeId),
 }
 
-/// A point in the order of events. Each position has two ticks, so that an arrow can begin and end within one event.
+/// A point in the order of events. Each position has several ticks, so that an arrow can begin and end within one event, and
+/// callouts can begin between two events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Tick(pub(super) u64);
 
@@ -48,11 +50,19 @@ pub(super) struct Episode<'a> {
     pub(super) start: u64,
     messages: Vec<MessageId>,
     arrows: OnceCell<Vec<Arrow<'a>>>,
+    folded: OnceCell<Vec<Arrow<'a>>>,
 }
 
 impl Tick {
+    const PER_POSITION: u64 = 64;
+
     pub(super) const fn at(position: u64) -> Self {
-        Self(position * 2)
+        Self(position * Self::PER_POSITION)
+    }
+
+    /// The `nth` moment between a position and the next one.
+    pub(super) fn after(position: u64, nth: usize) -> Self {
+        Self(Self::at(position).0 + (nth as u64 + 2).min(Self::PER_POSITION - 1))
     }
 
     /// The end of an arrow that begins at `start`.
@@ -61,7 +71,7 @@ impl Tick {
     }
 
     pub(super) const fn position(self) -> u64 {
-        self.0 / 2
+        self.0 / Self::PER_POSITION
     }
 }
 
@@ -140,16 +150,11 @@ pub(super) fn around<T>(items: &[T], index: usize, most: usize) -> &[T] {
     &items[index.saturating_sub(most)..(index + most).min(items.len())]
 }
 
-/// The episodes around a position, in order. `wanted` is among them if it is near. Workload requests are omitted as
+/// The episodes around a position, in order. The `wanted` ones are among them, however far they are. Workload requests are omitted as
 /// background traffic, unless the view's request belongs to a workload.
-pub(super) fn near<'a>(
-    view: &View<'a>,
-    beats: &[Beat],
-    position: u64,
-    wanted: Option<Topic>,
-) -> Vec<Episode<'a>> {
+pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &[Topic]) -> Vec<Episode<'a>> {
     let trace = view.trace();
-    let mut topics: Vec<Topic> = wanted.into_iter().collect();
+    let mut topics: Vec<Topic> = wanted.to_vec();
     let acts = around(&trace.acts, trace.acts.partition_point(|act| *act <= position), SEARCHED);
     for act in acts {
         if let Some(What::Act { request, .. }) = event(trace, *act).map(|event| &event.what) {
@@ -173,12 +178,19 @@ pub(super) fn near<'a>(
     by_number(&mut topics, |topic| topic.start(trace));
     topics.dedup();
     let mut episodes: Vec<Episode<'a>> = Vec::new();
-    for topic in around(&topics, topics.partition_point(|topic| topic.start(trace) <= position), NEAR) {
+    let near = around(&topics, topics.partition_point(|topic| topic.start(trace) <= position), NEAR);
+    for topic in topics.iter().filter(|topic| near.contains(topic) || wanted.contains(topic)) {
         if episodes.iter().all(|episode| episode.topic != *topic) {
             let (start, mut messages) = (topic.start(trace), topic.messages(trace));
             // One handoff's chain of replies may lead into the next handoff, so drop messages that an earlier episode already has.
             messages.retain(|id| episodes.iter().all(|earlier| !earlier.messages.contains(id)));
-            episodes.push(Episode { topic: *topic, start, messages, arrows: OnceCell::new() });
+            episodes.push(Episode {
+                topic: *topic,
+                start,
+                messages,
+                arrows: OnceCell::new(),
+                folded: OnceCell::new(),
+            });
         }
     }
     episodes.retain(|episode| {
@@ -216,22 +228,69 @@ fn change_begun(event: &Event) -> Option<&Change> {
 
 impl<'a> Episode<'a> {
     /// Its arrows. They are made once, on demand, since most episodes near a position do not fit.
-    pub(super) fn arrows(&self, view: &View<'a>, letters: Letters) -> &[Arrow<'a>] {
+    pub(super) fn arrows(&self, view: &View<'a>, wording: Wording) -> &[Arrow<'a>] {
         self.arrows.get_or_init(|| {
             if let Topic::Loss(position) = self.topic {
                 return arrows::loss(view, position).into_iter().collect();
             }
-            let op = if let Topic::Request(request) = self.topic { view.trace().op(request) } else { None };
-            let mut arrows =
-                arrows::of(view, op, &self.messages[..self.messages.len().min(MESSAGES)], letters);
-            if let (Topic::Rebalance(begun), Some(first)) = (self.topic, arrows.first_mut())
-                && let Some(change) = event(view.trace(), begun).and_then(change_begun)
-            {
-                first.label.words =
-                    label::joined([view.word(change_name(change)), first.label.words.clone()], ": ");
-            }
-            arrows
+            let messages = &self.messages[..self.messages.len().min(MESSAGES)];
+            self.named(view, arrows::of(view, self.op(view), messages, wording))
         })
+    }
+
+    /// Its arrows where room is short. Those of a request stay as they are.
+    pub(super) fn folded(&self, view: &View<'a>, wording: Wording) -> &[Arrow<'a>] {
+        if !self.is_folded(view) {
+            return self.arrows(view, wording);
+        }
+        self.folded.get_or_init(|| {
+            let all = arrows::of(view, None, &self.messages, wording);
+            self.named(view, folded::fold(view, &Labeller::new(view, wording), &all))
+        })
+    }
+
+    /// Whether it can be folded. A selected message must stay visible, and gossip carries no keys.
+    pub(super) fn is_folded(&self, view: &View<'_>) -> bool {
+        self.is_background(view) && view.selection.message.is_none_or(|id| !self.messages.contains(&id))
+    }
+
+    /// Whether it is a handoff, an exchange or a transfer.
+    pub(super) fn is_background(&self, view: &View<'_>) -> bool {
+        let first = self.messages.first().map(|id| view.trace().message(*id).envelope.message.kind());
+        matches!(first, Some(Kind::Hint | Kind::Merkle | Kind::Transfer))
+    }
+
+    /// The arrows, of which the first names the membership change that they belong to.
+    fn named(&self, view: &View<'a>, mut arrows: Vec<Arrow<'a>>) -> Vec<Arrow<'a>> {
+        if let (Topic::Rebalance(begun), Some(first)) = (self.topic, arrows.first_mut())
+            && let Some(change) = event(view.trace(), begun).and_then(change_begun)
+        {
+            first.label.words =
+                label::joined([view.word(change_name(change)), first.label.words.clone()], ": ");
+        }
+        arrows
+    }
+
+    pub(super) fn op(&self, view: &View<'a>) -> Option<&'a Op> {
+        if let Topic::Request(request) = self.topic { view.trace().op(request) } else { None }
+    }
+
+    /// Whether it loses data, or carries versions of this key.
+    pub(super) fn concerns(&self, view: &View<'_>, key: &Key) -> bool {
+        let carries = |id: &MessageId| carried(&view.trace().message(*id).envelope.message, key).is_some();
+        matches!(self.topic, Topic::Loss(_)) || self.messages.iter().any(carries)
+    }
+
+    pub(super) fn concerns_key(&self, view: &View<'_>) -> bool {
+        view.key().is_none_or(|key| self.concerns(view, key))
+    }
+
+    /// Whether nothing of it is still to come.
+    pub(super) fn has_ended(&self, view: &View<'a>) -> bool {
+        let has_arrived =
+            |id: &MessageId| view.trace().message(*id).fate.is_none_or(|fate| fate.position <= view.position);
+        self.op(view).is_none_or(|op| op.end_by(view.position).is_some())
+            && self.messages.iter().all(has_arrived)
     }
 
     /// How many of its messages have no arrow.

@@ -30,7 +30,7 @@ impl Style {
         let plain = Lettering::plain(self.size);
         match arrow.role {
             Role::Request | Role::Answer(_) => plain.mono().bold(),
-            Role::Message(_) | Role::Local => {
+            Role::Message(_) | Role::Local | Role::Counted => {
                 Lettering { bold: arrow.label.tone == Tone::Mechanism && self == Self::ROOMY, ..plain }
             }
         }
@@ -80,7 +80,7 @@ impl Style {
                 self.label_size(arrow).width.max(self.lettering(arrow).width(&arrow.label.words) * 0.9)
                     + self.padding
             }
-            Role::Request | Role::Answer(_) | Role::Local => 0.0,
+            Role::Request | Role::Answer(_) | Role::Local | Role::Counted => 0.0,
         }
     }
 
@@ -96,7 +96,7 @@ impl Style {
         match arrow.role {
             Role::Request => (half.min(self.padding), 2.0 * half - half.min(self.padding)),
             Role::Answer(_) if self.is_aside(arrow) => (-7.0, 2.0 * half + 7.0),
-            Role::Answer(_) | Role::Message(_) | Role::Local => (half, half),
+            Role::Answer(_) | Role::Message(_) | Role::Local | Role::Counted => (half, half),
         }
     }
 

@@ -12,6 +12,7 @@ use crate::narration::{label, text};
 use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_sim::Act;
+use std::ops::Range;
 
 /// The distances between lanes in pixels: the least, the least with room for chips between them, and the most.
 const STEPS: [f64; 3] = [16.0, 30.0, 76.0];
@@ -90,6 +91,11 @@ impl<'a> Lanes<'a> {
         self.parties.iter().position(|lane| *lane == party).map(|index| self.top + self.step * index as f64)
     }
 
+    /// The horizontal extent of the lines.
+    pub(super) fn room(&self) -> Range<f64> {
+        self.left..self.right.max(self.left + 1.0)
+    }
+
     pub(super) fn bottom(&self) -> f64 {
         self.top + self.step * self.parties.len().saturating_sub(1) as f64
     }
@@ -99,7 +105,7 @@ impl<'a> Lanes<'a> {
         let client = match arrow.role {
             Role::Request => arrow.from,
             Role::Answer(_) => arrow.to,
-            Role::Message(_) | Role::Local => return None,
+            Role::Message(_) | Role::Local | Role::Counted => return None,
         };
         let first = self.parties.iter().find(|party| **party == client || matches!(party, Party::Node(_)))?;
         Some(if *first == client { -1.0 } else { 1.0 })

@@ -1,13 +1,15 @@
 //! The Sequence view: the story as arrows between the lanes of clients and nodes.
 //!
-//! `episodes` finds the messages, `arrows` labels them, `diagram` chooses those that fit, `lanes` and `axis` position them,
-//! `labels` places their text, and `picture` draws them. The layout includes future events, so playback only fills it in.
+//! `episodes` finds the messages, `arrows` labels them, `diagram` chooses those that fit in the order of `choice`, `lanes` and
+//! `axis` position them, `labels` places their text, and `picture` draws them. The layout includes future events, so playback only fills it in.
 
 mod arrows;
 mod axis;
 mod bands;
+mod choice;
 mod diagram;
 mod episodes;
+mod folded;
 mod labels;
 mod lanes;
 mod picture;
@@ -22,7 +24,7 @@ use crate::views::highlight::Highlight;
 use crate::views::ring::clients;
 use crate::{Size, View};
 use arrows::{Arrow, Role};
-use diagram::{Diagram, Window};
+use diagram::{Brief, Diagram, Window};
 use episodes::{Party, Topic};
 use ringside_core::Time;
 
@@ -54,7 +56,12 @@ fn diagram<'a>(scene: &Scene<'a>, size: Size) -> Diagram<'a> {
         (None, Some(handoff @ Topic::Round(_))) if scene.harm().is_some() => Window::Handoff(handoff),
         (None, _) => Window::Latest(topic),
     };
-    Diagram::new(view, scene.story.beats(), size, window)
+    let (point, hidden) = (&scene.point(), scene.presentation.hidden);
+    Diagram::new(
+        view,
+        size,
+        Brief { window, beats: scene.story.beats(), point, periods: scene.periods, hidden },
+    )
 }
 
 impl Scene<'_> {
@@ -99,6 +106,7 @@ fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
             format!("{from} to {to}: {}.", answer.unwrap_or_default())
         }
         Role::Local => format!("At {from}: {content}."),
+        Role::Counted => format!("At {from}: its own copy counts."),
         Role::Message(message) => {
             let fate = match message.fate.filter(|fate| fate.position <= view.position) {
                 None if message.way(view.position).is_none() => "held".to_owned(),

@@ -1,6 +1,7 @@
 //! Draws a diagram. Arrows that are still to come are faint and have no labels; during a question they are hidden.
 
 mod backdrop;
+mod responses;
 
 use super::arrows::{Arrow, Role, Tone};
 use super::diagram::Diagram;
@@ -14,6 +15,7 @@ use crate::draw::parts::left;
 use crate::draw::placer::Clearance;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::answer::Flaw;
+use crate::facts::delivery::is_late;
 use crate::narration::label;
 use crate::views::callouts;
 use crate::views::ring::messages::{bars, form};
@@ -82,6 +84,7 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas)
     let mut labels = Labels { placer: canvas.placer(), marks: Vec::new() };
     picture.reserve(labels.placer);
     picture.label_arrows(&mut labels);
+    picture.label_durations(&mut labels);
     picture.label_bands(&mut labels);
     picture.label_times(&mut labels);
     let labels = labels.marks;
@@ -91,6 +94,7 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas)
     canvas.underlay(rules.map(|y| lanes.line(y).mark().line_of(Ink::Hair, 1.4)));
     picture.draw_cuts(canvas);
     picture.draw_bands(canvas);
+    canvas.underlay(picture.waits());
     for index in 0..diagram.arrows.len() {
         picture.draw_arrow(index, canvas);
     }
@@ -142,7 +146,7 @@ fn stroke(arrow: &Arrow<'_>, ink: Ink, width: f64) -> Stroke {
             arrow.label.tone == Tone::Ack || message.envelope.message.kind() == Kind::ReadReply
         }
         Role::Answer(_) => true,
-        Role::Request | Role::Local => false,
+        Role::Request | Role::Local | Role::Counted => false,
     };
     Stroke { ink, width, dashed }
 }
@@ -192,7 +196,7 @@ impl<'d, 'a> Picture<'d, 'a> {
     fn pin_lanes(&self, canvas: &mut Canvas) {
         let Diagram { lanes, axis, .. } = self.diagram;
         for moment in callouts::beginnings(self.view) {
-            let Some(x) = axis.playhead(self.view.recording.position_at(moment), moment) else { continue };
+            let Some(x) = axis.callout(self.view.recording.position_at(moment), moment) else { continue };
             for party in &lanes.parties {
                 let what = match *party {
                     Party::Node(node) => Pinned::Node(node),
@@ -203,7 +207,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         }
     }
 
-    /// Places labels in order of importance: clients and values first, then words such as `ack`, then lost messages.
+    /// Places labels in order of importance: clients first, then ticks and values, then words such as `ack`, then lost messages.
     fn label_arrows(&self, labels: &mut Labels<'_>) {
         let arrows = &self.diagram.arrows;
         let rank = |arrow: &Arrow<'_>| match arrow.role {
@@ -212,10 +216,13 @@ impl<'d, 'a> Picture<'d, 'a> {
             Role::Local if matches!(arrow.label.tone, Tone::Behind | Tone::Alarm) => 1,
             Role::Message(message) if self.is_lost(message) => 4,
             Role::Message(_) if !arrow.label.has_chips() => 3,
-            Role::Message(_) | Role::Local => 2,
+            Role::Message(_) | Role::Local | Role::Counted => 2,
         };
         let ranks: Vec<u8> = arrows.iter().map(rank).collect();
         for rank in 0..5 {
+            if rank == 2 {
+                self.tick_counted(labels);
+            }
             let indices = (0..arrows.len()).filter(|index| ranks[*index] == rank);
             let placed: Vec<_> = indices.map(|index| (index, self.label(index, labels))).collect();
             placed.into_iter().for_each(|(index, label)| self.annotate(index, label, labels));
@@ -270,7 +277,16 @@ impl<'d, 'a> Picture<'d, 'a> {
             let further = if arrow.label.has_chips() { Size::new(10.0, 12.0) } else { Size::new(28.0, 40.0) };
             let nearest = if arrow.is_loss() { Size::new(12.0, 12.0) } else { Size::new(10.0, 2.0) };
             let clear = [nearest, further, Size::new(60.0, further.height)];
-            return clear.map(|clear| beside(Rect::new(from, clear), size)).concat();
+            // No arrow passes below the last lane.
+            let is_last = arrow.label.has_chips() && from.y >= lanes.bottom();
+            let below = [half.x + 18.0, half.x + 4.0].map(|right| from.moved(right, half.y + 8.0));
+            let around = clear.into_iter().flat_map(|clear| beside(Rect::new(from, clear), size));
+            let mut places: Vec<Point> = below.into_iter().filter(|_| is_last).chain(around).collect();
+            // On a band, a label would seem to belong to the time of the fault.
+            let bands = self.bands();
+            let is_on_a_band = |at: &Point| bands.iter().any(|(_, band)| band.overlaps(Rect::new(*at, size)));
+            ringside_core::order::by_number(&mut places, |at| is_on_a_band(at).into());
+            return places;
         }
         // Prefer positions between two lanes and near the replica, where the arrows of a request are furthest apart.
         let gaps = ((to.y - from.y).abs() / lanes.step.max(1.0)).round().max(1.0);
@@ -290,6 +306,12 @@ impl<'d, 'a> Picture<'d, 'a> {
     fn label(&self, index: usize, labels: &mut Labels<'_>) -> Option<Rect> {
         let (style, lanes, arrow) = (self.diagram.style, &self.diagram.lanes, &self.diagram.arrows[index]);
         let (size, has_chips) = (style.label_size(arrow), arrow.label.has_chips());
+        let line = self.lines[index];
+        // An axis that is to scale does not make room for labels.
+        let is_too_short = !self.diagram.axis.rulers.is_empty() && line.to.x - line.from.x < size.width;
+        if matches!(arrow.role, Role::Counted) || is_too_short && matches!(arrow.role, Role::Message(_)) {
+            return None;
+        }
         let failure = self.flaws[index].filter(|flaw| flaw.is_failure());
         let limit = match arrow.role {
             Role::Message(message) if self.is_lost(message) => 0,
@@ -298,12 +320,12 @@ impl<'d, 'a> Picture<'d, 'a> {
             {
                 LANE
             }
-            Role::Request | Role::Answer(_) | Role::Message(_) | Role::Local => ANY_LINES,
+            Role::Request | Role::Answer(_) | Role::Message(_) | Role::Local | Role::Counted => ANY_LINES,
         };
         let own = match arrow.role {
             Role::Message(_) => Some(self.lines[index]),
             Role::Local => Some(lanes.line(self.lines[index].from.y)),
-            Role::Request | Role::Answer(_) => None,
+            Role::Request | Role::Answer(_) | Role::Counted => None,
         };
         let rect = labels.take(&self.places(index, size), size, own, limit)?;
         if self.has_come(arrow.start) && has_chips {
@@ -370,7 +392,9 @@ impl<'d, 'a> Picture<'d, 'a> {
         let lost = message.is_some_and(|message| self.is_lost(message));
         let ink = match self.flaws[index].filter(|flaw| flaw.is_alarm()) {
             Some(_) => Ink::Alarm,
-            None if over && !lost => Ink::Text,
+            None if over && !lost && !message.is_some_and(|message| is_late(self.view.trace(), message)) => {
+                Ink::Text
+            }
             None => Ink::Muted,
         };
         let opacity = if over {
@@ -382,7 +406,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         };
         let marked = [selection.hover.clone(), selection.message.map(Thing::Message)]
             .contains(&Some(arrow.thing.clone()));
-        let stroke = stroke(arrow, ink, if marked { 2.6 } else { 1.5 });
+        let stroke = stroke(arrow, ink, if marked || arrow.is_folded { 2.6 } else { 1.5 });
         let shaft = Mark::line(from, if lost { to } else { line.reversed().along(4.0) });
         canvas.underlay([shaft.stroke(stroke).faded(opacity)]);
         if begun && !over && message.is_some_and(|message| message.way(self.view.position).is_none()) {

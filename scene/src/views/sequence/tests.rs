@@ -261,7 +261,7 @@ fn missing(scene: &Scene<'_>, arrows: &[Arrow<'_>], marks: &[Mark]) -> Option<St
                 Role::Answer(op) => Some(
                     flaw(&scene.view, op).map_or_else(|| arrow.label.words.clone(), |flaw| flaw.marked()),
                 ),
-                Role::Message(_) | Role::Local => None,
+                Role::Message(_) | Role::Local | Role::Counted => None,
             }
         });
     wanted

@@ -1,10 +1,11 @@
 //! The diagram of a window of time that the caller chooses, for the deprecated `spacetime` module.
 
-use super::diagram::{Diagram, Window};
+use super::diagram::{Brief, Diagram, Window};
 use super::episodes::Party;
 use super::picture;
 use crate::draw::canvas::{Canvas, Layer};
 use crate::draw::scale::Scale;
+use crate::story::detail::Hidden;
 use crate::{Size, View};
 use ringside_core::{NodeId, Time};
 
@@ -25,7 +26,9 @@ pub(crate) struct Rows {
 
 impl<'a> Windowed<'a> {
     pub(crate) fn new(view: &View<'a>, size: Size, from: Time, to: Time) -> Self {
-        Self { view: *view, diagram: Diagram::new(view, &[], size, Window::Between(from, to)), from, to }
+        let window = Window::Between(from, to);
+        let brief = Brief { window, beats: &[], point: &[], periods: &[], hidden: Hidden::NONE };
+        Self { view: *view, diagram: Diagram::new(view, size, brief), from, to }
     }
 
     pub(crate) fn scale(&self) -> Scale {

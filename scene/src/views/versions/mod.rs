@@ -16,6 +16,7 @@ use crate::facts::versions::{Conflict, Loss, Summary};
 use crate::facts::writes::{self, Write};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
+use crate::story::detail::Detail;
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
 use comparison::Comparison;
@@ -52,7 +53,7 @@ pub(super) const ROW: Row = Row {
     },
     describe: |scene| {
         let wording = |(versions, writes): (Versions, Vec<Write<'_>>)| {
-            let cards = Card::all(&scene.view, &versions, &writes, ROW.size.width);
+            let cards = Card::all(&scene.view, &versions, &writes, ROW.size.width, scene.presentation.hidden);
             let compared =
                 Comparison::of(&scene.view, &versions, &cards).map(|compared| compared.conclusion());
             versions.sentences(&scene.view).chain(counter(scene, &versions)).chain(compared).collect()
@@ -109,7 +110,8 @@ fn summary(scene: &Scene<'_>, writes: &[Write<'_>]) -> [String; 2] {
 
 /// Explains a counter that is higher than the number of the key's writes.
 fn counter(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
-    if scene.view.snapshot.config.versions == ringside_core::Versions::LastWriteWins {
+    let is_hidden = scene.presentation.hidden.has(Detail::Vectors);
+    if is_hidden || scene.view.snapshot.config.versions == ringside_core::Versions::LastWriteWins {
         return None;
     }
     let writes = (versions.earlier + versions.shown.len()) as u64;
@@ -149,8 +151,13 @@ fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
     let is_beside = size.width >= 780.0;
     let least_height = if is_beside { 200.0 } else { 330.0 };
     let has_room = scene.explains() && size.width >= table.width && size.height >= least_height;
-    let compared =
-        || Comparison::of(&scene.view, &versions, &Card::all(&scene.view, &versions, &writes, size.width));
+    let compared = || {
+        Comparison::of(
+            &scene.view,
+            &versions,
+            &Card::all(&scene.view, &versions, &writes, size.width, scene.presentation.hidden),
+        )
+    };
     // Below the graph, the table takes the place of versions, which only a conflict is worth.
     let is_worth = |compared: &Comparison| is_beside || compared.are_concurrent || versions.shown.len() <= 4;
     let Some(compared) = has_room.then(compared).flatten().filter(is_worth) else {
@@ -173,7 +180,7 @@ fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
 /// Draws the headline, the graph and the notes in the top left part of the canvas.
 fn graph(scene: &Scene<'_>, mut versions: Versions, writes: &[Write<'_>], size: Size, canvas: &mut Canvas) {
     let counter = counter(scene, &versions);
-    let mut cards = Card::all(&scene.view, &versions, writes, size.width);
+    let mut cards = Card::all(&scene.view, &versions, writes, size.width, scene.presentation.hidden);
     let widest = cards.iter().map(|card| card.width(Form::Stacked) + 12.0).fold(330.0, f64::max);
     let largest = (size.width / widest).max(1.0);
     let head = match size.height {

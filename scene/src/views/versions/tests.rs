@@ -93,7 +93,7 @@ fn preloaded_data_is_a_first_version_but_no_request() {
     let story = Story::of(&run.recording);
     let arrows =
         run.at(run.end(), |view| story.show(view, false, |scene| StageView::SEQUENCE.describe(scene)));
-    assert_eq!((arrows[0].as_str(), arrows.len()), ("client to A: get k.", 4));
+    assert_eq!((arrows[0].as_str(), arrows.len()), ("client to A: get k.", 6));
 }
 
 #[test]

@@ -81,7 +81,8 @@ pub(crate) fn Narration() -> Html {
             if !playing && !yields && !compares && !session.is_sketching() {
                 <div class="asides" key={page.ui.scenario.clone().unwrap_or_default()}>
                     if *differs { <Why of={Of::Differences}/> }
-                    <Why of={Of::Event}/>
+                    // The Rebalancing view is about the ring, and not about the last event.
+                    if view != StageView::REBALANCING { <Why of={Of::Event}/> }
                 </div>
             }
         </section>

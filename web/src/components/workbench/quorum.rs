@@ -37,8 +37,12 @@ pub(crate) fn QuorumControls() -> Html {
         html! { <><b>{ "N is rising." }</b>{ " " }{ why }</> }
     } else {
         let rule = explain::sum_rule(&settings).unwrap_or_else(|| "W is any".to_owned());
-        let meaning = explain::overlap(&settings).filter(|_| shows_worst_case);
-        html! { <><b>{ rule }{ "." }</b>{ " " }{ meaning.unwrap_or_else(|| explain::freshness(&settings)) }</> }
+        let meaning = match explain::overlap(&settings) {
+            Some(overlap) if shows_worst_case => overlap,
+            Some(_) => format!("The quorums overlap. {}", explain::freshness(&settings)),
+            None => explain::freshness(&settings),
+        };
+        html! { <><b>{ rule }{ "." }</b>{ " " }{ meaning }</> }
     };
     html! {
         <>

@@ -8,12 +8,11 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::placer::ANY_LINES;
 use crate::narration::text;
 use crate::views::sequence::arrows::Role;
-use crate::views::sequence::axis::Column;
-use crate::views::sequence::bands::Band;
+use crate::views::sequence::bands::{Band, Fault};
 use crate::views::sequence::diagram::Diagram;
 use crate::views::sequence::episodes::{Party, Tick};
 use crate::views::sequence::labels::Style;
-use ringside_core::{Span, Time};
+use ringside_core::Time;
 
 impl Picture<'_, '_> {
     /// Half the height of a band on a lane.
@@ -29,7 +28,7 @@ impl Picture<'_, '_> {
     }
 
     /// The box of each band on each of its lanes.
-    fn bands(&self) -> Vec<(&Band, Rect)> {
+    pub(super) fn bands(&self) -> Vec<(&Band, Rect)> {
         let mut boxes = Vec::new();
         for band in &self.diagram.bands {
             let (from, to) = self.edges(band);
@@ -49,12 +48,16 @@ impl Picture<'_, '_> {
             let corners = [(from, top), (to, top), (to, bottom), (from, bottom)];
             Mark::polygon(&corners.map(|(x, y)| Point::new(x, y))).fill(Ink::Shade).faded(0.5)
         };
-        let shown = |band: &&Band| band.is_partition && band.from <= self.view.position;
+        let shown = |band: &&Band| band.fault == Fault::Partition && band.from <= self.view.position;
         self.diagram.bands.iter().filter(shown).map(shade).collect()
     }
 
     pub(super) fn draw_bands(&self, canvas: &mut Canvas) {
-        for (_, rect) in self.bands().into_iter().filter(|(band, _)| band.from <= self.view.position) {
+        for (band, rect) in self.bands().into_iter().filter(|(band, _)| band.from <= self.view.position) {
+            if band.fault == Fault::Slow {
+                canvas.underlay([rect.midline().mark().line_of(Ink::Hair, 5.0)]);
+                continue;
+            }
             let corners = rect.corners();
             let side = |side: usize| Mark::line(corners[side], corners[(side + 1) % 4]);
             canvas.underlay([rect.polygon().fill(Ink::Shade)]);
@@ -70,11 +73,13 @@ impl Picture<'_, '_> {
                 .into_iter()
                 .flat_map(|limit| band.words.iter().map(move |words| (limit, words)));
             let text = tries.find_map(|(limit, words)| {
-                // Try positions from the right, since most messages are lost near the start of a fault.
+                // Try positions from the right, since most messages are lost near the start of a fault. Those to a slow
+                // node arrive late.
                 let free = Some((rect.size.width - lettering.width(words)) / 2.0 - 7.0)
                     .filter(|free| *free >= -5.0)?;
-                let places =
-                    [1.0, 0.5, 0.0, -0.5, -1.0].map(|part| rect.centre.moved(free.max(0.0) * part, 0.0));
+                let side = if band.fault == Fault::Slow { -1.0 } else { 1.0 };
+                let places = [1.0, 0.5, 0.0, -0.5, -1.0]
+                    .map(|part| rect.centre.moved(free.max(0.0) * part * side, 0.0));
                 labels.write(&places, words, lettering, Ink::Muted, limit)
             });
             labels.marks.extend(text.filter(|_| band.from <= self.view.position));
@@ -83,9 +88,8 @@ impl Picture<'_, '_> {
 
     /// The middle of each cut in the axis, with the time that it stands for and the position before it.
     pub(super) fn cuts(&self) -> Vec<(f64, String, u64)> {
-        let cut =
-            |two: &[Column]| Some((two[0].x.midpoint(two[1].x), roughly(two[1].idle?), two[0].position()));
-        let mut cuts: Vec<_> = self.diagram.axis.columns.windows(2).filter_map(cut).collect();
+        let cuts = self.diagram.axis.cuts().map(|(x, idle, position)| (x, text::roughly(idle), position));
+        let mut cuts: Vec<_> = cuts.collect();
         cuts.retain(|(.., position)| *position < self.view.position || !self.view.selection.quiz);
         cuts
     }
@@ -102,29 +106,43 @@ impl Picture<'_, '_> {
         }
     }
 
-    /// Below the lanes: the length of each cut, and then the time of each request that has room.
+    /// Below the lanes: the length of each cut, and the graduations of an axis that is to scale. Without either, the time of each request.
     pub(super) fn label_times(&self, labels: &mut Labels<'_>) {
         let Diagram { lanes, style, arrows, axis, .. } = self.diagram;
         let below_client = matches!(lanes.parties.last(), Some(Party::Client(_))) && *style != Style::FLAT;
-        let rows = if below_client { 2.7 } else { 1.5 };
-        let y = lanes.bottom() + style.size * rows;
+        let least = lanes.bottom() + style.size * if below_client { 2.7 } else { 1.5 };
+        // Where there is room, the times leave a row to the labels of the last lane, and have a second row themselves. On a
+        // phone, callouts need that room.
+        let has_callouts = !self.view.recording.file().look().callouts.is_empty();
+        let lowest = if has_callouts && *style == Style::PHONE {
+            least
+        } else {
+            self.diagram.size.height - style.size * 0.7
+        };
+        let y = (lanes.bottom() + style.size * 3.0).min(lowest).max(least);
+        let rows = [Some(y), Some(y + style.size * 1.25).filter(|second| *second <= lowest)];
         let small = Lettering::plain((style.size - 1.0).max(10.0));
         let cuts = self.cuts();
-        for (x, words, position) in cuts.clone() {
+        for (x, time) in axis.rulers.iter().flat_map(|ruler| ruler.graduations()) {
+            let text = labels.write(&[Point::new(x, y)], &time.to_string(), small, Ink::Muted, ANY_LINES);
+            labels.marks.extend(text);
+        }
+        for (index, (x, words, position)) in cuts.clone().into_iter().enumerate() {
             let shown = position <= self.view.position;
-            let places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, y));
             let later = self.view.say("{time} later", &[&words]);
+            let others = cuts.iter().enumerate().filter(|(other, _)| *other != index);
+            let nearest = others.map(|(_, other)| (other.0 - x).abs()).fold(f64::MAX, f64::min);
             // Labels with little more than a space between them would read as one.
-            let is_crowded = cuts
-                .iter()
-                .any(|other| other.2 != position && (other.0 - x).abs() < small.width(&later) + 10.0);
-            let forms = (!is_crowded).then_some(later).into_iter().chain([format!("+{words}")]);
-            let text = forms
-                .into_iter()
-                .find_map(|words| labels.write(&places, &words, small, Ink::Muted, ANY_LINES));
+            let has_room = nearest * rows.iter().flatten().count() as f64 >= small.width(&later) + 10.0;
+            let row = if nearest < small.width(&later) + 10.0 { rows[index % 2].unwrap_or(y) } else { y };
+            let places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, row));
+            let short = (!later.is_empty()).then(|| format!("+{words}"));
+            let mut forms = has_room.then_some(later).into_iter().chain(short);
+            let text = forms.find_map(|words| labels.write(&places, &words, small, Ink::Muted, ANY_LINES));
             labels.marks.extend(text.filter(|_| shown));
         }
-        for arrow in arrows.iter().filter(|arrow| matches!(arrow.role, Role::Request)) {
+        let has_no_times = cuts.is_empty() && axis.rulers.is_empty();
+        for arrow in arrows.iter().filter(|arrow| has_no_times && matches!(arrow.role, Role::Request)) {
             let (at, time) =
                 (Point::new(axis.x(arrow.start), y), self.view.trace().time_of(arrow.start.position()));
             let time = Time::from_micros(time.as_micros() / 100 * 100);
@@ -132,10 +150,4 @@ impl Picture<'_, '_> {
             labels.marks.extend(text.filter(|_| self.has_come(arrow.start)));
         }
     }
-}
-
-/// A span with two significant digits.
-fn roughly(span: Span) -> String {
-    let unit = 10_u64.pow(span.as_micros().max(10).ilog10() - 1);
-    text::rounded(Span::from_micros((span.as_micros() + unit / 2) / unit * unit))
 }

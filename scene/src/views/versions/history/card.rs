@@ -9,6 +9,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::left;
 use crate::facts::writes::{Fate, Write};
 use crate::narration::{label, shorten, text};
+use crate::story::detail::Hidden;
 use ringside_core::{NodeId, RequestId};
 
 const VALUE: Lettering = left(13.0).mono().bold();
@@ -61,7 +62,13 @@ impl Form {
 
 impl Card {
     /// A card for each version. Nodes are shown by their short labels if full names would not leave room for two boxes in a row.
-    pub(crate) fn all(view: &View<'_>, versions: &Versions, writes: &[Write<'_>], width: f64) -> Vec<Self> {
+    pub(crate) fn all(
+        view: &View<'_>,
+        versions: &Versions,
+        writes: &[Write<'_>],
+        width: f64,
+        hidden: Hidden,
+    ) -> Vec<Self> {
         let mut vectors = Vector::all(view, &versions.shown, text::dot);
         let shortened = vectors.iter().any(|vector| vector::LETTERING.width(&vector.text()) > width * 0.45);
         if shortened {
@@ -95,7 +102,13 @@ impl Card {
                 coordinator: version.dot.actor.node,
             }
         };
-        versions.shown.iter().zip(writes).zip(vectors).map(card).collect()
+        versions
+            .shown
+            .iter()
+            .zip(writes)
+            .zip(vectors.into_iter().map(|vector| vector.without(hidden)))
+            .map(card)
+            .collect()
     }
 
     pub(crate) fn width(&self, form: Form) -> f64 {

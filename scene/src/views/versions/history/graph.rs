@@ -8,6 +8,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Mark, Point, arrowhead};
 use crate::draw::parts::left;
+use crate::story::detail::Hidden;
 use crate::{Size, View};
 use ringside_core::order::by_number;
 
@@ -53,7 +54,7 @@ struct Place {
 /// The graph, `width` pixels wide and as high as it needs to be.
 #[must_use]
 pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Size) {
-    let cards = Card::all(view, versions, &versions.writes(view), width);
+    let cards = Card::all(view, versions, &versions.writes(view), width, Hidden::NONE);
     let graph = Graph::new(&versions.shown, &cards, width);
     let size = Size::new(width, graph.height(USUAL_SPACING));
     (Canvas::layer_of(size, |canvas| graph.draw(USUAL_SPACING, canvas)).marks, size)

@@ -7,6 +7,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::left;
 use crate::facts::versions::writes;
 use crate::narration::text;
+use crate::story::detail::{Detail, Hidden};
 use ringside_core::{Dot, VersionVector};
 use ringside_sim::Op;
 
@@ -19,7 +20,8 @@ pub(crate) struct Vector {
     entries: Vec<(String, bool)>,
     /// The dot, if it is written separately.
     pub(crate) dot: Option<String>,
-    /// The write's timestamp under last-write-wins, where it decides conflicts and is shown instead of the vector.
+    /// The write's timestamp under last-write-wins, where it decides conflicts and is shown instead of the vector. Empty if
+    /// neither is shown.
     timestamp: Option<String>,
     counters: VersionVector,
 }
@@ -57,6 +59,20 @@ impl Vector {
             Self { entries, dot: apart.then(|| name(view, dot)), timestamp: None, counters: seen }
         };
         versions.iter().map(vector).collect()
+    }
+
+    /// Without what an author hides.
+    pub(super) fn without(self, hidden: Hidden) -> Self {
+        let detail = if self.timestamp.is_some() { Detail::Timestamps } else { Detail::Vectors };
+        if !hidden.has(detail) {
+            return self;
+        }
+        Self {
+            entries: Vec::new(),
+            dot: None,
+            timestamp: Some(String::new()),
+            counters: VersionVector::new(),
+        }
     }
 
     pub(crate) fn text(&self) -> String {

@@ -1,0 +1,67 @@
+//! The details that an author can leave out of a figure, with `hide`.
+
+use crate::facts::delivery;
+use crate::narration::text;
+use ringside_core::Kind;
+use ringside_sim::{MessageRecord, Trace};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Detail {
+    /// The numbers of tokens and keys on the ring.
+    Positions,
+    Timestamps,
+    Vectors,
+    /// Which responses counted.
+    Tally,
+    /// Responses that did not count.
+    Late,
+    /// Handoff, anti-entropy and transfers.
+    Background,
+}
+
+const NAMES: [(&str, Detail); 6] = [
+    ("positions", Detail::Positions),
+    ("timestamps", Detail::Timestamps),
+    ("vectors", Detail::Vectors),
+    ("tally", Detail::Tally),
+    ("late", Detail::Late),
+    ("background", Detail::Background),
+];
+
+/// A set of details.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Hidden(u8);
+
+impl Hidden {
+    pub(crate) const NONE: Self = Self(0);
+
+    /// Reads names that are separated by spaces, commas or, as in a URL, plus signs.
+    pub(super) fn parse(list: &str) -> Result<Self, String> {
+        let names = list.split(|letter: char| letter.is_whitespace() || matches!(letter, ',' | '+'));
+        names.filter(|name| !name.is_empty()).try_fold(Self::NONE, |hidden, name| {
+            let found = NAMES.iter().find(|(known, _)| name.eq_ignore_ascii_case(known));
+            found.map(|(_, detail)| hidden.with(*detail)).ok_or_else(|| {
+                let all = NAMES.map(|(known, _)| known).join(", ");
+                format!("hide {:?} cannot be hidden; write some of: {all}", text::clipped(name, 40))
+            })
+        })
+    }
+
+    pub(crate) const fn with(self, detail: Detail) -> Self {
+        Self(self.0 | 1 << detail as u8)
+    }
+
+    pub(crate) const fn has(self, detail: Detail) -> bool {
+        self.0 & 1 << detail as u8 != 0
+    }
+
+    /// Whether a message is left out.
+    pub(crate) fn hides(self, trace: &Trace, message: &MessageRecord) -> bool {
+        let is_background = matches!(
+            message.envelope.message.kind(),
+            Kind::Hint | Kind::HintAck | Kind::Merkle | Kind::Transfer | Kind::TransferAck
+        );
+        self.has(Detail::Background) && is_background
+            || self.has(Detail::Late) && delivery::is_late(trace, message)
+    }
+}

@@ -1,0 +1,61 @@
+//! The requests that a scenario is about: its first violation, and the write that this concerns.
+
+use super::Scene;
+use crate::View;
+use crate::facts::answer::{Flaw, last_write, missed, writers};
+use crate::facts::before;
+use ringside_core::RequestId;
+use ringside_sim::{Op, What};
+
+/// How many actions are searched, however long the run is.
+const SEARCHED: usize = 256;
+
+impl Scene<'_> {
+    /// The request that shows the first violation so far, and then the write that it concerns. Empty if there is none.
+    pub(crate) fn point(&self) -> Vec<RequestId> {
+        let view = &self.view;
+        let latest = answered_steps(view).filter_map(|op| Some(op.end.as_ref()?.position)).max();
+        let find = || {
+            let ops = wrong_read(view).or_else(|| self.expected_violation()).or_else(|| lost_write(view));
+            ops.into_iter().flatten().filter(|op| !op.is_preloaded()).map(|op| op.request).collect()
+        };
+        let is_over = view.position == view.recording.len();
+        self.story.point.get((latest, is_over), find).as_ref().clone()
+    }
+
+    fn expected_violation(&self) -> Option<Vec<&Op>> {
+        let violation = self.story.violation.as_ref().filter(|it| it.position <= self.view.position)?;
+        let ops = violation.judgement.ops.iter().filter_map(|id| self.view.trace().op_named(id));
+        Some(ops.take(2).collect())
+    }
+}
+
+/// The requests of the scenario's steps that have ended.
+fn answered_steps<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
+    let (trace, position) = (view.trace(), view.position);
+    trace.acts().take(SEARCHED).filter_map(move |(_, event)| {
+        let What::Act { step: Some(_), request, .. } = event.what else { return None };
+        trace.op(request?).filter(|op| op.end_by(position).is_some())
+    })
+}
+
+/// The first get that misses a write, and that write.
+fn wrong_read<'a>(view: &View<'a>) -> Option<Vec<&'a Op>> {
+    let is_wrong = |op: &&Op| Flaw::of(view.recording, op).is_some_and(|flaw| !flaw.is_failure());
+    let get =
+        answered_steps(view).filter(is_wrong).min_by_key(|get| get.end.as_ref().map(|end| end.position))?;
+    // A get that goes back in time misses what an earlier one has returned.
+    let returned = || {
+        let earlier = before(view.trace(), &get.key, get.start_at).find(|op| !op.kind.is_write())?;
+        writers(view.trace(), earlier.end.as_ref()?).last()
+    };
+    let write = missed(view.recording, get).first().copied().or_else(returned);
+    Some([get].into_iter().chain(write.or_else(|| last_write(view.trace(), get))).collect())
+}
+
+/// The first acknowledged write of the view's key that is lost.
+fn lost_write<'a>(view: &View<'a>) -> Option<Vec<&'a Op>> {
+    let lineage = view.recording.lineage(view.key()?, view.position);
+    let first = lineage.lost(view.snapshot).iter().map(|lost| lost.request).min()?;
+    Some(vec![view.trace().op(first)?])
+}

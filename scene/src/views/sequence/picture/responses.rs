@@ -1,0 +1,87 @@
+//! Which responses counted towards a quorum, and how long each client waited.
+
+use super::{Labels, Picture};
+use crate::Size;
+use crate::draw::geometry::Segment;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::placer::ANY_LINES;
+use crate::facts::{delivery, timing};
+use crate::narration::text;
+use crate::story::detail::Detail;
+use crate::views::sequence::arrows::Role;
+use crate::views::sequence::episodes::Tick;
+use crate::views::sequence::labels::LINE;
+use ringside_core::Span;
+
+/// The side of a tick's box, in pixels.
+const TICK: f64 = 9.0;
+
+impl Picture<'_, '_> {
+    /// Puts a tick at the coordinator's lane for each response that counts, its own included.
+    pub(super) fn tick_counted(&self, labels: &mut Labels<'_>) {
+        if self.diagram.hidden.has(Detail::Tally) {
+            return;
+        }
+        for (arrow, line) in self.diagram.arrows.iter().zip(&self.lines) {
+            let across = match arrow.role {
+                Role::Counted => 1.0,
+                Role::Message(message) if delivery::counts(self.view.trace(), message) => -1.0,
+                Role::Message(_) | Role::Request | Role::Answer(_) | Role::Local => continue,
+            };
+            let offsets = [(1.0, -1.0), (1.0, 1.0), (-1.0, -1.0), (-1.0, 1.0), (2.5, -1.0), (-2.5, -1.0)];
+            let places = offsets.map(|(x, y)| line.to.moved(x * across * (TICK + 1.0), y * TICK));
+            let Some(rect) = labels.take(&places, Size::new(TICK, TICK), None, ANY_LINES) else { continue };
+            if self.has_come(arrow.end) {
+                let corners = [(-0.5, 0.05), (-0.15, 0.42), (0.5, -0.42)];
+                let tick = Mark::path(&corners.map(|(x, y)| rect.centre.moved(x * TICK, y * TICK)));
+                labels.marks.push(tick.line_of(Ink::Text, 1.9));
+            }
+        }
+    }
+
+    /// Writes beside each answer how long it took, where there is room.
+    pub(super) fn label_durations(&self, labels: &mut Labels<'_>) {
+        let is_to_scale = !self.diagram.axis.rulers.is_empty();
+        let plain = Lettering::plain((self.diagram.style.size - 1.0).max(10.0));
+        let (lettering, ink, limit) = if is_to_scale {
+            (Lettering::plain(self.diagram.style.size + 1.0).bold(), Ink::Text, ANY_LINES)
+        } else {
+            (plain, Ink::Muted, 1)
+        };
+        for (arrow, Segment { from, to }) in self.diagram.arrows.iter().zip(&self.lines) {
+            let Role::Answer(op) = arrow.role else { continue };
+            let Some(took) = timing::duration(op).filter(|took| is_to_scale || *took > Span::ZERO) else {
+                continue;
+            };
+            let words = text::rounded(took);
+            let aside = lettering.width(&words) / 2.0 + 7.0;
+            let inwards = if from.y == to.y {
+                -self.diagram.lanes.side(arrow).unwrap_or(-1.0)
+            } else {
+                (from.y - to.y).signum()
+            };
+            let rows = [1.0, 2.3].map(|row| inwards * (lettering.size * LINE * row));
+            let places: Vec<Point> =
+                rows.iter().flat_map(|y| [-aside, aside].map(|x| to.moved(x, *y))).collect();
+            let text = labels.write(&places, &words, lettering, ink, limit);
+            labels.marks.extend(text.filter(|_| self.has_come(arrow.end)));
+        }
+    }
+
+    /// On an axis that is to scale, a bar on the client's lane for the time that it waited.
+    pub(super) fn waits(&self) -> Vec<Mark> {
+        let axis = &self.diagram.axis;
+        let bar = |(arrow, line): (&super::Arrow<'_>, &Segment)| {
+            let Role::Answer(op) = arrow.role else { return None };
+            let start = Point::new(axis.x(Tick::at(op.start_at)), line.to.y);
+            self.has_come(arrow.end).then(|| Mark::line(start, line.to).line_of(Ink::Text, 5.0))
+        };
+        self.diagram
+            .arrows
+            .iter()
+            .zip(&self.lines)
+            .filter(|_| !axis.rulers.is_empty())
+            .filter_map(bar)
+            .collect()
+    }
+}
