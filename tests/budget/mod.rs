@@ -54,6 +54,7 @@ fn the_editor_and_its_exports_are_within_their_budget() {
         page.button("A node joins a placed ring").click();
         page.button("Export").click();
         page.button(format).click();
+        page.button("Save").click();
         page.status().wait_text("Saved");
     }
     let asked = site.asked();

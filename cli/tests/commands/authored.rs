@@ -120,14 +120,16 @@ fn each_side_of_a_comparison_has_its_own_callouts() {
 
 #[test]
 fn a_figure_that_leaves_out_requests_and_callouts_warns_and_names_a_size_that_has_them() {
-    let more = "  { get = { key = 'x' } },\n".repeat(5) + "]\n[[callout]]\nop = 'op3'\ntext = 'Hier'";
+    let callouts =
+        (2..=6).map(|get| format!("[[callout]]\nop = 'op{get}'\ntext = 'Hier'\n")).collect::<Vec<_>>();
+    let more = "  { get = { key = 'x' } },\n".repeat(5) + "]\n" + &callouts.concat();
     let file = STORY.replace("lang = \"de\"", "").trim_end().trim_end_matches(']').to_owned() + &more;
     let warning = |size: &str| {
         let options = ["render", "-", "--view", "spacetime", "--at", "end", "--bare", "--size", size];
         String::from_utf8(piped(&options, file.as_bytes()).stderr).expect("it is text")
     };
     let narrow = warning("640x400");
-    assert!(narrow.contains("1 intervening request and the callout “op3: Hier”; --size "), "{narrow}");
+    assert!(narrow.contains("1 intervening request and the callout “op2: Hier”; --size "), "{narrow}");
     let suggested = narrow.split("--size ").nth(1).and_then(|rest| rest.split(' ').next());
     assert_eq!(warning(suggested.expect("it names a size")), "");
 }

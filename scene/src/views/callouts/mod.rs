@@ -14,6 +14,7 @@ use crate::narration::markdown::Styled;
 use crate::story::Scene;
 use crate::{Size, View};
 use ringside_core::Time;
+use ringside_sim::Op;
 use ringside_sim::look::{Callout, Side, Target};
 use ringside_sim::scenario::When;
 
@@ -52,6 +53,11 @@ fn points_at(view: &View<'_>, target: &Target, what: &Pinned) -> bool {
 
 fn all<'a>(view: &View<'a>) -> &'a [Callout] {
     &view.recording.file().look().callouts
+}
+
+/// Whether a callout that is due points at a request.
+pub(super) fn is_about(view: &View<'_>, op: &Op) -> bool {
+    due(view).iter().any(|(_, callout)| matches!(&callout.target, Target::Op(id) if *id == op.id))
 }
 
 /// The time of a moment, once it has come.

@@ -10,6 +10,7 @@ use crate::draw::placer::{Placer, Weight};
 use crate::narration::markdown::Styled;
 use crate::story::Scene;
 use crate::{Size, View};
+use ringside_core::order::by_number;
 use ringside_sim::look::Callout;
 
 /// The least distance between a box and anything else.
@@ -71,7 +72,7 @@ pub(in crate::views) fn place(scene: &Scene<'_>, canvas: &mut Canvas, size: Size
             shapes: Note::shapes(&Styled::parse(&callout.text), size),
         })
     };
-    let wanted: Vec<Wanted> = wanted(scene).into_iter().filter_map(pinned).collect();
+    let mut wanted: Vec<Wanted> = wanted(scene).into_iter().filter_map(pinned).collect();
     if wanted.is_empty() {
         return Placed::default();
     }
@@ -84,6 +85,14 @@ pub(in crate::views) fn place(scene: &Scene<'_>, canvas: &mut Canvas, size: Size
     }
     let mut placed = placer.trying(|placer| place_all(placer, &wanted, &texts));
     if placed.drawn.len() < wanted.len() {
+        // A small box may have taken the only place of a large one.
+        let area =
+            |callout: &Wanted| callout.shapes.first().map_or(0.0, |note| note.size.width * note.size.height);
+        by_number(&mut wanted, |callout| !(area(callout) as u64));
+        placed = placer.trying(|placer| place_all(placer, &wanted, &texts));
+    }
+    if placed.drawn.len() < wanted.len() {
+        by_number(&mut wanted, |callout| callout.index as u64);
         placed = place_with_notice(&scene.view, &mut placer, &wanted, &texts);
     }
     placed.boxes.iter().for_each(|rect| canvas.placer().take(*rect));

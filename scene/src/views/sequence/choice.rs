@@ -4,6 +4,7 @@ use super::episodes::{Episode, Topic};
 use crate::View;
 use crate::facts::answer::last_write;
 use crate::facts::event;
+use crate::views::callouts;
 use ringside_core::RequestId;
 use ringside_sim::{Op, What};
 
@@ -38,7 +39,10 @@ impl Order {
             _ if is_manual(view, current) => (vec![anchor], Vec::new()),
             _ => (vec![anchor], vec![point.clone()]),
         };
-        wanted.extend([vec![anchor], causes(view, episodes, &point), Vec::from_iter(read)]);
+        let has_callout =
+            |index: &usize| episodes[*index].op(view).is_some_and(|op| callouts::is_about(view, op));
+        let annotated = (0..episodes.len()).rev().filter(has_callout).collect();
+        wanted.extend([vec![anchor], causes(view, episodes, &point), Vec::from_iter(read), annotated]);
 
         let begun = episodes.partition_point(|episode| episode.start <= view.position).max(anchor + 1);
         let matters =

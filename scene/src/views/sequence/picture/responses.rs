@@ -28,7 +28,9 @@ impl Picture<'_, '_> {
                 Role::Message(message) if delivery::counts(self.view.trace(), message) => -1.0,
                 Role::Message(_) | Role::Request | Role::Answer(_) | Role::Local => continue,
             };
-            let offsets = [(1.0, -1.0), (1.0, 1.0), (-1.0, -1.0), (-1.0, 1.0), (2.5, -1.0), (-2.5, -1.0)];
+            // On its other side, a tick would seem to belong to another arrow.
+            let offsets =
+                [(1.0, -1.0), (1.0, 1.0), (2.5, -1.0), (2.5, 1.0), (0.0, -1.3), (0.0, 1.3), (3.5, -1.0)];
             let places = offsets.map(|(x, y)| line.to.moved(x * across * (TICK + 1.0), y * TICK));
             let Some(rect) = labels.take(&places, Size::new(TICK, TICK), None, ANY_LINES) else { continue };
             if self.has_come(arrow.end) {
