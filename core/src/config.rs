@@ -1,10 +1,12 @@
 //! Cluster settings.
 
 pub(crate) mod level;
+mod read_fanout;
 #[cfg(feature = "serde")]
 mod wire;
 
 pub use level::Level;
+pub use read_fanout::ReadFanout;
 
 use crate::mutant::Health;
 use crate::time::Span;

@@ -4,6 +4,7 @@
 //! Invariant: each [slot](super::sloppy_quorum::Slot) counts once, and responses to other requests do not count. Nothing is
 //! rolled back: a put that did not reach W may still take effect.
 
+mod further_reads;
 mod gets;
 
 use super::disk::Disk;
@@ -42,7 +43,7 @@ pub struct Coordinator {
 /// The kind of a request's timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Due {
-    /// Half the timeout.
+    /// Half the timeout or, for a get that has asked further replicas, half of what was left of it.
     HalfTime,
     /// The full timeout.
     Timeout,
@@ -108,7 +109,6 @@ impl Coordinator {
         }
         let (content, context) = match ask {
             Ask::Get | Ask::GetAt(_) => {
-                slots.note_fallbacks(&mut turn, id);
                 return self.begin_get(turn, disk, (actor, *minted), id, key, (slots, need));
             }
             Ask::Put { value, context } | Ask::PutAt { value, context, .. } => {
@@ -207,8 +207,20 @@ impl Coordinator {
         let (counted, heard) = (SmallVec::new(), SmallVec::new());
         let read_repair = turn.config.read_repair;
         let answered = false;
-        let pending =
-            Pending { key, slots, need, half_time, deadline, answered, read_repair, counted, heard, work };
+        let reserve = None;
+        let pending = Pending {
+            key,
+            slots,
+            need,
+            half_time,
+            deadline,
+            answered,
+            read_repair,
+            counted,
+            heard,
+            work,
+            reserve,
+        };
         self.pending.insert(request, Arc::new(pending));
     }
 
@@ -246,7 +258,10 @@ impl Coordinator {
         {
             self.wakes.pop_first();
             match due {
-                Due::HalfTime => self.retry_on_fallbacks(turn, request),
+                Due::HalfTime => {
+                    self.retry_on_fallbacks(turn, request);
+                    self.replace_silent(turn, request);
+                }
                 Due::Timeout => self.on_timeout(turn, disk, request),
             }
         }
@@ -284,7 +299,7 @@ impl Coordinator {
         if let Some(half_time) = pending.half_time {
             self.wakes.remove(&(half_time, request, Due::HalfTime));
         }
-        turn.out.note(Note::Finished { request, silent: pending.slots.silent() });
+        turn.out.note(Note::Finished { request, silent: pending.silent() });
     }
 }
 

@@ -59,6 +59,8 @@ pub enum Admin {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Wake {
     /// Half the timeout of a put or delete that this node coordinates. Fallbacks are then tried for silent replicas.
+    /// Under [`ReadFanout::Needed`](crate::ReadFanout::Needed), also half of the time that a get had left; it then asks further
+    /// replicas.
     HalfTime(RequestId),
     /// The timeout of a request that this node coordinates.
     TimeLimit(RequestId),

@@ -27,6 +27,7 @@ pub mod quorums;
 mod read_repair;
 mod rebalancing;
 mod replica;
+mod reserve;
 pub mod sloppy_quorum;
 pub mod store;
 pub mod tombstones;
@@ -355,6 +356,7 @@ impl Node {
             Message::NotServed { request, read, why } => {
                 let kind = if read { Kind::ReadReply } else { Kind::WriteAck };
                 turn.ignore(kind, from, request, rebalancing::as_ignored(why));
+                coordinator.on_declined(&mut turn, from, request);
             }
             Message::TransferAck { batch } => transfers.on_ack(&mut turn, disk, from, batch),
             Message::Forward { .. }

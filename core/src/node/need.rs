@@ -44,6 +44,11 @@ impl Need {
         self.parts.iter().map(|part| part.quota.count).sum()
     }
 
+    /// The quotas of the level. No node satisfies two of them.
+    pub(super) fn quotas(&self) -> impl Iterator<Item = Quota> + '_ {
+        self.parts.iter().map(|part| part.quota)
+    }
+
     /// The number of responses counted.
     pub(super) fn have(&self) -> u32 {
         self.parts.iter().map(|part| part.have).sum()
@@ -76,14 +81,14 @@ impl Need {
     }
 
     /// How many nodes hold a get's result, and how many must: any R of the N slots overlap any N − R + 1. The same applies
-    /// within each datacenter that the level requires.
+    /// within each datacenter that the level requires. A get that asks only R replicas can repair no more than those.
     pub(super) fn holders(
         &self,
         ring: &Ring,
         holders: impl Fn(&dyn Fn(NodeId) -> bool) -> u32,
     ) -> (u32, u32) {
         let parts = self.parts.iter().map(|Tally { quota, slots, .. }| {
-            let need = slots + 1 - quota.count;
+            let need = if ring.reads_only_needed() { quota.count } else { slots + 1 - quota.count };
             (need.min(holders(&|node| quota.accepts(ring, node))), need)
         });
         parts.fold((0, 0), |sum, part| (sum.0 + part.0, sum.1 + part.1))

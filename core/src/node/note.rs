@@ -195,7 +195,8 @@ pub enum Note {
     Finished {
         /// The request.
         request: RequestId,
-        /// The owners of slots without an answer that counted, in ring order.
+        /// The owners of slots without an answer that counted, in ring order. A get under
+        /// [`ReadFanout::Needed`](crate::ReadFanout::Needed) leaves out those that it did not ask.
         silent: Vec<NodeId>,
     },
     /// Gossip brought new information.

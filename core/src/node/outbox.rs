@@ -131,7 +131,7 @@ pub enum Outcome {
     NotRepaired {
         /// The number of replicas known to hold it.
         have: u32,
-        /// The number required: N − R + 1.
+        /// The number required: N − R + 1, or R under [`ReadFanout::Needed`](crate::ReadFanout::Needed).
         need: u32,
     },
 }

@@ -5,12 +5,14 @@ use super::need::Need;
 use super::note::Note;
 use super::outbox::{Answer, Outcome};
 use super::read_repair::ReadReplies;
-use super::sloppy_quorum::{Credit, Slots};
+use super::reserve::Reserve;
+use super::sloppy_quorum::{Credit, Slot, Slots};
 use crate::config::ReadRepair;
 use crate::id::{Key, NodeId, RequestId};
 use crate::mutant::Mutant;
 use crate::time::Time;
 use crate::version::Siblings;
+use alloc::vec::Vec;
 use smallvec::SmallVec;
 
 /// A request in flight at its coordinator.
@@ -19,7 +21,7 @@ pub struct Pending {
     pub(super) key: Key,
     pub(super) slots: Slots,
     pub(super) need: Need,
-    /// The time at which fallbacks replace silent replicas; `None` for gets, and without hints.
+    /// The time at which other nodes replace silent replicas: fallbacks for a put that keeps hints, the reserve for a get.
     pub(super) half_time: Option<Time>,
     pub(super) deadline: Time,
     pub(super) answered: bool,
@@ -29,6 +31,8 @@ pub struct Pending {
     /// All nodes that have responded.
     pub(super) heard: SmallVec<[NodeId; 4]>,
     pub(super) work: Work,
+    /// `None` unless this is a get that asks only the replicas that it needs.
+    pub(super) reserve: Option<Reserve>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -72,7 +76,7 @@ impl Pending {
     /// Whether this is a write that stores hints for unresponsive replicas.
     #[must_use]
     pub const fn keeps_hints(&self) -> bool {
-        self.half_time.is_some()
+        matches!(self.work, Work::Put(_)) && self.half_time.is_some()
     }
 
     /// Whether the client has been sent its response.
@@ -130,7 +134,7 @@ impl Pending {
     pub(super) fn timeout_outcome(&self, turn: &Turn<'_>) -> Outcome {
         match &self.work {
             Work::Get(reads) if reads.returned.is_some() => {
-                let (have, need) = self.holders(turn, reads);
+                let (have, need) = self.holders(turn);
                 Outcome::NotRepaired { have, need }
             }
             Work::Get(_) | Work::Put(_) => Outcome::TimedOut { have: self.need.have(), need: self.need() },
@@ -138,8 +142,26 @@ impl Pending {
     }
 
     /// How many nodes hold what a get returns, and how many must.
-    pub(super) fn holders(&self, turn: &Turn<'_>, reads: &ReadReplies) -> (u32, u32) {
-        self.need.holders(turn.ring, |counts| reads.holders(turn.rules(), counts))
+    pub(super) fn holders(&self, turn: &Turn<'_>) -> (u32, u32) {
+        self.need.holders(turn.ring, |counts| {
+            if turn.rules().broken(Mutant::DoesNotWaitForRepair) {
+                return u32::MAX;
+            }
+            self.heard.iter().map(|node| u32::from(counts(*node) && self.is_done_with(turn, *node))).sum()
+        })
+    }
+
+    /// Whether a get needs nothing more of a node that has replied. Once it has its result, that means holding the result.
+    pub(super) fn is_done_with(&self, turn: &Turn<'_>, node: NodeId) -> bool {
+        let Work::Get(reads) = &self.work else { return true };
+        let is_exempt = self.reserve.is_some() && !self.slots.owns(node);
+        reads.returned.is_none() || is_exempt || reads.holds(turn.rules(), node)
+    }
+
+    /// The owners of the slots without an answer that counted, in ring order. A get with a reserve misses only those it asked.
+    pub(super) fn silent(&self) -> Vec<NodeId> {
+        let is_missed = |slot: &&Slot| self.reserve.is_none() || !slot.asked.is_empty();
+        self.slots.unanswered().filter(is_missed).map(|slot| slot.owner).collect()
     }
 
     pub(super) fn complete(&self) -> bool {

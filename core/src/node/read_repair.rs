@@ -4,6 +4,9 @@
 //! considered, since a silent one may hold anything. With [`crate::ReadRepair::Blocking`] the client waits until N − R + 1
 //! slots hold the result, so that the R slots of every later get include one of them. A fallback's slot counts if the fallback
 //! holds the result.
+//!
+//! Under [`crate::ReadFanout::Needed`] the client waits for R slots instead. A fallback's slot then counts as soon as it has
+//! replied: fallbacks are not repaired, so at R = N the get could never succeed otherwise.
 
 use super::sloppy_quorum::Slots;
 use crate::few::Few;
@@ -58,14 +61,10 @@ impl ReadReplies {
         self.asked.contains(&to) && returned.is_some_and(|returned| rules.descends(returned, versions))
     }
 
-    /// How many of the nodes that count are known to hold `returned`.
-    pub(super) fn holders(&self, rules: Rules, counts: &dyn Fn(NodeId) -> bool) -> u32 {
-        if rules.broken(Mutant::DoesNotWaitForRepair) {
-            return u32::MAX;
-        }
-        let Some(returned) = &self.returned else { return 0 };
-        let holds = |(node, held): &(NodeId, Siblings)| counts(*node) && rules.descends(held, returned);
-        self.replies.iter().map(|reply| u32::from(holds(reply))).sum()
+    /// Whether a node is known to hold `returned`.
+    pub(super) fn holds(&self, rules: Rules, node: NodeId) -> bool {
+        let known = self.replies.get(&node).zip(self.returned.as_ref());
+        known.is_some_and(|(held, returned)| rules.descends(held, returned))
     }
 
     /// The stale owners that have not been sent `returned` yet. Marks them as sent.

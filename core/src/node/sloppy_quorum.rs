@@ -48,6 +48,14 @@ pub struct Slot {
     pub counted: Option<NodeId>,
 }
 
+/// A node that can fill a slot: its owner, or a fallback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Candidate {
+    pub(super) node: NodeId,
+    /// The owner of the slot.
+    pub(super) owner: NodeId,
+}
+
 /// How a response counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Credit {
@@ -143,6 +151,35 @@ impl Slots {
             if !self.owns(node) && !self.asked().any(|(asked, _)| asked == node) {
                 self.extra.push((node, false));
             }
+        }
+    }
+
+    /// Takes every node but `kept` out of its slot, as not yet asked. Returns them in the order of the preference list.
+    pub(super) fn withdraw_all_but(&mut self, kept: NodeId) -> Vec<Candidate> {
+        let mut withdrawn = Vec::new();
+        for Slot { owner, asked, .. } in &mut self.slots {
+            let others = asked.iter().filter(|node| **node != kept);
+            withdrawn.extend(others.map(|node| Candidate { node: *node, owner: *owner }));
+            asked.retain(|node| *node == kept);
+        }
+        withdrawn
+    }
+
+    /// Puts a withdrawn node back into its slot, and emits a note if it is a fallback.
+    pub(super) fn ask(&mut self, turn: &mut Turn<'_>, request: RequestId, candidate: Candidate) {
+        let Candidate { node, owner } = candidate;
+        if let Some(slot) = self.slots.iter_mut().find(|slot| slot.owner == owner) {
+            slot.asked.push(node);
+        }
+        if node != owner {
+            // The fallback was chosen when the get began, and only a sloppy quorum gives a get fallbacks.
+            turn.out.note(Note::StandsIn {
+                request,
+                fallback: node,
+                owner,
+                believed_up: false,
+                counts: true,
+            });
         }
     }
 
@@ -288,9 +325,9 @@ impl Slots {
         self.slots.iter().all(settled) && self.extra.iter().all(|(_, heard)| *heard)
     }
 
-    /// The owners of the slots without an answer that counted, in ring order.
-    pub(super) fn silent(&self) -> Vec<NodeId> {
-        self.slots.iter().filter(|slot| slot.counted.is_none()).map(|slot| slot.owner).collect()
+    /// The slots without an answer that counted, in ring order.
+    pub(super) fn unanswered(&self) -> impl Iterator<Item = &Slot> {
+        self.slots.iter().filter(|slot| slot.counted.is_none())
     }
 
     fn would_count(&self, slot: &Slot, node: NodeId) -> bool {

@@ -1,6 +1,8 @@
-//! Optional ring settings: explicit positions for tokens and keys, token counts per node, and the shape of Merkle trees.
+//! Optional ring settings: explicit positions for tokens and keys, token counts per node, the shape of Merkle trees, and
+//! which replicas a get asks.
 
 use super::{Centre, Member, Placement, Ring};
+use crate::config::ReadFanout;
 use crate::hash;
 use crate::id::Key;
 use crate::merkle::{self, Shape};
@@ -45,6 +47,7 @@ pub struct RingOptions {
     salt: Option<u64>,
     /// Whether the size and the positions count thousandths.
     thousandths: bool,
+    read_fanout: ReadFanout,
 }
 
 /// Why a ring option was rejected.
@@ -155,6 +158,12 @@ impl RingOptions {
         Self { thousandths: true, ..self }
     }
 
+    /// Sets which replicas a get asks.
+    #[must_use]
+    pub fn with_read_fanout(self, read_fanout: ReadFanout) -> Self {
+        Self { read_fanout, ..self }
+    }
+
     /// Retains only the placed tokens and token counts of nodes whose name satisfies `keeps`.
     #[must_use]
     pub fn for_nodes(mut self, keeps: &dyn Fn(&str) -> bool) -> Self {
@@ -222,6 +231,12 @@ impl RingOptions {
         self.salt
     }
 
+    /// Which replicas a get asks.
+    #[must_use]
+    pub const fn read_fanout(&self) -> ReadFanout {
+        self.read_fanout
+    }
+
     /// The names of the nodes that have placed tokens or a token count. May contain duplicates.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.tokens().map(|(name, _)| name).chain(self.vnodes().map(|(name, _)| name))
@@ -264,11 +279,14 @@ impl RingOptions {
 impl Hash for RingOptions {
     /// Rings are part of trace digests, so any option added later must be hashed only when set.
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self { size, tokens, vnodes, keys, merkle, salt, thousandths } = self;
+        let Self { size, tokens, vnodes, keys, merkle, salt, thousandths, read_fanout } = self;
         (size, tokens, vnodes, keys, merkle).hash(state);
         salt.iter().for_each(|salt| salt.hash(state));
         if *thousandths {
             self.unit().hash(state);
+        }
+        if *read_fanout == ReadFanout::Needed {
+            state.write_u8(b'r');
         }
     }
 }
@@ -297,6 +315,7 @@ impl Optional {
             merkle: None,
             salt: None,
             thousandths: false,
+            read_fanout: ReadFanout::All,
         };
         self.0.as_deref().unwrap_or(&NONE)
     }
@@ -329,6 +348,12 @@ impl Ring {
     #[must_use]
     pub fn merkle(&self) -> Shape {
         self.options().merkle.unwrap_or_default()
+    }
+
+    /// Whether a get asks only the replicas that it needs ([`ReadFanout::Needed`]).
+    #[must_use]
+    pub fn reads_only_needed(&self) -> bool {
+        self.options().read_fanout == ReadFanout::Needed
     }
 
     /// The index of the Merkle tree leaf that contains `key`. If the options set a shape, this follows from the key's ring

@@ -1,9 +1,9 @@
 //! The serialised form of a ring: its layout, members and tokens. Lookup tables are rebuilt on deserialisation.
 
 use super::{Centre, Optional, Placement, Ring, RingOptions, Token};
-use crate::Layout;
 use crate::id::{Key, NodeId};
 use crate::merkle::Shape;
+use crate::{Layout, ReadFanout};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
@@ -40,6 +40,7 @@ enum Choice {
     Key(Key, u64),
     Merkle { width: u32, depth: u32 },
     Thousandths,
+    ReadFanout(ReadFanout),
 }
 
 fn choices(options: &RingOptions) -> Vec<Choice> {
@@ -49,6 +50,9 @@ fn choices(options: &RingOptions) -> Vec<Choice> {
     all.extend(options.keys().map(|(key, position)| Choice::Key(key.clone(), position)));
     all.extend(options.merkle().map(|shape| Choice::Merkle { width: shape.width(), depth: shape.depth() }));
     all.extend((options.unit() > 1).then_some(Choice::Thousandths));
+    if options.read_fanout() != ReadFanout::default() {
+        all.push(Choice::ReadFanout(options.read_fanout()));
+    }
     all
 }
 
@@ -59,6 +63,7 @@ fn chosen(options: RingOptions, choice: Choice) -> Result<RingOptions, &'static 
         Choice::Vnodes(node, count) => options.with_vnodes(&node, count),
         Choice::Key(key, position) => options.with_key(key, position),
         Choice::Thousandths => Ok(options.in_thousandths()),
+        Choice::ReadFanout(fanout) => Ok(options.with_read_fanout(fanout)),
         Choice::Merkle { width, depth } => Ok(options
             .with_merkle(Shape::new(width, depth).ok_or("a Merkle tree is 2 to 16 wide and 1 to 4 deep")?)),
     };

@@ -1,6 +1,6 @@
 //! The coordinator's read path: collect replies, respond at R, and repair stale replicas (Dynamo §4.5, §5).
 
-use super::{Coordinator, Pending, Work};
+use super::{Coordinator, Due, Pending, Work};
 use crate::config::ReadRepair;
 use crate::id::{Actor, Key, NodeId, RequestId};
 use crate::node::Turn;
@@ -10,6 +10,7 @@ use crate::node::need::Need;
 use crate::node::note::{Ignored, Note};
 use crate::node::outbox::Outcome;
 use crate::node::read_repair::ReadReplies;
+use crate::node::reserve::Reserve;
 use crate::node::sloppy_quorum::Slots;
 use crate::version::Siblings;
 use alloc::sync::Arc;
@@ -22,15 +23,21 @@ impl Coordinator {
         me: (Actor, u64),
         request: RequestId,
         key: Key,
-        (slots, need): (Slots, Need),
+        (mut slots, need): (Slots, Need),
     ) {
+        let reserve = turn.ring.reads_only_needed().then(|| Reserve::hold_back(&turn, &mut slots, &need));
+        slots.note_fallbacks(&mut turn, request);
         let from = turn.me;
         let own = disk.held(turn.rules(), &key);
         for (to, _) in slots.asked().filter(|(to, _)| *to != from) {
             turn.out.send(from, to, Message::Read { request, key: key.clone() });
         }
         self.open(&turn, request, key, slots, need, Work::Get(ReadReplies::default()));
+        if let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) {
+            pending.reserve = reserve;
+        }
         self.get_answer(&mut turn, disk, me, request, from, own);
+        self.ask_reserve(&mut turn, request);
     }
 
     pub(in crate::node) fn on_read_reply(
@@ -91,7 +98,7 @@ impl Coordinator {
         }
     }
 
-    /// Responds to a get as soon as possible, and closes it once all replicas have replied.
+    /// Responds to a get as soon as possible, and closes it once all that were asked have replied.
     fn settle_get(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         let Work::Get(reads) = &mut pending.work else { return };
@@ -104,13 +111,15 @@ impl Coordinator {
                         reads.repaired(turn.rules(), to);
                     }
                 }
-                let (have, need) =
-                    pending.need.holders(turn.ring, |counts| reads.holders(turn.rules(), counts));
+                let (have, need) = pending.holders(turn);
                 if have < need {
                     return;
                 }
             }
             pending.answer(turn, request, Outcome::Found(returned));
+            if let Some(half_time) = pending.half_time.take() {
+                self.wakes.remove(&(half_time, request, Due::HalfTime));
+            }
         }
         if pending.complete() {
             self.repair_lagging(turn, disk, request, false);

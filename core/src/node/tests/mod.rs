@@ -8,6 +8,7 @@ mod hints;
 mod levels;
 mod members;
 mod puts;
+mod read_fanout;
 mod timers;
 mod tombstones;
 
