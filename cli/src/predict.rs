@@ -285,7 +285,7 @@ fn tables(options: &Options, prediction: &Prediction) -> String {
     let assumed: String =
         levels::assumptions(n, options.levels).into_iter().map(|line| line + "\n").collect();
     format!(
-        "N = {n}, R = {r}, W = {w}, latency {}, {}\ntrials: {}, seed {}\n{assumed}\n\
+        "N = {n}, R = {r}, W = {w}, latency {}, {}\ntrials: {}, seed {}; a read asks all replicas\n{assumed}\n\
          Reads that begin t after a write was acknowledged\n{fresh}\n\
          {}.{}\n\n\
          Time until the client has its answer\n{latencies}",

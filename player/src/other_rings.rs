@@ -71,7 +71,8 @@ impl Session {
     /// Repeats the run with the tokens of another file.
     pub fn repeat_on_ring_of(&mut self, other: &ScenarioFile) {
         let file = self.recording().file().with_vnodes(other.setup().vnodes);
-        self.repeat("Placed tokens".to_owned(), file.with_ring_options(other.ring_options().clone()));
+        let placed = other.ring_options().clone().with_read_fanout(file.ring_options().read_fanout());
+        self.repeat("Placed tokens".to_owned(), file.with_ring_options(placed));
     }
 
     fn repeat(&mut self, name: String, file: ScenarioFile) {

@@ -10,6 +10,7 @@ pub use beliefs::{BeliefRow, beliefs};
 pub use matrix::{Cell, MOST_IN_MATRIX, Matrix, Word, matrix};
 
 use crate::View;
+use crate::facts::delivery::asks_only_needed;
 use crate::facts::progress::{Answered, Progress, Slot};
 use crate::narration::{narrate, text};
 use crate::views::ring::messages::Stand;
@@ -206,6 +207,7 @@ fn row(view: &View<'_>, op: &Op, progress: &Progress, rank: u32, slot: &Slot) ->
         Answered::Counted(_, at) => (holds("ack"), since(at)),
         Answered::Late(at) => (format!("{}, late", holds("ack")), since(at)),
         Answered::Silent => ("timeout".to_owned(), None),
+        Answered::Waiting if slot.is_in_reserve() => ("not asked".to_owned(), None),
         Answered::Waiting if progress.crashed => ("no longer awaited".to_owned(), None),
         Answered::Waiting if !view.is_up(slot.answerer()) => {
             (view.state(slot.answerer()).name().to_owned(), None)
@@ -225,7 +227,9 @@ pub fn node(view: &View<'_>, node: NodeId) -> Option<NodeCard> {
     let coordinating = now.coordinating.iter().filter(|_| now.state != NodeState::Down).map(|pending| {
         let op = view.trace().op(pending.request).map_or_else(String::new, title);
         let heard = pending.slots.iter().filter(|slot| slot.counted.is_some()).count().to_string();
-        format!("{op}: {heard} of {} have answered", pending.slots.len())
+        let has_reserve = view.trace().op(pending.request).is_some_and(|op| asks_only_needed(view, op));
+        let asked = pending.slots.iter().filter(|slot| !has_reserve || !slot.asked.is_empty()).count();
+        format!("{op}: {heard} of {asked} have answered")
     });
     Some(NodeCard {
         node,

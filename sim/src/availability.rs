@@ -139,7 +139,8 @@ impl Availability {
                 Row { level, blocking_gets, now: degraded.then_some(now), worst }
             };
             let puts = row(false);
-            let gets = (config.read_repair == ReadRepair::Blocking)
+            // A get that asks only the replicas that it needs waits for no others.
+            let gets = (config.read_repair == ReadRepair::Blocking && !ring.reads_only_needed())
                 .then(|| row(true))
                 .filter(|gets| (&gets.now, &gets.worst) != (&puts.now, &puts.worst));
             rows.extend([puts].into_iter().chain(gets));

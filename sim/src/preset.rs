@@ -4,7 +4,7 @@ use crate::setup::Setup;
 use crate::spelling::value::MAX_SETTING;
 use crate::vocabulary::ConfigChange;
 use ringside_core::ring::Placement;
-use ringside_core::{Config, Level, Quorum, Span, Tombstones, Versions};
+use ringside_core::{Config, Level, Quorum, ReadFanout, Span, Tombstones, Versions};
 
 /// A store that has a preset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +36,15 @@ impl Store {
                 setup.placement = Placement::Partitions(nodes.next_power_of_two().max(64));
             }
             Self::Cassandra => setup.vnodes = 16,
+        }
+    }
+
+    /// Which replicas its reads ask. This is no part of the preset, so that released files keep their runs.
+    #[must_use]
+    pub const fn read_fanout(self) -> ReadFanout {
+        match self {
+            Self::Dynamo | Self::Riak => ReadFanout::All,
+            Self::Cassandra => ReadFanout::Needed,
         }
     }
 

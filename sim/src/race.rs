@@ -8,7 +8,7 @@ use crate::recording::Recording;
 use crate::scenario::{Scenario, Step, When};
 use crate::setup::{Centre, Setup};
 use crate::trace::{Op, OpOutcome};
-use ringside_core::{Config, Detector, Key, Level, NodeId, Span, Time, Value};
+use ringside_core::{Config, Detector, Key, Level, NodeId, Ring, Span, Time, Value};
 
 /// The race, run on a copy of a key's replicas.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ impl Race {
     pub const READER: &str = "Bob";
 
     /// The worst case for these replicas of `setup` under `config`: a stale read if there can be one while nothing fails.
-    /// `None` without replicas.
+    /// Its get asks all of them. `None` without replicas.
     #[must_use]
     pub fn worst(setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
         let mut homes: Vec<Option<&str>> = Vec::new();
@@ -51,6 +51,19 @@ impl Race {
         let mut races = pairs.map(|homes| Self::run(setup, config, order(setup, config, replicas, homes)));
         let first = races.next()?;
         Some(if first.is_stale() { first } else { races.find(Self::is_stale).unwrap_or(first) })
+    }
+
+    /// As [`Race::worst`], for a preference list of `ring`. If its gets ask only the replicas that they need, the write reaches
+    /// the list from its end, so that the get counts those that it asks first.
+    ///
+    /// With datacenters, the worst case may still count others. A get asks those once the nearer ones are silent.
+    #[must_use]
+    pub fn worst_on(ring: &Ring, setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
+        let mut replicas = replicas.to_vec();
+        if ring.reads_only_needed() {
+            replicas.reverse();
+        }
+        Self::worst(setup, config, &replicas)
     }
 
     fn run(setup: &Setup, config: &Config, order: Vec<NodeId>) -> Self {
@@ -260,6 +273,27 @@ mod tests {
                     "{case}"
                 );
             }
+        }
+    }
+
+    #[test]
+    fn a_get_that_asks_only_r_replicas_asks_those_that_the_race_reads() {
+        for r in 1..=5 {
+            let text = format!("ringside = 1\ncluster = {{ n = 5, r = {r}, w = 2, read_fanout = 'needed' }}");
+            let file = crate::ScenarioFile::parse(&text).unwrap();
+            let (ring, setup, key) = (file.ring(), file.setup(), Key::new("cart"));
+            let race = Race::worst_on(&ring, setup, &setup.config, &ring.preference(&key, 5)).unwrap();
+            assert_eq!(race.is_stale(), r + 2 <= 5);
+            let (id, client, via) = ("get".to_owned(), Race::READER.to_owned(), race.order()[4]);
+            let get = Act::Operation(Operation { id, client, via, key, kind: OperationKind::Get });
+            let steps = vec![Step { when: When::At(Time::ZERO), act: get, say: None }];
+            let mut run = Recording::open(file.edited(|scenario| scenario.steps = steps), Vec::new());
+            run.run_to_end();
+            let mut counted = run.trace().requests()[0].end.as_ref().unwrap().replies.clone();
+            let mut read = race.read().unwrap();
+            counted.sort();
+            read.sort();
+            assert_eq!(counted, read, "R = {r}");
         }
     }
 

@@ -5,6 +5,7 @@
 
 mod admit;
 mod branch;
+mod periodic;
 mod placing;
 mod room;
 mod steps;

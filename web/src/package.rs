@@ -151,9 +151,10 @@ impl Frames {
 /// Says where a run ended, if it reached its memory limit.
 pub(crate) fn incomplete(recording: &Recording) -> Option<String> {
     recording.is_cut_short().then(|| {
+        let usual = || "; use fewer requests, nodes or messages".to_owned();
+        let advice = recording.periodic_advice().map_or_else(usual, |advice| format!(". {advice}"));
         format!(
-            "the run is incomplete: it reached a player's memory limit at {}, after {} events; use fewer requests, nodes or \
-             messages",
+            "the run is incomplete: it reached a player's memory limit at {}, after {} events{advice}",
             recording.ended(),
             recording.len()
         )

@@ -109,8 +109,10 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, Failure> {
 
 pub(crate) fn warn_if_incomplete(recording: &Recording, prefix: &str) {
     if recording.is_cut_short() {
+        let advice = recording.periodic_advice().map(|advice| format!(". {advice}")).unwrap_or_default();
         eprintln!(
-            "incomplete: {prefix}the run reached its memory limit at {}, after {} events; raise the limit with --memory GIB",
+            "incomplete: {prefix}the run reached its memory limit at {}, after {} events; raise the limit with --memory \
+             GIB{advice}",
             recording.ended(),
             recording.len()
         );

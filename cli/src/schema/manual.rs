@@ -35,7 +35,9 @@ fn settings(keys: &[Key]) -> String {
     let defaults = Setup::default().settings();
     let row = |key: &Key| {
         let default = defaults.iter().find(|(name, _)| name == key.name);
-        let default = default.map(|(_, value)| format!("`{value}`")).unwrap_or_default();
+        // A setup leaves out the settings that only a whole file has.
+        let default = default.map_or(key.default, |(_, value)| value);
+        let default = if default.is_empty() { String::new() } else { code(default) };
         let name =
             if key.see.is_empty() { code(key.name) } else { format!("[`{}`](#{})", key.name, key.see) };
         format!("| {name} | {default} | {} | {} |\n", values(&key.shape), key.about)

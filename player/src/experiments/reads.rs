@@ -13,7 +13,8 @@ pub(super) fn race(trial: &mut Trial, key: &Key) -> Result<(), String> {
     if snapshot.needs_healing() {
         return Err("This race needs a network without faults. Heal it first.".to_owned());
     }
-    let race = Race::worst(trial.setup(), &snapshot.config, &running_replicas(&snapshot, key));
+    let replicas = running_replicas(&snapshot, key);
+    let race = Race::worst_on(snapshot.plan.ring(), trial.setup(), &snapshot.config, &replicas);
     let race = race.ok_or("No replica of this key is running. Restart one first.")?;
     let (order, timing) = (race.order(), Timing::new(race.order(), snapshot.config.timeout));
     timing.before_put().into_iter().try_for_each(|act| trial.act(act))?;
@@ -71,7 +72,16 @@ pub(super) fn read_repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
         return Err("Read repair is off. Turn it on in the workbench.".to_owned());
     }
     let replicas = running_replicas(&snapshot, key);
+    let reads_only_needed = snapshot.plan.ring().reads_only_needed();
+    if reads_only_needed && snapshot.config.reads().of(snapshot.config.n) == 1 {
+        return Err("A get that reads a single replica repairs none. Raise R first.".to_owned());
+    }
     let (via, stale) = match replicas[..] {
+        [via, ref others @ ..] if reads_only_needed && let [next, ..] = *others => {
+            // Such a get repairs only what it reads, and it reads its own datacenter first.
+            let is_near = |node: &NodeId| trial.setup().centre(*node) == trial.setup().centre(via);
+            (via, others.iter().copied().find(is_near).unwrap_or(next))
+        }
         [via, .., stale] if snapshot.reachable(via, stale) => (via, stale),
         _ => return Err(needs_two(&snapshot, "A read repair")),
     };

@@ -5,7 +5,7 @@ use super::writes::{Defeat, has};
 use crate::View;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Key, Kind, Message, NodeId, Note, Siblings, Transfer};
-use ringside_sim::{MessageRecord, Op, Recording, Trace, What};
+use ringside_sim::{Event, MessageRecord, Op, Recording, Trace, What};
 
 /// A node dropped a write on arrival, since it held one that wins under last-write-wins.
 #[derive(Clone, Copy, Debug)]
@@ -37,6 +37,19 @@ pub(crate) fn receivers<'a>(messages: impl Iterator<Item = &'a MessageRecord>) -
         }
     }
     nodes
+}
+
+/// Whether a request is a get that asks only as many replicas as it needs.
+pub(crate) fn asks_only_needed(view: &View<'_>, op: &Op) -> bool {
+    !op.kind.is_write() && view.recording.ring().reads_only_needed()
+}
+
+/// The nodes that are sent a read in an event.
+pub(crate) fn asked_in(trace: &Trace, event: &Event, op: &Op) -> Vec<NodeId> {
+    let sent = event.sent.iter().map(|id| trace.message(*id));
+    receivers(sent.filter(
+        |sent| matches!(sent.envelope.message, Message::Read { request, .. } if request == op.request),
+    ))
 }
 
 /// The other nodes that the coordinator contacted when it began the request: replicas, fallbacks and joining nodes.

@@ -1,8 +1,9 @@
 //! The progress of a request: which replicas were asked, and whose answers have arrived.
 
+use super::delivery::{asks_only_needed, receivers, sent};
 use crate::View;
 use ringside_core::order::by_number;
-use ringside_core::{Message, NodeId, Note, Siblings, Time};
+use ringside_core::{Kind, Message, NodeId, Note, Siblings, Time};
 use ringside_sim::{Event, Op, Setup, What};
 
 /// The progress of a request at a position.
@@ -29,6 +30,8 @@ pub struct Slot {
     pub fallback: Option<NodeId>,
     /// All fallbacks that were asked.
     fallbacks: Vec<NodeId>,
+    /// See [`Slot::is_in_reserve`].
+    is_in_reserve: bool,
     /// The node that keeps the write as a hint without counting towards the quorum.
     pub kept_by: Option<NodeId>,
     /// Its answer.
@@ -55,6 +58,13 @@ impl Slot {
     #[must_use]
     pub fn answerer(&self) -> NodeId {
         self.fallback.unwrap_or(self.node)
+    }
+
+    /// Whether it belongs to a get that asks only the replicas that it needs, and has not been asked. Its answer is then
+    /// [`Answered::Waiting`], although nobody waits for it.
+    #[must_use]
+    pub const fn is_in_reserve(&self) -> bool {
+        self.is_in_reserve
     }
 }
 
@@ -84,6 +94,9 @@ impl Progress {
             if progress.finished || progress.crashed {
                 break;
             }
+        }
+        if asks_only_needed(view, op) {
+            progress.find_reserve(view, op);
         }
         Some(progress)
     }
@@ -136,6 +149,13 @@ impl Progress {
         }
     }
 
+    fn find_reserve(&mut self, view: &View<'_>, op: &Op) {
+        let asked = receivers(sent(view, op, Kind::Read));
+        for slot in &mut self.slots {
+            slot.is_in_reserve = slot.answerer() != self.coordinator && !asked.contains(&slot.answerer());
+        }
+    }
+
     #[expect(clippy::wildcard_enum_match_arm, reason = "no other note is about an answer")]
     fn note(&mut self, op: &Op, note: &Note, at: Time) {
         match note {
@@ -145,6 +165,7 @@ impl Progress {
                     node: *node,
                     fallback: None,
                     fallbacks: Vec::new(),
+                    is_in_reserve: false,
                     kept_by: None,
                     answer: Answered::Waiting,
                     versions: None,

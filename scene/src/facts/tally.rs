@@ -1,5 +1,6 @@
 //! The tally of a request: for each replica and each fallback, what became of its response.
 
+use super::delivery::{asks_only_needed, fan_out};
 use super::event;
 use crate::View;
 use ringside_core::{Kind, NodeId, Note};
@@ -48,16 +49,22 @@ struct Notes {
 }
 
 impl Tally {
-    /// The tally at the view's position. Until the coordinator has the request, every replica is awaited. `None` for a request
-    /// that asks no replica.
+    /// The tally at the view's position. Until the coordinator has the request, every replica that it will ask is
+    /// awaited. `None` for a request that asks no replica.
     pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
         let (coordinator, since) = op.coordinator?;
         let replicas = event(view.trace(), since)?.notes.iter().find_map(|note| {
             let Note::Coordinates { request, preference, .. } = note else { return None };
             (*request == op.request).then(|| preference.to_vec())
         })?;
+        // A refused get asks nobody, because replicas are missing and not because it needs none.
+        let has_reserve =
+            asks_only_needed(view, op) && op.end.as_ref().is_none_or(|end| end.refused().is_none());
         if view.position < since {
-            let responses = replicas.iter().map(|node| (*node, Response::Awaited)).collect();
+            let asked = fan_out(view, op);
+            let is_awaited = |node: &&NodeId| !has_reserve || **node == coordinator || asked.contains(node);
+            let responses =
+                replicas.iter().filter(is_awaited).map(|node| (*node, Response::Awaited)).collect();
             return Some(Self { replicas, fallbacks: Vec::new(), responses });
         }
         let notes = Notes::of(view, op, coordinator, since);
@@ -71,7 +78,7 @@ impl Tally {
                 let is_hint =
                     notes.fallbacks.iter().any(|fallback| fallback.node == node && !fallback.counts);
                 if is_hint { Response::Hint } else { Response::Late }
-            } else if is_elsewhere && talk.asks.is_empty() {
+            } else if (is_elsewhere || has_reserve) && talk.asks.is_empty() {
                 return None;
             } else if notes.is_over || node != coordinator && talk.is_broken_off() {
                 Response::Missing

@@ -1,7 +1,7 @@
 //! Explains the settings, in the sentences under the sliders. Each holds for every run with these settings, and names its
 //! exceptions.
 
-use ringside_core::{Config, Detector, Level, Quorum, ReadRepair};
+use ringside_core::{Config, Detector, Level, Quorum, ReadRepair, Ring};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::plural::count;
 use ringside_sim::{Claim, Setup};
@@ -20,6 +20,16 @@ pub fn raised(config: &Config, in_use: u32, members: u32) -> Vec<String> {
     let mut sentences = failures(config, in_use, members);
     sentences.push(freshness(&Settings::new(&setup, &setup.ring(), config)));
     sentences
+}
+
+/// The settings from which to count the replicas that a get on `ring` waits for. If it asks only those that it needs, blocking
+/// read repair waits for no others, and so counts like asynchronous repair.
+#[must_use]
+pub fn awaited_on(ring: &Ring, config: &Config) -> Config {
+    if ring.reads_only_needed() && config.read_repair == ReadRepair::Blocking {
+        return Config { read_repair: ReadRepair::Async, ..config.clone() };
+    }
+    config.clone()
 }
 
 /// How many replicas of a key can fail, with this many members. While N is being raised, requests use `in_use` replicas.

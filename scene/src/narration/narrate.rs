@@ -168,7 +168,10 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
             words.and(&beliefs::changed(view, event, *node))
         }
         What::Woke(node, Wake::HalfTime(request)) => {
-            let words = handoff::half_timeout(view, event, *node, *request);
+            let words = match view.trace().op(*request).filter(|op| !op.kind.is_write()) {
+                Some(get) => requests::half_timeout(view, event, *node, get),
+                None => handoff::half_timeout(view, event, *node, *request),
+            };
             words.and(&beliefs::changed(view, event, *node))
         }
         What::Woke(node, Wake::Handoff(owner)) => handoff::sends(view, event, *node, *owner),

@@ -90,6 +90,9 @@ fn step(view: &View<'_>) -> Option<Sure> {
 pub fn timer(view: &View<'_>, wake: Wake) -> String {
     let of = |request| view.trace().op(request).map_or("a request", |op| &op.id);
     match wake {
+        Wake::HalfTime(request) if view.trace().op(request).is_some_and(|op| !op.kind.is_write()) => {
+            format!("a further read for {}", of(request))
+        }
         Wake::HalfTime(request) => format!("half the timeout of {}", of(request)),
         Wake::TimeLimit(request) => format!("the timeout of {}", of(request)),
         Wake::Gossip => "gossip round".to_owned(),

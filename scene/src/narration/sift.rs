@@ -86,6 +86,9 @@ impl Topic {
             }
             What::Woke(_, wake) => match wake {
                 Wake::TimeLimit(_) => Self::Requests,
+                Wake::HalfTime(request) if trace.op(*request).is_some_and(|op| !op.kind.is_write()) => {
+                    Self::Reads
+                }
                 Wake::HalfTime(_) | Wake::Handoff(_) | Wake::HintExpiry => Self::Hints,
                 Wake::Gossip | Wake::Silence | Wake::Unanswered(_) => Self::Gossip,
                 Wake::AntiEntropy | Wake::Collection => Self::Repairs,

@@ -231,6 +231,9 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
             ),
         ),
         Phase::Preference => Sentence::new(lead, placement(view, replicas.len())),
+        Phase::FanOut if delivery::asks_only_needed(view, op) => {
+            Sentence::new(lead, "It asks only as many replicas as it needs, the nearest first.")
+        }
         Phase::FanOut
             if replicas
                 .iter()

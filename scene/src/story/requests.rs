@@ -54,8 +54,17 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
         (delivery::fan_out(view, op), discarded(view, op).unwrap_or_else(|| hints(view, op)));
     let fallback = progress.slots.iter().find_map(|slot| Some((slot.fallback?, slot.node)));
     let coordinator = view.name(progress.coordinator);
+    let mut further = delivery::receivers(delivery::sent(view, op, Kind::Read));
+    further.retain(|node| !others.contains(node));
     let rest = match fallback {
         _ if !kept.is_empty() => kept,
+        None if !further.is_empty() => {
+            format!(
+                "{coordinator} asked {}, and now also asks {}.",
+                text::few(view, &others),
+                text::few(view, &further)
+            )
+        }
         Some((fallback, owner)) if fallback == progress.coordinator => {
             format!("{coordinator} coordinates, as the fallback for {}.", view.name(owner))
         }

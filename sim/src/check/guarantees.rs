@@ -81,6 +81,9 @@ impl<'a> Run<'a> {
                 settings.counts_alone_decide() || !levels::gets_share_one_level(evidence, settings),
                 risk.reason,
             ),
+            Threat::DisjointReads => {
+                when(settings.counts_alone_decide() || !levels::gets_overlap(evidence, settings), risk.reason)
+            }
             Threat::HintAck => when(levels::read_a_write_at_any(evidence, settings), risk.reason),
             Threat::PurgedCounter => when(property != Claim::Convergence || collected(evidence), risk.reason),
             Threat::ConcurrentWrites => when(!in_sequence(self.history), risk.reason),

@@ -24,6 +24,8 @@ pub(super) struct History<'a> {
     pub(super) trace: &'a Trace,
     /// Empty unless the last write wins.
     pub(super) clocks: Clocks,
+    /// Whether a get asks only the replicas that it needs. Only [`History::new`] knows; it affects reasons, not verdicts.
+    pub(super) reads_only_needed: bool,
     /// The deletes whose tombstones were collected, each with the position at which the first node forgot it.
     collected: BTreeMap<&'a Key, BTreeMap<RequestId, (u64, &'a Op)>>,
 }
@@ -73,7 +75,8 @@ pub(super) struct Missed<'a> {
 
 impl<'a> History<'a> {
     pub(super) fn new(evidence: Evidence<'a>) -> Self {
-        Self::of(evidence.setup, evidence.trace, evidence.position)
+        let reads_only_needed = evidence.snapshot.plan.ring().reads_only_needed();
+        Self { reads_only_needed, ..Self::of(evidence.setup, evidence.trace, evidence.position) }
     }
 
     pub(super) fn of(setup: &'a Setup, trace: &'a Trace, position: u64) -> Self {
@@ -96,7 +99,7 @@ impl<'a> History<'a> {
         } else {
             Clocks::default()
         };
-        Self { setup, position, ops, trace, clocks, collected }
+        Self { setup, position, ops, trace, clocks, reads_only_needed: false, collected }
     }
 
     /// The end of an operation, if it had ended.

@@ -27,6 +27,15 @@ pub(super) fn gets_share_one_level(evidence: Evidence<'_>, settings: &Settings<'
     by_key(evidence, settings).values().all(|requests| requests.gets.len() <= 1)
 }
 
+/// Whether any two gets of a key must count a replica in common.
+pub(super) fn gets_overlap(evidence: Evidence<'_>, settings: &Settings<'_>) -> bool {
+    let replicas = settings.replicas(settings.config());
+    let overlap = |Requests { gets, .. }: &Requests| {
+        gets.iter().all(|get| gets.iter().all(|other| replicas.shared(*get, *other) > 0))
+    };
+    by_key(evidence, settings).values().all(overlap)
+}
+
 /// Whether some key was written at the level `any`, and read.
 pub(super) fn read_a_write_at_any(evidence: Evidence<'_>, settings: &Settings<'_>) -> bool {
     let any = Asked::new(Level::Any, None);

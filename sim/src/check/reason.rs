@@ -38,6 +38,8 @@ pub(super) enum Reason {
     LowerR { from: u32, to: u32 },
     /// An earlier get at a local level waited for read repair in its own datacenter only.
     LocalRepair { earlier: RequestId, get: RequestId },
+    /// An earlier get repaired only the replicas that it read, and the get read none of them.
+    DisjointReads { earlier: RequestId, get: RequestId },
     /// Neither of two writes had seen the other.
     Apart { earlier: RequestId, later: RequestId },
     /// A tombstone was collected when its grace period was over.
@@ -100,6 +102,13 @@ impl Reason {
                 op(earlier).and_then(|op| local(history, op)).unwrap_or("its datacenter"),
                 id(get)
             ),
+            Self::DisjointReads { earlier, get } => {
+                format!(
+                    "{} repaired only the replicas that it read, and {} counted others",
+                    id(earlier),
+                    id(get)
+                )
+            }
             Self::Apart { earlier, later } => match op(earlier).zip(op(later)) {
                 Some((one, other)) => written_apart(history, one, other),
                 None => "two writes were concurrent".to_owned(),

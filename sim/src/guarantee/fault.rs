@@ -86,6 +86,6 @@ pub(crate) fn longest_wait(setup: &Setup, config: &Config) -> Span {
     let events_a_day = per_node.saturating_mul(nodes);
     // Gossip messages grow with the cluster.
     let longest = DAY.as_micros() * EVENTS / events_a_day.saturating_mul(nodes.div_ceil(8)).max(1);
-    // Several waits must fit into the longest run of a scenario file.
+    // Several waits must fit into the day that a search covers.
     Span::from_micros(longest.min(DAY.as_micros() / 4))
 }

@@ -127,12 +127,17 @@ impl<'a> Settings<'a> {
 
     /// The fewest replicas that count for both a get and an earlier put. The put may have run under any earlier settings.
     pub(super) fn shared_replicas(&self) -> u32 {
-        let (mut writes, mut fewest) = (BTreeSet::new(), u32::MAX);
+        self.shared_with_gets(Self::writes)
+    }
+
+    /// The fewest replicas that count for both a get and an earlier one of these `requests`.
+    fn shared_with_gets(&self, requests: fn(&Self, &Config) -> BTreeSet<Asked>) -> u32 {
+        let (mut earlier, mut fewest) = (BTreeSet::new(), u32::MAX);
         for config in &self.configs {
-            writes.extend(self.writes(config));
+            earlier.extend(requests(self, config));
             let replicas = self.replicas(config);
             for get in self.gets(config) {
-                fewest = writes.iter().map(|write| replicas.shared(get, *write)).fold(fewest, u32::min);
+                fewest = earlier.iter().map(|request| replicas.shared(get, *request)).fold(fewest, u32::min);
             }
         }
         fewest
@@ -163,6 +168,17 @@ impl<'a> Settings<'a> {
         let mut gets = BTreeSet::new();
         self.configs.iter().for_each(|config| gets.extend(self.gets(config)));
         gets.len() <= 1
+    }
+
+    /// Whether a get asks only the replicas that it needs, and so repairs no others.
+    #[must_use]
+    pub fn reads_only_needed(&self) -> bool {
+        self.ring.reads_only_needed()
+    }
+
+    /// Whether every get counts a replica that counted for each earlier get: with one R, whether 2R > N.
+    pub(super) fn gets_overlap(&self) -> bool {
+        self.shared_with_gets(Self::gets) > 0
     }
 
     pub(super) fn loses_messages(&self) -> bool {

@@ -190,6 +190,10 @@ impl Row<'_> {
             self.always_if(!self.settings.gets_wait_for_all(), Threat::UnrepairedRead);
             return "every get waits for all replicas";
         }
+        if self.settings.reads_only_needed() {
+            self.always_if(!self.settings.gets_overlap(), Threat::DisjointReads);
+            return "blocking read repair updates a replica that every later get reads";
+        }
         self.always_if(!self.settings.repairs_serve_later_gets(), Threat::NarrowRepair);
         "read repair is blocking"
     }

@@ -157,3 +157,66 @@ fn fallbacks_count_while_n_rises_to_all_nodes() {
     let rises = "{ set.n = 5 }, { set.quorum = 'sloppy' }";
     assert!(after(Claim::NoLostWrites, &[STRICT], rises).contains("a hint expires"));
 }
+
+const NEEDED: &str = "read_fanout = 'needed'";
+const BLOCKING: &str = "read_repair = 'blocking'";
+const DISJOINT: &str =
+    "not guaranteed: a get repairs only the replicas that it read, and two gets need not have one in common";
+
+#[test]
+fn gets_that_ask_only_r_replicas_are_monotonic_if_2r_is_more_than_n() {
+    for (n, r) in (1..=5).flat_map(|n| (1..=n).map(move |r| (n, r))) {
+        let quorums = format!("n = {n}\nr = {r}\nw = {n}");
+        let cluster = [STRICT, BLOCKING, &quorums, NEEDED];
+        let expected = if 2 * r > n { READS_HOLD } else { DISJOINT };
+        assert_eq!(of(Claim::MonotonicReads, &cluster), expected, "{quorums}");
+        assert_eq!(of(Claim::Linearizable, &cluster) == DISJOINT, 2 * r <= n, "{quorums}");
+        assert_eq!(of(Claim::MonotonicReads, &cluster[..3]), READS_HOLD, "{quorums}");
+    }
+}
+
+#[test]
+fn such_gets_may_differ_in_level_as_long_as_any_two_overlap() {
+    let monotonic = |steps| after(Claim::MonotonicReads, &[STRICT, BLOCKING, NEEDED, "r = 3"], steps);
+    for (overlapping, disjoint) in [
+        ("{ set.r = 2 }", "{ set.r = 1 }"),
+        ("{ get = { key = 'k', r = 'quorum' } }", "{ get = { key = 'k', r = 'one' } }"),
+    ] {
+        assert_eq!((&*monotonic(overlapping), &*monotonic(disjoint)), (READS_HOLD, DISJOINT));
+    }
+    let across = |level| of(Claim::MonotonicReads, &[TWO_DATACENTERS, BLOCKING, NEEDED, level]);
+    assert_eq!(across("r = 'local-quorum'"), DISJOINT);
+    assert_eq!(across("r = 'each-quorum'"), READS_HOLD);
+    assert_eq!(across("r = 'quorum'"), READS_HOLD);
+}
+
+#[test]
+fn the_read_fanout_leaves_the_other_guarantees_alone() {
+    let others =
+        Claim::ALL.into_iter().filter(|it| !matches!(it, Claim::MonotonicReads | Claim::Linearizable));
+    for property in others {
+        for quorums in ["r = 1\nw = 1", "r = 1\nw = 3", "r = 2\nw = 2\nanti_entropy = 'off'"] {
+            let cluster = [STRICT, BLOCKING, quorums, NEEDED];
+            assert_eq!(of(property, &cluster), of(property, &cluster[..3]), "{property:?}, {quorums}");
+        }
+    }
+}
+
+#[test]
+fn a_read_goes_back_if_two_gets_read_different_replicas() {
+    let monotonic_reads = |fanout: &str| {
+        let text = format!(
+            "ringside = 1
+            cluster = {{ nodes = 3, r = 1, w = 3, {STRICT}, hinted_handoff = false, {BLOCKING}, {fanout} }}
+            step = [{{ drop = {{ kind = 'write', to = 'C' }} }}, {{ put = {{ key = 'k', value = 'v', via = 'A' }} }},
+                    {{ get = {{ key = 'k', via = 'A' }} }}, {{ get = {{ key = 'k', via = 'C' }} }}]"
+        );
+        let mut run = Recording::open(ScenarioFile::parse(&text).unwrap(), Vec::new());
+        run.run_to_end();
+        run.judge(run.len()).into_iter().find(|it| it.claim == Claim::MonotonicReads).unwrap()
+    };
+    let (all, needed) = (monotonic_reads("read_fanout = 'all'"), monotonic_reads(NEEDED));
+    assert_eq!((all.verdict, all.owed), (crate::Verdict::Holds, true));
+    assert_eq!((needed.verdict, needed.owed), (crate::Verdict::Broken, false));
+    assert!(needed.why.contains("op2 repaired only the replicas that it read"), "{}", needed.why);
+}

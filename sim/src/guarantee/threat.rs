@@ -62,6 +62,8 @@ pub enum Threat {
     LastingFault,
     /// A hint is retried so rarely that it outlasts the final hour.
     StuckHint,
+    /// Two gets that ask only the replicas that they need have none in common, so read repair by one does not reach the other.
+    DisjointReads,
 }
 
 impl Threat {
@@ -81,6 +83,7 @@ impl Threat {
             Self::ChangedN => "N changes",
             Self::UnrepairedRead => "a get answers before its read repair",
             Self::NarrowRepair => "read repair reaches too few replicas",
+            Self::DisjointReads => "two gets read no replica in common",
             Self::PlainVectors => "a plain vector covers a concurrent write",
             Self::NoSiblings | Self::ConcurrentWrites => "two writes are concurrent",
             Self::PrunedVector => "a version vector is pruned",
@@ -114,6 +117,9 @@ impl Threat {
             Self::UnrepairedRead => "read repair is not blocking",
             Self::NarrowRepair => {
                 "read repair updates only enough replicas for gets at the same level, in the same datacenter"
+            }
+            Self::DisjointReads => {
+                "a get repairs only the replicas that it read, and two gets need not have one in common"
             }
             Self::PlainVectors => "a plain version vector cannot tell siblings apart",
             Self::NoSiblings => "the last write wins, even over writes it had not seen",

@@ -34,11 +34,11 @@ use status::{Row, at_line};
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Import {
-    /// The scenario file.
+    /// The scenario file, for [`ScenarioFile::parse`].
     pub toml: String,
     /// That file, parsed. Its last step is a put, unless all replicas of the key are down.
     pub file: ScenarioFile,
-    /// The scenario of `file`. It lacks the token counts of single nodes.
+    /// The scenario of `file`. It lacks the token counts of single nodes, and `read_fanout`.
     pub scenario: Scenario,
     /// A sentence per datacenter about what was read.
     pub summary: Vec<String>,
@@ -230,7 +230,8 @@ fn place_tokens(
     /// An error of this many percentage points is good enough.
     const CLOSE: u32 = 2;
     let with = |placement: &str| {
-        let tables = format!("\n[cluster]\npreset = \"cassandra\"\n{placement}{tables}");
+        let tables =
+            format!("\n[cluster]\npreset = \"cassandra\"\nread_fanout = \"needed\"\n{placement}{tables}");
         parsed(&format!("ringside = 1\n{tables}")).map(|file| (tables, file))
     };
     let (mut chosen, mut assumed) = (with("")?, "Token positions are random.");

@@ -4,7 +4,7 @@ use super::action;
 use super::nodes::Nodes;
 use super::read::{Item, Read};
 use super::text::quoted;
-use super::value::{decimal, measure, span};
+use super::value::{decimal, measure, short_span};
 use crate::act::Act;
 use crate::clock::MAX_DRIFT;
 
@@ -23,7 +23,7 @@ pub(super) fn skew(item: &Item<'_>, nodes: &Nodes<'_>) -> Read<Act> {
     let [node, by] = action::table(item)?.need_all([("node", "\"A\""), ("by", "\"-50ms\"")])?;
     let node = nodes.resolve(&node)?;
     let (negative, size) = signed(by.string("a duration, such as \"200ms\" or \"-50ms\"")?);
-    let size = span(size).map_err(|why| by.error(format_args!("\"by\": {why}")))?;
+    let size = short_span(size).map_err(|why| by.error(format_args!("\"by\": {why}")))?;
     let micros = size.as_micros().cast_signed();
     Ok(Act::Skew { node, by: if negative { -micros } else { micros } })
 }

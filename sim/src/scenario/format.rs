@@ -14,7 +14,7 @@ use crate::trace::OpOutcome;
 use crate::vocabulary::{Key, SETTINGS, Shape, word_shape};
 use ringside_core::merkle::Tree;
 use ringside_core::ring::RingOptions;
-use ringside_core::{Counters, Versions};
+use ringside_core::{Counters, ReadFanout, Versions};
 
 const TIME: Shape = Shape::Form("a duration, such as \"250ms\"");
 /// A node's name that is a whole number needs no quotes.
@@ -164,6 +164,14 @@ pub fn fixed() -> Vec<Key> {
             "What the counter of a version counts.",
         )
         .see("versions"),
+        Key::new(
+            "read_fanout",
+            word_shape::<ReadFanout>(),
+            "\"needed\"",
+            "Whether a get asks all replicas, or only as many as it needs.",
+        )
+        .or("\"all\"")
+        .see("read-fan-out"),
         Key::new(
             "sync",
             Shape::Form("\"every-write\", or an interval such as \"1s\""),

@@ -26,7 +26,7 @@ pub(super) fn workload(item: &Item<'_>) -> Read<Workload> {
         keys: count("keys", Workload::MAX_KEYS)?,
         zipf: table.get("zipf").map(|item| zipf(&item)).transpose()?,
         reads: table.get("reads").map_or(Ok(half), |item| item.ratio())?,
-        lasts: lasts.span()?,
+        lasts: lasts.short_span()?,
     };
     let at = |name: &'static str| table.get(name);
     workload.check().map_err(|(name, why)| {

@@ -1,10 +1,11 @@
-//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node, `salt` and `merkle`.
+//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node, `salt`, `merkle` and
+//! `read_fanout`.
 
 use super::read::{Item, Read, Table};
 use super::{format, topology};
 use crate::recording::check_key;
 use crate::setup::Setup;
-use crate::vocabulary::names;
+use crate::vocabulary::{names, read_word};
 use ringside_core::Key;
 use ringside_core::merkle::{Shape, Tree};
 use ringside_core::ring::{OptionError, Placement, RingOptions};
@@ -95,7 +96,7 @@ pub(super) fn key(entry: &Item<'_>, start: usize) -> Read<Key> {
     Ok(Key::new(entry.name()))
 }
 
-/// Reads `merkle`, `salt`, and `vnodes` if it is a table.
+/// Reads `merkle`, `salt`, `read_fanout`, and `vnodes` if it is a table.
 pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
     if let Some(item) = cluster.get("merkle") {
         let table = item.table(&names(&format::merkle()), "a table such as { width = 2, depth = 2 }")?;
@@ -109,6 +110,9 @@ pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOp
     }
     if let Some(item) = cluster.get("salt") {
         options = options.with_salt(item.number(0..=u32::MAX.into())?);
+    }
+    if let Some(item) = cluster.get("read_fanout") {
+        options = options.with_read_fanout(read_word(&item)?);
     }
     if let Some(item) = cluster.get("vnodes").filter(Item::is_table) {
         for (start, entry) in item.entries("")? {

@@ -12,7 +12,8 @@ use std::fmt;
 use toml::de::DeTable;
 
 /// The keys that only `[cluster]` can set and that may differ. The others decide which nodes the steps refer to.
-const FIXED: [&str; 7] = ["vnodes", "salt", "partitioning", "merkle", "versions", "counters", "sync"];
+const FIXED: [&str; 8] =
+    ["vnodes", "salt", "partitioning", "merkle", "versions", "counters", "read_fanout", "sync"];
 
 /// Other settings for a run. [`Recording::twin`](crate::Recording::twin) repeats the run's steps under them.
 ///
@@ -241,6 +242,8 @@ mod tests {
             ("partitioning = { partitions = 8 } r=all", "r=all partitioning={ partitions = 8 }"),
             ("failure_detector='phi 3'", "failure_detector=\"phi 3\""),
             ("versions=dotted", ""),
+            ("read_fanout=needed", "read_fanout=needed"),
+            ("read_fanout=all", ""),
         ] {
             assert_eq!(read("", text).as_deref(), Ok(expected), "{text}");
         }

@@ -6,7 +6,7 @@ use crate::lesson::Lesson;
 use crate::look::{Look, Words};
 use crate::setup::Setup;
 use ringside_core::ring::{Placement, RingOptions};
-use ringside_core::{Key, Ring, Span, Value};
+use ringside_core::{Key, ReadFanout, Ring, Span, Value};
 use std::sync::Arc;
 
 /// A complete scenario file. Clones are cheap.
@@ -37,7 +37,7 @@ pub struct ScenarioFile {
 /// The settings that [`Scenario`] has no field for. The default of each adds nothing to a run, a file or a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Extras {
-    /// `[ring]`, `merkle`, `salt`, and `vnodes` per node.
+    /// `[ring]`, `merkle`, `salt`, `read_fanout`, and `vnodes` per node.
     pub(crate) ring: RingOptions,
     /// In file order, each key once.
     pub(crate) data: Vec<(Key, Value)>,
@@ -104,7 +104,7 @@ impl ScenarioFile {
         &self.scenario.setup
     }
 
-    /// The placed tokens and keys, the token counts of single nodes, and the shape of Merkle trees.
+    /// The placed tokens and keys, the token counts of single nodes, the shape of Merkle trees, and the read fan-out.
     #[must_use]
     pub fn ring_options(&self) -> &RingOptions {
         &self.extras.ring
@@ -224,6 +224,7 @@ impl ScenarioFile {
             (ring.vnodes().next().is_some(), "\"vnodes\" per node"),
             (ring.merkle().is_some(), "\"merkle\""),
             (ring.salt().is_some(), "\"salt\""),
+            (ring.read_fanout() != ReadFanout::All, "\"read_fanout\""),
             (!data.is_empty(), "\"data\""),
             (*filler > 0, "\"filler\""),
             (!lesson.takeaways.is_empty(), "\"takeaways\""),

@@ -14,7 +14,7 @@ use crate::scenario::format::VIEWS;
 use crate::scenario::{Extras, LessonExtras, ScenarioFile};
 use crate::setup::Setup;
 use ringside_core::merkle::Shape;
-use ringside_core::{Key, Value};
+use ringside_core::{Key, ReadFanout, Value};
 
 enum Setting {
     Size(u64),
@@ -31,6 +31,7 @@ enum Setting {
     Thousandths,
     Look(Addition),
     Challenge(Challenge),
+    ReadsOnlyNeeded,
 }
 
 /// A part of a [`Look`].
@@ -60,6 +61,7 @@ variants! {
         11 => Thousandths,
         12 => Look(addition),
         13 => Challenge(challenge),
+        14 => ReadsOnlyNeeded,
     }
     Tunable {
         0 => N,
@@ -131,7 +133,10 @@ impl Code for Extras {
         lesson.versus.iter().for_each(|(stop, settings)| add(Setting::Versus(*stop, settings.clone())));
         (ring.unit() > 1).then_some(Setting::Thousandths).into_iter().for_each(&mut add);
         look.additions().into_iter().map(Setting::Look).for_each(&mut add);
-        challenge.iter().cloned().map(Setting::Challenge).for_each(add);
+        challenge.iter().cloned().map(Setting::Challenge).for_each(&mut add);
+        if ring.read_fanout() == ReadFanout::Needed {
+            add(Setting::ReadsOnlyNeeded);
+        }
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
@@ -180,6 +185,7 @@ impl Extras {
                 return Err("a ring with decimals has a whole size".to_owned());
             }
             Setting::Thousandths => Ok(ring.in_thousandths()),
+            Setting::ReadsOnlyNeeded => Ok(ring.with_read_fanout(ReadFanout::Needed)),
             Setting::Look(addition) => {
                 look.add(addition)?;
                 Ok(ring)

@@ -11,7 +11,7 @@ use crate::scenario::{
     Expected, Extras, MAX_COUNT, MAX_EXPECTATIONS, MAX_FACTOR, MAX_STEPS, Scenario, Step, When,
 };
 use crate::setup::{Ratio, Setup};
-use crate::spelling::value::{MAX_SETTING, MAX_SPAN};
+use crate::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
 use crate::workload;
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Level, NodeId, Span, Time};
@@ -25,7 +25,7 @@ const MAX_LABEL: usize = 256;
 
 pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
     check_setup(&scenario.setup)?;
-    within(scenario.until.is_none_or(|until| until <= MAX_SPAN), "\"until\" is longer than 24h")?;
+    within(scenario.until.is_none_or(|until| until <= MAX_TIME), "\"until\" is longer than 365d")?;
     within(scenario.steps.len() <= MAX_STEPS, "more than 10,000 steps")?;
     within(scenario.expectations.len() <= MAX_EXPECTATIONS, "more than 10,000 expectations")?;
     let mut ops = BTreeSet::new();
@@ -51,9 +51,9 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
     };
     for step in &scenario.steps {
         match &step.when {
-            When::At(at) => within(*at <= Time::ZERO + MAX_SPAN, "a step is later than 24h")?,
+            When::At(at) => within(*at <= Time::ZERO + MAX_TIME, "a step is later than 365d")?,
             When::After { plus, .. } => {
-                within(*plus <= MAX_SPAN, "a step waits for longer than 24h")?;
+                within(*plus <= MAX_TIME, "a step waits for longer than 365d")?;
                 within(
                     step.when.awaited().is_none_or(known),
                     "a step waits for an operation that does not exist",
@@ -83,7 +83,7 @@ fn check_lesson(lesson: &Lesson, setup: &Setup, known: &dyn Fn(&str) -> bool) ->
             When::After { op, plus } => (known(op), *plus),
         };
         within(known_op, "a stop waits for an operation that does not exist")?;
-        within(longest <= MAX_SPAN, "a stop is later than 24h")?;
+        within(longest <= MAX_TIME, "a stop is later than 365d")?;
         bounded(name, Lesson::MAX_NAME)?;
         bounded(say, Lesson::MAX_TEXT)?;
         if let Some(Question { ask, choices, answer, because }) = question {
@@ -101,8 +101,8 @@ fn check_lesson(lesson: &Lesson, setup: &Setup, known: &dyn Fn(&str) -> bool) ->
             Way::Deeds(deeds) => {
                 within((1..=Lesson::MAX_DEEDS).contains(&deeds.len()), "a task has 1 to 32 actions")?;
                 within(
-                    deeds.iter().all(|deed| deed.plus <= MAX_SPAN),
-                    "an action waits for longer than 24h",
+                    deeds.iter().all(|deed| deed.plus <= MAX_TIME),
+                    "an action waits for longer than 365d",
                 )?;
             }
             Way::Select(nodes) => {
@@ -124,7 +124,7 @@ pub(super) fn check_acts(acts: &[Placed], scenario: &Scenario) -> Result<(), Dam
     within(rising, "the actions are out of order")?;
     within(acts.first().is_none_or(|first| can_follow(first, scenario)), "the actions are out of order")?;
     let latest = acts.last().map_or(Time::ZERO, |placed| placed.at);
-    within(latest <= Time::ZERO + MAX_SPAN + MAX_SPAN, "an action is later than 48h")?;
+    within(latest <= Time::ZERO + MAX_TIME + MAX_TIME, "an action is later than 730d")?;
     let steps = scenario.steps.iter().map(|step| &step.act);
     let mut ops = BTreeSet::new();
     for act in steps.chain(acts.iter().map(|placed| &placed.act)) {

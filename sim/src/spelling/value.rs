@@ -10,7 +10,9 @@ use ringside_core::{Detector, Span, Time, Tombstones};
 pub(crate) const DAY: u64 = 86_400_000_000;
 /// The longest duration of a setting: a year.
 pub(crate) const MAX_SETTING: Span = Span::from_micros(365 * DAY);
-/// The longest time that a step or a run may name: a day of simulated time.
+/// The longest time that a step or a run may name: a year of simulated time, so that any grace period can end.
+pub(crate) const MAX_TIME: Span = MAX_SETTING;
+/// The longest workload, and the largest jump of a clock: a day.
 pub(crate) const MAX_SPAN: Span = Span::from_micros(DAY);
 /// The shortest interval at which nodes repeat something.
 pub(crate) const MIN_INTERVAL: Span = Span::from_millis(1);
@@ -36,7 +38,13 @@ impl Item<'_> {
         span(text).map_err(|why| self.error(format_args!("\"{}\": {why}", self.spelt())))
     }
 
-    /// The duration of a setting, which may be longer than a run.
+    /// A duration of at most a day.
+    pub(crate) fn short_span(&self) -> Read<Span> {
+        let text = self.string("a duration, such as \"250ms\"")?;
+        short_span(text).map_err(|why| self.error(format_args!("\"{}\": {why}", self.spelt())))
+    }
+
+    /// The duration of a setting.
     pub(crate) fn period(&self) -> Read<Span> {
         let text = self.string("a duration, such as \"250ms\"")?;
         period(text).map_err(|why| self.error(format_args!("\"{}\": {why}", self.spelt())))
@@ -154,12 +162,17 @@ pub(crate) fn unit(name: &str) -> Option<u64> {
 }
 
 /// Reads a duration as scenario files write it, such as `250ms`, or as it is printed, such as `250 ms`: a decimal number and a
-/// unit, at most a day.
+/// unit, at most 365 days.
 ///
 /// # Errors
 /// The text is no duration that a scenario may name. The error says what would be right.
 pub fn span(text: &str) -> Result<Span, String> {
-    duration(text, MAX_SPAN, "24h, the most a scenario may name")
+    duration(text, MAX_TIME, "365d, the most a scenario may name")
+}
+
+/// Reads the length of a workload, or of a clock's jump.
+pub(crate) fn short_span(text: &str) -> Result<Span, String> {
+    duration(text, MAX_SPAN, "24h, the limit for a workload or a jump of a clock")
 }
 
 /// Reads the duration of a setting.
@@ -264,7 +277,8 @@ mod tests {
         assert_eq!(micros("2s"), Ok(2_000_000));
         assert_eq!(micros("1m"), Ok(60_000_000));
         assert_eq!(micros("3h"), Ok(10_800_000_000));
-        assert_eq!(micros("24h"), Ok(MAX_SPAN.as_micros()));
+        assert_eq!(micros("24h"), Ok(DAY));
+        assert_eq!(micros("365d"), Ok(MAX_TIME.as_micros()));
         assert_eq!(micros("0s"), Ok(0));
         for text in ["10 ms", " 10  MS ", "10\u{a0}ms", "10\u{2009}ms", "10\u{202f}Ms", "0.01 S", "0.01\tsec"]
         {
@@ -293,8 +307,9 @@ mod tests {
             assert!(why.contains("is no duration"), "{text}: {why}");
         }
         assert!(span("0.5us").unwrap_err().contains("microseconds"));
-        assert!(span("24.001h").unwrap_err().contains("24h"));
-        assert!(span("999999999999999h").unwrap_err().contains("24h"));
+        assert!(short_span("24.001h").unwrap_err().contains("24h"));
+        assert!(span("365.001d").unwrap_err().contains("365d"));
+        assert!(span("999999999999999h").unwrap_err().contains("365d"));
     }
 
     #[test]

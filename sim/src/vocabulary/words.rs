@@ -2,7 +2,7 @@
 
 use super::Shape;
 use crate::spelling::value::DAY;
-use ringside_core::{Counters, PendingAcks, Quorum, ReadRepair, Span, StreamFrom, Versions};
+use ringside_core::{Counters, PendingAcks, Quorum, ReadFanout, ReadRepair, Span, StreamFrom, Versions};
 
 /// A type whose values have words in scenario files.
 pub trait Words: Copy + PartialEq + 'static {
@@ -57,6 +57,13 @@ impl Words for ReadRepair {
         word("async", Self::Async, "read repair after the answer"),
         word("blocking", Self::Blocking, "read repair before the answer"),
         word("off", Self::Off, "no read repair"),
+    ];
+}
+
+impl Words for ReadFanout {
+    const WORDS: &'static [Word<Self>] = &[
+        word("all", Self::All, "a get asks all replicas"),
+        word("needed", Self::Needed, "a get asks only the replicas that it needs"),
     ];
 }
 

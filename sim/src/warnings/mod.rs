@@ -48,9 +48,11 @@ fn cut_short(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     if !recording.is_cut_short() || snapshot.position < recording.len() {
         return Vec::new();
     }
+    let usual = || "Use fewer requests, nodes or messages to run longer.".to_owned();
+    let advice = recording.periodic_advice().unwrap_or_else(usual);
     vec![format!(
         "The run stopped at {}, after {} events, because it reached its memory limit. It is incomplete: later \
-         steps did not run, and verdicts cover only the events so far. Use fewer requests, nodes or messages to run longer.",
+         steps did not run, and verdicts cover only the events so far. {advice}",
         recording.ended(),
         recording.len()
     )]

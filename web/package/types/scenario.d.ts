@@ -66,6 +66,8 @@ export interface Settings extends LiveSettings {
   centres?: Record<string, string[]>;
   versions: "dotted" | "plain" | "last-write-wins";
   counters: "per-actor" | "per-key";
+  /** Whether a get asks all replicas, or only as many as it needs. Absent means `"all"`, also under a preset. */
+  read_fanout?: "all" | "needed";
   /** `"every-write"`, or an interval. */
   sync: string;
 }

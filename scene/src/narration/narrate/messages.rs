@@ -3,7 +3,7 @@
 use super::requests::{client_result, named, repairs, taken};
 use super::{Sentence, count, handoff};
 use crate::View;
-use crate::facts::delivery::discards;
+use crate::facts::delivery::{asks_only_needed, discards};
 use crate::facts::progress::{Progress, Slot};
 use crate::narration::text;
 use ringside_core::{Ignored, Kind, Message, NodeId, Note, Siblings};
@@ -33,8 +33,10 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
             write(view, event, (from, to), &text::typed(key.as_str()), versions)
         }
         Message::Read { key, .. } => read(view, event, (from, to), &text::typed(key.as_str())),
-        Message::WriteAck { .. } | Message::ReadReply { .. } | Message::NotServed { .. } => {
-            answer(view, event, record, op)
+        Message::WriteAck { .. } | Message::ReadReply { .. } => answer(view, event, record, op),
+        Message::NotServed { .. } => {
+            let instead = op.map(|op| super::requests::asks_instead(view, event, envelope.to, op));
+            answer(view, event, record, op).and(&instead.unwrap_or_default())
         }
         Message::Transfer(_) | Message::TransferAck { .. } => super::members::transfer(view, event, record),
         Message::Forward { .. } => {
@@ -196,6 +198,7 @@ fn finished(view: &View<'_>, event: &Event, op: Option<&Op>) -> String {
                 text::typed(op.key.as_str())
             )
         }
+        Some(op) if asks_only_needed(view, op) => "All replicas that were asked have answered.".to_owned(),
         Some(_) => "All replicas have answered.".to_owned(),
         None => String::new(),
     }

@@ -2,6 +2,7 @@
 
 use super::{Sentence, count, having};
 use crate::View;
+use crate::facts::delivery::asked_in;
 use crate::narration::text;
 use ringside_core::{NodeId, Note, Outcome, Refusal, RequestId};
 use ringside_sim::trace::OpKind;
@@ -237,6 +238,29 @@ pub(super) fn timeout(view: &View<'_>, event: &Event, node: NodeId, request: Req
         None => format!("{name} stops collecting answers to {}.", named(op)),
     };
     Sentence { lead, rest: why }.and(&repairs(view, event))
+}
+
+/// Half of the time that a get had left has passed, and it still lacks answers.
+pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, get: &Op) -> Sentence {
+    let (name, further) = (view.name(node), asked_in(view.trace(), event, get));
+    if further.is_empty() {
+        return Sentence::new(
+            format!("{name} still waits for answers to {}.", named(get)),
+            "No suitable replica is left to ask.",
+        );
+    }
+    let lead = format!("{name} also asks {} for {}.", text::nodes(view, &further), named(get));
+    let rest = "Half of the time that was left has passed without enough answers.";
+    Sentence::new(lead, format!("{rest}{}", fallbacks(view, event, node)))
+}
+
+/// The replica that a get asks in this event in place of one that has declined, as a sentence; empty if there is none.
+pub(super) fn asks_instead(view: &View<'_>, event: &Event, node: NodeId, get: &Op) -> String {
+    let further = asked_in(view.trace(), event, get);
+    if further.is_empty() {
+        return String::new();
+    }
+    format!("{} asks {} instead.", view.name(node), text::nodes(view, &further))
 }
 
 /// The replicas that a get repairs in this event, as a sentence.

@@ -80,7 +80,10 @@ fn woke(view: &View<'_>, node: NodeId, wake: Wake, sentences: &mut Vec<String>) 
         }
         Wake::HalfTime(request) => {
             let limit = config.timeout;
-            let said = format!("{name} had waited for half the timeout of {limit}.");
+            // A get may ask further replicas more than once.
+            let is_get = view.trace().op(request).is_some_and(|op| !op.kind.is_write());
+            let at_least = if is_get { "at least " } else { "" };
+            let said = format!("{name} had waited for {at_least}half the timeout of {limit}.");
             (said, coordinated(view, request))
         }
         Wake::Gossip => (every("gossips with a peer", config.gossip), None),

@@ -7,7 +7,7 @@ use crate::draw::scale::Scale;
 use crate::{Size, View};
 use ringside_core::{Span, Time};
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
-use ringside_sim::{Act, Delays, Op, OpOutcome, Scenario, Setup, What};
+use ringside_sim::{Act, Delays, Op, OpOutcome, Recording, Scenario, Setup, What};
 use std::cell::RefCell;
 
 /// The percentiles that are reported, in thousandths.
@@ -133,6 +133,14 @@ pub fn unpredictable(setup: &Setup) -> Option<&'static str> {
     (setup.centres.len() > 1).then_some("the model has only one datacenter")
 }
 
+/// As [`unpredictable`], of a whole run. In the model a get counts the fastest replies, so it is quicker than one that asks only
+/// the replicas that it needs.
+#[must_use]
+pub fn unpredictable_run(recording: &Recording) -> Option<&'static str> {
+    let asks_fewer = recording.ring().reads_only_needed().then_some("the model’s gets ask all replicas");
+    unpredictable(recording.setup()).or(asks_fewer)
+}
+
 /// The WARS model of these delays, in which a replica coordinates.
 ///
 /// # Errors
@@ -203,7 +211,7 @@ pub(crate) fn draw(view: &View<'_>, canvas: &mut Canvas) {
         return;
     }
     let config = &view.snapshot.config;
-    let predicted = match unpredictable(view.setup()) {
+    let predicted = match unpredictable_run(view.recording) {
         Some(why) => Err(why.to_owned()),
         None if view.snapshot.plan.ring().replicas(view.snapshot.replicas()) < config.n => {
             Err("a key has fewer than N replicas".to_owned())

@@ -24,7 +24,8 @@ pub struct Part<'a> {
     pub answered: Vec<NodeId>,
     /// The nodes whose acks came too late to be in `acked`, and those whose answers came too late to be in `answered`.
     pub late: (Vec<NodeId>, Vec<NodeId>),
-    /// The replicas of the view's request. A fallback takes the place of the replica that it replaces.
+    /// The replicas of the view's request, without those that a get holds in reserve. A fallback takes the place of the replica
+    /// that it replaces.
     pub asked: Vec<NodeId>,
 }
 
@@ -35,7 +36,8 @@ impl<'a> Part<'a> {
     pub fn of(view: &View<'a>) -> Option<Self> {
         let op = view.op().filter(|op| view.key() == Some(&op.key))?;
         let progress = Progress::outline(view, op);
-        let asked = progress.iter().flat_map(|progress| &progress.slots).map(Slot::answerer).collect();
+        let slots = progress.iter().flat_map(|progress| &progress.slots);
+        let asked = slots.filter(|slot| !slot.is_in_reserve()).map(Slot::answerer).collect();
         let counted = progress.as_ref().map(Progress::counted).unwrap_or_default();
         let late = came_but(progress.as_ref(), &counted);
         if op.kind.is_write() {

@@ -103,6 +103,10 @@ fn not_kept(history: &History<'_>, write: &Op, earlier: &Part<'_>, get: &Part<'_
     if configs.last().is_some_and(|config| config.read_repair != ReadRepair::Blocking) {
         return Some(Reason::NotRepaired { get: earlier.op.request });
     }
+    if history.reads_only_needed {
+        let disjoint = Reason::DisjointReads { earlier: earlier.op.request, get: get.op.request };
+        return stood_in().or_else(|| moved(history, earlier, get)).or(Some(disjoint));
+    }
     if get.need < earlier.need && get.n() == earlier.n() {
         return Some(Reason::LowerR { from: earlier.need, to: get.need });
     }

@@ -110,6 +110,15 @@ impl Facts<'_> {
                         .iter()
                         .any(|node| setup.centre(*node) != setup.centre(earlier.via))
             }
+            Reason::DisjointReads { earlier, get } => {
+                let (setup, earlier) = (self.recording.setup(), self.op(*earlier));
+                let needs = |op: &Op| self.end(op.request).replies.len();
+                let is_local = |op: &Op| self.recording.trace().level(setup, op).is_local();
+                let n = self.recording.snapshot(earlier.start_at).config.n as usize;
+                let get = self.op(*get);
+                self.recording.ring().reads_only_needed()
+                    && (needs(earlier) + needs(get) <= n || is_local(earlier) || is_local(get))
+            }
             Reason::Apart { earlier, later } => {
                 let (one, other) = (self.op(*earlier), self.op(*later));
                 let saw = |one: &Op, other: &Op| one.saw.contains(other.write.unwrap());

@@ -1,10 +1,10 @@
-//! Placed tokens and keys, token counts per node, shapes of Merkle trees, and preloaded data.
+//! Placed tokens and keys, token counts per node, shapes of Merkle trees, preloaded data, and the read fan-out.
 
 use crate::rng::Rng;
 use crate::scenario::{Extras, Scenario};
 use ringside_core::merkle::Shape;
 use ringside_core::ring::RingOptions;
-use ringside_core::{Key, Value};
+use ringside_core::{Key, ReadFanout, Value};
 
 /// The most keys that the steps of a drawn scenario use.
 const KEYS: u32 = 3;
@@ -48,6 +48,9 @@ pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     let filler = if below(6) == 0 { 1 + below(20) } else { 0 };
     if below(6) == 0 {
         ring = ring.with_salt(below(100).into());
+    }
+    if below(6) == 0 {
+        ring = ring.with_read_fanout(ReadFanout::Needed);
     }
     Extras { ring, data, filler, ..Extras::default() }
 }

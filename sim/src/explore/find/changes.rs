@@ -3,7 +3,7 @@
 use crate::preset::Store;
 use crate::setup::Setup;
 use crate::vocabulary::{ConfigChange, SETTINGS, level_name};
-use ringside_core::{Config, Counters, Level, Quorum, ReadRepair, Tombstones, Versions};
+use ringside_core::{Config, Counters, Level, Quorum, ReadRepair, Ring, Tombstones, Versions};
 
 /// One setting, changed towards safety. A larger N is not included: it only makes counterexamples longer than the search
 /// allows.
@@ -80,8 +80,11 @@ impl Change {
     }
 
     /// Its cost that no run shows.
-    pub(super) const fn price(self) -> &'static str {
+    pub(super) fn price(self, ring: &Ring) -> &'static str {
         match self {
+            Self::Blocking if ring.reads_only_needed() => {
+                "A get waits until the replicas that it read hold its result, and fails if they cannot."
+            }
             Self::Dotted => "Clients must merge the siblings of concurrent writes.",
             Self::PerActor => "Counters grow faster.",
             Self::Sync => "Real disks take time to sync, which is not simulated.",

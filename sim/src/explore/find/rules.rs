@@ -8,7 +8,7 @@ use crate::check::Claim;
 use crate::guarantee::{Guarantee, Risk, Threat};
 use crate::preset::Store;
 use crate::vocabulary::lasting;
-use ringside_core::{ReadRepair, Tombstones};
+use ringside_core::{ReadFanout, ReadRepair, Tombstones};
 
 /// What the rules say about one goal.
 pub(super) struct Ruling {
@@ -109,7 +109,8 @@ fn idealisations(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> impl Iter
     };
     let synced = (needs_disks && goal.faults.contains(&Fault::Crash)).then_some(synced);
     let needs_repair = matches!(goal.property, Claim::MonotonicReads | Claim::Linearizable)
-        && config.read_repair == ReadRepair::Blocking;
+        && config.read_repair == ReadRepair::Blocking
+        && lab.cluster.ring_options().read_fanout() == ReadFanout::All;
     let repaired = (needs_repair && is_cassandra && !super::changes::reads_a_quorum(config))
         .then_some("read repair also blocks a read of less than a quorum, unlike Cassandra's");
     synced.into_iter().chain(repaired)

@@ -62,7 +62,7 @@ fn mistakes_at_the_top_have_a_place_and_a_hint() {
         ("seed = ‸9223372036854775808", "from 0 to"),
         ("until = ‸2", "\"until\" must be a duration, such as \"250ms\", not 2"),
         ("until = ‸\"2\"", "\"2\" is no duration"),
-        ("until = ‸\"25h\"", "longer than 24h"),
+        ("until = ‸\"366d\"", "longer than 365d"),
         ("until = ‸10:00:00", "a date or time of day"),
         ("cluster = ‸5", "write [cluster]"),
         ("‸[step]\nat = \"1ms\"", "write [[step]], in two brackets"),

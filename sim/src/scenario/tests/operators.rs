@@ -60,7 +60,7 @@ fn errors_use_the_spelling_of_the_file() {
         ("‸speculative_retry = '99p'", "is not modelled"),
         ("‸pw = 2", "quorum = \"strict\""),
         ("[[step]]\nat = '1s'\nput = { key = 'k', value = 'v', ‸ttl = 5 }", "\"ttl\" is not modelled"),
-        ("[[step]]\nat = ‸'2d'\nnote = true", "longer than 24h"),
+        ("[[step]]\nat = ‸'2y'\nnote = true", "longer than 365d"),
         ("preset = ‸'casandra'", "did you mean \"cassandra\"?"),
         (&format!("preset = 'cassandra'\n{TWO}\nrf = ‸9"), "9 replicas in each of 2 datacenters"),
     ] {

@@ -15,7 +15,8 @@ fn run(keys: &str) -> Recording {
     run
 }
 
-const NEWER: [&str; 14] = [
+const NEWER: [&str; 15] = [
+    "cluster.read_fanout = 'needed'",
     "filler = 20",
     "ring = { size = 360, tokens = { A = 70.5, B = 100, C = 0.001 }, keys.k = 359.999 }\ncallout = [{ token = 70.5, text = 'a' }]",
     "lang = 'de'\nwords = { stale = 'veraltet', 'hint for {node}' = '' }",

@@ -6,8 +6,8 @@ use crate::scenario::ScenarioFile;
 use crate::setup::Setup;
 use crate::spelling::write::{Fields, key, list, quoted, span};
 use crate::vocabulary::{ConfigChange, SETTINGS, Words};
-use ringside_core::Config;
 use ringside_core::ring::Placement;
+use ringside_core::{Config, ReadFanout};
 
 impl Setup {
     /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included.
@@ -18,7 +18,7 @@ impl Setup {
 }
 
 impl ScenarioFile {
-    /// As [`Setup::settings`], with `merkle` and the `vnodes` of single nodes if the file has them.
+    /// As [`Setup::settings`], with `merkle`, `read_fanout` and the `vnodes` of single nodes if the file has them.
     #[must_use]
     pub fn settings(&self) -> Vec<(String, String)> {
         write(self, Fields::whole()).into_list()
@@ -81,6 +81,9 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
         quoted(config.counters.word().name)
     });
     settings(setup, &mut fields);
+    if options.read_fanout() != ReadFanout::All {
+        fields.add("read_fanout", quoted(options.read_fanout().word().name));
+    }
     fields.add_unless(*sync == usual.sync, "sync", || sync.map_or_else(|| quoted("every-write"), span));
     fields
 }

@@ -121,7 +121,7 @@ proptest! {
     }
 
     #[test]
-    fn any_time_comes_back(micros in 0..86_400_000_000_u64) {
+    fn any_time_comes_back(micros in 0..=365 * 86_400_000_000_u64) {
         let scenario = Scenario { until: Some(Span::from_micros(micros)), ..Scenario::default() };
         comes_back(&scenario, "time");
     }
@@ -131,8 +131,9 @@ proptest! {
 fn every_setting_is_written_and_read_again() {
     let setup = Setup { vnodes: 3, ..Setup::default() };
     let settings = setup.settings();
-    // Datacenters, `salt` and `merkle` are mentioned only where they are set, and a preset is written as its settings.
-    assert_eq!(settings.len() + 4, format::cluster().len(), "as many as the format has: {settings:?}");
+    // Datacenters, `salt`, `merkle` and `read_fanout` are mentioned only where they are set, and a preset is written as its
+    // settings.
+    assert_eq!(settings.len() + 5, format::cluster().len(), "as many as the format has: {settings:?}");
     let lines: String = settings.iter().map(|(key, value)| format!("{key} = {value}\n")).collect();
     let read = Scenario::parse(&format!("ringside = 1\n[cluster]\n{lines}")).unwrap();
     assert_eq!(read.setup, setup);

@@ -233,7 +233,7 @@ fn impossible_actions_are_refused() {
         );
     }
     let years = Time::from_micros(u64::MAX);
-    assert!(refused(&acts(&[(1, years)])).contains("an action is later than 48h"));
+    assert!(refused(&acts(&[(1, years)])).contains("an action is later than 730d"));
 }
 
 #[test]

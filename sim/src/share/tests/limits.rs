@@ -6,12 +6,14 @@ use crate::clock::MAX_DRIFT;
 use crate::delay::Delay;
 use crate::lesson::{Lesson, Stop, Task, Way};
 use crate::scenario::MAX_STEPS;
-use crate::spelling::value::{MAX_SETTING, MAX_SPAN};
+use crate::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
 use crate::workload::Workload;
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Detector, Key, Span, Tombstones, Value};
 
-/// Longer than anything may last.
+/// Later than anything may happen.
+const LATE: Span = Span::from_micros(MAX_TIME.as_micros() + 1);
+/// Longer than a delay or a workload may last.
 const LONG: Span = Span::from_micros(MAX_SPAN.as_micros() + 1);
 
 /// The error for a scenario that was damaged in this way.
@@ -88,9 +90,9 @@ fn steps_that_are_too_many_or_never_come_are_refused() {
     let note = Step { when: When::At(Time::ZERO), act: Act::Note, say: None };
     let when = |when| refused(|s| s.steps[0].when = when);
     let after = |op: &str, plus| When::After { op: op.to_owned(), plus };
-    assert_eq!(refused(|s| s.until = Some(LONG)), "\"until\" is longer than 24h");
-    assert_eq!(when(When::At(Time::ZERO + LONG)), "a step is later than 24h");
-    assert_eq!(when(after("w1", LONG)), "a step waits for longer than 24h");
+    assert_eq!(refused(|s| s.until = Some(LATE)), "\"until\" is longer than 365d");
+    assert_eq!(when(When::At(Time::ZERO + LATE)), "a step is later than 365d");
+    assert_eq!(when(after("w1", LATE)), "a step waits for longer than 365d");
     assert_eq!(when(after("w9", Span::ZERO)), "a step waits for an operation that does not exist");
     assert_eq!(refused(|s| s.steps = vec![note; MAX_STEPS + 1]), "more than 10,000 steps");
     assert_eq!(
@@ -156,7 +158,7 @@ fn lessons_out_of_bounds_are_refused() {
     let task = |spoil: &dyn Fn(&mut Task)| last(&|stop| spoil(stop.task.as_mut().unwrap()));
     assert_eq!(lesson(&|lesson| lesson.number = 65), "a lesson's number is not from 1 to 64");
     assert_eq!(lesson(&|lesson| lesson.stops.clear()), "a lesson has 1 to 64 stops");
-    assert_eq!(last(&|stop| stop.when = When::At(Time::ZERO + LONG)), "a stop is later than 24h");
+    assert_eq!(last(&|stop| stop.when = When::At(Time::ZERO + LATE)), "a stop is later than 365d");
     assert_eq!(last(&|stop| stop.say = "x".repeat(1_001)), "a text of the lesson is too long");
     assert_eq!(task(&|task| task.way = Way::Deeds(Vec::new())), "a task has 1 to 32 actions");
     assert_eq!(task(&|task| task.way = Way::Select(Vec::new())), "a task selects no node");

@@ -2,10 +2,12 @@
 
 mod hint_window;
 mod ranges;
+mod reads;
 mod requests;
 #[cfg(test)]
 mod tests;
 mod timestamps;
+mod writes;
 
 use crate::act::Act;
 use crate::recording::Recording;

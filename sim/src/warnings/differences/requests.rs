@@ -1,11 +1,11 @@
 //! The differences from Cassandra and Riak that show in a single request.
 
+use super::{reads, writes};
 use crate::recording::Recording;
 use crate::trace::{Event, MessageRecord, Op, OpEnd, OpOutcome};
 use crate::vocabulary::level_name;
 use ringside_core::node::outbox::{Answer, Outcome, Refusal};
-use ringside_core::version::Rules;
-use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time};
+use ringside_core::{Config, Kind, Level, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time};
 
 /// A request that has ended by `position`, with the settings that it met.
 pub(super) struct Request<'r> {
@@ -20,20 +20,29 @@ pub(super) struct Request<'r> {
 /// Returns a warning if the rule affected the request.
 type Rule = fn(&Request<'_>) -> Option<String>;
 
-pub(super) const CASSANDRA_RULES: &[Rule] =
-    &[counted_fallback, blocking_repair, remote_repair, lost_forward, free_reply, early_hint, balanced_racks];
+pub(super) const CASSANDRA_RULES: &[Rule] = &[
+    counted_fallback,
+    blocking_repair,
+    reads::needless_read,
+    lost_forward,
+    free_reply,
+    early_hint,
+    balanced_racks,
+    writes::pending_owner,
+    writes::kept_version,
+];
 pub(super) const RIAK_RULES: &[Rule] = &[distinct_nodes, tombstone_sibling];
 
 /// Comparing placements walks the ring. Where they differ at all, they do so for a large share of the keys.
 const PLACEMENTS_COMPARED: u64 = 256;
 
 impl Request<'_> {
-    fn name(&self, node: NodeId) -> &str {
+    pub(super) fn name(&self, node: NodeId) -> &str {
         self.recording.setup().name(node)
     }
 
     /// `The get r1 at level local-quorum`
-    fn subject(&self) -> String {
+    pub(super) fn subject(&self) -> String {
         format!("The {} {} at level {}", self.op.kind.name(), self.op.id, level_name(self.level))
     }
 
@@ -46,35 +55,50 @@ impl Request<'_> {
         answers.iter().find(|(id, _)| *id == self.op.request).map(|(_, answer)| answer)
     }
 
-    fn messages(&self, kind: Kind) -> impl Iterator<Item = &MessageRecord> {
+    pub(super) fn messages(&self, kind: Kind) -> impl Iterator<Item = &MessageRecord> {
         let all = self.op.sent.iter().map(|id| self.recording.trace().message(*id));
         all.filter(move |sent| sent.sent_at <= self.position && sent.envelope.message.kind() == kind)
     }
 
     /// When a message arrived, if that was within the coordinator's timeout.
-    fn arrival(&self, sent: &MessageRecord) -> Option<Time> {
+    pub(super) fn arrival(&self, sent: &MessageRecord) -> Option<Time> {
         let fate = sent.fate.filter(|fate| fate.lost.is_none() && fate.position <= self.position)?;
         (fate.at <= self.op.start + self.config.timeout).then_some(fate.at)
     }
 
-    fn crosses_datacenters(&self, sent: &MessageRecord) -> bool {
+    /// Whether a message has arrived, and changed the receiver's copy.
+    pub(super) fn has_changed_a_copy(&self, sent: &MessageRecord) -> bool {
+        let fate = sent.fate.filter(|fate| fate.lost.is_none() && fate.position <= self.position);
+        let event = fate.and_then(|fate| self.event(fate.position));
+        event.is_some_and(|event| {
+            event.notes.iter().any(|note| matches!(note, Note::Stored { changed: true, .. }))
+        })
+    }
+
+    /// The preference list, as the coordinator knew it.
+    pub(super) fn preference(&self) -> Option<&[NodeId]> {
+        self.event(self.op.coordinator?.1)?.notes.iter().find_map(|note| {
+            let Note::Coordinates { preference, .. } = note else { return None };
+            Some(preference.as_slice())
+        })
+    }
+
+    pub(super) fn crosses_datacenters(&self, sent: &MessageRecord) -> bool {
         let setup = self.recording.setup();
         setup.centre(sent.envelope.from) != setup.centre(sent.envelope.to)
     }
 }
 
 fn counted_fallback(request: &Request<'_>) -> Option<String> {
-    let Request { config, op, end, level, .. } = request;
+    let Request { config, end, level, .. } = request;
     if config.quorum != Quorum::Sloppy
         || end.outcome != OpOutcome::Ok
         || matches!(level, Level::Count(_) | Level::Any)
     {
         return None;
     }
-    let fallback = request.event(op.coordinator?.1)?.notes.iter().find_map(|note| {
-        let Note::Coordinates { preference, .. } = note else { return None };
-        end.replies.iter().find(|node| !preference.contains(node))
-    })?;
+    let preference = request.preference()?;
+    let fallback = end.replies.iter().find(|node| !preference.contains(node))?;
     Some(format!(
         "{} counted the fallback {}: the quorum is sloppy, so reads and writes need not overlap. Cassandra counts only \
          replicas, as quorum = \"strict\" does.",
@@ -98,26 +122,7 @@ fn blocking_repair(request: &Request<'_>) -> Option<String> {
     waited.then(|| {
         format!(
             "{} waited for N − R + 1 replicas, because read repair is blocking. Cassandra repairs only the replicas that it \
-             read; read_repair = \"async\" is closer to that.",
-            request.subject()
-        )
-    })
-}
-
-fn remote_repair(request: &Request<'_>) -> Option<String> {
-    if !request.level.is_local() || request.config.read_repair == ReadRepair::Off {
-        return None;
-    }
-    let (returned, rules) = (request.end.returned.as_ref()?, Rules::of(request.config));
-    let is_newer = |reply: &&MessageRecord| {
-        matches!(&reply.envelope.message, Message::ReadReply { versions, .. }
-            if request.arrival(reply).is_some() && versions != returned && !rules.descends(returned, versions))
-    };
-    let mut repairs =
-        request.messages(Kind::ReadReply).filter(is_newer).chain(request.messages(Kind::Repair));
-    repairs.any(|sent| request.crosses_datacenters(sent)).then(|| {
-        format!(
-            "{} caused a read repair across datacenters. Cassandra sends a local read to the local datacenter only.",
+             read, as read_fanout = \"needed\" does.",
             request.subject()
         )
     })

@@ -1,7 +1,7 @@
 //! Each difference is reported once where it took effect, and not in a run that is almost the same.
 
 use super::differences;
-use crate::{Recording, Scenario};
+use crate::{Recording, ScenarioFile};
 
 const PUT: &str = "put = { key = 'k', value = 'v' }";
 
@@ -13,7 +13,7 @@ fn file(cluster: &str, steps: &[(u32, &str)]) -> String {
 }
 
 fn warnings(file: &str) -> Vec<String> {
-    let mut run = Recording::new(Scenario::parse(file).unwrap());
+    let mut run = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
     run.run_to_end();
     assert_eq!(differences(&run, &run.snapshot(0)), [""; 0], "nothing has happened yet");
     differences(&run, &run.snapshot(run.len()))
@@ -66,6 +66,47 @@ fn a_local_read_that_repairs_across_datacenters() {
         let steps = [(1, PUT), (2, wipe), (9, "get = { key = 'k', via = 'a' }")];
         let file = file("rf = 1\ndatacenters = { x = ['a'], y = ['b'] }", &steps);
         warns_unless(&file, "read repair across datacenters", (wipe, "note = true"));
+        warns_unless(&file, "read repair across datacenters", ("rf = 1", "rf = 1\nread_fanout = 'needed'"));
+    }
+}
+
+#[test]
+fn a_read_repair_with_a_replica_that_the_level_does_not_need() {
+    let (drop, put) = ("drop = { kind = 'write', to = 'C' }", "put = { key = 'k', value = 'v', via = 'A' }");
+    // A repairs C, or C repairs itself with the data of the others.
+    for get in ["get = { key = 'k', via = 'A', r = 'ONE' }", "get = { key = 'k', via = 'C', r = 'ONE' }"] {
+        let file = file("nodes = 3\nhinted_handoff = false", &[(1, drop), (2, put), (9, get)]);
+        for harmless in
+            [("nodes = 3", "nodes = 3\nread_fanout = 'needed'"), (drop, "note = true"), ("ONE", "ALL")]
+        {
+            warns_unless(&file, "which its level did not need, and that caused a read repair", harmless);
+        }
+    }
+}
+
+#[test]
+fn a_write_that_lacks_the_further_ack_for_a_joining_node() {
+    let (crash, cut) = ("crash = 'B'", "link = { from = 'A', to = 'D', cut = true }");
+    let put = "put = { key = 'k', value = 'v', via = 'A' }";
+    let steps = [(1, "hold = { kind = 'transfer' }"), (1, "join = 'D'"), (11, crash), (11, cut), (12, put)];
+    let file = file("[ring]\ntokens = { A = 10, B = 30, C = 70, D = 50 }\nkeys = { k = 5 }", &steps);
+    let file = format!("until = '20s'\n{file}");
+    for harmless in [(crash, "note = true"), (cut, "note = true"), ("via = 'A'", "via = 'A', w = 'ONE'")] {
+        warns_unless(&file, "while D was becoming an owner of its key", harmless);
+    }
+    assert!(warnings(&file)[0].contains("3 in all, and only 2 came in time"));
+}
+
+#[test]
+fn a_coordinator_that_sends_the_version_that_it_kept() {
+    let (skew, drop) = ("skew = { node = 'A', by = '30s' }", "drop = { kind = 'write', to = 'C' }");
+    let (first, second) = (
+        "put = { key = 'k', value = 'first', via = 'A' }",
+        "put = { key = 'k', value = 'second', via = 'B' }",
+    );
+    let file = file("nodes = 3\nhinted_handoff = false", &[(1, skew), (1, drop), (2, first), (9, second)]);
+    for harmless in [skew, drop] {
+        warns_unless(&file, "so C would get op2 and still lack op1", (harmless, "note = true"));
     }
 }
 

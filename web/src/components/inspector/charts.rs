@@ -6,7 +6,7 @@ use crate::judges;
 use ringside_core::{Config, Level, Span};
 use ringside_scene::charts::{
     Measured, PERCENTILES, Predicted, SINCE, in_force, latencies, percentile, predicted_percentile,
-    unpredictable,
+    unpredictable_run,
 };
 use ringside_scene::{Size, text};
 use yew::platform::spawn_local;
@@ -32,7 +32,7 @@ pub(crate) fn ChartsTab() -> Html {
         });
     }
     let measured = page.with_view(Measured::of);
-    let (predicted, note) = match unpredictable(session.recording().setup()) {
+    let (predicted, note) = match unpredictable_run(session.recording()) {
         Some(why) => (&Predicted::default(), format!("No prediction: {why}.")),
         None => (&*predicted, assumptions(&config)),
     };

@@ -156,7 +156,7 @@ fn answers(view: &View<'_>, op: &Op) -> Html {
     let row = |(place, slot): (usize, &Slot)| {
         let own = slot.answerer() == progress.coordinator;
         let (answer, at) = match slot.answer {
-            Answered::Waiting if refused => ("not asked", None),
+            Answered::Waiting if refused || slot.is_in_reserve() => ("not asked", None),
             Answered::Waiting => (if view.is_up(slot.answerer()) { "not yet" } else { "down" }, None),
             Answered::Counted(_, at) if own => {
                 (if write { "stored, coordinates" } else { "own copy" }, Some(at))

@@ -31,12 +31,14 @@ pub(crate) fn TradeOffs() -> Html {
         return Html::default();
     }
     let (snapshot, config) = (page.session().snapshot(), page.session().shown_config());
+    let ring = snapshot.plan.ring();
+    let (config, reads_only_needed) = (explain::awaited_on(ring, &config), ring.reads_only_needed());
     let members = snapshot.plan.members().len() as u32;
     let in_use = page.session().replicas_in_use();
     let explained = help::explained(&explain::failures(&config, in_use, members).join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
-            <QuorumTable handle={page.handle.clone()} {config} {members} delays={snapshot.network.delay}/>
+            <QuorumTable handle={page.handle.clone()} {config} {members} {reads_only_needed} delays={snapshot.network.delay}/>
             <Disclosure title="When nodes fail" class="failures"><p>{ explained }</p></Disclosure>
         </div>
     }
@@ -50,6 +52,8 @@ struct QuorumTableProps {
     config: Config,
     /// How many nodes are members.
     members: u32,
+    /// Whether gets ask fewer replicas than the model assumes.
+    reads_only_needed: bool,
     /// The delays in force.
     delays: Delays,
 }
@@ -91,7 +95,10 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
                     <tbody>{ for (1..=replicas).map(row) }</tbody>
                 </table>
             </div>
-            <p id={CONDITIONS} class="quiet">{ "Predicted for a get right after a put. " }{ conditions(&props.delays) }</p>
+            <p id={CONDITIONS} class="quiet">
+                { "Predicted for a get right after a put. " }{ conditions(&props.delays) }
+                if props.reads_only_needed { { " The model’s gets ask all replicas; here they ask only R, and can be slower." } }
+            </p>
         </div>
     }
 }

@@ -16,50 +16,66 @@ type Choice = (String, fn(&mut Setup));
 /// A setting: its name, the offered values, and the label for any other value.
 type Setting = (&'static str, Vec<Choice>, &'static str);
 
+const PRESETS: [(&str, Store); 3] =
+    [("Dynamo", Store::Dynamo), ("Riak", Store::Riak), ("Cassandra", Store::Cassandra)];
+
 #[function_component]
 pub(crate) fn ClusterSetup() -> Html {
     let page = use_page();
     let session = page.session();
-    let setup = session.recording().setup();
-    let list = |(name, choices, other): Setting| {
-        let is_so = |(_, change): &Choice| {
-            let mut changed = setup.clone();
-            change(&mut changed);
-            changed == *setup
+    let (setup, ring) = (session.recording().setup(), session.recording().ring());
+    let is_so = |change: &dyn Fn(&mut Setup)| {
+        let mut changed = setup.clone();
+        change(&mut changed);
+        changed == *setup
+    };
+    let presets = {
+        let is_like = |store: Store| {
+            is_so(&|setup| store.apply(setup)) && store.read_fanout() == ring.options().read_fanout()
         };
-        let now = choices.iter().position(is_so);
-        let words = choices.iter().enumerate().map(|(at, (word, _))| (at.to_string(), word.clone()));
-        let options: Vec<(String, String)> =
-            words.chain(now.is_none().then(|| ("other".to_owned(), other.to_owned()))).collect();
-        let value = now.map_or_else(|| "other".to_owned(), |at| at.to_string());
+        let now = PRESETS.iter().position(|(_, store)| is_like(*store));
         let page = page.clone();
-        let choose = Callback::from(move |chosen: String| {
-            let Some((word, change)) = chosen.parse::<usize>().ok().and_then(|at| choices.get(at)) else {
-                return;
-            };
+        let choose = Callback::from(move |at: usize| {
+            let (word, store) = PRESETS[at];
             page.dispatch(UiAction::NewRun);
-            let (word, change) = (word.clone(), *change);
+            page.handle.change_and_restart(move |session| session.begin_like(store, word));
+        });
+        list("Preset", &PRESETS.map(|(word, _)| word.to_owned()), now.ok_or("custom"), choose)
+    };
+    let setting = |(name, choices, other): Setting| {
+        let now = choices.iter().position(|(_, change)| is_so(change));
+        let words: Vec<String> = choices.iter().map(|(word, _)| word.clone()).collect();
+        let page = page.clone();
+        let choose = Callback::from(move |at: usize| {
+            let (word, change) = choices[at].clone();
+            page.dispatch(UiAction::NewRun);
             page.handle.change_and_restart(move |session| session.begin_with(name, &word, change));
         });
-        html! {
-            <label class="setting">
-                <span aria-hidden="true">{ name }</span>
-                <List {name} {options} {value} {choose}/>
-            </label>
-        }
+        list(name, &words, now.ok_or(other), choose)
     };
     html! {
-        { for std::iter::once(presets()).chain(settings(setup)).map(list) }
+        { for std::iter::once(presets).chain(settings(setup).into_iter().map(setting)) }
     }
 }
 
-fn presets() -> Setting {
-    let choices: Vec<Choice> = vec![
-        ("Dynamo".to_owned(), |setup| Store::Dynamo.apply(setup)),
-        ("Riak".to_owned(), |setup| Store::Riak.apply(setup)),
-        ("Cassandra".to_owned(), |setup| Store::Cassandra.apply(setup)),
-    ];
-    ("Preset", choices, "custom")
+/// A list of `words`. `now` is the index of the value in force, or the label for one that is not offered. `choose` gets an index.
+fn list(name: &'static str, words: &[String], now: Result<usize, &str>, choose: Callback<usize>) -> Html {
+    let offered = words.iter().enumerate().map(|(at, word)| (at.to_string(), word.clone()));
+    let options: Vec<(String, String)> =
+        offered.chain(now.err().map(|other| ("other".to_owned(), other.to_owned()))).collect();
+    let value = now.map_or_else(|_| "other".to_owned(), |at| at.to_string());
+    let count = words.len();
+    let choose = Callback::from(move |chosen: String| {
+        if let Some(at) = chosen.parse().ok().filter(|at| *at < count) {
+            choose.emit(at);
+        }
+    });
+    html! {
+        <label class="setting">
+            <span aria-hidden="true">{ name }</span>
+            <List {name} {options} {value} {choose}/>
+        </label>
+    }
 }
 
 fn settings(setup: &Setup) -> Vec<Setting> {
