@@ -30,6 +30,13 @@ impl Run {
         Self { recording, selection: Selection::default() }
     }
 
+    /// Runs a scenario file.
+    pub(crate) fn of_file(text: &str) -> Self {
+        let mut recording = Recording::open(ringside_sim::ScenarioFile::parse(text).unwrap(), Vec::new());
+        recording.run_to_end();
+        Self { recording, selection: Selection::default() }
+    }
+
     /// The view after `position` events, at the moment of the last of them.
     pub(crate) fn at<T>(&self, position: u64, look: impl FnOnce(&View<'_>) -> T) -> T {
         self.between(position, self.recording.trace().time_of(position), look)
@@ -45,6 +52,18 @@ impl Run {
     pub(crate) fn end(&self) -> u64 {
         self.recording.len()
     }
+}
+
+/// Two gets through A that ask only the replicas that they need, of A, B and C. B is down during the second.
+pub(crate) fn needed_reads() -> Run {
+    Run::of_file(
+        "ringside = 1
+        data = { k = 'v' }
+        ring = { tokens = { A = 10, B = 30, C = 50 }, keys.k = 99 }
+        cluster = { gossip = 'off', anti_entropy = 'off', read_fanout = 'needed' }
+        step = [{ get = { id = 'first', key = 'k', via = 'A' } }, { crash = 'B' },
+                { get = { id = 'second', key = 'k', via = 'A' } }]",
+    )
 }
 
 /// A stale read: with R = W = 1 and the writes lost, a put is only at its coordinator, and another node answers the get. The

@@ -289,3 +289,25 @@ fn a_strict_split_does_not_blame_a_timeout_for_the_lack_of_linearizability() {
     assert!(caption.contains("refuses the get") && caption.contains("gives up availability"), "{caption}");
     assert!(!caption.contains("linearizable"), "{caption}");
 }
+
+#[test]
+fn the_cassandra_preset_reads_only_what_it_needs_and_another_preset_undoes_that() {
+    use ringside_sim::preset::Store;
+    let mut session = cluster("nodes = 5");
+    for (store, expected) in [(Store::Cassandra, true), (Store::Dynamo, false)] {
+        session.begin_like(store, "a store");
+        session.begin_with("Racks", "two", |setup| sites::racks(setup, 2));
+        assert_eq!(session.recording().ring().reads_only_needed(), expected);
+    }
+}
+
+#[test]
+fn the_read_repair_experiment_makes_a_replica_stale_that_the_get_reads() {
+    let start = |r: u32| {
+        let text = format!("ringside = 1\ncluster = {{ r = {r}, read_fanout = 'needed' }}");
+        let file = ringside_sim::ScenarioFile::parse(&text).unwrap();
+        Session::open(file, Vec::new()).experiment(Experiment::ReadRepair, &cart(), false)
+    };
+    assert_eq!(start(2).err(), None);
+    assert!(start(1).unwrap_err().contains("Raise R"));
+}

@@ -168,3 +168,32 @@ impl<'a> Talk<'a> {
         unlost <= self.responses.len() && self.responses.iter().all(is_lost)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::facts::progress::{Progress, Slot};
+    use crate::testing::needed_reads;
+    use Response::{Awaited, Counted, Missing};
+
+    #[test]
+    fn a_replica_in_reserve_is_neither_awaited_nor_missing() {
+        let run = needed_reads();
+        let [first, second] = ["first", "second"].map(|id| run.recording.trace().op_named(id).unwrap());
+        for (get, position, expected) in [
+            (first, first.start_at - 1, [Some(Awaited), Some(Awaited), None]),
+            (first, first.start_at, [Some(Counted), Some(Awaited), None]),
+            (first, run.end(), [Some(Counted), Some(Counted), None]),
+            (second, run.end(), [Some(Counted), Some(Missing), Some(Counted)]),
+        ] {
+            run.at(position, |view| {
+                let tally = Tally::of(view, get).unwrap();
+                assert_eq!([0, 1, 2].map(|node| tally.response(NodeId(node))), expected, "at {position}");
+                if let Some(progress) = Progress::of(view, get) {
+                    let in_reserve: Vec<bool> = progress.slots.iter().map(Slot::is_in_reserve).collect();
+                    assert_eq!(in_reserve, expected.map(|response| response.is_none()), "at {position}");
+                }
+            });
+        }
+    }
+}

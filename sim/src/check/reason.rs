@@ -75,12 +75,7 @@ impl Reason {
             Self::Incomplete { write, node } => {
                 format!("{} counted {}, which was still receiving its range", id(write), name(node))
             }
-            Self::Replicas { get, from, to, position } => format!(
-                "at {} N was {} from {from} to {to}, so {} counted no answer of a replica that had the write",
-                time(position),
-                if from < to { "raised" } else { "lowered" },
-                id(get)
-            ),
+            Self::Replicas { get, from, to, position } => changed_n(*from, *to, time(position), id(get)),
             Self::Members { change, position } => changed(history, change, time(position)),
             Self::Disk { write, node, position } => {
                 format!("{} had reached {}, which {}", id(write), name(node), happened(history, *position))
@@ -126,6 +121,13 @@ impl Reason {
             }
         }
     }
+}
+
+fn changed_n(from: u32, to: u32, at: Time, get: &str) -> String {
+    let changed = if from < to { "raised" } else { "lowered" };
+    format!(
+        "at {at} N was {changed} from {from} to {to}, so {get} counted no answer of a replica that had the write"
+    )
 }
 
 /// The datacenters for which a write and a get waited, if that was one each and not the same one.

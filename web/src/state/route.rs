@@ -219,6 +219,7 @@ mod tests {
         assert_eq!(Route::parse("s=x&at=5.3ms").at, Some(Time::from_micros(5_300)));
         assert_eq!(Route::parse("s=x&at=.25s").at, Some(Time::from_micros(250_000)));
         assert_eq!(Route::parse("s=x&at=99999999999999999999h").at, Some(Time::from_micros(u64::MAX)));
+        assert_eq!(Route::parse("s=x&at=11d").at, Some(Time::from_micros(11 * 86_400_000_000)));
         assert_eq!(Route::parse("s=x&at=1.2.3ms").at, None);
     }
 

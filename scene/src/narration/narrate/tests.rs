@@ -395,3 +395,23 @@ fn an_act_without_effect_says_so() {
     assert!(words(3).starts_with("A restarts"));
     assert_eq!(words(4), "No held messages were left.");
 }
+
+#[test]
+fn a_get_that_asks_only_what_it_needs_is_not_said_to_ask_all() {
+    use crate::story::path::{Phase, caption};
+    let run = crate::testing::needed_reads();
+    let told: Vec<String> =
+        (1..=run.end()).map(|position| run.at(position, |view| sentence(view).whole())).collect();
+    let told = told.join("\n");
+    for expected in [
+        "it needs; it asks B.",
+        "All replicas that were asked have answered.",
+        "A also asks C for the get of k. Half of the time that was left has passed",
+        "and B has not answered.",
+    ] {
+        assert!(told.contains(expected), "{expected}\n{told}");
+    }
+    let get = run.recording.trace().op_named("first").unwrap();
+    let fan_out = run.at(get.start_at, |view| caption(view, get, Phase::FanOut).unwrap().whole());
+    assert_eq!(fan_out, "A reads, and asks B. It asks only as many replicas as it needs, the nearest first.");
+}

@@ -110,15 +110,7 @@ impl Facts<'_> {
                         .iter()
                         .any(|node| setup.centre(*node) != setup.centre(earlier.via))
             }
-            Reason::DisjointReads { earlier, get } => {
-                let (setup, earlier) = (self.recording.setup(), self.op(*earlier));
-                let needs = |op: &Op| self.end(op.request).replies.len();
-                let is_local = |op: &Op| self.recording.trace().level(setup, op).is_local();
-                let n = self.recording.snapshot(earlier.start_at).config.n as usize;
-                let get = self.op(*get);
-                self.recording.ring().reads_only_needed()
-                    && (needs(earlier) + needs(get) <= n || is_local(earlier) || is_local(get))
-            }
+            Reason::DisjointReads { earlier, get } => self.may_read_disjoint_replicas([*earlier, *get]),
             Reason::Apart { earlier, later } => {
                 let (one, other) = (self.op(*earlier), self.op(*later));
                 let saw = |one: &Op, other: &Op| one.saw.contains(other.write.unwrap());
@@ -132,6 +124,14 @@ impl Facts<'_> {
             }
             Reason::Outsider { node, position } => self.is_outside(*node, *position),
         }
+    }
+
+    fn may_read_disjoint_replicas(&self, gets: [RequestId; 2]) -> bool {
+        let (setup, trace) = (self.recording.setup(), self.recording.trace());
+        let is_local = |get: &RequestId| trace.level(setup, self.op(*get)).is_local();
+        let counted: usize = gets.iter().map(|get| self.end(*get).replies.len()).sum();
+        let n = self.recording.snapshot(self.op(gets[0]).start_at).config.n as usize;
+        self.recording.ring().reads_only_needed() && (counted <= n || gets.iter().any(is_local))
     }
 
     fn op(&self, request: RequestId) -> &Op {

@@ -42,3 +42,18 @@ fn both_paths_give_the_same_verdicts_on_random_clusters_and_plans() {
     }
     assert!(violated.len() >= 8, "only these were ever violated: {violated:?}");
 }
+
+#[test]
+fn gets_that_ask_only_r_replicas_go_back_exactly_where_the_table_says_so() {
+    for (n, r) in [(3, 1), (3, 2), (4, 2), (4, 3)] {
+        let text = format!(
+            "ringside = 1
+            cluster = {{ n = {n}, r = {r}, w = 3, quorum = 'strict', read_repair = 'blocking', read_fanout = 'needed' }}"
+        );
+        let file = ScenarioFile::parse(&text).unwrap();
+        let search = Search::of(&file).unwrap().with_faults(&[Fault::Timing]);
+        let is_guaranteed = search.lab(search.setup.clone()).guarantee(Claim::MonotonicReads).is_given();
+        let is_violated = search.find(Claim::MonotonicReads, &mut |_| ()).counterexample.is_some();
+        assert_eq!((is_guaranteed, is_violated), (2 * r > n, 2 * r <= n), "N = {n}, R = {r}");
+    }
+}
