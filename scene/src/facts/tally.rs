@@ -1,5 +1,6 @@
 //! The tally of a request: for each replica and each fallback, what became of its response.
 
+use super::delivery::{asks_only_needed, fan_out};
 use super::event;
 use crate::View;
 use ringside_core::{Kind, NodeId, Note};
@@ -48,16 +49,22 @@ struct Notes {
 }
 
 impl Tally {
-    /// The tally at the view's position. Until the coordinator has the request, every replica is awaited. `None` for a request
-    /// that asks no replica.
+    /// The tally at the view's position. Until the coordinator has the request, every replica that it will ask is
+    /// awaited. `None` for a request that asks no replica.
     pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
         let (coordinator, since) = op.coordinator?;
         let replicas = event(view.trace(), since)?.notes.iter().find_map(|note| {
             let Note::Coordinates { request, preference, .. } = note else { return None };
             (*request == op.request).then(|| preference.to_vec())
         })?;
+        // A refused get asks nobody, because replicas are missing and not because it needs none.
+        let has_reserve =
+            asks_only_needed(view, op) && op.end.as_ref().is_none_or(|end| end.refused().is_none());
         if view.position < since {
-            let responses = replicas.iter().map(|node| (*node, Response::Awaited)).collect();
+            let asked = fan_out(view, op);
+            let is_awaited = |node: &&NodeId| !has_reserve || **node == coordinator || asked.contains(node);
+            let responses =
+                replicas.iter().filter(is_awaited).map(|node| (*node, Response::Awaited)).collect();
             return Some(Self { replicas, fallbacks: Vec::new(), responses });
         }
         let notes = Notes::of(view, op, coordinator, since);
@@ -71,7 +78,7 @@ impl Tally {
                 let is_hint =
                     notes.fallbacks.iter().any(|fallback| fallback.node == node && !fallback.counts);
                 if is_hint { Response::Hint } else { Response::Late }
-            } else if is_elsewhere && talk.asks.is_empty() {
+            } else if (is_elsewhere || has_reserve) && talk.asks.is_empty() {
                 return None;
             } else if notes.is_over || node != coordinator && talk.is_broken_off() {
                 Response::Missing
@@ -159,5 +166,34 @@ impl<'a> Talk<'a> {
         };
         let unlost = self.asks.iter().filter(|ask| !is_lost(ask)).count();
         unlost <= self.responses.len() && self.responses.iter().all(is_lost)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::facts::progress::{Progress, Slot};
+    use crate::testing::needed_reads;
+    use Response::{Awaited, Counted, Missing};
+
+    #[test]
+    fn a_replica_in_reserve_is_neither_awaited_nor_missing() {
+        let run = needed_reads();
+        let [first, second] = ["first", "second"].map(|id| run.recording.trace().op_named(id).unwrap());
+        for (get, position, expected) in [
+            (first, first.start_at - 1, [Some(Awaited), Some(Awaited), None]),
+            (first, first.start_at, [Some(Counted), Some(Awaited), None]),
+            (first, run.end(), [Some(Counted), Some(Counted), None]),
+            (second, run.end(), [Some(Counted), Some(Missing), Some(Counted)]),
+        ] {
+            run.at(position, |view| {
+                let tally = Tally::of(view, get).unwrap();
+                assert_eq!([0, 1, 2].map(|node| tally.response(NodeId(node))), expected, "at {position}");
+                if let Some(progress) = Progress::of(view, get) {
+                    let in_reserve: Vec<bool> = progress.slots.iter().map(Slot::is_in_reserve).collect();
+                    assert_eq!(in_reserve, expected.map(|response| response.is_none()), "at {position}");
+                }
+            });
+        }
     }
 }

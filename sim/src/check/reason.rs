@@ -38,6 +38,8 @@ pub(super) enum Reason {
     LowerR { from: u32, to: u32 },
     /// An earlier get at a local level waited for read repair in its own datacenter only.
     LocalRepair { earlier: RequestId, get: RequestId },
+    /// An earlier get repaired only the replicas that it read, and the get read none of them.
+    DisjointReads { earlier: RequestId, get: RequestId },
     /// Neither of two writes had seen the other.
     Apart { earlier: RequestId, later: RequestId },
     /// A tombstone was collected when its grace period was over.
@@ -73,12 +75,7 @@ impl Reason {
             Self::Incomplete { write, node } => {
                 format!("{} counted {}, which was still receiving its range", id(write), name(node))
             }
-            Self::Replicas { get, from, to, position } => format!(
-                "at {} N was {} from {from} to {to}, so {} counted no answer of a replica that had the write",
-                time(position),
-                if from < to { "raised" } else { "lowered" },
-                id(get)
-            ),
+            Self::Replicas { get, from, to, position } => changed_n(*from, *to, time(position), id(get)),
             Self::Members { change, position } => changed(history, change, time(position)),
             Self::Disk { write, node, position } => {
                 format!("{} had reached {}, which {}", id(write), name(node), happened(history, *position))
@@ -100,6 +97,13 @@ impl Reason {
                 op(earlier).and_then(|op| local(history, op)).unwrap_or("its datacenter"),
                 id(get)
             ),
+            Self::DisjointReads { earlier, get } => {
+                format!(
+                    "{} repaired only the replicas that it read, and {} counted others",
+                    id(earlier),
+                    id(get)
+                )
+            }
             Self::Apart { earlier, later } => match op(earlier).zip(op(later)) {
                 Some((one, other)) => written_apart(history, one, other),
                 None => "two writes were concurrent".to_owned(),
@@ -117,6 +121,13 @@ impl Reason {
             }
         }
     }
+}
+
+fn changed_n(from: u32, to: u32, at: Time, get: &str) -> String {
+    let changed = if from < to { "raised" } else { "lowered" };
+    format!(
+        "at {at} N was {changed} from {from} to {to}, so {get} counted no answer of a replica that had the write"
+    )
 }
 
 /// The datacenters for which a write and a get waited, if that was one each and not the same one.

@@ -1,7 +1,7 @@
 //! Settings whose value is one of a few keywords.
 
 use super::Shape;
-use ringside_core::{Counters, PendingAcks, Quorum, ReadRepair, Span, StreamFrom, Versions};
+use ringside_core::{Counters, PendingAcks, Quorum, ReadFanout, ReadRepair, Span, StreamFrom, Versions};
 
 /// A type whose values have words in scenario files.
 pub trait Words: Copy + PartialEq + 'static {
@@ -56,6 +56,13 @@ impl Words for ReadRepair {
         word("async", Self::Async, "read repair after the answer"),
         word("blocking", Self::Blocking, "read repair before the answer"),
         word("off", Self::Off, "no read repair"),
+    ];
+}
+
+impl Words for ReadFanout {
+    const WORDS: &'static [Word<Self>] = &[
+        word("all", Self::All, "a get asks all replicas"),
+        word("needed", Self::Needed, "a get asks only the replicas that it needs"),
     ];
 }
 
