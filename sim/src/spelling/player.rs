@@ -75,8 +75,20 @@ fn value(text: &str) -> Option<(&str, &str)> {
     };
     match text.chars().next() {
         Some(quote @ ('"' | '\'')) => text[1..].split_once(quote),
-        _ => Some(word(text, |letter| letter.is_whitespace() || letter == ',')),
+        _ => Some(text.split_at(bare_value(text))),
     }
+}
+
+/// The length of a value without quotes. A comma ends it if an option follows, and otherwise continues a list: `hide=tally,late`.
+fn bare_value(text: &str) -> usize {
+    let mut rest = word(text, |letter| letter.is_whitespace() || letter == ',').1;
+    while let Some((item, after)) = rest.strip_prefix(',').map(|next| word(next, ends_name)) {
+        if matches!(item, "" | "autoplay" | "bare" | "heading") || after.trim_start().starts_with('=') {
+            break;
+        }
+        rest = after;
+    }
+    text.len() - rest.len()
 }
 
 #[cfg(test)]
@@ -87,6 +99,12 @@ mod tests {
         let shown =
             |option: PlayerOption| option.error(format!("{}={}", option.name, option.value)).to_string();
         PlayerOption::all_in(file).unwrap().into_iter().map(shown).collect()
+    }
+
+    #[test]
+    fn a_comma_continues_a_list_unless_an_option_follows() {
+        let expected = ["1:10: hide=tally,late", "1:26: bare=", "1:31: at=end", "1:38: view=ring"];
+        assert_eq!(read(b"#:player hide=tally,late,bare,at=end,view=ring"), expected);
     }
 
     #[test]

@@ -36,6 +36,8 @@ pub(super) struct Column {
     is_busy: bool,
     /// Half the width of a callout that begins here.
     reach: f64,
+    /// The width of an answer's label that stands to its right, which must not pass a cut.
+    overhang: f64,
 }
 
 pub(super) struct Axis {
@@ -46,8 +48,8 @@ pub(super) struct Axis {
     margins: Vec<(Tick, f64, f64)>,
     /// The least width, in pixels.
     pub(super) needed: f64,
-    /// The share of their width that callouts get, from 0 to 1.
-    callout_room: f64,
+    /// The share of their width that callouts and overhanging labels get, from 0 to 1.
+    spare: f64,
     /// Empty unless the axis is to scale.
     pub(super) rulers: Vec<Ruler>,
 }
@@ -106,8 +108,7 @@ impl Axis {
         }
         let columns = columns(trace, arrows, &distances, style);
         by_number(&mut distances, |distance| distance.1.0);
-        let mut axis =
-            Self { columns, distances, margins, needed: 0.0, callout_room: 0.0, rulers: Vec::new() };
+        let mut axis = Self { columns, distances, margins, needed: 0.0, spare: 0.0, rulers: Vec::new() };
         axis.needed = axis.solve(0.0);
         axis
     }
@@ -128,7 +129,8 @@ impl Axis {
         let idle = self.columns[..next].last().map(|last| moment.since(last.at));
         let gap = if idle.is_some() { cut(style) } else { (0.0, 0.0) };
         let is_busy = self.columns.get(next).is_some_and(|next| next.is_busy);
-        self.columns.insert(next, Column { tick, at: moment, x: 0.0, idle, gap, is_busy, reach });
+        self.columns
+            .insert(next, Column { tick, at: moment, x: 0.0, idle, gap, is_busy, reach, overhang: 0.0 });
         if let Some(next) = self.columns.get_mut(next + 1) {
             (next.idle, next.gap) = (Some(next.at.since(moment)), cut(style));
         }
@@ -150,7 +152,8 @@ impl Axis {
     /// The place of each cut, with the time that it stands for and the position before it.
     pub(super) fn cuts(&self) -> impl Iterator<Item = (f64, Span, u64)> {
         self.columns.windows(2).filter_map(|two| {
-            let [before, after] = [two[0].reach, two[1].reach].map(|reach| reach * self.callout_room);
+            let [before, after] =
+                [two[0].reach.max(two[0].overhang), two[1].reach].map(|reach| reach * self.spare);
             let x = match self.rulers.iter().rfind(|ruler| ruler.left <= two[1].x) {
                 Some(ruler) => ruler.left - scaled::APART / 2.0,
                 None => (two[0].x + before).midpoint(two[1].x - after),
@@ -162,7 +165,7 @@ impl Axis {
     /// Spreads the columns over the room, or squeezes them in. Callouts get their room first.
     pub(super) fn spread(&mut self, Range { start: left, end: right }: Range<f64>) {
         let (without, with) = (self.width(0.0), self.width(1.0));
-        self.callout_room = ((right - left - without) / (with - without).max(1.0)).clamp(0.0, 1.0);
+        self.spare = ((right - left - without) / (with - without).max(1.0)).clamp(0.0, 1.0);
         let (mut stretch, mut step) = (0.0, STRETCH / 2.0);
         while step > 0.3 {
             if self.solve(stretch + step) <= right - left {
@@ -174,12 +177,12 @@ impl Axis {
         self.columns.iter_mut().for_each(|column| column.x = left + column.x * scale);
     }
 
-    /// The least width if callouts get this share of theirs.
-    pub(super) fn width(&mut self, callout_room: f64) -> f64 {
-        if self.columns.iter().all(|column| column.reach == 0.0) {
+    /// The least width if callouts and overhanging labels get this share of theirs.
+    pub(super) fn width(&mut self, spare: f64) -> f64 {
+        if self.columns.iter().all(|column| column.reach == 0.0 && column.overhang == 0.0) {
             return self.needed;
         }
-        self.callout_room = callout_room;
+        self.spare = spare;
         self.solve(0.0)
     }
 
@@ -188,10 +191,11 @@ impl Axis {
         let (mut x, mut width, mut next) = (4.0, 1.0_f64, 0);
         for index in 0..self.columns.len() {
             let Column { tick, gap: (least, share), is_busy, reach, .. } = self.columns[index];
-            let previous = index.checked_sub(1).map_or(0.0, |previous| self.columns[previous].reach);
-            let callouts = if is_busy { 0.0 } else { (previous + reach) * self.callout_room };
+            let previous =
+                self.columns[..index].last().map_or(0.0, |previous| previous.reach.max(previous.overhang));
+            let callouts = if is_busy { 0.0 } else { (previous + reach) * self.spare };
             x += least + share * stretch + callouts;
-            width = width.max(x + reach * self.callout_room);
+            width = width.max(x + reach * self.spare);
             while let Some((from, _, distance)) = self.distances.get(next).filter(|next| next.1 == tick) {
                 if *from < tick {
                     x = x.max(self.x(*from) + distance + (stretch * 0.8).min(distance * 0.5));
@@ -285,7 +289,15 @@ fn columns(
             Some(_) if is_busy => (3.0, share.min(2.0)),
             Some(_) => (style.padding * 0.6 + 5.0, 0.1 + share.min(2.0) * 0.15),
         };
-        columns.push(Column { tick, at, x: 0.0, idle, gap, is_busy, reach: 0.0 });
+        columns.push(Column { tick, at, x: 0.0, idle, gap, is_busy, reach: 0.0, overhang: 0.0 });
+    }
+    for arrow in arrows.iter().filter(|arrow| style.is_aside(arrow)) {
+        let at = columns.partition_point(|column| column.tick < arrow.end);
+        if columns.get(at + 1).is_some_and(|next| next.idle.is_some()) {
+            // A verdict may follow the chips.
+            let verdict = if arrow.label.has_chips() { style.size * 4.0 } else { 0.0 };
+            columns[at].overhang = style.reach(arrow).1 + verdict;
+        }
     }
     columns
 }
