@@ -8,6 +8,7 @@ import { fetched, messageOf, textOf } from "../embed/files.js";
 import { make } from "../embed/markup.js";
 import { isDark } from "../embed/surroundings.js";
 import { Drafts } from "./drafts.js";
+import { ExportDialog } from "./export-dialog.js";
 import { atMoment, examplesIn, fenced, fileName, keepsMoment, optionIn, withOptions, withWords } from "./fence.js";
 import { Preview } from "./preview.js";
 import { build, button, plain } from "./shell.js";
@@ -15,8 +16,7 @@ import { suggester } from "./suggest.js";
 import { Tester } from "./tester.js";
 import { rangeOf, stepAt } from "./toml.js";
 
-/** @import { Field, Page } from "./types.js" */
-/** @typedef {"svg" | "png" | "gif" | "html" | "toml"} Format */
+/** @import { Field, Order, Page } from "./types.js" */
 
 /** The ms after a keystroke in which a further one replaces it. */
 const DEBOUNCE = 25;
@@ -33,6 +33,7 @@ class Editor {
   #parts;
   #preview;
   #tester;
+  #dialog;
   /** @type {Field} */
   #field;
   /** @type {string | undefined} The moment on display, unless it is the text's own. */
@@ -62,7 +63,8 @@ class Editor {
     this.#currentRun = currentRun;
     this.#parts = build(JSON.parse(page.code.views()));
     host.dataset.pane = "text";
-    host.replaceChildren(...this.#parts.all);
+    this.#dialog = new ExportDialog(page, (order) => this.#attempt(() => this.#export(order)));
+    host.replaceChildren(...this.#parts.all, this.#dialog.element);
     this.#tester = new Tester(page);
     this.#preview = new Preview(this.#parts.room, page, (at) => this.#setMoment(at));
     this.#field = plain(this.#parts.field, this.#events);
@@ -121,6 +123,7 @@ class Editor {
 
   close() {
     for (const work of [this.#refreshing, this.#exporting]) work?.abort();
+    this.#dialog.close();
     this.#tester.close();
     this.#field.close();
     this.#host.replaceChildren();
@@ -132,10 +135,10 @@ class Editor {
   }
 
   #listen() {
-    const { pane, current, file, open, copy, words, exports, cancel, back, view, controls, reset } = this.#parts;
+    const { pane, current, file, open, copy, words, saving, cancel, back, view, controls, reset } = this.#parts;
     for (const tab of pane.all) tab.onclick = () => this.#showPane(tab);
     for (const tab of view.all) tab.onclick = () => this.#setOption("view", tab.value || undefined);
-    for (const format of exports) format.onclick = () => this.#attempt(() => this.#export(/** @type {Format} */ (format.value)));
+    saving.onclick = () => this.#offerExport();
     controls.onchange = () => this.#setOption("controls", controls.selectedIndex > 0 ? controls.value : undefined);
     current.onclick = () => this.#attempt(async () => this.#replace(await this.#currentRun()));
     open.onclick = () => file.click();
@@ -304,12 +307,26 @@ class Editor {
     this.#say(after.trim() === before.trim() ? "[words] has all labels in use." : 'Change the texts on the right of [words]; "" hides a label.');
   }
 
-  /** @param {Format} format */
-  async #export(format) {
-    const name = `${fileName(this.#field.text())}.${format}`;
-    if (format === "toml") return save(new Blob([this.#field.text()], { type: "application/toml" }), name);
-    const { progress, cancel, room, sizes } = this.#parts;
-    const size = sizes.find((one) => one.ariaPressed === "true")?.value;
+  #offerExport() {
+    const typed = this.#field.text();
+    const fences = this.#settled().then(({ text, view }) => {
+      // At a given moment, a player follows the narration and a still would show the ring.
+      const still = withOptions(text, { view });
+      // A GIF ends at its moment, and the cursor should not cut the story short.
+      return { svg: still, png: still, html: text, gif: typed };
+    });
+    this.#dialog.open({ typed, fences, dark: isDark(this.#parts.room) });
+  }
+
+  /** @param {Order} order */
+  async #export({ format, fence, dark, size, facts }) {
+    const name = `${fileName(fence)}.${format}`;
+    const saved = `Saved ${name}${facts ? `: ${facts}` : ""}.`;
+    if (format === "toml") {
+      save(new Blob([fence], { type: "application/toml" }), name);
+      return this.#say(saved);
+    }
+    const { progress, cancel } = this.#parts;
     this.#exporting?.abort();
     const exporting = new AbortController();
     this.#exporting = exporting;
@@ -317,14 +334,10 @@ class Editor {
     progress.hidden = cancel.hidden = false;
     this.#say(`Exporting ${name} …`);
     try {
-      const [{ text, view }, { exported }] = await Promise.all([this.#settled(), import("../export/index.js")]);
-      // At a given moment, a player follows the narration and a still would show the ring.
-      const still = withOptions(text, { view });
-      // A GIF ends at its moment, and the cursor should not cut the story short.
-      const fence = { svg: still, png: still, html: text, gif: this.#field.text() }[format];
+      const { exported } = await import("../export/index.js");
       const advance = (/** @type {number} */ share) => progress.setAttribute("value", String(share));
-      save(await exported(format, fence, { page: this.#page, dark: isDark(room), size, signal: exporting.signal, progress: advance }), name);
-      this.#say(`Saved ${name}.`);
+      save(await exported(format, fence, { page: this.#page, dark, size, signal: exporting.signal, progress: advance }), name);
+      this.#say(saved);
     } finally {
       if (this.#exporting === exporting) [this.#exporting, progress.hidden, cancel.hidden] = [undefined, true, true];
     }

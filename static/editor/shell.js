@@ -69,16 +69,7 @@ export function build(views) {
   const file = make("input", { type: "file", hidden: "" });
   const words = button("Insert words", { title: "Adds a [words] table with the labels in use, to translate or hide them" });
   const [open, copy] = [button("Open"), button("Copy fence", { class: "primary" })];
-  const formats = Object.entries({ svg: "SVG", png: "PNG", gif: "GIF", html: "HTML file", toml: "Scenario file" });
-  const exports = formats.map(([value, label]) => button(label, { value }));
-  const sizes = [button("Document", { "aria-pressed": "true" }), button("Slide, 1920 × 1080", { value: "1920x1080", "aria-pressed": "false" })];
-  const size = make("div", { class: "sizes", role: "group", "aria-label": "Size" }, ...sizes);
-  size.onclick = (event) => {
-    // The menu stays open for the choice of a format.
-    event.stopPropagation();
-    if (event.target !== size) for (const one of sizes) one.ariaPressed = String(one === event.target);
-  };
-  const saving = menu("Export", size, ...exports).whole;
+  const saving = button("Export", { "aria-haspopup": "dialog" });
   const tools = make("div", { class: "tools" }, examples.whole, open, file, make("span", { class: "space" }), copy, saving);
 
   const field = make("div", { class: "source" });
@@ -98,7 +89,7 @@ export function build(views) {
   const pane = tabs("Pane", [["text", "Text"], ["picture", "Picture"]]);
   pane.list.classList.add("halves");
   const all = [pane.list, tools, field, picture, notes];
-  return { all, pane, current, examples, file, open, copy, words, sizes, exports, field, mistake, advice, status, progress, cancel, back, view, room, controls, moment, reset };
+  return { all, pane, current, examples, file, open, copy, words, saving, field, mistake, advice, status, progress, cancel, back, view, room, controls, moment, reset };
 }
 
 /**

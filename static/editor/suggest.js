@@ -6,6 +6,18 @@ import { placeAfter } from "./toml.js";
 
 /** @import { Schema, Suggest, Suggestion } from "./types.js" */
 
+/** What the option `hide` can leave out. */
+const DETAILS = Object.entries({
+  positions: "the numbers of tokens and keys",
+  timestamps: "those of last-write-wins",
+  vectors: "version vectors",
+  tally: "which responses counted",
+  late: "responses that arrive after the client has its answer",
+  background: "handoff, anti-entropy and transfers",
+}).map(([label, detail]) => ({ label, detail }));
+/** The end of a line that is in the value of `hide`: the names before the one that is being typed, and that one. */
+const IN_HIDE = /\shide\s*=\s*(["'](?:\w+[\s,+]+)*|(?:\w+\+)*)(\w*)$/;
+
 /**
  * A schema and all that it may stand for: its alternatives, and the elements of a list.
  * @param {Schema | boolean | undefined} schema
@@ -61,11 +73,14 @@ export const suggester = (schema, views) => (text, offset, asked) => {
   const line = text.slice(0, offset).split("\n").at(-1) ?? "";
   const word = /"?[\w-]*$/.exec(line)?.[0] ?? "";
   const [before, from] = [line.slice(0, line.length - word.length), offset - word.length];
+  // A word that is complete gets no list, which would swallow the Enter that ends its line.
+  const offer = (/** @type {Suggestion[]} */ options, typed = word) =>
+    options.some(({ label, apply = label }) => apply === typed) ? null : { from: offset - typed.length, options };
+  const [, hidden, detail] = (PLAYER_LINE.test(line) && IN_HIDE.exec(line)) || [];
+  if (hidden !== undefined) return detail || asked ? offer(DETAILS.filter(({ label }) => !hidden.includes(label)), detail) : null;
   // Within a string or a comment, the author writes what they like.
   const rest = before.replace(PLAYER_LINE, "").replace(/"(?:[^"\\]|\\.)*"|'[^']*'/g, "");
   if (/["'#]/.test(rest) || (!word && !asked)) return null;
-  // A word that is complete gets no list, which would swallow the Enter that ends its line.
-  const offer = (/** @type {Suggestion[]} */ options) => (options.some(({ label, apply = label }) => apply === word) ? null : { from, options });
   if (PLAYER_LINE.test(before)) return offer(playerOptions(before, views));
   const { path, wants } = placeAfter(text.slice(0, from));
   const schemas = path.reduce(below, forms(schema));

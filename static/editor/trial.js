@@ -43,6 +43,8 @@ export async function attempt(code, { text, at: kept, step, room: [width, height
     const [builtIn, seed] = [named("scenario")?.value, named("seed")?.value];
     const open = () => /** @type {EditorCluster} */ (code.Cluster.open(builtIn ? `#s=${builtIn}` : text, seed));
     cluster = builtIn ? applying("scenario", open) : open();
+    // A player ignores `duration`, so only a figure finds a mistake in it.
+    if (named("duration")) new code.Figure(new TextEncoder().encode(text)).free();
     pause();
     const hasSteps = step !== undefined && !builtIn && !choosesMoments(named("controls")?.value);
     const at = (hasSteps && cluster.stepMoment(text, step)) || kept;

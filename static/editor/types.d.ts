@@ -6,7 +6,7 @@ import type { Cluster, Code } from "../embed/types.js";
 export interface Page {
   glue: string;
   module: WebAssembly.Module;
-  code: Code & { schema(): string; views(): string };
+  code: Code & { schema(): string; views(): string; Figure: new (bytes: Uint8Array) => { free(): void } };
 }
 
 /** Offsets in UTF-16 units. */
@@ -79,6 +79,28 @@ export type Outcome =
       /** Its picture, if a player would keep the page busy for too long. */
       still?: Still;
     };
+
+export type Format = "svg" | "png" | "gif" | "html" | "toml";
+
+/** What the author can export. */
+export interface Offer {
+  /** The text as it is, which is the scenario file. */
+  typed: string;
+  /** The fence of each other format. Rejects if the text has a mistake. */
+  fences: Promise<Record<Exclude<Format, "toml">, string>>;
+  /** The theme where the fence names none. */
+  dark: boolean;
+}
+
+/** A file that the author has seen and wants. */
+export interface Order {
+  format: Format;
+  fence: string;
+  dark: boolean;
+  size?: string;
+  /** Its size and duration, in words. */
+  facts?: string;
+}
 
 export interface EditorCluster extends Cluster {
   stepMoment(text: string, step: number): string | undefined;

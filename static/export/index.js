@@ -1,4 +1,4 @@
-// Exports a fence as a file. A worker simulates and encodes; only the browser's document can turn an SVG into pixels.
+// Exports a fence as a file, or previews that file. A worker simulates and encodes; only the browser's document can turn an SVG into pixels.
 
 import { fenceOptions } from "../embed/fences.js";
 import { fetched } from "../embed/files.js";
@@ -7,6 +7,20 @@ import { html } from "./html.js";
 /** @import { Calls } from "./studio.js" */
 /** @typedef {{ glue: string, module: WebAssembly.Module }} Page What static/boot.js has loaded. */
 /** @typedef {<Name extends keyof Calls>(name: Name, ...given: Parameters<Calls[Name]>) => Promise<Awaited<ReturnType<Calls[Name]>>>} Ask */
+/**
+ * @typedef {object} Options
+ * @property {Page} page
+ * @property {boolean} [dark] The theme where the fence names none.
+ * @property {string} [size] That of `render`.
+ * @property {AbortSignal} [signal]
+ */
+/**
+ * @typedef {object} Proof What a file will show.
+ * @property {HTMLImageElement} image The figure, or the last frame of a GIF.
+ * @property {number} density Pixels of the file for one of the image.
+ * @property {string[]} warnings Those of `render` for the figure.
+ * @property {number} [duration] How long a GIF plays, in ms.
+ */
 
 /** Pixels of a PNG for one of the figure without a size, as in `ringside render`. */
 const DENSITY = 2;
@@ -16,25 +30,18 @@ const DENSITY = 2;
  *
  * @param {string} format `svg`, `png`, `gif` or `html`; or `words` for the table of its labels.
  * @param {string} fence A scenario with its `#:player` lines.
- * @param {{ page: Page, dark?: boolean, size?: string, signal?: AbortSignal, progress?: (share: number) => void }} options `dark` is the
- *   theme where the fence names none. `size` is that of `render`. `progress` gets 0 to 1.
+ * @param {Options & { progress?: (share: number) => void }} given `progress` gets 0 to 1.
  * @returns {Promise<Blob>} Rejects with a message for the user, or with the reason of `signal`.
  */
-export async function exported(format, fence, { page, dark = false, size, signal, progress = () => {} }) {
-  signal?.throwIfAborted();
-  const named = fenceOptions(fence).findLast(({ name }) => name === "theme")?.value;
-  // Only an SVG and a player can follow their reader's theme.
-  const isThemed = named === "auto" ? format === "svg" || format === "html" : Boolean(named);
-  const options = isThemed ? {} : { theme: dark ? "dark" : "light" };
-  const worker = new Worker(new URL("./studio.js", import.meta.url), { type: "module" });
-  try {
-    const ask = asking(worker, signal);
+export function exported(format, fence, { page, dark = false, size, signal, progress = () => {} }) {
+  return inStudio(page, signal, async (ask) => {
     progress(0);
-    const { title, lang } = await ask("open", { glue: page.glue, module: page.module }, fence, { ...options, size });
+    const options = themed(format, fence, dark);
+    const { title, lang } = await ask("open", fence, { ...options, size });
     /** @type {Record<string, () => Promise<Blob>>} */
     const formats = {
       svg: async () => new Blob([await ask("svg")], { type: "image/svg+xml" }),
-      png: async () => png(await ask("svg"), size ? 1 : DENSITY),
+      png: async () => png(await ask("svg"), densityOf(format, size)),
       words: async () => new Blob([await ask("words")]),
       gif: () => gif(ask, progress),
       html: async () => {
@@ -48,6 +55,73 @@ export async function exported(format, fence, { page, dark = false, size, signal
     signal?.throwIfAborted();
     progress(1);
     return file;
+  });
+}
+
+/**
+ * What `exported` draws for the same arguments.
+ * @param {string} format
+ * @param {string} fence
+ * @param {Options} given
+ * @returns {Promise<Proof>} Rejects as `exported` does.
+ */
+export function previewed(format, fence, { page, dark = false, size, signal }) {
+  return inStudio(page, signal, async (ask) => {
+    await ask("open", fence, { ...themed(format, fence, dark), size });
+    const { svg, duration } = format === "gif" ? await ask("ending") : { svg: await ask("svg"), duration: undefined };
+    // A story can have an animation although its view is empty at the moment of the still.
+    const warnings = await ask("warnings").catch((error) => (format === "gif" ? [] : Promise.reject(error)));
+    const image = await imageOf(svg);
+    signal?.throwIfAborted();
+    return { image, density: densityOf(format, size), warnings, duration };
+  });
+}
+
+/**
+ * The warnings of `ringside run`. This simulates the whole run, which may take much longer than its figure.
+ * @param {string} fence
+ * @param {Options} given
+ * @returns {Promise<string[]>}
+ */
+export async function runWarnings(fence, { page, signal }) {
+  // A built-in scenario is not the author's to correct.
+  if (fenceOptions(fence).some(({ name }) => name === "scenario")) return [];
+  return inStudio(page, signal, (ask) => ask("run", fence));
+}
+
+/**
+ * @param {string} format
+ * @param {string | undefined} size
+ */
+const densityOf = (format, size) => (format === "png" && !size ? DENSITY : 1);
+
+/**
+ * The option `theme`, unless the fence decides it.
+ * @param {string} format
+ * @param {string} fence
+ * @param {boolean} dark
+ */
+function themed(format, fence, dark) {
+  const named = fenceOptions(fence).findLast(({ name }) => name === "theme")?.value;
+  // Only an SVG and a player can follow their reader's theme.
+  const isThemed = named === "auto" ? format === "svg" || format === "html" : Boolean(named);
+  return isThemed ? {} : { theme: dark ? "dark" : "light" };
+}
+
+/**
+ * Does some work with a worker of its own, which ends with it.
+ * @template T
+ * @param {Page} page
+ * @param {AbortSignal | undefined} signal
+ * @param {(ask: Ask) => Promise<T>} work
+ */
+async function inStudio({ glue, module }, signal, work) {
+  signal?.throwIfAborted();
+  const worker = new Worker(new URL("./studio.js", import.meta.url), { type: "module" });
+  try {
+    const ask = asking(worker, signal);
+    await ask("load", { glue, module });
+    return await work(ask);
   } finally {
     worker.terminate();
   }
@@ -99,19 +173,28 @@ function siteOf({ glue }, signal) {
 }
 
 /**
+ * An SVG file as a loaded image, in which no script runs.
+ * @param {string} svg
+ * @returns {Promise<HTMLImageElement>}
+ */
+function imageOf(svg) {
+  const image = new Image();
+  // `decode` would wait while the tab is hidden. The page's policy allows no `blob:` image.
+  return new Promise((resolve, reject) => {
+    image.onload = () => resolve(image);
+    image.onerror = () => reject(new Error("this browser cannot draw the picture"));
+    image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+  });
+}
+
+/**
  * Draws an SVG file on a canvas, which takes its size.
  * @param {HTMLCanvasElement} canvas
  * @param {string} svg
  * @param {number} density
  */
 async function paint(canvas, svg, density) {
-  const image = new Image();
-  // `decode` would wait while the tab is hidden. The page's policy allows no `blob:` image.
-  await new Promise((resolve, reject) => {
-    image.onload = resolve;
-    image.onerror = () => reject(new Error("this browser cannot draw the picture"));
-    image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
-  });
+  const image = await imageOf(svg);
   Object.assign(canvas, { width: image.width * density, height: image.height * density });
   const context = canvas.getContext("2d", { willReadFrequently: true });
   if (!context) throw new Error("this browser has no canvas to draw the picture on");

@@ -38,6 +38,36 @@ fn a_complete_word_has_no_completions_and_a_string_keeps_one_closing_quote() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn what_can_be_hidden_is_completed_and_wrong_player_options_have_a_position() {
+    let visit = Visit::to("#editor");
+    let (page, list) = (&visit.page, visit.page.get("listbox", "Completions"));
+    let mistake = page.get("alert", "");
+    for (option, told) in
+        [("duration=8", "is not a duration"), ("node=Z", "Z"), ("hide=x", "write some of: ")]
+    {
+        paste(page, &format!("#:player {option}\n{OWN}"));
+        settled(page);
+        mistake.wait_text("1:10");
+        mistake.wait_text(told);
+    }
+    let told = mistake.text();
+    let (_, names) = told.split_once("write some of: ").expect("it lists them");
+    for name in names.split('.').next().expect("it is a sentence").split(", ") {
+        paste(page, &format!("{OWN}#:player node=B duration=8s hide="));
+        page.press(&name[..3]);
+        list.wait_text(name);
+    }
+    paste(page, &format!("{OWN}#:player node=B duration=8s hide=\"late, "));
+    page.press("vec");
+    list.wait_text("vectors");
+    list.all("option").click();
+    page.press("\"");
+    assert!(settled(page).ends_with("hide=\"late, vectors\""));
+    page.wait_until("there is no mistake", "document.querySelector('.mistake:empty')");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn texts_outlast_their_tabs_and_no_tab_overwrites_another() {
     let visit = Visit::to("#editor");
     let page = &visit.page;
@@ -97,7 +127,7 @@ fn inserted_words_keep_those_that_are_there_and_a_slide_keeps_its_title_in_its_n
          HTMLAnchorElement.prototype.click = async function () { window.saved = [this.download, (await createImageBitmap(file)).width]; }",
         &[],
     );
-    for button in ["Export", "Slide, 1920 × 1080", "PNG"] {
+    for button in ["Export", "Slide, 1920 × 1080", "PNG", "Save"] {
         page.button(button).click();
     }
     page.wait_until("the file", "window.saved !== undefined");

@@ -1,6 +1,8 @@
-//! `static/export/index.js`, under the page's policy.
+//! `static/export/index.js` under the page's policy, and the Editor's dialog for it.
 
-use ringside_tests::browser::{Browser, Site, dist};
+use super::editor::{OWN, paste, settled};
+use super::visit::Visit;
+use ringside_tests::browser::{Browser, Site, dist, keys};
 use serde_json::{Value, json};
 
 /// Its text would end a script, and open a comment, if it were not escaped.
@@ -101,5 +103,112 @@ fn an_html_file_plays_without_a_network() {
     page.wait_until("the put is played", "window.outcome === 'ok'");
     let seen = "return [player.text, player.caption, performance.getEntriesByType('resource').length]";
     assert_eq!(page.execute(seen, &[]), json!([FENCE, "\"><b>", 0]));
+    page.assert_no_errors();
+}
+
+/// The picture in the Editor's dialog, once it is that of the current choices.
+const PREVIEW: &str = "document.querySelector('.export-proof:not([aria-busy], .outdated) > img')";
+
+/// Opens the dialog for this text. A file that is saved goes to `window.file`.
+fn offer(text: &str) -> Visit {
+    let visit = Visit::to("#editor");
+    paste(&visit.page, text);
+    settled(&visit.page);
+    let catch = "URL.createObjectURL = (file) => (window.file = file, '#'); HTMLAnchorElement.prototype.click = () => {};";
+    visit.page.execute(catch, &[]);
+    visit.page.button("Export").click();
+    visit
+}
+
+#[track_caller]
+fn wait_preview(page: &Browser, width: u32) {
+    page.wait_until("the preview has its width", &format!("{PREVIEW}?.naturalWidth === {width}"));
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_preview_is_the_file_at_a_typed_size_and_a_wrong_size_is_not_saved() {
+    let visit = offer(FENCE);
+    let (page, size) = (&visit.page, visit.page.textbox("Custom size"));
+    size.fill("12x5");
+    let dialog = page.get("dialog", "Export");
+    dialog.wait_text("Size 12x5 is not a size; write it like 640x480, each side from 100 to 10000.");
+    assert_eq!(size.attribute("aria-invalid").as_deref(), Some("true"));
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    page.button("Save").press(keys::ENTER);
+
+    size.fill("1200 × 540");
+    wait_preview(page, 1200);
+    assert_eq!(page.execute("return 'file' in window", &[]), json!(false));
+    let seen = page.execute(&format!("return decodeURIComponent({PREVIEW}.src.replace(/^.*?,/, ''))"), &[]);
+    page.button("Save").click();
+    dialog.wait_gone();
+    page.status().wait_text("Saved scenario.svg: 1200 × 540 pixels.");
+    assert_eq!(run(page, "return file.text()"), seen);
+    assert_eq!(page.focused().1, "Export");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_warning_offers_the_size_that_shows_everything() {
+    let steps = "{ put = { key = 'k', value = 'v' } }, { get = { key = 'k' } },".repeat(3);
+    let visit = offer(&format!("#:player view=spacetime at=end\nringside = 1\nstep = [{steps}]"));
+    let (page, warnings) = (&visit.page, visit.page.region("Warnings"));
+    page.textbox("Custom size").fill("400x400");
+    wait_preview(page, 400);
+    warnings.wait_text("The figure leaves out ");
+    assert!(!warnings.text().contains("--"), "{}", warnings.text());
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    let offered = warnings.all("button").text();
+    warnings.all("button").click();
+    warnings.wait_gone();
+    page.get("dialog", "Export").wait_text(&format!("{} pixels", offered.trim_start_matches("Use ")));
+    assert_eq!(page.focused().1, "Save");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_failed_expectation_is_a_warning_until_it_is_corrected() {
+    let get = "ringside = 1\ndata = { k = 'v' }\nstep = [{ get = { id = 'g', key = 'k' } }]";
+    let visit = offer(&format!("{get}\n[[expect]]\nop = 'g'\nvalues = ['<b>w']"));
+    let (page, warnings) = (&visit.page, visit.page.region("Warnings"));
+    warnings.wait_text("An expectation does not hold: ");
+    warnings.wait_text("<b>w");
+    page.press(keys::ESCAPE);
+    paste(page, get);
+    page.button("Export").click();
+    page.wait_until("the preview", PREVIEW);
+    warnings.wait_gone();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_gif_is_previewed_at_its_size_and_says_how_long_it_plays() {
+    let visit = offer(&format!("#:player duration=2s\n{OWN}"));
+    let page = &visit.page;
+    page.button("GIF").click();
+    wait_preview(page, 720);
+    page.button("Save").click();
+    page.get("dialog", "Export").wait_gone();
+    page.status().wait_text("Saved scenario.gif: 720 × 450 pixels, plays for 2 s.");
+    page.button("Export").click();
+    page.textbox("Custom size").fill("2400x540");
+    page.get("dialog", "Export").wait_text("This size is too large for a GIF");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_text_with_a_mistake_is_saved_only_as_a_scenario_file() {
+    let visit = offer("ringside = 1\nnodse = 3");
+    let page = &visit.page;
+    page.get("dialog", "Export").wait_text("The text has a mistake");
+    page.button("Scenario file").click();
+    page.button("Save").click();
+    page.wait_until("the file", "window.file");
+    assert_eq!(run(page, "return file.text()"), json!("ringside = 1\nnodse = 3"));
     page.assert_no_errors();
 }
