@@ -207,7 +207,8 @@ fn simulate(session: &mut Session, request: &Request) -> Result<Option<Spot>, St
         return Ok(asked);
     }
     let events = text::grouped(MOST_EVENTS.min(recording.len()) as usize);
-    Err(too_long(&format!("{events} events"), ""))
+    let advice = recording.periodic_advice().map(|advice| format!(". {advice}")).unwrap_or_default();
+    Err(too_long(&format!("{events} events"), &advice))
 }
 
 fn too_long(limit: &str, remedy: &str) -> String {

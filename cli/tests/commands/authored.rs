@@ -161,3 +161,79 @@ fn a_bare_figure_in_another_language_warns_until_all_its_labels_have_words() {
     assert!(warning(STORY).contains("\"was down\""), "{}", warning(STORY));
     assert_eq!(warning(&(STORY.to_owned() + &render("", &["--view", "overlap", "--bare", "--words"]))), "");
 }
+
+/// The texts of a figure of the story under last-write-wins on a placed ring, with a handoff after it.
+fn with_details(options: &[&str]) -> Vec<String> {
+    let file = "ringside = 1\ncluster = { nodes = 3, gossip = 'off', quorum = 'strict' }\n\
+                ring = { tokens = { A = 17, B = 50, C = 83 }, keys = { k = 5 } }\n\
+                step = [{ put = { key = 'k', value = 'v' } }, { crash = 'C' }, { put = { key = 'k', value = 'w', context = 'none' } },\
+                        { restart = 'C' }, { plus = '20s', get = { key = 'k' } }]";
+    let file =
+        if options.contains(&"lww") { file.replace("nodes", "versions = 'lww', nodes") } else { file.into() };
+    let options = options.iter().copied().filter(|option| *option != "lww");
+    let command: Vec<&str> =
+        ["render", "-", "--at", "end", "--size", "1400x540"].into_iter().chain(options).collect();
+    let output = piped(&command, file.as_bytes());
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    texts(&String::from_utf8_lossy(&output.stdout)).iter().map(ToString::to_string).collect()
+}
+
+#[test]
+fn hide_leaves_out_each_detail_in_the_views_that_have_it() {
+    let cases: [(&str, &[&str], &str); 8] = [
+        ("positions", &["--view", "ring"], "k at 5"),
+        ("timestamps", &["--view", "ring", "lww"], "@ "),
+        ("timestamps", &["--view", "spacetime", "lww"], "@ "),
+        ("timestamps", &["--view", "versions", "lww"], "@ "),
+        ("vectors", &["--view", "versions"], "[A:"),
+        ("tally", &["--view", "ring"], "get, R = 2"),
+        ("late", &["--view", "spacetime"], "ack"),
+        ("background", &["--view", "spacetime"], "hinted handoff"),
+    ];
+    for (detail, options, sign) in cases {
+        let count = |more: &[&str]| {
+            with_details(&[options, more].concat()).iter().filter(|text| text.contains(sign)).count()
+        };
+        let (with, without) = (count(&[]), count(&["--hide", detail]));
+        assert!(
+            without < with && (without == 0 || detail == "late"),
+            "{detail}, {options:?}: {with}, {without}"
+        );
+    }
+    // The ring has vectors only where a get repairs a replica.
+    let has_vector = |more: &[&str]| {
+        let output =
+            piped(&[&["render", "read-path", "--view", "ring", "--size", "700x400"], more].concat(), b"");
+        texts(&String::from_utf8_lossy(&output.stdout)).iter().any(|text| text.contains("[A:"))
+    };
+    assert!(has_vector(&[]) && !has_vector(&["--hide", "vectors"]));
+}
+
+#[test]
+fn node_chooses_the_member_of_the_gossip_view_and_mistakes_say_what_would_be_right() {
+    let file = b"ringside = 1\nuntil = '20s'\nstep = [{ crash = 'E' }, { plus = '1s', join = 'F' }]";
+    let render = |options: &[&str]| {
+        piped(&[&["render", "-", "--view", "gossip", "--at", "2s"], options].concat(), file)
+    };
+    assert!(String::from_utf8_lossy(&render(&[]).stdout).contains("that F wants to join"));
+    assert!(String::from_utf8_lossy(&render(&["--node", "E"]).stdout).contains("0 of 5 suspect E"));
+    for (option, value, advice) in [
+        ("--node", "Z", "its nodes are: A, B"),
+        ("--hide", "tallies", "positions, timestamps"),
+        ("--duration", "8", "such as 8s"),
+    ] {
+        let output = render(&[option, value]);
+        assert!(
+            output.status.code() == Some(2) && String::from_utf8_lossy(&output.stderr).contains(advice),
+            "{option}"
+        );
+    }
+}
+
+#[test]
+fn a_figure_that_does_not_get_past_a_long_wait_names_the_setting_to_change() {
+    let output =
+        piped(&["render", "-"], b"ringside = 1\nstep = [{ crash = 'C' }, { plus = '11d', restart = 'C' }]");
+    let warning = String::from_utf8_lossy(&output.stderr);
+    assert!(warning.contains("has only the first") && warning.contains("gossip = \"off\""), "{warning}");
+}

@@ -14,7 +14,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 12] = [
+const FIGURES: [(&str, &[&str], &[&str]); 16] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -39,6 +39,10 @@ const FIGURES: [(&str, &[&str], &[&str]); 12] = [
         &["Jürgen schreibt neu", "ausgefallen", "in beiden Quoren", "gelesen: R = 3"],
         &["down", "in both"],
     ),
+    ("post-mortem", &["put price = 12", "10", "✕ stale", "repair", "down"], &["read", "hashes", "12 @ 2 ms"]),
+    ("returning", &["delete user", "tombstone collected", "anti-entropy", "Ann", "✕ stale"], &["hashes"]),
+    ("racks", &["r1", "r2", "r3", "tea", "nothing"], &[]),
+    ("latency", &["8 ms", "80 ms", "slow"], &[]),
 ];
 
 /// Each fence, with the name of the picture that follows it.
@@ -88,13 +92,23 @@ fn each_example_shows_what_it_is_about_on_a_desk_and_on_a_phone() {
         assert!(fence.lines().count() <= 25, "{name}");
         // A comparison stacks its sides on a phone.
         let tall = |room: Size| {
-            if name == "stale" && room.width < 480.0 { Size { height: 640.0, ..room } } else { room }
+            if fence.contains("versus") && room.width < 480.0 { Size { height: 640.0, ..room } } else { room }
         };
         for svg in ROOMS.map(|room| rendered(fence, tall(room))) {
             let texts = svg_texts(&svg);
             assert!(wanted.iter().all(|text| texts.contains(text)), "{name}: {wanted:?} in {texts:?}");
             assert!(!unwanted.iter().any(|text| texts.contains(text)), "{name}: {texts:?}");
         }
+    }
+}
+
+#[test]
+fn the_examples_of_incidents_leave_nothing_out_and_do_not_differ_from_cassandra() {
+    for (name, fence) in fences().into_iter().skip_while(|(name, _)| name != "post-mortem") {
+        let (mut request, file) = Request::of_file(fence.as_bytes()).expect("its options are valid");
+        request.size = Some(ROOMS[0]);
+        let mut run = Recording::open(ScenarioFile::from_bytes(file).expect("it is valid"), Vec::new());
+        assert_eq!(request.warnings(&mut run), Ok(Vec::new()), "{name}");
     }
 }
 

@@ -68,6 +68,7 @@ fn original(left: &Recording, Extent { config, configs, .. }: &Extent, key: &str
         "vnodes" => setup.vnodes.to_string(),
         "versions" => config.versions.word().name.to_owned(),
         "counters" => config.counters.word().name.to_owned(),
+        "read_fanout" => ring.read_fanout().word().name.to_owned(),
         "sync" => setup.sync.map_or("every-write".to_owned(), |every| every.to_string()),
         _ => {
             let setting = SETTINGS.iter().find(|setting| setting.key.name == key);

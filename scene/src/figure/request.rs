@@ -14,7 +14,7 @@ use ringside_sim::lesson::Spot;
 use ringside_sim::look::Look;
 use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin, span};
 use ringside_sim::warnings::differences;
-use ringside_sim::{Recording, ScenarioFile, Setup};
+use ringside_sim::{Recording, ScenarioFile, Setup, What};
 
 /// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
 const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration";
@@ -220,10 +220,28 @@ impl Request {
             let view = &drawn.scene().view;
             Ok(omission
                 .into_iter()
+                .chain(self.unfinished(view.recording))
                 .chain(english)
                 .chain(differences(view.recording, view.snapshot))
                 .collect())
         })
+    }
+
+    /// The warning about a figure that is meant to show a story, but whose run has spent its events on a long wait.
+    fn unfinished(&self, recording: &Recording) -> Option<String> {
+        let steps = recording
+            .trace()
+            .acts()
+            .filter(|(_, event)| matches!(event.what, What::Act { step: Some(_), .. }));
+        let is_early = self.step.is_some() || self.at.is_some_and(|at| at <= recording.ended());
+        if is_early || steps.count() == recording.scenario().steps.len() {
+            return None;
+        }
+        let simulated = text::roughly(recording.ended().since(Time::ZERO));
+        Some(format!(
+            "the figure has only the first {simulated} of the story. {}",
+            recording.periodic_advice()?
+        ))
     }
 
     /// The warning about English labels in a bare figure of another language.

@@ -34,7 +34,7 @@ pub(super) struct Column {
     gap: (f64, f64),
     /// Whether an arrow passes over the gap before it.
     is_busy: bool,
-    /// Half the width of a callout that begins here.
+    /// Half the width of a callout that begins here, or of the label of a loss.
     reach: f64,
     /// The width of an answer's label that stands to its right, which must not pass a cut.
     overhang: f64,
@@ -81,8 +81,9 @@ impl Axis {
             // The label of a loss is centred on its cross, so it needs room on both sides.
             if arrow.is_loss() {
                 let half = style.label_size(arrow).width / 2.0 + 4.0;
-                let before = arrows.iter().map(|other| other.end).filter(|end| *end < arrow.start).max();
-                let after = arrows.iter().map(|other| other.start).filter(|start| *start > arrow.start).min();
+                let others = || arrows.iter().filter(|other| !other.is_loss() || other.from == arrow.from);
+                let before = others().map(|other| other.end).filter(|end| *end < arrow.start).max();
+                let after = others().map(|other| other.start).filter(|start| *start > arrow.start).min();
                 distances.extend(before.map(|before| (before, arrow.start, half)));
                 distances.extend(after.map(|after| (arrow.start, after, half)));
                 margins.push((arrow.start, half, half));
@@ -190,12 +191,17 @@ impl Axis {
     fn solve(&mut self, stretch: f64) -> f64 {
         let (mut x, mut width, mut next) = (4.0, 1.0_f64, 0);
         for index in 0..self.columns.len() {
-            let Column { tick, gap: (least, share), is_busy, reach, .. } = self.columns[index];
+            let Column { tick, gap: (least, share), is_busy, reach, overhang, at, .. } = self.columns[index];
             let previous =
                 self.columns[..index].last().map_or(0.0, |previous| previous.reach.max(previous.overhang));
-            let callouts = if is_busy { 0.0 } else { (previous + reach) * self.spare };
+            // Nodes that lose data at the same time stand above each other.
+            let is_together = reach > 0.0
+                && self.columns[..index]
+                    .last()
+                    .is_some_and(|last| last.reach > 0.0 && at.since(last.at) < LEAST_IDLE);
+            let callouts = if is_busy || is_together { 0.0 } else { (previous + reach) * self.spare };
             x += least + share * stretch + callouts;
-            width = width.max(x + reach * self.spare);
+            width = width.max(x + reach.max(overhang) * self.spare);
             while let Some((from, _, distance)) = self.distances.get(next).filter(|next| next.1 == tick) {
                 if *from < tick {
                     x = x.max(self.x(*from) + distance + (stretch * 0.8).min(distance * 0.5));
@@ -291,11 +297,15 @@ fn columns(
         };
         columns.push(Column { tick, at, x: 0.0, idle, gap, is_busy, reach: 0.0, overhang: 0.0 });
     }
-    for arrow in arrows.iter().filter(|arrow| style.is_aside(arrow)) {
+    for arrow in arrows {
         let at = columns.partition_point(|column| column.tick < arrow.end);
-        if columns.get(at + 1).is_some_and(|next| next.idle.is_some()) {
+        if arrow.is_loss() {
+            columns[at].reach = style.label_size(arrow).width / 2.0;
+        } else if matches!(arrow.role, Role::Answer(_))
+            && columns.get(at + 1).is_none_or(|next| next.idle.is_some())
+        {
             // A verdict may follow the chips.
-            let verdict = if arrow.label.has_chips() { style.size * 4.0 } else { 0.0 };
+            let verdict = if arrow.label.has_chips() { style.size * 4.5 } else { 0.0 };
             columns[at].overhang = style.reach(arrow).1 + verdict;
         }
     }

@@ -281,7 +281,9 @@ impl<'d, 'a> Picture<'d, 'a> {
             let is_last = arrow.label.has_chips() && from.y >= lanes.bottom();
             let below = [half.x + 18.0, half.x + 4.0].map(|right| from.moved(right, half.y + 8.0));
             let around = clear.into_iter().flat_map(|clear| beside(Rect::new(from, clear), size));
-            let mut places: Vec<Point> = below.into_iter().filter(|_| is_last).chain(around).collect();
+            let above = arrow.is_loss().then(|| from.moved(0.0, -half.y - 9.0));
+            let mut places: Vec<Point> =
+                below.into_iter().filter(|_| is_last).chain(above).chain(around).collect();
             // On a band, a label would seem to belong to the time of the fault.
             let bands = self.bands();
             let is_on_a_band = |at: &Point| bands.iter().any(|(_, band)| band.overlaps(Rect::new(*at, size)));

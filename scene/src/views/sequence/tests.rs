@@ -3,6 +3,7 @@
 use super::arrows::{Arrow, Role};
 use crate::draw::gaps::Line;
 use crate::draw::mark::{Ink, Mark, Point, Shape, Thing};
+use crate::facts::delivery::counts;
 use crate::story::{Presentation, Scene, Story};
 use crate::testing::{Run, builtin, extent, ms, overlap, random, stale_read};
 use crate::views::StageView;
@@ -293,4 +294,54 @@ fn no_text_is_covered_or_crossed_and_every_request_has_its_labels() {
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn sides_that_differ_only_in_time_share_one_scale_and_have_both_finished() {
+    let file = "ringside = 1\ncluster = { nodes = 3, quorum = 'strict' }\nnetwork.delay = '4ms'\n\
+                step = [{ slow = { node = 'C', factor = 10 } }, { put = { key = 'k', value = 'v', via = 'A' } }]";
+    let mut left = Recording::open(ringside_sim::ScenarioFile::parse(file).unwrap(), Vec::new());
+    let comparison = crate::compare::Comparison::new(&mut left, 0, Some("w=3")).unwrap();
+    let progress = crate::compare::Progress::at(comparison.last());
+    let [spot, _] = comparison.spots(&left, progress);
+    let run = Run { recording: left, selection: Selection::default() };
+    let waits = run.at(spot.position, |view| {
+        comparison.show(&Story::of(&run.recording), view, progress, |pair| {
+            pair.scenes().each_ref().map(|scene| {
+                let diagram = super::diagram(scene, FENCE);
+                assert!(diagram.arrows.iter().all(|arrow| arrow.end.position() <= scene.view.position));
+                assert_shows(&StageView::SEQUENCE.marks(scene, FENCE), &["slow", "80 ms"]);
+                let x = |wanted: fn(&Role<'_>) -> bool| {
+                    diagram.axis.x(diagram.arrows.iter().find(|arrow| wanted(&arrow.role)).unwrap().end)
+                };
+                x(|role| matches!(role, Role::Answer(_))) - x(|role| matches!(role, Role::Request))
+            })
+        })
+    });
+    assert!((waits[1] / waits[0] - 10.0).abs() < 0.01, "{waits:?}");
+}
+
+#[test]
+fn the_responses_with_a_tick_are_those_that_the_coordinator_counted() {
+    for (name, run) in builtin().chain(random()) {
+        look(&run, run.end(), |scene| {
+            let arrows = super::diagram(scene, Size::new(3_000.0, 1_500.0)).arrows;
+            for answer in &arrows {
+                let Role::Answer(op) = answer.role else { continue };
+                let Some(end) = op.end.as_ref().filter(|end| end.outcome == ringside_sim::OpOutcome::Ok)
+                else {
+                    continue;
+                };
+                let is_ticked = |arrow: &&Arrow<'_>| match arrow.role {
+                    Role::Counted => arrow.thing == answer.thing,
+                    Role::Message(message) => {
+                        message.envelope.message.request() == Some(op.request)
+                            && counts(run.recording.trace(), message)
+                    }
+                    Role::Request | Role::Answer(_) | Role::Local => false,
+                };
+                assert_eq!(arrows.iter().filter(is_ticked).count(), end.replies.len(), "{name}: {}", op.id);
+            }
+        });
+    }
 }
