@@ -22,9 +22,12 @@ use std::path::{Path, PathBuf};
 /// The room in which a lesson's still is drawn. The index shows it at half that size.
 const CARD: Size = Size { width: 400.0, height: 280.0 };
 
-/// The lessons that have a second still in the recap, each with its view.
-const FURTHER: [(&str, StageView); 2] =
-    [("write-path", StageView::SEQUENCE), ("vector-clocks", StageView::VERSIONS)];
+/// The figures of the recap: the name, the scenario, the view and the size of each. They are printed at that size.
+const RECAP: [(&str, &str, &str, &str); 3] = [
+    ("ring", include_str!("recap/ring.toml"), "ring", "340x270"),
+    ("overlap", include_str!("recap/paths.toml"), "overlap", "300x170"),
+    ("paths", include_str!("recap/paths.toml"), "sequence", "700x240"),
+];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut arguments = std::env::args().skip(1);
@@ -44,11 +47,14 @@ fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
         if !recording.file().takeaways().is_empty() {
             fs::write(folder.join("figures/cards").join(format!("{name}.svg")), card(&mut recording)?)?;
         }
-        for (_, shown) in FURTHER.iter().filter(|(lesson, _)| *lesson == name) {
-            let spot = figure::moment_for(&mut recording, *shown);
-            let file = format!("figures/cards/{name}-{}.svg", shown.name());
-            fs::write(folder.join(file), still(&recording, *shown, spot)?)?;
-        }
+    }
+    fs::create_dir_all(folder.join("figures/recap"))?;
+    for (name, text, view, size) in RECAP {
+        let (mut request, _) = figure::Request::of_file(text.as_bytes())?;
+        request.set("view", view)?;
+        request.set("size", size)?;
+        let svg = request.svg(&mut Recording::open(ScenarioFile::parse(text)?, Vec::new()))?;
+        fs::write(folder.join("figures/recap").join(format!("{name}.svg")), svg)?;
     }
     let index = folder.join("index.html");
     let html = first_visit(&fs::read_to_string(&index)?)?;

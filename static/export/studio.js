@@ -7,7 +7,7 @@ import loadEncoder, { Encoder } from "./encoder.js";
  * @typedef {{ take(): [svg: string, duration: number, share: number] | undefined }} Frames See web/src/package.rs.
  * @typedef {{ set(name: string, value: string): void, title(): string, lang(): string, words(): string, svg(): string,
  *   warnings(): string[], frames(): Frames }} Figure
- * @typedef {{ incomplete(): string | undefined, failedExpectation(): string | undefined, warnings?(): string[] }} ScenarioFile
+ * @typedef {{ incomplete(): string | undefined, failedExpectation(): string | undefined, warnings(): string[] }} ScenarioFile
  * @typedef {typeof calls} Calls
  */
 
@@ -55,7 +55,7 @@ const calls = {
     // An expectation may be about the part that did not run.
     if (incomplete) return [incomplete];
     const failed = file.failedExpectation();
-    return [...(failed ? [`an expectation does not hold: ${failed}`] : []), ...(file.warnings?.() ?? [])];
+    return [...(failed ? [`an expectation does not hold: ${failed}`] : []), ...file.warnings()];
   },
 
   /** The last frame of the GIF, and the duration of all in milliseconds. */

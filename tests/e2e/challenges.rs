@@ -125,6 +125,11 @@ fn the_last_challenge_leads_to_the_recap_which_prints_on_two_sheets() {
             .execute(r"return atob(arguments[0]).match(/\/Type\s*\/Page\b/g).length", &[pdf["data"].clone()]);
         assert_eq!(sheets, 2, "{width} × {height} inches");
     }
+    page.button("Glossary").click();
+    for term in ["CAP", "consistent hashing", "linearizable", "phi"] {
+        page.region("All terms").wait_text(term);
+    }
+    page.press(keys::ESCAPE);
     page.get("link", "Quorum overlap").click();
     page.region("Lesson").wait_text("Lesson 4 of 9");
     page.assert_no_errors();

@@ -212,3 +212,13 @@ fn a_text_with_a_mistake_is_saved_only_as_a_scenario_file() {
     assert_eq!(run(page, "return file.text()"), json!("ringside = 1\nnodse = 3"));
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_rejected_action_and_a_step_that_never_ran_are_warnings() {
+    let steps = "step = [{ at = '1ms', join = 'B' }, { at = '2s', heal = true }]";
+    let visit = offer(&format!("ringside = 1\nuntil = '1s'\ncluster.gossip = '100ms'\n{steps}"));
+    let warnings = visit.page.region("Warnings");
+    warnings.wait_text("\"join B\" was rejected. It is already a member.");
+    warnings.wait_text("The run ended at 1 s, before ");
+}

@@ -58,7 +58,7 @@ pub(crate) const RULES: &[Rule] = &[
         let missed = s.reading.missed(s.op?);
         Some(s.writes(said[2]).iter().any(|write| missed.contains(write)))
     }),
-    ("No version vector covers another.", |s, _| Some(are_concurrent(s.reading, &s.reading.returned(s.op?)))),
+    ("No vector clock covers another.", |s, _| Some(are_concurrent(s.reading, &s.reading.returned(s.op?)))),
     ("It supersedes the {} siblings, which resolves the conflict.", |s, said| {
         let (put, writes) = (s.op?, s.reading.writes(s.key?));
         let superseded = writes.iter().filter(|write| s.reading.supersedes(put, write)).count();

@@ -9,6 +9,9 @@ use ringside_scene::figure::Request;
 use ringside_sim::Recording;
 use ringside_sim::challenge::Trial;
 use ringside_sim::check::expect::expect;
+use ringside_sim::check::words::unwilling;
+use ringside_sim::warnings::refusal::refusals;
+use ringside_sim::warnings::warnings;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -41,6 +44,15 @@ impl ScenarioFile {
     pub fn incomplete(&mut self) -> Option<String> {
         self.0.run_to_end();
         incomplete(&self.0)
+    }
+
+    /// Runs the scenario, and returns the rejected admin actions and the warnings that `ringside run` prints.
+    pub fn warnings(&mut self) -> Vec<String> {
+        self.0.run_to_end();
+        let rejected = refusals(self.0.setup(), self.0.trace()).into_iter().map(|refusal| {
+            format!("At {}, \"{}\" was rejected. {}", refusal.at, refusal.act, unwilling(refusal.why))
+        });
+        rejected.chain(warnings(&self.0, &self.0.snapshot(self.0.len()))).collect()
     }
 
     /// What is wrong with its challenge, as `ringside run` says it.

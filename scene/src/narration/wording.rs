@@ -91,7 +91,7 @@ impl Defeat {
         match self {
             Self::OlderTimestamp => format!("{winner} has a later timestamp"),
             Self::Tie => format!("{winner} won a tie of timestamps"),
-            Self::Covered => format!("the version vector of {winner} covers it"),
+            Self::Covered => format!("the vector clock of {winner} covers it"),
         }
     }
 }

@@ -57,11 +57,10 @@ impl Hidden {
 
     /// Whether a message is left out.
     pub(crate) fn hides(self, trace: &Trace, message: &MessageRecord) -> bool {
-        let is_background = matches!(
-            message.envelope.message.kind(),
-            Kind::Hint | Kind::HintAck | Kind::Merkle | Kind::Transfer | Kind::TransferAck
-        );
+        let kind = message.envelope.message.kind();
+        let is_background_ack = matches!(kind, Kind::HintAck | Kind::TransferAck);
+        let is_background = is_background_ack || matches!(kind, Kind::Hint | Kind::Merkle | Kind::Transfer);
         self.has(Detail::Background) && is_background
-            || self.has(Detail::Late) && delivery::is_late(trace, message)
+            || self.has(Detail::Late) && (is_background_ack || delivery::is_late(trace, message))
     }
 }

@@ -182,7 +182,7 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
     if values.len() > 1 && flaw.is_none() {
         let why = match end.returned.as_ref().and_then(|found| Conflict::among(view.recording, found)) {
             Some(Conflict::Undetected) => "The replicas cannot tell which write saw which.",
-            Some(Conflict::Concurrent) | None => "No version vector covers another.",
+            Some(Conflict::Concurrent) | None => "No vector clock covers another.",
         };
         return Sentence::new(lead, why).and("Put a merged value to resolve them.");
     }

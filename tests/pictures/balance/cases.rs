@@ -177,7 +177,7 @@ fn siblings_are_concurrent_only_if_no_writer_saw_another() {
                 { get = { key = 'k', via = 'A', client = 'Bob' } }]";
     says(file, &["k has 3 siblings", "the replicas cannot tell which write saw which"]);
     says(file, &["The replicas cannot tell which write saw which.", "!covers another"]);
-    says(&file.replace("plain", "dotted"), &["No version vector covers another."]);
+    says(&file.replace("plain", "dotted"), &["No vector clock covers another."]);
 }
 
 #[test]

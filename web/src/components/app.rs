@@ -1,7 +1,8 @@
 //! The root component: it holds the session, and lays out the stage and its panels.
 
 use super::dialogs::{
-    drop_target::DropTarget, embed::Embed, help::Help, paste::Paste, picture::SavePicture, share::Share,
+    drop_target::DropTarget, embed::Embed, help::Glossary, help::Help, paste::Paste, picture::SavePicture,
+    share::Share,
 };
 use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
@@ -85,6 +86,7 @@ fn layout(page: &Page) -> Html {
                         Screen::Editor => html! { <Editor/> },
                     } }
                     if page.ui.help { <Help/> }
+                    if page.ui.glossary { <Glossary/> }
                 </div>
             };
         }
@@ -112,6 +114,7 @@ fn layout(page: &Page) -> Html {
             // The playground shows no verdicts, and a challenge has its own.
             if !matches!(mode, Mode::Playground | Mode::Challenge) { <Checks/> }
             if page.ui.help { <Help/> }
+            if page.ui.glossary { <Glossary/> }
             if page.ui.sharing { <Share/> }
             if page.ui.embedding { <Embed/> }
             if page.ui.picturing { <SavePicture/> }

@@ -69,6 +69,8 @@ pub(crate) struct Ui {
     pub(crate) screen: Option<Screen>,
     /// Whether the Keys and terms dialog is open.
     pub(crate) help: bool,
+    /// Whether the glossary is open.
+    pub(crate) glossary: bool,
     /// Whether the link to this run is shown.
     pub(crate) sharing: bool,
     /// Whether the page shows how to embed this run.
@@ -146,6 +148,8 @@ pub(crate) enum UiAction {
     Screen(Option<Screen>),
     /// Opens or closes the Keys and terms dialog.
     Help(bool),
+    /// Opens or closes the glossary.
+    Glossary(bool),
     /// Shows the link to this run, or closes it.
     Share(bool),
     /// Opens or closes the Embed dialog.
@@ -199,6 +203,7 @@ impl Default for Ui {
             lecture: false,
             screen: None,
             help: false,
+            glossary: false,
             sharing: false,
             embedding: false,
             picturing: false,
@@ -290,6 +295,7 @@ impl Reducible for Ui {
             UiAction::Lecture(lecture) => next.lecture = lecture,
             UiAction::Screen(screen) => next.screen = screen,
             UiAction::Help(help) => next.help = help,
+            UiAction::Glossary(glossary) => next.glossary = glossary,
             UiAction::Share(sharing) => next.sharing = sharing,
             UiAction::Embed(embedding) => next.embedding = embedding,
             UiAction::Picture(picturing) => next.picturing = picturing,

@@ -172,7 +172,7 @@ fn chosen(view: &View<'_>, progress: &Progress, returned: &Siblings) -> String {
             format!("It returns siblings, {values}: their puts were concurrent.")
         }
         _ => {
-            format!("It returns siblings, {values}: their version vectors do not show that one saw another.")
+            format!("It returns siblings, {values}: their vector clocks do not show that one saw another.")
         }
     }
 }

@@ -30,6 +30,8 @@ const OFF: f64 = 3.0;
 const APART: f64 = 0.1;
 /// The cost of each step down the list of a text's shapes: a less preferred one must be clearly nearer.
 const OTHER_SHAPE: f64 = 14.0;
+/// The cost of each pixel by which a box stands beside the moment that it is about, in a picture with a time axis.
+const OUT_OF_TIME: f64 = 6.0;
 /// The radius of the dot at the end of a leader.
 const DOT: f64 = 2.3;
 
@@ -211,7 +213,10 @@ impl Search<'_> {
         let from_middle = |at: Point| Segment::new(self.placer.size().centre(), at).length();
         // The middle of a picture is where its messages fly.
         let inwards = (from_middle(pin.centre) - from_middle(rect.centre)).max(0.0);
+        // A point stands for a moment, or for a place in a history.
+        let out_of_time = if pin.area() == 0.0 { (across + 8.0).max(0.0) * OUT_OF_TIME } else { 0.0 };
         let direct = OTHER_SHAPE * shape as f64
+            + out_of_time
             + (length - REACH).max((REACH - length) * 3.0)
             + inwards * 0.6
             + Segment::new(pin.centre, rect.centre).length() * APART;

@@ -100,7 +100,11 @@ impl Values {
         }
         // One of several concurrent versions is not stale.
         if view.selection.quiz || holding.versions.iter().any(|(_, newest)| *newest) {
-            return None;
+            // A coordinator may keep a hint beside its own copy.
+            let hints = view.snapshot.nodes.get(node.index())?.hints.of_key(&self.key);
+            let owners: Vec<NodeId> = hints.map(|(owner, _)| owner).collect();
+            return (!owners.is_empty())
+                .then(|| view.say("hint for {node}", &[&label::nodes(view, &owners)]));
         }
         // Beside the chip "nothing", the word would read as "nothing stale".
         self.write_at(view, node)?;

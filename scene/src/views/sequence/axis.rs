@@ -34,7 +34,7 @@ pub(super) struct Column {
     gap: (f64, f64),
     /// Whether an arrow passes over the gap before it.
     is_busy: bool,
-    /// Half the width of a callout that begins here, or of the label of a loss.
+    /// Half the width of a callout that begins here, or of a label that stands alone.
     reach: f64,
     /// The width of an answer's label that stands to its right, which must not pass a cut.
     overhang: f64,
@@ -148,6 +148,11 @@ impl Axis {
         let own =
             self.column_near(moment).map(|near| &self.columns[near]).filter(|column| column.reach > 0.0);
         own.map(|column| column.x).or_else(|| self.playhead(position, moment))
+    }
+
+    /// Whether a label can be centred on a tick.
+    pub(super) fn has_room_at(&self, tick: Tick) -> bool {
+        self.columns.iter().any(|column| column.tick == tick && column.reach > 0.0 && !column.is_busy)
     }
 
     /// The place of each cut, with the time that it stands for and the position before it.
@@ -299,7 +304,9 @@ fn columns(
     }
     for arrow in arrows {
         let at = columns.partition_point(|column| column.tick < arrow.end);
-        if arrow.is_loss() {
+        let is_between_cuts =
+            columns[at].idle.is_some() && columns.get(at + 1).is_some_and(|next| next.idle.is_some());
+        if arrow.is_loss() || matches!(arrow.role, Role::Local) && is_between_cuts {
             columns[at].reach = style.label_size(arrow).width / 2.0;
         } else if matches!(arrow.role, Role::Answer(_))
             && columns.get(at + 1).is_none_or(|next| next.idle.is_some())

@@ -44,7 +44,14 @@ pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
         for side in &sides {
             let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
             let others: Vec<NodeId> = others.copied().collect();
-            let others = if others.len() > 4 {
+            let datacenter = others.first().and_then(|node| view.setup().centre(*node)).filter(|centre| {
+                view.setup()
+                    .nodes()
+                    .all(|node| others.contains(&node) == (view.setup().centre(node) == Some(*centre)))
+            });
+            let others = if let Some(datacenter) = datacenter {
+                datacenter.to_owned()
+            } else if others.len() > 4 {
                 view.count(others.len(), label::NODES)
             } else {
                 label::names(view, &others)

@@ -215,6 +215,9 @@ impl<'a> Source<'_, 'a> {
             // Small text cannot double the number of episodes that fit.
             better.push(Plan { style: small, ..all });
         }
+        if better.is_empty() && plan.shown.len() > order.needed.len() {
+            return plan;
+        }
         let smallest = Plan { style: small, ..plan.clone() };
         better.push(plan);
         // A box may reach a little over its neighbours.

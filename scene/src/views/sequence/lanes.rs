@@ -11,6 +11,7 @@ use crate::draw::parts::left;
 use crate::narration::{label, text};
 use crate::views::ring::node;
 use crate::{Size, View};
+use ringside_core::NodeId;
 use ringside_sim::Act;
 use std::ops::Range;
 
@@ -89,6 +90,26 @@ impl<'a> Lanes<'a> {
 
     pub(super) fn y(&self, party: Party<'_>) -> Option<f64> {
         self.parties.iter().position(|lane| *lane == party).map(|index| self.top + self.step * index as f64)
+    }
+
+    /// The nodes that have lanes, from the top.
+    pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.parties.iter().filter_map(|party| if let Party::Node(node) = party { Some(*node) } else { None })
+    }
+
+    /// Writes the name of each datacenter above its first lane, where the lanes leave room for that.
+    pub(super) fn draw_datacenters(&self, view: &View<'a>, canvas: &mut Canvas) {
+        let mut previous = None;
+        for node in self.nodes().filter(|_| self.step >= STEPS[1] + 12.0 && view.setup().centres.len() > 1) {
+            let datacenter = view.setup().centre(node);
+            if let Some((datacenter, y)) =
+                datacenter.zip(self.y(Party::Node(node))).filter(|_| datacenter != previous)
+            {
+                let label = Label::new(datacenter, left(10.5).bold(), Ink::Muted);
+                canvas.label(&label, Point::new(3.0, y - self.step / 2.0), self.left + 20.0);
+            }
+            previous = datacenter;
+        }
     }
 
     /// The horizontal extent of the lines.

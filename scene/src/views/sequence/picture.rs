@@ -77,6 +77,7 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas)
     let picture = Picture::new(view, diagram);
     let lanes = &diagram.lanes;
     lanes.draw_names(view, canvas);
+    lanes.draw_datacenters(view, canvas);
     if !diagram.omitted.is_empty() {
         let omitted = Label::of_forms(diagram.omissions("Not shown"), left(11.0), Ink::Muted);
         canvas.comment(omitted.within(diagram.size.width - 16.0).at(Point::new(8.0, 9.0)));
@@ -247,6 +248,9 @@ impl<'d, 'a> Picture<'d, 'a> {
         let Diagram { lanes, axis, .. } = self.diagram;
         let at = |tick, party| Point::new(axis.x(tick), lanes.y(party).unwrap_or(lanes.top));
         let (from, to) = (at(arrow.start, arrow.from), at(arrow.end, arrow.to));
+        if let Some(wall) = self.wall_before(arrow).filter(|wall| (from.y - wall) * (to.y - wall) < 0.0) {
+            return Segment::new(from, from.towards(to, (wall - from.y) / (to.y - from.y)));
+        }
         let short =
             matches!(arrow.role, Role::Message(message) if self.is_lost(message) || message.travel.is_none());
         Segment::new(
@@ -281,7 +285,8 @@ impl<'d, 'a> Picture<'d, 'a> {
             let is_last = arrow.label.has_chips() && from.y >= lanes.bottom();
             let below = [half.x + 18.0, half.x + 4.0].map(|right| from.moved(right, half.y + 8.0));
             let around = clear.into_iter().flat_map(|clear| beside(Rect::new(from, clear), size));
-            let above = arrow.is_loss().then(|| from.moved(0.0, -half.y - 9.0));
+            let is_alone = arrow.is_loss() || self.diagram.axis.has_room_at(arrow.start);
+            let above = is_alone.then(|| from.moved(0.0, -half.y - 9.0));
             let mut places: Vec<Point> =
                 below.into_iter().filter(|_| is_last).chain(above).chain(around).collect();
             // On a band, a label would seem to belong to the time of the fault.

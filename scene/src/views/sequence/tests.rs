@@ -345,3 +345,28 @@ fn the_responses_with_a_tick_are_those_that_the_coordinator_counted() {
         });
     }
 }
+
+#[test]
+fn a_callout_stands_at_its_moment_and_datacenters_are_parted_by_one_line() {
+    let file = r#"ringside = 1
+        cluster.datacenters = { east = ['A', 'B'], west = ['C', 'D'] }
+        cluster.n = { east = 2, west = 2 }
+        cluster.preset = 'cassandra'
+        cluster.gossip = 'off'
+        cluster.hinted_handoff = false
+        step = [
+          { at = '1h', partition = [['east'], ['west']] },
+          { at = '2h', put = { key = 'k', value = 'v', via = 'A' } },
+          { at = '5h', get = { key = 'k', via = 'C' } },
+        ]
+        callout = [{ client = 'client', from = '2h', text = 'written' }, { node = 'D', from = '3h', text = "one\ntwo" }]"#;
+    let mut recording = Recording::open(ringside_sim::ScenarioFile::parse(file).unwrap(), Vec::new());
+    recording.run_to_end();
+    let run = Run { recording, selection: Selection::default() };
+    let marks = marks(&run, run.end(), Size::new(900.0, 480.0));
+    let at = |words| find(&marks, words)[0].0;
+    assert!((at("written").x - at("put k = v").x).abs() < 60.0);
+    assert!(at("put k = v").x < at("one").x && at("one").x < at("2 h later").x && at("one").y < at("two").y);
+    let wall = find(&marks, "partitioned from west");
+    assert!(wall.len() == 1 && at("B").y < wall[0].0.y && wall[0].0.y < at("C").y);
+}

@@ -28,38 +28,55 @@ const KEYS: [(&str, &str); 19] = [
     ("Enter", "in Key or Value: puts"),
 ];
 
-/// Terms of the field, in the order in which a visitor meets them.
-pub(crate) const TERMS: [(&str, &str); 24] = [
+/// Terms of the field, in alphabetical order.
+pub(crate) const TERMS: [(&str, &str); 29] = [
+    ("ack", "A message confirming that a write is stored."),
+    ("anti-entropy", "Replicas compare Merkle trees in the background and copy what differs."),
+    (
+        "CAP",
+        "During a partition, a store cannot be both consistent (linearizable) and available on every side.",
+    ),
+    ("concurrent", "Two writes are concurrent if neither had seen the other."),
+    (
+        "consistent hashing",
+        "Keys and nodes are hashed onto one ring, and a key belongs to the next token clockwise.",
+    ),
+    ("context", "What a client has seen of a key; a put that carries it supersedes that."),
     (
         "coordinator",
         "The node that serves a client’s request: it asks the replicas and counts their answers.",
+    ),
+    ("fallback", "A node further along the ring that stands in for an unreachable replica."),
+    ("gossip", "Nodes regularly send a few peers what they know about every node."),
+    ("heartbeat", "A counter that a running node keeps incrementing to show it is alive."),
+    ("hint", "A write that a fallback keeps for its owner, apart from its own data."),
+    ("hinted handoff", "A fallback sends the write it kept to the owner once the owner is back."),
+    (
+        "linearizable",
+        "Acting like a single copy: each request takes effect at one moment while it is in flight.",
+    ),
+    ("Merkle tree", "Hashes of hashes over many keys: where two are equal, all keys below are equal."),
+    ("partition", "The network lets messages pass only within groups of nodes."),
+    (
+        "phi",
+        "How unusual a node’s silence is, given its earlier heartbeats. Above a threshold, it is suspected.",
     ),
     (
         "preference list",
         "The first N distinct nodes clockwise from a key’s position on the ring: its replicas.",
     ),
-    ("replica", "A node that stores a copy of a key."),
     ("quorum", "How many replicas must answer: R for a get, W for a put."),
-    ("sloppy quorum", "A quorum that also counts answers from fallbacks."),
-    ("fallback", "A node further along the ring that stands in for an unreachable replica."),
-    ("hinted handoff", "A fallback sends the write it kept to the owner once the owner is back."),
-    ("hint", "A write that a fallback keeps for its owner, apart from its own data."),
     ("read repair", "After a get, stale replicas receive the newer versions."),
-    ("anti-entropy", "Replicas compare Merkle trees in the background and copy what differs."),
-    ("Merkle tree", "Hashes of hashes over many keys: where two are equal, all keys below are equal."),
+    ("replica", "A node that stores a copy of a key."),
     ("siblings", "Concurrent versions of a key: neither has seen the other, so both are kept."),
-    ("concurrent", "Two writes are concurrent if neither had seen the other."),
-    ("version vector", "For each coordinator, the counter of its latest write that a version has seen."),
-    ("context", "What a client has seen of a key; a put that carries it supersedes that."),
-    ("tombstone", "The version that a delete leaves, so that older versions do not come back."),
-    ("virtual node", "One of a node’s many positions on the ring."),
-    ("token", "A position on the ring where a node’s range ends."),
-    ("gossip", "Nodes regularly send a few peers what they know about every node."),
-    ("heartbeat", "A counter that a running node keeps incrementing to show it is alive."),
-    ("suspected", "Considered down by a node, which may be wrong."),
-    ("partition", "The network lets messages pass only within groups of nodes."),
-    ("ack", "A message confirming that a write is stored."),
     ("simulated time", "The time inside the run. It stops while the run is paused."),
+    ("sloppy quorum", "A quorum that also counts answers from fallbacks."),
+    ("suspected", "Considered down by a node, which may be wrong."),
+    ("token", "A position on the ring where a node’s range ends."),
+    ("tombstone", "The version that a delete leaves, so that older versions do not come back."),
+    ("vector clock", "For each coordinator, the counter of its latest write that a version has seen."),
+    ("version vector", "The exact name for a vector clock that counts only writes, as all here do."),
+    ("virtual node", "One of a node’s many positions on the ring."),
 ];
 
 /// A text that explains each term at its first occurrence.
@@ -101,13 +118,6 @@ fn find(text: &str, term: &str) -> Option<(usize, usize)> {
 pub(crate) fn Help() -> Html {
     let page = use_page();
     let closed = Callback::from(move |()| page.dispatch(UiAction::Help(false)));
-    let list = |lines: &'static [(&'static str, &'static str)]| {
-        html! {
-            <dl class="facts">
-                { for lines.iter().map(|(word, meaning)| html! { <><dt>{ word }</dt><dd>{ meaning }</dd></> }) }
-            </dl>
-        }
-    };
     html! {
         <Dialog class="help" name="Keys and terms" title="Keys and terms" {closed}>
             <div class="help-body" tabindex="0" role="region" aria-label="All keys and terms">
@@ -115,9 +125,40 @@ pub(crate) fn Help() -> Html {
                 <p class="quiet">{ "Space and ← → work anywhere, the others with the focus in the ring or the sequence diagram. Letters can be switched off in the menu." }</p>
                 { list(&KEYS) }
                 <h3>{ "Terms" }</h3>
-                { list(&TERMS) }
+                { terms() }
             </div>
         </Dialog>
+    }
+}
+
+/// The dialog of the terms alone.
+#[function_component]
+pub(crate) fn Glossary() -> Html {
+    let page = use_page();
+    let closed = Callback::from(move |()| page.dispatch(UiAction::Glossary(false)));
+    html! {
+        <Dialog class="help" name="Glossary" title="Glossary" {closed}>
+            <div class="help-body" tabindex="0" role="region" aria-label="All terms">{ terms() }</div>
+        </Dialog>
+    }
+}
+
+#[function_component]
+pub(crate) fn GlossaryLink() -> Html {
+    let page = use_page();
+    let onclick = move |_| page.dispatch(UiAction::Glossary(true));
+    html! { <button type="button" class="link" {onclick}>{ "Glossary" }</button> }
+}
+
+fn terms() -> Html {
+    list(&TERMS)
+}
+
+fn list(lines: &[(&'static str, &'static str)]) -> Html {
+    html! {
+        <dl class="facts">
+            { for lines.iter().map(|(word, meaning)| html! { <><dt>{ *word }</dt><dd>{ *meaning }</dd></> }) }
+        </dl>
     }
 }
 
@@ -134,9 +175,12 @@ mod tests {
     }
 
     #[test]
-    fn each_term_is_there_once_and_means_a_sentence() {
+    fn each_term_is_there_once_in_order_and_means_a_sentence() {
         for (at, (term, meaning)) in TERMS.iter().enumerate() {
-            assert!(TERMS[..at].iter().all(|(other, _)| other != term), "{term}");
+            assert!(
+                TERMS[..at].iter().all(|(other, _)| other.to_lowercase() < term.to_lowercase()),
+                "{term}"
+            );
             assert!(meaning.ends_with('.') && meaning.len() > 20, "{term}: {meaning}");
         }
     }

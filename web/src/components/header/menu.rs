@@ -118,6 +118,7 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
                 { seed(page) }
                 <Digest/>
             }
+            <button type="button" onclick={shows(UiAction::Glossary(true))}>{ "Glossary" }</button>
             <button type="button" onclick={shows(UiAction::Help(true))}>{ "Keys and terms" }</button>
             if let Some(source) = SOURCE.filter(|url| !url.is_empty()).map(|url| url.trim_end_matches('/')) {
                 <p class="menu-links">

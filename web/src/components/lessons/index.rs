@@ -1,6 +1,7 @@
 //! The index of lessons: the essentials with their stills, the challenges and the recap, then the others by topic.
 
 use super::store;
+use crate::components::dialogs::help::GlossaryLink;
 use crate::components::opening;
 use crate::scenarios::{self, CHALLENGES, ESSENTIALS, TOPICS};
 use crate::state::progress::{Progress, Reached};
@@ -53,7 +54,7 @@ pub(crate) fn Index() -> Html {
             <h2>{ "Design challenges" }</h2>
             <p class="quiet">{ "Given these requirements, which settings, and at what cost?" }</p>
             <ol class="essentials challenges" aria-label="Design challenges">{ for CHALLENGES.map(challenge) }</ol>
-            <p class="to-recap"><a href={Screen::Recap.fragment()}>{ "Recap" }</a>{ ": the whole design on two sheets, to read or print." }</p>
+            <p class="to-recap"><a href={Screen::Recap.fragment()}>{ "Recap" }</a>{ ": the whole design on two sheets, to read or print. The " }<GlossaryLink/>{ " has all terms." }</p>
             <h2>{ "Going deeper" }</h2>
             <div class="topics">{ for TOPICS.map(topic) }</div>
             if !progress.is_empty() {

@@ -7,12 +7,13 @@ use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::placer::ANY_LINES;
 use crate::narration::text;
-use crate::views::sequence::arrows::Role;
+use crate::views::sequence::arrows::{Arrow, Role};
 use crate::views::sequence::bands::{Band, Fault};
 use crate::views::sequence::diagram::Diagram;
 use crate::views::sequence::episodes::{Party, Tick};
 use crate::views::sequence::labels::Style;
-use ringside_core::Time;
+use ringside_core::{NodeId, Time};
+use ringside_sim::Loss;
 
 impl Picture<'_, '_> {
     /// Half the height of a band on a lane.
@@ -27,12 +28,38 @@ impl Picture<'_, '_> {
         (axis.x(Tick::at(band.from)).max(lanes.left), to.map_or(lanes.right, |to| axis.x(Tick::at(to))))
     }
 
+    /// The height of the one line that parts several nodes from all others, if their lanes lie that way.
+    fn wall(&self, band: &Band) -> Option<f64> {
+        let lanes = &self.diagram.lanes;
+        if band.fault != Fault::Partition || band.nodes.len() < 2 {
+            return None;
+        }
+        let nodes: Vec<NodeId> = lanes.nodes().collect();
+        let mut borders =
+            nodes.windows(2).filter(|two| band.nodes.contains(&two[0]) != band.nodes.contains(&two[1]));
+        let above = borders.next().filter(|_| borders.next().is_none())?[0];
+        Some(lanes.y(Party::Node(above))? + lanes.step / 2.0)
+    }
+
+    /// The height of the wall that stands while a partition stops this message.
+    pub(super) fn wall_before(&self, arrow: &Arrow<'_>) -> Option<f64> {
+        let Role::Message(message) = arrow.role else { return None };
+        let fate = message.fate.filter(|fate| fate.lost == Some(Loss::Cut) && self.is_lost(message))?;
+        let stands =
+            |band: &&Band| band.from <= fate.position && band.to.is_none_or(|to| fate.position <= to);
+        self.diagram.bands.iter().filter(stands).find_map(|band| self.wall(band))
+    }
+
     /// The box of each band on each of its lanes.
     pub(super) fn bands(&self) -> Vec<(&Band, Rect)> {
         let mut boxes = Vec::new();
         for band in &self.diagram.bands {
             let (from, to) = self.edges(band);
             let size = Size::new((to - from).max(2.0), self.band_height() * 2.0);
+            if let Some(y) = self.wall(band) {
+                boxes.push((band, Rect::new(Point::new(from + size.width / 2.0, y), size)));
+                continue;
+            }
             let lanes = band.nodes.iter().filter_map(|node| self.diagram.lanes.y(Party::Node(*node)));
             boxes.extend(lanes.map(|y| (band, Rect::new(Point::new(from + size.width / 2.0, y), size))));
         }
@@ -56,6 +83,10 @@ impl Picture<'_, '_> {
         for (band, rect) in self.bands().into_iter().filter(|(band, _)| band.from <= self.view.position) {
             if band.fault == Fault::Slow {
                 canvas.underlay([rect.midline().mark().line_of(Ink::Hair, 5.0)]);
+                continue;
+            }
+            if self.wall(band).is_some() {
+                canvas.underlay([rect.midline().mark().stroke(Stroke::dashed(Ink::Text, 2.2))]);
                 continue;
             }
             let corners = rect.corners();
