@@ -146,7 +146,10 @@ fn place_all(placer: &mut Placer, wanted: &[Wanted], texts: &[Rect]) -> Placed {
     let mut notes = Vec::new();
     for callout in wanted {
         let Some(place) = best_place(placer, callout) else { continue };
-        let leader = place.leader.mark().line_of(Ink::Text, OUTLINE);
+        // Among the arrows of a sequence diagram, a line as strong as theirs would read as a message.
+        let is_among_arrows = callout.pins.iter().all(|pin| pin.area() == 0.0);
+        let (ink, width) = if is_among_arrows { (Ink::Muted, 0.7) } else { (Ink::Text, OUTLINE) };
+        let leader = place.leader.mark().line_of(ink, width);
         // Two boxes that nearly touch would read as one.
         placer.take(place.rect.padded(4.0, 0.0));
         placer.take_mark(&leader);

@@ -261,7 +261,12 @@ impl<'v, 'a> Labeller<'v, 'a> {
         let (values, words) = match Reply::of(op)? {
             Reply::Failed => (Vec::new(), Some("failed")),
             Reply::TimedOut => (Vec::new(), Some("timeout")),
-            Reply::Written(others) if others.is_empty() => (others, Some("ok")),
+            // An author can hide that label, for a store whose puts return nothing.
+            Reply::Written(others)
+                if others.is_empty() || view.say("ok, returns {value}", &[""]).is_empty() =>
+            {
+                (Vec::new(), Some("ok"))
+            }
             Reply::Written(_) => (end.returned.iter().flat_map(Siblings::values).collect(), Some("ok")),
             Reply::Found(found) if found.is_empty() => (found, Some("not found")),
             Reply::Found(found) => (found, None),

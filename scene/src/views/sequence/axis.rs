@@ -104,7 +104,9 @@ impl Axis {
             by_number(labels, |label| label.0.0);
             for (index, (from, _, after, aside)) in labels.iter().enumerate() {
                 let next = labels[index + 1..].iter().find(|next| *aside || !next.3);
-                distances.extend(next.map(|(to, before, ..)| (*from, *to, after + before + 9.0)));
+                distances.extend(next.map(|(to, before, ..)| {
+                    (*from, *to, after + before + (style.padding * 0.8).clamp(9.0, 17.0))
+                }));
             }
         }
         let columns = columns(trace, arrows, &distances, style);

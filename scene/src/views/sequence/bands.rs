@@ -2,9 +2,9 @@
 
 use crate::View;
 use crate::facts::spells::{self, Spell};
-use crate::narration::label;
-use ringside_core::NodeId;
+use crate::narration::{label, text};
 use ringside_core::order::by_number;
+use ringside_core::{NodeId, Span};
 use ringside_sim::{Act, What};
 
 /// A fault, as a band on the lanes of some nodes.
@@ -24,10 +24,11 @@ pub(super) enum Fault {
     Partition,
     /// The node is down or paused.
     Outage,
-    Slow,
+    /// The node runs, but is slow or has a wrong clock.
+    Timing,
 }
 
-/// The crashes, pauses, partitions and slow nodes of a run, in the order in which they begin. Each side of a partition but the
+/// The crashes, pauses, partitions, slow nodes and wrong clocks of a run, in the order in which they begin. Each side of a partition but the
 /// largest has a band.
 pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
@@ -69,6 +70,7 @@ pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
         Band { nodes: vec![node], from: from.0, to, words, fault: Fault::Outage }
     }));
     bands.extend(slow_nodes(view));
+    bands.extend(corrected_clocks(view));
     by_number(&mut bands, |band| band.from);
     bands
 }
@@ -82,10 +84,29 @@ fn slow_nodes(view: &View<'_>) -> Vec<Band> {
             Some(band) if factor <= 1 => band.to = Some(from),
             None if factor > 1 => {
                 let words = vec![view.word("slow")];
-                bands.push(Band { nodes: vec![node], from, to: None, words, fault: Fault::Slow });
+                bands.push(Band { nodes: vec![node], from, to: None, words, fault: Fault::Timing });
             }
             Some(_) | None => {}
         }
+    }
+    bands
+}
+
+/// The clocks that are wrong for a while. One that stays wrong is noted at the name of its lane.
+fn corrected_clocks(view: &View<'_>) -> Vec<Band> {
+    let mut bands = Vec::new();
+    let mut wrong: Vec<(NodeId, u64, i64)> = Vec::new();
+    for (position, event) in view.trace().acts() {
+        let What::Act { act: Act::Skew { node, by }, .. } = event.what else { continue };
+        let earlier = wrong.iter().position(|(of, ..)| *of == node).map(|index| wrong.swap_remove(index));
+        if let Some((_, from, offset)) = earlier {
+            let sign = if offset > 0 { '+' } else { '−' };
+            let offset = format!("{sign}{}", text::rounded(Span::from_micros(offset.unsigned_abs())));
+            let words = vec![view.say("clock {offset}", &[&offset]), offset];
+            bands.push(Band { nodes: vec![node], from, to: Some(position), words, fault: Fault::Timing });
+        }
+        let offset = earlier.map_or(by, |(.., offset)| offset.saturating_add(by));
+        wrong.extend((offset != 0).then_some((node, position, offset)));
     }
     bands
 }

@@ -370,3 +370,18 @@ fn a_callout_stands_at_its_moment_and_datacenters_are_parted_by_one_line() {
     let wall = find(&marks, "partitioned from west");
     assert!(wall.len() == 1 && at("B").y < wall[0].0.y && wall[0].0.y < at("C").y);
 }
+
+#[test]
+fn a_clock_that_is_corrected_has_a_band_while_it_is_wrong() {
+    let run = run(r#"
+        cluster = { nodes = 3, gossip = "off", anti_entropy = "off" }
+        step = [
+          { at = "0s", skew = { node = "A", by = "10m" } },
+          { at = "1m", put = { key = "k", value = "v" } },
+          { at = "2m", skew = { node = "A", by = "-10m" } },
+          { at = "3m", get = { key = "k" } },
+        ]"#);
+    let marks = marks(&run, run.end(), FENCE);
+    let band = find(&marks, "clock +10 min")[0].0;
+    assert!(band.y == find(&marks, "A")[0].0.y && band.x < find(&marks, "get k")[0].0.x);
+}

@@ -49,8 +49,8 @@ pub(crate) const TERMS: [(&str, &str); 29] = [
     ("fallback", "A node further along the ring that stands in for an unreachable replica."),
     ("gossip", "Nodes regularly send a few peers what they know about every node."),
     ("heartbeat", "A counter that a running node keeps incrementing to show it is alive."),
-    ("hint", "A write that a fallback keeps for its owner, apart from its own data."),
-    ("hinted handoff", "A fallback sends the write it kept to the owner once the owner is back."),
+    ("hint", "A write that a node keeps for an absent replica, apart from its own data."),
+    ("hinted handoff", "A node sends its hint to the replica once that is back."),
     (
         "linearizable",
         "Acting like a single copy: each request takes effect at one moment while it is in flight.",
@@ -65,9 +65,9 @@ pub(crate) const TERMS: [(&str, &str); 29] = [
         "preference list",
         "The first N distinct nodes clockwise from a key’s position on the ring: its replicas.",
     ),
-    ("quorum", "How many replicas must answer: R for a get, W for a put."),
-    ("read repair", "After a get, stale replicas receive the newer versions."),
-    ("replica", "A node that stores a copy of a key."),
+    ("quorum", "How many nodes must answer: R for a get, W for a put."),
+    ("read repair", "A get sends the newer versions to the stale replicas that it heard from."),
+    ("replica", "One of the N nodes that keep a key."),
     ("siblings", "Concurrent versions of a key: neither has seen the other, so both are kept."),
     ("simulated time", "The time inside the run. It stops while the run is paused."),
     ("sloppy quorum", "A quorum that also counts answers from fallbacks."),
@@ -76,7 +76,7 @@ pub(crate) const TERMS: [(&str, &str); 29] = [
     ("tombstone", "The version that a delete leaves, so that older versions do not come back."),
     ("vector clock", "For each coordinator, the counter of its latest write that a version has seen."),
     ("version vector", "The exact name for a vector clock that counts only writes, as all here do."),
-    ("virtual node", "One of a node’s many positions on the ring."),
+    ("virtual node", "One of a node’s many tokens."),
 ];
 
 /// A text that explains each term at its first occurrence.

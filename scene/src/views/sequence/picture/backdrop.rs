@@ -81,7 +81,7 @@ impl Picture<'_, '_> {
 
     pub(super) fn draw_bands(&self, canvas: &mut Canvas) {
         for (band, rect) in self.bands().into_iter().filter(|(band, _)| band.from <= self.view.position) {
-            if band.fault == Fault::Slow {
+            if band.fault == Fault::Timing {
                 canvas.underlay([rect.midline().mark().line_of(Ink::Hair, 5.0)]);
                 continue;
             }
@@ -108,7 +108,7 @@ impl Picture<'_, '_> {
                 // node arrive late.
                 let free = Some((rect.size.width - lettering.width(words)) / 2.0 - 7.0)
                     .filter(|free| *free >= -5.0)?;
-                let side = if band.fault == Fault::Slow { -1.0 } else { 1.0 };
+                let side = if band.fault == Fault::Timing { -1.0 } else { 1.0 };
                 let places = [1.0, 0.5, 0.0, -0.5, -1.0]
                     .map(|part| rect.centre.moved(free.max(0.0) * part * side, 0.0));
                 labels.write(&places, words, lettering, Ink::Muted, limit)
