@@ -145,7 +145,7 @@ fn members<'r>(
     note("Stopped nodes and those of unknown status are down", &|row| {
         row.code.starts_with('?') || row.code == "US"
     });
-    note("Nodes under no Datacenter line are in datacenter1", &|row| row.unplaced);
+    note("Nodes without a datacenter are in datacenter1", &|row| row.unplaced);
     note("Nodes without a rack share one", &|row| row.rack.is_empty());
     let Some(first) = rows.first() else {
         let example = status::EXAMPLE;

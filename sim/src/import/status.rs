@@ -14,6 +14,8 @@ pub(super) const EXAMPLE: &str = "\"UN 192.0.2.1 1.2 GiB 16 50.0% HOST-ID rack1\
 const RIAK: &str = "this lists the members of a Riak cluster, and only nodetool status can be imported; write a scenario \
                     with preset = \"riak\" and your number of nodes in [cluster]";
 
+const DESCRIBERING: &str = "this is the output of nodetool describering, which does not say which nodes are up; use that of nodetool status";
+
 /// 100 % in the unit of [`Row::owns`].
 pub(super) const WHOLE: u32 = 10_000;
 /// The longest host name that DNS allows, in bytes.
@@ -62,6 +64,8 @@ impl Row {
 struct Reader {
     rows: Vec<Row>,
     datacenter: String,
+    /// Whether the last heading has no name. The rows below such a heading may have no rack, either.
+    is_unnamed: bool,
     /// Whether a header has announced the Rack column.
     has_racks: bool,
     /// Whether the last header has `Owns (effective)`.
@@ -70,8 +74,8 @@ struct Reader {
     second_output: Option<(u32, String)>,
     /// Whether this is a log that names the command on every line.
     command_in_prefix: bool,
-    /// The first line that looks like Riak's list of members.
-    riak: Option<u32>,
+    /// The first line that looks like the output of another command, and the error if there are no rows.
+    other_command: Option<(u32, &'static str)>,
 }
 
 /// All nodes in the text, in order.
@@ -86,8 +90,8 @@ pub(super) fn rows(text: &str) -> Read<Vec<Row>> {
             reader.check_source(number, &words, reader.rows.len() > before)?;
         }
     }
-    match reader.riak {
-        Some(line) if reader.rows.is_empty() => Err(at_line(line, RIAK.to_owned())),
+    match reader.other_command {
+        Some((line, message)) if reader.rows.is_empty() => Err(at_line(line, message.to_owned())),
         Some(_) | None => Ok(reader.rows),
     }
 }
@@ -208,6 +212,7 @@ impl Reader {
             let name = &words[at + 1..];
             let is_name = |word: &&&str| word.starts_with(char::is_alphanumeric) && !word.ends_with(':');
             self.datacenter = name[..name.iter().take_while(is_name).count()].join(" ").replace('*', "");
+            self.is_unnamed = self.datacenter.is_empty();
             if self.rows.iter().any(|row| row.datacenter == self.datacenter) {
                 let sign = format!("the heading of datacenter {} repeats", quoted(&self.datacenter));
                 self.second_output = Some((line, sign));
@@ -248,7 +253,9 @@ impl Reader {
             self.second_output.get_or_insert((line, "a second output begins here".to_owned()));
         } else if has("ring") && has("pending") || has("valid") && words.iter().any(|word| word.contains('@'))
         {
-            self.riak.get_or_insert(line);
+            self.other_command.get_or_insert((line, RIAK));
+        } else if words.iter().any(|word| word.contains("TokenRange(")) {
+            self.other_command.get_or_insert((line, DESCRIBERING));
         }
         Ok(())
     }
@@ -260,8 +267,8 @@ impl Reader {
     fn row(&mut self, line: u32, code: &str, address: &str, rest: &[&str]) -> Result<(), String> {
         let wrong = |why: &str| format!("the row of {} {why}", quoted(address));
         let (tokens, rack) = columns(rest).map_err(|why| wrong(&format!("{why}; expected {EXAMPLE}")))?;
-        if rack.is_empty() && self.has_racks {
-            return Err(wrong("has no rack: it is cut off or wrapped; put each node on one line"));
+        if rack.is_empty() && self.has_racks && !self.is_unnamed {
+            return Err(wrong("has no rack; put each node on one line that ends with its rack"));
         }
         let address = match self.row_of(address) {
             None => address.replace('#', "x"),

@@ -194,6 +194,18 @@ fn every_departure_from_the_input_is_stated() {
 }
 
 #[test]
+fn a_node_under_a_heading_without_a_name_needs_no_rack() {
+    let unnamed = "Datacenter: \n-- Address Load Tokens Owns Host ID Rack\nDN 192.0.2.9 ? 8 ? 0a0a0a0a-09 \n";
+    let import = Import::read([STATUS, unnamed].concat().as_bytes(), None).unwrap();
+    assert!(import.summary[2].starts_with("datacenter1: 1 node (1 down)"), "{:?}", import.summary);
+    for assumed in ["Nodes without a datacenter are in datacenter1", "Nodes without a rack share one"] {
+        assert!(import.assumptions.contains(&format!("{assumed}: 192.0.2.9.")), "{:?}", import.assumptions);
+    }
+    let wrapped = [unnamed, &STATUS.replace("nodetool", "").replace("  r2", "\nr2")].concat();
+    assert!(Import::read(wrapped.as_bytes(), None).unwrap_err().message.contains("has no rack"));
+}
+
+#[test]
 fn unreadable_input_gets_its_line_and_the_cause() {
     for (from, to, line, cause) in [
         ("  r2", "\nr2", 8, "has no rack"),
@@ -221,6 +233,7 @@ fn unreadable_input_gets_its_line_and_the_cause() {
         ("'3'", "[r1]", 16, "distinct racks"),
         ("'north': '3', 'south' : 1", "north: 3", 16, "needs a map"),
         (STATUS, "UJ db1 1 GiB 8 ? 0a0a0a0a-01 r1\n", 1, "every node is joining"),
+        (STATUS, "TokenRange:\n\tTokenRange(start_token:1, end_token:2)\n", 2, "nodetool describering"),
         (STATUS, "Status Ring Pending Node\n", 1, "preset = \"riak\""),
         (STATUS, "\nvalid 100.0% -- 'dev1@127.0.0.1'\n", 2, "members of a Riak cluster"),
     ] {
