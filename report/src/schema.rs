@@ -1,5 +1,6 @@
 //! The keys of scenario files as a JSON Schema, for editors.
 
+use ringside_core::ring::Placement;
 use ringside_sim::scenario::format;
 use ringside_sim::vocabulary::{Key, Shape, aliases};
 use serde_json::{Map, Value as Json, json};
@@ -30,6 +31,7 @@ fn property(name: &str, key: &Key) -> Json {
     let mut property = match name {
         "zipf" => json!({ "type": ["number", "string"], "minimum": 0.001, "maximum": 10 }),
         "gc_grace_seconds" => json!({ "type": ["integer", "string"], "minimum": 0 }),
+        "ring_size" => shape(&Shape::Number(1, Placement::MAX_PARTITIONS.into())),
         _ if matches!(key.name, "r" | "w") => {
             json!({ "anyOf": [shape(&key.shape), words(&["two", "three"])] })
         }

@@ -54,6 +54,8 @@ fn the_schema_agrees_with_the_reader() {
         ("cluster = { versions = 'lww', read_repair = 'NONE', racks = { x = ['A'], B = 'y' } }", true),
         ("data.k = 'a'\nring = { size = 8, tokens = { A = 1, B = [2, 3] }, keys.k = 7 }", true),
         ("cluster = { vnodes.A = 32, merkle = { width = 2, depth = 2 } }\nstep = [{ heal = true }]", true),
+        ("cluster.ring_size = 128", true),
+        ("cluster.ring_size = 'even'", false),
         ("cluster.merkle.depth = 5", false),
         ("ring.tokens.A = -1", false),
         ("cluster.nodse = 5", false),

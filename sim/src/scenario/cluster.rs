@@ -6,6 +6,7 @@ use super::{ScenarioError, format, topology};
 use crate::act::ConfigChange;
 use crate::preset::Store;
 use crate::setup::Setup;
+use crate::spelling::aliases::RING_SIZE;
 use crate::spelling::write::key;
 use crate::vocabulary::{self, names, read_word};
 use ringside_core::Span;
@@ -196,12 +197,15 @@ fn sync(item: &Item<'_>) -> Read<Option<Span>> {
 }
 
 fn placement(item: &Item<'_>, setup: &Setup) -> Read<Placement> {
-    if item.is_table() {
-        let partitions = item.table(&["partitions"], "")?.need("partitions", "64")?;
+    let is_number = item.spelt() == RING_SIZE;
+    if is_number || item.is_table() {
+        let partitions =
+            if is_number { *item } else { item.table(&["partitions"], "")?.need("partitions", "64")? };
         let (count, nodes) = (partitions.count(Placement::MAX_PARTITIONS)?, setup.names.len());
         if (count as usize) < nodes {
             return Err(partitions.error(format_args!(
-                "{count} partitions cannot give each of {nodes} nodes one; write partitions = {nodes} or more"
+                "{count} partitions cannot give each of {nodes} nodes one; write {} = {nodes} or more",
+                partitions.spelt()
             )));
         }
         return Ok(Placement::Partitions(count));

@@ -4,6 +4,8 @@ use super::text::{quoted, same_word};
 
 /// The alias of `tombstones` that takes a plain number of seconds.
 pub(crate) const GRACE_SECONDS: &str = "gc_grace_seconds";
+/// The alias of `partitioning` that takes a plain number of partitions.
+pub(crate) const RING_SIZE: &str = "ring_size";
 
 /// The other spellings of a key of scenario files, or of a value that is a word.
 ///
@@ -21,6 +23,7 @@ pub fn aliases(word: &str) -> &'static [&'static str] {
         "r" => &["read_consistency"],
         "w" => &["write_consistency"],
         "vnodes" => &["num_tokens"],
+        "partitioning" => &[RING_SIZE],
         "tombstones" => &[GRACE_SECONDS],
         "hint_window" => &["max_hint_window"],
         "hinted_handoff" => &["hinted_handoff_enabled"],
@@ -40,18 +43,59 @@ pub(crate) fn means(given: &str, word: &'static str) -> bool {
     spellings(word).any(|spelling| same_word(given, spelling))
 }
 
-/// Keys and levels without an equivalent, and what to do instead.
-const NOT_MODELLED: [(&[&str], &str); 5] = [
+/// Words, and what to write instead.
+type Advice = (&'static [&'static str], &'static str);
+
+/// Keys and levels without an equivalent.
+const NOT_MODELLED: [Advice; 8] = [
     (&["serial", "local-serial"], "there are no lightweight transactions; the nearest level is \"quorum\""),
     (&["ttl", "default_time_to_live"], "values do not expire; write a delete step instead"),
-    (&["speculative_retry"], "a get always asks all replicas; leave it out"),
+    (
+        &["speculative_retry"],
+        "to ask further replicas only when one is silent, write read_fanout = \"needed\"",
+    ),
     (&["pr", "pw"], "to count only primary replicas towards R and W, write quorum = \"strict\""),
-    (&["dw"], "\"sync\" says when acknowledged writes are durable"),
+    (&["dw", "sync_on_write"], "\"sync\" says when acknowledged writes are durable"),
+    (
+        &["notfound_ok", "basic_quorum"],
+        "a reply without the key always counts towards R; to wait for more replicas, raise \"r\"",
+    ),
+    (&["rw"], "a delete waits for \"w\" replicas, as a put does"),
+    (&["node_confirms"], "\"w\" already counts distinct nodes"),
 ];
+
+/// Riak's keys for which Ringside has a setting with other values, or a similar one.
+const OF_RIAK: [Advice; 7] = [
+    (
+        &["allow_mult", "last_write_wins"],
+        "siblings are kept by default; to keep only the latest write, write versions = \"last-write-wins\"",
+    ),
+    (&["dvv_enabled", "merge_strategy"], "write versions = \"dotted\", or \"plain\" for no dots"),
+    (&["delete_mode"], "write tombstones = \"keep\", or \"all-replicas\" for the nearest to its other modes"),
+    (&["sloppy_quorum"], "write quorum = \"sloppy\" or \"strict\""),
+    (
+        &["big_vclock", "small_vclock", "young_vclock", "old_vclock"],
+        "the nearest is clock_limit = 50, which prunes entries of any age",
+    ),
+    (&["ring_creation_size"], "write ring_size = 64"),
+    (
+        &["buckets", "default_bucket_props"],
+        "there are no buckets; write n_val = 3 and the others in [cluster]",
+    ),
+];
+
+fn advice(table: &[Advice], given: &str) -> Option<&'static str> {
+    let (_, advice) = table.iter().find(|(words, _)| words.iter().any(|word| same_word(given, word)))?;
+    Some(advice)
+}
 
 /// The error message, if `given` names a feature that Ringside does not model.
 pub(crate) fn not_modelled(given: &str) -> Option<String> {
-    let (_, advice) =
-        NOT_MODELLED.iter().find(|(words, _)| words.iter().any(|word| same_word(given, word)))?;
-    Some(format!("{} is not modelled: {advice}", quoted(given)))
+    advice(&NOT_MODELLED, given).map(|advice| format!("{} is not modelled: {advice}", quoted(given)))
+}
+
+/// The error message, if `given` is a key of another store.
+pub(crate) fn foreign_key(given: &str) -> Option<String> {
+    let of_riak = |advice| format!("{} is a setting of Riak: {advice}", quoted(given));
+    not_modelled(given).or_else(|| advice(&OF_RIAK, given).map(of_riak))
 }

@@ -1,7 +1,7 @@
 //! Reads a TOML document key by key. Every value knows its key and its place, and every table refuses unknown keys.
 
 use super::ScenarioError;
-use super::aliases::{means, not_modelled, spellings};
+use super::aliases::{foreign_key, means, not_modelled, spellings};
 use super::text::{listed, meant, place, quoted, same_word};
 use crate::check::words::list;
 use ringside_core::order::by_number;
@@ -314,7 +314,7 @@ impl<'t> Table<'t> {
         unknown.map_or_else(
             || self.check_spellings(known),
             |(start, key)| {
-                if let Some(message) = not_modelled(key) {
+                if let Some(message) = foreign_key(key) {
                     return Err(mistake(self.text, start, message));
                 }
                 let hint = meant(key, known.iter().copied().flat_map(spellings)).map_or_else(

@@ -16,6 +16,8 @@ fn an_operators_spelling_means_the_same_as_ours() {
         ("replication_factor = 4", "n = 4"),
         ("RF = '4'", "n = 4"),
         ("n_val = 4\nnodes = '7'", "n = 4\nnodes = 7"),
+        ("preset = 'riak'\nring_size = 128", "preset = 'riak'\npartitioning = { partitions = 128 }"),
+        ("versions = 'last_write_wins'", "versions = 'last-write-wins'"),
         ("num_tokens = 256", "vnodes = 256"),
         ("r = 'THREE'\nw = '1'", "r = 3\nw = 1"),
         ("r = 'LocalQuorum'\nw = 'TWO'", "r = 'local-quorum'"),
@@ -63,6 +65,28 @@ fn errors_use_the_spelling_of_the_file() {
         ("[[step]]\nat = ‸'2y'\nnote = true", "longer than 365d"),
         ("preset = ‸'casandra'", "did you mean \"cassandra\"?"),
         (&format!("preset = 'cassandra'\n{TWO}\nrf = ‸9"), "9 replicas in each of 2 datacenters"),
+    ] {
+        wrong(&format!("ringside = 1\n[cluster]\n{marked}"), part);
+    }
+}
+
+#[test]
+fn a_setting_of_riak_is_refused_with_the_nearest_one() {
+    for (marked, part) in [
+        ("‸notfound_ok = false", "\"notfound_ok\" is not modelled: a reply without the key always counts"),
+        ("‸basic_quorum = true", "raise \"r\""),
+        ("‸allow_mult = false", "\"allow_mult\" is a setting of Riak: siblings are kept"),
+        ("‸last_write_wins = true", "versions = \"last-write-wins\""),
+        ("‸dvv_enabled = false", "\"plain\""),
+        ("‸delete_mode = 'keep'", "tombstones = \"keep\""),
+        ("‸small_vclock = 50", "clock_limit"),
+        ("‸buckets.default.n_val = 3", "write n_val = 3"),
+        ("[[step]]\nget = { key = 'k', ‸sloppy_quorum = false }", "\"strict\""),
+        ("ring_size = ‸4", "write ring_size = 5 or more"),
+        ("ring_size = ‸'even'", "\"ring_size\" must be a whole number"),
+        ("ring_size = 64\n‸partitioning = 'even'", "in another spelling"),
+        ("[[step]]\nset = { ring_size = ‸64 }", "\"ring_size\" cannot change"),
+        ("preset = ‸'last-write-wins'", "\"preset\" must be"),
     ] {
         wrong(&format!("ringside = 1\n[cluster]\n{marked}"), part);
     }
