@@ -48,6 +48,22 @@ test("check accepts valid blocks and skips what is not a block", () => {
   assert.deepEqual([status, stderr, stdout], [0, "", "Checked 6 scenarios in 6 files: 0 errors.\n"]);
 });
 
+test("check reads the code blocks of built sites as the player does", () => {
+  const lines = ["ringside = 1", "", "data = { &quot;caf&eacute;&quot; = 'x' }", "[[step]]", "get = { key = 'k' }", "#:player view=r&#x69;ng"];
+  // The label only exists if the entity is decoded.
+  lines.splice(3, 0, "words = { '&lbrace;left&rbrace;' = 'a' }");
+  const each = (line) => lines.map(line).join("");
+  const pages = {
+    docusaurus: `<div class="language-ringside theme-code-block"><pre class="prism-code language-ringside"><code>${each((line) => `<div class=token-line><span title="a>b">${line || "\n"}</span><br></div>`)}</code></pre><button>Copy</button></div>`,
+    breaks: `<pre class=language-ringside><code>${each((line) => `<div>${line}<br/></div>`)}</code></pre>`,
+    mkdocs: `<div class="language-ringside highlight"><table><tr><td class=linenos><pre>1\n2</pre><td><pre><code>${lines.join("\n")}</code></pre></table></div>`,
+    sphinx: `<div class="highlight-ringside"><pre>${each((line) => `<span class="linenos">1</span>${line}\n`)}</pre></div>`,
+  };
+  for (const [tool, page] of Object.entries(pages)) write(`built/${tool}.html`, `${page}<code class=language-ringside>inline</code>`);
+  const { status, stdout, stderr } = run("check", "built");
+  assert.deepEqual([status, stderr, stdout], [0, "", "Checked 4 scenarios in 4 files: 0 errors.\n"]);
+});
+
 test("check warns of a named file without scenarios", () => {
   write("empty.html", "<p>Text.</p>");
   const { status, stderr } = run("check", "empty.html");
@@ -71,7 +87,10 @@ test("check reports each mistake at its position in the file", () => {
     ["windows.md", Buffer.from(`\ufeff${fence(TYPO).replaceAll("\n", "\r\n")}`, "utf16le"), "4:1", "nodse"],
     ["sphinx.rst", `.. code-block:: ringside\n   :linenos:\n\n${indent(TYPO, "   ")}\nText.\n`, "6:4", "nodse"],
     ["player.html", `<!-- <pre class="ringside">x</pre> -->\n<ringside-player>\n<script type="application/toml">\n${TYPO}</script></ringside-player>`, "6:1", "nodse"],
-    ["code.html", `<pre><code class="hl language-ringside">${TYPO.replace("nodse", "<b>&#110;odse</b>")}</code></pre>`, "3:1", "nodse"],
+    ["code.html", `<pre><code class="hl language-ringside">${TYPO.replace("nodse", "<b>&#110;odse</b>")}</code></pre>`, "3:4", "nodse"],
+    ["first-break.html", `<pre class=ringside>\r\n\r\n${TYPO}</pre>`, "5:1", "nodse"],
+    ["one-line.html", `<p>\n<pre class=ringside>${TYPO.replaceAll("\n", "<br>")}</pre>`, "2:50", "nodse"],
+    ["slides.html", `<textarea data-template>\n<ringside-player><script type="application/toml">${TYPO}</script></textarea>`, "4:1", "nodse"],
     ["version.md", fence("seed = 1\n"), "2:1", "ringside = 1"],
     ["option.md", withOptions("autoplay veiw=ring"), "2:19", "veiw"],
     ["controls.md", withOptions("controls=all"), "2:10", "transport"],

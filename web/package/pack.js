@@ -1,4 +1,5 @@
 // `node pack.js DIST FOLDER` assembles the package in a new FOLDER, ready for `npm pack`. DIST is the built page.
+// Run `npm ci` here first.
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -27,6 +28,12 @@ if (!folder) throw new Error("usage: node pack.js DIST FOLDER");
 mkdirSync(folder);
 for (const source of SOURCES) cpSync(new URL(source, import.meta.url), join(folder, basename(source)), { recursive: true });
 cpSync(new URL("../../static/export/html.js", import.meta.url), join(folder, "export", "html.js"));
+// The tarball includes its dependencies, so that it installs without a registry.
+/** @type {{ packages: Record<string, { inBundle?: boolean }> }} */
+const lock = JSON.parse(readFileSync(new URL("package-lock.json", import.meta.url), "utf8"));
+for (const [path, { inBundle }] of Object.entries(lock.packages)) {
+  if (inBundle) cpSync(new URL(path, import.meta.url), join(folder, path), { recursive: true });
+}
 cpSync(dist, join(folder, "site"), { recursive: true });
 
 /** @type {{ glue: string, wasm: string }} */

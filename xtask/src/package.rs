@@ -16,7 +16,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// # Errors
 /// When a tool is missing or a build fails.
 pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
-    tools.for_npm()?;
+    tools.for_scripts()?;
     for archiver in ["zip", "tar"] {
         require(archiver)?;
     }

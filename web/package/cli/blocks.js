@@ -4,8 +4,11 @@
 /**
  * @typedef {object} Block
  * @property {number} line The line before its text, from 1.
- * @property {{ text: string, indent: number }[]} lines Its lines, with the number of characters removed before each.
+ * @property {{ text: string, indent: number, places?: Place[] }[]} lines Its lines, with the number of characters removed
+ *   before each. In HTML they have the place of each character instead.
  */
+
+/** @typedef {{ line: number, column: number }} Place In the document, from 1. */
 
 /** @typedef {">" | number} Container A quote, or the indentation of the content of a list item or admonition. */
 

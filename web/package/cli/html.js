@@ -1,33 +1,108 @@
-// Finds the scenarios that are written into an HTML page: those inside players, and `ringside` code blocks.
+// Finds the scenarios that are written into an HTML page: those inside players, and `ringside` code blocks. It reads them as
+// the player does: see embed/fences.js, which needs a DOM.
 
-/** A comment, which is skipped; a player's inline scenario; or a code block, marked on its `pre` or its `code`. */
-const SCENARIO = new RegExp(
-  [
-    /<!--.*?-->/,
-    /(?<player><ringside-player\b(?:(?!<\/ringside-player).)*?<script\b[^>]*application\/toml[^>]*>)(?<raw>.*?)<\/script/,
-    /(?<block><(?<tag>pre|code)\b[^>]*\bclass=(?:["'](?:[^"'>]*\s)?)?(?:language-)?ringside(?![\w-])[^>]*>)(?<escaped>.*?)<\/\k<tag>/,
-  ].map(({ source }) => source).join("|"),
-  "gis",
-);
+import { parse } from "parse5";
 
-/** @type {Record<string, string>} */
-const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: "\u00a0" };
+/**
+ * @typedef {import("parse5").DefaultTreeAdapterTypes.Node} Node
+ * @typedef {import("parse5").DefaultTreeAdapterTypes.Element} Element
+ * @typedef {import("./blocks.js").Block} Block
+ * @typedef {import("./blocks.js").Place & { letter: string }} Letter
+ */
 
-/** @param {string} markup The content of a code block, which a highlighter may have split into elements. */
-const textOf = (markup) =>
-  markup.replace(/<\/?[a-z][^>]*>/gi, "").replace(/&(?:#(x[\da-f]{1,5}|\d{1,6})|(\w+));/gi, (whole, code, name) => (code ? String.fromCodePoint(Number(`0${code}`)) : (ENTITIES[name] ?? whole)));
+/** @type {(element: Element, wanted: string) => string | undefined} */
+const attribute = (element, wanted) => element.attrs.find(({ name }) => name === wanted)?.value;
+
+/** @type {(element: Element, name: string) => boolean} */
+const hasClass = (element, name) => attribute(element, "class")?.split(/\s+/).includes(name) ?? false;
+
+/** @param {Node} node */
+const childrenOf = (node) => ("content" in node ? node.content.childNodes : "childNodes" in node ? node.childNodes : []).filter((child) => "tagName" in child);
+
+/** @type {(element: Element, name: string) => Element[]} */
+const named = (element, name) => (element.tagName === name ? [element] : childrenOf(element).flatMap((child) => named(child, name)));
+
+/** @param {Element} element */
+const isMarked = (element) =>
+  hasClass(element, "language-ringside") || hasClass(element, "highlight-ringside") || (/^(pre|code)$/.test(element.tagName) && hasClass(element, "ringside"));
 
 /**
  * @param {string} document
- * @returns {import("./blocks.js").Block[]}
+ * @returns {Block[]}
  */
 export function htmlBlocks(document) {
-  const page = document.replace(/\r\n?/g, "\n");
-  return [...page.matchAll(SCENARIO)].flatMap(({ index, groups: { player, raw, block, escaped } = {} }) => {
-    const opening = player ?? block;
-    if (opening === undefined) return [];
-    const before = page.slice(0, index + opening.length).split("\n");
-    const lines = (raw ?? textOf(escaped)).split("\n").map((text, at) => ({ text, indent: at === 0 ? (before.at(-1)?.length ?? 0) : 0 }));
-    return [{ line: before.length - 1, lines }];
-  });
+  // Most pages of a built site have no scenario, and need not be parsed.
+  if (!document.includes("ringside")) return [];
+
+  /** @type {(element: Element, ancestors: string[]) => Block[]} */
+  const search = (element, ancestors) => {
+    const type = attribute(element, "type");
+    const inPlayer = ancestors.includes("ringside-player");
+    if (inPlayer && type === "application/toml") return [blockOf(element)];
+    if (isMarked(element)) {
+      // Line numbers may have a `pre` of their own, before the code.
+      const pre = named(element, "pre").at(-1) ?? (inPlayer || ancestors.includes("pre") ? element : undefined);
+      return pre ? [blockOf(named(pre, "code")[0] ?? pre)] : [];
+    }
+    // reveal.js has the Markdown of slides, with any HTML in it, as the text of such an element.
+    const isSlides = element.tagName === "textarea" ? attribute(element, "data-template") !== undefined : type === "text/template";
+    if (isSlides) return htmlBlocks(onlyContent(element, document));
+    return childrenOf(element).flatMap((child) => search(child, [...ancestors, element.tagName]));
+  };
+  return childrenOf(parse(document, { sourceCodeLocationInfo: true })).flatMap((root) => search(root, []));
+}
+
+/**
+ * The content of an element at its line and column, without the rest of the document.
+ *
+ * @param {Element} element
+ * @param {string} document
+ */
+function onlyContent({ sourceCodeLocation: place }, document) {
+  if (!place?.startTag) return "";
+  const { endLine, endCol, endOffset } = place.startTag;
+  return "\n".repeat(endLine - 1) + " ".repeat(endCol - 1) + document.slice(endOffset, place.endTag?.startOffset);
+}
+
+/**
+ * @param {Element} element
+ * @returns {Block}
+ */
+function blockOf(element) {
+  /** @type {Required<Block["lines"][number]>[]} */
+  const lines = [{ text: "", indent: 0, places: [] }];
+  for (const { letter, ...place } of sourceOf(element)) {
+    const last = lines[lines.length - 1];
+    last.places.push(place);
+    if (letter === "\n") lines.push({ text: "", indent: 0, places: [] });
+    else last.text += letter;
+  }
+  return { line: element.sourceCodeLocation?.startLine ?? 1, lines };
+}
+
+/**
+ * The text of highlighted code as its author wrote it.
+ *
+ * @param {Node} node
+ * @returns {Letter[]}
+ */
+function sourceOf(node) {
+  const { startLine = 1, startCol = 1, endLine = 1, endCol = 1 } = node.sourceCodeLocation ?? {};
+  if ("value" in node) {
+    // Lines count from the end, since the parser drops a line break after `<pre>`.
+    let line = Math.max(startLine, endLine - node.value.split("\n").length + 1);
+    let column = line === startLine ? startCol : 1;
+    return Array.from(node.value, (letter) => {
+      const placed = { letter, line, column };
+      [line, column] = letter === "\n" && line < endLine ? [line + 1, 1] : [line, column + 1];
+      return placed;
+    });
+  }
+  if (!("tagName" in node) || node.tagName === "button" || hasClass(node, "linenos")) return [];
+  const lineBreak = { letter: "\n", line: endLine, column: endCol };
+  if (node.tagName === "br") return [lineBreak];
+  const letters = node.childNodes.flatMap(sourceOf);
+  // Docusaurus and reveal.js make an element of each line, with any number of line breaks in it.
+  const isLine = hasClass(node, "token-line") || node.tagName === "tr";
+  return isLine ? [...letters.filter(({ letter }) => letter !== "\n"), lineBreak] : letters;
 }

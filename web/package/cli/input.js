@@ -63,5 +63,7 @@ export function locate(message, file, block) {
   if (!block) return `${file}:${match ? "" : " "}${message}`;
   if (!match) return `${file}:${block.line}:1: ${message}`;
   const [line, column] = [Number(match[1]), Number(match[2])];
-  return `${file}:${block.line + line}:${(block.lines[line - 1]?.indent ?? 0) + column}: ${match[3]}`;
+  const { indent = 0, places } = block.lines[line - 1] ?? {};
+  const place = places ? (places[column - 1] ?? places.at(-1) ?? { line: block.line, column: 1 }) : { line: block.line + line, column: indent + column };
+  return `${file}:${place.line}:${place.column}: ${match[3]}`;
 }

@@ -179,7 +179,7 @@ impl Toolbox {
         npm::node("builds and checks the npm package")
     }
 
-    /// Installs the locked development tools of the npm package: TypeScript, the linter and Vite.
+    /// Installs the locked dependencies of the npm package, and its development tools: TypeScript, the linter and Vite.
     ///
     /// # Errors
     /// When npm is missing or cannot get them.
