@@ -2,8 +2,9 @@
 
 use resvg::usvg::fontdb::{self, Database, FaceInfo};
 use resvg::usvg::{Font, FontData, FontKey, FontResolver, FontdbResolver};
+use skrifa::{FontRef, MetadataProvider, charmap::Charmap};
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, LazyLock, Mutex, OnceLock, PoisonError};
 
 /// A character, the weight that is wanted for it, and the fonts that were tried.
 type Search = (char, u16, Vec<FontKey>);
@@ -75,6 +76,13 @@ impl FontResolver for Fonts {
         let mut known = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
         known.entry(key).or_insert_with(|| self.built_in.load(key).or_else(|| self.all().1.load(key))).clone()
     }
+}
+
+/// Whether DejaVu Sans has the character.
+pub(super) fn is_built_in(letter: char) -> bool {
+    static CHARACTERS: LazyLock<Option<Charmap<'static>>> =
+        LazyLock::new(|| Some(FontRef::new(dejavu::sans::regular()).ok()?.charmap()));
+    letter.is_ascii() || CHARACTERS.as_ref().is_some_and(|characters| characters.map(letter).is_some())
 }
 
 fn built_in() -> Database {

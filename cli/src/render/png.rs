@@ -1,6 +1,6 @@
 //! Rasterises a figure with resvg.
 
-use super::fonts::Fonts;
+use super::fonts::{Fonts, is_built_in};
 use super::scripts;
 use crate::failure::Failure;
 use resvg::tiny_skia::{Pixmap, Transform};
@@ -92,10 +92,15 @@ fn texts(group: &Group) -> Vec<&Text> {
 
 /// The characters that would be drawn as empty boxes.
 fn missing_glyphs(tree: &Tree) -> String {
-    let glyphs =
-        texts(tree.root()).into_iter().flat_map(Text::layouted).flat_map(|span| &span.positioned_glyphs);
-    let missing: BTreeSet<&str> =
-        glyphs.filter(|glyph| glyph.id.0 == 0).map(|glyph| glyph.text.as_str()).collect();
+    let mut missing = BTreeSet::new();
+    for text in texts(tree.root()) {
+        let glyphs = text.layouted().iter().flat_map(|span| &span.positioned_glyphs);
+        for glyph in glyphs.filter(|glyph| glyph.id.0 == 0) {
+            // Of the glyphs for a character and its marks, only one has the text.
+            let letters = if glyph.text.is_empty() { text.chunks()[0].text() } else { &glyph.text };
+            missing.extend(letters.chars().filter(|letter| !is_built_in(*letter)));
+        }
+    }
     missing.into_iter().collect()
 }
 
@@ -155,9 +160,10 @@ mod tests {
 
     #[test]
     fn characters_without_a_font_are_found() {
-        let label =
-            Mark::text(Point::new(50.0, 50.0), "молоко \u{10fffd}", Lettering::plain(12.0), Ink::Text);
-        let file = svg::for_both_themes(&[label], Size { width: 100.0, height: 100.0 }, "");
-        assert_eq!(missing_glyphs(&parse(&file, &Fonts::new("")).unwrap()), "\u{10fffd}");
+        for text in ["молоко \u{10fffd}", "\u{10fffd}\u{fe0f} with a selector", "\u{10fffd}\u{301}"] {
+            let label = Mark::text(Point::new(50.0, 50.0), text, Lettering::plain(12.0), Ink::Text);
+            let file = svg::for_both_themes(&[label], Size { width: 100.0, height: 100.0 }, "");
+            assert_eq!(missing_glyphs(&parse(&file, &Fonts::new("")).unwrap()), "\u{10fffd}", "{text}");
+        }
     }
 }

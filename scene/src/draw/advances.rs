@@ -25,8 +25,11 @@ pub(super) fn width(text: &str, bold: bool) -> f64 {
     let (table, other) = if bold { (&BOLD, 71) } else { (&REGULAR, 63) };
     let hundredths = |letter: char| match letter {
         ' '..='~' => usize::from(table[letter as usize - 32]),
+        '\u{a0}' | '\u{202f}' => usize::from(table[0]),
         '’' | '′' | '·' => 35,
         '✕' | '✓' | '→' | '−' | '×' => 84,
+        // It turns the symbol before it into an emoji, which is twice as wide.
+        '\u{fe0f}' => other,
         // East Asian letters are square.
         '…' | '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}' => 100,
         _ => other * cells(letter.encode_utf8(&mut [0; 4])),

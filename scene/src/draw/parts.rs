@@ -1,5 +1,6 @@
 //! Small drawing elements that several views share.
 
+use super::breaks;
 use super::canvas::Canvas;
 use super::geometry::Rect;
 use super::label::Label;
@@ -24,15 +25,17 @@ pub(crate) fn is_narrow(size: Size) -> bool {
     size.width < 560.0
 }
 
-/// A text in lines of at most this width in pixels, broken at spaces. A longer word has a line to itself.
+/// A text in lines of at most this width in pixels. A longer word has a line to itself.
 pub(crate) fn wrapped(words: &str, lettering: Lettering, width: f64) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in words.split(' ') {
-        match lines.last_mut() {
-            Some(line) if lettering.width(&format!("{line} {word}")) <= width => line.extend([" ", word]),
-            _ => lines.push(word.to_owned()),
+    let (mut lines, mut line) = (Vec::new(), String::new());
+    for word in breaks::words(words) {
+        if !line.is_empty() && lettering.width([&line, word].concat().trim_ascii_end()) > width {
+            lines.push(line.trim_ascii_end().to_owned());
+            line.clear();
         }
+        line += word;
     }
+    lines.push(line);
     lines
 }
 

@@ -4,6 +4,8 @@
 //! are only estimated. So the text has a noncharacter from U+FDD0 on before each run, whose low bits are the style.
 
 use crate::draw::mark::Lettering;
+use ringside_sim::look::{RIGHT_TO_LEFT, is_right_to_left};
+use std::ops::Range;
 
 pub(crate) const CODE: u8 = 1;
 pub(crate) const EMPHASIS: u8 = 2;
@@ -38,6 +40,63 @@ pub fn of(text: &str, lettering: Lettering) -> Option<Vec<Run<'_>>> {
     Some(styles.zip(text.split(SWITCHES).skip(1)).map(run).collect())
 }
 
+/// The runs of a line from left to right, for a painter that orders the letters of one run only. Those with `true` are to be
+/// painted from right to left.
+///
+/// The tables of Unicode's bidirectional algorithm are too large for the page, and the painter applies it within each run.
+#[must_use]
+pub fn from_left<'a>(runs: &[Run<'a>]) -> Vec<(Run<'a>, bool)> {
+    let line: String = runs.iter().map(|run| run.text).collect();
+    if !line.starts_with(RIGHT_TO_LEFT) {
+        return runs.iter().map(|run| (*run, false)).collect();
+    }
+    let stretches = left_to_right(&line);
+    let (mut ordered, mut start, mut next) = (Vec::new(), 0, 0);
+    for run in runs {
+        let end = start + run.text.len();
+        let continued = stretches.iter().find(|stretch| stretch.start < start && start < stretch.end);
+        let begun =
+            stretches.iter().find(|stretch| (start..end).contains(&stretch.start) && end < stretch.end);
+        // Code keeps its closing brackets.
+        let is_code = run.lettering.mono && !run.text.contains(is_reversed);
+        let from = continued.map_or(start, |stretch| if is_code { end } else { stretch.end.min(end) });
+        let to = begun.map_or(end, |stretch| if is_code { from } else { stretch.start });
+        let part =
+            |range: Range<usize>| Run { text: &run.text[range.start - start..range.end - start], ..*run };
+        if start < from {
+            ordered.insert(next, (part(start..from), false));
+            next += 1;
+        }
+        if from < to {
+            ordered.insert(0, (part(from..to), true));
+        }
+        if to < end {
+            ordered.insert(0, (part(to..end), false));
+            next = 1;
+        }
+        start = end;
+    }
+    ordered
+}
+
+fn is_reversed(letter: char) -> bool {
+    is_right_to_left(letter.encode_utf8(&mut [0; 4]))
+}
+
+/// The bytes from each letter of a left-to-right script to the last letter or digit before the direction changes.
+fn left_to_right(line: &str) -> Vec<Range<usize>> {
+    let (mut stretches, mut open) = (Vec::new(), None::<Range<usize>>);
+    for (at, letter) in line.char_indices() {
+        if is_reversed(letter) {
+            stretches.extend(open.take());
+        } else if letter.is_alphabetic() || letter.is_ascii_digit() && open.is_some() {
+            open.get_or_insert(at..at).end = at + letter.len_utf8();
+        }
+    }
+    stretches.extend(open);
+    stretches
+}
+
 /// The text of a mark with these styled letters.
 pub(crate) fn coded(letters: &[(char, u8)]) -> String {
     let mut text = String::new();
@@ -47,4 +106,30 @@ pub(crate) fn coded(letters: &[(char, u8)]) -> String {
         text.extend(run.iter().map(|(letter, _)| letter).filter(|letter| !SWITCHES.contains(letter)));
     }
     text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::narration::markdown::Styled;
+
+    #[test]
+    fn a_formula_keeps_its_order_in_a_line_from_right_to_left() {
+        for (markdown, expected) in [
+            ("כאשר `R` + `W` > `N` תמיד", "← תמיד|R| + |W| > |N|←כאשר "),
+            ("כאשר R + **W** > 3, תמיד `f(x)` או", "← או|←f(x)|←, תמיד |R + |W| > 3|←כאשר "),
+            ("`a` = `f(x)` תמיד נכון", "← תמיד נכון|a| = |f(x)"),
+            ("*אחת* שתיים", "← שתיים|←אחת"),
+            ("one *two*", "one |two"),
+        ] {
+            let lettering = Lettering::plain(10.0);
+            let line = Styled::parse(markdown).wrapped(lettering, 1000.0).remove(0);
+            let shown = |(run, is_reversed): (Run<'_>, bool)| {
+                [if is_reversed { "←" } else { "" }, run.text.trim_start_matches(RIGHT_TO_LEFT)].concat()
+            };
+            let parts: Vec<String> =
+                from_left(&of(&line, lettering).unwrap()).into_iter().map(shown).collect();
+            assert_eq!(parts.join("|"), expected);
+        }
+    }
 }

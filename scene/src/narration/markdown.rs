@@ -4,9 +4,9 @@
 //! The rules are those of CommonMark, but only ASCII counts as punctuation. Otherwise `**` would not work beside the
 //! punctuation of Chinese and Japanese, which have no spaces.
 
+use crate::draw::breaks::{self, is_breaking_space};
 use crate::draw::mark::Lettering;
 use crate::draw::runs::{self, CODE, EMPHASIS, STRONG};
-use crate::narration::text::cells;
 use ringside_sim::look::{RIGHT_TO_LEFT, is_right_to_left};
 use std::ops::Range;
 
@@ -83,15 +83,15 @@ impl Styled {
         let (mut lines, mut used) = (Vec::<Vec<(char, u8)>>::new(), f64::INFINITY);
         for word in self.words() {
             let whole =
-                advance(word.strip_suffix(&[(' ', word[word.len() - 1].1)]).unwrap_or(word), lettering);
+                advance(word.strip_suffix(&[(' ', word[word.len() - 1].1)]).unwrap_or(&word), lettering);
             if whole <= width && used + whole > width {
                 used = f64::INFINITY;
             }
-            for (letter, style) in word {
-                let letter = (if letter.is_whitespace() { ' ' } else { *letter }, *style);
+            for letter in word {
                 let own = advance(&[letter], lettering);
                 used += own;
-                match lines.last_mut().filter(|_| used <= width || letter.0 == ' ' || own == 0.0) {
+                let is_attached = matches!(letter.0, ' ' | '\u{fe0f}') || own == 0.0;
+                match lines.last_mut().filter(|_| used <= width || is_attached) {
                     Some(line) => line.push(letter),
                     None => {
                         lines.push(vec![letter]);
@@ -129,23 +129,23 @@ impl Styled {
 
     /// Whether no word is wider than `width`.
     pub(crate) fn breaks_well(&self, lettering: Lettering, width: f64) -> bool {
-        self.words().all(|word| advance(word, lettering) <= width)
+        self.words().iter().all(|word| advance(word, lettering) <= width)
     }
 
-    /// Its words, each with the space after it. Chinese and Japanese have no spaces, and may break before any ideograph or kana.
-    fn words(&self) -> impl Iterator<Item = &[(char, u8)]> {
-        /// No line of Japanese begins with one of these.
-        const SMALL_KANA: &str = "ぁぃぅぇぉっゃゅょァィゥェォッャュョー々";
-        let begins = |letter: char| {
-            !SMALL_KANA.contains(letter)
-                && letter.is_alphabetic()
-                && cells(letter.encode_utf8(&mut [0; 4])) == 2
-        };
-        let is_hangul = |letter: char| ('\u{ac00}'..='\u{d7a3}').contains(&letter);
-        let words = self.0.chunk_by(move |(one, _), (next, _)| {
-            !one.is_whitespace() && (!begins(*next) || is_hangul(*next))
-        });
-        words.filter(|word| !word[0].0.is_whitespace())
+    /// The parts between which a line may break. White space after one becomes a single space.
+    fn words(&self) -> Vec<Vec<(char, u8)>> {
+        let mut spaced = Self::default();
+        for (letter, style) in self.0.iter().copied() {
+            if !is_breaking_space(letter) {
+                spaced.0.push((letter, style));
+            } else if spaced.0.last().is_some_and(|(last, _)| *last != ' ') {
+                spaced.0.push((' ', style));
+            }
+        }
+        let text = spaced.text();
+        let mut letters = spaced.0.into_iter();
+        let styled = |word: &str| letters.by_ref().take(word.chars().count()).collect();
+        breaks::words(&text).into_iter().map(styled).collect()
     }
 
     /// Whether it is written from right to left.
@@ -319,6 +319,10 @@ mod tests {
         let lines =
             |text: &str, width: &str| Styled::parse(text).wrapped(lettering, lettering.width(width) + 1.0);
         assert_eq!(lines("旧的值，而", "旧的值"), ["旧的", "值，而"]);
+        assert_eq!(lines("旧的「值」", "旧的「"), ["旧的", "「值」"]);
+        assert_eq!(lines("in 10\u{a0}ms", "in 10 m"), ["in", "10\u{a0}ms"]);
+        assert_eq!(lines("⏱\u{fe0f} ⏱\u{fe0f}", "⏰ 0"), ["⏱\u{fe0f}", "⏱\u{fe0f}"]);
+        assert_eq!(lines(" \n", "a"), [""; 0]);
         assert_eq!(lines("A כותבת B", "A כותבת"), ["\u{202b}A כותבת", "\u{202b}B"]);
     }
 }

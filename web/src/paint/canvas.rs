@@ -96,7 +96,7 @@ impl Painter<'_> {
     fn mark(&self, mark: &Mark) {
         match &mark.shape {
             Shape::Text { at, text, lettering } => match runs::of(text, *lettering) {
-                Some(runs) => self.runs(*at, runs, mark.fill),
+                Some(runs) => self.runs(*at, &runs, mark.fill),
                 None => self.text(*at, text, (*lettering, false), mark.fill),
             },
             Shape::Arc { .. } | Shape::Circle { .. } | Shape::Path { .. } | Shape::Curve { .. } => {
@@ -176,19 +176,18 @@ impl Painter<'_> {
     }
 
     /// Paints the runs of a centred line of a callout.
-    fn runs(&self, at: Point, mut runs: Vec<runs::Run<'_>>, fill: Option<Ink>) {
-        let direction =
-            runs.first().and_then(|run| run.text.chars().next()).filter(|first| *first == RIGHT_TO_LEFT);
-        if direction.is_some() {
-            runs.reverse();
-        }
+    fn runs(&self, at: Point, runs: &[runs::Run<'_>], fill: Option<Ink>) {
         let width = |run: &runs::Run<'_>| {
             self.font((run.lettering, run.italic));
             self.context.unchecked_ref::<Lettered>().measure_text(&js(run.text)).width()
         };
         let mut x = at.x - runs.iter().map(width).sum::<f64>() / 2.0;
-        for run in &runs {
-            let text: String = direction.into_iter().chain(run.text.chars()).collect();
+        for (run, is_reversed) in &runs::from_left(runs) {
+            let text: String = if *is_reversed {
+                std::iter::once(RIGHT_TO_LEFT).chain(run.text.chars()).collect()
+            } else {
+                run.text.trim_start_matches(RIGHT_TO_LEFT).to_owned()
+            };
             self.text(Point::new(x, at.y), &text, (run.lettering.anchor(Anchor::Start), run.italic), fill);
             x += width(run);
         }
