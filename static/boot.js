@@ -44,6 +44,17 @@ const loadPresent = async () => {
 
 const loaded = load({ glue: named.js, wasm: named.wasm }).catch(loadPresent);
 
+// The page also works without this module, unless it is translated.
+const translation = import(`./translation.js${version}`).catch(() => undefined);
+
+// A frame without `allow-forms` fires no `submit`. Enter in a field clicks the form's button, so this covers both ways.
+addEventListener("click", (event) => {
+  const form = event.target.closest?.("button[type=submit]")?.form;
+  if (!form) return;
+  event.preventDefault();
+  if (form.reportValidity()) form.dispatchEvent(new SubmitEvent("submit", { bubbles: true, cancelable: true }));
+});
+
 // `await ringsideJudges(name, ...given)` calls a function of web/src/judges/api.rs beside the page.
 globalThis.ringsideJudges = async (...call) => {
   const page = await loaded;
@@ -144,6 +155,7 @@ try {
   addEventListener("error", ({ error }) => stopped(error));
   addEventListener("unhandledrejection", ({ reason }) => stopped(reason));
   const page = document.getElementById("app");
+  (await translation)?.surviveTranslation(page, code.namesOfRun);
   code.mountPage(page);
   // The elements of the page exist after this task, before they are laid out.
   await task();

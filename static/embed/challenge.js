@@ -3,13 +3,14 @@
 import { relabel, wordFor } from "./look.js";
 import { make, paragraph } from "./markup.js";
 
-/** @import { Challenge, Gesture, Look, Requirement, Setting } from "./types.js" */
+/** @import { Challenge, Gesture, Look, Requirement, Setting, Texts } from "./types.js" */
 
 export class ChallengePanel {
   #part;
   #look;
   #perform;
   #markdown;
+  #named;
   /** The state on display. */
   #shown = "";
   /** @type {((challenge: Challenge) => void)[]} Elements are updated in place, since replacing one would end a drag or lose the focus. */
@@ -19,13 +20,14 @@ export class ChallengePanel {
    * @param {HTMLElement} part
    * @param {Look} look
    * @param {(gesture: Gesture) => void} perform
-   * @param {(text: string) => HTMLElement} markdown
+   * @param {Texts} texts
    */
-  constructor(part, look, perform, markdown) {
+  constructor(part, look, perform, texts) {
     this.#part = part;
     this.#look = look;
     this.#perform = perform;
-    this.#markdown = markdown;
+    this.#markdown = texts.markdown;
+    this.#named = texts.plain;
   }
 
   /** @param {Challenge} challenge */
@@ -78,7 +80,7 @@ export class ChallengePanel {
       const { met, why, fails } = requirements[at];
       item.className = met ? "met" : "unmet";
       state.textContent = `: ${met ? wordFor(this.#look, "met") : wordFor(this.#look, "not met")}. `;
-      reason.textContent = why;
+      reason.replaceChildren(this.#named(why));
       watch.hidden = !fails;
     });
     return item;

@@ -4,10 +4,11 @@ import { ATTRIBUTES, FLAGS, RUN, choosesMoments, flag, mistakes, option } from "
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
 import { messageOf } from "./files.js";
-import { directionOf, make, styled } from "./markup.js";
+import { fillsFrame, offerFullScreen } from "./fullscreen.js";
+import { directionOf, make, styled, write } from "./markup.js";
 import { build } from "./shell.js";
 import { STYLE, stageHeight } from "./style.js";
-import { fitSlide, isDark, keepInput, prefersStill, watchTheme } from "./surroundings.js";
+import { aheadOfPrint, fitSlide, isDark, keepInput, prefersStill, watchTheme } from "./surroundings.js";
 
 /** @import { Gesture, Given, Live, Method, Options, Parts, Span } from "./types.js" */
 
@@ -103,9 +104,10 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     const root = this.shadowRoot ?? this.attachShadow({ mode: "open" });
     this.#parts = build();
     root.adoptedStyleSheets = [shared.style];
-    root.replaceChildren(this.#parts.player);
+    root.replaceChildren(this.#parts.player, this.#parts.gap);
     this.#connected = new AbortController();
     this.#listen(this.#parts);
+    offerFullScreen(this, this.#parts);
     this.#observe(this.#parts, this.#connected.signal);
     this.#restart();
   }
@@ -200,9 +202,11 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     edited.observe(this, { childList: true, characterData: true, subtree: true });
     const resized = () => {
       if (signal.aborted) return;
-      fitSlide(this, player);
+      const isFull = player.matches(".full");
+      if (!isFull) fitSlide(this, player);
       words.style.removeProperty("--longest");
       this.#fitWords(words);
+      if (isFull) return;
       const cut = [panels.lesson.lastElementChild, panels.challenge].reduce((sum, part) => sum + (part ? part.scrollHeight - part.clientHeight : 0), 0);
       const natural = Math.round(player.clientHeight - stage.clientHeight + stageHeight(stage) + cut);
       this.#tell("resize", { height: parseInt(option(this, "height") ?? "", 10) || natural });
@@ -267,7 +271,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   async #show(parts, signal) {
     const { name } = this.#given();
     parts.drawing.replaceChildren(make("slot"));
-    parts.setting.textContent = "";
+    write(parts.setting, "");
     parts.open.hidden = true;
     this.#report("");
     this.#say("", flag(this, "bare") ? "" : "Loading …");
@@ -282,7 +286,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     // Only the simulator reads Markdown, the title, and the author's words and colours.
     const isStyled = /[*_`]/.test(option(this, "caption") ?? "") || flag(this, "heading") || (file && "styled" in file.figure.dataset);
     if (!file || this.#isInteractive() || isStyled) {
-      await this.#nearViewport(signal);
+      await this.#untilNeeded(signal, Boolean(file));
       signal.throwIfAborted();
       await this.#wake();
     }
@@ -299,20 +303,23 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     const fragment = name ? `#s=${name}&at=${option(this, "at")?.replace(/end/i, `${at}ms`) ?? `${at}ms`}` : /#.*/.exec(option(this, "src") ?? "")?.[0];
     if (this.shadowRoot) this.shadowRoot.adoptedStyleSheets = [shared.style, style];
     if (shared.site && fragment) Object.assign(open, { href: shared.site + fragment, hidden: false });
-    setting.textContent = figure.dataset.setting ?? "";
+    write(setting, figure.dataset.setting ?? "");
     this.#place(Number(position), Number(events), Number(at));
     this.#say(lead, rest);
+    figure.setAttribute("translate", "no");
     drawing.replaceChildren(figure);
   }
 
   /**
+   * Waits until the player nears the viewport, or may be printed.
    * @param {AbortSignal} signal
+   * @param {boolean} hasFigure
    * @returns {Promise<void>}
    */
-  #nearViewport(signal) {
+  #untilNeeded(signal, hasFigure) {
     return new Promise((resolve) => {
       // Browsers ignore the margin in a frame of another origin, and its host waits for `ready`. It has loading="lazy".
-      if (hasSimulator || (parent !== window && this.matches("body > :only-child"))) return resolve();
+      if (hasSimulator || fillsFrame(this)) return resolve();
       const near = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && done(), { rootMargin: "600px" });
       const done = () => {
         near.disconnect();
@@ -322,6 +329,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       near.observe(this);
       waiting.add(done);
       signal.addEventListener("abort", done);
+      if (!hasFigure) aheadOfPrint(done, signal);
     });
   }
 

@@ -144,6 +144,8 @@ function show(block, text) {
   const entry = { text, element: elementFor(text), display: block.style.display };
   entry.element.setAttribute(ADDED, "");
   entry.element.style.marginBlock = "16px";
+  // Not every tool puts the text into a `code` element, which translators leave alone.
+  block.translate = false;
   block.style.setProperty("display", "none", "important");
   shown.set(block, entry);
   return entry;

@@ -5,11 +5,12 @@ import { begin, viewFor } from "./begin.js";
 import { messageOf, scenarioAt } from "./files.js";
 import { PLAIN, applyLook, relabel, wordFor } from "./look.js";
 import { Marks, breath } from "./marks.js";
-import { directionOf, draw, make, styled } from "./markup.js";
+import { directionOf, draw, make, styled, write } from "./markup.js";
+import { keepNames, namesPattern } from "./names.js";
 import { Panels } from "./panels.js";
 import { prefersStill } from "./surroundings.js";
 
-/** @import { Changing, Cluster, Code, Gesture, Given, Host, Live, Moving, Reading } from "./types.js" */
+/** @import { Changing, Cluster, Code, Gesture, Given, Host, Live, Moving, Reading, Texts } from "./types.js" */
 
 /** @param {Host} host */
 const viewOf = ({ element, given }) => viewFor((name) => option(element, name), given.source);
@@ -29,7 +30,12 @@ class Run {
   /** What is on display. */
   #shown = { position: 0, playing: false, picture: "", buttons: "", caption: "" };
   // The buttons of datacenters are a layer of their own, since a press takes longer than a frame.
-  #layers = { picture: make("div"), buttons: make("div", { class: "buttons" }) };
+  #layers = { picture: make("div", { translate: "no" }), buttons: make("div", { class: "buttons", translate: "no" }) };
+  /** @type {Texts} */
+  #texts = {
+    markdown: (text) => this.#keepNames(styled(this.#cluster.styled(text))),
+    plain: (text) => this.#keepNames(make("span", {}, text)),
+  };
   /** Whether the name of a built-in scenario no longer describes the run. */
   #touched;
 
@@ -46,7 +52,7 @@ class Run {
     this.#look = cluster.look();
     applyLook(parts.player, this.#look);
     parts.value.defaultValue = wordFor(this.#look, "bread");
-    this.#panels = parts.panels && new Panels(parts.panels, this.#look, (gesture) => this.perform(gesture), (text) => styled(cluster.styled(text)));
+    this.#panels = parts.panels && new Panels(parts.panels, this.#look, (gesture) => this.perform(gesture), this.#texts);
     this.#marks = new Marks(cluster, host);
     parts.key.defaultValue = cluster.controls().key;
     this.#mount(parts.drawing);
@@ -114,7 +120,7 @@ class Run {
     const { element, parts } = this.#host;
     for (const name of ["bare", "heading"]) this.#cluster.present(name, flag(element, name));
     if (parts.title && flag(element, "heading") !== parts.title.hasChildNodes()) {
-      parts.title.replaceChildren(...(flag(element, "heading") && this.#look.title ? [styled(this.#cluster.styled(this.#look.title))] : []));
+      parts.title.replaceChildren(...(flag(element, "heading") && this.#look.title ? [this.#texts.markdown(this.#look.title)] : []));
       parts.title.dir = directionOf(this.#look.title);
     }
     this.#narrate();
@@ -199,13 +205,23 @@ class Run {
   #narrate() {
     const { lead, rest, spans, setting, skipping, own } = this.#cluster.words(viewOf(this.#host));
     this.#host.parts.words.lang = own ? this.#look.lang || document.documentElement.lang : "en";
-    if (this.#host.parts.setting.textContent !== setting) this.#host.parts.setting.textContent = setting;
+    write(this.#host.parts.setting, setting);
     this.#host.parts.setting.classList.toggle("skipping", skipping);
-    if (`${lead} ${rest}` !== this.#shown.caption) this.#host.say(lead, rest, spans);
+    if (`${lead} ${rest}` !== this.#shown.caption) {
+      this.#host.say(lead, rest, spans);
+      this.#keepNames(this.#host.parts.words);
+    }
     this.#shown.caption = `${lead} ${rest}`;
     // The element writes the author's caption as it is.
     const { caption } = this.#host.parts;
-    if (caption.firstChild instanceof Text) caption.replaceChildren(styled(this.#cluster.styled(caption.firstChild.data)));
+    if (caption.hasChildNodes() && !caption.querySelector(":scope > span")) {
+      caption.replaceChildren(this.#texts.markdown(this.#host.element.getAttribute("caption") ?? ""));
+    }
+  }
+
+  /** @param {HTMLElement} element */
+  #keepNames(element) {
+    return keepNames(element, namesPattern(this.#cluster.names()));
   }
 
   #draw() {

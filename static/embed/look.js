@@ -1,5 +1,7 @@
 // Applies a scenario's `lang`, `[words]` and `[colours]` to the controls of a player. The picture has them already.
 
+import { write } from "./markup.js";
+
 /** @import { Look } from "./types.js" */
 
 /**
@@ -21,7 +23,7 @@ export function relabel(element, look, english) {
   for (const name of ["aria-label", "title"]) if (element.hasAttribute(name)) element.setAttribute(name, text || english);
   if (element.hasAttribute("placeholder")) element.setAttribute("placeholder", text === english ? text.toLowerCase() : text);
   if (element.matches("a")) element.firstElementChild?.replaceChildren(`${text} `);
-  else if (!element.hasAttribute("aria-label")) element.textContent = text;
+  else if (!element.hasAttribute("aria-label")) write(element, text);
 }
 
 /**

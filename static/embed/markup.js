@@ -16,6 +16,19 @@ export function make(tag, attributes = {}, ...children) {
   return element;
 }
 
+/** @type {WeakMap<Element, string>} */
+const written = new WeakMap();
+
+/**
+ * Sets an element's text, unless that is what it was last set to. The element cannot tell: a browser may have translated it.
+ * @param {Element} element
+ * @param {string} text
+ */
+export function write(element, text) {
+  if (written.get(element) !== text || !element.hasChildNodes()) element.textContent = text;
+  written.set(element, text);
+}
+
 /**
  * A text with its styles.
  * @param {import("./types.js").Span[]} spans

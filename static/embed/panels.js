@@ -2,18 +2,19 @@
 
 import { ChallengePanel } from "./challenge.js";
 import { relabel, wordFor } from "./look.js";
-import { make, paragraph } from "./markup.js";
+import { make, paragraph, write } from "./markup.js";
 
-/** @import { Controls, Gesture, Lesson, Look, NodeButton, Paragraph, Parts, Slider } from "./types.js" */
+/** @import { Controls, Gesture, Lesson, Look, NodeButton, Paragraph, Parts, Slider, Texts } from "./types.js" */
 
 /**
  * @param {Element | undefined} element A slider with its name and value.
  * @param {Slider} slider
  */
 function adjust(element, { value, max, text }) {
-  const [input, shown] = element?.children ?? [];
+  // A translator may have made an element of its name.
+  const [input, shown] = element?.querySelectorAll("input, .shown") ?? [];
   if (input) Object.assign(input, { max, value });
-  if (shown && shown.textContent !== text) shown.textContent = text;
+  if (shown) write(shown, text);
 }
 
 export class Panels {
@@ -21,9 +22,11 @@ export class Panels {
   #look;
   #perform;
   #markdown;
+  #named;
   #challenge;
   /** @type {Map<Element, string>} What each part shows. */
   #shown = new Map();
+  #rule = make("span", { class: "rule" });
   #heading = make("p", { class: "heading" });
   #step = make("div", { class: "step", role: "group", "aria-label": "This step", tabindex: "0", "aria-live": "polite" });
   #next = this.#button("Next", ["next"], "primary");
@@ -32,14 +35,15 @@ export class Panels {
    * @param {Parts["panels"]} parts
    * @param {Look} look
    * @param {(gesture: Gesture) => void} perform
-   * @param {(text: string) => HTMLElement} markdown
+   * @param {Texts} texts
    */
-  constructor(parts, look, perform, markdown) {
+  constructor(parts, look, perform, texts) {
     this.#parts = parts;
     this.#look = look;
     this.#perform = perform;
-    this.#markdown = markdown;
-    this.#challenge = parts.challenge && new ChallengePanel(parts.challenge, look, perform, markdown);
+    this.#markdown = texts.markdown;
+    this.#named = texts.plain;
+    this.#challenge = parts.challenge && new ChallengePanel(parts.challenge, look, perform, texts);
     relabel(this.#step, look, "This step");
     parts.lesson.replaceChildren(make("div", { class: "row" }, this.#heading, this.#control("Back", ["back"]), this.#next), this.#step);
     parts.nodes.onkeydown = (event) => {
@@ -55,14 +59,14 @@ export class Panels {
   show({ sliders, rule, lesson, challenge }) {
     // The sliders stay in place, since replacing one would end its drag.
     const { quorum } = this.#parts;
-    if (!quorum.firstChild) quorum.append(...sliders.map((one) => this.#slider(one, true)), make("span", { class: "rule" }));
-    for (const [at, slider] of sliders.entries()) adjust(quorum.children[at], slider);
-    quorum.lastElementChild?.replaceChildren(rule);
+    if (!quorum.firstChild) quorum.append(...sliders.map((one) => this.#slider(one, true)), this.#rule);
+    for (const [at, slider] of sliders.entries()) adjust(quorum.querySelectorAll(".slider")[at], slider);
+    write(this.#rule, rule);
     // The element of an earlier release has no part for it.
     if (challenge) this.#challenge?.show(challenge);
     if (!lesson) return;
     const { place, title, text, told, question, task, next } = lesson;
-    if (this.#next.textContent !== wordFor(this.#look, next)) relabel(this.#next, this.#look, next);
+    relabel(this.#next, this.#look, next);
     this.#step.classList.toggle("told", told);
     const begins = this.#fill(this.#heading, place, () => [make("span", { class: "place" }, place), make("b", {}, this.#markdown(title))]);
     const prose = () => text.map((part) => paragraph(this.#markdown(part)));
@@ -78,7 +82,7 @@ export class Panels {
       nodes.map(({ name, label, does, down, disc }, at) => {
         const button = this.#button(disc ? "" : name, ["node", name], disc ? "disc" : down ? "down" : "");
         button.setAttribute("aria-label", label);
-        Object.assign(button, { title: does, tabIndex: at ? -1 : 0 });
+        Object.assign(button, { title: does, tabIndex: at ? -1 : 0, translate: false });
         if (disc) {
           const size = `${2 * Math.max(disc[2] + 3, 12)}px`;
           Object.assign(button.style, { left: `${disc[0]}px`, top: `${disc[1]}px`, width: size, height: size });
@@ -137,9 +141,9 @@ export class Panels {
   #slider(slider, previews = false) {
     const { name, fixed } = slider;
     const label = wordFor(this.#look, name) || name;
-    const [input, shown] = [make("input", { type: "range", "aria-label": label, min: "1" }), make("span")];
+    const [input, shown] = [make("input", { type: "range", "aria-label": label, min: "1" }), make("span", { class: "shown" })];
     input.disabled = Boolean(fixed);
-    input.oninput = () => (previews ? this.#perform(["drag", name, input.value]) : shown.replaceChildren(input.value));
+    input.oninput = () => (previews ? this.#perform(["drag", name, input.value]) : write(shown, input.value));
     input.onchange = () => this.#perform(["slider", name, input.value]);
     const element = make("span", { class: "slider", title: fixed ?? "" }, label, input, shown);
     adjust(element, slider);
@@ -169,9 +173,9 @@ export class Panels {
     if (!task) return [];
     const controls = [
       ...task.sliders.map((slider) => this.#slider(slider)),
-      ...task.actions.map(({ index, label }) => this.#button(label, ["action", String(index)], "primary")),
+      ...task.actions.map(({ index, label }) => this.#button(this.#named(label), ["action", String(index)], "primary")),
       ...(task.done ? [] : [this.#control("Do it for me", ["solve"])]),
     ];
-    return [this.#explained(task.text), make("div", { class: "row actions" }, ...controls, task.note)];
+    return [this.#explained(task.text), make("div", { class: "row actions" }, ...controls, task.note && this.#named(task.note))];
   }
 }

@@ -44,10 +44,16 @@ export function build() {
   const back = button("back", "Step back", icon("M11 3v10L4 8zM12 3h2v10h-2z"));
   const on = button("on", "Step forward", icon("M5 3v10l7-5zM2 3h2v10H2z"));
   const timeline = make("input", { type: "range", class: "timeline", ...named("Timeline"), min: "0", max: "1", value: "0" });
+  const corners = icon("M2 2h5v2H4v3H2zM9 2h5v5h-2V4H9zM2 9h2v3h3v2H2zM12 9h2v5H9v-2h3z", "one");
+  const enlarge = button("enlarge", "Full screen", corners, icon("M5 2h2v5H2V5h3zM9 2h2v3h3v2H9zM2 9h5v5H5v-3H2zM9 9h5v2h-3v3H9z", "two"));
+  enlarge.setAttribute("aria-pressed", "false");
   const link = { class: "open", target: "_blank", rel: "noopener", ...named("Open in Ringside") };
   const open = make("a", link, make("span", {}, "Open in Ringside "), "↗");
-  const controls = make("div", { class: "row controls" }, play, back, on, timeline, open);
+  const controls = make("div", { class: "row controls" }, play, back, on, timeline, enlarge, open);
 
   const player = make("div", { class: "player" }, problem, title, panels.quorum, stage, panels.lesson, request, controls, panels.challenge, caption);
-  return { player, stage, drawing, setting, words, problem, title, caption, key, value, asks, request, panels, play, back, on, timeline, open };
+  const gap = make("div", { class: "gap" });
+  return {
+    player, gap, stage, drawing, setting, words, problem, title, caption, key, value, asks, request, panels, play, back, on, timeline, enlarge, open,
+  };
 }

@@ -60,7 +60,7 @@ button {
 button svg { width: 16px; height: 16px; fill: currentColor; }
 .play, .primary, [value="put"] { border-color: var(--ink); background: var(--ink); color: var(--ground); }
 .play[aria-busy="true"] { background: var(--quiet); }
-.play:not(.playing) .two, .playing .one { display: none; }
+.play:not(.playing) .two, .playing .one, .player:not(.full) .enlarge .two, .full .enlarge .one { display: none; }
 input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 [type="text"] {
   max-width: 120px; padding: 0 8px; border: 1px solid var(--edge); border-radius: 6px; background: none; color: inherit;
@@ -68,6 +68,8 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 }
 [type="range"] { accent-color: var(--ink); cursor: pointer; }
 .timeline { margin: 0 8px; }
+.enlarge { min-width: 32px; border-color: transparent; color: var(--quiet); }
+.enlarge:hover { color: var(--ink); }
 .hint { margin-left: auto; }
 .open { flex: none; padding: 8px 0; text-decoration: none; white-space: nowrap; }
 .open:hover { text-decoration: underline; }
@@ -119,7 +121,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .player:not([data-controls="full"]) .request,
 .player:not([data-controls="lesson"]) .lesson,
 :is([data-controls="none"], [data-controls="sliders"]) :is(.controls, .setting),
-.failed :is(.row.quorum, .request, .lesson, .challenge, .words, .setting, .back, .on, .timeline, .open) { display: none; }
+.failed :is(.row.quorum, .request, .lesson, .challenge, .words, .setting, .back, .on, .timeline, .enlarge, .open) { display: none; }
 :is([data-controls="full"], [data-controls="sliders"], [data-controls="lesson"], [data-controls="challenge"]) .drawing { cursor: auto; }
 /* The stage keeps its height, so that a longer reason moves no slider away from the pointer. */
 [data-controls="challenge"] .stage { --tallest: 300px; flex: none; max-height: 46%; }
@@ -135,6 +137,17 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .bare :is(.words, .caption) { text-align: center; text-wrap: balance; }
 .player.failed .stage { height: auto; min-height: 0; }
 .failed .drawing { flex: auto; container-type: normal; cursor: auto; }
+
+.player.full {
+  position: fixed; inset: 0; width: 100%; height: 100% !important; max-height: none !important; margin: 0; border: 0;
+  background: var(--ground); overflow: auto;
+}
+.player:not(.full) + .gap { display: none; }
+.full[data-controls="challenge"] .stage { height: 46%; }
+@media (min-width: 1000px) and (min-height: 640px) {
+  .full :is(.words, .step) { font-size: 18px; line-height: 25px; }
+  .full .words { min-height: max(50px, var(--longest, 0px)); }
+}
 
 @container (max-width: 559px) {
   .request { flex-wrap: wrap; }
@@ -169,6 +182,8 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   }
 }
 @media print {
+  .drawing:has(slot) ~ .words:not(.failed *) { display: none; }
+  .player:not(.failed) .drawing:has(slot)::after { content: "This figure was still loading. Print again to include it."; display: block; }
   .player { --ground: #fff; break-inside: avoid; }
   .row.quorum, .request, .controls, .nodes, .buttons, .lesson > .row button, .actions { display: none !important; }
 }

@@ -4,6 +4,9 @@ const DARK = /^(dark|slate|coal|navy|ayu|night|black)$/i;
 const LIGHT = /^(light|default|rust|white)$/i;
 const PREFERS_DARK = "(prefers-color-scheme: dark)";
 
+/** How long a document has the network to itself after it has loaded, in milliseconds. */
+const HEAD_START = 1500;
+
 /** Whether the reader wants nothing to move. */
 export const prefersStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -52,6 +55,20 @@ export function watchTheme(changed, signal) {
   });
   for (const root of [document.documentElement, document.body]) observer.observe(root, { attributes: true });
   signal.addEventListener("abort", () => observer.disconnect());
+}
+
+/**
+ * Printing waits for nothing, so a figure must be drawn before the reader asks. This calls `draw` soon after the document has
+ * loaded, unless the reader saves data. It also does so when printing begins, for the next attempt.
+ * @param {() => void} draw
+ * @param {AbortSignal} signal
+ */
+export function aheadOfPrint(draw, signal) {
+  addEventListener("beforeprint", draw, { signal });
+  if (Reflect.get(navigator, "connection")?.saveData) return;
+  const soon = () => setTimeout(draw, HEAD_START);
+  if (document.readyState === "complete") soon();
+  else addEventListener("load", soon, { signal });
 }
 
 /**

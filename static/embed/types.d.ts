@@ -91,6 +91,12 @@ export interface Look {
   title: string;
 }
 
+/** Make the element of a text, in which a browser does not translate the keys, values and names of the run. */
+export interface Texts {
+  markdown: (text: string) => HTMLElement;
+  plain: (text: string) => HTMLElement;
+}
+
 export interface Controls {
   sliders: Slider[];
   rule: string;
@@ -145,6 +151,8 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
     own: boolean;
   };
   look(): Look;
+  /** The keys, values and names of the run, one in each line. */
+  names(): string;
   styled(markdown: string): Span[];
   controls(): Controls;
   perform(gesture: Gesture, still: boolean): boolean;

@@ -4,10 +4,12 @@
 mod authored;
 mod elements;
 mod frames;
+mod full_screen;
 mod neighbours;
 mod policy;
 mod readers;
 mod stills;
+mod translation;
 
 use ringside_tests::browser::{Browser, Site, dist, root};
 use serde_json::Value;

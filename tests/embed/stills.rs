@@ -1,12 +1,14 @@
 //! What a player shows before anybody clicks.
 
 use super::Host;
+use serde_json::json;
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn an_own_scenario_is_drawn_when_it_nears_the_viewport() {
+fn for_a_reader_who_saves_data_an_own_scenario_is_drawn_when_it_nears_the_viewport() {
     let host = Host::with_script(
-        r#"<ringside-player scenario="stale-read"></ringside-player><div style="height: 9000px"></div>
+        r#"<script>Object.defineProperty(navigator, "connection", { value: { saveData: true } })</script>
+           <ringside-player scenario="stale-read"></ringside-player><div style="height: 9000px"></div>
            <ringside-player at="3ms" view="versions"><script type="application/toml">
            ringside = 1
            step = [{ at = "1ms", put = { key = "shelf", value = "quince" } }]
@@ -19,6 +21,36 @@ fn an_own_scenario_is_drawn_when_it_nears_the_viewport() {
     host.wait_text(1, "board.versions", "quince");
     assert_eq!(host.value("players[1].state()")["at_ms"], 3);
     host.page.assert_no_errors();
+}
+
+/// A fence far below the viewport.
+const UNSEEN: &str = r#"<div style="height: 9000px"></div><pre><code class="language-ringside">ringside = 1
+step = [{ put = { key = "shelf", value = "quince" } }]</code></pre>"#;
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_fence_that_was_never_scrolled_to_is_ready_for_print() {
+    let host = Host::with_script(UNSEEN);
+    host.wait_ready(1);
+    host.wait_text(0, "drawing", "quince");
+    assert_eq!(host.value("scrollY"), 0);
+    host.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_print_that_comes_too_early_says_so_and_the_next_has_the_figure() {
+    let saves = "<script>Object.defineProperty(navigator, 'connection', { value: { saveData: true } })</script>";
+    let host = Host::with_script(&format!("{saves}{UNSEEN}"));
+    host.page.wait_until("the fence is a player", "players.length");
+    host.wait_text(0, "words", "Loading");
+    host.page.cdp("Emulation.setEmulatedMedia", &json!({ "media": "print" }));
+    let note = "getComputedStyle(part(0, 'drawing'), '::after').content";
+    assert!(host.value(note).to_string().contains("Print again"));
+    assert_eq!(host.value("part(0, 'words').checkVisibility()"), false);
+    host.value("dispatchEvent(new Event('beforeprint'))");
+    host.wait_text(0, "drawing", "quince");
+    assert_eq!(host.value(note), "none");
 }
 
 #[test]

@@ -15,6 +15,7 @@ mod handle;
 mod hooks;
 pub mod judges;
 mod keys;
+mod names;
 #[doc(hidden)]
 pub mod package;
 mod paint;
@@ -38,4 +39,12 @@ pub fn mount(root: Element) {
 #[must_use]
 pub fn link_of_run() -> Option<String> {
     state::share::last_shown()
+}
+
+/// The keys, values and names of the run on the page, one in each line. `namesOfRun()` in JavaScript.
+#[doc(hidden)]
+#[wasm_bindgen(js_name = namesOfRun)]
+#[must_use]
+pub fn names_of_run() -> String {
+    names::on_page()
 }

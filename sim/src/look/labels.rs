@@ -65,7 +65,7 @@ pub(super) const UNUSED: [&str; 5] =
 /// The labels of a player's controls, by the part of the player that has them.
 #[rustfmt::skip]
 const CONTROLS: [(&str, &[&str]); 6] = [
-    ("transport", &["Play", "Pause", "Step back", "Step forward", "Timeline", "Open in Ringside"]),
+    ("transport", &["Play", "Pause", "Step back", "Step forward", "Timeline", "Full screen", "Open in Ringside"]),
     ("sliders", &["Quorum"]),
     ("full", &[
         "Request", "Key", "Value", "bread", "Delete", "Click a node to crash or restart it", "Nodes",

@@ -415,6 +415,12 @@ impl Class {
         given(&self.0.look())
     }
 
+    /// The keys, values and names of the run, one in each line.
+    #[must_use]
+    pub fn names(&self) -> String {
+        crate::names::of(&self.0.session)
+    }
+
     /// The styles of an author's text: `[[text, elements]]`.
     #[must_use]
     #[expect(clippy::unused_self, reason = "a player's parts have the cluster, and not the module")]

@@ -30,6 +30,7 @@ pub(crate) fn App() -> Html {
         // Listen now, not in an effect: the first click may come before effects run.
         let revisions = revisions.setter();
         handle.listen(Some(Box::new(move |numbers| revisions.set(numbers))));
+        crate::names::follow(&handle);
         (Stage::new(handle.clone()), handle, ui)
     });
     let ui = use_reducer(|| first.2.clone());

@@ -51,7 +51,8 @@ impl Embedded {
             _ => 400,
         };
         format!(
-            "<iframe src=\"{address}\" width=\"640\" height=\"{height}\" title=\"{title}\" loading=\"lazy\"></iframe>"
+            "<iframe src=\"{address}\" width=\"640\" height=\"{height}\" title=\"{title}\" \
+             loading=\"lazy\" allowfullscreen></iframe>"
         )
     }
 
@@ -186,7 +187,7 @@ mod tests {
         assert_eq!(
             run.frame(),
             "<iframe src=\"https://example.org/ringside/embed.html#s=stale-read&amp;at=23ms\" width=\"640\" height=\"400\" \
-             title=\"A &quot;stale&quot; read\" loading=\"lazy\"></iframe>"
+             title=\"A &quot;stale&quot; read\" loading=\"lazy\" allowfullscreen></iframe>"
         );
         let element =
             "<ringside-player scenario=\"stale-read\" at=\"23ms\">A &quot;stale&quot; read</ringside-player>";

@@ -85,7 +85,7 @@ pub(crate) fn Embed() -> Html {
     html! {
         <Dialog class="embed" name="Embed" title="This run in your document" {closed}>
             <p class="quiet">{ about }</p>
-            <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} ></iframe>
+            <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} allowfullscreen=true></iframe>
             <div class="embed-choices">
                 { choice("View", views(), &view) }
                 { choice("Controls", offered(&page.session()), &controls) }

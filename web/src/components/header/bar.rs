@@ -24,7 +24,7 @@ pub(crate) fn Header() -> Html {
     let [playground, workbench, editor, fewer] = places(&page, &Callback::noop());
     html! {
         <header class="header">
-            <h1>{ "Ringside" }</h1>
+            <h1 translate="no">{ "Ringside" }</h1>
             <nav class="places" aria-label="Places">
                 { playground }
                 <button type="button" aria-current={is_lessons.then_some("page")}

@@ -1,6 +1,6 @@
 //! Lecture mode: ring and narration alone, in large type, driven by the two keys of a presenter's remote control.
 
-use crate::components::widgets::markdown::markdown;
+use crate::components::widgets::markdown::authored;
 use crate::handle::Handle;
 use crate::hooks::STILL;
 use crate::hooks::{Page, use_media, use_page, use_window_keys};
@@ -63,7 +63,7 @@ pub(crate) fn Lecture() -> Html {
     let title = page.session().recording().scenario().title.clone();
     html! {
         <header class="header">
-            <h1>{ markdown(if title.is_empty() { "Ringside" } else { &title }) }</h1>
+            <h1>{ authored(&page, if title.is_empty() { "Ringside" } else { &title }) }</h1>
             <span class="space"/>
             <button type="button" onclick={page.on(Session::previous_words)}>{ "Back" }</button>
             <button type="button" onclick={next}>{ if page.session().playing() { "Skip" } else { "Next" } }</button>
@@ -83,18 +83,18 @@ pub(crate) fn words(page: &Page) -> Html {
     let asked = stop.and_then(|stop| stop.question.as_ref()).map(|question| {
         html! {
             <div class="lecture-question" key={question.ask.clone()}>
-                <p>{ markdown(&question.ask) }</p>
-                <ol>{ for question.choices.iter().map(|choice| html! { <li>{ markdown(choice) }</li> }) }</ol>
+                <p>{ authored(page, &question.ask) }</p>
+                <ol>{ for question.choices.iter().map(|choice| html! { <li>{ authored(page, choice) }</li> }) }</ol>
                 <details>
                     <summary>{ "Answer" }</summary>
-                    <p><b>{ format!("{}. ", question.answer) }</b>{ markdown(&question.because) }</p>
+                    <p><b>{ format!("{}. ", question.answer) }</b>{ authored(page, &question.because) }</p>
                 </details>
             </div>
         }
     });
     html! {
         <>
-            if let Some(told) = told { <p class="lecture-words">{ markdown(&told) }</p> }
+            if let Some(told) = told { <p class="lecture-words">{ authored(page, &told) }</p> }
             { for asked }
         </>
     }

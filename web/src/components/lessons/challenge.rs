@@ -5,7 +5,7 @@ use super::store;
 use crate::components::opening;
 use crate::components::widgets::about::paragraphs;
 use crate::components::widgets::controls::Slider;
-use crate::components::widgets::markdown::markdown;
+use crate::components::widgets::markdown::authored;
 use crate::hooks::{Page, STILL, use_media, use_page};
 use crate::scenarios::{self, CHALLENGES};
 use crate::state::progress::Reached;
@@ -41,8 +41,8 @@ pub(crate) fn Challenge() -> Html {
             <div class="challenge-body" role="group" aria-label="The task" tabindex="0" key={scenario.title.clone()}>
                 <div class="challenge-told">
                     <p class="quiet">{ "Design challenge" }{ place }</p>
-                    if !scenario.title.is_empty() { <h2>{ markdown(&scenario.title) }</h2> }
-                    { paragraphs(&scenario.about) }
+                    if !scenario.title.is_empty() { <h2>{ authored(&page, &scenario.title) }</h2> }
+                    { paragraphs(&page, &scenario.about) }
                 </div>
                 <ul class="requirements" aria-label="Requirements">
                     { for requirements.iter().enumerate().map(|(index, one)| requirement(&page, index, one, still)) }
@@ -94,7 +94,7 @@ fn requirement(page: &Page, index: usize, requirement: &Requirement, still: bool
     html! {
         <li {class}>
             <span class="sign" aria-hidden="true">{ sign }</span>
-            <b>{ markdown(&requirement.text) }<span class="off-screen">{ ": " }{ word }{ ". " }</span></b>
+            <b>{ authored(page, &requirement.text) }<span class="off-screen">{ ": " }{ word }{ ". " }</span></b>
             <span class="quiet">
                 { &requirement.why }{ " " }
                 if requirement.can_be_watched {

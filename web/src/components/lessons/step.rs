@@ -3,7 +3,7 @@
 use super::{controls, store};
 use crate::components::opening;
 use crate::components::widgets::about::About;
-use crate::components::widgets::markdown::markdown;
+use crate::components::widgets::markdown::{authored, markdown};
 use crate::components::widgets::tabs::scroll_into_view;
 use crate::handle::Handle;
 use crate::hooks::{Page, STILL, use_media, use_page, use_window_keys};
@@ -121,7 +121,7 @@ pub(crate) fn Lesson() -> Html {
     html! {
         <section class="lesson" aria-label="Lesson" data-judged={judged.to_string()}>
             <div class="lesson-head">
-                if step > 0 { <b class="lesson-title">{ markdown(&session.recording().scenario().title) }</b> }
+                if step > 0 { <b class="lesson-title">{ authored(&page, &session.recording().scenario().title) }</b> }
                 <span class="lesson-place">{ place }</span>
                 { steps(&page, lesson, step) }
             </div>
@@ -139,7 +139,7 @@ fn beginning(page: &Page) -> Html {
     let title = page.session().recording().scenario().title.clone();
     html! {
         <div class="lesson-told">
-            <h2>{ markdown(&title) }</h2>
+            <h2>{ authored(page, &title) }</h2>
             if page.ui.depth == Depth::Story {
                 <About/>
             } else {
@@ -154,9 +154,9 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
     html! {
         <>
             <div class="lesson-told">
-                <h2>{ markdown(&step.stop.name) }</h2>
-                if let Some(result) = step.previous_result { <p class="lesson-seen">{ markdown(result) }</p> }
-                if let Some(say) = step.say { <p>{ markdown(say) }</p> }
+                <h2>{ authored(page, &step.stop.name) }</h2>
+                if let Some(result) = step.previous_result { <p class="lesson-seen">{ authored(page, result) }</p> }
+                if let Some(say) = step.say { <p>{ authored(page, say) }</p> }
             </div>
             if let Some(question) = &step.stop.question { { self::question(page, step.number, question) } }
             if let Some(task) = &step.task { { self::task(page, step.number, task) } }
@@ -168,6 +168,7 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
 fn question(page: &Page, number: usize, question: &Question) -> Html {
     let chosen = page.ui.answers.answer(number);
     let choices = (1..).zip(&question.choices).map(|(choice, text): (u32, &String)| {
+        let text = authored(page, text);
         let (page, is_right) = (page.clone(), choice == question.answer);
         let said = plain(&LessonStep::verdict(question, choice));
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -176,11 +177,11 @@ fn question(page: &Page, number: usize, question: &Question) -> Html {
         });
         let class = classes!("choice", (chosen.is_some() && is_right).then_some("right"));
         let pressed = (chosen == Some(choice)).to_string();
-        html! { <button key={choice} type="button" {class} aria-pressed={pressed} {onclick}>{ markdown(text) }</button> }
+        html! { <button key={choice} type="button" {class} aria-pressed={pressed} {onclick}>{ text }</button> }
     });
     html! {
         <div class="lesson-question">
-            <h3 id="lesson-question">{ markdown(&question.ask) }</h3>
+            <h3 id="lesson-question">{ authored(page, &question.ask) }</h3>
             <div class="choices" role="group" aria-labelledby="lesson-question">{ for choices }</div>
             if let Some(chosen) = chosen {
                 <Because verdict={LessonStep::verdict(question, chosen)} because={question.because.clone()}/>
@@ -198,14 +199,14 @@ pub(super) struct BecauseProps {
 /// The verdict on an answer, and the reason. It is scrolled into view, since a small window may hide it.
 #[function_component]
 pub(super) fn Because(props: &BecauseProps) -> Html {
-    let told = use_node_ref();
+    let (page, told) = (use_page(), use_node_ref());
     {
         let told = told.clone();
         use_effect_with((), move |()| {
             after_layout(move || scroll_into_view(&told));
         });
     }
-    html! { <p ref={told} class="lesson-because"><b>{ markdown(&props.verdict) }{ " " }</b>{ markdown(&props.because) }</p> }
+    html! { <p ref={told} class="lesson-because"><b>{ markdown(&props.verdict) }{ " " }</b>{ authored(&page, &props.because) }</p> }
 }
 
 fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
@@ -228,7 +229,7 @@ fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
     let [lead, text] = task.text;
     html! {
         <div class="lesson-task">
-            <p class={task.is_done.then_some("lesson-seen")}><b>{ lead }{ " " }</b>{ markdown(text) }</p>
+            <p class={task.is_done.then_some("lesson-seen")}><b>{ lead }{ " " }</b>{ authored(page, text) }</p>
             if task.has_controls && page.ui.depth == Depth::Story { { controls::of_task(page, number, task) } }
             if !task.is_done { <button type="button" {onclick}>{ "Do it for me" }</button> }
             if let Some(note) = &task.note { <p class="quiet">{ note }</p> }
@@ -312,7 +313,7 @@ fn ending(page: &Page, takeaways: &[String]) -> Html {
             if !takeaways.is_empty() {
                 <div class="takeaways">
                     <h3>{ "To remember" }</h3>
-                    <ul>{ for takeaways.iter().map(|text| html! { <li>{ markdown(text) }</li> }) }</ul>
+                    <ul>{ for takeaways.iter().map(|text| html! { <li>{ authored(page, text) }</li> }) }</ul>
                 </div>
             }
             if let Some(next) = name.and_then(scenarios::lesson_after) {

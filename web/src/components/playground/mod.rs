@@ -8,7 +8,7 @@ use super::stage::views::{ROOM_BESIDE, has_request_path};
 use super::widgets::about::About;
 use super::workbench::quorum::QuorumControls;
 use super::workbench::request::RequestForm;
-use crate::components::widgets::markdown::markdown;
+use crate::components::widgets::markdown::authored;
 use crate::hooks::{use_media, use_page};
 use crate::scenarios;
 use crate::state::Depth;
@@ -22,15 +22,15 @@ pub(super) fn Playground() -> Html {
     let lesson = opening::link(scenarios::QUORUMS, Depth::Story);
     let title = page.session().recording().scenario().title.clone();
     let summary = match title.as_str() {
-        "" => "Your scenario",
-        Import::TITLE => "What the import assumed",
-        title => title,
+        "" => "Your scenario".into(),
+        Import::TITLE => "What the import assumed".into(),
+        title => authored(&page, title),
     };
     html! {
         <div class="side playground">
             if !page.is_preloaded() {
                 <details class="about panel">
-                    <summary>{ markdown(summary) }</summary>
+                    <summary>{ summary }</summary>
                     <About/>
                 </details>
             }

@@ -4,7 +4,7 @@
 use super::why::{Of, Why};
 use crate::components::dialogs::help;
 use crate::components::header::lecture;
-use crate::components::widgets::markdown::styled;
+use crate::components::widgets::markdown;
 use crate::hooks::use_page;
 use crate::state::Mode;
 use ringside_player::StatusKind;
@@ -43,9 +43,12 @@ pub(crate) fn Narration() -> Html {
     let sentence = sentence.and(&missed);
     let long = (sentence.lead.len() + sentence.rest.len() > LONG).then_some("long");
     let class = is_alarm.then_some("alarm");
-    let [lead, rest] = page.with_scene(|scene| scene.styled(&sentence));
+    let has_lang = !session.recording().file().look().lang.is_empty();
+    let (parts, quoted) =
+        page.with_scene(|scene| (scene.styled(&sentence), has_lang.then(|| scene.said()).flatten()));
+    let [lead, rest] = markdown::caption(&page, &parts, &quoted.unwrap_or_default(), help::explained);
     let prelude = session.prelude().map(|words| html! { <span class="prelude">{ words }{ " " }</span> });
-    let sentence = html! { <>{ for prelude }<b {class}>{ styled(&lead, |text| text.into()) }</b>{ " " }{ styled(&rest, help::explained) }</> };
+    let sentence = html! { <>{ for prelude }<b {class}>{ lead }</b>{ " " }{ rest }</> };
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()

@@ -1,18 +1,18 @@
 //! The description of a scenario: paragraphs with inline Markdown.
 
-use super::markdown::markdown;
-use crate::hooks::use_page;
+use super::markdown::authored;
+use crate::hooks::{Page, use_page};
 use yew::prelude::*;
 
 #[function_component]
 pub(crate) fn About() -> Html {
     let page = use_page();
     let session = page.session();
-    paragraphs(&session.recording().scenario().about)
+    paragraphs(&page, &session.recording().scenario().about)
 }
 
-pub(crate) fn paragraphs(text: &str) -> Html {
-    text.split("\n\n").map(paragraph).collect()
+pub(crate) fn paragraphs(page: &Page, text: &str) -> Html {
+    text.split("\n\n").map(|text| paragraph(page, text)).collect()
 }
 
 /// The description, folded away, once there is a request for the inspector to show.
@@ -31,9 +31,9 @@ pub(crate) fn FoldedAbout() -> Html {
     }
 }
 
-fn paragraph(text: &str) -> Html {
+fn paragraph(page: &Page, text: &str) -> Html {
     if text.trim().is_empty() {
         return Html::default();
     }
-    html! { <p>{ markdown(text.trim()) }</p> }
+    html! { <p>{ authored(page, text.trim()) }</p> }
 }

@@ -1,17 +1,65 @@
 //! An author's text with its inline Markdown. All of it becomes text nodes, so it cannot inject HTML.
 
+use crate::hooks::Page;
 use ringside_scene::markdown::Styled;
 use yew::prelude::*;
 
 pub(crate) fn markdown(text: &str) -> Html {
-    styled(&Styled::parse(text), |text| text.into())
+    Styled::parse(text).spans().iter().map(|(text, tags)| span(text, tags, plain)).collect()
 }
 
-/// Renders styled text. `unstyled` renders the spans that have no style.
-pub(crate) fn styled(text: &Styled, unstyled: fn(&str) -> Html) -> Html {
-    let span = |(text, tags): (String, Vec<&'static str>)| {
-        let inner = if tags.is_empty() { unstyled(&text) } else { text.into() };
-        tags.into_iter().fold(inner, |inner, tag| html! { <@{tag}>{ inner }</@> })
+/// A text of the scenario on the page, marked with that scenario's `lang`.
+pub(crate) fn authored(page: &Page, text: &str) -> Html {
+    in_language(page, markdown(text))
+}
+
+/// Marks content with the scenario's `lang`, if it has one.
+pub(crate) fn in_language(page: &Page, content: Html) -> Html {
+    let lang = page.session().recording().file().look().lang.clone();
+    if lang.is_empty() { content } else { html! { <span {lang}>{ content }</span> } }
+}
+
+/// The lead and the rest of a caption. Where they quote `said`, they are in the author's language. `explained` renders the other
+/// spans of the rest that have no style.
+pub(crate) fn caption(page: &Page, parts: &[Styled; 2], said: &str, explained: fn(&str) -> Html) -> [Html; 2] {
+    let [lead, rest] = [parts[0].spans(), parts[1].spans()];
+    let mut whole: String = lead.iter().map(|(text, _)| text.as_str()).collect();
+    whole.push(' ');
+    let rest_begins = whole.len();
+    whole.extend(rest.iter().map(|(text, _)| text.as_str()));
+    // A caption may end before the author's text does.
+    let quoted = match whole.find(said) {
+        Some(start) => start..start + said.len(),
+        None if said.starts_with(whole.trim()) => 0..whole.len(),
+        None => 0..0,
     };
-    text.spans().into_iter().map(span).collect()
+    let part = |spans: &[(String, Vec<&'static str>)], mut at: usize, unstyled: fn(&str) -> Html| {
+        let mut pieces = Vec::new();
+        for (text, tags) in spans {
+            let [from, to] = [quoted.start, quoted.end].map(|end| end.saturating_sub(at).min(text.len()));
+            if from == to {
+                pieces.push(span(text, tags, unstyled));
+            } else {
+                pieces.push(span(&text[..from], tags, unstyled));
+                pieces.push(in_language(page, span(&text[from..to], tags, plain)));
+                pieces.push(span(&text[to..], tags, unstyled));
+            }
+            at += text.len();
+        }
+        pieces.into_iter().collect()
+    };
+    [part(&lead, 0, plain), part(&rest, rest_begins, explained)]
+}
+
+/// A text within its elements, from the inside out. `unstyled` renders a text that has none.
+fn span(text: &str, tags: &[&'static str], unstyled: fn(&str) -> Html) -> Html {
+    if text.is_empty() {
+        return Html::default();
+    }
+    let inner = if tags.is_empty() { unstyled(text) } else { plain(text) };
+    tags.iter().fold(inner, |inner, tag| html! { <@{*tag}>{ inner }</@> })
+}
+
+fn plain(text: &str) -> Html {
+    text.into()
 }
