@@ -52,7 +52,11 @@ fn the_header_stays_one_row_with_a_large_default_font() {
             for (width, height) in [(1920, 1080), (1440, 900), (1280, 720), (1024, 768), (390, 844)] {
                 page.resize(width, height);
                 page.next_frame();
-                assert_eq!(page.execute(rows, &[]), json!([font, true, true]), "{fragment}, {width} × {height}");
+                assert_eq!(
+                    page.execute(rows, &[]),
+                    json!([font, true, true]),
+                    "{fragment}, {width} × {height}"
+                );
             }
         }
     }
@@ -62,7 +66,10 @@ fn the_header_stays_one_row_with_a_large_default_font() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn dark_reader_is_asked_to_leave_the_colours_alone() {
     let visit = Visit::to("");
-    assert_eq!(visit.page.execute("return document.querySelectorAll('meta[name=darkreader-lock]').length", &[]), 1);
+    assert_eq!(
+        visit.page.execute("return document.querySelectorAll('meta[name=darkreader-lock]').length", &[]),
+        1
+    );
 }
 
 #[test]
@@ -76,7 +83,8 @@ fn every_form_works_in_a_frame_that_may_not_submit_one() {
     page.open_raw(&site.url("outer.html"));
     page.enter_frame();
     page.wait_until("the page runs", "document.documentElement.dataset.state === 'running'");
-    let wait_for = |text: &str| page.wait_until(text, &format!("document.body.textContent.includes('{text}')"));
+    let wait_for =
+        |text: &str| page.wait_until(text, &format!("document.body.textContent.includes('{text}')"));
 
     page.execute("const value = document.getElementById('value'); value.focus(); value.select()", &[]);
     page.press(&format!("quince{}", keys::ENTER));

@@ -74,11 +74,16 @@ fn keys_and_values_are_not_translated() {
     );
     visit.page.next_frame();
     visit.page.execute(&format!("{HANDS} press('.request [type=submit]')"), &[]);
-    visit.page.wait_until("it is in the log", "document.querySelector('.log').textContent.includes('quince')");
+    visit
+        .page
+        .wait_until("it is in the log", "document.querySelector('.log').textContent.includes('quince')");
     translate(&visit.page, "replace");
     let shown = text(&visit.page.execute("return document.querySelector('main').textContent", &[]));
     assert!(shown.contains("WRITE AND READ"), "{shown}");
-    assert!(shown.contains("shelf (top)") && !shown.contains("SHELF") && !shown.contains("QUINCE"), "{shown}");
+    assert!(
+        shown.contains("shelf (top)") && !shown.contains("SHELF") && !shown.contains("QUINCE"),
+        "{shown}"
+    );
     visit.page.assert_no_errors();
 }
 

@@ -7,7 +7,8 @@ use serde_json::json;
 const PLAYER: &str = r#"<div style="width: 500px; overflow: hidden; transform: scale(1)">
     <ringside-player scenario="stale-read" height="400"></ringside-player></div><p id="below">Below</p>"#;
 const FILLS: &str = "String(box(part(0, 'player'))) === String([0, 0, innerWidth, innerHeight])";
-const IS_BACK: &str = "String(box(part(0, 'player')).slice(2)) === '500,400' && part(0, 'enlarge').ariaPressed === 'false'";
+const IS_BACK: &str =
+    "String(box(part(0, 'player')).slice(2)) === '500,400' && part(0, 'enlarge').ariaPressed === 'false'";
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
@@ -19,7 +20,10 @@ fn a_player_fills_the_screen_or_else_its_window_and_the_document_stays_in_place(
         let below = host.value("below.offsetTop");
         host.page.button("Full screen").click();
         host.page.wait_until("it is large", &format!("{FILLS} && part(0, 'enlarge').ariaPressed === 'true'"));
-        assert_eq!(host.value("[Boolean(document.fullscreenElement), below.offsetTop]"), json!([has_api, below]));
+        assert_eq!(
+            host.value("[Boolean(document.fullscreenElement), below.offsetTop]"),
+            json!([has_api, below])
+        );
         host.page.button("Full screen").click();
         host.page.wait_until("it is back", IS_BACK);
         if !has_api {

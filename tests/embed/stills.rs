@@ -40,7 +40,8 @@ fn a_fence_that_was_never_scrolled_to_is_ready_for_print() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_print_that_comes_too_early_says_so_and_the_next_has_the_figure() {
-    let saves = "<script>Object.defineProperty(navigator, 'connection', { value: { saveData: true } })</script>";
+    let saves =
+        "<script>Object.defineProperty(navigator, 'connection', { value: { saveData: true } })</script>";
     let host = Host::with_script(&format!("{saves}{UNSEEN}"));
     host.page.wait_until("the fence is a player", "players.length");
     host.wait_text(0, "words", "Loading");

@@ -17,7 +17,7 @@ pub(super) mod why;
 /// Scrolls to the picture in a window that is too low to show it beside the controls (static/sizes.css).
 pub(super) fn bring_into_view() {
     let document = web_sys::window()
-        .filter(|_| crate::hooks::media("(max-width: 559px) and (max-height: 559px)"))
+        .filter(|_| crate::hooks::media("(max-width: 34.99em) and (max-height: 34.99em)"))
         .and_then(|window| window.document());
     if let Some(stage) = document.and_then(|document| document.query_selector(".ring .stage").ok()?) {
         stage.scroll_into_view();

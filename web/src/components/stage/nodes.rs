@@ -45,7 +45,7 @@ pub(crate) fn Nodes(props: &NodesProps) -> Html {
     let places = page.with_staged_scene(|scene| {
         if shown.empty(scene).is_some() { Vec::new() } else { shown.discs(scene, size) }
     });
-    let narrow = use_media("(max-width: 699px)");
+    let narrow = use_media("(max-width: 43.74em)");
     let listed = if places.is_empty() {
         page.mode() == Mode::Workbench
     } else {

@@ -25,7 +25,7 @@ use yew::prelude::*;
 /// The most messages that are listed one by one; a last line counts the others.
 const MOST_LISTED: usize = 50;
 /// The media query for windows wide enough for a panel beside the picture.
-pub(crate) const ROOM_BESIDE: &str = "(min-width: 1200px)";
+pub(crate) const ROOM_BESIDE: &str = "(min-width: 75em)";
 
 #[function_component]
 pub(crate) fn StageViews() -> Html {

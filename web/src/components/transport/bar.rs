@@ -17,7 +17,7 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn Transport() -> Html {
     let page = use_page();
-    let (mode, wide) = (page.mode(), use_media("(min-width: 900px)"));
+    let (mode, wide) = (page.mode(), use_media("(min-width: 56.25em)"));
     let playing = page.session().playing() || page.session().is_touring();
     let play = {
         let handle = page.handle.clone();

@@ -7,7 +7,7 @@ use yew::prelude::*;
 #[hook]
 pub(crate) fn use_fold(title: &'static str, is_folded_at_first: bool) -> (bool, Html) {
     let folded = use_state_eq(|| is_folded_at_first);
-    let is_wide = use_media("(min-width: 900px)");
+    let is_wide = use_media("(min-width: 56.25em)");
     if !is_wide {
         return (false, Html::default());
     }

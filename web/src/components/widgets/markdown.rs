@@ -16,12 +16,21 @@ pub(crate) fn authored(page: &Page, text: &str) -> Html {
 /// Marks content with the scenario's `lang`, if it has one.
 pub(crate) fn in_language(page: &Page, content: Html) -> Html {
     let lang = page.session().recording().file().look().lang.clone();
-    if lang.is_empty() { content } else { html! { <span {lang}>{ content }</span> } }
+    if lang.is_empty() {
+        content
+    } else {
+        html! { <span {lang}>{ content }</span> }
+    }
 }
 
 /// The lead and the rest of a caption. Where they quote `said`, they are in the author's language. `explained` renders the other
 /// spans of the rest that have no style.
-pub(crate) fn caption(page: &Page, parts: &[Styled; 2], said: &str, explained: fn(&str) -> Html) -> [Html; 2] {
+pub(crate) fn caption(
+    page: &Page,
+    parts: &[Styled; 2],
+    said: &str,
+    explained: fn(&str) -> Html,
+) -> [Html; 2] {
     let [lead, rest] = [parts[0].spans(), parts[1].spans()];
     let mut whole: String = lead.iter().map(|(text, _)| text.as_str()).collect();
     whole.push(' ');

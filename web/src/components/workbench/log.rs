@@ -22,7 +22,7 @@ pub(crate) fn EventLog() -> Html {
     let here = use_node_ref();
     let sifted = use_mut_ref(Sifted::default);
     let size = use_size(&pane);
-    let small = use_media("(max-width: 899px)");
+    let small = use_media("(max-width: 56.24em)");
     let session = page.session();
     let (position, len) = (session.position(), session.recording().len());
     let playing = session.playing();
