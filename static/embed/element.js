@@ -8,7 +8,7 @@ import { fillsFrame, offerFullScreen } from "./fullscreen.js";
 import { directionOf, make, styled, write } from "./markup.js";
 import { build } from "./shell.js";
 import { STYLE, stageHeight } from "./style.js";
-import { aheadOfPrint, fitSlide, isDark, keepInput, prefersStill, watchTheme } from "./surroundings.js";
+import { aheadOfPrint, fitSlide, isDark, keepColours, keepInput, prefersStill, watchTheme } from "./surroundings.js";
 
 /** @import { Gesture, Given, Live, Method, Options, Parts, Span } from "./types.js" */
 
@@ -109,6 +109,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     this.#listen(this.#parts);
     offerFullScreen(this, this.#parts);
     this.#observe(this.#parts, this.#connected.signal);
+    keepColours(root, this.#connected.signal);
     this.#restart();
   }
 

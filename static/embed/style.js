@@ -144,6 +144,11 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 }
 .player:not(.full) + .gap { display: none; }
 .full[data-controls="challenge"] .stage { height: 46%; }
+@media (min-aspect-ratio: 3 / 2) {
+  .player.full[data-controls="challenge"] { padding-right: calc(45% + 16px); }
+  .full[data-controls="challenge"] .stage { flex: 1 1 0; max-height: none; }
+  .full .challenge { position: absolute; inset: 16px 16px 16px 55%; }
+}
 @media (min-width: 1000px) and (min-height: 640px) {
   .full :is(.words, .step) { font-size: 18px; line-height: 25px; }
   .full .words { min-height: max(50px, var(--longest, 0px)); }
@@ -161,6 +166,8 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .nodes { top: 12px; }
   .words { min-height: max(60px, var(--longest, 0px)); }
   .row.quorum { flex-wrap: wrap; gap: 0 14px; }
+  .controls { gap: 4px; }
+  .timeline { margin: 0 0 0 4px; }
   .slider { gap: 5px; }
   .slider input { min-width: 44px; }
   .rule, .open span { display: none; }

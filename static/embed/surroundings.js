@@ -58,6 +58,29 @@ export function watchTheme(changed, signal) {
 }
 
 /**
+ * Turns off the style sheets that Dark Reader adds to a player. It recolours each shape by itself, so that a label gets the colour of
+ * its ground. The player follows the darkened document with its own dark theme instead.
+ * @param {ShadowRoot} root
+ * @param {AbortSignal} signal
+ */
+export function keepColours(root, signal) {
+  const turnOff = () => {
+    for (const style of root.querySelectorAll("style.darkreader:not([media='not all'])")) style.setAttribute("media", "not all");
+    for (const sheet of root.adoptedStyleSheets) if (sheet.cssRules[0]?.cssText.includes("darkreader")) sheet.disabled = true;
+  };
+  // An adopted sheet comes without an event, soon after one of these changes.
+  const changed = () => {
+    if (!root.querySelector("style.darkreader")) return;
+    for (const wait of [0, 500]) setTimeout(turnOff, wait);
+  };
+  const observer = new MutationObserver(changed);
+  observer.observe(root, { childList: true });
+  observer.observe(document.documentElement, { attributes: true });
+  for (const drawing of root.querySelectorAll(".drawing")) observer.observe(drawing, { childList: true });
+  signal.addEventListener("abort", () => observer.disconnect());
+}
+
+/**
  * Printing waits for nothing, so a figure must be drawn before the reader asks. This calls `draw` soon after the document has
  * loaded, unless the reader saves data. It also does so when printing begins, for the next attempt.
  * @param {() => void} draw

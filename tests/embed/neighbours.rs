@@ -41,6 +41,25 @@ fn typing_is_not_taken_for_the_hosts_shortcuts() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn under_dark_reader_a_player_has_its_own_dark_colours() {
+    let host = Host::with_script(r#"<ringside-player scenario="stale-read"></ringside-player>"#);
+    host.wait_ready(1);
+    // What the extension does to a document, and to each shadow root.
+    let extension = "const root = players[0].shadowRoot, override = new CSSStyleSheet();
+        document.documentElement.style.colorScheme = 'dark';
+        override.replaceSync('#__darkreader__adoptedOverride {} .player.dark { background: gray }');
+        root.adoptedStyleSheets = [...root.adoptedStyleSheets, override];
+        root.prepend(Object.assign(document.createElement('style'), { className: 'darkreader', textContent: 'svg * { fill: gray !important }' }));";
+    host.page.execute(extension, &[]);
+    host.page.wait_until(
+        "ground and ink are the player's",
+        "getComputedStyle(part(0, 'player')).backgroundColor === 'rgb(15, 18, 20)'
+         && getComputedStyle(part(0, 'fill-ink')).fill === 'rgb(237, 240, 243)'",
+    );
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn print_is_light_whole_and_without_controls() {
     let host = Host::with_script(r#"<ringside-player controls="full" theme="dark"></ringside-player>"#);
     host.wait_ready(1);
