@@ -5,7 +5,9 @@
  * @param {string} lines A name in each line.
  */
 export function namesPattern(lines) {
-  const names = [...new Set(lines.split("\n"))].filter((name) => /\p{L}/u.test(name));
+  // A sentence may begin with a name.
+  const spellings = lines.split("\n").flatMap((name) => [name, name.replace(/^.(?=.)/u, (first) => first.toUpperCase())]);
+  const names = [...new Set(spellings)].filter((name) => /\p{L}/u.test(name));
   const escaped = names.sort((one, other) => other.length - one.length).map((name) => name.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
   // Safari has lookbehind only from 16.4 on, so the first group takes the letter before a name.
   return new RegExp(`(^|[^\\p{L}\\p{N}])(${escaped.join("|") || "(?!)"})(?![\\p{L}\\p{N}])`, "gu");

@@ -76,21 +76,22 @@ fn dark_reader_is_asked_to_leave_the_colours_alone() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn every_form_works_in_a_frame_that_may_not_submit_one() {
     let outer = "<!doctype html><title>Outer</title><link rel='icon' href='data:,'>
-        <iframe sandbox='allow-scripts allow-same-origin' width='1400' height='860' src='index.html#s=sandbox'></iframe>";
+        <iframe sandbox='allow-scripts' width='1400' height='860' src='index.html#s=sandbox'></iframe>";
     let site = Site::start(&dist(), &[("outer.html", outer)]);
     let page = Browser::start();
     page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
     page.open_raw(&site.url("outer.html"));
     page.enter_frame();
     page.wait_until("the page runs", "document.documentElement.dataset.state === 'running'");
-    let wait_for =
-        |text: &str| page.wait_until(text, &format!("document.body.textContent.includes('{text}')"));
+    let wait_for = |text: &str| {
+        page.wait_until(text, &format!("document.querySelector('.log').textContent.includes('{text}')"))
+    };
 
     page.execute("const value = document.getElementById('value'); value.focus(); value.select()", &[]);
     page.press(&format!("quince{}", keys::ENTER));
     wait_for("quince");
     page.execute("for (const fold of document.querySelectorAll('.side details')) fold.open = true", &[]);
-    for (form, outcome) in [("join", "joining"), ("workload", "workload")] {
+    for (form, outcome) in [("join", "join"), ("workload", "workload")] {
         page.wait_until(form, &format!("document.querySelector('form.{form}')"));
         page.execute(&format!("document.querySelector('form.{form} [type=submit]').click()"), &[]);
         wait_for(outcome);

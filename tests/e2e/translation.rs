@@ -90,15 +90,15 @@ fn keys_and_values_are_not_translated() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn an_authors_texts_have_their_language() {
-    let scenario = r#"ringside = 1
-title = "Ein Titel"
-lang = "de"
-step = [{ at = "1ms", put = { key = "x", value = "neu" }, say = "Größer **geschrieben**." }]
-lesson.stop = [{ at = "1ms", name = "Anfang", question = "Wirklich?", choices = ["Ja", "Nein"], answer = 1, because = "Darum." }]
-"#;
-    let run = Recording::open(ScenarioFile::parse(scenario).unwrap(), Vec::new());
-    let link = FileLink::to_run(None, &run, None).to_text();
-    let visit = Visit::to(&format!("{link}&stage=story&stop=1"));
+    let link = |text: &str| {
+        let file =
+            ScenarioFile::parse(&format!("ringside = 1\ntitle = 'Ein Titel'\nlang = 'de'\n{text}")).unwrap();
+        FileLink::to_run(None, &Recording::open(file, Vec::new()), None).to_text()
+    };
+    let quiz = link(
+        "lesson.stop = [{ at = '1ms', name = 'Anfang', question = 'Wirklich?', choices = ['Ja', 'Nein'], answer = 1, because = 'Darum.' }]",
+    );
+    let visit = Visit::to(&format!("{quiz}&stage=story&stop=1"));
     let page = &visit.page;
     page.button("Ja").click();
     page.region("Lesson").wait_text("Darum.");
@@ -108,7 +108,8 @@ lesson.stop = [{ at = "1ms", name = "Anfang", question = "Wirklich?", choices = 
         assert!(lesson.contains(own), "{own}: {lesson}");
     }
     assert!(!lesson.contains("Back"), "{lesson}");
-    visit.reload_at(&format!("{link}&at=1ms"));
+    let story = link("step = [{ at = '1ms', crash = 'A', say = 'Größer **geschrieben**.' }]");
+    visit.reload_at(&format!("{story}&stage=story&at=1ms"));
     page.status().wait_text("geschrieben");
     assert_eq!(page.execute(german, &[json!(".sentence")]), "Größer geschrieben.");
 }
