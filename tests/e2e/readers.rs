@@ -84,17 +84,22 @@ fn every_form_works_in_a_frame_that_may_not_submit_one() {
     page.enter_frame();
     page.wait_until("the page runs", "document.documentElement.dataset.state === 'running'");
     let wait_for = |text: &str| {
-        page.wait_until(text, &format!("document.querySelector('.log').textContent.includes('{text}')"))
+        page.wait_until(text, &format!("document.querySelector('.log').textContent.includes('{text}')"));
     };
 
     page.execute("const value = document.getElementById('value'); value.focus(); value.select()", &[]);
     page.press(&format!("quince{}", keys::ENTER));
     wait_for("quince");
     page.execute("for (const fold of document.querySelectorAll('.side details')) fold.open = true", &[]);
-    for (form, outcome) in [("join", "join"), ("workload", "workload")] {
+    let submit = |form: &str| {
         page.wait_until(form, &format!("document.querySelector('form.{form}')"));
         page.execute(&format!("document.querySelector('form.{form} [type=submit]').click()"), &[]);
-        wait_for(outcome);
-    }
+    };
+    submit("join");
+    wait_for("join");
+    let events = "Number(document.querySelector('[aria-label=Timeline]').max)";
+    let before = page.execute(&format!("return {events}"), &[]);
+    submit("workload");
+    page.wait_until("the workload runs", &format!("{events} > {before} + 200"));
     page.assert_no_errors();
 }
