@@ -51,7 +51,7 @@ enum Command {
     Digest(digest::Options),
     Predict(predict::Arguments),
     Swarm(swarm::Options),
-    Render(render::Options),
+    Render(Box<render::Options>),
     /// Print a JSON Schema of scenario files, for editors
     #[command(after_help = schema::NOTES)]
     Schema,
@@ -101,7 +101,7 @@ fn dispatch(args: &[OsString]) -> Result<ExitCode, Failure> {
         Command::Digest(options) => digest::run(&options),
         Command::Predict(arguments) => predict::run(arguments),
         Command::Swarm(options) => swarm::run(&options),
-        Command::Render(options) => render::run(options),
+        Command::Render(options) => render::run(*options),
         Command::Schema => schema::run(),
         Command::Ring(arguments) => ring::run(arguments),
         Command::Completions { shell } => {

@@ -132,6 +132,9 @@ impl Story {
         story.file = parts
             .fold(first, |file, part| format!("{file}plus = {:?}{part}", dice.pick(&["90s", "20m", "3h"])))
             .replace("[cluster]\n", "[cluster]\ngossip = \"off\"\nanti_entropy = \"off\"\n");
+        if dice.below(2) == 0 {
+            story.file = story.file.replace("[cluster]\n", "[cluster]\nread_fanout = \"needed\"\n");
+        }
         story
     }
 
