@@ -96,7 +96,12 @@ fn fits(reading: &Reading<'_>, op: &Op, node: NodeId, sign: Sign) -> bool {
         .any(|sent| sent.fate.is_some_and(|fate| fate.lost.is_none() && fate.position <= now));
     let is_coordinator = op.coordinator.is_some_and(|(coordinator, _)| coordinator == node);
     let is_replica = reading.preference(op).contains(&node);
-    let has_part = is_replica || reading.fan_out(op).contains(&node) || !responses.is_empty();
+    let is_spared = !op.kind.is_write()
+        && reading.now.plan.ring().reads_only_needed()
+        && reading.messages(op, Kind::Read).iter().all(|sent| sent.envelope.to != node);
+    let has_part = is_replica && (is_coordinator || !is_spared)
+        || reading.fan_out(op).contains(&node)
+        || !responses.is_empty();
     let has_counted = counted(reading, op).contains(&node);
     let counts_later = op.end.as_ref().is_some_and(|_| replies(op).contains(&node));
     match sign {
