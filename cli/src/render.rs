@@ -94,6 +94,9 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
     } = options;
     let out = output::file("--out", out.as_deref(), &file)?;
     let format = out.map_or(Ok(Format::Svg), Format::of)?;
+    if duration.is_some() && format != Format::Gif {
+        eprintln!("warning: --duration is the length of a GIF, and this is a still");
+    }
     let bytes = input::scenario_bytes(&file)?;
     let (mut request, scenario) =
         Request::of_file(&bytes).map_err(|error| input::invalid(&file, &bytes, &error))?;

@@ -13,8 +13,8 @@ const ADDED = "data-ringside-fence";
 export const OPTIONS = ATTRIBUTES.filter((name) => name !== "src");
 /** The beginning of such a line. */
 export const PLAYER_LINE = /^\s*#\s*:\s*player\b:?/i;
-/** A name in it, with its value in double quotes, in single quotes or bare. A comma ends a bare value if an option follows it. */
-export const OPTION = /([^\s=,]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s,]*(?:,(?!(?:autoplay|bare|heading)(?![^\s=,])|[^\s=,]+\s*=)[^\s=,]+)*)))?/g;
+/** A name in it, with its value in double quotes, in single quotes or bare. A comma ends a bare value, except in the list of `hide`. */
+export const OPTION = /([^\s=,]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s,]*(?:,(?:positions|timestamps|vectors|tally|late|background)(?![^\s,]))*)))?/g;
 
 /** @typedef {{ name: string, value: string, line: number, column: number }} Option Lines and columns count from 1. */
 

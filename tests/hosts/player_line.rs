@@ -19,7 +19,8 @@ const PREFIXES: [&str; 6] = [
     "x = 1 #:player ",
 ];
 const SEPARATORS: [&str; 3] = [" ", ", ", ","];
-const OPTIONS: [&str; 12] = [
+const OPTIONS: [&str; 13] = [
+    "hide=positions,timestamps,vectors,tally,late,background",
     "bare",
     "bare=false",
     "at = 2ms",

@@ -79,13 +79,14 @@ fn value(text: &str) -> Option<(&str, &str)> {
     }
 }
 
-/// The length of a value without quotes. A comma ends it if an option follows, and otherwise continues a list: `hide=tally,late`.
+/// The length of a value without quotes. A comma ends it, except in the list of `hide`, such as `tally,late`.
 fn bare_value(text: &str) -> usize {
-    let mut rest = word(text, |letter| letter.is_whitespace() || letter == ',').1;
-    while let Some((item, after)) = rest.strip_prefix(',').map(|next| word(next, ends_name)) {
-        if matches!(item, "" | "autoplay" | "bare" | "heading") || after.trim_start().starts_with('=') {
-            break;
-        }
+    let item = |text| word(text, |letter| letter.is_whitespace() || letter == ',');
+    let is_detail = |(name, _): &(&str, &str)| {
+        ["positions", "timestamps", "vectors", "tally", "late", "background"].contains(name)
+    };
+    let mut rest = item(text).1;
+    while let Some((_, after)) = rest.strip_prefix(',').map(item).filter(is_detail) {
         rest = after;
     }
     text.len() - rest.len()

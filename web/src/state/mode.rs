@@ -22,7 +22,7 @@ pub(crate) enum Mode {
 pub(crate) enum Screen {
     /// The index of lessons.
     Lessons,
-    /// The takeaways of the course.
+    /// The whole design on two sheets.
     Recap,
     /// A scenario's text beside its picture.
     Editor,
