@@ -27,7 +27,12 @@ pub(crate) struct Options {
 
 pub(crate) fn run(Options { file, rf }: Options) -> Result<ExitCode, Failure> {
     let bytes = input::bytes(&file, "file with the output of nodetool status")?;
-    print(&Import::read(&bytes, rf).map_err(|error| input::invalid(&file, &bytes, &error))?.toml)
+    print(
+        &Import::read(&bytes, rf)
+            .map_err(|error| input::invalid(&file, &bytes, &error))?
+            .with_needed_reads()
+            .toml,
+    )
 }
 
 fn replication(given: &str) -> Result<Replication, Failure> {

@@ -73,3 +73,22 @@ lesson.stop = [{ at = "5ms", question = "Wirklich?", choices = ["Ja", "Nein"], a
     host.page.button("Ja").click();
     host.wait_text(0, "step", "Richtig. Darum.");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_player_hides_details_and_chooses_the_member_of_the_gossip_view() {
+    let fence = "#:player view=ring at=end hide=positions,tally duration=8s
+ringside = 1
+ring = { tokens = { A = 17, B = 50, C = 83 }, keys = { k = 5 } }
+until = '5s'
+step = [{ put = { key = 'k', value = 'v' } }]";
+    let host = Host::with_script(&format!("<pre><code class=\"language-ringside\">{fence}</code></pre>"));
+    host.wait_ready(1);
+    let texts = host
+        .value("[...part(0, 'drawing').querySelectorAll('text')].map((it) => it.textContent)")
+        .to_string();
+    assert!(texts.contains("\"k\"") && !texts.contains("83") && !texts.contains("W = 2"), "{texts}");
+    host.value("void Object.assign(players[0], { view: 'gossip', node: 'B' })");
+    host.wait_text(0, "drawing", "Suspicion of B");
+    host.page.assert_no_errors();
+}

@@ -27,8 +27,11 @@ use crate::spelling::read::Read;
 use crate::spelling::text::{self, listed};
 use crate::spelling::write::{Fields, key, list, quoted, text};
 use factors::Factor;
-use ringside_core::{Key, NodeId};
+use ringside_core::{Key, NodeId, ReadFanout};
 use status::{Row, at_line};
+
+/// The beginning of the settings in an imported file.
+const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\n";
 
 /// An imported cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,6 +93,18 @@ impl Import {
         let toml = format!("ringside = 1\ntitle = \"{}\"\nabout = {about}\n{tables}{steps}", Self::TITLE);
         let file = parsed(&toml)?;
         Ok(Self { scenario: file.scenario().clone(), file, toml, summary, assumptions })
+    }
+
+    /// With `read_fanout = "needed"`, so that gets ask replicas as Cassandra's do. [`Scenario::parse`] refuses that key, which is
+    /// why [`Import::read`] leaves it out.
+    #[must_use]
+    pub fn with_needed_reads(mut self) -> Self {
+        let options = self.file.ring_options().clone();
+        if let Some(at) = self.toml.rfind(CLUSTER).filter(|_| options.read_fanout() != ReadFanout::Needed) {
+            self.toml.insert_str(at + CLUSTER.len(), "read_fanout = \"needed\"\n");
+            self.file = self.file.with_ring_options(options.with_read_fanout(ReadFanout::Needed));
+        }
+        self
     }
 }
 
@@ -230,8 +245,7 @@ fn place_tokens(
     /// An error of this many percentage points is good enough.
     const CLOSE: u32 = 2;
     let with = |placement: &str| {
-        let tables =
-            format!("\n[cluster]\npreset = \"cassandra\"\nread_fanout = \"needed\"\n{placement}{tables}");
+        let tables = format!("{CLUSTER}{placement}{tables}");
         parsed(&format!("ringside = 1\n{tables}")).map(|file| (tables, file))
     };
     let (mut chosen, mut assumed) = (with("")?, "Token positions are random.");

@@ -102,8 +102,7 @@ fn an_assumed_factor_stays_marked_until_the_user_states_it() {
         ("The replication factor of south is assumed to be 2.", "", "3 2 (3 in north)"),
         ("south =", "west =", "3 2 (3 in north, 2 in west)"),
     ] {
-        let edited = crate::ScenarioFile::parse(&toml.replace(from, to)).unwrap();
-        assert_eq!(factors_of(edited.scenario()), expected, "{to}");
+        assert_eq!(factors_of(&Scenario::parse(&toml.replace(from, to)).unwrap()), expected, "{to}");
     }
     let run = Recording::new(scenario);
     assert_eq!(
@@ -114,5 +113,7 @@ fn an_assumed_factor_stays_marked_until_the_user_states_it() {
 
 #[test]
 fn an_imported_cluster_reads_only_the_replicas_that_it_needs() {
-    assert!(read(STATUS).file.ring().reads_only_needed());
+    let import = read(STATUS).with_needed_reads().with_needed_reads();
+    assert!(import.file.ring().reads_only_needed());
+    assert_eq!(crate::ScenarioFile::parse(&import.toml).unwrap(), import.file);
 }

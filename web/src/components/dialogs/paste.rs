@@ -44,7 +44,7 @@ pub(crate) fn Paste() -> Html {
             // An error is shown below the field.
             let Ok(import) = Import::read(text.as_bytes(), None) else { return focus(&area) };
             closed.emit(());
-            open(&page, import.file);
+            open(&page, import.with_needed_reads().file);
         })
     };
     html! {

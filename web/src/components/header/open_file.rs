@@ -66,7 +66,10 @@ async fn open(page: &Page, file: &js_sys::Uint8Array) -> Result<(), String> {
     // One byte over the limit is enough to have a file refused.
     let bytes = file.subarray(0, Scenario::MAX_BYTES as u32 + 1).to_vec();
     if Import::recognises(&bytes) {
-        paste::open(page, Import::read(&bytes, None).map_err(|error| error.to_string())?.file);
+        paste::open(
+            page,
+            Import::read(&bytes, None).map_err(|error| error.to_string())?.with_needed_reads().file,
+        );
     } else {
         let scenario = judges::read(file).await?;
         page.dispatch(UiAction::Opened(None));
