@@ -41,7 +41,7 @@ pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
         );
     }
     if balance.tokens == 1 {
-        return Sentence::new("With one hashed token each, the loads are a matter of luck.", own);
+        return Sentence::new("With one hashed position (token) each, the loads are luck.", own);
     }
     let copies = if copies_even_it_out(&scene.view, balance) { " Copies even it out further." } else { "" };
     Sentence::new(
