@@ -127,7 +127,7 @@ impl Conversation {
             match clock {
                 None if local.place.shares(key, self.peer) => wanted.push(key.clone()),
                 None => {}
-                Some(clock) if their_clock.descends(clock) && their_clock != clock => {
+                Some(clock) if is_ahead(their_clock, clock) => {
                     wanted.push(key.clone());
                 }
                 Some(_) => sent.push(key.clone()),
@@ -200,19 +200,27 @@ impl Conversation {
             if turn.rules().broken(Mutant::ExchangesOverwrite) {
                 local.store.replace(key.clone(), theirs.clone());
             }
+            // `on_keys` only asks for a key whose clock is ahead. Yet its version may lose here, by its timestamp or because the
+            // clock is truncated, and then the peer still lacks ours.
+            let was_only_wanted =
+                local.store.get(&key).is_some_and(|kept| is_ahead(theirs.clock(), kept.clock()));
             let changed = local.store.merge(turn.rules(), &key, &theirs);
             let same = |kept| merkle::entry(&key, kept) == merkle::entry(&key, &theirs);
             let more = local.store.get(&key).is_some_and(|kept| !same(kept));
             turn.out.note(Note::Synchronised { exchange, from, key: key.clone(), changed });
-            if more {
+            if more && (!back || was_only_wanted) {
                 answer.push(key);
             }
         }
-        answer.extend(wanted.into_iter().filter(|key| local.place.shares(key, from)));
-        if back || answer.is_empty() {
+        answer.extend(wanted.into_iter().filter(|key| !back && local.place.shares(key, from)));
+        if answer.is_empty() {
             self.ended(turn, false);
         } else {
             self.send_versions(turn, local.store, &answer, Vec::new(), true);
         }
     }
+}
+
+fn is_ahead(clock: &VersionVector, of: &VersionVector) -> bool {
+    clock.descends(of) && clock != of
 }
