@@ -40,6 +40,14 @@ pub struct Coordinator {
     written_for_others: Store,
 }
 
+/// A request that its coordinator is about to send out.
+struct Opening {
+    request: RequestId,
+    key: Key,
+    slots: Slots,
+    need: Need,
+}
+
 /// The kind of a request's timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Due {
@@ -109,7 +117,8 @@ impl Coordinator {
         }
         let (content, context) = match ask {
             Ask::Get | Ask::GetAt(_) => {
-                return self.begin_get(turn, disk, (actor, *minted), id, key, (slots, need));
+                let opening = Opening { request: id, key, slots, need };
+                return self.begin_get(turn, disk, (actor, *minted), opening, via.is_some());
             }
             Ask::Put { value, context } | Ask::PutAt { value, context, .. } => {
                 (Content::Value(value), context)

@@ -16,7 +16,7 @@ use crate::version::{Rules, Siblings};
 pub struct Disk {
     /// Versions by key.
     pub keys: Store,
-    /// Forwarded puts and deletes that this node has accepted.
+    /// Forwarded requests that this node must not run again.
     pub forwarded: Forwarded,
     /// This node's view of the cluster's membership.
     pub members: Members,

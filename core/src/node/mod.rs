@@ -399,9 +399,8 @@ impl Node {
         }
         if slots.may_coordinate(me) {
             if let Some(from) = via
-                && request.ask.is_write()
                 && !coordinator.coordinates(request.id)
-                && !disk.forwarded.admit(request.id)
+                && !disk.forwarded.accept(&request, config)
                 && !config.health.is(Mutant::TakesForwardsAgain)
             {
                 return turn.ignore(Kind::Forward, from, request.id, Ignored::TakenBefore);

@@ -24,9 +24,15 @@ pub(super) struct ReadReplies {
     pub(super) returned: Option<Siblings>,
     /// The replicas that were sent `returned`, and have not acknowledged it.
     asked: BTreeSet<NodeId>,
+    /// Whether the get was [forwarded](super::forwarded), and so may arrive again.
+    pub(super) is_forwarded: bool,
 }
 
 impl ReadReplies {
+    pub(super) fn new(is_forwarded: bool) -> Self {
+        Self { is_forwarded, ..Self::default() }
+    }
+
     /// Records a reply. Duplicates from the same replica are ignored.
     pub(super) fn take(&mut self, from: NodeId, versions: Siblings) -> bool {
         let new = self.replies.get(&from).is_none();

@@ -1,17 +1,15 @@
 //! The coordinator's read path: collect replies, respond at R, and repair stale replicas (Dynamo §4.5, §5).
 
-use super::{Coordinator, Due, Pending, Work};
+use super::{Coordinator, Due, Opening, Pending, Work};
 use crate::config::ReadRepair;
 use crate::id::{Actor, Key, NodeId, RequestId};
 use crate::node::Turn;
 use crate::node::disk::Disk;
 use crate::node::message::{Kind, Message};
-use crate::node::need::Need;
 use crate::node::note::{Ignored, Note};
 use crate::node::outbox::Outcome;
 use crate::node::read_repair::ReadReplies;
 use crate::node::reserve::Reserve;
-use crate::node::sloppy_quorum::Slots;
 use crate::version::Siblings;
 use alloc::sync::Arc;
 
@@ -21,10 +19,10 @@ impl Coordinator {
         mut turn: Turn<'_>,
         disk: &mut Disk,
         me: (Actor, u64),
-        request: RequestId,
-        key: Key,
-        (mut slots, need): (Slots, Need),
+        opening: Opening,
+        is_forwarded: bool,
     ) {
+        let Opening { request, key, mut slots, need } = opening;
         let reserve = turn.ring.reads_only_needed().then(|| Reserve::hold_back(&turn, &mut slots, &need));
         slots.note_fallbacks(&mut turn, request);
         let from = turn.me;
@@ -32,7 +30,7 @@ impl Coordinator {
         for (to, _) in slots.asked().filter(|(to, _)| *to != from) {
             turn.out.send(from, to, Message::Read { request, key: key.clone() });
         }
-        self.open(&turn, request, key, slots, need, Work::Get(ReadReplies::default()));
+        self.open(&turn, request, key, slots, need, Work::Get(ReadReplies::new(is_forwarded)));
         if let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) {
             pending.reserve = reserve;
         }
@@ -109,6 +107,8 @@ impl Coordinator {
                     repair(turn, disk, (request, &pending.key), to, &returned, true);
                     if to == turn.me {
                         reads.repaired(turn.rules(), to);
+                    } else if reads.is_forwarded {
+                        disk.forwarded.admit(request);
                     }
                 }
                 let (have, need) = pending.holders(turn);

@@ -12,6 +12,7 @@ pub enum Ignored {
     /// The same request is already in flight here.
     UnderWay,
     /// This put or delete was already coordinated here. Repeating it would resurrect a value that has since been overwritten.
+    /// The same of a get that has sent a blocking repair: its ack could count for another repair.
     TakenBefore,
     /// The batch of hints is not in flight: it was acknowledged, or replaced by another one, or this node has restarted.
     NoSuchBatch,

@@ -96,3 +96,16 @@ fn a_replica_is_repaired_once_while_its_acknowledgement_may_come() {
     let repairs = bench.wire.iter().filter(|envelope| envelope.message.kind() == Kind::Repair).count();
     assert_eq!(repairs, 1, "the one to the third replica, which is on its way");
 }
+
+#[test]
+fn a_forwarded_get_that_has_sent_a_repair_does_not_run_again_after_a_restart() {
+    let mut bench = one_of_three();
+    bench.ask(3, 2, Ask::Get);
+    let forward = bench.wire[0].clone();
+    bench.deliver_where(|envelope| envelope.message.kind() != Kind::RepairAck);
+    let coordinator = bench.list[0];
+    bench.restart(coordinator, bench.nodes[coordinator.index()].disk().clone());
+    bench.handle(coordinator, Input::Delivered(forward));
+    assert_eq!(bench.ignored(), [Ignored::TakenBefore]);
+    assert_eq!(bench.wire, []);
+}

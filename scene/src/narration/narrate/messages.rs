@@ -230,7 +230,7 @@ fn ignored(view: &View<'_>, event: &Event) -> Option<String> {
             Ignored::ForwardedTwice => "A request is forwarded only once.".to_owned(),
             Ignored::UnderWay => format!("It is already coordinating {of}."),
             Ignored::TakenBefore => {
-                format!("It has already applied {of}; applying it twice would undo later writes.")
+                format!("It has already coordinated {of}, and doing so twice is not safe.")
             }
             Ignored::NoSuchBatch => "It has resent these hints, or already has the ack.".to_owned(),
             Ignored::NotReady => {
