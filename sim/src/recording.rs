@@ -326,7 +326,7 @@ impl Recording {
     }
 
     /// The world at a position; the latest one if the position lies beyond.
-    fn world(&self, position: u64) -> World {
+    pub(crate) fn world(&self, position: u64) -> World {
         let mut at = None;
         self.go(&mut at, position);
         at.expect("it has gone there")

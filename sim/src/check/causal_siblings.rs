@@ -8,6 +8,7 @@
 use super::guarantees::Run;
 use super::history::History;
 use super::reached::{Reached, Record};
+use super::repeated::Repeated;
 use super::words::{content, quoted, written};
 use super::{Claim, Evidence, Finding};
 use crate::causality::{WriteId, Writes};
@@ -20,6 +21,7 @@ const NONE: Writes = Writes::new();
 
 pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
     let mut record = Record::of(evidence);
+    let repeated: Vec<Repeated<'_>> = Repeated::all(evidence).collect();
     let (mut checked, mut excused) = (0, None);
     for node in &evidence.snapshot.nodes {
         let mut keys: Vec<&Key> = node.store.iter().map(|(key, _)| key).collect();
@@ -50,6 +52,19 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
                 let why =
                     format!("a tombstone of {key} was collected, and what it had deleted may come back");
                 excused.get_or_insert(broken.excused(Some(why)));
+            }
+            let is_kept = |again: &&Repeated<'_>| {
+                again.op.key == *key
+                    && kept.iter().any(|version| evidence.trace.write_of(version) == Some(again.write))
+            };
+            for again in
+                repeated.iter().filter(is_kept).filter(|again| again.escapes(evidence.trace, &reached.seen))
+            {
+                let broken = superseded_repeat(evidence, node.id, again);
+                if broken.excuse.is_none() {
+                    return broken;
+                }
+                excused.get_or_insert(broken);
             }
         }
     }
@@ -114,6 +129,17 @@ fn differs(
     };
     ops.dedup_by_key(|op| op.request);
     Some(Finding::broken(Claim::CausalSiblings, &ops, vec![node], why))
+}
+
+fn superseded_repeat(evidence: Evidence<'_>, node: NodeId, again: &Repeated<'_>) -> Finding {
+    let why = format!(
+        "For {}, at {} {} keeps a second version of {}, though it also received a write that supersedes it.",
+        quoted(again.op.key.as_str()),
+        evidence.snapshot.at,
+        evidence.setup.name(node),
+        written(again.op)
+    );
+    Finding::broken(Claim::CausalSiblings, &[again.op], vec![node], why).excused(again.excuse(evidence))
 }
 
 fn strange(history: &History<'_>, node: NodeId, key: &Key) -> Finding {

@@ -5,6 +5,7 @@
 //! have affected these requests.
 
 use super::history::{History, grouped};
+use super::repeated::repeated_write;
 use super::settings::{configs, loses_disk, quiet};
 use super::{Claim, Evidence, convergence, levels, no_resurrection, timestamps};
 use crate::act::Act;
@@ -93,7 +94,8 @@ impl<'a> Run<'a> {
                 "the writes of a key did not come from one client, each acknowledged before the next",
             ),
             Threat::LateWrite => timestamps::late_write(self.history, evidence.position),
-            Threat::RepeatedWrite => repeated_write(evidence),
+            // With vector clocks it displaces nothing, and the checkers excuse only the version that it made.
+            Threat::RepeatedWrite => repeated_write(evidence).filter(|_| self.history.latest_wins()),
             Threat::WrongClock => timestamps::wrong_clock(self.history, evidence.position),
             Threat::EqualTimestamps => timestamps::tie(self.history, evidence.position),
             Threat::LostDisks(_) | Threat::UnsyncedCrashes(_) => {
@@ -145,6 +147,7 @@ impl<'a> Run<'a> {
             }
             Threat::ForgottenRing => lost_data(self.evidence).is_some() && ring_has_changed(),
             Threat::RingChange => ring_has_changed(),
+            Threat::RepeatedWrite => repeated_write(self.evidence).is_some(),
             Threat::CollectedTombstone => collected(self.evidence),
             Threat::ExpiredHint => {
                 trace.hints.iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
@@ -170,14 +173,13 @@ impl<'a> Run<'a> {
         nodes
     }
 
-    /// The nodes that crashed with keys or hints that they had not synced.
+    /// The nodes that crashed with writes that they had not synced.
     fn unsynced_crashes(&self, recording: &Recording) -> BTreeSet<NodeId> {
         let mut nodes = BTreeSet::new();
         for (position, act) in actions(self.evidence) {
             if let Act::Crash(id) = act
                 && !nodes.contains(id)
-                && let Some(node) = recording.snapshot(position - 1).nodes.get(id.index())
-                && (node.store != node.durable.keys || node.hints != node.durable.hints)
+                && recording.world(position - 1).has_unsynced_writes(*id)
             {
                 nodes.insert(*id);
             }
@@ -229,18 +231,6 @@ pub(super) fn unsafe_move(evidence: Evidence<'_>, configs: &[Config]) -> Option<
 pub(super) fn lost_data(evidence: Evidence<'_>) -> Option<String> {
     let has_lost = actions(evidence).any(|(_, act)| loses_disk(evidence.setup, act).is_some());
     has_lost.then(|| "a node lost data from its disk".to_owned())
-}
-
-/// A clause, if a node has made a second version for one request.
-pub(super) fn repeated_write(evidence: Evidence<'_>) -> Option<String> {
-    let trace = evidence.trace;
-    trace.again.first_key_value()?;
-    notes(evidence).find_map(|(position, note)| {
-        let Note::Minted { request, dot, .. } = note else { return None };
-        let op = trace.op(*request).filter(|_| trace.again.contains_key(&(*request, *dot)))?;
-        let (node, at) = (evidence.setup.name(dot.actor.node), trace.time_of(position));
-        Some(format!("{node} had lost its record of {}, and wrote it again at {at}", op.id))
-    })
 }
 
 /// Whether a tombstone has been collected. A node without it answers a get as if the key had never been written.

@@ -1,5 +1,6 @@
 //! `no-resurrection`: once some owner has collected the tombstone of an acknowledged delete, no owner gains a put that
-//! the delete had seen. Nor does such a put outlive the last copy of the tombstone, and reach a client or a replica.
+//! the delete had seen. Nor does such a put outlive the last copy of the tombstone, and reach a client or a replica. Nor is it
+//! written a second time, as a version that the tombstone does not cover.
 //!
 //! The tombstone itself may come back, from a node that wrote it and missed the end of its collection. That brings no
 //! deleted data back.
@@ -9,11 +10,12 @@
 //! the old value gains nothing.
 
 use super::copies::Copies;
-use super::guarantees::{lost_data, repeated_write, unsafe_move};
+use super::guarantees::{lost_data, unsafe_move};
 use super::history::{History, collections, grouped};
 use super::no_lost_writes;
 use super::reached::{Gain, Record};
 use super::reason::Reason;
+use super::repeated::{Repeated, repeated_write};
 use super::settings::{configs, loses_disk};
 use super::words::{quoted, were, who, written};
 use super::{Claim, Evidence, Finding};
@@ -45,7 +47,8 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
             return broken(history, evidence, gain, delete).shown(gain.position, reason);
         }
     }
-    if let Some(finding) = after_a_lost_delete(history, evidence) {
+    if let Some(finding) = after_a_lost_delete(history, evidence).or_else(|| written_again(history, evidence))
+    {
         return finding;
     }
     let why = match collections {
@@ -102,6 +105,27 @@ fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Opt
     let excuse = excuse.or_else(rule).or_else(|| unsafe_move(evidence, &configs));
     let ops: Vec<&Op> = [put, delete].into_iter().chain(get).collect();
     Some(Finding::broken(Claim::NoResurrection, &ops, vec![node], why).excused(excuse))
+}
+
+/// A deleted value that a repeated forward brought back. Under last-write-wins it displaces the tombstone, which is then lost.
+fn written_again<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Option<Finding> {
+    let mut puts =
+        Repeated::all(evidence).filter(|put| put.op.kind != OpKind::Delete && !history.latest_wins());
+    puts.find_map(|put| {
+        let (delete, _) = history.acknowledged().find(|(op, _)| {
+            op.kind == OpKind::Delete && op.key == put.op.key && put.escapes(evidence.trace, &op.saw)
+        })?;
+        let why = format!(
+            "{} deleted {} and had seen {}. At {} {} wrote that again, as a version that the tombstone does not cover: deleted data came back.",
+            who(history.setup, delete),
+            quoted(delete.key.as_str()),
+            written(put.op),
+            evidence.trace.time_of(put.position),
+            history.setup.name(put.node),
+        );
+        let finding = Finding::broken(Claim::NoResurrection, &[put.op, delete], vec![put.node], why);
+        Some(finding.excused(put.excuse(evidence)))
+    })
 }
 
 /// Which tombstones were collected, and when.

@@ -21,6 +21,8 @@ pub struct Settings<'a> {
     /// The levels that requests have chosen for themselves.
     own_reads: BTreeSet<Level>,
     own_writes: BTreeSet<Level>,
+    /// Whether some node is outside the ring for a time. It can still be asked.
+    has_outsiders: bool,
 }
 
 impl<'a> Settings<'a> {
@@ -35,6 +37,7 @@ impl<'a> Settings<'a> {
             members: count_by_datacenter(setup, ring.members().iter().copied()),
             own_reads: BTreeSet::new(),
             own_writes: BTreeSet::new(),
+            has_outsiders: ring.members().len() < setup.names.len(),
         }
     }
 
@@ -64,6 +67,8 @@ impl<'a> Settings<'a> {
             members: most_members(setup, snapshot.plan.log()),
             own_reads,
             own_writes,
+            has_outsiders: setup.joiners > 0
+                || snapshot.plan.log().iter().any(|change| !matches!(change, Change::Replicas(_))),
         }
     }
 
@@ -123,6 +128,11 @@ impl<'a> Settings<'a> {
     /// Whether some node forwards writes to a replica.
     pub(super) fn forwards(&self) -> bool {
         self.ever(|config| self.replicas(config).has_other_members())
+    }
+
+    /// Whether a write can reach its coordinator as a message, which the network may repeat.
+    pub(super) fn may_repeat_writes(&self) -> bool {
+        self.forwards() || self.has_outsiders
     }
 
     /// The fewest replicas that count for both a get and an earlier put. The put may have run under any earlier settings.

@@ -94,6 +94,7 @@ impl Row<'_> {
             self.whole_vectors();
         }
         self.copies_survive();
+        self.one_dot_per_write();
         if self.collects() {
             "a tombstone is collected only when every owner has it, and no node holds a hint or a request for its key"
         } else {
@@ -109,6 +110,7 @@ impl Row<'_> {
         if self.moves_unsafely() {
             self.add(Threat::RingChange, NOT_TRIED);
         }
+        self.one_dot_per_write();
         "dotted version vectors record exactly which writes they cover".to_owned()
     }
 
@@ -221,10 +223,17 @@ impl Row<'_> {
         self.add(Threat::LostDisks(disks), Some(Fault::Disk));
         // For reads that rest on a single disk, the exceptions above cover it.
         let is_covered = disks == 1 && self.property.is_about_reads();
-        if self.last_write_wins() && self.settings.forwards() && !is_covered {
+        if self.last_write_wins() && self.settings.may_repeat_writes() && !is_covered {
             self.add(Threat::RepeatedWrite, NOT_TRIED);
         }
         disks
+    }
+
+    /// With vector clocks, no write gets a second dot, which the contexts that had seen it would not cover.
+    fn one_dot_per_write(&mut self) {
+        if !self.last_write_wins() && self.settings.may_repeat_writes() {
+            self.add(Threat::RepeatedWrite, NOT_TRIED);
+        }
     }
 
     /// A write always wins over those that it supersedes.

@@ -34,7 +34,7 @@ pub enum Threat {
     UnseenPut,
     /// A write gets its timestamp after its client has given up.
     LateWrite,
-    /// A node that has lost data gets a forwarded write again, and gives it a new timestamp.
+    /// A node that has lost data gets a forwarded write again, and gives it a new dot and timestamp.
     RepeatedWrite,
     /// A write gets its timestamp from a wrong clock.
     WrongClock,
@@ -134,7 +134,7 @@ impl Threat {
             Self::LateWrite => {
                 "a forwarded write that arrives after its timeout gets a later timestamp than newer writes"
             }
-            Self::RepeatedWrite => "a node that has lost data can give an old write a new timestamp",
+            Self::RepeatedWrite => "a node that has lost data can make an old write a new version",
             Self::WrongClock => "a wrong clock can give an older write the later timestamp",
             Self::EqualTimestamps => "two writes can get the same timestamp",
             Self::UnsyncedCrashes(_) => "a crash loses what is not synced yet",

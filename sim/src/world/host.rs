@@ -128,7 +128,7 @@ impl Host {
     }
 
     /// What a crash at this moment would leave.
-    fn durable(&self, now: Time, every: Option<Span>) -> &Disk {
+    pub(super) fn durable(&self, now: Time, every: Option<Span>) -> &Disk {
         match &self.node {
             Some(node) if every.is_none() || syncs(now, every) > self.synced => node.disk(),
             Some(_) | None => &self.disk,

@@ -100,4 +100,14 @@ impl World {
         }
         self.outbox = outbox;
     }
+
+    /// Whether a crash of a node would now lose keys, hints, or its record of forwarded requests.
+    pub(crate) fn has_unsynced_writes(&self, id: NodeId) -> bool {
+        let host = &self.hosts[id.index()];
+        let written = host.disk();
+        let durable = host.durable(self.now, self.scenario.setup.sync);
+        written.keys != durable.keys
+            || written.hints != durable.hints
+            || written.forwarded != durable.forwarded
+    }
 }

@@ -1,0 +1,58 @@
+//! Writes that were made twice. A node that has lost its record of a forwarded write makes a new version when the forward
+//! arrives again. No context covers its dot, but to clients it is the same write: what had seen one version supersedes both.
+
+use super::Evidence;
+use super::noted::noted;
+use super::settings::loses_disk;
+use crate::causality::{WriteId, Writes};
+use crate::trace::{Op, Trace, What};
+use ringside_core::{NodeId, Note};
+
+/// A further version for one request.
+#[derive(Clone, Copy)]
+pub(super) struct Repeated<'a> {
+    pub(super) op: &'a Op,
+    pub(super) write: WriteId,
+    pub(super) node: NodeId,
+    /// The position after the event in which it was made.
+    pub(super) position: u64,
+}
+
+impl<'a> Repeated<'a> {
+    /// All up to the position of the evidence, in order.
+    pub(super) fn all(evidence: Evidence<'a>) -> impl Iterator<Item = Self> {
+        let trace = evidence.trace;
+        let searched = if trace.again.is_empty() { 0 } else { evidence.position };
+        noted(trace, 0, searched).filter_map(|(position, node, note)| {
+            let Note::Minted { request, dot, .. } = note else { return None };
+            Some(Self {
+                op: trace.op(*request)?,
+                write: *trace.again.get(&(*request, *dot))?,
+                node,
+                position,
+            })
+        })
+    }
+
+    /// Whether `seen` has another version of the same request, but not this one.
+    pub(super) fn escapes(&self, trace: &Trace, seen: &Writes) -> bool {
+        let again = trace.again.iter().filter(|((request, _), _)| *request == self.op.request);
+        let mut versions = again.map(|(_, write)| *write).chain(self.op.write);
+        !seen.contains(self.write) && versions.any(|write| seen.contains(write))
+    }
+
+    /// The fault that explains it, as a clause. `None` if its node had lost no data, which would be a bug.
+    pub(super) fn excuse(&self, evidence: Evidence<'_>) -> Option<String> {
+        let Evidence { setup, trace, .. } = evidence;
+        let mut earlier = trace.acts().take_while(|(position, _)| *position < self.position);
+        earlier.find(|(_, event)| matches!(&event.what, What::Act { act, .. } if loses_disk(setup, act) == Some(self.node)))?;
+        let node = setup.name(self.node);
+        let at = trace.time_of(self.position);
+        Some(format!("{node} had lost its record of {}, and wrote it again at {at}", self.op.id))
+    }
+}
+
+/// A clause, if a node has lost data and then made a second version for one request.
+pub(super) fn repeated_write(evidence: Evidence<'_>) -> Option<String> {
+    Repeated::all(evidence).find_map(|repeated| repeated.excuse(evidence))
+}
