@@ -1,5 +1,6 @@
 //! Runs a scenario and checks every property that its configuration guarantees.
 
+use super::exchange::left_unequal;
 use super::read_back::contradiction;
 use super::rest::unrest;
 use crate::check::Claim;
@@ -136,7 +137,7 @@ pub fn examine_file(file: &ScenarioFile, thorough: bool) -> (Examined, Extent) {
 }
 
 /// The first failure of a finished run, by all checks of the swarm: guaranteed properties, liveness, reading every key
-/// back, and determinism. This is what `ringside run --strict` adds. Manual actions exempt a run from the last check.
+/// back, single exchanges, and determinism. This is what `ringside run --strict` adds. Manual actions exempt a run from the last check.
 #[must_use]
 pub fn audit(recording: &Recording) -> Option<Break> {
     first_failure(recording, &recording.judge(recording.len()), recording.acts().is_empty())
@@ -149,6 +150,7 @@ fn first_failure(recording: &Recording, judgements: &[Judgement], thorough: bool
         .or_else(|| outside_the_exceptions(recording, judgements))
         .or_else(|| unrest(recording).map(Break::Unrest))
         .or_else(|| contradiction(recording, judgements).map(|why| Break::Claim(Claim::NoLostWrites, why)))
+        .or_else(|| left_unequal(recording).map(|why| Break::Claim(Claim::Convergence, why)))
         .or_else(|| if thorough { repeats_and_seeks(recording) } else { None })
 }
 

@@ -2,6 +2,7 @@
 
 pub mod draw;
 pub mod examine;
+mod exchange;
 pub mod find;
 mod read_back;
 pub mod rest;

@@ -5,6 +5,7 @@ mod datacenters;
 mod deletes;
 mod faults;
 mod incidents;
+mod late_duplicates;
 mod live;
 mod ring;
 mod setup;
@@ -27,10 +28,11 @@ pub fn scenario(seed: u64) -> Scenario {
 }
 
 /// As [`scenario`], in half of all runs with placed tokens and keys, token counts per node, a shape of Merkle trees or
-/// preloaded data. This is what the swarm runs.
+/// preloaded data. Some have late duplicates in place of their steps. This is what the swarm runs.
 #[must_use]
 pub fn file(seed: u64) -> ScenarioFile {
-    drawn(seed, ring::extras)
+    let file = drawn(seed, ring::extras);
+    late_duplicates::instead_of(&file).unwrap_or(file)
 }
 
 fn drawn(seed: u64, extras: fn(u64, &Scenario) -> Extras) -> ScenarioFile {
