@@ -158,11 +158,10 @@ fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
         }
         Some(_) | None => String::new(),
     };
-    let mut sentences = vec![format!("Once failures are detected, {succeed}{repair}.")];
-    if config.n > 1 {
-        sentences.push("With a fallback among them, a get may miss newer writes.".to_owned());
-    }
-    sentences
+    vec![
+        format!("Once failures are detected, {succeed}{repair}."),
+        "With a fallback among them, a get may miss newer writes, or find nothing.".to_owned(),
+    ]
 }
 
 /// What the mode of read repair means.
@@ -327,7 +326,7 @@ mod tests {
             quorum(&sloppy(3, 2, 2), 5),
             [
                 "Once failures are detected, puts and gets succeed while the coordinator reaches any other node.",
-                "With a fallback among them, a get may miss newer writes.",
+                "With a fallback among them, a get may miss newer writes, or find nothing.",
                 "A read can still be stale if a fallback stands in for a slow or failed replica.",
             ]
         );

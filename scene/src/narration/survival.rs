@@ -2,7 +2,7 @@
 
 use crate::narration::explain::{awaited_on, gets_need, notices_failures};
 use crate::narration::text::capital;
-use ringside_core::{Config, Level, Quorum, ReadRepair, Ring};
+use ringside_core::{Config, Level, Quorum, Ring};
 use ringside_sim::setup::Centre;
 use ringside_sim::{Setup, plural};
 
@@ -25,12 +25,9 @@ pub fn survive(setup: &Setup, ring: &Ring, config: &Config) -> Vec<String> {
     let config = &awaited_on(ring, config);
     let datacenters: Vec<Datacenter<'_>> =
         centres.into_iter().map(|centre| Datacenter::new(ring, config, centre)).collect();
-    // Read repair does not update fallbacks, so they cannot replace the replicas that it waits for.
-    let for_gets: Vec<Datacenter<'_>> = if config.read_repair == ReadRepair::Blocking {
-        datacenters.iter().map(|datacenter| Datacenter { fallbacks: 0, ..*datacenter }).collect()
-    } else {
-        datacenters.clone()
-    };
+    // A fallback answers a get without the data.
+    let for_gets: Vec<Datacenter<'_>> =
+        datacenters.iter().map(|datacenter| Datacenter { fallbacks: 0, ..*datacenter }).collect();
     let gets = |one| {
         clause(&for_gets, one, config.reads(), |need, copies| gets_need(config.read_repair, need, copies))
     };
@@ -41,7 +38,7 @@ pub fn survive(setup: &Setup, ring: &Ring, config: &Config) -> Vec<String> {
         vec![format!("Gets: {}.", gets("get")), format!("Puts: {}.", puts("put"))]
     };
     if datacenters.iter().any(|datacenter| datacenter.fallbacks > 0) {
-        let stand_in = "Fallbacks stand in once failures are detected; a get may then miss newer writes.";
+        let stand_in = "Fallbacks stand in once failures are detected; a get may then miss newer writes, or find nothing.";
         sentences.push(stand_in.to_owned());
     }
     sentences
@@ -211,8 +208,9 @@ mod tests {
         );
         assert_eq!(
             sentences("east = 3, west = 1", "sloppy"),
-            "Any 2 nodes of each datacenter may fail; with all of east gone, clients in west are still served. \
-             Fallbacks stand in once failures are detected; a get may then miss newer writes."
+            "Gets: any 1 node of east and none of west may fail; with all of east gone, clients in west are still served. \
+             Puts: any 2 nodes of each datacenter may fail; with all of east gone, clients in west are still served. \
+             Fallbacks stand in once failures are detected; a get may then miss newer writes, or find nothing."
         );
     }
 }

@@ -102,6 +102,18 @@ impl<'a> Settings<'a> {
         self.ever(|config| config.quorum == Quorum::Sloppy) && self.has_spare_nodes()
     }
 
+    /// Whether the network's own delays can make a fallback count in place of a replica that is up: a put turns to one after
+    /// half the timeout, and a replica is avoided after the whole.
+    #[must_use]
+    pub fn delays_bring_in_fallbacks(&self) -> bool {
+        let is_slow = |Network { delay, .. }: &&Network| {
+            let write = self.longest(delay.write) + self.longest(delay.ack);
+            let read = self.longest(delay.read) + self.longest(delay.reply);
+            self.ever(|config| write.times(2) > config.timeout || read > config.timeout)
+        };
+        self.has_fallbacks() && self.networks.iter().any(is_slow)
+    }
+
     pub(super) fn ever(&self, test: impl Fn(&Config) -> bool) -> bool {
         self.configs.iter().any(test)
     }

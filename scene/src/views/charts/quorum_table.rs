@@ -3,9 +3,11 @@
 
 use crate::narration::explain::{gets_need, has_fallbacks, notices_failures};
 use crate::narration::text;
-use ringside_core::{Config, ReadRepair, Span};
+use ringside_core::{Config, Span};
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Delay, Delays, Scenario, Setup};
+
+const STALE_BY_FALLBACK: &str = "a get may be stale if a fallback stands in for a slow replica";
 
 /// The model's predictions for all R and W of one N.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +27,7 @@ pub struct QuorumTable<'a> {
     members: u32,
     /// `None` while the predictions are being computed.
     figures: Option<&'a Figures>,
+    has_slow_replicas: bool,
 }
 
 impl Figures {
@@ -44,7 +47,14 @@ impl<'a> QuorumTable<'a> {
     /// Creates the table. Without `figures` it has the same cells, with a placeholder wherever a prediction is needed.
     #[must_use]
     pub const fn new(config: &'a Config, members: u32, figures: Option<&'a Figures>) -> Self {
-        Self { config, members, figures }
+        Self { config, members, figures, has_slow_replicas: false }
+    }
+
+    /// The table for a network whose [delays bring in fallbacks](ringside_sim::guarantee::Settings::delays_bring_in_fallbacks),
+    /// if `are_slow`. The model has none, so it cannot say how often overlapping quorums then miss a put.
+    #[must_use]
+    pub const fn with_slow_replicas(self, are_slow: bool) -> Self {
+        Self { has_slow_replicas: are_slow, ..self }
     }
 
     /// How many replicas a key has, which is the highest R and W of the table.
@@ -66,34 +76,27 @@ impl<'a> QuorumTable<'a> {
         self.figures.map_or_else(unknown, |figures| takes(&figures.puts, w))
     }
 
-    /// How many nodes may be down for a get that waits for `r` answers: `1 may be down`.
+    /// How many of a key's replicas may be down for a get that waits for `r` answers: `1 may be down`. Beyond that, a sloppy
+    /// get may still answer, but from fallbacks that lack the data.
     #[must_use]
     pub fn get_spares(&self, r: u32) -> String {
-        let need = gets_need(self.config.read_repair, r, self.replicas());
-        // Read repair does not update fallbacks, so they cannot replace the replicas that it waits for.
-        if self.config.read_repair == ReadRepair::Blocking && notices_failures(self.config) {
-            return self.spare_replicas(self.replicas().saturating_sub(need));
-        }
-        self.spares(need)
+        self.spare_replicas(gets_need(self.config.read_repair, r, self.replicas()))
     }
 
-    /// How many nodes may be down for a put that waits for `w` acks.
+    /// How many nodes may be down for a put that waits for `w` acks: replicas of the key or, with a sloppy quorum and failure
+    /// detection, any nodes.
     #[must_use]
     pub fn put_spares(&self, w: u32) -> String {
-        self.spares(w)
-    }
-
-    /// How many nodes may be down if `need` must respond: replicas of the key or, with a sloppy quorum and failure detection, any nodes.
-    fn spares(&self, need: u32) -> String {
-        let fallbacks = has_fallbacks(self.config, self.members);
-        if fallbacks && notices_failures(self.config) {
-            return format!("{} of {} may fail", self.members.saturating_sub(need), self.members);
+        if has_fallbacks(self.config, self.members) && notices_failures(self.config) {
+            return format!("{} of {} may fail", self.members.saturating_sub(w), self.members);
         }
-        // No fallback replaces a replica whose failure is not detected.
-        self.spare_replicas(if fallbacks { 0 } else { self.replicas().saturating_sub(need) })
+        self.spare_replicas(w)
     }
 
-    fn spare_replicas(&self, spare: u32) -> String {
+    fn spare_replicas(&self, need: u32) -> String {
+        // No fallback replaces a replica whose failure is not detected.
+        let is_blind = has_fallbacks(self.config, self.members) && !notices_failures(self.config);
+        let spare = if is_blind { 0 } else { self.replicas().saturating_sub(need) };
         match spare {
             0 if self.replicas() == 1 => "must be up".to_owned(),
             0 => "all must be up".to_owned(),
@@ -104,16 +107,21 @@ impl<'a> QuorumTable<'a> {
     /// Whether a get may miss the put before it although nothing fails.
     #[must_use]
     pub fn may_miss(&self, r: u32, w: u32) -> bool {
-        !quorums_overlap(self.replicas(), r, w)
+        self.has_slow_replicas || !self.overlaps(r, w)
     }
 
-    /// How often a get misses the preceding put: `3 %`, `never`.
+    fn overlaps(&self, r: u32, w: u32) -> bool {
+        quorums_overlap(self.replicas(), r, w)
+    }
+
+    /// How often a get misses the preceding put: `3 %`, `possible`, `never`.
     #[must_use]
     pub fn misses(&self, r: u32, w: u32) -> String {
         if !self.may_miss(r, w) {
             return "never".to_owned();
         }
         match self.missed(r, w) {
+            _ if self.overlaps(r, w) => "possible".to_owned(),
             None => unknown(),
             Some(0) => "< 0.1 %".to_owned(),
             Some(share @ 1..10) => format!("0.{share} %"),
@@ -133,6 +141,7 @@ impl<'a> QuorumTable<'a> {
     pub fn name(&self, r: u32, w: u32) -> String {
         let words = match self.missed(r, w) {
             _ if !self.may_miss(r, w) => "gets are never stale".to_owned(),
+            _ if self.overlaps(r, w) => STALE_BY_FALLBACK.to_owned(),
             None => "a get may be stale".to_owned(),
             Some(_) => format!("{} of gets are stale", self.misses(r, w)),
         };
@@ -157,6 +166,7 @@ impl<'a> QuorumTable<'a> {
         }
         let missed = match self.missed(r, w) {
             _ if !self.may_miss(r, w) => "clients read their own writes while nothing fails".to_owned(),
+            _ if self.overlaps(r, w) => STALE_BY_FALLBACK.to_owned(),
             None => "a get may be stale".to_owned(),
             Some(0) => "fewer than 1 in 1,000 gets are stale".to_owned(),
             Some(share @ 1..10) => format!("{share} in 1,000 gets are stale"),
@@ -217,6 +227,7 @@ fn takes(medians: &[f64], need: u32) -> String {
 mod tests {
     use super::*;
     use crate::narration::explain;
+    use ringside_core::ReadRepair;
     use ringside_core::{Detector, Quorum, ReadRepair};
     use ringside_sim::Preset;
 
@@ -308,7 +319,12 @@ mod tests {
     fn fallbacks_stand_in_for_failures_that_are_noticed() {
         // The tests of `explain` verify this by simulation: puts and gets succeed as long as R or W nodes are left.
         let noticed = sloppy(3, 2, 2);
-        assert_eq!(QuorumTable::new(&noticed, 5, None).get_spares(2), "3 of 5 may fail");
+        assert_eq!(QuorumTable::new(&noticed, 5, None).put_spares(2), "3 of 5 may fail");
+        assert_eq!(
+            QuorumTable::new(&noticed, 5, None).get_spares(1),
+            "2 may be down",
+            "a fallback lacks the data"
+        );
         assert_eq!(QuorumTable::new(&noticed, 3, None).get_spares(2), "1 may be down", "nobody is left");
         let blind = Config { failure_detector: Detector::Off, ..noticed };
         assert_eq!(QuorumTable::new(&blind, 5, None).put_spares(1), "all must be up");
@@ -342,5 +358,25 @@ mod tests {
         );
         assert!(conditions(&Delays { ack: other, ..delays }).contains("each kind of message"));
         assert!(conditions(&Delays::all(other)).contains("“lnkd-disk”"));
+    }
+
+    #[test]
+    fn it_does_not_say_never_where_a_fallback_can_ack_for_a_slow_replica() {
+        for (cluster, delay, expected) in [
+            ("", "ymmr", "possible"),
+            ("", "63ms", "possible"),
+            ("", "62ms", "never"),
+            ("quorum = 'strict'", "ymmr", "never"),
+            ("nodes = 3", "ymmr", "never"),
+        ] {
+            let text = format!("ringside = 1\nnetwork.delay = '{delay}'\n[cluster]\n{cluster}");
+            let setup = Scenario::parse(&text).unwrap().setup;
+            let ring = setup.ring();
+            let settings = ringside_sim::guarantee::Settings::new(&setup, &ring, &setup.config);
+            let table = QuorumTable::new(&setup.config, ring.members().len() as u32, None)
+                .with_slow_replicas(settings.delays_bring_in_fallbacks());
+            assert_eq!(table.misses(1, 3), expected, "{text}");
+            assert_eq!(table.name(1, 3).contains("never"), expected == "never", "{text}");
+        }
     }
 }

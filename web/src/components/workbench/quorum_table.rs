@@ -13,6 +13,7 @@ use ringside_core::Config;
 use ringside_scene::explain;
 use ringside_scene::quorum_table::{Figures, QuorumTable as Table, conditions, question};
 use ringside_sim::Delays;
+use ringside_sim::guarantee::Settings;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::platform::spawn_local;
@@ -34,11 +35,13 @@ pub(crate) fn TradeOffs() -> Html {
     let ring = snapshot.plan.ring();
     let (config, reads_only_needed) = (explain::awaited_on(ring, &config), ring.reads_only_needed());
     let members = snapshot.plan.members().len() as u32;
+    let has_slow_replicas =
+        Settings::at(page.session().recording().setup(), &snapshot, &config).delays_bring_in_fallbacks();
     let in_use = page.session().replicas_in_use();
     let explained = help::explained(&explain::failures(&config, in_use, members).join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
-            <QuorumTable handle={page.handle.clone()} {config} {members} {reads_only_needed} delays={snapshot.network.delay}/>
+            <QuorumTable handle={page.handle.clone()} {config} {members} {reads_only_needed} {has_slow_replicas} delays={snapshot.network.delay}/>
             <Disclosure title="When nodes fail" class="failures"><p>{ explained }</p></Disclosure>
         </div>
     }
@@ -54,6 +57,8 @@ struct QuorumTableProps {
     members: u32,
     /// Whether gets ask fewer replicas than the model assumes.
     reads_only_needed: bool,
+    /// Whether a fallback can count in place of a replica that is only slow.
+    has_slow_replicas: bool,
     /// The delays in force.
     delays: Delays,
 }
@@ -63,7 +68,8 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
     let (config, pane) = (&props.config, use_node_ref());
     let replicas = config.n.min(props.members);
     let figures = use_figures(props.delays, replicas);
-    let table = Table::new(config, props.members, figures.as_ref());
+    let table =
+        Table::new(config, props.members, figures.as_ref()).with_slow_replicas(props.has_slow_replicas);
     {
         let pane = pane.clone();
         use_effect_with((replicas, config.r, config.w), move |_| after_layout(move || show_choice(&pane)));
@@ -97,6 +103,7 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
             </div>
             <p id={CONDITIONS} class="quiet">
                 { "Predicted for a get right after a put. " }{ conditions(&props.delays) }
+                if props.has_slow_replicas { { " The model has no fallbacks; here one can stand in for a slow replica." } }
                 if props.reads_only_needed { { " The model’s gets ask all replicas; here they ask only R, and can be slower." } }
             </p>
         </div>
@@ -133,7 +140,7 @@ fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> Html {
                 { line("A put answers", table.put_takes(w), false) }
                 { line("A get answers", table.get_takes(r), false) }
                 { line("Nodes, for a put", table.put_spares(w), false) }
-                { line("Nodes, for a get", table.get_spares(r), false) }
+                { line("Replicas, for a get", table.get_spares(r), false) }
             </dl>
         </>
     }
