@@ -2,11 +2,12 @@
 
 use super::Checked;
 use crate::text::{BAD, GOOD, NOTICE, beside, cut, escaped, line, section, sentences, table};
-use ringside_core::Time;
+use ringside_core::{Siblings, Time};
 use ringside_report::{Claimed, Property, Report, Stopped};
 use ringside_scene::markdown;
 use ringside_sim::check::words;
 use ringside_sim::import::assumed_replication;
+use ringside_sim::trace::OpKind;
 use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Scenario, Setup, Verdict, plural};
 use std::collections::BTreeMap;
 
@@ -227,11 +228,20 @@ fn result(setup: &Setup, op: &Op, end: &OpEnd) -> String {
         return escaped(error);
     }
     let from = words::nodes(setup, &end.replies);
-    let values = end.returned.as_ref().map(words::values).unwrap_or_default();
+    let mut values = end.returned.as_ref().map(words::values).unwrap_or_default();
+    let mut versions = end.returned.iter().flat_map(Siblings::versions);
+    if let OpKind::Put(own) = &op.kind
+        && versions.any(|version| version.request == op.request)
+        && let Some(at) = values.iter().position(|value| *value == own.as_str())
+    {
+        values.remove(at);
+    }
     let values: Vec<String> = values.iter().map(|value| format!("\"{}\"", cut(value))).collect();
     match (&op.kind, end.outcome) {
-        (ringside_sim::trace::OpKind::Get, OpOutcome::Ok) => format!("{} from {from}", words::list(&values)),
-        _ => format!("acknowledged by {from}"),
+        (OpKind::Get, OpOutcome::Ok) => format!("{} from {from}", words::list(&values)),
+        _ if values.is_empty() => format!("acknowledged by {from}"),
+        // The client's context now covers these, so its next write supersedes them.
+        _ => format!("acknowledged by {from}; returns {}", words::list(&values)),
     }
 }
 

@@ -331,3 +331,33 @@ fn strict_accepts_the_violation_of_a_property_that_is_not_guaranteed() {
     assert!(ran.status.success() && ran.stderr.is_empty(), "{ran:?}");
     assert_eq!(claim(&json_of(&ran), "linearizable")["verdict"], "broken");
 }
+
+/// The text report of a scenario, with each run of white space as one space.
+fn report_of(scenario: &str) -> String {
+    let output = piped(&["run", "-"], scenario.as_bytes());
+    String::from_utf8_lossy(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn the_result_of_a_put_has_the_siblings_that_its_client_now_knows() {
+    let report = report_of(
+        "ringside = 1
+        step = [{ put = { key = 'cart', value = 'milk', client = 'Alice' } },
+                { put = { key = 'cart', value = 'tea', client = 'Bob' } },
+                { put = { id = 'merges', key = 'cart', value = 'coffee', client = 'Bob' } }]",
+    );
+    assert_eq!(report.matches("; returns").count(), 1, "{report}");
+    assert!(report.contains("; returns \"milk\" merges"), "{report}");
+}
+
+#[test]
+fn the_report_names_what_brought_deleted_data_back() {
+    let report =
+        report_of(include_str!("../../../tests/scenarios/tombstones/a-fallback-remembers-its-write.toml"));
+    assert!(report.contains("D had kept a copy of w1 in memory"), "{report}");
+    let report = report_of(include_str!(
+        "../../../tests/scenarios/deletes/a-repeated-forward-brings-a-value-back.toml"
+    ));
+    assert_eq!(report.matches("repeats a forwarded write (occurred)").count(), 2, "{report}");
+    assert!(!report.contains("GUARANTEE VIOLATED"), "{report}");
+}

@@ -22,6 +22,7 @@ mod reached;
 mod read_your_writes;
 mod reason;
 mod register;
+mod remembered;
 mod repeated;
 mod ring_agreement;
 mod settings;

@@ -154,7 +154,7 @@ fn back<'a>(collected: &Collected<'a>, gain: &Gain<'_>) -> Option<(u64, &'a Op)>
 fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) -> Option<Reason> {
     let Evidence { setup, trace, .. } = evidence;
     if matches!(configs(setup, trace, collected).last()?.tombstones, Tombstones::Grace(_)) {
-        return Some(Reason::Grace { position: collected });
+        return super::remembered::source_of(evidence, gain).or(Some(Reason::Grace { position: collected }));
     }
     let event = trace.events.get(usize::try_from(gain.position.checked_sub(1)?).ok()?)?;
     let mut from = gain.node;

@@ -48,6 +48,8 @@ pub(super) enum Reason {
     OldMessage { message: MessageId },
     /// A node that was no member brought deleted data back.
     Outsider { node: NodeId, position: u64 },
+    /// A node had a deleted write only in memory, and sent it along with a later one.
+    Remembered { node: NodeId, write: RequestId, with: RequestId },
 }
 
 impl Reason {
@@ -116,11 +118,18 @@ impl Reason {
                 "a message sent at {}, before the collection, arrived after it",
                 history.trace.message(*message).sent
             ),
+            Self::Remembered { node, write, with } => remembered(name(node), id(write), id(with)),
             Self::Outsider { node, position } => {
                 format!("{}, which was not a member, brought back its data at {}", name(node), time(position))
             }
         }
     }
+}
+
+fn remembered(node: &str, write: &str, with: &str) -> String {
+    format!(
+        "{node} had kept a copy of {write} in memory, since it had coordinated a write of a key that it does not store, and sent that copy along with {with}"
+    )
 }
 
 fn changed_n(from: u32, to: u32, at: Time, get: &str) -> String {

@@ -123,6 +123,15 @@ impl Facts<'_> {
                     && self.collected(|at| message.sent_at < at)
             }
             Reason::Outsider { node, position } => self.is_outside(*node, *position),
+            Reason::Remembered { node, write, with } => {
+                let (dot, minted) = self.op(*with).dot.unwrap();
+                let before = &self.recording.snapshot(minted - 1).nodes[node.index()];
+                let key = &self.op(*write).key;
+                let copies =
+                    before.hints.of_key(key).map(|(_, hint)| &hint.versions).chain(before.store.get(key));
+                dot.actor.node == *node
+                    && copies.flat_map(|copy| copy.versions()).all(|version| version.request != *write)
+            }
         }
     }
 
