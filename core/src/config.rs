@@ -2,11 +2,13 @@
 
 pub(crate) mod level;
 mod read_fanout;
+mod roles;
 #[cfg(feature = "serde")]
 mod wire;
 
 pub use level::Level;
 pub use read_fanout::ReadFanout;
+pub use roles::{Coordination, HintHolder};
 
 use crate::mutant::Health;
 use crate::time::Span;

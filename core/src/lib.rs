@@ -87,8 +87,8 @@ pub mod time;
 pub mod version;
 
 pub use config::{
-    Config, ConfigError, Counters, Detector, Level, PendingAcks, Quorum, ReadFanout, ReadRepair, StreamFrom,
-    Tombstones, Versions,
+    Config, ConfigError, Coordination, Counters, Detector, HintHolder, Level, PendingAcks, Quorum,
+    ReadFanout, ReadRepair, StreamFrom, Tombstones, Versions,
 };
 pub use id::{Actor, Key, NodeId, RequestId, Value};
 pub use mutant::{Health, Mutant};

@@ -264,7 +264,10 @@ fn a_ring_keeps_its_options_and_has_its_released_form_without_them() {
     let options = ring::RingOptions::default().with_merkle(merkle::Shape::new(2, 2).unwrap());
     let options =
         options.with_token("A", 10).unwrap().with_vnodes("B", 2).unwrap().with_key(key(0), 5).unwrap();
-    let options = options.with_read_fanout(ReadFanout::Needed);
+    let options = options
+        .with_read_fanout(ReadFanout::Needed)
+        .with_coordinator(Coordination::Any)
+        .with_hint_holder(HintHolder::Coordinator);
     let placed = cluster().with_ring(&options).unwrap();
     assert_eq!(crossed(placed.ring()).options(), &options);
     let outside = serde_json::to_string(placed.ring()).unwrap().replace(r#"{"Size":100}"#, r#"{"Size":7}"#);

@@ -1,10 +1,13 @@
 //! Presets: the settings that come closest to Dynamo, Riak and Cassandra. `docs/comparison.md` has their sources.
 
+use crate::scenario::ScenarioFile;
 use crate::setup::Setup;
 use crate::spelling::value::MAX_SETTING;
 use crate::vocabulary::ConfigChange;
-use ringside_core::ring::Placement;
-use ringside_core::{Config, Level, Quorum, ReadFanout, Span, Tombstones, Versions};
+use ringside_core::ring::{Placement, RingOptions};
+use ringside_core::{
+    Config, Coordination, HintHolder, Level, Quorum, ReadFanout, ReadRepair, Span, Tombstones, Versions,
+};
 
 /// A store that has a preset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +26,7 @@ impl Store {
     pub(crate) const WORDS: [(&str, Self); 3] =
         [("dynamo", Self::Dynamo), ("riak", Self::Riak), ("cassandra", Self::Cassandra)];
 
-    /// Replaces the settings and the token placement. Nodes, datacenters, racks, the number of replicas and the network stay.
+    /// The preset of format 1: replaces the settings and the token placement. Nodes, datacenters, racks, the number of replicas and the network stay.
     pub fn apply(self, setup: &mut Setup) {
         let replicas = ConfigChange { n: Some(setup.config.n), ..ConfigChange::default() };
         setup.config = replicas.apply(&self.config());
@@ -39,7 +42,41 @@ impl Store {
         }
     }
 
-    /// Which replicas its reads ask. This is no part of the preset, so that released files keep their runs.
+    /// A file with the preset of format 2: as [`Store::apply`], and with this store's coordinator, hint holder, read fan-out and
+    /// read repair.
+    #[must_use]
+    pub fn applied_to(self, file: &ScenarioFile) -> ScenarioFile {
+        file.with_ring_options(file.ring_options().clone().with_routing_of(&self.routing())).edited(
+            |scenario| {
+                self.apply(&mut scenario.setup);
+                scenario.setup.config.read_repair = self.read_repair(self.read_fanout());
+            },
+        )
+    }
+
+    /// Its coordinator, hint holder and read fan-out, in format 2.
+    pub(crate) fn routing(self) -> RingOptions {
+        let holder = match self {
+            Self::Dynamo | Self::Riak => HintHolder::Fallback,
+            Self::Cassandra => HintHolder::Coordinator,
+        };
+        RingOptions::default()
+            .with_coordinator(Coordination::Any)
+            .with_hint_holder(holder)
+            .with_read_fanout(self.read_fanout())
+    }
+
+    /// Its read repair, in format 2. Where a get asks all replicas, our blocking kind would make `LOCAL_ONE` wait for every
+    /// local one.
+    pub(crate) fn read_repair(self, fanout: ReadFanout) -> ReadRepair {
+        if self == Self::Cassandra && fanout == ReadFanout::Needed {
+            ReadRepair::Blocking
+        } else {
+            ReadRepair::Async
+        }
+    }
+
+    /// Which replicas its reads ask. This is a part of the preset only in format 2.
     #[must_use]
     pub const fn read_fanout(self) -> ReadFanout {
         match self {
@@ -101,7 +138,6 @@ impl Store {
                 timeout: Span::from_secs(60),
                 ..defaults
             },
-            // Read repair stays asynchronous: our blocking kind would make LOCAL_ONE wait for every local replica.
             Self::Cassandra => Config {
                 read_level: Some(Level::LocalQuorum),
                 write_level: Some(Level::LocalQuorum),

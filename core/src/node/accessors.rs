@@ -7,6 +7,7 @@ use super::disk::Disk;
 use super::failure_detector::FailureDetector;
 use super::gossip::Gossip;
 use super::membership::Membership;
+use super::outbox::Request;
 use super::store::Store;
 use super::tombstones::Collection;
 use super::transfer::Transfers;
@@ -113,5 +114,10 @@ impl Node {
     #[must_use]
     pub const fn config(&self) -> &Config {
         &self.config
+    }
+
+    /// The puts and deletes that it will pass on as soon as a replica replies; see [`Coordination::Any`](crate::Coordination::Any).
+    pub fn unforwarded(&self) -> impl Iterator<Item = &Request> {
+        self.probes.requests()
     }
 }

@@ -6,9 +6,10 @@
 
 mod further_reads;
 mod gets;
+mod puts;
 
 use super::disk::Disk;
-use super::message::{Kind, Message};
+use super::message::Kind;
 use super::need::Need;
 use super::note::{Ignored, Note};
 use super::outbox::{Answer, Ask, Outcome, Refusal, Request};
@@ -19,11 +20,12 @@ use super::{Turn, Wake};
 use crate::config::{Config, Quorum};
 use crate::id::{Actor, Key, NodeId, RequestId};
 use crate::mutant::Mutant;
-use crate::time::{Span, Time};
-use crate::version::{Content, Context, Dot, Rules, Siblings, VersionVector, Write};
+use crate::time::Time;
+use crate::version::{Content, Context, Dot, Rules, Siblings, VersionVector};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use puts::Draft;
 use smallvec::SmallVec;
 
 /// The requests that a node is currently coordinating.
@@ -37,6 +39,7 @@ pub struct Coordinator {
     /// moved. A version vector covers all earlier dots of an actor on the same key. So a node that mints a dot must still have
     /// its own earlier writes, even after their hints were delivered; otherwise the new write would appear to supersede them.
     /// They are forgotten once a tombstone being collected covers them, so that deleted values are not resurrected.
+    /// After a grace period, no message says so, and this node's next write of the key brings them back.
     written_for_others: Store,
 }
 
@@ -92,14 +95,14 @@ impl Coordinator {
         })
     }
 
-    /// Coordinates a request in which this node has a slot.
+    /// Coordinates a request.
     pub(super) fn on_request(
         &mut self,
         mut turn: Turn<'_>,
         disk: &mut Disk,
         (actor, minted): (Actor, &mut u64),
         request: Request,
-        (mut slots, need): (Slots, Need),
+        (slots, need): (Slots, Need),
         via: Option<NodeId>,
     ) {
         let Request { id, key, ask } = request;
@@ -115,9 +118,9 @@ impl Coordinator {
         if let Some(refusal) = need.refusal(turn.ring, &slots) {
             return refuse(&mut turn, id, refusal);
         }
+        let opening = Opening { request: id, key, slots, need };
         let (content, context) = match ask {
             Ask::Get | Ask::GetAt(_) => {
-                let opening = Opening { request: id, key, slots, need };
                 return self.begin_get(turn, disk, (actor, *minted), opening, via.is_some());
             }
             Ask::Put { value, context } | Ask::PutAt { value, context, .. } => {
@@ -125,139 +128,41 @@ impl Coordinator {
             }
             Ask::Delete { context } | Ask::DeleteAt { context, .. } => (Content::Tombstone, context),
         };
-        match validate_context(context, &key, actor, *minted) {
+        match validate_context(context, &opening.key, actor, *minted) {
             Err(refusal) => refuse(&mut turn, id, refusal),
             Ok(seen) => {
-                slots.note_fallbacks(&mut turn, id);
-                let versions =
-                    self.write(&mut turn, disk, (actor, minted), (id, &key, content), &seen, &slots);
-                if keeps_hints(turn.config) {
-                    for owner in slots.hint_unasked() {
-                        disk.hints.keep(&mut turn, Some(id), *owner, &key, &versions);
-                    }
-                }
-                self.begin_put(turn, id, key, (slots, need), versions);
+                let draft = Draft { actor, minted: *minted, seen, content };
+                *minted += 1;
+                self.begin_put(turn, disk, opening, draft);
             }
         }
     }
 
-    /// The coordinator's own write, as a replica or as a hint for the owner that it stands in for. Returns the
-    /// resulting versions.
-    fn write(
-        &mut self,
-        turn: &mut Turn<'_>,
-        disk: &mut Disk,
-        (actor, minted): (Actor, &mut u64),
-        (request, key, content): (RequestId, &Key, Content),
-        seen: &VersionVector,
-        slots: &Slots,
-    ) -> Siblings {
-        let rules = turn.rules();
-        let mut versions = disk.held(rules, key);
-        if let Some(written) = self.written_for_others.get(key) {
-            rules.merge(&mut versions, written);
-        }
-        let dot = rules.mint(actor, *minted, &versions, seen);
-        *minted += 1;
-        turn.out.note(Note::Minted { request, key: key.clone(), dot });
-        rules.put(&mut versions, Write { dot, request, wall: turn.now.wall }, seen, content);
-        if let Some(owner) = slots.stands_in_for(turn.me) {
-            self.written_for_others.replace(key.clone(), versions.clone());
-            self.written_for_others.take_changed();
-            disk.hints.keep(turn, Some(request), owner, key, &versions);
-        } else {
-            let changed = disk.keys.get(key) != Some(&versions);
-            disk.keys.replace(key.clone(), versions.clone());
-            turn.out.note(Note::Stored { request, key: key.clone(), changed });
-        }
-        versions
-    }
-
-    /// Sends the write to the other nodes. The coordinator's own write is done and counts as the first acknowledgement.
-    fn begin_put(
-        &mut self,
-        mut turn: Turn<'_>,
-        request: RequestId,
-        key: Key,
-        (slots, need): (Slots, Need),
-        versions: Siblings,
-    ) {
-        let me = turn.me;
-        for (to, hint_for) in slots.asked().filter(|(to, _)| *to != me) {
-            let (key, versions) = (key.clone(), versions.clone());
-            turn.out.send(me, to, Message::Write { request, key, versions, hint_for });
-        }
-        for to in slots.extra() {
-            let (key, versions) = (key.clone(), versions.clone());
-            turn.out.send(me, to, Message::Write { request, key, versions, hint_for: None });
-        }
-        self.open(&turn, request, key, slots, need, Work::Put(versions));
-        self.put_answer(&mut turn, request, me);
-    }
-
-    fn open(
-        &mut self,
-        turn: &Turn<'_>,
-        request: RequestId,
-        key: Key,
-        slots: Slots,
-        mut need: Need,
-        work: Work,
-    ) {
+    fn open(&mut self, turn: &Turn<'_>, opening: Opening, work: Work) {
+        let Opening { request, key, slots, mut need } = opening;
         if turn.rules().broken(Mutant::AnswersEarly) {
             need.lower();
         }
-        let timeout = turn.config.timeout;
-        let deadline = turn.now.mono + timeout;
-        let uses_fallbacks = matches!(work, Work::Put(_)) && keeps_hints(turn.config);
-        let half_time = uses_fallbacks.then(|| turn.now.mono + Span::from_micros(timeout.as_micros() / 2));
+        let deadline = turn.now.mono + turn.config.timeout;
+        let keeps_hints = matches!(work, Work::Put(_)) && keeps_hints(turn.config);
+        let half_time = (keeps_hints && turn.asks_fallbacks()).then(|| turn.half_time());
         self.wakes.insert((deadline, request, Due::Timeout));
         self.wakes.extend(half_time.map(|at| (at, request, Due::HalfTime)));
-        let (counted, heard) = (SmallVec::new(), SmallVec::new());
-        let read_repair = turn.config.read_repair;
-        let answered = false;
-        let reserve = None;
         let pending = Pending {
             key,
             slots,
             need,
             half_time,
+            keeps_hints,
             deadline,
-            answered,
-            read_repair,
-            counted,
-            heard,
+            answered: false,
+            read_repair: turn.config.read_repair,
+            counted: SmallVec::new(),
+            heard: SmallVec::new(),
             work,
-            reserve,
+            reserve: None,
         };
         self.pending.insert(request, Arc::new(pending));
-    }
-
-    pub(super) fn on_write_ack(&mut self, mut turn: Turn<'_>, from: NodeId, request: RequestId) {
-        match self.pending.get(&request).map(Arc::as_ref) {
-            None => turn.ignore(Kind::WriteAck, from, request, Ignored::NoSuchRequest),
-            Some(Pending { work: Work::Put(_), .. }) => self.put_answer(&mut turn, request, from),
-            Some(Pending { work: Work::Get(_), .. }) => {
-                turn.ignore(Kind::WriteAck, from, request, Ignored::NotAwaited);
-            }
-        }
-    }
-
-    fn put_answer(&mut self, turn: &mut Turn<'_>, request: RequestId, from: NodeId) {
-        let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
-        if !pending.count(turn, request, from) {
-            return turn.ignore(Kind::WriteAck, from, request, Ignored::NotAwaited);
-        }
-        if let Work::Put(versions) = &pending.work
-            && !pending.answered
-            && pending.counted_enough()
-        {
-            let outcome = Outcome::Stored(versions.clone());
-            pending.answer(turn, request, outcome);
-        }
-        if pending.complete() {
-            self.close(turn, request);
-        }
     }
 
     /// Handles expired timers.
@@ -268,7 +173,7 @@ impl Coordinator {
             self.wakes.pop_first();
             match due {
                 Due::HalfTime => {
-                    self.retry_on_fallbacks(turn, request);
+                    self.retry_on_fallbacks(turn, disk, request);
                     self.replace_silent(turn, request);
                 }
                 Due::Timeout => self.on_timeout(turn, disk, request),
@@ -276,24 +181,16 @@ impl Coordinator {
         }
     }
 
-    /// At half the timeout, sends a put to fallbacks for the slots that have not responded.
-    fn retry_on_fallbacks(&mut self, turn: &mut Turn<'_>, request: RequestId) {
-        let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
-        let Work::Put(versions) = &pending.work else { return };
-        for (fallback, owner) in pending.slots.retry_on_fallbacks(turn, &pending.key, request) {
-            let (key, versions) = (pending.key.clone(), versions.clone());
-            let message = Message::Write { request, key, versions, hint_for: Some(owner) };
-            turn.out.send(turn.me, fallback, message);
-        }
-    }
-
     fn on_timeout(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
+        self.count_own_hint(turn, disk, request);
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         if !pending.answered {
             let outcome = pending.timeout_outcome(turn);
             pending.answer(turn, request, outcome);
         }
-        if let (Work::Put(versions), Some(_)) = (&pending.work, pending.half_time) {
+        if let Work::Put(versions) = &pending.work
+            && pending.keeps_hints
+        {
             for owner in pending.slots.unacknowledged(turn, &pending.key) {
                 disk.hints.keep(turn, Some(request), owner, &pending.key, versions);
             }

@@ -5,10 +5,10 @@ use super::membership::Want;
 use super::message::{Envelope, Kind};
 use super::note::{Ignored, Note};
 use super::outbox::{Outbox, Request};
-use crate::config::Config;
+use crate::config::{Config, Quorum, Versions};
 use crate::id::{NodeId, RequestId};
 use crate::ring::Ring;
-use crate::time::{Now, Time};
+use crate::time::{Now, Span, Time};
 use crate::version::Rules;
 
 /// The parameters for starting a node; see [`Cluster::start`](crate::Cluster::start).
@@ -58,11 +58,11 @@ pub enum Admin {
 /// The timer that is due next; see [`Node::next_wake`](crate::Node::next_wake).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Wake {
-    /// Half the timeout of a put or delete that this node coordinates. Fallbacks are then tried for silent replicas.
+    /// Half the timeout of a put or delete that this node coordinates or must forward. Fallbacks are then tried for silent replicas.
     /// Under [`ReadFanout::Needed`](crate::ReadFanout::Needed), also half of the time that a get had left; it then asks further
     /// replicas.
     HalfTime(RequestId),
-    /// The timeout of a request that this node coordinates.
+    /// The timeout of a request that this node coordinates or must forward.
     TimeLimit(RequestId),
     /// The next round of gossip.
     Gossip,
@@ -102,6 +102,22 @@ impl Turn<'_> {
     /// Whether requests may go to `node`: it is believed up and has left none unanswered.
     pub(crate) fn answers(&self, node: NodeId) -> bool {
         self.up(node) && !self.detector.avoids(node)
+    }
+
+    /// Whether a write is made from its timestamp alone, and so needs no copy of its key.
+    pub(crate) fn writes_need_no_copy(&self) -> bool {
+        self.ring.any_node_coordinates() && self.config.versions == Versions::LastWriteWins
+    }
+
+    /// Whether hints go to fallbacks, where there are any.
+    pub(crate) fn asks_fallbacks(&self) -> bool {
+        self.config.quorum == Quorum::Sloppy
+            || (self.config.hinted_handoff && !self.ring.coordinator_holds_hints())
+    }
+
+    /// When half the timeout of a request that begins now has passed.
+    pub(crate) fn half_time(&self) -> Time {
+        self.now.mono + Span::from_micros(self.config.timeout.as_micros() / 2)
     }
 
     /// The current versioning rules.

@@ -34,7 +34,8 @@ pub enum Message {
         request: RequestId,
         /// The key.
         key: Key,
-        /// What the coordinator holds after its own write.
+        /// What the coordinator holds after its own write; only the new version under last-write-wins with
+        /// [`Coordination::Any`](crate::Coordination::Any).
         versions: Siblings,
         /// The owner for which the receiver is to keep them as a hint; `None` if it is itself a replica of the key.
         hint_for: Option<NodeId>,
@@ -44,7 +45,8 @@ pub enum Message {
         /// The put or delete it belongs to.
         request: RequestId,
     },
-    /// Coordinator to replica: return the versions of this key.
+    /// Coordinator to replica: return the versions of this key. Under [`Coordination::Any`](crate::Coordination::Any), also a
+    /// *probe* by a node that must forward a put or delete, to find a replica that is up.
     Read {
         /// The get it belongs to.
         request: RequestId,

@@ -23,10 +23,12 @@ pub mod note;
 pub mod outbox;
 pub mod pending;
 pub mod plan;
+mod probes;
 pub mod quorums;
 mod read_repair;
 mod rebalancing;
 mod replica;
+mod requests;
 mod reserve;
 pub mod sloppy_quorum;
 pub mod store;
@@ -51,11 +53,11 @@ pub(crate) use input::Turn;
 pub use input::{Admin, Input, Start, Wake};
 use membership::{Founders, Membership};
 use message::{Envelope, Kind, Message};
-use need::Need;
-use note::{Ignored, Note};
-use outbox::{Out, Outbox, Refusal, Request};
+use note::Ignored;
+use outbox::{Out, Outbox};
+use probes::Probes;
 use quorums::Quorums;
-use sloppy_quorum::Slots;
+use requests::Arrival;
 use tombstones::Collection;
 use transfer::{Roles, Transfers};
 
@@ -74,6 +76,7 @@ pub struct Node {
     gossip: Gossip,
     detector: FailureDetector,
     coordinator: Coordinator,
+    probes: Probes,
     handoff: HintedHandoff,
     anti_entropy: AntiEntropy,
     collection: Collection,
@@ -132,6 +135,7 @@ impl Node {
             gossip,
             detector,
             coordinator,
+            probes: Probes::default(),
             handoff,
             anti_entropy,
             collection,
@@ -158,7 +162,7 @@ impl Node {
         out.set_epoch(self.membership.plan().epoch());
         match input {
             Input::Delivered(envelope) => self.on_delivered(now, envelope, out),
-            Input::Asked(request) => self.on_request(now, request, None, out),
+            Input::Asked(request) => self.on_request(now, request, Arrival::FromClient, out),
             Input::Woke => self.on_woke(now, out),
             Input::Configured(config) => self.on_configured(now, config, out),
             Input::Repair => {
@@ -199,6 +203,7 @@ impl Node {
                 next = wake;
             }
         };
+        consider(self.probes.next_wake());
         consider(self.detector.next_wake());
         consider(handoff);
         consider(transfers);
@@ -209,16 +214,21 @@ impl Node {
     }
 
     fn on_woke(&mut self, now: Now, out: &mut Outbox) {
-        let Self { actor, config, random, disk, membership, gossip, detector, coordinator, .. } = self;
+        let Self { actor, config, random, disk, membership, gossip, detector, coordinator, probes, .. } =
+            self;
         let ring = Arc::clone(membership.ring());
         let pings = detector.take_pings(now.mono);
         let mut turn = Turn { me: actor.node, now, config, ring: &ring, detector, out };
         coordinator.on_woke(&mut turn, disk);
+        let unanswered = probes.on_woke(&mut turn);
         let mut view = View { membership, members: &mut disk.members };
         for to in pings {
             gossip.ask(&mut turn, &view, to);
         }
         gossip.on_woke(&mut turn, &mut view, random);
+        for request in unanswered {
+            self.on_request(now, request, Arrival::Unanswered, out);
+        }
         self.anti_entropy(now, out, |anti_entropy, turn, local, random| {
             anti_entropy.on_woke(turn, local, random);
         });
@@ -268,7 +278,7 @@ impl Node {
     /// Handles a message that involves several mechanisms; returns any other one unhandled.
     fn on_other(&mut self, now: Now, from: NodeId, message: Message, out: &mut Outbox) -> Option<Message> {
         match message {
-            Message::Forward { request } => self.on_request(now, request, Some(from), out),
+            Message::Forward { request } => self.on_request(now, request, Arrival::ForwardedBy(from), out),
             Message::Gossip(exchange) => self.on_gossip(now, from, exchange, out),
             Message::Merkle { exchange, comparison } => {
                 self.anti_entropy(now, out, |anti_entropy, turn, local, _| {
@@ -343,7 +353,9 @@ impl Node {
             }
             Message::WriteAck { request } => coordinator.on_write_ack(turn, from, request),
             Message::ReadReply { request, versions } => {
-                coordinator.on_read_reply(turn, disk, me, from, request, versions);
+                if !self.probes.on_reply(&mut turn, from, request) {
+                    coordinator.on_read_reply(turn, disk, me, from, request, versions);
+                }
             }
             Message::RepairAck { request } => coordinator.on_repair_ack(turn, disk, from, request),
             Message::Hint { batch, hints } => {
@@ -367,53 +379,6 @@ impl Node {
             | Message::Transfer(_) => {
                 unreachable!("taken above")
             }
-        }
-    }
-
-    /// Coordinates the request if this node has one of its slots. Otherwise forwards it, once, to the first live node of the
-    /// walk that has one. It prefers its own datacenter, and never leaves it at a local consistency level.
-    fn on_request(&mut self, now: Now, request: Request, via: Option<NodeId>, out: &mut Outbox) {
-        let Self { actor, minted, config, disk, membership, detector, coordinator, .. } = self;
-        let (me, ring) = (actor.node, membership.ring());
-        let mut turn = Turn { me, now, config, ring, detector, out };
-        let mut slots = Slots::new(&turn, &request.key, &request.ask);
-        if request.ask.is_write() && turn.config.gossip.is_some() {
-            let moving = membership.plan().moving(&request.key);
-            slots.add_extra(&turn, moving.iter().map(|moved| moved.to));
-        }
-        let level = request.ask.level_in(config);
-        // A node that is not on the ring still belongs to a datacenter.
-        let home = disk.members.get(me).and_then(|own| ring.centre_of_zone(own.zone));
-        let need = Need::new(&turn, level, home, &slots);
-        let forward_to = |slots: &Slots| {
-            let far = || if level.is_local() { None } else { slots.first(|_| true) };
-            slots.first(|owner| ring.centre(owner) == home).or_else(far)
-        };
-        let responsive = forward_to(&slots);
-        // An avoided replica still counts as up, so it is asked rather than refusing the request.
-        if need.refusal(ring, &slots).is_some() {
-            let with_avoided = slots.with_avoided(&turn);
-            if need.refusal(ring, &with_avoided).is_none() {
-                slots = with_avoided;
-            }
-        }
-        if slots.may_coordinate(me) {
-            if let Some(from) = via
-                && !coordinator.coordinates(request.id)
-                && !disk.forwarded.accept(&request, config)
-                && !config.health.is(Mutant::TakesForwardsAgain)
-            {
-                return turn.ignore(Kind::Forward, from, request.id, Ignored::TakenBefore);
-            }
-            coordinator.on_request(turn, disk, (*actor, minted), request, (slots, need), via);
-        } else if let Some(from) = via {
-            turn.ignore(Kind::Forward, from, request.id, Ignored::ForwardedTwice);
-        } else if let Some(to) = responsive.or_else(|| forward_to(&slots)) {
-            turn.out.note(Note::Forwards { request: request.id, to });
-            turn.out.send(me, to, Message::Forward { request });
-        } else {
-            let none = Refusal::TooFewNodes { have: 0, need: need.total() };
-            coordinator::refuse(&mut turn, request.id, need.refusal(ring, &slots).unwrap_or(none));
         }
     }
 }

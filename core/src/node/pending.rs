@@ -21,8 +21,9 @@ pub struct Pending {
     pub(super) key: Key,
     pub(super) slots: Slots,
     pub(super) need: Need,
-    /// The time at which other nodes replace silent replicas: fallbacks for a put that keeps hints, the reserve for a get.
+    /// The time at which other nodes replace silent replicas: fallbacks for a put, the reserve for a get.
     pub(super) half_time: Option<Time>,
+    pub(super) keeps_hints: bool,
     pub(super) deadline: Time,
     pub(super) answered: bool,
     pub(super) read_repair: ReadRepair,
@@ -37,7 +38,7 @@ pub struct Pending {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Work {
-    /// The versions that resulted from the coordinator's own write.
+    /// The versions that the coordinator sends.
     Put(Siblings),
     Get(ReadReplies),
 }
@@ -76,7 +77,7 @@ impl Pending {
     /// Whether this is a write that stores hints for unresponsive replicas.
     #[must_use]
     pub const fn keeps_hints(&self) -> bool {
-        matches!(self.work, Work::Put(_)) && self.half_time.is_some()
+        self.keeps_hints
     }
 
     /// Whether the client has been sent its response.

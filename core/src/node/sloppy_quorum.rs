@@ -7,6 +7,8 @@
 //!   write for an owner that is believed down, but its acknowledgement counts only at [`Level::Any`].
 //! - A fallback is in its owner's datacenter. If none is available there, a node elsewhere stores the hint. If there is no
 //!   spare node at all, the coordinator stores it. Neither counts as an acknowledgement.
+//! - Under [`HintHolder::Coordinator`](crate::HintHolder::Coordinator), a strict quorum asks no fallback. At [`Level::Any`], the
+//!   coordinator itself stands in for an owner, in whichever datacenter.
 //! - An owner that is avoided but believed up is asked only if the request would otherwise be refused.
 //!
 //! Invariants: a node is asked for at most one slot, and a slot counts once, whether its owner or a fallback responds first.
@@ -25,6 +27,8 @@ pub struct Slots {
     slots: Vec<Slot>,
     /// Whether the answers of fallbacks count.
     sloppy: bool,
+    /// Whether a hint on the coordinator counts.
+    own_hint_counts: bool,
     /// Fallbacks outside their owner's datacenter. They store hints, but do not count.
     far: Vec<NodeId>,
     /// Owners for which the coordinator has stored a hint itself.
@@ -86,10 +90,24 @@ impl Slots {
         let slots: Vec<Slot> = walk.take(turn.ring.replicas(turn.config.n) as usize).map(slot).collect();
         let broken = turn.config.health.is(Mutant::CountsPendingOwners);
         let extra_counts = broken || turn.config.pending_acks == PendingAcks::Count;
-        let mut slots =
-            Self { slots, sloppy, far: Vec::new(), hinted_here: Vec::new(), extra: Vec::new(), extra_counts };
-        if sloppy || hinted {
+        let own_hint_counts = any && turn.ring.coordinator_holds_hints();
+        let mut slots = Self {
+            slots,
+            sloppy,
+            own_hint_counts,
+            far: Vec::new(),
+            hinted_here: Vec::new(),
+            extra: Vec::new(),
+            extra_counts,
+        };
+        if (sloppy || hinted) && turn.asks_fallbacks() {
             slots.fill(turn, key, hinted, |slot| slot.asked.is_empty());
+        }
+        if own_hint_counts
+            && !slots.is_asked(turn.me)
+            && let Some(slot) = slots.slots.iter_mut().find(|slot| slot.asked.is_empty())
+        {
+            slot.asked.push(turn.me);
         }
         slots
     }
@@ -124,7 +142,7 @@ impl Slots {
             empty.retain(|at| {
                 let owner = self.slots[*at].owner;
                 let Some(fallback) = self.free_fallback(turn, key, owner, anywhere) else { return true };
-                if anywhere {
+                if anywhere && !(self.own_hint_counts && fallback == turn.me) {
                     self.far.push(fallback);
                 }
                 self.slots[*at].asked.push(fallback);
@@ -138,20 +156,63 @@ impl Slots {
     /// The first responsive node beyond the preference list that is not yet involved in this request.
     fn free_fallback(&self, turn: &Turn<'_>, key: &Key, owner: NodeId, anywhere: bool) -> Option<NodeId> {
         let near = |node: &NodeId| anywhere || turn.ring.centre(*node) == turn.ring.centre(owner);
-        let busy = |node: NodeId| {
-            self.asked().any(|(asked, _)| asked == node) || self.extra().any(|extra| extra == node)
-        };
         let beyond = turn.ring.walk(turn.ring.position(key)).map(|token| token.node).skip(self.slots.len());
-        beyond.filter(near).find(|node| turn.answers(*node) && !busy(*node))
+        beyond.filter(near).find(|node| turn.answers(*node) && !self.involves(*node))
     }
 
     /// Adds the key's pending owners. They also get the write, if they are believed up and have no slot.
     pub(super) fn add_extra(&mut self, turn: &Turn<'_>, receivers: impl Iterator<Item = NodeId>) {
-        for node in receivers.filter(|node| *node != turn.me && turn.up(*node)) {
-            if !self.owns(node) && !self.asked().any(|(asked, _)| asked == node) {
+        for node in
+            receivers.filter(|node| (*node != turn.me || turn.writes_need_no_copy()) && turn.up(*node))
+        {
+            if !self.owns(node) && !self.is_asked(node) {
                 self.extra.push((node, false));
             }
         }
+    }
+
+    /// Makes this node the fallback of an owner that is believed up but silent, if its response would then count. Returns that
+    /// owner.
+    pub(super) fn stand_in(&mut self, turn: &Turn<'_>) -> Option<NodeId> {
+        if !self.sloppy || self.is_asked(turn.me) {
+            return None;
+        }
+        let is_near = |slot: &&mut Slot| {
+            self.own_hint_counts || turn.ring.centre(slot.owner) == turn.ring.centre(turn.me)
+        };
+        // A slot counts once, so one that has no fallback yet comes first.
+        let slot = self.slots.iter_mut().filter(is_near).min_by_key(|slot| slot.asked != [slot.owner])?;
+        slot.asked.push(turn.me);
+        Some(slot.owner)
+    }
+
+    /// Whether a hint on the coordinator counts.
+    pub(super) const fn own_hint_counts(&self) -> bool {
+        self.own_hint_counts
+    }
+
+    /// The nodes that would count for a write if every owner were silent.
+    pub(super) fn all_fallbacks(mut self, turn: &Turn<'_>, key: &Key) -> Vec<NodeId> {
+        if self.own_hint_counts {
+            return Vec::from([turn.me]);
+        }
+        self.fill(turn, key, false, |slot| slot.asked.iter().all(|node| *node == slot.owner));
+        self.coordinators().filter(|node| !self.owns(*node)).collect()
+    }
+
+    /// The nodes that [may coordinate](Self::may_coordinate).
+    pub(super) fn coordinators(&self) -> impl Iterator<Item = NodeId> + '_ {
+        self.asked().map(|(node, _)| node).filter(|node| self.may_coordinate(*node))
+    }
+
+    /// Whether a node is asked for a slot, as its owner or a fallback.
+    pub(super) fn is_asked(&self, node: NodeId) -> bool {
+        self.slots.iter().any(|slot| slot.asked.contains(&node))
+    }
+
+    /// Whether a node gets the request: for a slot, or as a pending owner.
+    pub(super) fn involves(&self, node: NodeId) -> bool {
+        self.is_asked(node) || self.extra().any(|extra| extra == node)
     }
 
     /// Takes every node but `kept` out of its slot, as not yet asked. Returns them in the order of the preference list.
@@ -260,7 +321,13 @@ impl Slots {
         }
     }
 
-    fn note_fallback(&self, turn: &mut Turn<'_>, request: RequestId, fallback: NodeId, owner: NodeId) {
+    pub(super) fn note_fallback(
+        &self,
+        turn: &mut Turn<'_>,
+        request: RequestId,
+        fallback: NodeId,
+        owner: NodeId,
+    ) {
         let believed_up = turn.answers(owner);
         let counts = self.sloppy && !self.far.contains(&fallback);
         turn.out.note(Note::StandsIn { request, fallback, owner, believed_up, counts });

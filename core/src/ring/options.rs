@@ -1,8 +1,8 @@
 //! Optional ring settings: explicit positions for tokens and keys, token counts per node, the shape of Merkle trees, and
-//! which replicas a get asks.
+//! which nodes take part in a request.
 
 use super::{Centre, Member, Placement, Ring};
-use crate::config::ReadFanout;
+use crate::config::{Coordination, HintHolder, ReadFanout};
 use crate::hash;
 use crate::id::Key;
 use crate::merkle::{self, Shape};
@@ -48,6 +48,8 @@ pub struct RingOptions {
     /// Whether the size and the positions count thousandths.
     thousandths: bool,
     read_fanout: ReadFanout,
+    coordinator: Coordination,
+    hint_holder: HintHolder,
 }
 
 /// Why a ring option was rejected.
@@ -164,6 +166,25 @@ impl RingOptions {
         Self { read_fanout, ..self }
     }
 
+    /// Sets which node coordinates a request.
+    #[must_use]
+    pub fn with_coordinator(self, coordinator: Coordination) -> Self {
+        Self { coordinator, ..self }
+    }
+
+    /// Sets which node keeps a hint.
+    #[must_use]
+    pub fn with_hint_holder(self, hint_holder: HintHolder) -> Self {
+        Self { hint_holder, ..self }
+    }
+
+    /// Takes the read fan-out, the coordinator and the hint holder from `other`.
+    #[must_use]
+    pub fn with_routing_of(self, other: &Self) -> Self {
+        let Self { read_fanout, coordinator, hint_holder, .. } = *other;
+        Self { read_fanout, coordinator, hint_holder, ..self }
+    }
+
     /// Retains only the placed tokens and token counts of nodes whose name satisfies `keeps`.
     #[must_use]
     pub fn for_nodes(mut self, keeps: &dyn Fn(&str) -> bool) -> Self {
@@ -237,6 +258,18 @@ impl RingOptions {
         self.read_fanout
     }
 
+    /// Which node coordinates a request.
+    #[must_use]
+    pub const fn coordinator(&self) -> Coordination {
+        self.coordinator
+    }
+
+    /// Which node keeps a hint.
+    #[must_use]
+    pub const fn hint_holder(&self) -> HintHolder {
+        self.hint_holder
+    }
+
     /// The names of the nodes that have placed tokens or a token count. May contain duplicates.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.tokens().map(|(name, _)| name).chain(self.vnodes().map(|(name, _)| name))
@@ -279,7 +312,18 @@ impl RingOptions {
 impl Hash for RingOptions {
     /// Rings are part of trace digests, so any option added later must be hashed only when set.
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self { size, tokens, vnodes, keys, merkle, salt, thousandths, read_fanout } = self;
+        let Self {
+            size,
+            tokens,
+            vnodes,
+            keys,
+            merkle,
+            salt,
+            thousandths,
+            read_fanout,
+            coordinator,
+            hint_holder,
+        } = self;
         (size, tokens, vnodes, keys, merkle).hash(state);
         salt.iter().for_each(|salt| salt.hash(state));
         if *thousandths {
@@ -287,6 +331,12 @@ impl Hash for RingOptions {
         }
         if *read_fanout == ReadFanout::Needed {
             state.write_u8(b'r');
+        }
+        if *coordinator == Coordination::Any {
+            state.write_u8(b'c');
+        }
+        if *hint_holder == HintHolder::Coordinator {
+            state.write_u8(b'h');
         }
     }
 }
@@ -316,6 +366,8 @@ impl Optional {
             salt: None,
             thousandths: false,
             read_fanout: ReadFanout::All,
+            coordinator: Coordination::Replica,
+            hint_holder: HintHolder::Fallback,
         };
         self.0.as_deref().unwrap_or(&NONE)
     }
@@ -354,6 +406,18 @@ impl Ring {
     #[must_use]
     pub fn reads_only_needed(&self) -> bool {
         self.options().read_fanout == ReadFanout::Needed
+    }
+
+    /// Whether a node that is no replica coordinates requests, too ([`Coordination::Any`]).
+    #[must_use]
+    pub fn any_node_coordinates(&self) -> bool {
+        self.options().coordinator == Coordination::Any
+    }
+
+    /// Whether a coordinator keeps hints itself ([`HintHolder::Coordinator`]).
+    #[must_use]
+    pub fn coordinator_holds_hints(&self) -> bool {
+        self.options().hint_holder == HintHolder::Coordinator
     }
 
     /// The index of the Merkle tree leaf that contains `key`. If the options set a shape, this follows from the key's ring

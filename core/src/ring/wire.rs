@@ -3,7 +3,7 @@
 use super::{Centre, Optional, Placement, Ring, RingOptions, Token};
 use crate::id::{Key, NodeId};
 use crate::merkle::Shape;
-use crate::{Layout, ReadFanout};
+use crate::{Coordination, HintHolder, Layout, ReadFanout};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
@@ -41,6 +41,8 @@ enum Choice {
     Merkle { width: u32, depth: u32 },
     Thousandths,
     ReadFanout(ReadFanout),
+    Coordinator(Coordination),
+    HintHolder(HintHolder),
 }
 
 fn choices(options: &RingOptions) -> Vec<Choice> {
@@ -53,6 +55,12 @@ fn choices(options: &RingOptions) -> Vec<Choice> {
     if options.read_fanout() != ReadFanout::default() {
         all.push(Choice::ReadFanout(options.read_fanout()));
     }
+    if options.coordinator() != Coordination::default() {
+        all.push(Choice::Coordinator(options.coordinator()));
+    }
+    if options.hint_holder() != HintHolder::default() {
+        all.push(Choice::HintHolder(options.hint_holder()));
+    }
     all
 }
 
@@ -64,6 +72,8 @@ fn chosen(options: RingOptions, choice: Choice) -> Result<RingOptions, &'static 
         Choice::Key(key, position) => options.with_key(key, position),
         Choice::Thousandths => Ok(options.in_thousandths()),
         Choice::ReadFanout(fanout) => Ok(options.with_read_fanout(fanout)),
+        Choice::Coordinator(coordinator) => Ok(options.with_coordinator(coordinator)),
+        Choice::HintHolder(holder) => Ok(options.with_hint_holder(holder)),
         Choice::Merkle { width, depth } => Ok(options
             .with_merkle(Shape::new(width, depth).ok_or("a Merkle tree is 2 to 16 wide and 1 to 4 deep")?)),
     };

@@ -285,7 +285,14 @@ fn member(evidence: Evidence<'_>, changes: &[(u64, &Change)], node: NodeId, at: 
 /// The keys of which a message brings versions.
 fn brings<'m>(evidence: Evidence<'m>, message: &'m Message) -> Vec<&'m Key> {
     if let Message::ReadReply { request, .. } = message {
-        return evidence.trace.op(*request).map(|op| &op.key).into_iter().collect();
+        // The reply to a probe is not merged.
+        return evidence
+            .trace
+            .op(*request)
+            .filter(|op| !op.kind.is_write())
+            .map(|op| &op.key)
+            .into_iter()
+            .collect();
     }
     if let Message::Hint { hints, .. } = message {
         return hints.iter().map(|(key, _)| key).collect();

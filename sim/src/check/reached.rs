@@ -156,9 +156,8 @@ impl<'a> Record<'a> {
         for (index, note) in event.notes.iter().enumerate() {
             let node = acted.and_then(|nodes| nodes.get(index)).copied().unwrap_or(node);
             if let Note::Minted { request, key, dot } = note {
-                let hint = |note: &Note| matches!(note, Note::HintStored { request: of, .. } if *of == Some(*request));
-                // The next note says where the coordinator put its own copy.
-                if !event.notes.get(index + 1).is_some_and(hint) {
+                // The next note says where the coordinator put its own copy, if it has one.
+                if matches!(event.notes.get(index + 1), Some(Note::Stored { .. })) {
                     self.mints(key, *request, *dot);
                 }
             } else if let Note::HintStored { key, request, .. } = note {

@@ -1,11 +1,11 @@
 //! The settings that a guarantee is about, and what follows from them.
 
 use super::overlap::{Asked, Datacenter, Replicas};
-use crate::delay::Delay;
+use crate::delay::{Delay, Delays};
 use crate::setup::{Network, Setup};
 use crate::snapshot::Snapshot;
 use crate::trace::Op;
-use ringside_core::{Change, Config, Level, NodeId, Quorum, Ring, Span};
+use ringside_core::{Change, Config, Level, NodeId, Quorum, Ring, Span, Versions};
 use std::collections::BTreeSet;
 
 /// A cluster with its settings: those of one moment, or all that a run has had.
@@ -109,7 +109,9 @@ impl<'a> Settings<'a> {
         let is_slow = |Network { delay, .. }: &&Network| {
             let write = self.longest(delay.write) + self.longest(delay.ack);
             let read = self.longest(delay.read) + self.longest(delay.reply);
-            self.ever(|config| write.times(2) > config.timeout || read > config.timeout)
+            self.ever(|config| {
+                write.max(self.longest_probe(delay)).times(2) > config.timeout || read > config.timeout
+            })
         };
         self.has_fallbacks() && self.networks.iter().any(is_slow)
     }
@@ -128,7 +130,9 @@ impl<'a> Settings<'a> {
     pub(super) fn hints_acknowledge(&self) -> bool {
         self.ever(|config| {
             let is_any = config.writes() == Level::Any || self.own_writes.contains(&Level::Any);
-            is_any && config.hinted_handoff && self.has_spare_nodes()
+            let has_holder = self.has_spare_nodes()
+                || (self.ring.coordinator_holds_hints() && (self.has_other_members() || self.has_outsiders));
+            is_any && config.hinted_handoff && has_holder
         })
     }
 
@@ -139,12 +143,21 @@ impl<'a> Settings<'a> {
 
     /// Whether some node forwards writes to a replica.
     pub(super) fn forwards(&self) -> bool {
+        self.writes_need_a_replica() && self.has_other_members()
+    }
+
+    /// Whether a write is made on a copy of its key, and not from a timestamp alone.
+    pub(super) fn writes_need_a_replica(&self) -> bool {
+        !self.ring.any_node_coordinates() || self.config().versions != Versions::LastWriteWins
+    }
+
+    fn has_other_members(&self) -> bool {
         self.ever(|config| self.replicas(config).has_other_members())
     }
 
     /// Whether a write can reach its coordinator as a message, which the network may repeat.
     pub(super) fn may_repeat_writes(&self) -> bool {
-        self.forwards() || self.has_outsiders
+        self.forwards() || (self.writes_need_a_replica() && self.has_outsiders)
     }
 
     /// The fewest replicas that count for both a get and an earlier put. The put may have run under any earlier settings.
@@ -212,12 +225,19 @@ impl<'a> Settings<'a> {
         self.networks.iter().any(|Network { delay, .. }| {
             let round_trip = self.longest(delay.write) + self.longest(delay.ack);
             self.ever(|config| {
-                round_trip > config.timeout || self.longest(delay.other) + round_trip > patience(config)
+                let forward = self.longest_probe(delay).min(config.timeout) + self.longest(delay.other);
+                round_trip > config.timeout || forward + round_trip > patience(config)
             })
         })
     }
 
-    /// Whether they can keep a forwarded request in flight until its client has given up.
+    /// The longest time until a node that must forward a write hears from a replica; zero if it does not wait for one.
+    fn longest_probe(&self, delay: &Delays) -> Span {
+        let probes = self.ring.any_node_coordinates() && self.forwards();
+        if probes { self.longest(delay.read) + self.longest(delay.reply) } else { Span::ZERO }
+    }
+
+    /// Whether the network's own delays can keep a forwarded request in flight until its client has given up.
     pub(super) fn forwards_can_be_late(&self) -> bool {
         self.networks
             .iter()

@@ -320,7 +320,8 @@ impl Row<'_> {
     }
 
     fn counts_per_key(&self) -> bool {
-        self.settings.ever(|config| config.counters == Counters::PerKey)
+        self.settings.writes_need_a_replica()
+            && self.settings.ever(|config| config.counters == Counters::PerKey)
     }
 
     fn prunes(&self) -> bool {

@@ -1,5 +1,6 @@
 //! `[cluster]`: nodes, ring and settings, and which settings a step may change.
 
+use super::edition::Edition;
 use super::read::{Item, Read, Table};
 use super::text::{listed, meant, quoted, same_word};
 use super::{ScenarioError, format, topology};
@@ -14,26 +15,37 @@ use ringside_core::config::{Config, ConfigError};
 use ringside_core::ring::{self, Placement, RingOptions};
 
 /// Reads `[cluster]` and `[ring]` of a document into a setup, and returns the options of its ring.
-pub(super) fn cluster(document: &Table<'_>, setup: &mut Setup, joiners: &[Item<'_>]) -> Read<RingOptions> {
+pub(super) fn cluster(
+    document: &Table<'_>,
+    edition: Edition,
+    setup: &mut Setup,
+    joiners: &[Item<'_>],
+) -> Read<RingOptions> {
     let keys = names(&format::cluster());
     let table =
         document.get("cluster").map(|item| item.table(&keys, "a table: write [cluster]")).transpose()?;
     let placed = document.get("ring").map(|item| super::ring::table(&item)).transpose()?;
     topology::read(table.as_ref(), &super::ring::placed(placed.as_ref())?, setup, joiners)?;
-    let mut options = RingOptions::default();
+    let preset = table.as_ref().and_then(|table| table.get("preset"));
+    let preset = preset.map(|item| item.choice(&Store::WORDS)).transpose()?;
+    let mut options = edition.options(preset);
     if let Some(placed) = &placed {
         options = super::ring::read(placed, setup, options)?;
     }
     if let Some(table) = &table {
-        settings(table, setup)?;
+        settings(table, preset, setup)?;
         options = super::ring::of_cluster(table, setup, options)?;
         super::ring::check_placement(table, setup, &options)?;
+        if let Some(store) =
+            preset.filter(|_| edition == Edition::Second && table.get("read_repair").is_none())
+        {
+            setup.config.read_repair = store.read_repair(options.read_fanout());
+        }
     }
     Ok(options)
 }
 
-fn settings(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
-    let preset = table.get("preset").map(|item| item.choice(&Store::WORDS)).transpose()?;
+fn settings(table: &Table<'_>, preset: Option<Store>, setup: &mut Setup) -> Read<()> {
     if let Some(store) = preset {
         store.apply(setup);
     }

@@ -1,6 +1,7 @@
 //! Parses a whole scenario file into a [`ScenarioFile`].
 
 use super::action::Scope;
+use super::edition::Edition;
 use super::nodes::Nodes;
 use super::read::{Item, Read, Table, grouped, mistake};
 use super::step::{self, MAX_STEPS, Steps};
@@ -14,9 +15,6 @@ use crate::setup::Setup;
 use crate::vocabulary::names;
 use ringside_core::{Key, Value};
 use toml::de::DeTable;
-
-/// The version of the format that this reads.
-const FORMAT: u64 = 1;
 
 impl Scenario {
     /// The longest scenario file, in bytes: 1 MiB.
@@ -87,13 +85,13 @@ impl ScenarioFile {
         let text = source::plain(text);
         let document = DeTable::parse(&text).map_err(|error| syntax(&text, &error))?;
         let document = Table::document(&text, document.get_ref());
-        check_format(&document)?;
+        let edition = Edition::of(&document)?;
         document.check_keys(&names(&format::file()))?;
-        scenario(&document)
+        scenario(&document, edition)
     }
 }
 
-fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
+fn scenario(document: &Table<'_>, edition: Edition) -> Read<(ScenarioFile, Vec<usize>)> {
     let string = |name: &'static str| {
         document.get(name).map_or(Ok(String::new()), |item| item.string("a text").map(str::to_owned))
     };
@@ -106,7 +104,7 @@ fn scenario(document: &Table<'_>) -> Read<(ScenarioFile, Vec<usize>)> {
     if let Some(item) = document.get("seed") {
         setup.seed = item.number(0..=i64::MAX.unsigned_abs())?;
     }
-    let ring = cluster::cluster(document, &mut setup, &joiners)?;
+    let ring = cluster::cluster(document, edition, &mut setup, &joiners)?;
     let (data, filler) = (data(document, &setup)?, filler(document, &setup)?);
     let mut extras = Extras { ring, data, filler, ..Extras::default() };
     if let Some(item) = document.get("network") {
@@ -194,23 +192,6 @@ pub(super) fn check_size(bytes: &[u8]) -> Read<()> {
     let most = grouped(u64::try_from(Scenario::MAX_BYTES).unwrap_or(u64::MAX));
     let message = format!("this file is too long: a scenario has at most {most} bytes (1 MiB)");
     Err(ScenarioError { place: None, message })
-}
-
-/// A document must say which version of the format it is in.
-fn check_format(document: &Table<'_>) -> Read<()> {
-    let Some(item) = document.get("ringside") else {
-        if document.misspells("ringside") {
-            return document.check_keys(&names(&format::file()));
-        }
-        return Err(document.error("missing \"ringside = 1\": a scenario file begins with this line"));
-    };
-    match item.number(0..=i64::MAX.unsigned_abs()) {
-        Ok(FORMAT) => Ok(()),
-        Ok(other) => Err(item.error(format_args!(
-            "ringside = {other} is another version of the format; this Ringside reads version 1: write ringside = 1"
-        ))),
-        Err(_) => Err(item.wanted("1, the version of the format")),
-    }
 }
 
 /// The error of the TOML parser in one line, or its cause where that is known.

@@ -14,7 +14,7 @@ use crate::trace::OpOutcome;
 use crate::vocabulary::{Key, SETTINGS, Shape, word_shape};
 use ringside_core::merkle::Tree;
 use ringside_core::ring::RingOptions;
-use ringside_core::{Counters, ReadFanout, Versions};
+use ringside_core::{Coordination, Counters, HintHolder, ReadFanout, Versions};
 
 const TIME: Shape = Shape::Form("a duration, such as \"250ms\"");
 /// A node's name that is a whole number needs no quotes.
@@ -44,7 +44,13 @@ const VALUES: Shape = Shape::List(&CONTENT);
 #[must_use]
 pub fn file() -> Vec<Key> {
     vec![
-        Key::new("ringside", Shape::Number(1, 1), "1", "The version of the format."),
+        Key::new(
+            "ringside",
+            Shape::Number(1, 2),
+            "2",
+            "The version of the format, which decides some defaults.",
+        )
+        .see("formats"),
         Key::new("title", Shape::Text, "\"A stale read\"", "The title."),
         Key::new("about", Shape::Text, "\"Bob reads too soon.\"", "What it shows, in Markdown."),
         Key::new("lang", Shape::Text, "\"de\"", "The language of your texts, for screen readers and fonts.")
@@ -172,6 +178,22 @@ pub fn fixed() -> Vec<Key> {
         )
         .or("\"all\"")
         .see("read-fan-out"),
+        Key::new(
+            "coordinator",
+            word_shape::<Coordination>(),
+            "\"replica\"",
+            "Which node coordinates a request. In format 1, the default is a replica.",
+        )
+        .or("\"any\"")
+        .see("coordinators"),
+        Key::new(
+            "hint_holder",
+            word_shape::<HintHolder>(),
+            "\"coordinator\"",
+            "Which node keeps the hint for a replica that misses a write.",
+        )
+        .or("\"fallback\"")
+        .see("hint-holder"),
         Key::new(
             "sync",
             Shape::Form("\"every-write\", or an interval such as \"1s\""),

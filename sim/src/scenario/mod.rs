@@ -4,6 +4,7 @@ mod action;
 pub mod builtin;
 mod challenge;
 mod cluster;
+mod edition;
 mod expect;
 mod fault;
 mod file;

@@ -1,5 +1,5 @@
-//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node, `salt`, `merkle` and
-//! `read_fanout`.
+//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node, `salt`, `merkle`,
+//! `read_fanout`, `coordinator` and `hint_holder`.
 
 use super::read::{Item, Read, Table};
 use super::{format, topology};
@@ -96,7 +96,7 @@ pub(super) fn key(entry: &Item<'_>, start: usize) -> Read<Key> {
     Ok(Key::new(entry.name()))
 }
 
-/// Reads `merkle`, `salt`, `read_fanout`, and `vnodes` if it is a table.
+/// Reads `merkle`, `salt`, `read_fanout`, `coordinator`, `hint_holder`, and `vnodes` if it is a table.
 pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
     if let Some(item) = cluster.get("merkle") {
         let table = item.table(&names(&format::merkle()), "a table such as { width = 2, depth = 2 }")?;
@@ -113,6 +113,12 @@ pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOp
     }
     if let Some(item) = cluster.get("read_fanout") {
         options = options.with_read_fanout(read_word(&item)?);
+    }
+    if let Some(item) = cluster.get("coordinator") {
+        options = options.with_coordinator(read_word(&item)?);
+    }
+    if let Some(item) = cluster.get("hint_holder") {
+        options = options.with_hint_holder(read_word(&item)?);
     }
     if let Some(item) = cluster.get("vnodes").filter(Item::is_table) {
         for (start, entry) in item.entries("")? {

@@ -12,8 +12,18 @@ use std::fmt;
 use toml::de::DeTable;
 
 /// The keys that only `[cluster]` can set and that may differ. The others decide which nodes the steps refer to.
-const FIXED: [&str; 8] =
-    ["vnodes", "salt", "partitioning", "merkle", "versions", "counters", "read_fanout", "sync"];
+const FIXED: [&str; 10] = [
+    "vnodes",
+    "salt",
+    "partitioning",
+    "merkle",
+    "versions",
+    "counters",
+    "read_fanout",
+    "coordinator",
+    "hint_holder",
+    "sync",
+];
 
 /// Other settings for a run. [`Recording::twin`](crate::Recording::twin) repeats the run's steps under them.
 ///
@@ -244,6 +254,7 @@ mod tests {
             ("versions=dotted", ""),
             ("read_fanout=needed", "read_fanout=needed"),
             ("read_fanout=all", ""),
+            ("coordinator=any hint_holder=fallback", "coordinator=any"),
         ] {
             assert_eq!(read("", text).as_deref(), Ok(expected), "{text}");
         }

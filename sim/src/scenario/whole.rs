@@ -6,7 +6,7 @@ use crate::lesson::Lesson;
 use crate::look::{Look, Words};
 use crate::setup::Setup;
 use ringside_core::ring::{Placement, RingOptions};
-use ringside_core::{Key, ReadFanout, Ring, Span, Value};
+use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Ring, Span, Value};
 use std::sync::Arc;
 
 /// A complete scenario file. Clones are cheap.
@@ -37,7 +37,7 @@ pub struct ScenarioFile {
 /// The settings that [`Scenario`] has no field for. The default of each adds nothing to a run, a file or a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Extras {
-    /// `[ring]`, `merkle`, `salt`, `read_fanout`, and `vnodes` per node.
+    /// `[ring]`, `merkle`, `salt`, `read_fanout`, `coordinator`, `hint_holder`, and `vnodes` per node.
     pub(crate) ring: RingOptions,
     /// In file order, each key once.
     pub(crate) data: Vec<(Key, Value)>,
@@ -104,7 +104,7 @@ impl ScenarioFile {
         &self.scenario.setup
     }
 
-    /// The placed tokens and keys, the token counts of single nodes, the shape of Merkle trees, and the read fan-out.
+    /// The placed tokens and keys, the token counts of single nodes, the shape of Merkle trees, and the routing of requests.
     #[must_use]
     pub fn ring_options(&self) -> &RingOptions {
         &self.extras.ring
@@ -225,6 +225,8 @@ impl ScenarioFile {
             (ring.merkle().is_some(), "\"merkle\""),
             (ring.salt().is_some(), "\"salt\""),
             (ring.read_fanout() != ReadFanout::All, "\"read_fanout\""),
+            (ring.coordinator() != Coordination::Replica, "coordinator = \"any\", the default of format 2"),
+            (ring.hint_holder() != HintHolder::Fallback, "\"hint_holder\""),
             (!data.is_empty(), "\"data\""),
             (*filler > 0, "\"filler\""),
             (!lesson.takeaways.is_empty(), "\"takeaways\""),

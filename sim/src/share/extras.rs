@@ -14,7 +14,7 @@ use crate::scenario::format::VIEWS;
 use crate::scenario::{Extras, LessonExtras, ScenarioFile};
 use crate::setup::Setup;
 use ringside_core::merkle::Shape;
-use ringside_core::{Key, ReadFanout, Value};
+use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
 
 enum Setting {
     Size(u64),
@@ -32,6 +32,8 @@ enum Setting {
     Look(Addition),
     Challenge(Challenge),
     ReadsOnlyNeeded,
+    AnyNodeCoordinates,
+    CoordinatorHoldsHints,
 }
 
 /// A part of a [`Look`].
@@ -62,6 +64,8 @@ variants! {
         12 => Look(addition),
         13 => Challenge(challenge),
         14 => ReadsOnlyNeeded,
+        15 => AnyNodeCoordinates,
+        16 => CoordinatorHoldsHints,
     }
     Tunable {
         0 => N,
@@ -137,6 +141,12 @@ impl Code for Extras {
         if ring.read_fanout() == ReadFanout::Needed {
             add(Setting::ReadsOnlyNeeded);
         }
+        if ring.coordinator() == Coordination::Any {
+            add(Setting::AnyNodeCoordinates);
+        }
+        if ring.hint_holder() == HintHolder::Coordinator {
+            add(Setting::CoordinatorHoldsHints);
+        }
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
@@ -186,6 +196,8 @@ impl Extras {
             }
             Setting::Thousandths => Ok(ring.in_thousandths()),
             Setting::ReadsOnlyNeeded => Ok(ring.with_read_fanout(ReadFanout::Needed)),
+            Setting::AnyNodeCoordinates => Ok(ring.with_coordinator(Coordination::Any)),
+            Setting::CoordinatorHoldsHints => Ok(ring.with_hint_holder(HintHolder::Coordinator)),
             Setting::Look(addition) => {
                 look.add(addition)?;
                 Ok(ring)

@@ -36,7 +36,8 @@ pub struct Op {
     pub dot: Option<(Dot, u64)>,
     /// The identifier of the write that has this dot.
     pub write: Option<WriteId>,
-    /// The versions that the coordinator of a get held itself when it began to coordinate.
+    /// The versions that the coordinator of a get held itself when it began to coordinate; `None` if it is neither a replica nor
+    /// a fallback.
     pub own: Option<Siblings>,
     /// The messages that were sent on behalf of it, in order.
     pub sent: Vec<MessageId>,

@@ -1,7 +1,10 @@
 //! Settings whose value is one of a few keywords.
 
 use super::Shape;
-use ringside_core::{Counters, PendingAcks, Quorum, ReadFanout, ReadRepair, Span, StreamFrom, Versions};
+use ringside_core::{
+    Coordination, Counters, HintHolder, PendingAcks, Quorum, ReadFanout, ReadRepair, Span, StreamFrom,
+    Versions,
+};
 
 /// A type whose values have words in scenario files.
 pub trait Words: Copy + PartialEq + 'static {
@@ -56,6 +59,20 @@ impl Words for ReadRepair {
         word("async", Self::Async, "read repair after the answer"),
         word("blocking", Self::Blocking, "read repair before the answer"),
         word("off", Self::Off, "no read repair"),
+    ];
+}
+
+impl Words for Coordination {
+    const WORDS: &'static [Word<Self>] = &[
+        word("replica", Self::Replica, "other nodes forward a request to a replica"),
+        word("any", Self::Any, "any node coordinates, except a write with vector clocks"),
+    ];
+}
+
+impl Words for HintHolder {
+    const WORDS: &'static [Word<Self>] = &[
+        word("fallback", Self::Fallback, "a fallback keeps a hint"),
+        word("coordinator", Self::Coordinator, "the coordinator keeps a hint"),
     ];
 }
 

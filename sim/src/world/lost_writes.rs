@@ -10,7 +10,7 @@ use crate::growing::{Growing, Table};
 use crate::snapshot::{NodeState, is_evicted};
 use crate::trace::OpOutcome;
 use ringside_core::version::Rules;
-use ringside_core::{Disk, Input, Key, Message, NodeId, RequestId, Siblings, Versions};
+use ringside_core::{Disk, Input, Key, Message, Node, NodeId, RequestId, Siblings, Versions};
 
 /// An acknowledged write of which no disk had a copy, or a write that supersedes it.
 #[derive(Clone, Debug)]
@@ -40,15 +40,18 @@ pub(super) struct LostWrites {
 }
 
 /// The key, if this input may make a node write it.
-pub(super) fn key_to_write(input: &Input) -> Option<&Key> {
+pub(super) fn keys_to_write<'a>(node: &'a Node, input: &'a Input) -> impl Iterator<Item = &'a Key> {
     let request = match input {
-        Input::Asked(request) => request,
-        Input::Delivered(envelope) if let Message::Forward { request } = &envelope.message => request,
-        Input::Delivered(_) | Input::Woke | Input::Configured(_) | Input::Repair | Input::Admin(_) => {
-            return None;
-        }
+        Input::Asked(request) => Some(request),
+        Input::Delivered(envelope) if let Message::Forward { request } = &envelope.message => Some(request),
+        Input::Delivered(_) | Input::Woke | Input::Configured(_) | Input::Repair | Input::Admin(_) => None,
     };
-    request.ask.is_write().then_some(&request.key)
+    let unforwarded = matches!(input, Input::Woke).then(|| node.unforwarded()).into_iter().flatten();
+    request
+        .into_iter()
+        .chain(unforwarded)
+        .filter(|request| request.ask.is_write())
+        .map(|request| &request.key)
 }
 
 /// The versions of a key on a disk: its hints and, if `data`, its store.

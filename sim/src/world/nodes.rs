@@ -1,12 +1,13 @@
 //! Passes inputs to nodes and carries out their outputs.
 
 use super::host::Waiting;
-use super::lost_writes::{copies, key_to_write};
+use super::lost_writes::{copies, keys_to_write};
 use super::{Detail, Draft, Due, Rank, World};
 use crate::trace::{Trace, What};
 use ringside_core::node::outbox::Out;
 use ringside_core::version::Rules;
 use ringside_core::{Input, NodeId, Note, Now};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 impl World {
@@ -66,8 +67,10 @@ impl World {
         let mut outbox = std::mem::take(&mut self.outbox);
         let now = Now { mono: self.now, wall: host.clock.shows(self.now) };
         let rank = node.membership().plan().rank();
-        let key = key_to_write(&input).filter(|_| self.detail != Detail::Nothing);
-        let held: Vec<_> = key.into_iter().flat_map(|key| copies(node.disk(), key, true)).cloned().collect();
+        let mut held = BTreeMap::new();
+        for key in keys_to_write(node, &input).filter(|_| self.detail != Detail::Nothing) {
+            held.insert(key.clone(), copies(node.disk(), key, true).cloned().collect::<Vec<_>>());
+        }
         node.handle(now, input, &mut outbox);
         if node.membership().plan().rank() != rank {
             self.choice = None;
@@ -77,6 +80,10 @@ impl World {
         if self.detail == Detail::Full {
             draft.expect(outbox.items());
         }
+        let stands_in = outbox
+            .items()
+            .iter()
+            .any(|out| matches!(out, Out::Note(Note::StandsIn { fallback, .. }) if *fallback == id));
         for out in outbox.drain() {
             match out {
                 Out::Note(note) if !self.detail.keeps_note(&note) => {}
@@ -84,11 +91,14 @@ impl World {
                     if let Note::Minted { request, key, dot } = &note {
                         let write = self.causality.minted(*request, key, *dot);
                         draft.wrote(*request, *dot, write);
-                        self.written(*request, key, write, &held);
+                        self.written(*request, key, write, held.get(key).map_or(&[], Vec::as_slice));
                     } else if let Note::Collected { key, versions } = &note {
                         self.collected(key, versions);
                     }
-                    if let (Note::Coordinates { request, key, .. }, Some(log)) = (&note, &mut draft.log) {
+                    if let (Note::Coordinates { request, key, preference, .. }, Some(log)) =
+                        (&note, &mut draft.log)
+                        && (stands_in || preference.contains(&id))
+                    {
                         let disk = self.hosts[id.index()].disk();
                         log.holds(*request, || disk.held(Rules::of(&self.config), key));
                     }

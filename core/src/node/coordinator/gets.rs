@@ -26,15 +26,17 @@ impl Coordinator {
         let reserve = turn.ring.reads_only_needed().then(|| Reserve::hold_back(&turn, &mut slots, &need));
         slots.note_fallbacks(&mut turn, request);
         let from = turn.me;
-        let own = disk.held(turn.rules(), &key);
+        let own = slots.is_asked(from).then(|| disk.held(turn.rules(), &key));
         for (to, _) in slots.asked().filter(|(to, _)| *to != from) {
             turn.out.send(from, to, Message::Read { request, key: key.clone() });
         }
-        self.open(&turn, request, key, slots, need, Work::Get(ReadReplies::new(is_forwarded)));
+        self.open(&turn, Opening { request, key, slots, need }, Work::Get(ReadReplies::new(is_forwarded)));
         if let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) {
             pending.reserve = reserve;
         }
-        self.get_answer(&mut turn, disk, me, request, from, own);
+        if let Some(own) = own {
+            self.get_answer(&mut turn, disk, me, request, from, own);
+        }
         self.ask_reserve(&mut turn, request);
     }
 

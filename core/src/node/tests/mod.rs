@@ -1,6 +1,7 @@
 //! Tests that deliver each message explicitly: the test plays the network.
 
 mod anti_entropy;
+mod any_coordinator;
 mod blocking;
 mod gets;
 mod gossip;
@@ -12,7 +13,8 @@ mod read_fanout;
 mod timers;
 mod tombstones;
 
-use super::outbox::{Answer, Ask, Out};
+use super::note::Note;
+use super::outbox::{Answer, Ask, Out, Refusal, Request};
 use super::*;
 use crate::config::ReadRepair;
 use crate::id::{Key, RequestId, Value};

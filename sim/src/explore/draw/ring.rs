@@ -1,15 +1,15 @@
-//! Placed tokens and keys, token counts per node, shapes of Merkle trees, preloaded data, and the read fan-out.
+//! Placed tokens and keys, token counts per node, shapes of Merkle trees, preloaded data, and the routing of requests.
 
 use crate::rng::Rng;
 use crate::scenario::{Extras, Scenario};
 use ringside_core::merkle::Shape;
 use ringside_core::ring::RingOptions;
-use ringside_core::{Key, ReadFanout, Value};
+use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
 
 /// The most keys that the steps of a drawn scenario use.
 const KEYS: u32 = 3;
 
-/// Each kind of setting is drawn in one run of six, from a stream of its own.
+/// Most kinds of setting are drawn in one run of six. They have a random stream of their own.
 pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     let mut rng = Rng::named(seed, "ring options");
     let mut below = |bound: u64| u32::try_from(rng.below(bound)).expect("the bounds are small");
@@ -51,6 +51,12 @@ pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     }
     if below(6) == 0 {
         ring = ring.with_read_fanout(ReadFanout::Needed);
+    }
+    if below(2) == 0 {
+        ring = ring.with_coordinator(Coordination::Any);
+    }
+    if below(3) == 0 {
+        ring = ring.with_hint_holder(HintHolder::Coordinator);
     }
     Extras { ring, data, filler, ..Extras::default() }
 }

@@ -15,7 +15,9 @@ fn run(keys: &str) -> Recording {
     run
 }
 
-const NEWER: [&str; 15] = [
+const NEWER: [&str; 17] = [
+    "cluster.coordinator = 'any'",
+    "cluster.hint_holder = 'coordinator'",
     "cluster.read_fanout = 'needed'",
     "filler = 20",
     "ring = { size = 360, tokens = { A = 70.5, B = 100, C = 0.001 }, keys.k = 359.999 }\ncallout = [{ token = 70.5, text = 'a' }]",

@@ -7,7 +7,7 @@ use crate::setup::Setup;
 use crate::spelling::write::{Fields, key, list, quoted, span};
 use crate::vocabulary::{ConfigChange, SETTINGS, Words};
 use ringside_core::ring::Placement;
-use ringside_core::{Config, ReadFanout};
+use ringside_core::{Config, Coordination, HintHolder, ReadFanout};
 
 impl Setup {
     /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included.
@@ -18,7 +18,8 @@ impl Setup {
 }
 
 impl ScenarioFile {
-    /// As [`Setup::settings`], with `merkle`, `read_fanout` and the `vnodes` of single nodes if the file has them.
+    /// As [`Setup::settings`], with `merkle`, `read_fanout`, `coordinator`, `hint_holder` and the `vnodes` of single nodes if they
+    /// differ from the defaults of format 1.
     #[must_use]
     pub fn settings(&self) -> Vec<(String, String)> {
         write(self, Fields::whole()).into_list()
@@ -83,6 +84,13 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
     settings(setup, &mut fields);
     if options.read_fanout() != ReadFanout::All {
         fields.add("read_fanout", quoted(options.read_fanout().word().name));
+    }
+    if options.coordinator() != Coordination::Replica {
+        // In a file, the version of the format says it.
+        fields.add_unless(true, "coordinator", || quoted(options.coordinator().word().name));
+    }
+    if options.hint_holder() != HintHolder::Fallback {
+        fields.add("hint_holder", quoted(options.hint_holder().word().name));
     }
     fields.add_unless(*sync == usual.sync, "sync", || sync.map_or_else(|| quoted("every-write"), span));
     fields

@@ -9,6 +9,7 @@ mod extras;
 mod lesson;
 mod look;
 
+use super::edition::Edition;
 use super::nodes::Nodes;
 use super::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
 use crate::act::Act;
@@ -37,7 +38,7 @@ impl ScenarioFile {
     #[must_use]
     pub fn to_toml(&self) -> String {
         let Scenario { title, about, setup, until, steps, expectations, lesson } = self.scenario();
-        let mut out = String::from("ringside = 1\n");
+        let mut out = format!("ringside = {}\n", Edition::for_writing(self.ring_options()) as u8);
         let mut head = Fields::default();
         head.add_unless(title.is_empty(), "title", || quoted(title));
         head.add_unless(about.is_empty(), "about", || text(about));

@@ -1,0 +1,120 @@
+//! Finds a live coordinator for a write with vector clocks, under [`Coordination::Any`](crate::Coordination::Any).
+//!
+//! A forward cannot be retried: if the first had arrived, the write would get two dots. So the node that was asked first sends
+//! the replicas a *probe*, an ordinary read whose result it ignores, and forwards the write to the first that replies. After
+//! half the timeout it turns to the fallbacks that would count. At the timeout the write fails, and is stored nowhere.
+//!
+//! Invariant: a write leaves here once.
+
+use super::coordinator::refuse;
+use super::message::Message;
+use super::note::Note;
+use super::outbox::{Refusal, Request};
+use super::{Turn, Wake};
+use crate::id::{NodeId, RequestId};
+use crate::time::Time;
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::vec::Vec;
+
+/// The writes for which a node is looking for a coordinator.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Probes {
+    waiting: BTreeMap<RequestId, Waiting>,
+    /// The next timer of each, earliest first.
+    wakes: BTreeSet<(Time, RequestId)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Waiting {
+    request: Request,
+    /// The fallbacks that have not been tried yet.
+    fallbacks: Vec<NodeId>,
+    /// The number of acks that the write needs.
+    need: u32,
+    half_time: Time,
+    deadline: Time,
+}
+
+/// The nodes that could coordinate a write.
+pub(super) struct Candidates {
+    /// Those to probe at once.
+    pub(super) first: Vec<NodeId>,
+    /// Those to try if none of the first replies. This node may be among them.
+    pub(super) fallbacks: Vec<NodeId>,
+}
+
+impl Probes {
+    pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {
+        self.waiting.values().map(|waiting| &waiting.request)
+    }
+
+    pub(super) fn next_wake(&self) -> Option<(Time, Wake)> {
+        let &(at, request) = self.wakes.first()?;
+        let is_last = self.waiting.get(&request)?.fallbacks.is_empty();
+        Some((at, if is_last { Wake::TimeLimit(request) } else { Wake::HalfTime(request) }))
+    }
+
+    pub(super) fn begin(&mut self, turn: &mut Turn<'_>, request: Request, candidates: Candidates, need: u32) {
+        probe(turn, &request, &candidates.first);
+        let deadline = turn.now.mono + turn.config.timeout;
+        self.wait(Waiting {
+            request,
+            fallbacks: candidates.fallbacks,
+            need,
+            half_time: turn.half_time(),
+            deadline,
+        });
+    }
+
+    /// Forwards a write to a node that has replied. Returns false if no such write waits here.
+    pub(super) fn on_reply(&mut self, turn: &mut Turn<'_>, from: NodeId, request: RequestId) -> bool {
+        let Some(waiting) = self.waiting.remove(&request) else { return false };
+        self.wakes.remove(&(waiting.due(), request));
+        forward(turn, waiting.request, from);
+        true
+    }
+
+    /// Handles expired timers. Returns the writes that this node is to coordinate itself, as a fallback.
+    pub(super) fn on_woke(&mut self, turn: &mut Turn<'_>) -> Vec<Request> {
+        let mut own = Vec::new();
+        while let Some(&(at, request)) = self.wakes.first()
+            && at <= turn.now.mono
+        {
+            self.wakes.pop_first();
+            let Some(mut waiting) = self.waiting.remove(&request) else { continue };
+            let fallbacks = core::mem::take(&mut waiting.fallbacks);
+            if waiting.deadline <= turn.now.mono {
+                refuse(turn, request, Refusal::TooFewNodes { have: 0, need: waiting.need });
+            } else if fallbacks.contains(&turn.me) {
+                own.push(waiting.request);
+            } else {
+                probe(turn, &waiting.request, &fallbacks);
+                self.wait(waiting);
+            }
+        }
+        own
+    }
+
+    fn wait(&mut self, waiting: Waiting) {
+        self.wakes.insert((waiting.due(), waiting.request.id));
+        self.waiting.insert(waiting.request.id, waiting);
+    }
+}
+
+impl Waiting {
+    const fn due(&self) -> Time {
+        if self.fallbacks.is_empty() { self.deadline } else { self.half_time }
+    }
+}
+
+/// Passes a request to the node that is to coordinate it.
+pub(super) fn forward(turn: &mut Turn<'_>, request: Request, to: NodeId) {
+    turn.out.note(Note::Forwards { request: request.id, to });
+    turn.out.send(turn.me, to, Message::Forward { request });
+}
+
+fn probe(turn: &mut Turn<'_>, request: &Request, nodes: &[NodeId]) {
+    for node in nodes {
+        turn.out.send(turn.me, *node, Message::Read { request: request.id, key: request.key.clone() });
+    }
+}

@@ -1,0 +1,50 @@
+//! The versions of the format. They have the same keys and other defaults, which are resolved where a file is read: a
+//! [`ScenarioFile`](super::ScenarioFile) has only settings.
+
+use super::format;
+use super::read::{Read, Table};
+use crate::preset::Store;
+use crate::vocabulary::names;
+use ringside_core::Coordination;
+use ringside_core::ring::RingOptions;
+
+/// The value of `ringside`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Edition {
+    First = 1,
+    Second = 2,
+}
+
+impl Edition {
+    /// A document must say which version of the format it is in.
+    pub(super) fn of(document: &Table<'_>) -> Read<Self> {
+        let Some(item) = document.get("ringside") else {
+            if document.misspells("ringside") {
+                document.check_keys(&names(&format::file()))?;
+            }
+            return Err(document.error("missing \"ringside = 2\": a scenario file begins with this line"));
+        };
+        match item.number(0..=i64::MAX.unsigned_abs()) {
+            Ok(1) => Ok(Self::First),
+            Ok(2) => Ok(Self::Second),
+            Ok(other) => Err(item.error(format_args!(
+                "ringside = {other} is another version of the format; this Ringside reads versions 1 and 2: write ringside = 2"
+            ))),
+            Err(_) => Err(item.wanted("1 or 2, the version of the format")),
+        }
+    }
+
+    /// The one in which a file need not name its coordinator. So earlier releases can read what was read from their files.
+    pub(super) fn for_writing(options: &RingOptions) -> Self {
+        if options.coordinator() == Coordination::Any { Self::Second } else { Self::First }
+    }
+
+    /// The options of a file that has at most a preset.
+    pub(super) fn options(self, preset: Option<Store>) -> RingOptions {
+        match (self, preset) {
+            (Self::First, _) => RingOptions::default(),
+            (Self::Second, None) => RingOptions::default().with_coordinator(Coordination::Any),
+            (Self::Second, Some(store)) => store.routing(),
+        }
+    }
+}
