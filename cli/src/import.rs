@@ -29,8 +29,8 @@ pub(crate) fn run(Options { file, rf }: Options) -> Result<ExitCode, Failure> {
     let bytes = input::bytes(&file, "file with the output of nodetool status")?;
     print(
         &Import::read(&bytes, rf)
+            .and_then(Import::upgraded)
             .map_err(|error| input::invalid(&file, &bytes, &error))?
-            .with_needed_reads()
             .toml,
     )
 }

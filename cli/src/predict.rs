@@ -19,7 +19,8 @@ const NOTES: &str = "\
 without a name comes first and applies to all legs not named: 'lnkd-ssd,write=exponential 10ms'. Else they take 1ms.
 
 --coordinator outside is no replica, as in the WARS model (Bailis and others, VLDB 2012). --coordinator replica is a
-random replica for each operation, whose own legs take no time, as in scenarios.
+random replica for each operation, whose own legs take no time. In scenarios, a replica that is asked works like the
+latter, and with coordinator = \"any\" another node like the former. The model has no forwarding.
 
 A level counts replicas in one datacenter, and 'any' counts one replica. The report says what it has assumed.
 

@@ -71,7 +71,7 @@ impl Session {
     /// Repeats the run with the tokens of another file.
     pub fn repeat_on_ring_of(&mut self, other: &ScenarioFile) {
         let file = self.recording().file().with_vnodes(other.setup().vnodes);
-        let placed = other.ring_options().clone().with_read_fanout(file.ring_options().read_fanout());
+        let placed = other.ring_options().clone().with_routing_of(file.ring_options());
         self.repeat("Placed tokens".to_owned(), file.with_ring_options(placed));
     }
 

@@ -3,12 +3,12 @@
 use super::Session;
 use super::compared::Mode;
 use super::{rescale, sites};
-use ringside_core::{Config, Level, NodeId, ReadFanout};
+use ringside_core::{Config, Level, NodeId};
 use ringside_scene::compare::Comparison;
 use ringside_scene::text;
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::preset::Store;
-use ringside_sim::{Act, ConfigChange, Recording, Scenario, Setup, plural};
+use ringside_sim::{Act, ConfigChange, Recording, Scenario, ScenarioFile, Setup, plural};
 
 /// One of the three numbers that apply from the next request on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -258,34 +258,29 @@ impl Session {
 
     /// Starts the run again with another setting that is fixed for a whole run, and keeps the old run.
     pub fn begin_with(&mut self, name: &str, word: &str, change: impl FnOnce(&mut Setup)) {
-        let read_fanout = self.recording().file().ring_options().read_fanout();
-        self.begin_reading(read_fanout, name, word, change);
-    }
-
-    /// As [`Session::begin_with`], for the preset and the read fan-out of a store that is called `word`.
-    pub fn begin_like(&mut self, store: Store, word: &str) {
-        self.begin_reading(store.read_fanout(), "Preset", word, |setup| store.apply(setup));
-    }
-
-    fn begin_reading(
-        &mut self,
-        read_fanout: ReadFanout,
-        name: &str,
-        word: &str,
-        change: impl FnOnce(&mut Setup),
-    ) {
         let mut scenario = self.as_set();
         change(&mut scenario.setup);
-        let (nodes, most) = (scenario.setup.names.len(), scenario.setup.placement.most_members());
+        self.begin_file(name, word, self.recording().file().with_scenario(scenario));
+    }
+
+    /// As [`Session::begin_with`], for the [preset](Store::applied_to) of a store that is called `word`.
+    pub fn begin_like(&mut self, store: Store, word: &str) {
+        let file = self.recording().file().with_scenario(self.as_set());
+        self.begin_file("Preset", word, store.applied_to(&file));
+    }
+
+    fn begin_file(&mut self, name: &str, word: &str, file: ScenarioFile) {
+        let nodes = file.setup().names.len();
+        let most = file.setup().placement.most_members();
         if nodes > most as usize {
             return self.say(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
         }
-        let file = self.recording().file();
-        if scenario.setup == self.as_set().setup && read_fanout == file.ring_options().read_fanout() {
+        if *file.setup() == self.as_set().setup
+            && file.ring_options() == self.recording().file().ring_options()
+        {
             return;
         }
-        let file = file.with_ring_options(file.ring_options().clone().with_read_fanout(read_fanout));
-        let kept = self.restart(word.to_owned(), Recording::open(file.with_scenario(scenario), Vec::new()));
+        let kept = self.restart(word.to_owned(), Recording::open(file, Vec::new()));
         self.say(format!("A new run with {name}: {word}{kept}."));
     }
 

@@ -2,7 +2,9 @@
 
 #![expect(deprecated, reason = "this module implements and tests the deprecated items")]
 
+use crate::import::{CLUSTER, Import};
 use crate::scenario::builtin::OLDER;
+use ringside_core::ReadFanout;
 
 /// The name and the file of each built-in scenario that [`Scenario::parse`](crate::Scenario::parse) reads.
 #[deprecated(note = "use `builtins()`, which also has the course and the playground")]
@@ -42,6 +44,21 @@ impl View {
             Self::Versions => "versions",
             Self::Both => "both",
         }
+    }
+}
+
+impl Import {
+    /// With `read_fanout = "needed"`, so that gets ask replicas as Cassandra's do. [`Scenario::parse`] refuses that key, which is
+    /// why [`Import::read`] leaves it out.
+    #[deprecated = "use `Import::upgraded`, which also has Cassandra's coordinator, hints and read repair"]
+    #[must_use]
+    pub fn with_needed_reads(mut self) -> Self {
+        let options = self.file.ring_options().clone();
+        if let Some(at) = self.toml.rfind(CLUSTER).filter(|_| options.read_fanout() != ReadFanout::Needed) {
+            self.toml.insert_str(at + CLUSTER.len(), "read_fanout = \"needed\"\n");
+            self.file = self.file.with_ring_options(options.with_read_fanout(ReadFanout::Needed));
+        }
+        self
     }
 }
 

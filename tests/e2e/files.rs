@@ -70,7 +70,7 @@ fn a_file_is_dropped_on_the_page_and_a_refused_one_is_a_warning() {
     drag("dragover", b"");
     page.wait_until("it shows where to drop it", "document.querySelector('.drop-target')");
     page.button("Play").click();
-    drag("drop", b"ringside = 2\n");
+    drag("drop", b"ringside = 3\n");
     page.wait_until("the target is gone", "!document.querySelector('.drop-target')");
     page.status().wait_text("mine.toml was not opened");
     // The clock is paused, so nothing replaces it until the next action.

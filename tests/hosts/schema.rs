@@ -42,7 +42,8 @@ fn every_scenario_of_the_project_is_valid() {
     files.push(
         Import::read(&fs::read(root().join("docs/nodetool-status.txt")).unwrap(), None)
             .unwrap()
-            .with_needed_reads()
+            .upgraded()
+            .unwrap()
             .toml,
     );
     for (errors, file) in errors("project", &files).iter().zip(&files) {

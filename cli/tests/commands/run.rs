@@ -275,7 +275,7 @@ fn what_is_wrong_with_a_file_is_said_with_its_place_and_a_hint() {
     let loss = bad("loss.toml", b"ringside = 1\n[network]\nloss = \"140%\"\n");
     assert!(loss.starts_with("error: FILE:3:8: ") && loss.contains("100"), "{loss}");
     let empty = bad("empty.toml", b"");
-    assert!(empty.starts_with("error: FILE:") && empty.contains("ringside = 1"), "{empty}");
+    assert!(empty.starts_with("error: FILE:") && empty.contains("ringside = 2"), "{empty}");
     let binary = bad("binary.toml", b"\x7fELF\x02\x01\x00\xff\xfe\x00");
     assert!(binary.starts_with("error: FILE:1:8: ") && binary.contains("UTF-8"), "{binary}");
     let large = bad("large.toml", &vec![b'#'; 2 * 1_048_576]);

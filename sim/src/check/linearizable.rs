@@ -174,9 +174,9 @@ impl<'a> Register<'a> {
         let since = self.history.end(by)?.position;
         let get = Get { op, end: self.history.end(op).filter(|_| !op.kind.is_write())? };
         if get.versions().iter().any(|version| version.request == write.request) {
-            // It returned both: a tombstone does not hide a value beside it. Had one seen the other, a rule lost that.
-            let rule = || reason::rule(self.history, get.end.position);
-            return reason::apart(self.history, self.ops[older?], write).or_else(rule);
+            // It returned both: a tombstone does not hide a value beside it.
+            let forgotten = || reason::side_by_side(self.history, get);
+            return reason::apart(self.history, self.ops[older?], write).or_else(forgotten);
         }
         reason::missed(self.history, &Missed { get, due: Due { write, by, since } })
     }
@@ -321,7 +321,7 @@ fn many_at_once<'a>(history: &'a History<'a>, get: Get<'a>) -> Breach<'a> {
         .iter()
         .enumerate()
         .flat_map(|(at, one)| writes[at + 1..].iter().filter_map(|other| reason::apart(history, one, other)));
-    let reason = pairs.next().or_else(|| reason::rule(history, get.end.position));
+    let reason = pairs.next().or_else(|| reason::side_by_side(history, get));
     Breach { shows_at: get.end.position, ops, nodes: get.end.replies.clone(), why, reason }
 }
 

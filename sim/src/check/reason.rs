@@ -5,7 +5,7 @@
 
 mod find;
 
-pub(super) use find::{apart, missed, rule};
+pub(super) use find::{apart, missed, rule, side_by_side};
 
 use super::history::History;
 use super::words::{list, quoted, were};
@@ -48,6 +48,8 @@ pub(super) enum Reason {
     OldMessage { message: MessageId },
     /// A node that was no member brought deleted data back.
     Outsider { node: NodeId, position: u64 },
+    /// A node that had lost data made a second version for a forwarded write.
+    Repeated { node: NodeId, write: RequestId },
     /// A node had a deleted write only in memory, and sent it along with a later one.
     Remembered { node: NodeId, write: RequestId, with: RequestId },
 }
@@ -118,6 +120,9 @@ impl Reason {
                 "a message sent at {}, before the collection, arrived after it",
                 history.trace.message(*message).sent
             ),
+            Self::Repeated { node, write } => {
+                format!("{} had lost its record of {}, and wrote it again", name(node), id(write))
+            }
             Self::Remembered { node, write, with } => remembered(name(node), id(write), id(with)),
             Self::Outsider { node, position } => {
                 format!("{}, which was not a member, brought back its data at {}", name(node), time(position))

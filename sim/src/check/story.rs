@@ -192,7 +192,12 @@ impl Story {
 
     /// A node notes this in event number `at`.
     pub(super) fn notes(&mut self, at: u64, note: Note) {
-        self.event(at).notes.push(note);
+        let notes = &mut self.event(at).notes;
+        // A fallback that coordinates a write stores it only as a hint.
+        if matches!(note, Note::HintStored { .. }) {
+            notes.retain(|earlier| !matches!(earlier, Note::Stored { .. }));
+        }
+        notes.push(note);
     }
 
     /// Event number `at` is one of this node.
@@ -312,8 +317,10 @@ impl OpBuilder<'_> {
         let others = self.story.setup.nodes().filter(|node| *node != via);
         let preference = std::iter::once(via).chain(others).take(n as usize).collect();
         let taken = Note::Coordinates { request, key: key.clone(), preference, need };
-        let note = dot.map(|dot| Note::Minted { request, key, dot });
-        self.story.event(start).notes.extend([taken].into_iter().chain(note));
+        let notes = dot.map(|dot| {
+            [Note::Minted { request, key: key.clone(), dot }, Note::Stored { request, key, changed: true }]
+        });
+        self.story.event(start).notes.extend([taken].into_iter().chain(notes.into_iter().flatten()));
         self
     }
 

@@ -52,13 +52,13 @@ fn differ(pair: [&Node; 2], key: &Key) -> bool {
 }
 
 /// Whether a side that gets the merge of both copies ends with just that. With truncated clocks, it may keep a version that the
-/// merge has dropped, and no single exchange can make the two equal.
+/// merge has dropped, or cut a clock from before the limit, and no single exchange makes the two equal.
 fn have_one_merge(pair: [&Node; 2], key: &Key) -> bool {
     let rules = Rules::of(pair[0].config());
     let copies = pair.map(|node| node.store().get(key).cloned().unwrap_or_default());
     let mut merged = copies[0].clone();
     rules.merge(&mut merged, &copies[1]);
-    copies.iter().all(|copy| rules.descends(&merged, copy))
+    copies.iter().all(|copy| rules.descends(&merged, copy) && rules.descends(copy, copy))
 }
 
 /// The two nodes after an exchange that the first begins. `None` if one of them collected a tombstone meanwhile.

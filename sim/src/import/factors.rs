@@ -14,6 +14,9 @@ use ringside_core::ring::Centre;
 /// The text before the datacenter and before the number, in the sentence about an assumed factor. Saved files have it.
 const SENTENCE: [&str; 2] = ["The replication factor of ", " is assumed to be "];
 
+/// The datacenter that nodetool prints for a node whose own is not known.
+const PLACEHOLDER: &str = "UNKNOWN_DC";
+
 #[derive(Clone, Copy)]
 pub(super) struct Factor {
     pub(super) copies: u32,
@@ -179,7 +182,16 @@ fn unstated(
     datacenters
         .iter()
         .zip(owned)
-        .map(|(datacenter, owned)| owned.unwrap_or_else(|| usual(datacenter)))
+        .map(|(datacenter, owned)| match owned {
+            None if datacenter.name == PLACEHOLDER && datacenters.len() > 1 => {
+                assumptions.push(format!(
+                    "{PLACEHOLDER} is a placeholder, which a keyspace does not name, so it has no replica."
+                ));
+                Factor { copies: 0, assumed: true }
+            }
+            None => usual(datacenter),
+            Some(owned) => *owned,
+        })
         .collect()
 }
 

@@ -27,11 +27,11 @@ use crate::spelling::read::Read;
 use crate::spelling::text::{self, listed};
 use crate::spelling::write::{Fields, key, list, quoted, text};
 use factors::Factor;
-use ringside_core::{Key, NodeId, ReadFanout};
+use ringside_core::{Key, NodeId};
 use status::{Row, at_line};
 
 /// The beginning of the settings in an imported file.
-const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\n";
+pub(crate) const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\n";
 
 /// An imported cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ pub struct Import {
     pub toml: String,
     /// That file, parsed. Its last step is a put, unless all replicas of the key are down.
     pub file: ScenarioFile,
-    /// The scenario of `file`. It lacks the token counts of single nodes, and `read_fanout`.
+    /// The scenario of `file`. It lacks the token counts of single nodes, and the routing of requests.
     pub scenario: Scenario,
     /// A sentence per datacenter about what was read.
     pub summary: Vec<String>,
@@ -95,16 +95,16 @@ impl Import {
         Ok(Self { scenario: file.scenario().clone(), file, toml, summary, assumptions })
     }
 
-    /// With `read_fanout = "needed"`, so that gets ask replicas as Cassandra's do. [`Scenario::parse`] refuses that key, which is
-    /// why [`Import::read`] leaves it out.
-    #[must_use]
-    pub fn with_needed_reads(mut self) -> Self {
-        let options = self.file.ring_options().clone();
-        if let Some(at) = self.toml.rfind(CLUSTER).filter(|_| options.read_fanout() != ReadFanout::Needed) {
-            self.toml.insert_str(at + CLUSTER.len(), "read_fanout = \"needed\"\n");
-            self.file = self.file.with_ring_options(options.with_read_fanout(ReadFanout::Needed));
-        }
-        self
+    /// In format 2, where the preset also has Cassandra's coordinator, hints and reads. [`Scenario::parse`] refuses that format,
+    /// which is why [`Import::read`] writes the first.
+    ///
+    /// # Errors
+    /// Only if [`Import::toml`] has been changed, and is no longer a valid file.
+    pub fn upgraded(self) -> Result<Self, ScenarioError> {
+        let Some(rest) = self.toml.strip_prefix("ringside = 1\n") else { return Ok(self) };
+        let toml = format!("ringside = 2\n{rest}");
+        let file = parsed(&toml)?;
+        Ok(Self { scenario: file.scenario().clone(), file, toml, ..self })
     }
 }
 

@@ -32,7 +32,7 @@ const LABELS: &[&str] = &[
     "eggs",
     // The Sequence view.
     "read repair", "hinted handoff", "hint, no change", "anti-entropy", "hashes", "keys", "fetch", "{n} values",
-    "forward", "not served", "gossip", "own copy", "stale copy", "discarded: {reason}", "disk wiped",
+    "probe", "forward", "not served", "gossip", "own copy", "stale copy", "discarded: {reason}", "disk wiped",
     "old snapshot restored", "1 hint expired", "{n} hints expired", "partitioned from {nodes}", "partitioned",
     "split", "{time} later", "tombstone collected",
     "join", "leave", "removal", "replacement", "new N",

@@ -48,3 +48,53 @@ impl Edition {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::preset::Store;
+    use crate::{Scenario, ScenarioFile};
+
+    fn file(format: u8, cluster: &str) -> ScenarioFile {
+        ScenarioFile::parse(&format!("ringside = {format}\ncluster = {{ {cluster} }}")).unwrap()
+    }
+
+    #[test]
+    fn format_2_is_format_1_with_other_defaults() {
+        let cassandra =
+            |more| format!("preset = 'cassandra', coordinator = 'any', hint_holder = 'coordinator'{more}");
+        for (second, first) in [
+            ("", "coordinator = 'any'"),
+            ("coordinator = 'replica'", ""),
+            ("preset = 'riak'", "preset = 'riak', coordinator = 'any'"),
+            ("preset = 'cassandra'", &cassandra(", read_fanout = 'needed', read_repair = 'blocking'")),
+            ("preset = 'cassandra', read_fanout = 'all'", &cassandra("")),
+            (
+                "preset = 'cassandra', read_repair = 'off'",
+                &cassandra(", read_fanout = 'needed', read_repair = 'off'"),
+            ),
+            (
+                "preset = 'cassandra', coordinator = 'replica', hint_holder = 'fallback', read_fanout = 'all'",
+                "preset = 'cassandra'",
+            ),
+        ] {
+            let read = file(2, second);
+            assert_eq!(read, file(1, first), "{second}");
+            assert_eq!(ScenarioFile::parse(&read.to_toml()).unwrap(), read, "{second}");
+        }
+    }
+
+    #[test]
+    fn a_file_is_written_in_the_format_whose_coordinator_it_has() {
+        for text in ["ringside = 1\n", "ringside = 2\n"] {
+            assert_eq!(ScenarioFile::parse(text).unwrap().to_toml(), text);
+        }
+        assert!(Scenario::parse("ringside = 2").unwrap_err().message.contains("ScenarioFile::parse"));
+    }
+
+    #[test]
+    fn a_preset_that_is_applied_later_is_that_of_format_2() {
+        for (word, store) in Store::WORDS {
+            assert_eq!(store.applied_to(&file(1, "")), file(2, &format!("preset = '{word}'")));
+        }
+    }
+}

@@ -254,7 +254,8 @@ mod tests {
             ("versions=dotted", ""),
             ("read_fanout=needed", "read_fanout=needed"),
             ("read_fanout=all", ""),
-            ("coordinator=any hint_holder=fallback", "coordinator=any"),
+            ("coordinator=any", "coordinator=any"),
+            ("hint_holder=fallback", ""),
         ] {
             assert_eq!(read("", text).as_deref(), Ok(expected), "{text}");
         }

@@ -9,10 +9,12 @@ mod levels;
 mod members;
 pub mod refusal;
 mod unreached;
+mod unsuspected;
 pub mod waits;
 
 pub use differences::{compared_store, differences};
 pub use unreached::not_begun;
+pub use unsuspected::unsuspected;
 
 use crate::import::assumed_replication;
 use crate::recording::Recording;
@@ -30,11 +32,12 @@ const KINDS: [Kind; 6] =
 /// and held messages come only at the end of the run.
 #[must_use]
 pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
-    [obstacles(recording, snapshot), differences(recording, snapshot)].concat()
+    let failed_get = Vec::from_iter(unsuspected::warning(recording, snapshot.position));
+    [obstacles(recording, snapshot), failed_get, differences(recording, snapshot)].concat()
 }
 
 /// The warnings about what keeps the run from going as written, or makes its results unreliable: all but the [`differences`]
-/// from other stores.
+/// from other stores, and why a get [asked no fallback](unsuspected()).
 #[must_use]
 pub fn obstacles(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     KINDS.iter().flat_map(|kind| kind(recording, snapshot)).collect()

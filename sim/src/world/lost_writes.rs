@@ -39,7 +39,7 @@ pub(super) struct LostWrites {
     pub(super) found: Growing<LostWrite>,
 }
 
-/// The key, if this input may make a node write it.
+/// The keys that this input may make a node write.
 pub(super) fn keys_to_write<'a>(node: &'a Node, input: &'a Input) -> impl Iterator<Item = &'a Key> {
     let request = match input {
         Input::Asked(request) => Some(request),

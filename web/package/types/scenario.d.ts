@@ -66,8 +66,12 @@ export interface Settings extends LiveSettings {
   centres?: Record<string, string[]>;
   versions: "dotted" | "plain" | "last-write-wins";
   counters: "per-actor" | "per-key";
-  /** Whether a get asks all replicas, or only as many as it needs. Absent means `"all"`, also under a preset. */
+  /** Whether a get asks all replicas, or only as many as it needs. Absent means `"all"`, except under the preset `"cassandra"` of format 2. */
   read_fanout?: "all" | "needed";
+  /** Which node coordinates a request. The default is `"replica"` in format 1, and `"any"` in format 2. */
+  coordinator?: "replica" | "any";
+  /** Which node keeps a hint. Absent means `"fallback"`, except under the preset `"cassandra"` of format 2. */
+  hint_holder?: "fallback" | "coordinator";
   /** `"every-write"`, or an interval. */
   sync: string;
 }
@@ -223,7 +227,8 @@ export interface Colours {
 
 /** Settings can be at the top level or in `cluster`. */
 export interface Scenario extends ClusterSetup {
-  ringside?: 1;
+  /** The format, which decides some defaults. Absent means 1. */
+  ringside?: 1 | 2;
   title?: string;
   about?: string;
   /** The language of your texts, such as `"de"`. */

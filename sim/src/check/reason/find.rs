@@ -2,7 +2,7 @@
 //! those nodes.
 
 use super::super::copies::synced;
-use super::super::history::{History, Missed};
+use super::super::history::{Get, History, Missed};
 use super::super::noted::noted;
 use super::super::settings::{configs, loses_disk};
 use super::super::timestamps;
@@ -46,6 +46,17 @@ pub(in crate::check) fn apart(history: &History<'_>, one: &Op, other: &Op) -> Op
     let saw = |one: &Op, other: &Op| history.write(other).is_some_and(|write| one.saw.contains(write));
     let (earlier, later) = (one.request.min(other.request), one.request.max(other.request));
     (earlier != later && !saw(one, other) && !saw(other, one)).then_some(Reason::Apart { earlier, later })
+}
+
+/// Why a get returned a write beside one that had seen it.
+pub(in crate::check) fn side_by_side(history: &History<'_>, get: Get<'_>) -> Option<Reason> {
+    let repeated = get
+        .versions()
+        .iter()
+        .find(|version| history.trace.again.contains_key(&(version.request, version.dot)));
+    let repeated =
+        repeated.map(|version| Reason::Repeated { node: version.dot.actor.node, write: version.request });
+    repeated.or_else(|| rule(history, get.end.position))
 }
 
 /// The unsafe versioning rule in force by then, if there was one.

@@ -123,6 +123,10 @@ impl Facts<'_> {
                     && self.collected(|at| message.sent_at < at)
             }
             Reason::Outsider { node, position } => self.is_outside(*node, *position),
+            Reason::Repeated { node, write } => {
+                let first = self.op(*write).dot.unwrap().0;
+                self.noted(|_, by, note| by == *node && matches!(note, Note::Minted { request, dot, .. } if request == write && *dot != first))
+            }
             Reason::Remembered { node, write, with } => {
                 let (dot, minted) = self.op(*with).dot.unwrap();
                 let before = &self.recording.snapshot(minted - 1).nodes[node.index()];

@@ -113,7 +113,25 @@ fn an_assumed_factor_stays_marked_until_the_user_states_it() {
 
 #[test]
 fn an_imported_cluster_reads_only_the_replicas_that_it_needs() {
+    #[expect(deprecated, reason = "released programs use it")]
     let import = read(STATUS).with_needed_reads().with_needed_reads();
     assert!(import.file.ring().reads_only_needed());
     assert_eq!(crate::ScenarioFile::parse(&import.toml).unwrap(), import.file);
+}
+
+#[test]
+fn an_upgraded_import_has_all_of_the_preset() {
+    let import = read(STATUS).upgraded().unwrap().upgraded().unwrap();
+    let ring = import.file.ring();
+    assert!(ring.any_node_coordinates() && ring.coordinator_holds_hints() && ring.reads_only_needed());
+    assert_eq!(import.scenario.setup.config.read_repair, ringside_core::ReadRepair::Blocking);
+}
+
+#[test]
+fn the_placeholder_for_an_unknown_datacenter_gets_no_replica() {
+    let ghost = "Datacenter: UNKNOWN_DC\nDN 192.0.2.9 ? 16 ? null UNKNOWN_RACK\n";
+    let import = read(&format!("{ghost}Datacenter: north\nUN 192.0.2.1 1 GiB 16 ? 7d1c0b52-01 a"));
+    assert!(import.scenario.setup.centres.iter().map(|centre| centre.copies).eq([0, 1]));
+    assert!(import.assumptions.iter().any(|sentence| sentence.starts_with("UNKNOWN_DC is a placeholder")));
+    assert_eq!(read(ghost).scenario.setup.config.n, 1, "alone, it holds the data");
 }

@@ -23,11 +23,11 @@ fn wrong_body(marked: &str, part: &str) {
 
 #[test]
 fn what_is_no_scenario_at_all_is_said_so() {
-    wrong("‸", "missing \"ringside = 1\"");
-    wrong("‸# nothing\n", "missing \"ringside = 1\"");
-    wrong("‸[package]\nname = \"x\"", "missing \"ringside = 1\"");
+    wrong("‸", "missing \"ringside = 2\"");
+    wrong("‸# nothing\n", "missing \"ringside = 2\"");
+    wrong("‸[package]\nname = \"x\"", "missing \"ringside = 2\"");
     wrong("‸ringsied = 1", "unknown key \"ringsied\", did you mean \"ringside\"?");
-    wrong("ringside = ‸2\nnew = 1", "another version of the format; this Ringside reads version 1");
+    wrong("ringside = ‸3\nnew = 1", "another version of the format; this Ringside reads versions 1 and 2");
     wrong("ringside = ‸\"one\"", "\"ringside\" must be 1");
     wrong("ringside = 1\nringside = ‸", "this is not TOML");
     wrong("ringside = 1\n‸ringside = 1", "\"ringside\" is given a second time here");

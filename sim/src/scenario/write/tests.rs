@@ -131,9 +131,9 @@ proptest! {
 fn every_setting_is_written_and_read_again() {
     let setup = Setup { vnodes: 3, ..Setup::default() };
     let settings = setup.settings();
-    // Datacenters, `salt`, `merkle` and `read_fanout` are mentioned only where they are set, and a preset is written as its
-    // settings.
-    assert_eq!(settings.len() + 5, format::cluster().len(), "as many as the format has: {settings:?}");
+    // Datacenters, `salt`, `merkle`, `read_fanout`, `coordinator` and `hint_holder` are mentioned only where they are set, and a
+    // preset is written as its settings.
+    assert_eq!(settings.len() + 7, format::cluster().len(), "as many as the format has: {settings:?}");
     let lines: String = settings.iter().map(|(key, value)| format!("{key} = {value}\n")).collect();
     let read = Scenario::parse(&format!("ringside = 1\n[cluster]\n{lines}")).unwrap();
     assert_eq!(read.setup, setup);

@@ -1,10 +1,13 @@
-//! Our hint window limits the age of a hint; Cassandra's limits the downtime during which hints are written.
+//! Our hint window limits the age of a hint; Cassandra's limits the downtime during which hints are written, and its grace
+//! period their age.
 
 use crate::act::Act;
 use crate::recording::Recording;
 use crate::snapshot::{NodeSnapshot, Snapshot};
 use crate::trace::{HintFact, What};
 use crate::vocabulary::lasting;
+use ringside_core::Tombstones;
+use std::collections::BTreeMap;
 
 /// The first hint that only one of the two stores would have for a node that has come back.
 pub(super) fn warning(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
@@ -36,6 +39,37 @@ pub(super) fn warning(recording: &Recording, snapshot: &Snapshot) -> Option<Stri
             return Some(format!(
                 "A hint for {owner} {what} {window}, the hint window. Cassandra writes hints only during the first {window} \
                  of downtime, and replays them even later."
+            ));
+        }
+    }
+    None
+}
+
+/// The first hint that was replayed although it was older than the grace period of tombstones.
+pub(super) fn older_than_grace(recording: &Recording, position: u64) -> Option<String> {
+    let trace = recording.trace();
+    let mut acts = trace.acts().peekable();
+    let mut tombstones = recording.setup().config.tombstones;
+    let mut stored = BTreeMap::new();
+    for hint in trace.hints.iter().take_while(|hint| hint.position <= position) {
+        while let Some((_, event)) = acts.next_if(|(at, _)| *at <= hint.position) {
+            if let What::Act { act: Act::Set(change), .. } = &event.what {
+                tombstones = change.tombstones.unwrap_or(tombstones);
+            }
+        }
+        let place = (hint.holder, hint.owner, &hint.key);
+        let now = trace.time_of(hint.position);
+        if matches!(hint.fact, HintFact::Stored { .. }) {
+            stored.insert(place, now);
+        } else if hint.fact == HintFact::Merged
+            && let Tombstones::Grace(grace) = tombstones
+            && stored.get(&place).is_some_and(|since| now.since(*since) > grace)
+        {
+            return Some(format!(
+                "A hint for {} was replayed although it was older than the grace period, {}. Cassandra discards a hint that is \
+                 older than gc_grace_seconds, as a hint_window of that length does.",
+                recording.setup().name(hint.owner),
+                lasting(grace)
             ));
         }
     }

@@ -3,6 +3,7 @@
 mod hint_window;
 mod ranges;
 mod reads;
+mod repairs;
 mod requests;
 #[cfg(test)]
 mod tests;
@@ -59,6 +60,8 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     }
     if examined && !is_riak {
         found.extend([divided_replicas(setup), hint_window::warning(recording, snapshot)]);
+        found.push(hint_window::older_than_grace(recording, snapshot.position));
+        found.push(repairs::warning(recording, snapshot.position));
         found.extend(ranges::warnings(recording, snapshot));
         found.extend(timestamps::warnings(recording, snapshot.position));
     }

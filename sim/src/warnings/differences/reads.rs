@@ -1,14 +1,17 @@
-//! By default, our gets ask all replicas. Cassandra asks only those that the level needs, and so repairs no others.
+//! Where a get differs from Cassandra's: in the replicas that it asks, in when it asks a further one, and in when it repairs.
 
 use super::requests::Request;
-use crate::trace::MessageRecord;
+use crate::trace::{MessageRecord, Op, What};
 use ringside_core::version::Rules;
-use ringside_core::{Kind, Message, ReadRepair};
+use ringside_core::{Kind, Level, Message, ReadRepair};
 
 /// Warns if a get repaired a replica that its level did not need, or repaired others with the data of one.
 pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
     let Request { recording, config, end, level, .. } = request;
-    if recording.ring().reads_only_needed() || config.read_repair == ReadRepair::Off {
+    if request.op.kind.is_write()
+        || recording.ring().reads_only_needed()
+        || config.read_repair == ReadRepair::Off
+    {
         return None;
     }
     let (returned, rules) = (end.returned.as_ref()?, Rules::of(config));
@@ -32,5 +35,60 @@ pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
         "{subject} also read {}, which its level did not need, and that caused a read repair. Cassandra asks only as many \
          replicas as the level needs, as read_fanout = \"needed\" does.",
         request.name(needless)
+    ))
+}
+
+/// Cassandra repairs before it answers. Warns if a later get read a replica that was still waiting for that, and went back in time.
+pub(super) fn late_repair(request: &Request<'_>) -> Option<String> {
+    /// The most later requests that are searched.
+    const SEARCHED: usize = 256;
+    let Request { recording, position, config, op, end, .. } = *request;
+    let returned = end.returned.as_ref().filter(|_| config.read_repair == ReadRepair::Async)?;
+    let repair = request.messages(Kind::Repair).find(|sent| end.replies.contains(&sent.envelope.to))?;
+    let repaired = repair.fate.filter(|fate| fate.lost.is_none()).map_or(u64::MAX, |fate| fate.position);
+    let goes_back = |later: &&Op| {
+        let its_end = later.end_by(position).filter(|its| its.replies.contains(&repair.envelope.to));
+        let found = its_end.and_then(|its| its.returned.as_ref());
+        !later.kind.is_write()
+            && later.key == op.key
+            && found.is_some_and(|found| !Rules::of(config).descends(found, returned))
+    };
+    let ops = &recording.trace().ops;
+    let later = ops[ops.partition_point(|other| other.start_at <= end.position)..].iter().take(SEARCHED);
+    let older = later.take_while(|later| later.start_at < repaired).find(goes_back)?;
+    Some(format!(
+        "{} answered before it had repaired {}, and {} then read an older value. Cassandra repairs first, as read_repair = \
+         \"blocking\" does.",
+        request.subject(),
+        request.name(repair.envelope.to),
+        older.id
+    ))
+}
+
+/// The first read that a get sent because another replica was silent.
+fn retry<'r>(request: &'r Request<'_>) -> Option<&'r MessageRecord> {
+    let is_on_a_timer = |sent: &&MessageRecord| {
+        request.event(sent.sent_at).is_some_and(|event| matches!(event.what, What::Woke(..)))
+    };
+    request.messages(Kind::Read).filter(|_| !request.op.kind.is_write()).find(is_on_a_timer)
+}
+
+pub(super) fn late_retry(request: &Request<'_>) -> Option<String> {
+    let retry = retry(request).filter(|_| request.level != Level::EachQuorum)?;
+    Some(format!(
+        "{} asked {} only after half the timeout. By default, Cassandra asks a further replica once a read is slower than 99 % \
+         of reads, which is usually much sooner.",
+        request.subject(),
+        request.name(retry.envelope.to)
+    ))
+}
+
+pub(super) fn retry_at_each_quorum(request: &Request<'_>) -> Option<String> {
+    let retry = retry(request).filter(|_| request.level == Level::EachQuorum)?;
+    Some(format!(
+        "{} asked {} in place of a silent replica. Cassandra asks no further replica at EACH_QUORUM, so there the get waits \
+         for the silent one, or times out.",
+        request.subject(),
+        request.name(retry.envelope.to)
     ))
 }

@@ -5,7 +5,7 @@ use crate::recording::Recording;
 use crate::trace::{Event, MessageRecord, Op, OpEnd, OpOutcome};
 use crate::vocabulary::level_name;
 use ringside_core::node::outbox::{Answer, Outcome, Refusal};
-use ringside_core::{Config, Kind, Level, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time};
+use ringside_core::{Config, Kind, Level, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time, Versions};
 
 /// A request that has ended by `position`, with the settings that it met.
 pub(super) struct Request<'r> {
@@ -24,9 +24,13 @@ pub(super) const CASSANDRA_RULES: &[Rule] = &[
     counted_fallback,
     blocking_repair,
     reads::needless_read,
+    reads::late_repair,
+    reads::late_retry,
+    reads::retry_at_each_quorum,
     lost_forward,
     free_reply,
     early_hint,
+    writes::hint_on_fallback,
     balanced_racks,
     writes::pending_owner,
     writes::kept_version,
@@ -46,7 +50,7 @@ impl Request<'_> {
         format!("The {} {} at level {}", self.op.kind.name(), self.op.id, level_name(self.level))
     }
 
-    fn event(&self, position: u64) -> Option<&Event> {
+    pub(super) fn event(&self, position: u64) -> Option<&Event> {
         self.recording.trace().events.get(usize::try_from(position).ok()?.checked_sub(1)?)
     }
 
@@ -83,6 +87,17 @@ impl Request<'_> {
         })
     }
 
+    /// The settings under which it would not have been forwarded.
+    fn without_forward(&self) -> &'static str {
+        if !self.op.kind.is_write() || self.config.versions == Versions::LastWriteWins {
+            "coordinator = \"any\""
+        } else if self.recording.ring().any_node_coordinates() {
+            "versions = \"last-write-wins\""
+        } else {
+            "coordinator = \"any\" and versions = \"last-write-wins\""
+        }
+    }
+
     pub(super) fn crosses_datacenters(&self, sent: &MessageRecord) -> bool {
         let setup = self.recording.setup();
         setup.centre(sent.envelope.from) != setup.centre(sent.envelope.to)
@@ -109,15 +124,20 @@ fn counted_fallback(request: &Request<'_>) -> Option<String> {
 
 fn blocking_repair(request: &Request<'_>) -> Option<String> {
     let Request { config, op, end, .. } = request;
-    if config.read_repair != ReadRepair::Blocking || op.kind.is_write() {
+    if config.read_repair != ReadRepair::Blocking
+        || op.kind.is_write()
+        || request.recording.ring().reads_only_needed()
+    {
         return None;
     }
     let answer = request.answer()?;
     let waited = if let Outcome::NotRepaired { have, .. } = answer.outcome {
         have as usize >= answer.replies.len()
     } else {
-        // A read of one replica is answered by its coordinator at once, unless it waits for others.
-        end.outcome == OpOutcome::Ok && answer.replies.len() == 1 && end.position > op.coordinator?.1
+        // A read of one replica is answered as soon as that one counts, unless it waits for others.
+        let counts_then =
+            request.event(end.position)?.notes.iter().any(|note| matches!(note, Note::Counted { .. }));
+        end.outcome == OpOutcome::Ok && answer.replies.len() == 1 && !counts_then
     };
     waited.then(|| {
         format!(
@@ -139,8 +159,9 @@ fn lost_forward(request: &Request<'_>) -> Option<String> {
         "it does not depend on one replica"
     };
     Some(format!(
-        "{} timed out after being forwarded to {to}. In Cassandra the node that was asked coordinates, so {instead}.",
-        request.subject()
+        "{} timed out after being forwarded to {to}. In Cassandra the node that was asked coordinates, as with {}, so {instead}.",
+        request.subject(),
+        request.without_forward()
     ))
 }
 
@@ -153,8 +174,8 @@ fn free_reply(request: &Request<'_>) -> Option<String> {
     (one_way > Span::ZERO).then(|| {
         format!(
             "{} was forwarded to another datacenter, and its reply took no time. In Cassandra the way back takes about \
-             {one_way}, too.",
-            request.subject()
+             {one_way}, too, as with {}.",
+            request.subject(), request.without_forward()
         )
     })
 }
@@ -172,7 +193,7 @@ fn early_hint(request: &Request<'_>) -> Option<String> {
         .find(|(hint, since)| *since <= request.position && acknowledged(hint.owner))?;
     Some(format!(
         "{} stored a hint for {} after half the timeout, although that replica acknowledged in time. Cassandra waits for \
-         the whole timeout.",
+         the whole timeout, as hint_holder = \"coordinator\" does under a strict quorum.",
         request.subject(),
         request.name(hint.owner)
     ))

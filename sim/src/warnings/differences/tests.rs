@@ -105,8 +105,10 @@ fn a_coordinator_that_sends_the_version_that_it_kept() {
         "put = { key = 'k', value = 'second', via = 'B' }",
     );
     let file = file("nodes = 3\nhinted_handoff = false", &[(1, skew), (1, drop), (2, first), (9, second)]);
-    for harmless in [skew, drop] {
-        warns_unless(&file, "so C would get op2 and still lack op1", (harmless, "note = true"));
+    for harmless in [(skew, "note = true"), ("nodes = 3", "nodes = 3\ncoordinator = 'any'")] {
+        for file in [&file, &file.replace(drop, "note = true")] {
+            warns_unless(file, "lost to op1 at its coordinator B", harmless);
+        }
     }
 }
 
@@ -167,15 +169,22 @@ fn a_forwarded_write_that_another_clock_would_order_otherwise() {
     for fault in ["skew = { node = 'k#4', by = '5s' }", "drift = { node = 'k#4', rate = '50%' }"] {
         let file = file("", &[(1, fault), (10, first), (11, second)]);
         warns_unless(&file, "the nodes that were asked, the delete op1 wins", ("'11s'", "'60s'"));
-        assert_eq!(
-            warnings(&file.replace("k#4", "k#3")),
-            [""; 0],
+        assert_eq!(warnings(&file.replace("ringside = 1", "ringside = 2")), [""; 0]);
+        assert!(
+            warnings(&file.replace("k#4", "k#3"))
+                .iter()
+                .all(|warning| warning.contains("lost to op1 at its coordinator")),
             "a replica stamps the write in both stores"
         );
         assert_eq!(warnings(&file.replace(second, first)), [""; 0], "the key is deleted either way");
     }
     let replica_is_ahead = file("", &[(1, "skew = { node = 'k#1', by = '5s' }"), (10, first), (11, second)]);
-    warns_unless(&replica_is_ahead, "The delete op1 wins over the put op2", ("k#1", "k#3"));
+    let found = warnings(&replica_is_ahead);
+    assert!(
+        matches!(&found[..], [_, by_clock] if by_clock.starts_with("The delete op1 wins over the put op2")),
+        "{found:?}"
+    );
+    assert_eq!(warnings(&replica_is_ahead.replace("k#1", "k#3")), [""; 0]);
 }
 
 #[test]
@@ -205,4 +214,68 @@ fn a_tombstone_that_riak_returns_as_a_sibling() {
     let steps = [(1, PUT), (2, "delete = { key = 'k' }"), (3, blind), (4, "get = { key = 'k' }")];
     let riak = file("", &steps).replace("cassandra", "riak");
     warns_unless(&riak, "Riak also returns the tombstone", (", context = 'none'", ""));
+}
+
+/// A file of format 2 under the Cassandra preset, in which A, B and C hold `k`.
+fn second_format(cluster: &str, steps: &str) -> String {
+    format!(
+        "ringside = 2\ndata.k = 'old'\nstep = [{steps}]\n\
+         ring = {{ tokens = {{ A = 10, B = 20, C = 30, D = 40, E = 50, F = 60 }}, keys.k = 5 }}\n\
+         [cluster]\npreset = 'cassandra'\n{cluster}"
+    )
+}
+
+#[test]
+fn a_hint_on_a_fallback_that_outlives_its_coordinator() {
+    let steps =
+        format!("{{ crash = 'C' }}, {{ plus = '40s', {PUT} }}, {{ crash = 'A' }}, {{ restart = 'C' }}");
+    let file = second_format("hint_holder = 'fallback'", &steps);
+    warns_unless(&file, "left its hint for C on D", ("hint_holder = 'fallback'", ""));
+}
+
+#[test]
+fn a_hint_that_is_older_than_the_grace_period() {
+    let steps = format!("{{ crash = 'C' }}, {{ {PUT} }}, {{ plus = '2m', restart = 'C' }}");
+    warns_unless(
+        &second_format("gc_grace_seconds = 60", &steps),
+        "older than the grace period",
+        ("'2m'", "'30s'"),
+    );
+}
+
+#[test]
+fn a_further_replica_that_is_asked_late_or_at_each_quorum() {
+    let file = second_format("", "{ crash = 'B' }, { get = { key = 'k', r = 'quorum' } }");
+    warns_unless(&file, "asked C only after half the timeout", ("crash = 'B'", "crash = 'C'"));
+    let file = file.replace("'quorum'", "'each-quorum'")
+        + "datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }";
+    warns_unless(&file, "no further replica at EACH_QUORUM", ("crash = 'B'", "crash = 'C'"));
+}
+
+#[test]
+fn quorum_reads_that_go_back_in_time() {
+    let steps = "{ drop = { kind = 'write', count = 2 } }, { hold = { kind = 'repair' } },
+        { at = '5ms', put = { key = 'k', value = 'new', via = 'C' } }, { at = '10ms', get = { id = 'r1', key = 'k', via = 'C' } },
+        { after = 'r1', get = { id = 'r2', key = 'k', via = 'B' } }, { at = '50ms', release = {} }";
+    warns_unless(
+        &second_format("read_repair = 'async'", steps),
+        "r2 then read an older value",
+        ("read_repair = 'async'", ""),
+    );
+}
+
+#[test]
+fn a_repair_from_a_stale_node() {
+    let steps = "{ partition = [['C']] }, { put = { key = 'k', value = 'new', via = 'C', w = 1 } }, { heal = true }, { repair = 'A' }";
+    warns_unless(
+        &second_format("hinted_handoff = false", steps),
+        "left B stale",
+        ("repair = 'A'", "repair = 'C'"),
+    );
+}
+
+#[test]
+fn requests_through_a_node_that_is_no_replica_are_as_in_cassandra() {
+    let steps = "{ crash = 'C' }, { put = { key = 'k', value = 'new', via = 'D' } }, { get = { key = 'k', via = 'E', r = 'one' } }";
+    assert_eq!(warnings(&second_format("", steps)), [""; 0]);
 }

@@ -35,7 +35,7 @@ pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>;
     let by_clock = by_clock.map(named).map(|[ours, theirs]| {
         format!(
             "The {ours} wins over the {theirs}, because a forwarded write gets its timestamp from a replica. In Cassandra the \
-             client or the node that was asked sets it; by the clocks of the nodes that were asked, the {theirs} wins."
+             client or the node that was asked sets it, as with coordinator = \"any\"; by the clocks of the nodes that were asked, the {theirs} wins."
         )
     });
     let by_tie = by_tie.map(named).map(|[ours, theirs]| {

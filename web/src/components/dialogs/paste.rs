@@ -20,7 +20,7 @@ pub(crate) fn Paste() -> Html {
     let page = use_page();
     let (text, area) = (use_state_eq(String::new), use_node_ref());
     let read = use_memo((*text).clone(), |text| {
-        (!text.trim().is_empty()).then(|| Import::read(text.as_bytes(), None))
+        (!text.trim().is_empty()).then(|| Import::read(text.as_bytes(), None).and_then(Import::upgraded))
     });
     {
         let area = area.clone();
@@ -42,9 +42,11 @@ pub(crate) fn Paste() -> Html {
             // Read the field itself: it may have changed since the last render.
             let text = area.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
             // An error is shown below the field.
-            let Ok(import) = Import::read(text.as_bytes(), None) else { return focus(&area) };
+            let Ok(import) = Import::read(text.as_bytes(), None).and_then(Import::upgraded) else {
+                return focus(&area);
+            };
             closed.emit(());
-            open(&page, import.with_needed_reads().file);
+            open(&page, import.file);
         })
     };
     html! {

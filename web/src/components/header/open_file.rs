@@ -68,7 +68,7 @@ async fn open(page: &Page, file: &js_sys::Uint8Array) -> Result<(), String> {
     if Import::recognises(&bytes) {
         paste::open(
             page,
-            Import::read(&bytes, None).map_err(|error| error.to_string())?.with_needed_reads().file,
+            Import::read(&bytes, None).and_then(Import::upgraded).map_err(|error| error.to_string())?.file,
         );
     } else {
         let scenario = judges::read(file).await?;

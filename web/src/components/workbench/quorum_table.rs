@@ -38,7 +38,14 @@ pub(crate) fn TradeOffs() -> Html {
     let has_slow_replicas =
         Settings::at(page.session().recording().setup(), &snapshot, &config).delays_bring_in_fallbacks();
     let in_use = page.session().replicas_in_use();
-    let explained = help::explained(&explain::failures(&config, in_use, members).join(" "));
+    let mut failures = explain::failures(&config, in_use, members);
+    if !ring.any_node_coordinates() && members > config.n {
+        failures.push(
+            "A request through a node that is not a replica times out if it is forwarded to one that is down."
+                .to_owned(),
+        );
+    }
+    let explained = help::explained(&failures.join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
             <QuorumTable handle={page.handle.clone()} {config} {members} {reads_only_needed} {has_slow_replicas} delays={snapshot.network.delay}/>
@@ -102,7 +109,7 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
                 </table>
             </div>
             <p id={CONDITIONS} class="quiet">
-                { "Predicted for a get right after a put. " }{ conditions(&props.delays) }
+                { "Predicted for a get right after a put, each through a replica. " }{ conditions(&props.delays) }
                 if props.has_slow_replicas { { " The model has no fallbacks; here one can stand in for a slow replica." } }
                 if props.reads_only_needed { { " The model’s gets ask all replicas; here they ask only R, and can be slower." } }
             </p>

@@ -23,16 +23,15 @@ const PRESETS: [(&str, Store); 3] =
 pub(crate) fn ClusterSetup() -> Html {
     let page = use_page();
     let session = page.session();
-    let (setup, ring) = (session.recording().setup(), session.recording().ring());
+    let setup = session.recording().setup();
     let is_so = |change: &dyn Fn(&mut Setup)| {
         let mut changed = setup.clone();
         change(&mut changed);
         changed == *setup
     };
     let presets = {
-        let is_like = |store: Store| {
-            is_so(&|setup| store.apply(setup)) && store.read_fanout() == ring.options().read_fanout()
-        };
+        let cluster = session.recording().file().cluster(setup.clone());
+        let is_like = |store: Store| store.applied_to(&cluster) == cluster;
         let now = PRESETS.iter().position(|(_, store)| is_like(*store));
         let page = page.clone();
         let choose = Callback::from(move |at: usize| {
