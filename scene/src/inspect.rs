@@ -380,7 +380,7 @@ pub fn message(view: &View<'_>, id: MessageId) -> Option<MessageCard> {
             .way(view.position)
             .map_or("in flight".to_owned(), |travel| format!("in flight, arrives at {}", travel.due)),
     };
-    let title = format!("{} from {from} to {to}", text::kind(envelope.message.kind()));
+    let title = format!("{} from {from} to {to}", text::message(view.trace(), &envelope.message));
     Some(MessageCard { message: id, title, carries, told, request: envelope.message.request() })
 }
 

@@ -8,6 +8,7 @@
 
 mod authored;
 mod balance;
+mod coordinators;
 mod dice;
 mod drawn;
 mod explanations;
@@ -45,13 +46,17 @@ const SEEDS: Range<u64> = 0..160;
 const LAID_OUT: usize = 2;
 
 /// Stories for sentences that generated ones hardly ever have: a datacenter without a quorum, and an ack before a sync.
-const RARE: [&str; 2] = [
+const RARE: [&str; 3] = [
     "ringside = 1
     cluster = { preset = 'cassandra', datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = 3 }
     step = [{ partition = [['east'], ['west']] }, { put = { key = 'cart', value = 'tea', w = 'each-quorum', via = 'A' } }]",
     "ringside = 1
     cluster = { nodes = 3, w = 3, r = 1, sync = '1s' }
     step = [{ put = { key = 'cart', value = 'tea' } }, { crash = 'C' }, { restart = 'C' }, { get = { key = 'cart', via = 'C' } }]",
+    "ringside = 1
+    cluster = { nodes = 3, versions = 'lww' }
+    step = [{ skew = { node = 'C', by = '10ms' } }, { at = '10ms', put = { key = 'cart', value = 'tea', via = 'C' } },
+            { at = '20ms', put = { key = 'cart', value = 'jam', via = 'A' } }]",
 ];
 
 /// Changes what a figure says before it is checked.
@@ -199,7 +204,8 @@ impl Findings {
 
 /// The first rule that fits a sentence checks it, so specific patterns come before general ones.
 fn all_rules() -> impl Iterator<Item = &'static Rule> {
-    let specific = explanations::RULES.into_iter().chain([repairs::RULES, verdicts::RULES]);
+    let specific =
+        explanations::RULES.into_iter().chain([coordinators::RULES, repairs::RULES, verdicts::RULES]);
     specific.chain(rules::RULES).chain([verdicts::COMPARISONS, outlooks::RULES]).flatten()
 }
 

@@ -179,15 +179,22 @@ const CAUSES: &[Rule] = &[
 const PATHS: &[Rule] = &[
     ("Preference list: {}", |s, said| s.are(said[0].trim_end_matches('.'), &s.reading.preference(s.op?))),
     ("{} writes, and sends it to {}", |s, said| {
-        Some(s.reading.is_sent(s.op?) && sends(s, said[0], said[1])?)
+        let (coordinator, since) = s.op?.coordinator?;
+        let has_it = Reading::at(s.reading.run, since).kept(coordinator, &s.op?.key).contains(&s.op?);
+        Some(has_it && s.reading.is_sent(s.op?) && sends(s, said[0], said[1])?)
     }),
     ("{} keeps {} instead, and sends that to {}", |s, said| {
         Some(!s.reading.is_sent(s.op?) && sends(s, said[0], said[2])?)
     }),
-    ("{} sends it to {}.", |s, said| Some(s.reading.is_sent(s.op?) && sends(s, said[0], said[1])?)),
+    ("{} sends it to {}", |s, said| Some(s.reading.is_sent(s.op?) && sends(s, said[0], said[1])?)),
     ("{} reads, and asks {}", |s, said| sends(s, said[0], said[1])),
     ("{} asks the replicas {}", |s, said| {
-        s.are(said[1], &[s.reading.fan_out(s.op?), vec![s.node(said[0])?]].concat())
+        let replicas = s.reading.preference(s.op?);
+        let own = Some(s.node(said[0])?).filter(|node| replicas.contains(node));
+        Some(
+            s.are(said[1], &replicas)?
+                && s.are(said[1], &[s.reading.fan_out(s.op?), Vec::from_iter(own)].concat())?,
+        )
     }),
 ];
 

@@ -179,9 +179,12 @@ impl Story {
             "versions=lww",
             "read_repair=off",
         ]);
+        // Repairs take the even seeds and incidents every eighth, so these periods are odd.
+        let format = if seed.is_multiple_of(3) { 1 } else { 2 };
+        let holder = if seed % 5 < 2 { "hint_holder = \"coordinator\"\n" } else { "" };
         Self {
             file: format!(
-                "ringside = 1\nseed = {seed}\n{data}step = [\n{steps}]\n\n[cluster]\n{cluster}{ring}"
+                "ringside = {format}\nseed = {seed}\n{data}step = [\n{steps}]\n\n[cluster]\n{holder}{cluster}{ring}"
             ),
             versus,
         }

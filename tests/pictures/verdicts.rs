@@ -283,6 +283,9 @@ pub(crate) fn fails(s: &Subject<'_>, clause: &str) -> Option<bool> {
     if clause == "the client got no answer" {
         return Some(reading.events().any(|(_, event)| event.what == What::GaveUp(op.request)));
     }
+    if clause == "no replica replied in time" {
+        return Some(super::coordinators::nobody_replied(reading, op));
+    }
     let repairs = clause.strip_prefix("read repair reached ");
     let said = parts("{} of {} {}", repairs.unwrap_or(clause).trim_start_matches("only "))?;
     let (have, need): (usize, usize) = (said[0].parse().ok()?, said[1].parse().ok()?);

@@ -69,6 +69,8 @@ fn original(left: &Recording, Extent { config, configs, .. }: &Extent, key: &str
         "versions" => config.versions.word().name.to_owned(),
         "counters" => config.counters.word().name.to_owned(),
         "read_fanout" => ring.read_fanout().word().name.to_owned(),
+        "coordinator" => ring.coordinator().word().name.to_owned(),
+        "hint_holder" => ring.hint_holder().word().name.to_owned(),
         "sync" => setup.sync.map_or("every-write".to_owned(), |every| every.to_string()),
         _ => {
             let setting = SETTINGS.iter().find(|setting| setting.key.name == key);

@@ -40,6 +40,8 @@ pub(crate) enum Failure {
     NodeDown,
     /// No answer reached the client.
     Unanswered,
+    /// No node replied to the probes for a write, so it was never forwarded.
+    NobodyReplied,
     Refused(Refusal),
     /// The coordinator's timeout expired with `have` of `need` responses.
     TooFew {
@@ -127,6 +129,9 @@ impl Failure {
             });
         };
         match answer.outcome {
+            Outcome::Refused(_) if op.coordinator.is_none() && !op.sent.is_empty() => {
+                Some(Self::NobodyReplied)
+            }
             Outcome::Refused(refusal) => Some(Self::Refused(refusal)),
             Outcome::TimedOut { have, need } => Some(Self::TooFew { have, need }),
             Outcome::NotRepaired { have, need } => Some(Self::NotRepaired { have, need }),

@@ -13,7 +13,7 @@ pub(crate) struct Discard<'a> {
     pub(crate) node: NodeId,
     pub(crate) position: u64,
     pub(crate) defeat: Defeat,
-    /// If the node is the coordinator, the write that it kept. It sends that write instead of the discarded one.
+    /// If the node is a coordinator that sends the write that it kept instead of the discarded one, that write.
     pub(crate) kept: Option<&'a Op>,
 }
 
@@ -62,6 +62,14 @@ pub(crate) fn fan_out(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     ))
 }
 
+/// Whether the coordinator of a request read or wrote a copy of its own as it began: as a replica, a fallback or a pending owner.
+pub(crate) fn has_own_copy(trace: &Trace, op: &Op) -> bool {
+    let is_own_response = |note: &Note| matches!(note, Note::Counted { request, .. } | Note::NotCounted { request, .. } | Note::ExtraAck { request, .. } if *request == op.request);
+    op.coordinator
+        .and_then(|(_, since)| event(trace, since))
+        .is_some_and(|event| event.notes.iter().any(is_own_response))
+}
+
 /// The versions of a key that a message brings to another node; `None` if it brings none.
 pub(crate) fn carried<'m>(message: &'m Message, key: &Key) -> Option<&'m Siblings> {
     if let Message::Write { key: of, versions, .. } | Message::Repair { key: of, versions, .. } = message {
@@ -94,9 +102,10 @@ pub(crate) fn discards<'a>(recording: &'a Recording, op: &'a Op) -> Vec<Discard<
         let discard = |defeat| Discard { node: dot.actor.node, position: minted, defeat, kept: sent };
         return defeat.map(discard).into_iter().collect();
     }
-    let discard = |(message, _): (&MessageRecord, _)| {
-        let (node, position) =
-            (message.envelope.to, message.fate.filter(|fate| fate.lost.is_none())?.position);
+    let arrivals = writes().filter_map(|(sent, _)| {
+        Some((sent.envelope.to, sent.fate.filter(|fate| fate.lost.is_none())?.position))
+    });
+    let discard = |(node, position): (NodeId, u64)| {
         if !changed_nothing(trace, position)
             || (minted..position).any(|earlier| brings(trace, earlier, op, node))
         {
@@ -107,7 +116,8 @@ pub(crate) fn discards<'a>(recording: &'a Recording, op: &'a Op) -> Vec<Discard<
             defeats().find(|defeat| *defeat == Defeat::OlderTimestamp).or_else(|| defeats().next())?;
         Some(Discard { node, position, defeat, kept: None })
     };
-    let mut all: Vec<Discard<'a>> = writes().filter_map(discard).collect();
+    let mut all: Vec<Discard<'a>> =
+        [(dot.actor.node, minted)].into_iter().chain(arrivals).filter_map(discard).collect();
     ringside_core::order::by_number(&mut all, |discard| discard.position);
     all
 }

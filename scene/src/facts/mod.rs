@@ -10,6 +10,7 @@ pub(crate) mod harm;
 pub(crate) mod modulo;
 pub(crate) mod movement;
 pub(crate) mod news;
+pub(crate) mod probe;
 pub mod progress;
 pub(crate) mod race;
 pub mod spells;

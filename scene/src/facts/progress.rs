@@ -140,6 +140,7 @@ impl Progress {
         if let What::Delivered(id) = event.what
             && let Message::ReadReply { request, versions } = &view.trace().message(id).envelope.message
             && *request == op.request
+            && !op.kind.is_write()
             && let Some(slot) = self.slot(view.trace().message(id).envelope.from)
         {
             slot.versions.get_or_insert_with(|| versions.clone());

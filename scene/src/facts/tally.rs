@@ -2,6 +2,7 @@
 
 use super::delivery::{asks_only_needed, fan_out};
 use super::event;
+use super::probe::is_probe;
 use crate::View;
 use ringside_core::{Kind, NodeId, Note};
 use ringside_sim::{MessageRecord, Op, What};
@@ -140,7 +141,9 @@ impl<'a> Talk<'a> {
     fn of(view: &View<'a>, op: &Op, node: NodeId) -> Self {
         let mut talk = Self { position: view.position, asks: Vec::new(), responses: Vec::new() };
         let sent = op.sent.iter().map(|id| view.trace().message(*id));
-        for message in sent.filter(|message| message.sent_at <= view.position) {
+        for message in
+            sent.filter(|message| message.sent_at <= view.position && !is_probe(view.trace(), message))
+        {
             let envelope = &message.envelope;
             let kind = envelope.message.kind();
             if matches!(kind, Kind::Write | Kind::Read) && envelope.to == node {

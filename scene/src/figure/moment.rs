@@ -7,7 +7,7 @@ use crate::story::{Beat, Scene, Story, Subject};
 use crate::views::highlight::Highlight;
 use crate::views::{StageView, sequence};
 use crate::{Selection, View};
-use ringside_core::{Note, Versions};
+use ringside_core::{Kind, Note, Versions};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
@@ -22,7 +22,7 @@ const MAX_CANDIDATES: usize = 16;
 
 /// The moment that a run's figure shows, best seen in [`Scene::best_view`]. It is the first of these that the run has: a
 /// lesson's measurement, a violated property, a membership change, a false suspicion, a failed request, a repair by
-/// anti-entropy, siblings, a stored hint, a read repair, a detected failure, an answer.
+/// anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
 ///
 /// Runs the recording as far as it is searched, which is at most 20,000 events.
 pub fn moment(recording: &mut Recording) -> Spot {
@@ -89,6 +89,7 @@ impl<'a> Search<'a> {
             .or_else(|| self.siblings())
             .or_else(|| self.noted(|note| matches!(note, Note::HintStored { .. })))
             .or_else(|| self.noted(|note| matches!(note, Note::Repairs { .. })))
+            .or_else(|| self.further_read())
             .or_else(|| self.suspicion())
             .or_else(|| self.first_answer())
             .or_else(|| self.last_answer())
@@ -166,6 +167,16 @@ impl<'a> Search<'a> {
     fn siblings(&self) -> Option<Spot> {
         self.answer(|op, end| {
             !op.kind.is_write() && end.returned.as_ref().is_some_and(|found| found.values().count() > 1)
+        })
+    }
+
+    /// The answer to the first get that asked a replica in place of another.
+    fn further_read(&self) -> Option<Spot> {
+        self.answer(|op, _| {
+            let sent = op.sent.iter().map(|id| self.recording.trace().message(*id));
+            let mut reads =
+                sent.filter(|sent| sent.envelope.message.kind() == Kind::Read && sent.copy_of.is_none());
+            op.coordinator.is_some_and(|(_, since)| reads.any(|read| read.sent_at > since))
         })
     }
 

@@ -7,6 +7,7 @@ mod handoff;
 mod lists;
 mod members;
 mod messages;
+mod probes;
 mod requests;
 mod settings;
 mod tombstones;
@@ -145,7 +146,8 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
         What::Asked(operation, request) => requests::asked(view, event, operation, Some(*request)),
         What::Delivered(id) => {
             let record = view.trace().message(*id);
-            let usual = messages::delivered(view, event, record);
+            let usual = probes::delivered(view, event, record)
+                .unwrap_or_else(|| messages::delivered(view, event, record));
             let words = match Harm::of_message(view, record).map(|harm| harm.sentence(view)) {
                 // A message that makes the coordinator repair its own copy may also answer the client.
                 Some(harm) if !event.answers.is_empty() => usual.and(&harm.whole()),
@@ -158,6 +160,11 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
         What::Waits(id) => messages::waits(view, view.trace().message(*id)),
         What::Took(node, request) => requests::took(view, event, *node, *request),
         What::Lost(id, loss) => messages::lost(view, view.trace().message(*id), *loss),
+        What::Woke(node, Wake::TimeLimit(request) | Wake::HalfTime(request))
+            if let Some(words) = probes::unanswered(view, event, *node, *request) =>
+        {
+            words.and(&beliefs::changed(view, event, *node))
+        }
         What::Woke(node, Wake::TimeLimit(request)) => {
             let words = requests::timeout(view, event, *node, *request)
                 .and(&handoff::kept_by_coordinator(view, event, *node, *request));

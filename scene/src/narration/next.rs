@@ -64,7 +64,7 @@ fn carried(view: &View<'_>, (id, stand): &(MessageId, Stand)) -> Option<Carried>
     };
     // A message that waits at a paused node is no longer in flight.
     let waits = view.state(envelope.to) == NodeState::Paused && due.is_some_and(|due| due <= view.now);
-    let kind = text::kind(envelope.message.kind());
+    let kind = text::message(view.trace(), &envelope.message);
     let told = format!("{kind} {} → {}", view.name(envelope.from), view.name(envelope.to));
     (!waits).then_some(Carried { id: *id, told, due })
 }

@@ -174,6 +174,12 @@ pub const fn kind(kind: Kind) -> &'static str {
     }
 }
 
+/// As [`kind`], but a read for a write is a probe.
+pub(crate) fn message(trace: &Trace, message: &ringside_core::Message) -> &'static str {
+    let is_probe = message.kind() == Kind::Read && crate::facts::probe::write_of(trace, message).is_some();
+    if is_probe { "probe" } else { kind(message.kind()) }
+}
+
 /// The content of a gossip message: the latest heartbeat known of each node, as in `A:12, B′:3`.
 #[must_use]
 pub fn exchange(view: &View<'_>, exchange: &Exchange) -> String {

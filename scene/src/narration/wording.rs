@@ -47,6 +47,7 @@ impl Failure {
         match self {
             Self::NodeDown => format!("node {} is down", view.name(op.via)),
             Self::Unanswered => "the client got no answer".to_owned(),
+            Self::NobodyReplied => "no replica replied in time".to_owned(),
             Self::TooFew { have, need } => {
                 let short = Progress::outline(view, op)
                     .filter(|_| have > 0 && view.trace().level(view.setup(), op) == Level::EachQuorum)
@@ -193,4 +194,13 @@ pub(crate) fn values(trace: &Trace, values: &[&Value]) -> String {
 /// A version vector: `[A:2, B:1]`.
 pub(crate) fn vector(view: &View<'_>, vector: &ringside_core::VersionVector) -> String {
     format!("[{}]", vector.iter().map(|dot| text::dot_label(view, dot)).collect::<Vec<_>>().join(", "))
+}
+
+/// Why a sloppy get that timed out asked no fallback, as a sentence.
+pub(crate) fn no_fallback(view: &View<'_>, get: &Op) -> Option<String> {
+    let silent = text::few(view, &ringside_sim::warnings::unsuspected(view.recording, get)?);
+    Some(format!(
+        "{} asked no fallback for {silent}, which it did not suspect.",
+        view.name(get.coordinator?.0)
+    ))
 }

@@ -1,6 +1,6 @@
 //! The details that an author can leave out of a figure, with `hide`.
 
-use crate::facts::delivery;
+use crate::facts::{delivery, probe};
 use crate::narration::text;
 use ringside_core::Kind;
 use ringside_sim::{MessageRecord, Trace};
@@ -15,7 +15,7 @@ pub(crate) enum Detail {
     Tally,
     /// Responses that did not count.
     Late,
-    /// Handoff, anti-entropy and transfers.
+    /// Handoff, anti-entropy, transfers and probes.
     Background,
 }
 
@@ -60,7 +60,7 @@ impl Hidden {
         let kind = message.envelope.message.kind();
         let is_background_ack = matches!(kind, Kind::HintAck | Kind::TransferAck);
         let is_background = is_background_ack || matches!(kind, Kind::Hint | Kind::Merkle | Kind::Transfer);
-        self.has(Detail::Background) && is_background
+        self.has(Detail::Background) && (is_background || probe::is_probe(trace, message))
             || self.has(Detail::Late) && (is_background_ack || delivery::is_late(trace, message))
     }
 }

@@ -4,13 +4,13 @@ use super::requests::repaired;
 use super::{Scene, Subject, Waypoint, answers, requests};
 use crate::View;
 use crate::facts::answer::{Failure, Flaw};
-use crate::facts::delivery;
 use crate::facts::harm::Harm;
 use crate::facts::progress::Progress;
 use crate::facts::walk::Strategy;
+use crate::facts::{delivery, probe};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, few};
-use ringside_core::{Kind, NodeId, ReadRepair, Span};
+use ringside_core::{Kind, NodeId, ReadRepair, Span, Versions};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, OpOutcome, Recording, plural};
 
@@ -61,7 +61,7 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
         }
     };
     let arrivals = |wanted: fn(Kind) -> bool| {
-        let sent = op.sent.iter().map(|id| trace.message(*id));
+        let sent = op.sent.iter().map(|id| trace.message(*id)).filter(|sent| !probe::is_probe(trace, sent));
         sent.filter(move |sent| wanted(sent.envelope.message.kind()))
             .filter_map(|sent| Some(sent.fate?.position))
     };
@@ -133,13 +133,17 @@ fn plan(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
 /// Why a request has this coordinator, as a clause after a colon; empty without one.
 fn why_it(view: &View<'_>, op: &Op) -> String {
     let (node, replicas, _) = plan(view, op);
+    let is_any = view.recording.ring().any_node_coordinates();
     let why = match (op.kind.is_write(), replicas.contains(&node)) {
         _ if replicas.is_empty() => return String::new(),
         (false, _) if node != op.via => return String::new(),
-        (false, _) => "any node can coordinate a get",
-        (true, true) if node == op.via => "it is a replica",
-        (true, true) => "a replica coordinates a write",
-        (true, false) => "it stands in for a replica",
+        (false, _) if is_any => "any node can coordinate a get",
+        (true, _) if is_any && view.setup().config.versions == Versions::LastWriteWins => {
+            "any node can coordinate a write"
+        }
+        (_, true) if node == op.via => "it is a replica",
+        (_, true) => "a replica coordinates a write",
+        (_, false) => "it stands in for a replica",
     };
     format!(": {why}")
 }
@@ -147,14 +151,6 @@ fn why_it(view: &View<'_>, op: &Op) -> String {
 fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
     let (node, replicas, need) = plan(view, op);
     let (client, coordinator) = (text::client_first(&op.client), view.label(node));
-    let names = |nodes: &[NodeId]| if nodes.len() > 5 { few(view, nodes) } else { text::labels(view, nodes) };
-    let others = delivery::fan_out(view, op);
-    // The nodes that were asked, in preference list order, with fallbacks last.
-    let own = replicas.iter().copied().filter(|replica| *replica == node || others.contains(replica));
-    let asked: Vec<NodeId> =
-        own.chain(others.iter().copied().filter(|other| !replicas.contains(other))).collect();
-    let kept =
-        requests::sent_instead(view, op).filter(|_| is_reached).map(|kept| text::written(view.trace(), kept));
     let flaw = Flaw::of(view.recording, op).filter(|_| is_reached && phase == Phase::Answer);
     match phase {
         Phase::Asks if node == op.via => {
@@ -167,29 +163,8 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
                 why_it(view, op)
             )
         }
-        Phase::Preference => format!("Preference list: {}", names(&replicas)),
-        Phase::FanOut if !op.kind.is_write() && others.is_empty() => {
-            format!("{coordinator} reads its own copy")
-        }
-        Phase::FanOut if !op.kind.is_write() && (asked != replicas || !replicas.contains(&node)) => {
-            format!("{coordinator} reads, and asks {}", names(&others))
-        }
-        Phase::FanOut if !op.kind.is_write() && replicas.len() > 5 => {
-            format!("{coordinator} asks the {} replicas", replicas.len())
-        }
-        Phase::FanOut if !op.kind.is_write() => {
-            format!("{coordinator} asks the replicas {}", names(&replicas))
-        }
-        Phase::FanOut if let Some(kept) = kept => {
-            let sends = if others.is_empty() {
-                String::new()
-            } else {
-                format!(", and sends that to {}", names(&others))
-            };
-            format!("{coordinator} keeps {kept} instead{sends}")
-        }
-        Phase::FanOut if others.is_empty() => format!("{coordinator} writes its own copy"),
-        Phase::FanOut => format!("{coordinator} writes, and sends it to {}", names(&others)),
+        Phase::Preference => format!("Preference list: {}", names(view, &replicas)),
+        Phase::FanOut => format!("{coordinator} {}", fans_out(view, op, is_reached)),
         Phase::Acks => format!("{coordinator} needs W = {}", text::counted(need, "ack")),
         Phase::Answer if flaw == Some(Flaw::Failed) => format!("The {} failed", op.kind.name()),
         Phase::Answer if flaw == Some(Flaw::TimedOut) => format!("The {} timed out", op.kind.name()),
@@ -204,7 +179,43 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
         Phase::Repair if !is_reached => "Read repair, if a replica is stale".to_owned(),
         Phase::Repair if let Some(harm) = Harm::of_read_repair(view, op) => harm.line(view),
         Phase::Repair if repaired(view, op).is_empty() => "No read repair took place".to_owned(),
-        Phase::Repair => format!("Read repair updated {}", names(&repaired(view, op))),
+        Phase::Repair => format!("Read repair updated {}", names(view, &repaired(view, op))),
+    }
+}
+
+fn names(view: &View<'_>, nodes: &[NodeId]) -> String {
+    if nodes.len() > 5 { few(view, nodes) } else { text::labels(view, nodes) }
+}
+
+/// What the coordinator does as it begins, without a subject: `writes, and sends it to B and C`.
+fn fans_out(view: &View<'_>, op: &Op, is_reached: bool) -> String {
+    let (node, replicas, _) = plan(view, op);
+    let asked = delivery::fan_out(view, op);
+    let others = names(view, &asked);
+    let has_copy = delivery::has_own_copy(view.trace(), op);
+    if op.kind.is_write() {
+        let discard = delivery::discards(view.recording, op)
+            .into_iter()
+            .find(|discard| is_reached && discard.node == node);
+        let kept = discard.and_then(|discard| discard.kept).map(|kept| text::written(view.trace(), kept));
+        return match kept {
+            Some(kept) if asked.is_empty() => format!("keeps {kept} instead"),
+            Some(kept) => format!("keeps {kept} instead, and sends that to {others}"),
+            None if asked.is_empty() && discard.is_some() => "keeps its own version".to_owned(),
+            None if asked.is_empty() => "writes its own copy".to_owned(),
+            None if has_copy && discard.is_none() => format!("writes, and sends it to {others}"),
+            None => format!("sends it to {others}"),
+        };
+    }
+    let asks_the_replicas = has_copy == replicas.contains(&node)
+        && replicas.iter().all(|replica| *replica == node || asked.contains(replica))
+        && asked.iter().all(|other| replicas.contains(other));
+    match (asks_the_replicas, has_copy) {
+        _ if asked.is_empty() => "reads its own copy".to_owned(),
+        (true, _) if replicas.len() > 5 => format!("asks the {} replicas", replicas.len()),
+        (true, _) if replicas.len() > 1 => format!("asks the replicas {}", names(view, &replicas)),
+        (_, true) => format!("reads, and asks {others}"),
+        (_, false) => format!("asks {others}"),
     }
 }
 
@@ -221,6 +232,16 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
             asks,
             format!("It asks {}, which coordinates the request{}.", view.name(node), why_it(view, op)),
         ),
+        Phase::Asks if view.recording.ring().any_node_coordinates() && replicas.contains(&node) => {
+            Sentence::new(
+                asks,
+                format!(
+                    "It asks {}, which is not a replica, and forwards the write to the first that replies: {}.",
+                    view.name(op.via),
+                    view.name(node)
+                ),
+            )
+        }
         Phase::Asks => Sentence::new(
             asks,
             format!(
@@ -233,6 +254,11 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
         Phase::Preference => Sentence::new(lead, placement(view, replicas.len())),
         Phase::FanOut if delivery::asks_only_needed(view, op) => {
             Sentence::new(lead, "It asks only as many replicas as it needs, the nearest first.")
+        }
+        Phase::FanOut
+            if !delivery::has_own_copy(view.trace(), op) && delivery::fan_out(view, op) == replicas =>
+        {
+            Sentence::new(lead, "It is not a replica, so it does not count. It waits only for a quorum.")
         }
         Phase::FanOut
             if replicas

@@ -161,7 +161,8 @@ impl Reader {
         Some(Subject::Cluster)
     }
 
-    /// A request becomes the subject when it ends, finds its coordinator, stores a hint, repairs a replica, or its last write arrives.
+    /// A request becomes the subject when it ends, is forwarded, finds its coordinator, stores a hint, repairs a replica, or its
+    /// last write arrives.
     fn request(&self, trace: &Trace, event: &Event) -> Option<Subject> {
         let op = trace.op(request_of(trace, event)?)?;
         let ends = op.end.as_ref().filter(|end| end.position == self.position);
@@ -171,7 +172,13 @@ impl Reader {
         }
         let subject = Subject::Request(op.request);
         let turns = |note: &Note| {
-            matches!(note, Note::Coordinates { .. } | Note::HintStored { .. } | Note::Repairs { .. })
+            matches!(
+                note,
+                Note::Forwards { .. }
+                    | Note::Coordinates { .. }
+                    | Note::HintStored { .. }
+                    | Note::Repairs { .. }
+            )
         };
         let copies = op.sent.iter().map(|id| trace.message(*id)).filter(|message| {
             message.sent_at <= self.position

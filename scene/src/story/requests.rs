@@ -5,6 +5,7 @@ use crate::facts::answer::{self, Failure, Flaw, Reply};
 use crate::facts::cause::Staleness;
 use crate::facts::delivery::{self, Discard};
 use crate::facts::harm::Harm;
+use crate::facts::probe::probed;
 use crate::facts::progress::Progress;
 use crate::facts::versions::Conflict;
 use crate::facts::writes::Defeat;
@@ -21,7 +22,8 @@ pub(crate) fn caption(view: &View<'_>, op: &Op) -> Sentence {
     let why = Failure::of(view.trace(), op).map(|failure| failure.clause(view, op, true));
     let why = why.map(|why| format!("{}.", text::capital(&why))).unwrap_or_default();
     match reply {
-        Reply::Failed => Sentence::new(format!("The {kind} failed."), why),
+        Reply::Failed => Sentence::new(format!("The {kind} failed."), why)
+            .and(&wording::no_fallback(view, op).unwrap_or_default()),
         Reply::TimedOut => Sentence::new(format!("The {kind} timed out."), why)
             .and(&discarded(view, op).unwrap_or_else(|| "It may still take effect.".to_owned()))
             .and(&hints(view, op))
@@ -44,10 +46,14 @@ pub(crate) fn asked(trace: &Trace, op: &Op) -> String {
 fn pending(view: &View<'_>, op: &Op) -> Sentence {
     let lead = format!("{}.", asked(view.trace(), op));
     let Some(progress) = Progress::outline(view, op) else {
-        let does = delivery::sent(view, op, Kind::Forward).next().map_or_else(
-            || "does not respond".to_owned(),
-            |sent| format!("forwards it to {}", view.name(sent.envelope.to)),
-        );
+        let probed = probed(view, op);
+        let does =
+            match delivery::sent(view, op, Kind::Forward).next().map(|sent| view.name(sent.envelope.to)) {
+                Some(to) if probed.len() > 1 => format!("forwards it to {to}, which replied first"),
+                Some(to) => format!("forwards it to {to}"),
+                None if probed.is_empty() => "does not respond".to_owned(),
+                None => "is not a replica, and looks for one that is up".to_owned(),
+            };
         return Sentence::new(lead, format!("{} {does}.", view.name(op.via)));
     };
     let (others, kept) =
@@ -55,7 +61,7 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
     let fallback = progress.slots.iter().find_map(|slot| Some((slot.fallback?, slot.node)));
     let coordinator = view.name(progress.coordinator);
     let mut further = delivery::receivers(delivery::sent(view, op, Kind::Read));
-    further.retain(|node| !others.contains(node));
+    further.retain(|node| !op.kind.is_write() && !others.contains(node));
     let rest = match fallback {
         _ if !kept.is_empty() => kept,
         None if !further.is_empty() => {
@@ -86,7 +92,7 @@ pub(crate) fn discards<'a>(view: &View<'a>, op: &'a Op) -> Vec<Discard<'a>> {
 }
 
 /// The write that the coordinator kept and sent, if it discarded this one.
-pub(super) fn sent_instead<'a>(view: &View<'a>, op: &'a Op) -> Option<&'a Op> {
+fn sent_instead<'a>(view: &View<'a>, op: &'a Op) -> Option<&'a Op> {
     delivery::discards(view.recording, op).first()?.kept
 }
 

@@ -231,7 +231,7 @@ fn one_message(view: &View<'_>, id: MessageId, deed: Deed) -> Sentence {
         );
     };
     let (from, to) = (view.name(record.envelope.from), view.name(record.envelope.to));
-    let the = format!("The {} from {from} to {to}", text::kind(record.envelope.message.kind()));
+    let the = format!("The {} from {from} to {to}", text::message(view.trace(), &record.envelope.message));
     match deed {
         Deed::Deliver => Sentence::new(
             format!("{the} is next."),

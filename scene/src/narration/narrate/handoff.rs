@@ -12,7 +12,8 @@ pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, request
     let of = view.trace().op(request).map_or("the request".to_owned(), requests::named);
     let handed = event.notes.iter().filter_map(|note| {
         let Note::StandsIn { fallback, owner, .. } = note else { return None };
-        Some(format!("{} for {}", view.name(*fallback), view.name(*owner)))
+        let fallback = if *fallback == node { "itself" } else { view.name(*fallback) };
+        Some(format!("{fallback} for {}", view.name(*owner)))
     });
     let handed: Vec<String> = handed.collect();
     if handed.is_empty() {
@@ -22,7 +23,8 @@ pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, request
     }
     let lead = format!("{name} asks {} to keep {of}.", text::list(handed));
     let rest = "Half the timeout has passed without an answer, so a fallback keeps the write as a hint.";
-    Sentence { lead, rest: rest.to_owned() }
+    let result = view.trace().op(request).and_then(|op| requests::client_result(view, event, op));
+    Sentence::new(lead, rest).and(&result.unwrap_or_default())
 }
 
 /// The hints that a coordinator stored in this event for replicas without a fallback; empty if there are none.

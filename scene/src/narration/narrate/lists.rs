@@ -65,7 +65,7 @@ pub fn under_way(view: &View<'_>, most: usize) -> (Vec<(MessageId, String)>, usi
     let sentences = |(id, stand): &(MessageId, Stand)| {
         let message = view.trace().message(*id);
         let (from, to) = (view.name(message.envelope.from), view.name(message.envelope.to));
-        let kind = text::kind(message.envelope.message.kind());
+        let kind = text::message(view.trace(), &message.envelope.message);
         let how = match stand {
             Stand::Held => ", held back".to_owned(),
             Stand::Moving(_) | Stand::Lost(..) | Stand::Absent => message

@@ -4,6 +4,7 @@ use super::requests::{client_result, named, repairs, taken};
 use super::{Sentence, count, handoff};
 use crate::View;
 use crate::facts::delivery::{asks_only_needed, discards};
+use crate::facts::probe::is_probe;
 use crate::facts::progress::{Progress, Slot};
 use crate::narration::text;
 use ringside_core::{Ignored, Kind, Message, NodeId, Note, Siblings};
@@ -14,7 +15,7 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
     let (from, to) = (view.name(envelope.from), view.name(envelope.to));
     let op = envelope.message.request().and_then(|request| view.trace().op(request));
     if let Some(why) = ignored(view, event) {
-        let kind = text::kind(envelope.message.kind());
+        let kind = text::message(view.trace(), &envelope.message);
         return Sentence::new(format!("{to} ignores the {kind} from {from}."), &why);
     }
     match &envelope.message {
@@ -249,7 +250,7 @@ fn ignored(view: &View<'_>, event: &Event) -> Option<String> {
 pub(super) fn waits(view: &View<'_>, record: &MessageRecord) -> Sentence {
     let envelope = &record.envelope;
     let (from, to) = (view.name(envelope.from), view.name(envelope.to));
-    let kind = text::kind(envelope.message.kind());
+    let kind = text::message(view.trace(), &envelope.message);
     Sentence::new(
         format!("The {kind} from {from} to {to} arrives and waits."),
         format!("{to} is paused and will process it when it resumes."),
@@ -267,8 +268,8 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         Loss::Corrupted => format!("{to} discarded it: bad checksum."),
     };
     let then = match envelope.message.kind() {
-        // A sender that is down waits for nothing.
-        _ if !view.is_up(envelope.from) => String::new(),
+        // A sender that is down waits for nothing, and any other reply to a probe will do.
+        _ if !view.is_up(envelope.from) || is_probe(view.trace(), record) => String::new(),
         Kind::Write => format!(" {from} will wait for an ack that never comes."),
         Kind::WriteAck => format!(" {from} has the write, but {to} does not know that."),
         Kind::Read => format!(" {from} will wait for an answer that never comes."),
@@ -287,10 +288,10 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
     };
     // The other copy of a duplicated message may still arrive.
     let then = if record.copy_of.is_some() { " It was a duplicate.".to_owned() } else { then };
-    let kind = envelope.message.kind();
-    if kind == Kind::Hint {
+    let kind = text::message(view.trace(), &envelope.message);
+    if envelope.message.kind() == Kind::Hint {
         // Only the message is lost: the sender keeps the hints.
         return Sentence::new(format!("{from}'s hint does not reach {to}."), format!("{why}{then}"));
     }
-    Sentence::new(format!("The {} from {from} to {to} is lost.", text::kind(kind)), format!("{why}{then}"))
+    Sentence::new(format!("The {} from {from} to {to} is lost.", kind), format!("{why}{then}"))
 }

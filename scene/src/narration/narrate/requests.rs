@@ -2,7 +2,7 @@
 
 use super::{Sentence, count, having};
 use crate::View;
-use crate::facts::delivery::asked_in;
+use crate::facts::delivery::{asked_in, is_counted};
 use crate::narration::text;
 use ringside_core::{NodeId, Note, Outcome, Refusal, RequestId};
 use ringside_sim::trace::OpKind;
@@ -30,7 +30,7 @@ pub(super) fn asked(
     let lead = format!("{} asks {via} to {}.", text::client_first(&operation.client), asks(operation));
     let sentence = Sentence { lead, rest: String::new() };
     let Some(op) = request.and_then(|request| view.trace().op(request)) else { return sentence };
-    if event.notes.is_empty() {
+    if event.notes.is_empty() && event.sent.is_empty() {
         let down = match view.state(operation.via) {
             NodeState::Paused => format!("{via} is paused, so the request waits."),
             NodeState::Up | NodeState::Down | NodeState::Joining | NodeState::Leaving | NodeState::Left => {
@@ -59,7 +59,7 @@ pub(super) fn took(view: &View<'_>, event: &Event, node: NodeId, request: Reques
 
 /// What a node does with a request that has just reached it, in sentences.
 pub(super) fn taken(view: &View<'_>, event: &Event, node: NodeId, op: &Op) -> String {
-    let mut sentences = String::new();
+    let mut sentences = super::probes::sent(view, event, op).unwrap_or_default();
     let name = view.name(node);
     for note in &event.notes {
         if let Note::Forwards { to, .. } = note {
@@ -89,8 +89,10 @@ fn begins(view: &View<'_>, event: &Event, node: NodeId, op: &Op, preference: &[N
     others.dedup();
     let list = text::nodes(view, preference);
     let key = &text::typed(op.key.as_str());
-    let mut sentences = if preference.len() == 1 {
+    let mut sentences = if preference == [node] {
         format!("{name} coordinates, as the only replica of {key}.")
+    } else if preference.len() == 1 {
+        format!("{name} coordinates: the only replica of {key} is {list}.")
     } else {
         format!("{name} coordinates: the replicas of {key} are {list}.")
     };
@@ -100,6 +102,14 @@ fn begins(view: &View<'_>, event: &Event, node: NodeId, op: &Op, preference: &[N
     sentences.push_str(&fallbacks(view, event, node));
     let dot = op.dot.filter(|(_, since)| *since <= view.position);
     match (&op.kind, dot) {
+        _ if op.coordinator.is_some_and(|(_, since)| !is_counted(view.trace(), since, op.request, node)) => {
+            sentences.push_str(" It does not count itself");
+            sentences.push_str(&and_asks(
+                view,
+                &others,
+                if op.kind.is_write() { ", and sends the write to " } else { ", and asks " },
+            ));
+        }
         (OpKind::Get, _) => {
             sentences.push_str(" Its own copy is ");
             sentences.push_str(&first_of(need, "answer"));
@@ -134,10 +144,11 @@ fn refused_at_once(event: &Event) -> bool {
 fn fallbacks(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let mut sentences = String::new();
     for note in &event.notes {
-        let Note::StandsIn { fallback, owner, counts, .. } = note else { continue };
+        let Note::StandsIn { fallback, owner, counts, believed_up, .. } = note else { continue };
         let (fallback, owner) = (view.name(*fallback), view.name(*owner));
         let how = if *counts { " stands in for " } else { " keeps the write for " };
-        sentences.push_str(&format!(" {fallback}{how}{owner}, which {} suspects.", view.name(node)));
+        let why = if *believed_up { String::new() } else { format!(", which {} suspects", view.name(node)) };
+        sentences.push_str(&format!(" {fallback}{how}{owner}{why}."));
     }
     sentences
 }
@@ -237,7 +248,7 @@ pub(super) fn timeout(view: &View<'_>, event: &Event, node: NodeId, request: Req
         Some(client_result) => client_result,
         None => format!("{name} stops collecting answers to {}.", named(op)),
     };
-    Sentence { lead, rest: why }.and(&repairs(view, event))
+    Sentence { lead, rest: why }.and(fallbacks(view, event, node).trim_start()).and(&repairs(view, event))
 }
 
 /// Half of the time that a get had left has passed, and it still lacks answers.

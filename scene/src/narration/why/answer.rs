@@ -4,13 +4,14 @@ use super::{aside, at, chain, held_since, missed};
 use crate::View;
 use crate::facts::answer::Failure;
 use crate::facts::delivery::discards;
+use crate::facts::probe::probed;
 use crate::facts::progress::{Answered, Progress, Slot};
 use crate::facts::writes::made;
-use crate::narration::text;
-use ringside_core::{Kind, Level, NodeId, Note, Siblings, Versions};
+use crate::narration::{text, wording};
+use ringside_core::{Kind, Level, NodeId, Note, Siblings, Versions, Wake};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome, plural};
+use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome, What, plural};
 
 /// At most `most` sentences: the causes, and then the outcome.
 pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
@@ -138,12 +139,12 @@ fn short(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec<Stri
         format!("{so_many} when its timeout of {limit} expired.")
     }];
     sentences.extend(missing(view, op, progress));
+    sentences.extend(wording::no_fallback(view, op));
     if end.outcome == OpOutcome::Unknown {
         let discards = discards(view.recording, op);
-        // A coordinator that discards a write sends the winner instead, and no node ever has the write.
-        let has_kept = |node: &NodeId| {
-            !discards.iter().any(|discard| [*node, progress.coordinator].contains(&discard.node))
-        };
+        // If the coordinator sends the winner instead, no node ever has the write.
+        let has_kept =
+            |node: &NodeId| !discards.iter().any(|discard| discard.node == *node || discard.kept.is_some());
         let acked = progress.slots.iter().filter(|slot| came(slot)).map(Slot::answerer);
         let stored: Vec<NodeId> = acked.filter(has_kept).collect();
         sentences.push(if stored.is_empty() {
@@ -187,14 +188,19 @@ fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
     let until = usize::try_from(view.position).unwrap_or(usize::MAX).min(view.trace().events.len());
     let from = op.coordinator.map_or(op.start_at, |(_, since)| since).saturating_sub(1);
     let events = usize::try_from(from).ok().and_then(|from| view.trace().events.get(from..until));
-    let notes = events.into_iter().flatten().flat_map(|event| &event.notes);
-    let sentences = notes.filter_map(|note| {
+    let notes =
+        events.into_iter().flatten().flat_map(|event| event.notes.iter().map(|note| (&event.what, note)));
+    let sentences = notes.filter_map(|(what, note)| {
         let Note::StandsIn { request, fallback, owner, believed_up, .. } = note else { return None };
         let (fallback, owner) = (view.name(*fallback), view.name(*owner));
-        let why = if *believed_up {
+        let why = if !*believed_up {
+            format!("{owner} was suspected.")
+        } else if matches!(what, What::Woke(_, Wake::TimeLimit(_))) {
+            format!("{owner} had been silent until the timeout.")
+        } else if matches!(what, What::Woke(..)) {
             format!("{owner} had been silent for half the timeout.")
         } else {
-            format!("{owner} was suspected.")
+            format!("{} had forwarded the write to it.", view.name(op.via))
         };
         (*request == op.request).then(|| format!("{fallback} stood in for {owner}: {why}"))
     });
@@ -273,7 +279,7 @@ pub(super) fn sent<'a>(
 
 /// The state of a message at a position, as the end of a sentence: `the write to C was held back`.
 pub(super) fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> String {
-    let kind = text::kind(record.envelope.message.kind());
+    let kind = text::message(view.trace(), &record.envelope.message);
     let (from, to) = (view.name(record.envelope.from), view.name(record.envelope.to));
     let what = format!("the {kind} from {from} to {to}");
     match record.fate.filter(|fate| fate.position <= position) {
@@ -306,6 +312,12 @@ fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
         Some(record) => {
             let state = state(view, record, view.position);
             sentences.push(format!("{via} forwarded the request, but {state}."));
+        }
+        None if let probed @ [_, ..] = &probed(view, op)[..] => {
+            sentences.push(format!(
+                "{via} is not a replica, so it probed {} for a coordinator.",
+                text::nodes(view, probed)
+            ));
         }
         None => {
             let latest = |position, starts: bool| {

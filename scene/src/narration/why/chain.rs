@@ -122,7 +122,7 @@ fn delay(view: &View<'_>, id: MessageId, position: u64) -> Option<String> {
     let waited = (travel.from > record.sent).then(|| travel.from.to_string())?;
     let since = held_since(view, record, travel.from_at);
     let why = since.map_or_else(String::new, |since| aside(view, since));
-    let (kind, to) = (text::kind(record.envelope.message.kind()), view.name(record.envelope.to));
+    let (kind, to) = (text::message(view.trace(), &record.envelope.message), view.name(record.envelope.to));
     Some(format!("The {kind} to {to} was held back until {waited}{why}."))
 }
 
@@ -143,7 +143,8 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
         }),
         Loss::Corrupted => latest_action(view, position, |act| matches!(act, Act::Corrupt { .. })),
     };
-    let (kind, from, to) = (text::kind(record.envelope.message.kind()), view.name(from), view.name(to));
+    let (kind, from, to) =
+        (text::message(view.trace(), &record.envelope.message), view.name(from), view.name(to));
     let why = match (loss, act) {
         (_, Some(act)) => aside(view, act),
         (Loss::Chance, None) => " to random packet loss".to_owned(),

@@ -78,7 +78,7 @@ fn lacked(view: &View<'_>, write: &Op, node: NodeId, began: u64) -> Option<Strin
     let name = view.name(node);
     let (coordinator, _) = write.coordinator?;
     let discards = discards(view.recording, write);
-    if node != coordinator && discards.iter().any(|discard| discard.node == coordinator) {
+    if node != coordinator && discards.iter().any(|discard| discard.kept.is_some()) {
         let coordinator = view.name(coordinator);
         return Some(format!("{name} did not have it: the coordinator {coordinator} had discarded it."));
     }

@@ -219,7 +219,7 @@ pub(crate) fn draw(view: &View<'_>, canvas: &mut Canvas) {
         None => model(view.snapshot.network.delay, config.n, config.r, config.w).map(predicted),
     };
     let legend = match &predicted {
-        Ok(_) => "Solid: measured. Dashed: predicted, without faults or forwarding.".to_owned(),
+        Ok(_) => "Solid: measured. Dashed: predicted via a replica, without faults.".to_owned(),
         Err(why) => format!("Measured. No prediction: {why}"),
     };
     let predicted = predicted.unwrap_or_default();

@@ -227,7 +227,6 @@ fn takes(medians: &[f64], need: u32) -> String {
 mod tests {
     use super::*;
     use crate::narration::explain;
-    use ringside_core::ReadRepair;
     use ringside_core::{Detector, Quorum, ReadRepair};
     use ringside_sim::Preset;
 

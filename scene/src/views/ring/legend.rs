@@ -88,7 +88,7 @@ fn of_messages() -> Vec<Entry> {
     let kinds = [
         (Kind::Write, "A write."),
         (Kind::WriteAck, "An ack."),
-        (Kind::Read, "A read."),
+        (Kind::Read, "A read, or a probe for a replica that is up."),
         (Kind::ReadReply, "The reply to a read."),
         (Kind::Forward, "A forwarded request."),
         (Kind::Repair, "A read repair."),

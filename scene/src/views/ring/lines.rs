@@ -10,6 +10,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Mark, Point, arrowhead, cross};
 use crate::draw::placer::Weight;
+use crate::facts::probe;
 use crate::facts::{delivery, writes};
 use crate::{Size, View};
 use ringside_core::Kind;
@@ -18,7 +19,9 @@ use std::collections::BTreeMap;
 
 /// The width of a bold line.
 pub(super) const BOLD: f64 = 2.4;
-/// The length of its arrowhead.
+/// The width of the line of a probe.
+const QUIET: f64 = 1.0;
+/// The length of a bold line's arrowhead.
 pub(super) const HEAD: f64 = 11.0;
 /// How far along its line a message is lost at least and at most, so that its cross stays off the nodes.
 const LOSS: std::ops::Range<f64> = 0.3..0.85;
@@ -52,7 +55,7 @@ impl<'a> Lines<'a> {
         };
         for (id, message) in staging.messages(view).filter(|(_, message)| turns_a_line(message)) {
             lines.links.extend(Some(link(message)).filter(|link| !lines.links.contains(link)));
-            if message.sent_at <= view.position {
+            if message.sent_at <= view.position && !probe::is_over(view.trace(), message, view.position) {
                 lines.latest.insert(link(message), (id, message));
             }
         }
@@ -86,21 +89,27 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// Draws the lines whose messages have arrived or are lost. The moving layer has the others.
+    /// Draws the lines whose messages have arrived or are lost, and those of probes. The moving layer has the others.
     pub(super) fn draw(&self, view: &View<'_>, dial: &Dial, routes: Routes<'_>, canvas: &mut Canvas) {
         let partition = Partition::of(view, dial);
         for (_, message) in self.latest.values() {
-            let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else { continue };
+            let fate = message.fate.filter(|fate| fate.position <= view.position);
             let course = course(view, routes, &partition, message, Lane::First);
-            if fate.lost.is_none() {
-                canvas.underlay(arrow(course));
-                draw_cargo(view, dial, message, course, canvas);
+            let is_probe = probe::is_probe(view.trace(), message);
+            let (ink, width) = if is_probe { (Ink::Muted, QUIET) } else { (Ink::Text, BOLD) };
+            let Some(fate) = fate.filter(|fate| fate.lost.is_some()) else {
+                if is_probe {
+                    canvas.underlay([course.mark().line_of(ink, width)]);
+                } else if fate.is_some() {
+                    canvas.underlay(arrow(course));
+                    draw_cargo(view, dial, message, course, canvas);
+                }
                 continue;
-            }
+            };
             let flown = message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
             let end = if is_blocked(view, message) { 1.0 } else { flown.clamp(LOSS.start, LOSS.end) };
-            canvas.underlay([course.until(end).mark().line_of(Ink::Text, BOLD)]);
-            canvas.underlay(cross(course.at(end), 6.0, Ink::Text, 1.0));
+            canvas.underlay([course.until(end).mark().line_of(ink, width)]);
+            canvas.underlay(cross(course.at(end), 6.0, ink, 1.0));
         }
     }
 }

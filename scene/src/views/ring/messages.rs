@@ -18,7 +18,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::{Ink, Mark, Point, Shape, Thing, cross};
 use crate::draw::placer::Weight;
-use crate::facts::{delivery, writes};
+use crate::facts::{delivery, probe, writes};
 use bundle::bundle;
 use ringside_core::{Kind, NodeId};
 use ringside_sim::{MessageId, MessageRecord};
@@ -144,6 +144,12 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         if has_line && matches!(stand, Stand::Lost(..)) || !has_line && is_confusing(view, id, stand) {
             continue;
         }
+        if probe::is_probe(view.trace(), message) && !marked(view, id) {
+            if has_line {
+                dots.push((id, stand, lines::course(view, routes, &partition, message, Lane::First)));
+            }
+            continue;
+        }
         // Retries to a node that is out of reach would only distract.
         let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
         if has_line
@@ -154,11 +160,16 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
             let course = lines::course(view, routes, &partition, message, lane);
             flights.push(Flight { id, message, course, stand, is_blocked: lines::is_blocked(view, message) });
         } else if !is_crowded {
-            dots.push((id, stand));
+            let whole = Course::on(dial, message.envelope.from, message.envelope.to, None);
+            dots.push((
+                id,
+                stand,
+                if lines::is_blocked(view, message) { partition.until_wall(whole) } else { whole },
+            ));
         }
     }
     let dots: Vec<Mark> =
-        dots.into_iter().flat_map(|(id, stand)| dot(view, dial, &partition, id, stand, canvas)).collect();
+        dots.into_iter().flat_map(|(id, stand, course)| dot(view, id, stand, course, canvas)).collect();
     if !flights.is_empty() {
         let courses: Vec<Course> =
             lines.links.iter().map(|link| routes.of_link(*link, Lane::First)).collect();
@@ -169,19 +180,10 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
     canvas.underlay(dots);
 }
 
-/// The marks of a message that is not part of the scene's subject. It is also made selectable.
-fn dot(
-    view: &View<'_>,
-    dial: &Dial,
-    partition: &Partition,
-    id: MessageId,
-    stand: Stand,
-    canvas: &mut Canvas,
-) -> Vec<Mark> {
+/// The marks of a probe, or of a message that is not part of the scene's subject. It is also made selectable.
+fn dot(view: &View<'_>, id: MessageId, stand: Stand, course: Course, canvas: &mut Canvas) -> Vec<Mark> {
     const SIZE: f64 = 4.0;
     let message = view.trace().message(id);
-    let whole = Course::on(dial, message.envelope.from, message.envelope.to, None);
-    let course = if lines::is_blocked(view, message) { partition.until_wall(whole) } else { whole };
     let part = match stand {
         Stand::Absent => return Vec::new(),
         // Any closer to its sender, a held message would overlap the messages arriving there.

@@ -13,8 +13,8 @@ use crate::views::ring::dial::Dial;
 use crate::views::ring::layers::CROWD;
 use crate::views::ring::layout::LETTERED;
 use crate::views::ring::part::Role;
-use crate::views::ring::reach;
 use crate::views::ring::values::Values;
+use crate::views::ring::{places, reach};
 use ringside_core::{Key, NodeId};
 use ringside_sim::{NodeSnapshot, NodeState};
 
@@ -217,15 +217,25 @@ pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     // A longer name fills its disc, so a badge may then cover only the rim.
     let least =
         if view.recording.labels().longest_label() > 2 { dial.disc + radius * 0.85 } else { 0.0 }.max(15.0);
+    let dots = places::dots(view, dial);
+    let mut taken: Vec<Circle> =
+        dial.tokens().map(|token| Circle::new(token.at, token.radius)).chain(dots).collect();
     // Badges go on the outer side of a disc, since messages arrive and leave on the inner side.
-    let at = |node| {
+    let mut at = |node| {
         let (hub, outwards) = (dial.node(node), dial.direction(node));
-        // Of its two sides, a badge takes the one that the node's value leaves free.
+        // Of its two sides, a badge prefers the one that the node's value leaves free.
         let turn = if libm::sin(dial.label_direction(node) - outwards) > 0.0 { -1.15 } else { 1.15 };
-        let aside = hub.polar((dial.disc + radius * 0.45).max(least), outwards + turn);
-        let is_free =
-            dial.tokens().all(|other| other.at == hub || other.at.distance(aside) > other.radius + radius);
-        if is_free { aside } else { hub.polar((dial.disc + radius * 0.7).max(least), outwards) }
+        let aside = |turn: f64| hub.polar((dial.disc + radius * 0.45).max(least), outwards + turn);
+        let beyond = hub.polar((dial.disc + radius * 0.7).max(least), outwards);
+        let is_free = |place: &Point| {
+            taken
+                .iter()
+                .all(|other| other.centre == hub || other.centre.distance(*place) > other.radius + radius)
+        };
+        let places = [aside(turn), aside(turn / 2.0), beyond, aside(-turn / 2.0), aside(-turn)];
+        let place = places.into_iter().find(is_free).unwrap_or(beyond);
+        taken.push(Circle::new(place, radius));
+        place
     };
     let replicas = key.into_iter().flat_map(|key| view.snapshot.owners(key));
     replicas.zip(1..).flat_map(|(node, number)| badge(at(node), radius, number)).collect()

@@ -48,6 +48,14 @@ pub(crate) fn placed<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Key> + use
     view.recording.file().ring_options().keys().map(|(key, _)| key)
 }
 
+/// The room that the dots of the placed keys and of the view's key take.
+pub(super) fn dots(view: &View<'_>, dial: &Dial) -> impl Iterator<Item = Circle> {
+    placed(view)
+        .take(MOST)
+        .chain(view.key())
+        .map(|key| Circle::new(dial.key_dot(view, key), dial.small * 0.4))
+}
+
 /// The note below a key's name that says which nodes hold it, in a long and a short form.
 pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
     if view.selection.asked || dial.bare {
@@ -109,8 +117,8 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
         return;
     }
     // The dots of keys are drawn later.
-    for key in placed(view).take(MOST).chain(view.key()) {
-        canvas.placer().take_disc(Circle::new(dial.key_dot(view, key), dial.small * 0.4));
+    for dot in dots(view, dial) {
+        canvas.placer().take_disc(dot);
     }
     let mut numbered: Vec<(u64, f64)> = dial.tokens().map(|token| (token.position, token.radius)).collect();
     if !dial.is_seated() {

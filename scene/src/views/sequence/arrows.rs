@@ -7,6 +7,7 @@ use crate::facts::answer::{Reply, last_write};
 use crate::facts::delivery::{carried, discards, hint_changed, is_counted, repairs};
 use crate::facts::event;
 use crate::facts::movement::keys_in;
+use crate::facts::probe;
 use crate::facts::writes::Defeat;
 use crate::narration::{label, shorten, text};
 use crate::story::detail::{Detail, Hidden};
@@ -108,7 +109,10 @@ pub(super) fn of<'a>(
     let newest = op.filter(|op| !op.kind.is_write()).map(|get| newest(view, get));
     let labeller = Labeller { newest, ..Labeller::new(view, wording) };
     let mut arrows: Vec<Arrow<'a>> = op.map(|op| labeller.request(op)).into_iter().collect();
-    let is_shown = |id: &&MessageId| !wording.hidden.hides(view.trace(), view.trace().message(**id));
+    let is_shown = |id: &&MessageId| {
+        let message = view.trace().message(**id);
+        !wording.hidden.hides(view.trace(), message) && !probe::is_spare_reply(view.trace(), message)
+    };
     arrows.extend(messages.iter().filter(is_shown).map(|id| labeller.message(*id)));
     if let Some(op) = op {
         arrows.extend(own_response(view, op));
@@ -164,8 +168,13 @@ pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
 /// The coordinator's own ack or reply, if that counts.
 fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
     let (node, since) = op.coordinator?;
-    let arrow = Arrow::local(Thing::Request(op.request), node, since, Label::default());
-    is_counted(view.trace(), since, op.request, node).then_some(Arrow { role: Role::Counted, ..arrow })
+    // A coordinator that is no replica may become a fallback later.
+    let mut moments = [since].into_iter().chain(op.hinted.iter().map(|(_, stored)| *stored));
+    let counted = moments.find(|position| is_counted(view.trace(), *position, op.request, node))?;
+    Some(Arrow {
+        role: Role::Counted,
+        ..Arrow::local(Thing::Request(op.request), node, counted, Label::default())
+    })
 }
 
 fn arrives(message: &MessageRecord) -> bool {
@@ -423,6 +432,10 @@ impl<'v, 'a> Labeller<'v, 'a> {
                 let mut label = self.written(versions).with(self.hint_for(*owner), Tone::Mechanism);
                 label.values.hint_for.push(*owner);
                 label
+            }
+            // One word names the whole fan of probes.
+            _ if let Some(write) = probe::write_of(view.trace(), content) => {
+                if write.sent.first() == Some(&id) { plain("probe") } else { Label::default() }
             }
             Message::ReadReply { versions, .. } => self.read(versions),
             Message::Repair { versions, .. } => {

@@ -114,7 +114,7 @@ fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
                 Some(fate) if fate.lost.is_some() => "lost".to_owned(),
                 Some(fate) => format!("arrived after {}", text::rounded(fate.at.since(message.sent))),
             };
-            let kind = text::kind(message.envelope.message.kind());
+            let kind = text::message(view.trace(), &message.envelope.message);
             let content = if content == kind { String::new() } else { format!(" ({content})") };
             format!("{from} to {to}: {kind}{content}, {fate}.")
         }

@@ -16,6 +16,7 @@ use crate::draw::placer::Clearance;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery::is_late;
+use crate::facts::probe::is_probe;
 use crate::narration::label;
 use crate::views::callouts;
 use crate::views::ring::messages::{bars, form};
@@ -397,11 +398,10 @@ impl<'d, 'a> Picture<'d, 'a> {
         }
         let over = message.map_or(begun, |message| self.has_ended(message));
         let lost = message.is_some_and(|message| self.is_lost(message));
+        let is_aside = |message| is_late(self.view.trace(), message) || is_probe(self.view.trace(), message);
         let ink = match self.flaws[index].filter(|flaw| flaw.is_alarm()) {
             Some(_) => Ink::Alarm,
-            None if over && !lost && !message.is_some_and(|message| is_late(self.view.trace(), message)) => {
-                Ink::Text
-            }
+            None if over && !lost && !message.is_some_and(is_aside) => Ink::Text,
             None => Ink::Muted,
         };
         let opacity = if over {
@@ -413,7 +413,9 @@ impl<'d, 'a> Picture<'d, 'a> {
         };
         let marked = [selection.hover.clone(), selection.message.map(Thing::Message)]
             .contains(&Some(arrow.thing.clone()));
-        let stroke = stroke(arrow, ink, if marked || arrow.is_folded { 2.6 } else { 1.5 });
+        let usual =
+            if message.is_some_and(|message| is_probe(self.view.trace(), message)) { 0.8 } else { 1.5 };
+        let stroke = stroke(arrow, ink, if marked || arrow.is_folded { 2.6 } else { usual });
         let shaft = Mark::line(from, if lost { to } else { line.reversed().along(4.0) });
         canvas.underlay([shaft.stroke(stroke).faded(opacity)]);
         if begun && !over && message.is_some_and(|message| message.way(self.view.position).is_none()) {

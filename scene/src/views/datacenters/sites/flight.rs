@@ -7,6 +7,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Mark, Point, Stroke, Thing, arrowhead, cross};
+use crate::facts::probe::is_probe;
 use crate::narration::{shorten, text};
 use crate::views::ring::messages::{self, Course, Stand};
 use ringside_core::{Message, NodeId, Value};
@@ -62,7 +63,11 @@ pub(in crate::views::datacenters) fn draw(view: &View<'_>, floor: &Floor<'_>, ca
 /// The lines of the messages that stand out at this position.
 pub(super) fn routes(view: &View<'_>, floor: &Floor<'_>) -> Vec<Mark> {
     let requests = requests(view);
-    let flights = view.snapshot.under_way.iter().filter_map(|id| Flight::new(view, floor, &requests, *id));
+    // A lost message keeps its line while it fades. The still layer must not depend on the time between two events.
+    let at_event = View { now: view.trace().time_of(view.position), ..*view };
+    let flights = messages::under_way(&at_event)
+        .into_iter()
+        .filter_map(|(id, _)| Flight::new(view, floor, &requests, id));
     flights.filter(|flight| flight.is_strong).map(|flight| flight.course.mark()).collect()
 }
 
@@ -86,7 +91,8 @@ impl<'a> Flight<'a> {
         Some(Self {
             course: whole.until(if is_blocked { 0.5 } else { 1.0 }),
             is_blocked,
-            is_strong: op.is_some_and(|op| is_write || can_count(op)),
+            is_strong: op.is_some_and(|op| is_write || can_count(op))
+                && !is_probe(view.trace(), view.trace().message(id)),
             value,
         })
     }

@@ -106,11 +106,12 @@ pub(super) fn below_name(
     let at = Point::new(place.at.x, door.max(highest));
 
     let failure = op.end_by(view.position).and_then(|_| Failure::of(view.trace(), op));
-    let outcome = if let Some(failure @ (Failure::Refused(_) | Failure::NodeDown)) = failure {
-        Some(canvas.label(&Label::of_forms(refusal(view, op, failure), lettering, ink), at, place.width))
-    } else {
-        cells(view, floor, op, at, canvas)
-    };
+    let outcome =
+        if let Some(failure @ (Failure::Refused(_) | Failure::NodeDown | Failure::NobodyReplied)) = failure {
+            Some(canvas.label(&Label::of_forms(refusal(view, op, failure), lettering, ink), at, place.width))
+        } else {
+            cells(view, floor, op, at, canvas)
+        };
     canvas.area(Thing::Request(op.request), Segment::new(at, Point::new(floor.edge - 20.0, at.y)), row);
     let start = Point::new(outcome.map_or(at.x, Rect::right) + 5.0, at.y);
     let answer = line(floor, op, start, door).and_then(|line| draw_line(view, floor, op, &line, ink, canvas));
@@ -180,9 +181,11 @@ fn refusal(view: &View<'_>, op: &Op, failure: Failure) -> Vec<String> {
             Some(view.say("{have} of {need} available", &[&have.to_string(), &need.to_string()]))
         }
         Failure::NodeDown => Some(view.say("{node} is down", &[view.label(op.via)])),
-        Failure::Refused(_) | Failure::Unanswered | Failure::TooFew { .. } | Failure::NotRepaired { .. } => {
-            None
-        }
+        Failure::Refused(_)
+        | Failure::Unanswered
+        | Failure::NobodyReplied
+        | Failure::TooFew { .. }
+        | Failure::NotRepaired { .. } => None,
     };
     // The whole clause is no label, so it gives way to an author's words.
     let clause = view.words().replaced().next().is_none().then(|| failure.clause(view, op, false));

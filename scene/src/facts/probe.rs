@@ -1,0 +1,42 @@
+//! Probes: the reads with which a node finds a live replica for a write that it must forward. They have no part in a quorum.
+
+use super::delivery::{receivers, sent};
+use crate::View;
+use ringside_core::{Kind, Message, NodeId};
+use ringside_sim::{MessageRecord, Op, Trace};
+
+/// The write that a message is a probe for, or the reply to one.
+pub(crate) fn write_of<'a>(trace: &'a Trace, content: &Message) -> Option<&'a Op> {
+    let request = content.request().filter(|_| matches!(content.kind(), Kind::Read | Kind::ReadReply))?;
+    trace.op(request).filter(|op| op.kind.is_write())
+}
+
+/// Whether a message is a probe, or the reply to one.
+pub(crate) fn is_probe(trace: &Trace, message: &MessageRecord) -> bool {
+    write_of(trace, &message.envelope.message).is_some()
+}
+
+/// The nodes that have been probed for a request up to the view's position.
+pub(crate) fn probed(view: &View<'_>, op: &Op) -> Vec<NodeId> {
+    receivers(sent(view, op, Kind::Read).filter(|_| op.kind.is_write()))
+}
+
+/// The position at which the node that was asked forwards a write, or begins to coordinate it. `None` if it does neither.
+pub(crate) fn decided_at(trace: &Trace, write: &Op) -> Option<u64> {
+    let mut sent = write.sent.iter().map(|id| trace.message(*id));
+    let forward = sent.find(|sent| sent.envelope.message.kind() == Kind::Forward);
+    forward.map(|forward| forward.sent_at).or(write.coordinator.map(|(_, since)| since))
+}
+
+/// Whether a message is a probe or its reply, and its write has found a coordinator by a position.
+pub(crate) fn is_over(trace: &Trace, message: &MessageRecord, position: u64) -> bool {
+    write_of(trace, &message.envelope.message)
+        .and_then(|write| decided_at(trace, write))
+        .is_some_and(|at| at <= position)
+}
+
+/// Whether a message is the reply to a probe, and arrives after its write has found a coordinator.
+pub(crate) fn is_spare_reply(trace: &Trace, message: &MessageRecord) -> bool {
+    let before_arrival = message.fate.map_or(u64::MAX, |fate| fate.position - 1);
+    message.envelope.message.kind() == Kind::ReadReply && is_over(trace, message, before_arrival)
+}

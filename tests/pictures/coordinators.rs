@@ -1,0 +1,78 @@
+//! The sentences about which node coordinates a request, and what makes each true.
+
+use ringside_core::{Kind, Message, NodeId, Quorum};
+use ringside_sim::Op;
+
+use super::reading::{Reading, replies};
+use super::statement::{Rule, Subject};
+
+pub(crate) const RULES: &[Rule] = &[
+    ("{} asks the coordinator, {}: any node can coordinate a {}", |s, said| {
+        let op = s.op?;
+        let is_allowed = s.reading.run.ring().any_node_coordinates()
+            && (!op.kind.is_write() || s.reading.last_write_wins());
+        Some(
+            is_allowed
+                && op.coordinator?.0 == s.node(said[1])?
+                && s.reading.messages(op, Kind::Forward).is_empty(),
+        )
+    }),
+    ("{} asks the coordinator, {}: it stands in for a replica", |s, said| {
+        Some(!s.reading.preference(s.op?).contains(&s.node(said[1])?))
+    }),
+    ("{} is not a replica, and looks for one that is up.", |s, said| {
+        Some(is_asked_outsider(s, said[0])? && !s.reading.messages(s.op?, Kind::Read).is_empty())
+    }),
+    ("{} is not a replica, so it probed {} for a coordinator.", |s, said| {
+        let probes = s.reading.messages(s.op?, Kind::Read);
+        Some(
+            is_asked_outsider(s, said[0])?
+                && s.all(said[1], |node| probes.iter().any(|sent| sent.envelope.to == node))?,
+        )
+    }),
+    ("{} forwards it to {}, which replied first.", |s, said| {
+        Some(first_reply(s.reading, s.op?)?.1 == s.node(said[1])?)
+    }),
+    ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
+    ("{} asked no fallback for {}, which it did not suspect.", |s, said| {
+        let get = s.op?;
+        let (coordinator, since) = get.coordinator?;
+        let then = s.reading.run.snapshot(since);
+        let is_trusted = |node| {
+            then.nodes[coordinator.index()].beliefs(then.at).all(|belief| belief.member != node || belief.up)
+        };
+        let is_silent_replica =
+            |node| s.reading.preference(get).contains(&node) && !replies(get).contains(&node);
+        Some(
+            coordinator == s.node(said[0])?
+                && then.config.quorum == Quorum::Sloppy
+                && s.all(said[1], |node| is_trusted(node) && is_silent_replica(node))?,
+        )
+    }),
+];
+
+/// Whether a write was probed for, and had ended before any reply arrived.
+pub(crate) fn nobody_replied(reading: &Reading<'_>, write: &Op) -> bool {
+    !reading.messages(write, Kind::Read).is_empty()
+        && write.dot.is_none()
+        && first_reply(reading, write).is_none_or(|(position, _)| write.end_by(position).is_some())
+}
+
+/// Whether this is the node that was asked, and by its own ring no replica.
+fn is_asked_outsider(s: &Subject<'_>, node: &str) -> Option<bool> {
+    let op = s.op?;
+    let then = s.reading.run.snapshot(op.start_at);
+    Some(
+        op.via == s.node(node)?
+            && !then.nodes[op.via.index()].ring.as_ref()?.owns(op.via, &op.key, then.config.n),
+    )
+}
+
+/// The position at which the first reply to a probe arrived, and its sender.
+fn first_reply(reading: &Reading<'_>, write: &Op) -> Option<(u64, NodeId)> {
+    let replies = reading.messages(write, Kind::ReadReply).into_iter();
+    let served = replies.filter(|sent| matches!(sent.envelope.message, Message::ReadReply { .. }));
+    served
+        .filter_map(|sent| Some((sent.fate.filter(|fate| fate.lost.is_none())?.position, sent.envelope.from)))
+        .min()
+}
