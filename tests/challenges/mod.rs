@@ -37,7 +37,7 @@ impl Settings {
 
     /// The same while one replica is down, and nobody suspects it. Only a put turns to a fallback when it gets no answer.
     const fn answers_without_one(self, needed: usize, is_put: bool) -> bool {
-        needed < self.n || is_put && self.is_sloppy && self.n > 1 && needed < 5
+        needed < self.n || is_put && self.is_sloppy && needed < 5
     }
 
     const fn is_never_stale(self) -> bool {

@@ -2,7 +2,7 @@
 //! Users hold such links: never regenerate these.
 
 use ringside_sim::check::words;
-use ringside_sim::share::link::{Link, Place};
+use ringside_sim::share::link::{FileLink, Link, Place};
 use ringside_sim::{Op, Recording};
 
 fn replay(link: &str) -> (Link, Recording) {
@@ -106,4 +106,16 @@ fn a_value_survives_a_join_and_a_leave() {
         4,
         &["put ok at 6.586 ms from [D C]: [milk]", "get ok at 12.9 s from [B E C]: [milk]"],
     );
+}
+
+/// Release 5725c8a2 made these links and digests, when the playground and the course were in format 1.
+#[test]
+fn a_link_to_a_built_in_scenario_keeps_its_coordinator_and_its_run() {
+    for line in include_str!("links-5725c8a2.txt").lines() {
+        let [name, digest, link] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        let mut run = Recording::open(FileLink::parse(link).unwrap().file, Vec::new());
+        run.run_to_end();
+        assert!(!run.ring().any_node_coordinates(), "{name}");
+        assert_eq!(format!("{:016x}", run.digest()), digest, "{name}");
+    }
 }
