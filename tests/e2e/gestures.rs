@@ -220,3 +220,20 @@ fn a_message_in_flight_is_dropped_from_a_card_beside_it() {
         page.assert_no_errors();
     }
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn right_after_a_replica_has_crashed_a_node_that_is_no_replica_serves_a_put_and_a_get() {
+    let visit = Hand::Mouse.visit();
+    let page = &visit.page;
+    for (node, action, result) in [
+        ("A", "Crash A", "A crashes."),
+        ("D", "Put via D", "The put succeeded."),
+        ("D", "Get via D", "The get returned milk."),
+    ] {
+        Hand::Mouse.tap(page, &grip(page, node));
+        page.button(action).click();
+        page.status().wait_text(result);
+    }
+    page.assert_no_errors();
+}

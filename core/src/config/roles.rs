@@ -27,7 +27,7 @@ pub enum HintHolder {
     /// The next node beyond the preference list (Dynamo §4.6), or the coordinator if there is none.
     #[default]
     Fallback,
-    /// The coordinator, as in Cassandra: at once for a replica that it suspects or avoids, and at the timeout for a silent one.
+    /// The coordinator, as in Cassandra: at once for a replica that it suspects, and at the timeout for a silent one.
     /// Its hint counts at [`Level::Any`](crate::Level::Any). A sloppy quorum still asks fallbacks.
     Coordinator,
 }

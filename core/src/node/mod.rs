@@ -226,7 +226,7 @@ impl Node {
             gossip.ask(&mut turn, &view, to);
         }
         gossip.on_woke(&mut turn, &mut view, random);
-        for request in unanswered {
+        if let Some(request) = unanswered {
             self.on_request(now, request, Arrival::Unanswered, out);
         }
         self.anti_entropy(now, out, |anti_entropy, turn, local, random| {

@@ -74,9 +74,9 @@ impl Probes {
         true
     }
 
-    /// Handles expired timers. Returns the writes that this node is to coordinate itself, as a fallback.
-    pub(super) fn on_woke(&mut self, turn: &mut Turn<'_>) -> Vec<Request> {
-        let mut own = Vec::new();
+    /// Handles expired timers. Stops at a write that this node is to coordinate itself, as a fallback, and returns it: one input
+    /// makes at most one version, so that a host can observe the disk between any two.
+    pub(super) fn on_woke(&mut self, turn: &mut Turn<'_>) -> Option<Request> {
         while let Some(&(at, request)) = self.wakes.first()
             && at <= turn.now.mono
         {
@@ -86,13 +86,13 @@ impl Probes {
             if waiting.deadline <= turn.now.mono {
                 refuse(turn, request, Refusal::TooFewNodes { have: 0, need: waiting.need });
             } else if fallbacks.contains(&turn.me) {
-                own.push(waiting.request);
+                return Some(waiting.request);
             } else {
                 probe(turn, &waiting.request, &fallbacks);
                 self.wait(waiting);
             }
         }
-        own
+        None
     }
 
     fn wait(&mut self, waiting: Waiting) {

@@ -44,8 +44,11 @@ impl Node {
             slots.first(|owner| ring.centre(owner) == home).or_else(|| slots.first(is_in_reach))
         };
         let responsive = nearest(&slots);
-        // An avoided replica still counts as up, so it is asked rather than refusing the request.
-        if need.refusal(ring, &slots).is_some() {
+        // An avoided replica still counts as up. It gets a write that no fallback takes in its place, and is asked rather than
+        // refusing a request.
+        if request.ask.is_write() && ring.coordinator_holds_hints() && !turn.asks_fallbacks() {
+            slots = slots.with_avoided(&turn);
+        } else if need.refusal(ring, &slots).is_some() {
             let with_avoided = slots.with_avoided(&turn);
             if need.refusal(ring, &with_avoided).is_none() {
                 slots = with_avoided;
@@ -70,7 +73,7 @@ impl Node {
         }
         match (arrival, responsive.or_else(|| nearest(&slots))) {
             (Arrival::ForwardedBy(from), _) => {
-                turn.ignore(Kind::Forward, from, request.id, Ignored::ForwardedTwice)
+                turn.ignore(Kind::Forward, from, request.id, Ignored::ForwardedTwice);
             }
             (Arrival::FromClient, Some(_)) if ring.any_node_coordinates() => {
                 let candidates = candidates(&turn, &request.key, slots, is_in_reach);

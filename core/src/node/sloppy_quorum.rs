@@ -9,7 +9,8 @@
 //!   spare node at all, the coordinator stores it. Neither counts as an acknowledgement.
 //! - Under [`HintHolder::Coordinator`](crate::HintHolder::Coordinator), a strict quorum asks no fallback. At [`Level::Any`], the
 //!   coordinator itself stands in for an owner, in whichever datacenter.
-//! - An owner that is avoided but believed up is asked only if the request would otherwise be refused.
+//! - An owner that is avoided but believed up is asked only if the request would otherwise be refused, or is a strict write
+//!   whose coordinator holds the hints.
 //!
 //! Invariants: a node is asked for at most one slot, and a slot counts once, whether its owner or a fallback responds first.
 
@@ -105,7 +106,8 @@ impl Slots {
         }
         if own_hint_counts
             && !slots.is_asked(turn.me)
-            && let Some(slot) = slots.slots.iter_mut().find(|slot| slot.asked.is_empty())
+            && let Some(slot) =
+                slots.slots.iter_mut().find(|slot| slot.asked.is_empty() && !turn.up(slot.owner))
         {
             slot.asked.push(turn.me);
         }

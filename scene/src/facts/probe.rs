@@ -22,7 +22,7 @@ pub(crate) fn probed(view: &View<'_>, op: &Op) -> Vec<NodeId> {
 }
 
 /// The position at which the node that was asked forwards a write, or begins to coordinate it. `None` if it does neither.
-pub(crate) fn decided_at(trace: &Trace, write: &Op) -> Option<u64> {
+fn decided_at(trace: &Trace, write: &Op) -> Option<u64> {
     let mut sent = write.sent.iter().map(|id| trace.message(*id));
     let forward = sent.find(|sent| sent.envelope.message.kind() == Kind::Forward);
     forward.map(|forward| forward.sent_at).or(write.coordinator.map(|(_, since)| since))
@@ -35,8 +35,7 @@ pub(crate) fn is_over(trace: &Trace, message: &MessageRecord, position: u64) -> 
         .is_some_and(|at| at <= position)
 }
 
-/// Whether a message is the reply to a probe, and arrives after its write has found a coordinator.
-pub(crate) fn is_spare_reply(trace: &Trace, message: &MessageRecord) -> bool {
-    let before_arrival = message.fate.map_or(u64::MAX, |fate| fate.position - 1);
-    message.envelope.message.kind() == Kind::ReadReply && is_over(trace, message, before_arrival)
+/// Whether a write has been probed for, and has not been passed on at the view's position.
+pub(crate) fn is_probing(view: &View<'_>, op: &Op) -> bool {
+    !probed(view, op).is_empty() && decided_at(view.trace(), op).is_none_or(|at| view.position < at)
 }

@@ -101,13 +101,7 @@ impl Reason {
                 op(earlier).and_then(|op| local(history, op)).unwrap_or("its datacenter"),
                 id(get)
             ),
-            Self::DisjointReads { earlier, get } => {
-                format!(
-                    "{} repaired only the replicas that it read, and {} counted others",
-                    id(earlier),
-                    id(get)
-                )
-            }
+            Self::DisjointReads { earlier, get } => disjoint_reads(id(earlier), id(get)),
             Self::Apart { earlier, later } => match op(earlier).zip(op(later)) {
                 Some((one, other)) => written_apart(history, one, other),
                 None => "two writes were concurrent".to_owned(),
@@ -129,6 +123,10 @@ impl Reason {
             }
         }
     }
+}
+
+fn disjoint_reads(earlier: &str, get: &str) -> String {
+    format!("{earlier} repaired only the replicas that it read, and {get} counted others")
 }
 
 fn remembered(node: &str, write: &str, with: &str) -> String {

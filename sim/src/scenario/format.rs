@@ -44,13 +44,7 @@ const VALUES: Shape = Shape::List(&CONTENT);
 #[must_use]
 pub fn file() -> Vec<Key> {
     vec![
-        Key::new(
-            "ringside",
-            Shape::Number(1, 2),
-            "2",
-            "The version of the format, which decides some defaults.",
-        )
-        .see("formats"),
+        Key::new("ringside", Shape::Number(1, 2), "2", "The version of the format.").see("formats"),
         Key::new("title", Shape::Text, "\"A stale read\"", "The title."),
         Key::new("about", Shape::Text, "\"Bob reads too soon.\"", "What it shows, in Markdown."),
         Key::new("lang", Shape::Text, "\"de\"", "The language of your texts, for screen readers and fonts.")
@@ -132,7 +126,7 @@ pub fn fixed() -> Vec<Key> {
     const TOKENS: Shape = Shape::Number(1, Setup::MAX_VNODES as u64);
     const RACKS: Shape = Shape::Map(&Shape::Any(&[Shape::Text, NAMES]));
     const RING: Shape = Shape::Any(&[Shape::Words(|| vec!["tokens", "even"]), Shape::Table(partitions)]);
-    vec![
+    let mut keys = vec![
         Key::new("nodes", NODES, "5", "How many nodes, or their names."),
         Key::new("preset", PRESET, "\"cassandra\"", "The store whose settings replace the defaults.")
             .see("presets"),
@@ -171,6 +165,21 @@ pub fn fixed() -> Vec<Key> {
         )
         .see("versions"),
         Key::new(
+            "sync",
+            Shape::Form("\"every-write\", or an interval such as \"1s\""),
+            "\"1s\"",
+            "When writes are durable.",
+        )
+        .see("durability"),
+    ];
+    keys.extend(routing());
+    keys
+}
+
+/// The keys that decide which nodes take part in a request.
+fn routing() -> [Key; 3] {
+    [
+        Key::new(
             "read_fanout",
             word_shape::<ReadFanout>(),
             "\"needed\"",
@@ -194,13 +203,6 @@ pub fn fixed() -> Vec<Key> {
         )
         .or("\"fallback\"")
         .see("hint-holder"),
-        Key::new(
-            "sync",
-            Shape::Form("\"every-write\", or an interval such as \"1s\""),
-            "\"1s\"",
-            "When writes are durable.",
-        )
-        .see("durability"),
     ]
 }
 

@@ -30,7 +30,7 @@ pub(super) fn unmet(setup: &Setup, snapshot: &Snapshot, members: &[NodeId]) -> V
             (_, nodes) => format!("only {nodes} nodes"),
         };
         Some(if level.is_local() {
-            format!("{what} in {}, which has {has}. {requests} there fails.", centre.name)
+            format!("{what} in {}, which has {has}. {requests} there fails at that level.", centre.name)
         } else {
             format!("{what}: {} has {has}. {requests} fails.", centre.name)
         })
@@ -59,7 +59,7 @@ mod tests {
         assert_eq!(
             warnings(&copies("r = \"local-quorum\"\nw = \"each-quorum\"")),
             [
-                "R = local-quorum cannot be met in west, which has only 1 node. Every get there fails.",
+                "R = local-quorum cannot be met in west, which has only 1 node. Every get there fails at that level.",
                 "W = each-quorum cannot be met: west has only 1 node. Every put and every delete fails.",
             ]
         );
@@ -71,7 +71,9 @@ mod tests {
         );
         assert_eq!(
             warnings("n = { east = 3, west = 0 }\nr = \"local-one\"\nw = \"each-quorum\""),
-            ["R = local-one cannot be met in west, which has no copies. Every get there fails."]
+            [
+                "R = local-one cannot be met in west, which has no copies. Every get there fails at that level."
+            ]
         );
     }
 }

@@ -19,8 +19,9 @@ fn sloppy() -> Config {
     Config { quorum: Quorum::Sloppy, hinted_handoff: true, ..Config::bare() }
 }
 
-fn by_timestamp(config: Config) -> Config {
-    Config { versions: Versions::LastWriteWins, ..config }
+const fn by_timestamp(mut config: Config) -> Config {
+    config.versions = Versions::LastWriteWins;
+    config
 }
 
 impl Bench {

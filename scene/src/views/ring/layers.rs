@@ -14,7 +14,7 @@ use super::{cards, clients, labels, messages, middle, node, part, places, reach,
 use crate::draw::advances::MONO;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
-use crate::draw::mark::{Ink, Mark, Thing};
+use crate::draw::mark::{Ink, Lettering, Mark, Thing};
 use crate::facts::progress;
 use crate::narration::text;
 use crate::views::callouts;
@@ -137,7 +137,14 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     let named = nodes(view, dial, canvas);
     places::further_tokens(view, dial, canvas);
     key_and_walk(view, dial, canvas);
-    let kept_free = labels::usual_places(dial, canvas.placer(), &parties, chip);
+    let mut kept_free = labels::usual_places(dial, canvas.placer(), &parties, chip);
+    // A coordinator without a value has only its word, which would otherwise end up beside the client, and seem to name that.
+    if let Some((node, _)) =
+        staging.request.and_then(|op| op.coordinator).filter(|(node, _)| !parties.contains(node))
+    {
+        let width = Lettering::plain(dial.small).width(&view.word("coordinator"));
+        kept_free.extend(labels::usual_places(dial, canvas.placer(), &[node], width));
+    }
     draw_clients(view, dial, staging, &kept_free, canvas);
     draw_labels(view, dial, staging, &named, canvas);
     places::numbers(view, dial, canvas);

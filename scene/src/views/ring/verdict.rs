@@ -4,6 +4,7 @@ use crate::View;
 use crate::facts::answer::{Failure, Flaw, reflects};
 use crate::facts::cause::{Freshness, Staleness};
 use crate::facts::harm::Harm;
+use crate::facts::probe::is_probing;
 use crate::facts::progress::Progress;
 use crate::facts::succeeded;
 use crate::narration::text;
@@ -72,6 +73,7 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
             let count = format!("{} of {}", progress.have(), progress.need);
             vec![format!("{} of {}", progress.have(), text::counted(progress.need as usize, unit)), count]
         }
+        None if is_probing(view, op) => said(&["Which replica is up?", "Who is up?", "probing"]),
         None => vec![format!("{kind}: no coordinator yet"), "waiting".to_owned()],
     };
     match (flaw(view, op), op.end_by(view.position)) {

@@ -109,10 +109,7 @@ pub(super) fn of<'a>(
     let newest = op.filter(|op| !op.kind.is_write()).map(|get| newest(view, get));
     let labeller = Labeller { newest, ..Labeller::new(view, wording) };
     let mut arrows: Vec<Arrow<'a>> = op.map(|op| labeller.request(op)).into_iter().collect();
-    let is_shown = |id: &&MessageId| {
-        let message = view.trace().message(**id);
-        !wording.hidden.hides(view.trace(), message) && !probe::is_spare_reply(view.trace(), message)
-    };
+    let is_shown = |id: &&MessageId| !wording.hidden.hides(view.trace(), view.trace().message(**id));
     arrows.extend(messages.iter().filter(is_shown).map(|id| labeller.message(*id)));
     if let Some(op) = op {
         arrows.extend(own_response(view, op));

@@ -127,16 +127,18 @@ impl Facts<'_> {
                 let first = self.op(*write).dot.unwrap().0;
                 self.noted(|_, by, note| by == *node && matches!(note, Note::Minted { request, dot, .. } if request == write && *dot != first))
             }
-            Reason::Remembered { node, write, with } => {
-                let (dot, minted) = self.op(*with).dot.unwrap();
-                let before = &self.recording.snapshot(minted - 1).nodes[node.index()];
-                let key = &self.op(*write).key;
-                let copies =
-                    before.hints.of_key(key).map(|(_, hint)| &hint.versions).chain(before.store.get(key));
-                dot.actor.node == *node
-                    && copies.flat_map(|copy| copy.versions()).all(|version| version.request != *write)
-            }
+            Reason::Remembered { node, write, with } => self.was_on_no_disk(*node, *write, *with),
         }
+    }
+
+    /// Whether `node` made the write `with` while its disk lacked `write`.
+    fn was_on_no_disk(&self, node: NodeId, write: RequestId, with: RequestId) -> bool {
+        let (dot, minted) = self.op(with).dot.unwrap();
+        let before = &self.recording.snapshot(minted - 1).nodes[node.index()];
+        let key = &self.op(write).key;
+        let copies = before.hints.of_key(key).map(|(_, hint)| &hint.versions).chain(before.store.get(key));
+        dot.actor.node == node
+            && copies.flat_map(|copy| copy.versions()).all(|version| version.request != write)
     }
 
     fn may_read_disjoint_replicas(&self, gets: [RequestId; 2]) -> bool {

@@ -94,7 +94,7 @@ impl Script {
             self.request(key, *replica, OperationKind::Get);
         }
         self.add(Act::Release(Matcher::default()));
-        self.now = self.now + TIMEOUT;
+        self.now += TIMEOUT;
     }
 
     fn sometimes_hold(&mut self, kind: Kind) {
@@ -118,7 +118,7 @@ impl Script {
     }
 
     fn add(&mut self, act: Act) {
-        self.now = self.now + BEAT;
+        self.now += BEAT;
         self.steps.push(Step { when: When::At(self.now), act, say: None });
     }
 

@@ -153,7 +153,7 @@ fn lost_forward(request: &Request<'_>) -> Option<String> {
         return None;
     }
     let to = request.name(request.messages(Kind::Forward).next()?.envelope.to);
-    let instead = if request.level == Level::Any {
+    let instead = if request.level == Level::Any && request.config.hinted_handoff {
         "at ANY it stores a hint and succeeds"
     } else {
         "it does not depend on one replica"
