@@ -262,7 +262,7 @@ impl Session {
     }
 
     /// The experiment that the clock stands in, or at the end of.
-    fn running_experiment(&self) -> Option<Performed> {
+    pub(crate) fn running_experiment(&self) -> Option<Performed> {
         let latest = Performed::latest(self.recording(), self.position())?;
         (self.position() <= latest.ends() && self.comparison().is_none()).then_some(latest)
     }

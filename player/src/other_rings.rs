@@ -4,7 +4,7 @@ use super::Session;
 use ringside_core::ring::Placement;
 use ringside_scene::{Experiment, Movable, instructive_salt};
 use ringside_sim::plural;
-use ringside_sim::{Act, Placed, Recording, ScenarioFile, Setup};
+use ringside_sim::{Act, Recording, ScenarioFile, Setup};
 
 /// What consecutive moves of one control vary.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,12 +24,19 @@ impl Session {
 
     /// Repeats the run on the ring of `file`, under its name. If the last action varied the same, that is taken back first.
     pub(crate) fn vary(&mut self, varied: Varied, name: String, file: ScenarioFile) {
-        let acts = self.repeatable_acts();
+        // An experiment chose its faults for the key's replicas. Without the notes that mark it, no caption makes its point.
+        let ends_experiments = matches!(varied, Varied::Position(_));
+        let ended = self.running_experiment().filter(|_| ends_experiments);
+        let keeps: fn(&Act) -> bool = if ends_experiments { |act| *act != Act::Note } else { |_| true };
+        let Some(run) = self.repeated_on(file, keeps) else { return };
         if self.repeated == Some((self.generation(), varied.clone())) && !self.branch().named {
             self.playback.halt();
             self.run.undo();
         }
-        self.repeat_with(name, file, acts);
+        self.switch_ring(name, run);
+        if let Some(experiment) = ended {
+            self.warn(&format!("“{}” has ended, since the ring has changed.", experiment.kind().label()));
+        }
         self.repeated = Some((self.generation(), varied));
     }
 
@@ -48,7 +55,7 @@ impl Session {
             "This needs 2 to 16 nodes without racks or datacenters, and many keys. The playground has them.",
         )?;
         let file = file.with_ring_options(file.ring_options().clone().with_salt(salt));
-        self.repeat_with(Experiment::Balance.label().to_owned(), file, Vec::new());
+        self.switch_ring(Experiment::Balance.label().to_owned(), Recording::open(file, Vec::new()));
         self.repeated = Some((self.generation(), Varied::Tokens));
         Ok(())
     }
@@ -76,24 +83,25 @@ impl Session {
     }
 
     fn repeat(&mut self, name: String, file: ScenarioFile) {
-        let acts = self.repeatable_acts();
-        self.repeat_with(name, file, acts);
+        if let Some(run) = self.repeated_on(file, |_| true) {
+            self.switch_ring(name, run);
+        }
     }
 
-    /// Lets the last action play out, and returns the manual actions up to there. Message numbers are not stable across rings, so
-    /// actions on single messages are left out.
-    fn repeatable_acts(&mut self) -> Vec<Placed> {
+    /// Lets the last action play out, and repeats the manual actions up to there that `keeps` accepts. Warns if that fails.
+    fn repeated_on(&mut self, file: ScenarioFile, keeps: fn(&Act) -> bool) -> Option<Recording> {
         self.finish();
-        let mut acts = self.recording().acts().to_vec();
-        acts.retain(|placed| placed.after < self.position() && !matches!(placed.act, Act::ToMessage { .. }));
-        acts
+        let repeated = self.recording().repeated_on(file, self.position(), keeps);
+        repeated
+            .inspect_err(|why| self.warn(&format!("The ring stays as it is: on the other one, {why}.")))
+            .ok()
     }
 
-    fn repeat_with(&mut self, name: String, file: ScenarioFile, acts: Vec<Placed>) {
+    fn switch_ring(&mut self, name: String, run: Recording) {
         if self.recording().file().ring_options().tokens().next().is_some() {
             self.placed = Some(self.recording().file().clone());
         }
-        self.restart(name, Recording::open(file, acts));
+        self.restart(name, run);
         self.go_to_end();
     }
 }

@@ -199,16 +199,12 @@ fn other_virtual_nodes_keep_the_writes_and_the_join() {
         jump(&mut session, experiment);
     }
     let written = |session: &Session| {
-        // On another ring, the scenario's own put takes another way, and may meet the crash.
-        let manual = session.recording().trace().requests().iter().skip(1).filter(|op| op.kind.is_write());
+        let writes = session.recording().trace().requests().iter().filter(|op| op.kind.is_write());
         let done =
-            manual.filter(|op| op.end_by(session.position()).is_some_and(|end| end.outcome == OpOutcome::Ok));
+            writes.filter(|op| op.end_by(session.position()).is_some_and(|end| end.outcome == OpOutcome::Ok));
         let now = session.snapshot();
         let held = now.nodes[now.owners(&cart())[0].index()].store.get(&cart()).expect("it is stored");
-        (
-            done.map(|op| (op.kind.clone(), op.start)).collect::<Vec<_>>(),
-            held.values().cloned().collect::<Vec<_>>(),
-        )
+        (done.map(|op| op.kind.clone()).collect::<Vec<_>>(), held.values().cloned().collect::<Vec<_>>())
     };
     let (before, writes) = (state(&session), written(&session));
     for vnodes in [2, 64] {

@@ -4,6 +4,7 @@ mod challenges;
 mod common;
 mod comparison;
 mod course;
+mod drags;
 mod examples;
 mod experiments;
 mod guide;

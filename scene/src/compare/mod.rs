@@ -118,8 +118,9 @@ impl Comparison {
         let most = extent::most_events(left);
         let mut twin =
             left.try_twin(extent.begins..=extent.ends, &versus, most).map_err(|error| match error {
-                TwinError::Unanswered(id) => format!("with these settings, the request {id} never ends"),
-                TwinError::OutOfRoom => "with these settings, the run reaches its memory limit".to_owned(),
+                why @ (TwinError::Unanswered(_) | TwinError::OutOfRoom) => {
+                    format!("with these settings, {why}")
+                }
                 TwinError::TooLong | _ => extent::too_long(most),
             })?;
         let mut stops = stops(left, &twin, &extent);

@@ -231,7 +231,7 @@ impl Trial {
         let twin = original.try_twin(0..=original.len(), &design.versus(original.file())?, most);
         let mut run = twin
             .map_err(|error| match error {
-                TwinError::Unanswered(id) => format!("with {design}, the request {id} never ends"),
+                why @ TwinError::Unanswered(_) => format!("with {design}, {why}"),
                 TwinError::TooLong | TwinError::OutOfRoom => format!("with {design}, {}", self.too_long()),
             })?
             .into_run();

@@ -1,12 +1,13 @@
-//! Repeats a run's steps under other settings. A step that followed a request still follows it, after the same pause, however
-//! long that request takes.
+//! Repeats a run's steps under other settings, or on another ring. A step that followed a request still follows it, after the
+//! same pause, however long that request takes.
 
 use super::{Placed, Recording};
 use crate::act::Act;
-use crate::scenario::{Scenario, Versus};
+use crate::scenario::{Scenario, ScenarioFile, Versus};
 use crate::setup::Setup;
 use crate::trace::{Event, MessageId, MessageRecord, Op, What};
 use ringside_core::{Change, Note, Time};
+use std::fmt;
 use std::ops::RangeInclusive;
 
 /// How many of the latest messages are searched for the one that an action is about.
@@ -39,6 +40,17 @@ pub enum TwinError {
     Unanswered(String),
 }
 
+impl fmt::Display for TwinError {
+    /// A clause.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::TooLong => f.write_str("the run takes too many events"),
+            Self::OutOfRoom => f.write_str("the run reaches its memory limit"),
+            Self::Unanswered(id) => write!(f, "the request {id} never ends"),
+        }
+    }
+}
+
 impl Recording {
     /// As [`Recording::try_twin`], without the reason for a failure.
     #[must_use]
@@ -69,24 +81,51 @@ impl Recording {
         };
         let mut pending: Vec<&Op> = Vec::new();
         for (position, event) in self.trace.acts().filter(repeats) {
-            let What::Act { act, request, .. } = &event.what else { continue };
-            if let Act::ToMessage { message, deed } = *act {
-                match twin.counterpart(self, message, event.at)? {
-                    Some((message, at)) => twin.act(position, at, 0, Act::ToMessage { message, deed })?,
-                    None => twin.omitted += 1,
-                }
-                continue;
-            }
-            twin.await_ended(&mut pending, position - 1)?;
+            let What::Act { act, .. } = &event.what else { continue };
             let act = if let Act::Set(set) = act { Act::Set(set.then(versus.change())) } else { act.clone() };
-            twin.act(position, twin.time(event.at), self.simultaneous(position - 1, event.at), act)?;
-            twin.anchor = (event.at, twin.run.head.now());
-            pending.extend(request.and_then(|request| self.trace.op(request)));
+            twin.repeat(self, position, act, &mut pending)?;
+            pending.extend(self.begun_by(event));
         }
         twin.await_ended(&mut pending, *story.end())?;
         let end = twin.time(self.trace.time_of(*story.end()));
         twin.run_while(|run| run.head.next_at().is_some_and(|next| next <= end))?;
         Ok(twin)
+    }
+
+    /// A run of `file`, which has the same steps as this run's, with the manual actions up to `position` that `keeps` accepts.
+    /// They are repeated as in [`Recording::try_twin`], and each also still follows the steps that it followed. The run is
+    /// simulated as far as the last of them.
+    ///
+    /// # Errors
+    /// That takes too much memory, or a request does not end.
+    pub fn repeated_on(
+        &self,
+        file: ScenarioFile,
+        position: u64,
+        keeps: fn(&Act) -> bool,
+    ) -> Result<Self, TwinError> {
+        let last = self.acts.iter().rfind(|placed| placed.after < position && keeps(&placed.act));
+        let end = last.map_or(0, |last| last.after + 1);
+        let mut twin = Twin::opened(self, file, u64::MAX);
+        let mut pending = Vec::new();
+        for (position, event) in self.trace.acts().take_while(|(position, _)| *position <= end) {
+            let What::Act { act, step, .. } = &event.what else { continue };
+            let has_happened = match step {
+                Some(step) => twin.await_step(*step, event.at)?,
+                None if keeps(act) => {
+                    twin.repeat(self, position, act.clone(), &mut pending).map(|()| true)?
+                }
+                None => false,
+            };
+            pending.extend(self.begun_by(event).filter(|_| has_happened));
+        }
+        Ok(twin.run)
+    }
+
+    /// The request that an action sends.
+    fn begun_by(&self, event: &Event) -> Option<&Op> {
+        let What::Act { request, .. } = event.what else { return None };
+        self.trace.op(request?)
     }
 
     /// How many of the events that lead up to a position are at this very time and come after the last action.
@@ -160,7 +199,11 @@ impl Twin {
         let file = &original.file;
         let file = versus.ring().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring.clone()));
         let stepless = file.with_scenario(Scenario { title, setup, expectations, ..Scenario::default() });
-        let mut run = Recording::open(stepless.with_look(file.look().clone()), Vec::new());
+        Self::opened(original, stepless.with_look(file.look().clone()), max_events)
+    }
+
+    fn opened(original: &Recording, file: ScenarioFile, max_events: u64) -> Self {
+        let mut run = Recording::open(file, Vec::new());
         if original.head.remembers_messages() {
             run.head.remember_messages();
             run.checkpoints[0].world = run.head.clone().into();
@@ -182,6 +225,42 @@ impl Twin {
             }
         }
         if self.run.is_cut_short() { Err(TwinError::OutOfRoom) } else { Ok(()) }
+    }
+
+    /// Performs `act` in place of the action at this position of the original, after the requests that had ended there.
+    fn repeat(
+        &mut self,
+        original: &Recording,
+        position: u64,
+        act: Act,
+        pending: &mut Vec<&Op>,
+    ) -> Result<(), TwinError> {
+        let at = original.trace.time_of(position);
+        if let Act::ToMessage { message, deed } = act {
+            match self.counterpart(original, message, at)? {
+                Some((message, at)) => self.act(position, at, 0, Act::ToMessage { message, deed })?,
+                None => self.omitted += 1,
+            }
+            return Ok(());
+        }
+        self.await_ended(pending, position - 1)?;
+        self.act(position, self.time(at), original.simultaneous(position - 1, at), act)?;
+        self.anchor = (at, self.run.head.now());
+        Ok(())
+    }
+
+    /// Waits for a step of its own scenario, which the original performed `at` this time. Returns whether it has happened.
+    fn await_step(&mut self, step: u32, at: Time) -> Result<bool, TwinError> {
+        let is_it =
+            |event: &Event| matches!(event.what, What::Act { step: Some(other), .. } if other == step);
+        let performed =
+            |run: &Recording| run.trace.acts().find(|(_, event)| is_it(event)).map(|(_, event)| event.at);
+        if performed(&self.run).is_none() {
+            self.run_while(|run| !run.trace.events.last().is_some_and(is_it))?;
+        }
+        let Some(here) = performed(&self.run) else { return Ok(false) };
+        self.anchor = (at, here);
+        Ok(true)
     }
 
     /// Waits for the pending requests that had ended at this position of the original.

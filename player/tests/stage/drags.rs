@@ -1,0 +1,82 @@
+//! A drag repeats the visitor's story on another ring.
+
+use crate::common::{caption, cart, jump, playground};
+use ringside_core::{NodeId, Value};
+use ringside_player::{Asked, Session};
+use ringside_scene::{Experiment, Movable};
+use ringside_sim::rng::{Purpose, Rng};
+use ringside_sim::{Act, OperationKind, Recording};
+
+fn ask(session: &mut Session, kind: OperationKind) {
+    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, kind)));
+}
+
+fn put(value: &str) -> OperationKind {
+    OperationKind::Put { value: Value::new(value), context: Asked::CONTEXT }
+}
+
+/// Each manual action, by its index, with each request that had been answered before it.
+fn order(run: &Recording) -> Vec<(usize, String)> {
+    let before = |after| run.trace().requests().iter().filter(move |op| op.end_by(after).is_some());
+    run.acts()
+        .iter()
+        .enumerate()
+        .flat_map(|(index, placed)| before(placed.after).map(move |op| (index, op.id.clone())))
+        .collect()
+}
+
+#[test]
+fn consecutive_puts_of_one_client_do_not_become_siblings() {
+    let mut session = playground();
+    ask(&mut session, put("tea"));
+    ask(&mut session, OperationKind::Get);
+    for position in [20, 40, 60, 80, 99] {
+        session.repeat_with_moved(&Movable::Key(cart()), position);
+        assert!(caption(&session).starts_with("The get returned tea."), "{position}: {}", caption(&session));
+    }
+}
+
+#[test]
+fn what_followed_an_answer_still_follows_it_and_a_link_has_the_same_run() {
+    for seed in 0..24 {
+        let mut rng = Rng::new(seed, Purpose::Scenario);
+        let mut session = playground();
+        for number in 0..5 {
+            let node = NodeId(rng.below(5) as u32);
+            match rng.below(7) {
+                0 | 1 => ask(&mut session, put(&number.to_string())),
+                2 | 3 => ask(&mut session, OperationKind::Get),
+                4 => session.act(Act::Crash(node)),
+                5 => session.act(Act::Partition(vec![vec![node]])),
+                _ => session.act(Act::Heal),
+            }
+            session.finish();
+        }
+        let before = order(session.recording());
+        let position = 1 + 2 * rng.below(49);
+        match seed % 3 {
+            0 => session.repeat_with_moved(&Movable::Key(cart()), position),
+            1 => session.repeat_with_moved(&Movable::Node(NodeId(0)), position),
+            _ => session.repeat_with_vnodes(4),
+        }
+        let run = session.recording();
+        assert_ne!(run.file(), session.opened_file(), "seed {seed}");
+        let after = order(run);
+        assert!(!before.is_empty() && before.iter().all(|pair| after.contains(pair)), "seed {seed}");
+        let mut linked = Recording::open(run.file().clone(), run.acts().to_vec());
+        linked.run_on(run.len());
+        assert_eq!(linked.digest(), run.digest(), "seed {seed}");
+    }
+}
+
+#[test]
+fn an_experiment_ends_with_a_drag_and_says_so() {
+    let mut session = playground();
+    jump(&mut session, Experiment::Crash);
+    let point = caption(&session);
+    session.repeat_with_moved(&Movable::Key(cart()), 60);
+    assert_eq!(session.status(), "“Crash a replica” has ended, since the ring has changed.");
+    assert!(!caption(&session).contains("Fault tolerance"), "{}", caption(&session));
+    session.undo();
+    assert_eq!(caption(&session), point);
+}
