@@ -237,3 +237,33 @@ fn right_after_a_replica_has_crashed_a_node_that_is_no_replica_serves_a_put_and_
     }
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_pinch_on_a_node_zooms_and_a_swipe_then_pans_and_neither_changes_the_run() {
+    let visit = Hand::Finger.visit();
+    let page = &visit.page;
+    page.cdp(
+        "Emulation.setDeviceMetricsOverride",
+        &json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true }),
+    );
+    page.next_frame();
+    let [x, y] = place(page, "B");
+    for step in 0..=8 {
+        let apart = f64::from(step) * 4.0;
+        let fingers = json!([{ "x": x + apart, "y": y - apart }, { "x": x - 90.0 - apart, "y": y }]);
+        let kind = if step == 0 { "touchStart" } else { "touchMove" };
+        page.cdp("Input.dispatchTouchEvent", &json!({ "type": kind, "touchPoints": fingers }));
+    }
+    Hand::Finger.release(page, [x, y]);
+    page.wait_until(
+        "the page is zoomed",
+        "document.querySelector('.stage.zoomed') && visualViewport.offsetLeft > 0",
+    );
+    Hand::Finger.pull(page, [10.0, y - 60.0], [380.0, y - 60.0]);
+    Hand::Finger.release(page, [380.0, y - 60.0]);
+    page.wait_until("the page has panned", "visualViewport.offsetLeft === 0");
+    wait_position(page, "B", "30");
+    assert!(!page.button("Heal the partition").exists());
+    page.assert_no_errors();
+}

@@ -1,8 +1,8 @@
 //! Keys that work wherever the focus is.
 
-use wasm_bindgen::JsCast;
+use super::listening::Listening;
 use wasm_bindgen::prelude::Closure;
-use web_sys::{Element, KeyboardEvent, Window};
+use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
 /// Calls `pressed` with `of` and every key that is pressed without modifiers anywhere in the window, while the
@@ -20,8 +20,8 @@ pub(crate) fn use_window_keys<T: Copy + PartialEq + 'static>(
     });
 }
 
-fn listen(pressed: impl Fn(&str) -> bool + 'static) -> Option<Listening> {
-    let closure = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+fn listen(pressed: impl Fn(&str) -> bool + 'static) -> Option<Listening<KeyboardEvent>> {
+    let closure = Closure::new(move |event: KeyboardEvent| {
         let modified = event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key();
         let target: Option<Element> = event.target_dyn_into();
         let writes = target.is_some_and(|target| target.tag_name() == "TEXTAREA");
@@ -29,20 +29,5 @@ fn listen(pressed: impl Fn(&str) -> bool + 'static) -> Option<Listening> {
             event.prevent_default();
         }
     });
-    let window = web_sys::window()?;
-    window.add_event_listener_with_callback("keydown", closure.as_ref().unchecked_ref()).ok()?;
-    Some(Listening { window, closure })
-}
-
-struct Listening {
-    window: Window,
-    closure: Closure<dyn FnMut(KeyboardEvent)>,
-}
-
-impl Drop for Listening {
-    fn drop(&mut self) {
-        let listener = self.closure.as_ref().unchecked_ref();
-        // Removing a listener that was added cannot fail.
-        let _ = self.window.remove_event_listener_with_callback("keydown", listener);
-    }
+    Listening::to(web_sys::window()?.into(), "keydown", closure)
 }

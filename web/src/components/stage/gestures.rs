@@ -1,6 +1,6 @@
 //! Pointer gestures in the playground's ring: dragging the key or a node, and drawing a line across the ring.
 
-use crate::hooks::Page;
+use crate::hooks::{Page, use_zoomed};
 use crate::state::{Mode, UiAction};
 use ringside_core::NodeId;
 use ringside_player::Session;
@@ -21,6 +21,8 @@ pub(super) struct Gestures {
     pub(super) onpointerup: Callback<PointerEvent>,
     pub(super) onpointercancel: Callback<PointerEvent>,
     pub(super) line: Option<[Point; 2]>,
+    /// Whether a finger pans the page, and so makes no gesture.
+    pub(super) is_zoomed: bool,
 }
 
 /// A pointer that is down. Its points are in the pixels of the ring's board.
@@ -56,6 +58,7 @@ pub(super) fn move_to(page: &Page, what: Movable, position: u64) {
 pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures {
     let press = use_mut_ref(|| None::<Press>);
     let line = use_state_eq(|| None::<[Point; 2]>);
+    let is_zoomed = use_zoomed();
     let fit = StageView::RING.fit(room).1;
     let place = {
         let stage = stage.clone();
@@ -70,7 +73,8 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
         let (page, press, place) = (page.clone(), press.clone(), place.clone());
         Callback::from(move |event: PointerEvent| {
             let is_on_a_card = event.target_dyn_into::<Element>().is_some_and(|it| it.tag_name() == "BUTTON");
-            if event.is_primary() && event.button() == 0 && !is_on_a_card {
+            let pans = is_zoomed && event.pointer_type() == "touch";
+            if event.is_primary() && event.button() == 0 && !is_on_a_card && !pans {
                 let pressed = place(&event).zip(grips(&page, room));
                 press.replace(
                     pressed.map(|(at, grips)| Press::new(event.pointer_id(), at, grips, REACH / fit.scale)),
@@ -113,6 +117,7 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
         onpointerup: end(true),
         onpointercancel: end(false),
         line: *line,
+        is_zoomed,
     }
 }
 

@@ -94,7 +94,7 @@ fn Stage() -> Html {
     let (section, gauge) = (use_node_ref(), use_node_ref());
     let (whole, panel) = (use_size(&section), use_size(&gauge));
     let (size, view) = (use_size(&stage), page.view());
-    let Gestures { onpointerdown, onpointermove, onpointerup, onpointercancel, line } =
+    let Gestures { onpointerdown, onpointermove, onpointerup, onpointercancel, line, is_zoomed } =
         use_gestures(&page, &stage, size);
     let beside = use_media(ROOM_BESIDE) && !page.ui.lecture;
     let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
@@ -108,7 +108,8 @@ fn Stage() -> Html {
         <section class={classes!("ring", (view.shared() == StageView::QUORUM).then_some("worst-case"))} ref={section}
             aria-label={view.title()} tabindex="0" onkeydown={keys::listener(&page)}>
             <div class="panel-gauge" ref={gauge}/>
-            <div class="stage" ref={stage} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
+            <div class={classes!("stage", is_zoomed.then_some("zoomed"))} ref={stage}
+                {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
                 if let Some(why) = empty {
                     <div class="empty"><p>{ sentence(why) }</p>{ bar::offer(&page, view) }</div>
                 } else if view == StageView::CHARTS {
