@@ -37,7 +37,7 @@ fn a_term_explains_itself_where_it_stands_first_and_sentences_follow_the_quorum(
     visit.pop_up("When nodes fail");
     panel.wait_text("coordinator");
     let terms = "return [...document.querySelectorAll('.trade-offs dfn')].map((d) => d.textContent)";
-    assert_eq!(page.execute(terms, &[]), json!(["coordinator", "fallback"]));
+    assert_eq!(page.execute(terms, &[]), json!(["coordinator", "fallback", "replica"]));
     let means = "return document.querySelector('.trade-offs dfn').title";
     assert!(page.execute(means, &[]).as_str().is_some_and(|said| said.contains("serves a client")));
     panel.wait_text("Once failures are detected, puts and gets succeed while the coordinator");

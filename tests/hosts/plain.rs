@@ -40,7 +40,7 @@ fn a_player_follows_its_block() {
     reader.waits_for(0, "(await player.config()).nodes === 4 && block.matches('main > pre')");
 
     edit("seed = 1");
-    reader.waits_for(0, "player.shadowRoot.textContent.includes('ringside = 1')");
+    reader.waits_for(0, "player.shadowRoot.textContent.includes('ringside = 2')");
     edit("#:player veiw=ring\nringside = 1");
     page.all("alert").wait_text("1:10: unknown player option \"veiw\"");
     edit("#:player scenario=stale-read caption=\"<b>A read\"");

@@ -91,7 +91,7 @@ test("check reports each mistake at its position in the file", () => {
     ["first-break.html", `<pre class=ringside>\r\n\r\n${TYPO}</pre>`, "5:1", "nodse"],
     ["one-line.html", `<p>\n<pre class=ringside>${TYPO.replaceAll("\n", "<br>")}</pre>`, "2:50", "nodse"],
     ["slides.html", `<textarea data-template>\n<ringside-player><script type="application/toml">${TYPO}</script></textarea>`, "4:1", "nodse"],
-    ["version.md", fence("seed = 1\n"), "2:1", "ringside = 1"],
+    ["version.md", fence("seed = 1\n"), "2:1", "ringside = 2"],
     ["option.md", withOptions("autoplay veiw=ring"), "2:19", "veiw"],
     ["controls.md", withOptions("controls=all"), "2:10", "transport"],
     ["view.md", withOptions("view=map"), "2:10", "merkle"],
