@@ -48,7 +48,7 @@ impl View {
 }
 
 impl Import {
-    /// With `read_fanout = "needed"`, so that gets ask replicas as Cassandra's do. [`Scenario::parse`] refuses that key, which is
+    /// With `read_fanout = "needed"`, so that gets ask replicas as Cassandra's do. `Scenario::parse` refuses that key, which is
     /// why [`Import::read`] leaves it out.
     #[deprecated = "use `Import::upgraded`, which also has Cassandra's coordinator, hints and read repair"]
     #[must_use]
