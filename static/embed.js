@@ -14,11 +14,12 @@ const player = document.createElement("ringside-player");
 const read = () => {
   const fragment = location.hash.slice(1);
   const given = new Map();
+  const details = fragment.match(/&(phase|picked|lookup)=[^&]*/g)?.join("") ?? "";
   for (const part of fragment.split("&").filter(Boolean)) {
     const [, key, value] = /^([a-z]+)(?:=(.*))?$/.exec(part) ?? [];
     if (key === "s" || key === "scenario") given.set("scenario", decoded(value));
     else if (KEYS.includes(key) || misspelt(key ?? "")) given.set(key, decoded(value));
-    else if (/^v\d+\./.test(part)) given.set("src", `#${part}`);
+    else if (/^v\d+\./.test(part)) given.set("src", `#${part}${details}`);
   }
   for (const name of [...player.getAttributeNames(), ...given.keys()]) {
     if (!given.has(name)) player.removeAttribute(name);

@@ -2,7 +2,7 @@ mod standstill;
 mod verdicts;
 
 use super::units::Unit;
-use super::{Asked, Quorum, Session};
+use super::{Asked, Quorum, Session, Setting};
 use ringside_core::{Key, NodeId, Time, Value};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, ConfigChange, Judged, NodeState, OperationKind, Scenario, Setup, check};
@@ -153,13 +153,13 @@ fn a_setting_that_is_already_so_is_no_act() {
 #[test]
 fn r_and_w_are_set_in_one_act_that_names_only_what_changes() {
     let mut session = sandbox();
-    session.set_r_and_w(2, 2);
+    session.set(&Setting::ReadAndWrite(2, 2));
     assert_eq!(session.recording().acts().len(), 0, "both are so already");
-    session.set_r_and_w(1, 9);
+    session.set(&Setting::ReadAndWrite(1, 9));
     let config = session.snapshot().config.clone();
     assert_eq!((config.n, config.r, config.w), (3, 1, 3));
     assert_eq!(session.status(), "R is 1 from the next get on; W is 3 from the next put on.");
-    session.set_r_and_w(1, 2);
+    session.set(&Setting::ReadAndWrite(1, 2));
     assert_eq!(session.status(), "W is 2 from the next put on.");
     assert_eq!(session.recording().acts().len(), 2);
     session.undo();
@@ -353,16 +353,16 @@ fn what_a_link_carries_opens_as_it_was_left() {
 fn mechanisms_are_set_as_acts_and_what_goes_with_them_is_said() {
     let mut session = sandbox();
     let off = ConfigChange { hinted_handoff: Some(false), ..ConfigChange::default() };
-    session.set_mechanism("Hinted handoff", "off", off);
+    session.set(&Setting::Named("Hinted handoff".into(), "off".into(), off));
     let config = session.snapshot().config.clone();
     assert_eq!((config.hinted_handoff, config.quorum), (false, ringside_core::Quorum::Strict));
     assert!(session.status().contains("the quorum is now strict"), "{}", session.status());
     let sloppy = ConfigChange { quorum: Some(ringside_core::Quorum::Sloppy), ..ConfigChange::default() };
-    session.set_mechanism("Quorum", "sloppy", sloppy.clone());
+    session.set(&Setting::Named("Quorum".into(), "sloppy".into(), sloppy.clone()));
     assert!(session.snapshot().config.hinted_handoff);
     assert!(session.status().contains("hinted handoff was switched on, too"), "{}", session.status());
     let acts = session.recording().acts().len();
-    session.set_mechanism("Quorum", "sloppy", sloppy);
+    session.set(&Setting::Named("Quorum".into(), "sloppy".into(), sloppy));
     assert_eq!(session.recording().acts().len(), acts, "what is so already is no act");
 }
 

@@ -6,6 +6,7 @@
 mod admit;
 mod branch;
 mod periodic;
+mod picks;
 mod placing;
 mod room;
 mod steps;
@@ -76,6 +77,8 @@ pub struct Recording {
     /// Computed when first drawn, and shared with branches.
     labels: Arc<OnceLock<Labels>>,
     acts: Vec<Placed>,
+    /// See [`Recording::picked`].
+    picked: Vec<usize>,
     /// How many of `acts` have been done, counted from the first.
     done: usize,
     trace: Trace,
@@ -117,6 +120,7 @@ impl Recording {
             file,
             labels: Arc::default(),
             acts,
+            picked: Vec::new(),
             done: 0,
             trace,
             checkpoints: vec![Checkpoint { world: Arc::new(head.clone()), size: 0, room: Room::default() }],

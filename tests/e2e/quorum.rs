@@ -72,7 +72,7 @@ fn every_way_back_leads_from_the_worst_case_to_the_run() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn links_embeds_and_pictures_name_the_quorum_view_which_goes_on_answering() {
+fn a_link_has_the_worst_case_and_embeds_and_pictures_name_the_quorum_view() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.slider("R").set_value("1");
@@ -92,6 +92,8 @@ fn links_embeds_and_pictures_name_the_quorum_view_which_goes_on_answering() {
 
     let link = visit.link();
     visit.reload_at(&link[link.find('#').expect("a link has a fragment")..]);
+    visit.picture("What if").wait_text("can be stale");
+    visit.pick("Quorum");
     visit.picture("Quorum").wait_text("A read can be stale");
     page.slider("R").set_value("2");
     visit.picture("Quorum").wait_text("The read is fresh");

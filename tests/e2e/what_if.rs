@@ -92,7 +92,7 @@ fn a_fallback_breaks_an_overlap_and_a_strict_quorum_refuses_instead() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn after_a_fault_a_setting_opens_the_comparison_of_that_story_and_can_be_kept() {
+fn after_a_fault_a_setting_applies_and_opens_the_comparison_of_that_story() {
     let visit = Visit::to("");
     let page = &visit.page;
     let sloppy = page.get("checkbox", "Sloppy quorum");
@@ -102,23 +102,23 @@ fn after_a_fault_a_setting_opens_the_comparison_of_that_story_and_can_be_kept() 
     page.next_frame();
     visit.picture("Ring").wait_text("Stale read");
     page.slider("W").eval("this.dispatchEvent(new Event('change', {bubbles: true}))");
-    page.button("Keep W = 3").wait();
+    visit.picture("Comparison").wait_text("W = 3");
     page.slider("W").set_value("2");
     visit.picture("Ring").wait_text("Stale read");
 
     sloppy.click();
     page.status().wait_text("CAP: the same partition, two choices.");
     assert_eq!(sloppy.eval("return this.checked"), false);
-    page.button("Compare").click();
+    page.button("Undo").click();
     visit.picture("Ring").wait_text("Stale read");
     assert_eq!(sloppy.eval("return this.checked"), true);
 
     page.resize(390, 844);
     sloppy.click();
-    let keep = page.button("Keep a strict quorum");
-    assert_in_sight(&keep);
+    visit.picture("Comparison");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    keep.click();
+    visit.pop_up("More controls");
+    page.button("Compare").click();
     visit.picture("Ring");
     assert_eq!(sloppy.eval("return this.checked"), false);
     page.assert_no_errors();

@@ -1,14 +1,11 @@
-//! The page's handle to a session: shared, outside the virtual DOM, with one listener for changes.
+//! The page's handle to a session: shared, outside the virtual DOM, with one listener for changes. Components can
+//! only read it and send it intents.
 
-mod aside;
-mod comparing;
+pub(crate) mod busy;
 mod kept;
-mod what_if;
 
-use ringside_core::Key;
-use ringside_player::Session;
-use ringside_scene::Experiment;
-use ringside_sim::{Deed, MessageId, Placed, ScenarioFile, Setup};
+use ringside_player::{Intent, Moment, Refusal, Session};
+use ringside_sim::Judged;
 use std::cell::{Cell, Ref, RefCell};
 use std::collections::VecDeque;
 use std::fmt;
@@ -46,27 +43,16 @@ struct Shared {
     stale: Cell<bool>,
     /// Whether the visitor prefers reduced motion.
     still: Cell<bool>,
-    /// Whether actions are played out, as in the playground: see [`Session::play_out`].
-    plays_out: Cell<bool>,
-    /// Whether a moved slider has asked for the worst case.
-    what_if: Cell<bool>,
     listener: RefCell<Option<Listener>>,
-    /// The name of the open scenario; `None` if it is not built in.
-    name: RefCell<Option<String>>,
     /// The sessions that were left for another scenario.
-    kept: RefCell<Vec<kept::Kept>>,
-    /// The visitor's own session and its name, while a counterexample is on the stage.
-    aside: RefCell<Option<(Option<String>, Session)>>,
+    kept: RefCell<Vec<Session>>,
     /// How many frames there have been.
     frames: Cell<u64>,
     /// Queued slow changes, each with the frame in which it is due. By then the page has painted its busy status.
     waiting: RefCell<VecDeque<(u64, Change)>>,
 }
 
-/// A method of the session that runs an experiment.
-pub(crate) type BeginExperiment = fn(&mut Session, Experiment, &Key, bool) -> Result<(), String>;
-
-type Change = Box<dyn FnOnce(&mut Session)>;
+type Change = Box<dyn FnOnce(&Handle)>;
 
 impl PartialEq for Handle {
     fn eq(&self, other: &Self) -> bool {
@@ -80,29 +66,18 @@ impl fmt::Debug for Handle {
     }
 }
 
-const LAID_OUT: &str = "Busy: laying out a large ring …";
-
-/// Whether the ring takes longer than a frame to lay out.
-fn is_big(setup: &Setup) -> bool {
-    setup.names.len() as u64 * u64::from(setup.vnodes) > Handle::BIG
-}
-
 impl Handle {
-    /// Opens a scenario with these manual actions.
-    pub(crate) fn with_acts(name: Option<String>, scenario: ScenarioFile, acts: Vec<Placed>) -> Self {
+    /// Shares a session.
+    pub(crate) fn new(session: Session) -> Self {
         Self(Rc::new(Shared {
-            name: RefCell::new(name),
             kept: RefCell::default(),
-            aside: RefCell::default(),
-            session: RefCell::new(Session::open(scenario, acts)),
+            session: RefCell::new(session),
             revisions: Cell::default(),
             turn: Cell::new(TURNS),
             published: Cell::new(0.0),
             seldom: Cell::new(0.0),
             stale: Cell::new(false),
             still: Cell::new(false),
-            plays_out: Cell::new(false),
-            what_if: Cell::new(false),
             listener: RefCell::default(),
             frames: Cell::new(0),
             waiting: RefCell::default(),
@@ -114,28 +89,68 @@ impl Handle {
         self.0.session.borrow()
     }
 
-    /// Changes the session and updates the page at once.
-    pub(crate) fn change(&self, change: impl FnOnce(&mut Session)) {
-        self.apply(change);
-        self.publish();
+    /// Sends an intent, and shows a refusal as a warning.
+    pub(crate) fn send(&self, intent: impl Into<Intent>) {
+        let handle = self.clone();
+        self.send_then(
+            intent.into(),
+            Box::new(move |result| {
+                if let Err(refusal) = result {
+                    handle.send(Intent::Warn(refusal.to_string()));
+                }
+            }),
+        );
     }
 
-    /// As [`Handle::change`], for a change that is not urgent: during playback it shows at the next regular update.
-    pub(crate) fn change_lazily(&self, change: impl FnOnce(&mut Session)) {
-        if self.read().playing() {
-            change(&mut self.0.session.borrow_mut());
-            self.0.stale.set(true);
+    /// Sends an intent, and passes its result to `then`. If it takes long, the page first paints a busy status.
+    pub(crate) fn send_then(&self, intent: Intent, then: Box<dyn FnOnce(Result<(), Refusal>)>) {
+        let notice = busy::notice(&self.read(), &intent);
+        // A field must show what is typed at once.
+        let is_urgent = matches!(intent, Intent::TypeKey(_));
+        let change: Change = Box::new(move |handle| {
+            let result = handle.apply(intent);
+            handle.publish();
+            then(result);
+        });
+        if is_urgent {
+            change(self);
         } else {
-            self.change(change);
+            self.schedule(notice, change);
         }
     }
 
-    /// Shows the status `said`, waits until it is painted, and only then changes the session. This is for changes that
-    /// take longer than a frame.
-    pub(crate) fn change_after_notice(&self, said: &str, change: Change) {
-        self.0.session.borrow_mut().say(said);
+    fn apply(&self, intent: Intent) -> Result<(), Refusal> {
+        let mut session = self.0.session.borrow_mut();
+        session.reduce_motion(self.0.still.get());
+        session.handle(intent)
+    }
+
+    /// Makes a change now or, with a notice, once that is painted. It stays behind the changes that are already waiting.
+    fn schedule(&self, notice: Option<&str>, change: Change) {
+        if let Some(notice) = notice {
+            self.0.session.borrow_mut().say(notice);
+        } else if !self.busy() {
+            return change(self);
+        }
         // The first frame paints the status; the second begins after that.
-        self.0.waiting.borrow_mut().push_back((self.0.frames.get() + 2, change));
+        let due = self.0.frames.get() + if notice.is_some() { 2 } else { 0 };
+        self.0.waiting.borrow_mut().push_back((due, change));
+        self.publish();
+    }
+
+    /// Takes the checkers' answer. During playback it shows at the next regular update.
+    pub(crate) fn take_verdicts(&self, moment: Moment, judged: Result<Judged, String>) {
+        self.0.session.borrow_mut().answer(moment, judged);
+        if self.read().playing() {
+            self.0.stale.set(true);
+        } else {
+            self.publish();
+        }
+    }
+
+    /// Forgets the checkers' last answer, so that they are asked again.
+    pub(crate) fn check_again(&self) {
+        self.0.session.borrow_mut().ask_judges_again();
         self.publish();
     }
 
@@ -144,143 +159,13 @@ impl Handle {
         self.0.still.set(still);
     }
 
-    /// Performs a manual action at the clock's position, and plays to its outcome. If an earlier action's outcome is still pending, the
-    /// clock jumps there first. If all this takes long, the page first shows a busy status.
-    pub(crate) fn act(&self, act: impl FnOnce(&mut Session) + 'static) {
-        self.perform(|session| {
-            session.finish();
-            act(session);
-        });
-    }
-
-    /// Performs an action on one message. Unlike [`Handle::act`], it does not jump ahead first: the message might arrive meanwhile.
-    pub(crate) fn act_on_message(&self, message: MessageId, deed: Deed) {
-        self.perform(move |session| {
-            // A running clock would continue to an earlier action's outcome, and this action would not be narrated.
-            session.pause();
-            session.deed(message, deed);
-        });
-    }
-
-    fn perform(&self, act: impl FnOnce(&mut Session) + 'static) {
-        let (slowly, still) = (self.read().acts_slowly(), self.0.still.get());
-        let perform = if self.0.plays_out.get() { Session::play_out } else { Session::by_hand };
-        let act: Change = Box::new(act);
-        self.change_maybe_slowly(
-            slowly,
-            Self::REPLAYING,
-            Box::new(move |session| perform(session, still, act)),
-        );
-    }
-
-    /// Sets whether actions are played out.
-    pub(crate) fn play_out(&self, plays_out: bool) {
-        self.0.plays_out.set(plays_out);
-    }
-
-    /// Runs an experiment, or says why it cannot run.
-    pub(crate) fn experiment(&self, begin: BeginExperiment, experiment: Experiment, key: Key) {
-        let (slowly, still) = (self.read().acts_slowly(), self.0.still.get());
-        let run = move |session: &mut Session| {
-            if let Err(why) = begin(session, experiment, &key, still) {
-                session.pause();
-                session.warn(&why);
-            }
-        };
-        self.change_maybe_slowly(slowly, Self::REPLAYING, Box::new(run));
-    }
-
-    /// Goes on in the playground; see [`Session::next`].
-    pub(crate) fn next(&self, origin: u64) {
-        let still = self.0.still.get();
-        self.end_what_if();
-        self.change(|session| session.next(origin, still));
-    }
-
-    /// Plays, or pauses what plays.
-    pub(crate) fn play_or_pause(&self) {
-        self.change(
-            |session| {
-                if session.playing() || session.is_touring() { session.pause() } else { session.play() }
-            },
-        );
-    }
-
-    /// Whether [`Handle::act_and_replay`] takes noticeably long.
-    pub(crate) fn replays_slowly(&self) -> bool {
-        self.read().returns_slowly() || is_big(self.read().recording().setup())
-    }
-
-    /// As [`Handle::act`], for changes that restart the run and replay it up to here.
-    pub(crate) fn act_and_replay(&self, act: impl FnOnce(&mut Session) + 'static) {
-        let slowly = self.replays_slowly();
-        let act = |session: &mut Session| {
-            session.finish();
-            act(session);
-        };
-        self.change_maybe_slowly(
-            slowly,
-            "Busy: restarting the run and replaying it up to here …",
-            Box::new(act),
-        );
-    }
-
-    /// Does the task of a lesson's stop for the visitor.
-    pub(crate) fn do_task(&self, number: usize) {
-        let (slowly, still) = (self.read().acts_slowly(), self.0.still.get());
-        self.change_maybe_slowly(
-            slowly,
-            Self::REPLAYING,
-            Box::new(move |session| session.do_task(number, still)),
-        );
-    }
-
-    /// Goes to the next stop of a lesson; if there is none, towards the end of the run.
-    pub(crate) fn next_stop(&self, still: bool) {
-        let jumps = still || self.read().playing();
-        let far = jumps && self.read().is_far(None);
-        self.change_maybe_slowly(far, Self::ON_THE_WAY, Box::new(move |session| session.next_stop(still)));
-    }
-
-    /// Goes to a stop of a lesson.
-    pub(crate) fn go_to_stop(&self, number: usize) {
-        let far = self.read().is_far(Some(number));
-        self.change_maybe_slowly(far, Self::ON_THE_WAY, Box::new(move |session| session.go_to_stop(number)));
-    }
-
-    /// Goes to the end of the run, simulating it first if necessary.
-    pub(crate) fn go_to_end(&self) {
-        let far = !self.read().recording().finished();
-        let said = "Busy: simulating up to the end …";
-        self.change_maybe_slowly(
-            far,
-            said,
-            Box::new(|session| {
-                session.run_to_end();
-                session.go_to_end();
-            }),
-        );
-    }
-
-    const REPLAYING: &str = "Busy: replaying the run up to here …";
-    const ON_THE_WAY: &str = "Busy: simulating up to that step …";
-
-    fn change_maybe_slowly(&self, slowly: bool, said: &str, change: Change) {
-        // Queue behind changes that are already waiting, to keep their order.
-        if slowly || self.busy() {
-            self.change_after_notice(said, change);
-        } else {
-            self.change(change);
-        }
-    }
-
     /// Counts a frame, and applies the queued changes that are due.
     fn catch_up(&self) {
         let frame = self.0.frames.get() + 1;
         self.0.frames.set(frame);
         let next = || self.0.waiting.borrow_mut().pop_front_if(|(due, _)| *due <= frame);
         while let Some((_, change)) = next() {
-            self.change(change);
+            change(self);
         }
     }
 
@@ -301,15 +186,6 @@ impl Handle {
     pub(crate) fn busy(&self) -> bool {
         !self.0.waiting.borrow().is_empty()
     }
-
-    /// Makes a change that restarts the run, which includes laying out its ring.
-    pub(crate) fn change_and_restart(&self, change: impl FnOnce(&mut Session) + 'static) {
-        let big = is_big(self.read().recording().setup());
-        self.change_maybe_slowly(big, LAID_OUT, Box::new(change));
-    }
-
-    /// A ring of more tokens than this takes longer than a frame to lay out.
-    pub(crate) const BIG: u64 = 4_096;
 
     /// Whether panels are updated in the frame at `now_ms`, which costs a part of that frame.
     pub(crate) fn updates_panels(&self, now_ms: f64) -> bool {
@@ -391,12 +267,13 @@ mod tests {
 
     #[test]
     fn a_slow_change_waits_until_a_frame_has_shown_that_the_page_is_busy() {
-        let handle = Handle::with_acts(None, ScenarioFile::default(), Vec::new());
+        let handle = Handle::new(Session::open(Default::default(), Vec::new()));
         let frame = || {
             handle.frame(0.0, 16.0, || true);
             (handle.busy(), handle.read().status().to_owned())
         };
-        handle.change_after_notice("Busy.", Box::new(|session| session.say("Done.")));
+        handle.schedule(Some("Busy."), Box::new(|handle| handle.0.session.borrow_mut().say("Slow.")));
+        handle.send(Intent::Say("Done.".to_owned()));
         assert_eq!(frame(), (true, "Busy.".to_owned()));
         assert_eq!(frame(), (false, "Done.".to_owned()));
     }

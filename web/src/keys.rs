@@ -4,7 +4,7 @@ use crate::components::shortcuts;
 use crate::hooks::Page;
 use crate::state::{Mode, UiAction};
 use gloo_events::{EventListener, EventListenerOptions};
-use ringside_player::Session;
+use ringside_player::{Action, Intent, Seek};
 use ringside_scene::{Thing, messages, narrate};
 use ringside_sim::Deed;
 use wasm_bindgen::JsCast;
@@ -42,7 +42,9 @@ pub(crate) fn use_transport_keys(page: &Page) {
             let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|event| is_for_transport(event)) else {
                 return;
             };
-            if page.ui.screen.is_none() && !page.ui.guarantees && act(&page, &event.key(), event.shift_key())
+            if page.ui.screen.is_none()
+                && !page.session().shows_guarantees()
+                && act(&page, &event.key(), event.shift_key())
             {
                 event.prevent_default();
             }
@@ -72,27 +74,26 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
     if !page.ui.letters && key.chars().count() == 1 && key != " " {
         return false;
     }
-    let change = |change: &dyn Fn(&mut Session)| page.handle.change(|session| change(session));
     match key.to_ascii_lowercase().as_str() {
-        " " => page.handle.play_or_pause(),
+        " " => page.play_or_pause(),
         "arrowright" => page.step(true, shift),
         "arrowleft" => page.step(false, shift),
-        "home" => shortcuts::to_start(page),
-        "end" => page.handle.go_to_end(),
+        "home" => page.send(Seek::Start),
+        "end" => page.send(Seek::End),
         "arrowdown" => select_message(page, true),
         "arrowup" => select_message(page, false),
         "p" if page.mode() == Mode::Workbench => shortcuts::partition(page),
         "?" => page.dispatch(UiAction::Help(true)),
         "escape" => {
-            page.handle.end_what_if();
+            page.send(Intent::Touch(None));
             page.dispatch(UiAction::Clear);
         }
         "w" | "r" => shortcuts::ask_by_key(page, &key.to_ascii_lowercase()),
         "k" => match page.ui.selection.node {
             Some(node) => shortcuts::crash_or_restart(page, node),
-            None => change(&|session| session.say("Select a node first: K crashes or restarts it.")),
+            None => page.say("Select a node first: K crashes or restarts it."),
         },
-        "b" => change(&Session::copy_branch),
+        "b" => page.send(Action::CopyBranch),
         "d" | "h" => to_message(page, key.eq_ignore_ascii_case("d")),
         _ => return false,
     }
@@ -104,10 +105,8 @@ fn to_message(page: &Page, drop: bool) {
     let chosen = page.selection().message;
     let there = chosen.and_then(|id| Some((id, page.session().hold_or_release(id)?)));
     match there {
-        Some((id, hold)) => page.handle.act_on_message(id, if drop { Deed::Drop } else { hold }),
-        None => page.handle.change(|session| {
-            session.say("Select a message that is in flight first: D drops it, H holds or releases it.");
-        }),
+        Some((id, hold)) => page.send(Action::OnMessage(id, if drop { Deed::Drop } else { hold })),
+        None => page.say("Select a message that is in flight first: D drops it, H holds or releases it."),
     }
 }
 
@@ -130,8 +129,8 @@ fn select_message(page: &Page, next: bool) {
     match chosen {
         Some((id, told)) => {
             page.select(Thing::Message(id));
-            page.handle.change(|session| session.say(format!("Selected: {told}")));
+            page.say(format!("Selected: {told}"));
         }
-        None => page.handle.change(|session| session.say("No message is in flight.")),
+        None => page.say("No message is in flight."),
     }
 }

@@ -133,11 +133,6 @@ pub(crate) fn is_playground(name: Option<&str>) -> bool {
     name.map(current) == Some(PLAYGROUND)
 }
 
-/// The position at which the story of a run begins.
-pub(crate) fn origin(name: Option<&str>, session: &ringside_player::Session) -> u64 {
-    if is_playground(name) { session.last_step().unwrap_or(0) } else { 0 }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,23 +1,32 @@
-//! The clock: whether it runs, how fast, and where it is going. It reads a [`Run`], and leaves moving it to the session.
+//! The clock: whether it runs, how fast, and where it is going. [`Playback`] reads a [`Run`]; the other files here move it.
 
+pub(crate) mod animation;
+pub mod clock;
+pub(crate) mod destination;
+mod lecture;
+pub(crate) mod outcome;
 mod pace;
+mod scripted;
+pub(crate) mod seek;
+mod steps;
 mod stretch;
+mod transport;
+pub mod units;
 
 pub(crate) use pace::reading;
 pub(crate) use stretch::Stretch;
 
-use crate::clock::{self, Speed};
-use crate::destination::To;
-use crate::outcome::Outcome;
 use crate::run::Run;
-use crate::status::Status;
+use crate::stage::status::Status;
+use clock::Speed;
+use destination::To;
+use outcome::Outcome;
 use pace::Pace;
 use ringside_core::{Span, Time};
 use ringside_scene::Waypoint;
 use ringside_sim::lesson::{Deed, Spot};
 
-/// The first `u64` in a field is the generation of the run that the value belongs to. The value is invalid in any other generation.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Playback {
     playing: bool,
     /// The manual speed; `None` for the automatic pace.
@@ -28,17 +37,17 @@ pub(crate) struct Playback {
     /// Factor on the automatic pace, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
     hurry: Option<f64>,
     /// The outcome to pause at. Without one, playback continues until something else stops it.
-    aim: Option<(u64, Aim)>,
+    aim: Option<Aim>,
     /// The position to seek to once the run is simulated that far.
-    destination: Option<(u64, To)>,
+    destination: Option<To>,
     /// Whether playback pauses at the next scenario step that has a text.
     to_words: bool,
-    /// The generation of the run that may play past its end.
-    beyond: Option<u64>,
+    /// Whether the run may play past its end.
+    beyond: bool,
     /// The position at which the event itself is narrated instead of the story, as after a step by events.
-    stepped: Option<(u64, u64)>,
+    stepped: Option<u64>,
     /// The waypoint that the last step through the story went to.
-    waypoint: Option<(u64, Waypoint)>,
+    waypoint: Option<Waypoint>,
 }
 
 /// The outcome that the clock plays to.
@@ -62,7 +71,7 @@ impl Playback {
             aim: None,
             destination: None,
             to_words: false,
-            beyond: None,
+            beyond: false,
             stepped: None,
             waypoint: None,
         }
@@ -86,18 +95,16 @@ impl Playback {
 
     /// Plays from here, and with `beyond` past the end of the run. An experiment that was paused goes on to its outcome.
     pub(crate) fn start(&mut self, run: &Run, beyond: bool) {
-        self.aim.take_if(|(of, aim)| *of != run.generation() || !matches!(aim.outcome, Outcome::Reached(_)));
+        self.aim.take_if(|aim| !matches!(aim.outcome, Outcome::Reached(_)));
         (self.playing, self.destination) = (true, None);
         self.hurry_up(false);
         self.reset_pace(run, true);
-        if beyond {
-            self.beyond = Some(run.generation());
-        }
+        self.beyond |= beyond;
     }
 
     /// Plays to an outcome.
     pub(crate) fn play_to(&mut self, run: &Run, aim: Aim) {
-        (self.playing, self.destination, self.aim) = (true, None, Some((run.generation(), aim)));
+        (self.playing, self.destination, self.aim) = (true, None, Some(aim));
         self.hurry_up(true);
         self.reset_pace(run, false);
     }
@@ -114,6 +121,15 @@ impl Playback {
     /// Stops the clock, and clears its aim, destination and last step.
     pub(crate) fn stop(&mut self) {
         (self.playing, self.aim, self.stepped, self.destination) = (false, None, None, None);
+        self.waypoint = None;
+    }
+
+    /// Drops the places of a run that has been replaced. A running clock keeps its aim, so that a workload plays on during a fault.
+    pub(crate) fn forget_run(&mut self) {
+        self.aim.take_if(|_| !self.playing);
+        self.destination = None;
+        self.beyond = false;
+        self.stepped = None;
         self.waypoint = None;
     }
 
@@ -142,16 +158,16 @@ impl Playback {
         self.speed.is_some() || self.pace.is_over()
     }
 
-    pub(crate) fn goes_beyond(&self, run: &Run) -> bool {
-        self.beyond == Some(run.generation())
+    pub(crate) const fn goes_beyond(&self) -> bool {
+        self.beyond
     }
 
     pub(crate) fn aim(&self) -> Option<&Outcome> {
-        self.aim.as_ref().map(|(_, aim)| &aim.outcome)
+        self.aim.as_ref().map(|aim| &aim.outcome)
     }
 
     pub(crate) fn take_aim(&mut self) -> Option<Aim> {
-        self.aim.take().map(|(_, aim)| aim)
+        self.aim.take()
     }
 
     /// The spot of the awaited outcome; `None` if there is none, or it is not simulated yet.
@@ -161,8 +177,8 @@ impl Playback {
         Some(Spot { position, at: outcome.time(recording, position) })
     }
 
-    pub(crate) const fn seek(&mut self, run: &Run, to: To) {
-        self.destination = Some((run.generation(), to));
+    pub(crate) const fn seek(&mut self, to: To) {
+        self.destination = Some(to);
     }
 
     pub(crate) const fn is_seeking(&self) -> bool {
@@ -170,11 +186,11 @@ impl Playback {
     }
 
     pub(crate) fn destination(&self) -> Option<To> {
-        self.destination.map(|(_, to)| to)
+        self.destination
     }
 
-    pub(crate) fn take_destination(&mut self, run: &Run) -> Option<To> {
-        self.destination.take().filter(|(of, _)| *of == run.generation()).map(|(_, to)| to)
+    pub(crate) fn take_destination(&mut self) -> Option<To> {
+        self.destination.take()
     }
 
     pub(crate) const fn stops_at_words(&self) -> bool {
@@ -187,20 +203,19 @@ impl Playback {
 
     /// Sets whether the last event is narrated here instead of the story.
     pub(crate) fn narrate_event(&mut self, run: &Run, exact: bool) {
-        self.stepped = exact.then(|| (run.generation(), run.position()));
+        self.stepped = exact.then(|| run.position());
     }
 
-    pub(crate) const fn narrate_step(&mut self, run: &Run, step: Waypoint) {
-        self.waypoint = Some((run.generation(), step));
+    pub(crate) const fn narrate_step(&mut self, step: Waypoint) {
+        self.waypoint = Some(step);
     }
 
     /// The waypoint of the last step through the story, if the clock is still paused there.
     pub(crate) fn waypoint(&self, run: &Run) -> Option<Waypoint> {
-        let (generation, step) = self.waypoint.filter(|_| !self.playing)?;
-        (generation == run.generation() && step.spot() == run.spot()).then_some(step)
+        self.waypoint.filter(|step| !self.playing && step.spot() == run.spot())
     }
 
     pub(crate) fn is_exact(&self, run: &Run) -> bool {
-        !self.playing && self.stepped == Some((run.generation(), run.position()))
+        !self.playing && self.stepped == Some(run.position())
     }
 }

@@ -6,7 +6,7 @@ use ringside_sim::Recording;
 use std::collections::VecDeque;
 
 /// The rest of the way to the next stop. Its legs end at simulated µs since the last stop.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Stretch(VecDeque<Leg>);
 
 impl Stretch {

@@ -30,6 +30,7 @@ impl Run {
             (self.position(), self.recording().file().edited(|scenario| scenario.setup = setup));
         let acts = self.recording().acts().iter().filter(|placed| placed.after < position).cloned().collect();
         let mut recording = Recording::open(file, acts);
+        recording.mark_picked(self.recording().picked().iter().copied());
         recording.run_on(position);
         debug_assert_eq!(recording.digest_at(position), self.recording().digest_at(position));
         recording
@@ -74,7 +75,8 @@ impl Run {
         self.next_generation();
     }
 
-    pub(crate) fn undo(&mut self) -> String {
+    /// Takes back the last manual action or the last fork; `None` if there is neither.
+    pub(crate) fn undo(&mut self) -> Option<String> {
         let branch = self.branch();
         let acts = branch.recording.acts().len();
         if let Some(parent) = branch.parent.filter(|parent| parent.acts == acts)
@@ -84,7 +86,7 @@ impl Run {
             self.current = at - usize::from(at > self.current);
             self.generation += 1;
             self.move_to(parent.position, parent.now);
-            return format!("Undone: {}.", gone.name);
+            return Some(format!("Undone: {}.", gone.name));
         }
         let acts = branch.recording.acts();
         let ends = acts.last().map_or(0, |last| last.after + 1);
@@ -93,10 +95,8 @@ impl Run {
             Performed::latest(&branch.recording, ends).filter(|experiment| experiment.ends() == ends);
         let begins = experiment.map_or(ends, |experiment| experiment.begins());
         let undone = &acts[acts.partition_point(|placed| placed.after + 1 < begins)..];
-        let recording = undone.iter().try_fold(branch.recording.clone(), |recording, _| recording.undo());
-        let (Some(last), Some(recording)) = (undone.first().cloned(), recording) else {
-            return "Nothing to undo: there was no manual action.".to_owned();
-        };
+        let recording = undone.iter().try_fold(branch.recording.clone(), |recording, _| recording.undo())?;
+        let last = undone.first().cloned()?;
         let name = experiment
             .map_or_else(|| label(&recording, &last.act), |experiment| experiment.kind().label().to_owned());
         let said = format!("Undone: {name}.");
@@ -104,7 +104,7 @@ impl Run {
         self.move_to(last.after, last.at.as_micros() as f64);
         self.next_generation();
         self.move_to(last.after.min(self.recording().len()), self.now());
-        said
+        Some(said)
     }
 
     /// Goes to the beginning of the scenario as it was opened. Branches with manual actions are kept.
@@ -170,7 +170,7 @@ impl Run {
         format!("This is a copy of “{name}”, which is kept as it is.")
     }
 
-    fn index(&self, id: u32) -> Option<usize> {
+    pub(super) fn index(&self, id: u32) -> Option<usize> {
         self.branches.iter().position(|branch| branch.id == id)
     }
 

@@ -2,10 +2,13 @@
 
 mod branch;
 mod branches;
+mod mark;
 mod scenes;
 mod stops;
+pub(crate) mod verdicts;
 
 pub use branch::{Branch, Fork, label};
+pub(crate) use mark::Mark;
 
 use ringside_core::Time;
 use ringside_sim::lesson::Spot;
@@ -32,7 +35,7 @@ pub(crate) struct Run {
     current: usize,
     /// The number of the next branch.
     next_id: u32,
-    /// Incremented whenever the current recording is replaced, which invalidates everything derived from the old one.
+    /// Incremented whenever the current recording is replaced, which invalidates the caches.
     generation: u64,
     /// Whether a program drives the run. A scripted run has one branch and no lesson, and is simulated only on request.
     scripted: bool,
@@ -40,6 +43,18 @@ pub(crate) struct Run {
     acted: Option<u64>,
     cache: Cache,
     spots: SpotCache,
+    pub(crate) notes: Notes,
+}
+
+/// What is known of a scenario besides its file.
+#[derive(Debug, Default)]
+pub(crate) struct Notes {
+    /// The built-in scenario that it began as.
+    pub(crate) name: Option<String>,
+    /// The change with which a comparison opens.
+    pub(crate) remedy: Option<String>,
+    /// The way back from hashed rings: see [`Session::placed_ring`](crate::Session::placed_ring).
+    pub(crate) placed: Option<ScenarioFile>,
 }
 
 impl Run {
@@ -56,6 +71,7 @@ impl Run {
             acted: None,
             cache: Cache::default(),
             spots: SpotCache::default(),
+            notes: Notes::default(),
         };
         run.begin();
         run
@@ -67,6 +83,12 @@ impl Run {
 
     pub(crate) const fn file(&self) -> &ScenarioFile {
         &self.file
+    }
+
+    /// Sets the file that was opened, for a run that has changed it before a reload.
+    pub(crate) fn set_file(&mut self, file: ScenarioFile) {
+        self.opened = file.scenario().clone();
+        self.file = file;
     }
 
     pub(crate) const fn generation(&self) -> u64 {

@@ -1,7 +1,7 @@
 //! Watching a session as a visitor would.
 
 use ringside_core::Key;
-use ringside_player::{Quorum, Session};
+use ringside_player::{Action, Quorum, RingChange, Session};
 use ringside_scene::{Experiment, Scene, Selection, Shape, Size, StageView};
 use ringside_sim::{Scenario, ScenarioFile, scenario};
 
@@ -95,4 +95,9 @@ pub(crate) fn texts(session: &Session, view: StageView) -> Vec<String> {
 
 pub(crate) fn described(session: &Session, view: StageView) -> String {
     look(session, |scene| view.describe(scene).join(" "))
+}
+
+/// Repeats the run on another ring.
+pub(crate) fn repeat(session: &mut Session, change: RingChange) {
+    session.handle(Action::Ring(change)).expect("it is possible");
 }

@@ -1,8 +1,8 @@
 //! A drag repeats the visitor's story on another ring.
 
-use crate::common::{caption, cart, jump, playground};
+use crate::common::{caption, cart, jump, playground, repeat};
 use ringside_core::{NodeId, Value};
-use ringside_player::{Asked, Session};
+use ringside_player::{Asked, RingChange, Session};
 use ringside_scene::{Experiment, Movable};
 use ringside_sim::rng::{Purpose, Rng};
 use ringside_sim::{Act, OperationKind, Recording};
@@ -31,7 +31,7 @@ fn consecutive_puts_of_one_client_do_not_become_siblings() {
     ask(&mut session, put("tea"));
     ask(&mut session, OperationKind::Get);
     for position in [20, 40, 60, 80, 99] {
-        session.repeat_with_moved(&Movable::Key(cart()), position);
+        repeat(&mut session, RingChange::Move(Movable::Key(cart()), position));
         assert!(caption(&session).starts_with("The get returned tea."), "{position}: {}", caption(&session));
     }
 }
@@ -55,9 +55,9 @@ fn what_followed_an_answer_still_follows_it_and_a_link_has_the_same_run() {
         let before = order(session.recording());
         let position = 1 + 2 * rng.below(49);
         match seed % 3 {
-            0 => session.repeat_with_moved(&Movable::Key(cart()), position),
-            1 => session.repeat_with_moved(&Movable::Node(NodeId(0)), position),
-            _ => session.repeat_with_vnodes(4),
+            0 => repeat(&mut session, RingChange::Move(Movable::Key(cart()), position)),
+            1 => repeat(&mut session, RingChange::Move(Movable::Node(NodeId(0)), position)),
+            _ => repeat(&mut session, RingChange::Tokens(4)),
         }
         let run = session.recording();
         assert_ne!(run.file(), session.opened_file(), "seed {seed}");
@@ -74,7 +74,7 @@ fn an_experiment_ends_with_a_drag_and_says_so() {
     let mut session = playground();
     jump(&mut session, Experiment::Crash);
     let point = caption(&session);
-    session.repeat_with_moved(&Movable::Key(cart()), 60);
+    repeat(&mut session, RingChange::Move(Movable::Key(cart()), 60));
     assert_eq!(session.status(), "“Crash a replica” has ended, since the ring has changed.");
     assert!(!caption(&session).contains("Fault tolerance"), "{}", caption(&session));
     session.undo();

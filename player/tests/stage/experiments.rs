@@ -1,8 +1,10 @@
 //! The experiments, on many clusters and in many orders. `--nocapture` prints their captions.
 
-use crate::common::{FRAME, Seen, cart, cluster, described, jump, open, playground, total, tuned, watch};
+use crate::common::{
+    FRAME, Seen, cart, cluster, described, jump, open, playground, repeat, total, tuned, watch,
+};
 use ringside_core::Time;
-use ringside_player::{Session, sites};
+use ringside_player::{RingChange, Session, sites};
 use ringside_scene::Experiment::{self, AddNode, Crash, Heal, Put, Repair, Restart, Split};
 use ringside_scene::StageView;
 use ringside_sim::share::link::FileLink;
@@ -208,7 +210,7 @@ fn other_virtual_nodes_keep_the_writes_and_the_join() {
     };
     let (before, writes) = (state(&session), written(&session));
     for vnodes in [2, 64] {
-        session.repeat_with_vnodes(vnodes);
+        repeat(&mut session, RingChange::Tokens(vnodes));
         while session.is_seeking() {
             session.look_ahead(1_000);
             session.head_on();

@@ -1,7 +1,7 @@
 //! The opening, and the stops of the experiments.
 
-use crate::common::{FRAME, caption, cart, look, open, playground, tuned};
-use ringside_player::Session;
+use crate::common::{FRAME, caption, cart, look, open, playground, repeat, tuned};
+use ringside_player::{Action, Intent, Refusal, RingChange, Session, Until};
 use ringside_scene::Experiment::{AddNode, Balance, Crash, Race, ReadRepair, Repair, Split};
 use ringside_scene::{Experiment, StageView};
 use ringside_sim::scenario::PLAYGROUND;
@@ -15,11 +15,14 @@ fn play_on(session: &mut Session) {
     }
 }
 
+fn begin(session: &mut Session, experiment: Experiment, still: bool) -> Result<(), Refusal> {
+    session.reduce_motion(still);
+    session.handle(Action::Experiment(experiment, cart().to_string(), Until::FirstStop))
+}
+
 /// The position and the caption of each stop.
 fn stops(session: &mut Session, experiment: Experiment, still: bool) -> Vec<(u64, String)> {
-    session
-        .begin_experiment(experiment, &cart(), still)
-        .unwrap_or_else(|why| panic!("{experiment:?}: {why}"));
+    begin(session, experiment, still).unwrap_or_else(|why| panic!("{experiment:?}: {why}"));
     let mut stops = Vec::new();
     loop {
         play_on(session);
@@ -75,7 +78,7 @@ fn play_runs_through_the_stops_to_the_last() {
     for experiment in ALL {
         let last = stops(&mut playground(), experiment, true).pop().expect("it has stops");
         let mut session = playground();
-        session.begin_experiment(experiment, &cart(), true).expect("it can run");
+        begin(&mut session, experiment, true).expect("it can run");
         session.play();
         play_on(&mut session);
         assert_eq!((session.position(), caption(&session)), last);
@@ -87,10 +90,8 @@ fn any_experiment_can_follow_any_other_and_says_which_fault_it_ended() {
     for first in ALL.into_iter().chain([Balance]) {
         for second in ALL {
             let mut session = playground();
-            session.begin_experiment(first, &cart(), true).expect("it can run");
-            session
-                .begin_experiment(second, &cart(), true)
-                .unwrap_or_else(|why| panic!("{first:?}, {second:?}: {why}"));
+            begin(&mut session, first, true).expect("it can run");
+            begin(&mut session, second, true).unwrap_or_else(|why| panic!("{first:?}, {second:?}: {why}"));
             let has_left_something = matches!(first, Crash | Split) || first == Balance && second != AddNode;
             assert_eq!(session.prelude().is_some(), has_left_something, "{first:?}, {second:?}");
             let snapshot = session.snapshot();
@@ -105,7 +106,7 @@ fn a_fault_of_the_visitors_own_stays() {
     let mut session = playground();
     let node = session.recording().setup().node("E").expect("it is there");
     session.act(Act::Crash(node));
-    session.begin_experiment(Split, &cart(), true).expect("it can run");
+    begin(&mut session, Split, true).expect("it can run");
     assert_eq!((session.snapshot().nodes[node.index()].state, session.prelude()), (NodeState::Down, None));
 }
 
@@ -114,7 +115,7 @@ fn the_load_gets_more_even_at_each_stop_and_each_doubling() {
     let largest = |session: &Session| session.snapshot().plan.ring().balance().max_over_mean();
     let mut session = playground();
     let before = session.recording().digest();
-    session.begin_experiment(Balance, &cart(), true).expect("it can run");
+    begin(&mut session, Balance, true).expect("it can run");
     assert!(largest(&session) > 1_900_000, "the problem comes first");
     for tokens in [8, 64] {
         session.next(0, true);
@@ -124,18 +125,19 @@ fn the_load_gets_more_even_at_each_stop_and_each_doubling() {
     }
     assert!(!session.has_next());
     let doubled = (0..=6).map(|doubling| {
-        session.repeat_with_vnodes(1 << doubling);
+        repeat(&mut session, RingChange::Tokens(1 << doubling));
         largest(&session)
     });
     assert!(doubled.collect::<Vec<_>>().is_sorted_by(|one, next| next < one));
-    session.undo();
+    // One Undo for the slider, and one for the experiment.
+    session.handle(Intent::Undo).and_then(|()| session.handle(Intent::Undo)).unwrap();
     assert_eq!(session.recording().digest(), before);
 }
 
 #[test]
 fn the_timeline_of_the_load_has_its_numbers_of_tokens_and_leads_back_to_them() {
     let mut session = playground();
-    session.begin_experiment(Balance, &cart(), true).expect("it can run");
+    begin(&mut session, Balance, true).expect("it can run");
     let labels: Vec<String> = session.timeline(0).chapters.into_iter().map(|chapter| chapter.label).collect();
     assert_eq!(labels, ["1 token", "8 tokens", "64 tokens"]);
     session.scrub(0, 2.5);

@@ -3,7 +3,7 @@
 use crate::common::{cart, described, open, texts, watch};
 use ringside_core::{NodeId, Value};
 use ringside_player::units::Unit;
-use ringside_player::{Asked, Quorum, Session, sites};
+use ringside_player::{Action, Asked, Quorum, Session, Setting, sites};
 use ringside_scene::StageView;
 use ringside_sim::{Act, ConfigChange, OpOutcome, OperationKind};
 
@@ -20,7 +20,7 @@ fn act(session: &mut Session, act: Act) {
 fn a_repair_shows_the_pair_that_differs_and_plays_until_it_is_equal() {
     let (mut session, stale) = (open("sandbox"), NodeId(2));
     let off = ConfigChange { hinted_handoff: Some(false), ..ConfigChange::default() };
-    session.set_mechanism("Hinted handoff", "off", off);
+    session.handle(Action::Set(Setting::Named("Hinted handoff".into(), "off".into(), off))).unwrap();
     put(&mut session, None, "milk");
     act(&mut session, Act::Crash(stale));
     put(&mut session, None, "eggs");

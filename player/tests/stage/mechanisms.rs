@@ -1,8 +1,8 @@
 //! What the playground shows of each mechanism, within two clicks.
 
-use crate::common::{caption, cart, described, jump, open, playground, texts, tuned, watch};
+use crate::common::{caption, cart, described, jump, open, playground, repeat, texts, tuned, watch};
 use ringside_core::{Key, Value};
-use ringside_player::{Asked, Session};
+use ringside_player::{Asked, RingChange, Session};
 use ringside_scene::Experiment::{AddNode, Heal, Put, ReadRepair, Repair, Split};
 use ringside_scene::StageView;
 use ringside_sim::OperationKind;
@@ -20,15 +20,15 @@ fn hashing_again_draws_another_ring_and_the_placed_one_stays_in_reach() {
     let mut seen = vec![tokens(&session)];
     assert_drawn(&session, StageView::REBALANCING, &["placed by hand", "1 placed token each"]);
     for _ in 0..3 {
-        session.hash_again();
+        repeat(&mut session, RingChange::HashAgain);
         assert_drawn(&session, StageView::REBALANCING, &["this ring", "1 hashed token each"]);
         assert!(!seen.contains(&tokens(&session)));
         seen.push(tokens(&session));
     }
-    session.repeat_with_vnodes(16);
+    repeat(&mut session, RingChange::Tokens(16));
     assert_drawn(&session, StageView::REBALANCING, &["this ring", "16 hashed tokens each"]);
     let placed = session.placed_ring().unwrap().clone();
-    session.repeat_on_ring_of(&placed);
+    repeat(&mut session, RingChange::TokensOf(placed.clone()));
     assert_eq!(session.recording().file(), playground().recording().file());
 }
 
@@ -37,7 +37,7 @@ fn a_drag_of_the_virtual_nodes_is_one_change() {
     let [mut dragged, set] = [&[2, 64, 9, 16][..], &[16]].map(|values| {
         let mut session = playground();
         jump(&mut session, AddNode);
-        values.iter().for_each(|vnodes| session.repeat_with_vnodes(*vnodes));
+        values.iter().for_each(|vnodes| repeat(&mut session, RingChange::Tokens(*vnodes)));
         session
     });
     let state =

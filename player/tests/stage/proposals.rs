@@ -1,4 +1,6 @@
-//! After a fault, a change of settings opens the comparison of that story.
+//! Which stories follow a fault, and the proposals of released programs.
+
+#![expect(deprecated, reason = "released programs use these methods")]
 
 use crate::common::{FRAME, cart, jump, playground};
 use ringside_core::Quorum::{Sloppy, Strict};

@@ -56,6 +56,14 @@ pub fn follows_fault(run: &Recording, origin: u64, position: u64) -> bool {
     })
 }
 
+/// The position at which the latest story from position `origin` on ends. Simulates the run that far.
+///
+/// # Errors
+/// A clause that says why: nothing has happened yet, or the story is too long.
+pub fn story_end(run: &mut Recording, origin: u64) -> Result<u64, String> {
+    Extent::latest(run, origin).map(|extent| extent.ends)
+}
+
 impl Extent {
     pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
         let most = most_events(run);

@@ -10,7 +10,7 @@ mod sides;
 mod so_far;
 mod suggestions;
 
-pub use extent::follows_fault;
+pub use extent::{follows_fault, story_end};
 pub use picture::Pair;
 pub use so_far::StepsSoFar;
 

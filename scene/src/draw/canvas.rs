@@ -56,6 +56,12 @@ pub(crate) struct Canvas {
     taken: Option<Taken>,
     /// The layer that this one lies on. Its space is taken too, and lines keep clear of its texts.
     below: Option<Rc<Self>>,
+    motion: Option<Rc<dyn Motion>>,
+}
+
+/// What moves over a still layer between two events. A view whose layout is expensive leaves it there, so that a frame needs none.
+pub(crate) trait Motion: std::fmt::Debug {
+    fn draw(&self, now: Time, canvas: &mut Canvas);
 }
 
 /// A placer, and how many of a canvas's marks it knows.
@@ -78,6 +84,7 @@ impl Canvas {
             kept_clear: Vec::new(),
             taken: None,
             below: None,
+            motion: None,
         }
     }
 
@@ -90,6 +97,18 @@ impl Canvas {
     pub(crate) fn above(below: Rc<Self>) -> Self {
         let empty = below.part(below.size);
         Self { below: Some(below), ..empty }
+    }
+
+    /// Leaves what moves over this layer for the canvas [above](Self::above) it.
+    pub(crate) fn leave_motion(&mut self, motion: Rc<dyn Motion>) {
+        self.motion = Some(motion);
+    }
+
+    /// Draws the motion that the layer below has left.
+    pub(crate) fn draw_motion(&mut self, now: Time) {
+        if let Some(motion) = self.below.as_ref().and_then(|below| below.motion.clone()) {
+            motion.draw(now, self);
+        }
     }
 
     /// An empty canvas for a part of this one, with its own origin. See [`paste`](Self::paste).

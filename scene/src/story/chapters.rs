@@ -173,11 +173,11 @@ impl Story {
     fn chapter(&self, recording: &Recording, beats: &Range<usize>, position: u64) -> Chapter {
         let beat = &self.beats[beats.start];
         let plain = |label: &str| Chapter { label: label.to_owned(), alarm: false };
-        let sets = self.beats[beats.clone()]
-            .iter()
-            .filter(|beat| matches!(action(recording, beat), Some(Act::Set(_))));
+        let actions = self.beats[beats.clone()].iter().filter_map(|beat| action(recording, beat));
+        let sets = actions.clone().filter(|act| matches!(act, Act::Set(_))).count();
+        let only_sets = sets == actions.count();
         match (beat.subject, action(recording, beat)) {
-            (_, Some(Act::Set(_))) if sets.count() > 1 => plain("settings"),
+            (_, Some(Act::Set(_))) if sets > 1 && only_sets => plain("settings"),
             (Subject::Request(request), Some(Act::Operation(_)) | None)
                 if let Some(op) = recording.trace().op(request) =>
             {
@@ -190,7 +190,7 @@ impl Story {
                     op.end_by(position).and_then(|_| Flaw::of(recording, op)),
                 )
             }
-            (_, Some(act)) => plain(&label(recording, act)),
+            (_, Some(_)) => plain(&labels(recording, &self.beats[beats.clone()])),
             (Subject::Workload, _) => plain("workload"),
             (Subject::Handoff(_), _) => plain("handoff"),
             (Subject::Exchange(_), _) => plain("anti-entropy"),
@@ -214,6 +214,20 @@ pub(crate) fn request_chapter(trace: &Trace, op: &Op, flaw: Option<Flaw>) -> Cha
         Some(Flaw::MissedTombstone) | None => answers::request(trace, op),
     };
     Chapter { label, alarm: flaw.is_some_and(Flaw::is_alarm) }
+}
+
+/// The actions of a chapter, which has several if they happen at one instant.
+fn labels(recording: &Recording, beats: &[Beat]) -> String {
+    const NAMED: usize = 3;
+    let acts = beats.iter().filter_map(|beat| action(recording, beat)).enumerate();
+    let named = acts.filter(|(at, act)| *at == 0 || !matches!(act, Act::ToMessage { .. } | Act::Note));
+    let mut labels: Vec<String> = named.map(|(_, act)| label(recording, act)).collect();
+    labels.dedup();
+    if labels.len() > NAMED {
+        format!("{} and {} more", labels[0], labels.len() - 1)
+    } else {
+        labels.join(", ")
+    }
 }
 
 /// An action in a word or two.

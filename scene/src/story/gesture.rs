@@ -1,13 +1,13 @@
 //! What a visitor's hand is doing to the ring, in words. The scene's run is a cluster on which that is already done.
 
-use super::Scene;
+use super::{Beat, Scene, Subject};
 use crate::View;
 use crate::facts::balance::percent;
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
-use ringside_core::{NodeId, Ring};
+use ringside_core::{Key, NodeId, Ring};
 
-/// A change to the ring that is not released yet.
+/// A change to the ring that is not released yet, or a key that is looked up on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Gesture {
@@ -24,6 +24,8 @@ pub enum Gesture {
     },
     /// A line is drawn across the ring.
     Cut,
+    /// The selected key was typed, and no request was sent for it since.
+    Lookup,
 }
 
 impl Gesture {
@@ -35,7 +37,7 @@ impl Gesture {
 
     pub(crate) fn headline(self, view: &View<'_>) -> [String; 2] {
         match self {
-            Self::Key(_) => [format!("Replicas: {}", replicas(view)), String::new()],
+            Self::Key(_) | Self::Lookup => [format!("Replicas: {}", replicas(view)), String::new()],
             Self::Node { node, share, .. } => {
                 let now = percent(share_of(view.snapshot.plan.ring(), node));
                 [format!("{} owns {now} %", view.label(node)), format!("{} % before", percent(share))]
@@ -55,6 +57,7 @@ impl Gesture {
             Self::Cut => {
                 Sentence::new("No message will cross the line.", "Release to partition the network.")
             }
+            Self::Lookup => view.key().map(|key| lookup(view, key)).unwrap_or_default(),
         }
     }
 }
@@ -65,6 +68,36 @@ impl Scene<'_> {
     pub const fn during(&self, gesture: Gesture) -> Self {
         Self { gesture: Some(gesture), ..*self }
     }
+
+    /// The same moment, with the selected key as its subject.
+    #[must_use]
+    pub const fn about_key(&self) -> Self {
+        let beat = Beat { position: self.view.position, ..Beat::START };
+        Self { beat, exact: false, phase: None, ..self.during(Gesture::Lookup) }
+    }
+
+    /// Whether the subject brings a key with it, as a request does and a crash does not.
+    #[must_use]
+    pub const fn has_own_key(&self) -> bool {
+        self.phase.is_some()
+            || !matches!(self.beat.subject, Subject::Cluster | Subject::Suspicion(_) | Subject::Rebalance(_))
+    }
+}
+
+/// Where a key lives.
+fn lookup(view: &View<'_>, key: &Key) -> Sentence {
+    let replicas = view.snapshot.owners(key);
+    let name = text::brief(key.as_str());
+    if replicas.is_empty() {
+        return Sentence::new(format!("The key {name} has no replicas."), "");
+    }
+    let is_stored = view
+        .snapshot
+        .nodes
+        .iter()
+        .any(|node| node.store.get(key).is_some() || node.hints.of_key(key).next().is_some());
+    let rest = if is_stored { "" } else { "No node holds a value for it." };
+    Sentence::new(format!("The key {name} lives on {}.", text::few(view, &replicas)), rest)
 }
 
 fn share_of(ring: &Ring, node: NodeId) -> u128 {

@@ -15,6 +15,7 @@ use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, OpOutcome, Recording, plural};
 
 /// The phases of a request, in order. The first two are shown before it begins, since its first event already includes the fan-out.
+/// Links hold their numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Phase {
     Asks,
@@ -103,6 +104,9 @@ impl Scene<'_> {
             self.latest(|subject| if let Subject::Request(request) = subject { Some(request) } else { None })
         };
         let op = view.trace().op(self.phase.map(|(request, _)| request).or_else(latest)?)?;
+        if self.phase.is_none() && view.key() != Some(&op.key) {
+            return None;
+        }
         let phases = phases(view.recording, op);
         let since = op.coordinator.map_or(u64::MAX, |(_, since)| since);
         let is_reached = |(phase, spot): &(Phase, Spot)| match (self.phase, phase) {

@@ -1,7 +1,7 @@
 //! The still layer that each view drew last. The frames until the next event draw over it, and do not draw it again.
 
 use super::path::Phase;
-use super::{Beat, Presentation, Scene};
+use super::{Beat, Gesture, Presentation, Scene};
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Mark, Point};
 use crate::{Selection, Size};
@@ -29,6 +29,7 @@ pub(crate) struct Stamp {
     events: u64,
     beat: Beat,
     exact: bool,
+    gesture: Option<Gesture>,
     phase: Option<(RequestId, Phase)>,
     presentation: Presentation,
     selection: Selection,
@@ -52,6 +53,7 @@ impl Stamp {
             events: scene.view.recording.len(),
             beat: scene.beat,
             exact: scene.exact,
+            gesture: scene.gesture,
             phase: scene.phase,
             presentation: scene.presentation,
             selection: scene.view.selection.clone(),

@@ -8,6 +8,8 @@ use ringside_sim::{Op, Recording};
 
 /// How many beats on either side of the current position are searched for the next step.
 const NEAR: usize = 32;
+/// More than a request has phases, so that the last digit of a [`Story::phase_number`] is its phase.
+const PHASES: u32 = 10;
 
 /// A place in a story. Several may share a moment, since one event can take a request through several phases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,9 +70,7 @@ impl Story {
         forward: bool,
         stops: &[Spot],
     ) -> Option<Waypoint> {
-        let here = self.around(from.spot.position).0.len();
-        let near = here.saturating_sub(NEAR)..(here + NEAR).min(self.beats.len());
-        let mut all = self.waypoints(recording, near);
+        let mut all = self.waypoints_near(recording, from.spot.position);
         for stop in stops {
             if !all.iter().any(|known| known.spot == *stop && known.shows_outcome()) {
                 all.push(Waypoint::at(*stop));
@@ -83,6 +83,36 @@ impl Story {
         // If `from` already shows a request's answer, do not step back to the same moment as a phase.
         let is_shown = |to: &Waypoint| from.phase.is_none() && to.spot == from.spot && to.shows_outcome();
         all.filter(|to| to.order() < from.order() && !is_shown(to)).max_by_key(Waypoint::order)
+    }
+
+    /// The number by which a link names a step along a request's path, among those at its position; `None` for any other waypoint.
+    #[must_use]
+    pub fn phase_number(&self, recording: &Recording, step: Waypoint) -> Option<u32> {
+        let (_, phase) = step.phase?;
+        let tie = self
+            .in_phase(recording, step.spot.position, phase as u32)
+            .position(|other| other == step)
+            .unwrap_or(0);
+        Some(phase as u32 + PHASES * tie as u32)
+    }
+
+    /// The waypoint with this [number](Story::phase_number) at a position.
+    #[must_use]
+    pub fn step_at(&self, recording: &Recording, position: u64, number: u32) -> Option<Waypoint> {
+        self.in_phase(recording, position, number % PHASES).nth((number / PHASES) as usize)
+    }
+
+    /// Concurrent requests can be in the same phase at one position.
+    fn in_phase(&self, recording: &Recording, position: u64, phase: u32) -> impl Iterator<Item = Waypoint> {
+        let is_it = move |step: &Waypoint| {
+            step.spot.position == position && step.phase.is_some_and(|(_, its)| its as u32 == phase)
+        };
+        self.waypoints_near(recording, position).into_iter().filter(is_it)
+    }
+
+    fn waypoints_near(&self, recording: &Recording, position: u64) -> Vec<Waypoint> {
+        let here = self.around(position).0.len();
+        self.waypoints(recording, here.saturating_sub(NEAR)..(here + NEAR).min(self.beats.len()))
     }
 
     /// The waypoints of the beats with these indices, in order.

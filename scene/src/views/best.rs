@@ -5,7 +5,7 @@ use crate::facts::answer::Flaw;
 use crate::facts::versions::{Standing, Versions};
 use crate::facts::writes::{self, Fate};
 use crate::story::path::Phase;
-use crate::story::{Experiment, Performed, Scene, Subject, stop_at};
+use crate::story::{Experiment, Gesture, Performed, Scene, Subject, stop_at};
 use crate::views::StageView;
 use ringside_core::Time;
 use ringside_sim::lesson::{Spot, Stop, Way};
@@ -17,8 +17,10 @@ impl Scene<'_> {
     #[must_use]
     pub fn best_view(&self) -> StageView {
         let view = &self.view;
-        if self.gesture.is_some() {
-            return StageView::RING;
+        match self.gesture {
+            Some(Gesture::Lookup) => return StageView::home(view.setup()),
+            Some(_) => return StageView::RING,
+            None => {}
         }
         if let Some(asked) = asked_view(view).filter(|asked| asked.empty(self).is_none()) {
             return asked;

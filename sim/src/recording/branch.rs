@@ -53,6 +53,7 @@ impl Recording {
     pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64, position: u64) -> Self {
         let mut recording =
             self.resume_from_checkpoint(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
+        recording.mark_picked(self.picked.iter().copied().filter(|index| self.acts[*index].after < same));
         recording.run_on(position.saturating_sub(recording.len()));
         recording
     }
@@ -71,6 +72,7 @@ impl Recording {
             labels: Arc::clone(&self.labels),
             file: self.file.clone(),
             acts: acts.to_vec(),
+            picked: Vec::new(),
             done: acts.partition_point(|placed| placed.after < head.position()),
             trace: self.trace.until(head.position())?,
             checkpoints: checkpoints.to_vec(),

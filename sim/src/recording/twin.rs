@@ -1,8 +1,8 @@
 //! Repeats a run's steps under other settings, or on another ring. A step that followed a request still follows it, after the
 //! same pause, however long that request takes.
 
-use super::{Placed, Recording};
-use crate::act::Act;
+use super::{Placed, Recording, picks};
+use crate::act::{Act, Operation};
 use crate::scenario::{Scenario, ScenarioFile, Versus};
 use crate::setup::Setup;
 use crate::trace::{Event, MessageId, MessageRecord, Op, What};
@@ -232,7 +232,7 @@ impl Twin {
         &mut self,
         original: &Recording,
         position: u64,
-        act: Act,
+        mut act: Act,
         pending: &mut Vec<&Op>,
     ) -> Result<(), TwinError> {
         let at = original.trace.time_of(position);
@@ -244,8 +244,35 @@ impl Twin {
             return Ok(());
         }
         self.await_ended(pending, position - 1)?;
+        let is_picked = original.is_picked(position);
+        if let Act::Operation(request) = &mut act
+            && is_picked
+        {
+            self.pick_again(original, position, request)?;
+        }
         self.act(position, self.time(at), original.simultaneous(position - 1, at), act)?;
+        self.run.mark_picked(is_picked.then(|| self.run.acts.len() - 1));
         self.anchor = (at, self.run.head.now());
+        Ok(())
+    }
+
+    /// Picks the coordinator for the request at this position of the original, if the ring is another one.
+    fn pick_again(
+        &mut self,
+        original: &Recording,
+        position: u64,
+        request: &mut Operation,
+    ) -> Result<(), TwinError> {
+        if self.run.file.ring_options() == original.file.ring_options()
+            && self.run.ring().tokens() == original.ring().tokens()
+        {
+            return Ok(());
+        }
+        let at = self.time(original.trace.time_of(position));
+        self.run_while(|run| run.head.next_at().is_some_and(|next| next < at))?;
+        let then = original.snapshot(position - 1);
+        let now = self.run.snapshot(self.run.len());
+        request.via = picks::again(original.setup(), request, &then, &now).unwrap_or(request.via);
         Ok(())
     }
 

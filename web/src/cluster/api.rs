@@ -8,6 +8,7 @@
 use super::Cluster;
 use crate::state::embed::milliseconds;
 use js_sys::{Error, JSON};
+use ringside_player::Seek;
 use ringside_scene::markdown::Styled;
 use ringside_scene::{Hues, Palette, Size, Theme};
 use serde::Serialize;
@@ -220,7 +221,7 @@ impl Class {
 
     /// Stops the clock.
     pub fn pause(&mut self) {
-        self.0.session.pause();
+        self.0.show(Seek::Pause);
     }
 
     /// Moves the clock on by this many real milliseconds.

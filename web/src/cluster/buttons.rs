@@ -42,6 +42,11 @@ impl Cluster {
     /// # Errors
     /// There is no such button now.
     pub(crate) fn press(&mut self, label: &str) -> Result<Option<String>, String> {
+        self.carry_out(self.actions_of(label)?, None)
+    }
+
+    /// What the button of this name does.
+    pub(super) fn actions_of(&self, label: &str) -> Result<Vec<Act>, String> {
         let found = self.view(|view| {
             let found = all(view, Board::WIDE.size).into_iter().find(|handle| handle.label() == label);
             found.map(|handle| (handle, view.key().cloned().unwrap_or_else(|| Key::new(KEY))))
@@ -49,10 +54,8 @@ impl Cluster {
         let (Handle { does, of, .. }, key) =
             found.ok_or_else(|| format!("there is no button \"{}\" now", text::clipped(label, 40)))?;
         let (kind, nodes, value) = match does {
-            Does::Crash(nodes) => return self.carry_out(nodes.into_iter().map(Act::Crash).collect(), None),
-            Does::Restart(nodes) => {
-                return self.carry_out(nodes.into_iter().map(Act::Restart).collect(), None);
-            }
+            Does::Crash(nodes) => return Ok(nodes.into_iter().map(Act::Crash).collect()),
+            Does::Restart(nodes) => return Ok(nodes.into_iter().map(Act::Restart).collect()),
             Does::Put(nodes) => ("put", nodes, Some(self.next_value(&key))),
             Does::Get(nodes) => ("get", nodes, None),
         };
@@ -62,7 +65,7 @@ impl Cluster {
         let mut options: Map<_, _> =
             inserted([("client".to_owned(), json!(of)), ("via".to_owned(), json!(via))]);
         options.extend(value.map(|value| ("value".to_owned(), json!(value))));
-        self.ask(kind, key.as_str(), options).map(Some)
+        self.request(kind, key.as_str(), options)
     }
 
     /// The entry of [`VALUES`] after the key's last put value, so that the next put visibly changes it.

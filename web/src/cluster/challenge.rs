@@ -1,7 +1,7 @@
 //! A design challenge in an embed.
 
 use super::Cluster;
-use ringside_player::Control;
+use ringside_player::{Action, Control, Intent};
 use ringside_scene::Requirement;
 use ringside_sim::ScenarioFile;
 use ringside_sim::challenge::{Trial, Tunable};
@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 impl Cluster {
     /// From now on, the controls have the scenario's challenge.
     pub(crate) fn begin_challenge(&mut self) -> Result<(), String> {
-        self.session.begin_challenge().map_err(|why| format!("controls=\"challenge\": {why}"))
+        self.send(Intent::BeginChallenge).map_err(|why| format!("controls=\"challenge\": {why}"))
     }
 
     /// A sentence for the author of the scenario's challenge; `None` without one.
@@ -35,26 +35,20 @@ impl Cluster {
             "verdict": state.verdict, "done": state.is_done,
         }))
     }
+}
 
-    /// Performs a gesture that belongs to the challenge; `None` if it is another one.
-    pub(super) fn perform_in_challenge(
-        &mut self,
-        gesture: &[&str],
-        still: bool,
-    ) -> Option<Result<(), String>> {
-        Some(match *gesture {
-            ["tune", name, value] => {
-                self.session.tune(Tunable::ALL.into_iter().find(|tunable| tunable.name() == name)?, value)
-            }
-            ["watch", index] => {
-                self.session.watch(index.parse().ok()?, still);
-                Ok(())
-            }
-            ["impossible"] => self.session.say_impossible(),
-            ["solution"] => self.session.show_solution(),
-            _ => return None,
-        })
-    }
+/// The intent of a gesture that belongs to a challenge; `None` if it is another one.
+pub(super) fn intent(gesture: &[&str]) -> Option<Intent> {
+    Some(match *gesture {
+        ["tune", name, value] => {
+            Action::Tune(Tunable::ALL.into_iter().find(|tunable| tunable.name() == name)?, value.to_owned())
+                .into()
+        }
+        ["watch", index] => Intent::Watch(index.parse().ok()?),
+        ["impossible"] => Intent::Impossible,
+        ["solution"] => Action::ShowSolution.into(),
+        _ => return None,
+    })
 }
 
 /// The settings that solve a challenge, since some may do so only by the luck of its story; or the author's mistake.

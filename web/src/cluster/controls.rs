@@ -1,9 +1,9 @@
 //! The controls of an embed: what they show, and what a reader's gestures do.
 
-use super::Cluster;
+use super::{Cluster, challenge};
 use ringside_core::NodeId;
 use ringside_core::order::inserted;
-use ringside_player::Quorum;
+use ringside_player::{Action, Intent, Quorum, Seek, Session, Setting};
 use ringside_scene::{Size, explain, ring, text};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::vocabulary::level_name;
@@ -37,7 +37,7 @@ impl Cluster {
     /// The nodes that a reader can click, each with its disc in a picture of this size if the view draws one.
     pub(crate) fn nodes(&self, mut room: Size, asked: Option<&str>) -> Result<Vec<Json>, String> {
         let (shown, selects) = (self.shown(asked)?, self.session.lesson().is_some());
-        if selects && self.session.nodes_to_select(&self.answers).is_none()
+        if selects && self.session.nodes_to_select(self.session.answers()).is_none()
             || self.session.comparison().is_some()
         {
             return Ok(Vec::new());
@@ -86,58 +86,37 @@ impl Cluster {
     /// Does what a `Gesture` of `static/embed/types.d.ts` asks for, and plays to its outcome; with `still`, it jumps there.
     /// Returns whether the run has changed.
     pub(crate) fn perform(&mut self, gesture: &[&str], still: bool) -> Result<bool, String> {
-        let before = self.session.generation();
-        if let [way @ ("forward" | "backward")] = *gesture {
-            self.session.step_story(way == "forward", self.origin());
-            self.tuned = None;
-        } else if let Some(result) = self.perform_in_challenge(gesture, still) {
-            result?;
-        } else if self.session.comparison().is_some() {
-            return self.perform_compared(gesture);
-        } else if let ["drag", name, to] = *gesture {
-            self.session.pause();
-            self.session.preview_quorum(quorum(name).zip(to.parse().ok()));
-            self.tuned = Some((before, self.session.position()));
-        } else if !self.perform_in_lesson(gesture, still) {
-            self.session.finish();
-            self.act(gesture)?;
-            if self.session.generation() != before {
-                self.pinned = self.session.lesson().is_none();
-                self.session.play_last_action(still);
-            }
-            let tunes = self.session.lesson().is_none() && gesture.first() == Some(&"slider");
-            self.tuned = tunes.then(|| (self.session.generation(), self.session.position()));
-        }
-        Ok(self.session.generation() != before)
+        let run = |session: &Session| (session.generation(), session.comparison_revision());
+        let before = run(&self.session);
+        self.session.reduce_motion(still);
+        let intent = self.intent(gesture)?;
+        self.send(intent)?;
+        Ok(run(&self.session) != before)
     }
 
-    /// Sliders apply to the right side of a comparison, and other gestures to the story of both.
-    fn perform_compared(&mut self, gesture: &[&str]) -> Result<bool, String> {
-        match *gesture {
-            ["drag", name, to] => self.session.preview_quorum(quorum(name).zip(to.parse().ok())),
-            ["slider", ..] => self.act(gesture)?,
-            _ => self.still_comparing(|cluster| cluster.act(gesture))?,
+    fn intent(&self, gesture: &[&str]) -> Result<Intent, String> {
+        if let Some(intent) = challenge::intent(gesture).or_else(|| self.intent_in_lesson(gesture)) {
+            return Ok(intent);
         }
-        Ok(gesture.first() != Some(&"drag"))
-    }
-
-    fn act(&mut self, gesture: &[&str]) -> Result<(), String> {
-        match *gesture {
-            ["put", key, value] => {
-                self.ask("put", key, inserted([("value".to_owned(), json!(value))])).map(drop)
-            }
-            [kind @ ("get" | "delete"), key] => self.ask(kind, key, Map::new()).map(drop),
-            ["button", label] => self.press(label).map(drop),
-            ["node", name] if let Some(node) = self.session.recording().setup().node(name) => {
-                let down = self.view(|view| view.state(node) == NodeState::Down);
-                self.session.apply(vec![if down { Act::Restart(node) } else { Act::Crash(node) }], None)
-            }
+        let acts = |acts| Intent::from(Action::ActAll(acts, String::new()));
+        Ok(match *gesture {
+            ["forward"] => Seek::Forward(None).into(),
+            ["backward"] => Seek::Back(None).into(),
+            ["drag", name, to] => Intent::Slide(quorum(name).zip(to.parse().ok())),
             ["slider", name, to] if let (Some(which), Ok(to)) = (quorum(name), to.parse()) => {
-                self.session.set_quorum(which, to);
-                Ok(())
+                Action::Set(Setting::Quorum(which, to)).into()
             }
-            _ => Err(format!("\"{}\" is not possible now", text::clipped(&gesture.join(" "), 60))),
-        }
+            ["put", key, value] => {
+                acts(self.request("put", key, inserted([("value".to_owned(), json!(value))]))?)
+            }
+            [kind @ ("get" | "delete"), key] => acts(self.request(kind, key, Map::new())?),
+            ["button", label] => acts(self.actions_of(label)?),
+            ["node", name] if let Some(node) = self.session.recording().setup().node(name) => {
+                let is_down = self.session.own_snapshot().nodes[node.index()].state == NodeState::Down;
+                Action::Act(if is_down { Act::Restart(node) } else { Act::Crash(node) }).into()
+            }
+            _ => return Err(format!("\"{}\" is not possible now", text::clipped(&gesture.join(" "), 60))),
+        })
     }
 }
 

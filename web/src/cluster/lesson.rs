@@ -1,7 +1,7 @@
 //! A lesson in an embed: its current step, and the reader's answers.
 
 use super::Cluster;
-use ringside_player::{Answer, LessonStep, Quorum, TaskState};
+use ringside_player::{Action, Intent, LessonStep, Quorum, Restart, Seek, TaskState};
 use ringside_scene::Selection;
 use ringside_sim::lesson::{Question, Way};
 use ringside_sim::{Act, ConfigChange, Judged, check};
@@ -16,15 +16,12 @@ impl Cluster {
         if self.session.opened().lesson.is_none() {
             return Err("controls=\"lesson\" needs a scenario with a [lesson] table; the other controls show the \"say\" texts of steps".to_owned());
         }
-        self.session.teach();
-        Ok(())
+        self.send(Intent::BeginLesson)
     }
 
     pub(super) fn selection(&self) -> Selection {
         match self.session.lesson() {
-            Some(_) => {
-                self.session.complete_selection(Selection::default(), &self.answers, self.session.first_key())
-            }
+            Some(_) => self.session.selection(&Selection::default()),
             None => Selection::default(),
         }
     }
@@ -34,9 +31,8 @@ impl Cluster {
         let count = self.session.lesson()?.stops.len();
         self.check_tasks();
         let words = &self.session.recording().file().look().words;
-        let next = self.session.forward_label(&self.answers, "Start again");
-        let Some(step) = self.session.current_step(&self.answers) else {
-            self.answers.take(Answer::Reset);
+        let next = self.session.forward_label(self.session.answers(), "Start again");
+        let Some(step) = self.session.current_step(self.session.answers()) else {
             let about: Vec<&str> = self.session.opened().about.split("\n\n").collect();
             let place = if count == 1 {
                 words.say("1 step", &[])
@@ -71,7 +67,7 @@ impl Cluster {
     }
 
     fn question(&self, number: usize, question: &Question) -> Json {
-        let chosen = self.answers.answer(number);
+        let chosen = self.session.answers().answer(number);
         json!({
             "ask": question.ask, "choices": question.choices, "chosen": chosen, "right": chosen.map(|_| question.answer),
             "because": chosen.map(|chosen| [self.session.verdict_on(question, chosen), question.because.clone()]),
@@ -96,7 +92,7 @@ impl Cluster {
 
     /// The action of the current task with this index.
     fn task_action(&self, index: &str) -> Option<Act> {
-        let task = self.session.current_step(&self.answers)?.task?;
+        let task = self.session.current_step(self.session.answers())?.task?;
         Some(task.actions.get(index.parse::<usize>().ok()?)?.0.clone())
     }
 
@@ -106,37 +102,20 @@ impl Cluster {
         json!({ "name": VNODES, "value": value, "max": max, "text": value.to_string(), "fixed": null })
     }
 
-    /// Performs a gesture that belongs to the lesson. Returns whether it was one.
-    pub(super) fn perform_in_lesson(&mut self, gesture: &[&str], still: bool) -> bool {
-        let (number, wanted) = (
-            self.session.lesson_step().saturating_sub(1),
-            self.session.nodes_to_select(&self.answers).unwrap_or_default().to_vec(),
-        );
-        match *gesture {
-            _ if self.session.lesson().is_none() => return false,
-            ["next"] if self.session.is_lesson_over(&self.answers) => {
-                self.session.start_over();
-            }
-            ["next"] => self.session.next_stop(still),
-            ["back"] => self.session.previous_stop(),
-            ["answer", choice] if let Ok(choice) = choice.parse() => {
-                self.answers.take(Answer::Choice(number, choice));
-            }
-            ["node", name] if let Some(node) = self.session.recording().setup().node(name) => {
-                self.answers.take(Answer::Pick(number, node, wanted.len()));
-            }
-            ["slider", VNODES, to] if let Ok(to) = to.parse() => self.session.set_vnodes_at(number, to),
-            ["action", index] if let Some(act) = self.task_action(index) => {
-                self.session.finish();
-                self.session.by_hand(still, |session| session.act_for_task(&act));
-            }
-            ["solve"] => {
-                self.answers.select(number, &wanted);
-                self.session.do_task(number, still);
-            }
-            _ => return false,
-        }
-        true
+    /// The intent of a gesture that belongs to the lesson; `None` if it is another one.
+    pub(super) fn intent_in_lesson(&self, gesture: &[&str]) -> Option<Intent> {
+        self.session.lesson()?;
+        Some(match *gesture {
+            ["next"] if self.session.is_lesson_over(self.session.answers()) => Action::StartOver.into(),
+            ["next"] => Seek::NextStop.into(),
+            ["back"] => Seek::PreviousStop.into(),
+            ["answer", choice] => Intent::Answer(choice.parse().ok()?),
+            ["node", name] => Intent::Touch(Some(self.session.recording().setup().node(name)?)),
+            ["slider", VNODES, to] => Action::Restart(Restart::TokensAtStop(to.parse().ok()?)).into(),
+            ["action", index] => Action::ForTask(self.task_action(index)?).into(),
+            ["solve"] => Action::SolveTask(self.session.lesson_step().saturating_sub(1)).into(),
+            _ => return None,
+        })
     }
 }
 

@@ -3,6 +3,7 @@
 use super::Cluster;
 use ringside_core::Time;
 use ringside_core::order::by_number;
+use ringside_player::Seek;
 use ringside_scene::{Story, figure, markdown};
 use ringside_sim::ScenarioFile;
 use ringside_sim::check::{Breach, BreachSearch, Verdict};
@@ -20,12 +21,12 @@ impl Cluster {
     pub(crate) fn go_to_marker(&mut self, number: usize) -> Result<(), String> {
         let Spot { position, .. } = figure::marker(self.session.recording(), number)?;
         self.destination = None;
-        if self.session.lesson().is_some() {
-            self.session.go_to_stop(number - 1);
+        self.on_arrival.clear();
+        self.send(if self.session.lesson().is_some() {
+            Seek::Stop(number - 1)
         } else {
-            self.session.go_to(position);
-        }
-        Ok(())
+            Seek::Position(position)
+        })
     }
 
     /// The moment that shows the outcome of a step in the scenario's text, counted from 0.

@@ -13,13 +13,11 @@ pub(crate) mod source;
 #[cfg(test)]
 mod tests;
 
-use crate::scenarios;
 use crate::state::share;
 use ringside_core::order::inserted;
-use ringside_core::{Key, NodeId};
-use ringside_player::Answers;
-use ringside_player::Session;
+use ringside_core::{Key, NodeId, Time};
 use ringside_player::units::Unit;
+use ringside_player::{Action, Intent, Seek, Session};
 use ringside_report::{Operation, Property};
 use ringside_scene::{Presentation, StageView, figure, text};
 use ringside_sim::check::BreachSearch;
@@ -33,25 +31,14 @@ use std::cell::RefCell;
 /// A run, and the clock's place in it.
 #[derive(Debug)]
 pub(crate) struct Cluster {
-    /// The name of the built-in scenario that it began with.
-    name: Option<String>,
     session: Session,
     /// The pending destination of [`Cluster::head_on`].
-    destination: Option<Place>,
-    /// Whether a destination after the end of the story means that end.
-    within_story: bool,
-    /// The generation and position of the initial still. It shows the run's key moment, so playback from there starts over.
-    still: Option<(u64, u64)>,
-    /// The generation and position that the attribute `at` led to.
-    begun: Option<(u64, u64)>,
+    destination: Option<Seek>,
+    /// What a link shows at its destination.
+    on_arrival: Vec<Intent>,
     /// The view of the still. While it has nothing to draw, the story's view is shown instead.
     awaited: Option<StageView>,
-    /// Whether the reader has acted on the cluster. The stage then stays on the view with the nodes.
-    pinned: bool,
-    /// The generation and position at which the reader moved a slider. The worst case is shown there.
-    tuned: Option<(u64, u64)>,
     presentation: Presentation,
-    answers: Answers,
     /// The search for violations, and the generation that it belongs to.
     violations: RefCell<(u64, BreachSearch)>,
 }
@@ -66,7 +53,8 @@ impl Cluster {
     /// # Errors
     /// Why the input or the seed is invalid, with the same message as the command line.
     pub(crate) fn open(given: &str, seed: Option<&str>) -> Result<Self, String> {
-        let Opened { name, mut scenario, acts, place, versus, tune } = source::open(given)?;
+        let Opened { name, mut scenario, acts, picked, place, on_arrival, versus, tune } =
+            source::open(given)?;
         if let Some(seed) = seed {
             let number = seed.parse().ok().filter(|seed| *seed <= i64::MAX.unsigned_abs());
             let seed = number.ok_or_else(|| {
@@ -75,20 +63,18 @@ impl Cluster {
             scenario = scenario.edited(|scenario| scenario.setup.seed = seed);
         }
         let mut cluster = Self {
-            name,
-            session: Session::open_scripted(scenario, acts),
-            destination: place,
-            within_story: false,
-            still: None,
-            begun: None,
+            session: Session::open_scripted(scenario, acts).named(name).with_picked(&picked),
+            destination: place.map(|place| match place {
+                Place::Event(position) => Seek::Position(position),
+                Place::Moment(at) => Seek::Time(at),
+            }),
+            on_arrival,
             awaited: None,
-            pinned: false,
-            tuned: None,
             presentation: Presentation::default(),
-            answers: Answers::default(),
             violations: RefCell::default(),
         };
-        tune.map_or(Ok(()), |tune| cluster.session.tune_all(&tune)).map_err(|why| format!("tune: {why}"))?;
+        tune.map_or(Ok(()), |tune| cluster.send(Action::TuneAll(tune)))
+            .map_err(|why| format!("tune: {why}"))?;
         versus.map_or(Ok(()), |versus| cluster.compare(&versus)).map(|()| cluster)
     }
 
@@ -97,26 +83,17 @@ impl Cluster {
     /// # Errors
     /// The settings are invalid, or the story cannot be compared.
     pub(crate) fn compare(&mut self, versus: &str) -> Result<(), String> {
-        while scenarios::is_playground(self.name.as_deref())
-            && self.session.last_step().is_none()
-            && !self.look_ahead()
-        {}
-        self.session.compare(self.origin(), Some(versus))
+        self.send(Action::Compare(Some(versus.to_owned())))
     }
 
-    fn origin(&self) -> u64 {
-        scenarios::origin(self.name.as_deref(), &self.session)
+    /// Sends an intent. The error is worded as on the command line.
+    fn send(&mut self, intent: impl Into<Intent>) -> Result<(), String> {
+        self.session.handle(intent).map_err(|refusal| refusal.reason().to_owned())
     }
 
-    /// Applies `change` to the run. An open comparison is then rebuilt for the new story.
-    fn still_comparing<T>(
-        &mut self,
-        change: impl FnOnce(&mut Self) -> Result<T, String>,
-    ) -> Result<T, String> {
-        let versus = self.session.comparison().map(|comparison| comparison.versus().to_string());
-        self.session.end_comparison();
-        let result = change(self);
-        versus.map_or(Ok(()), |versus| self.compare(&versus)).and(result)
+    /// Sends an intent that only moves the clock or turns the stage.
+    fn show(&mut self, intent: impl Into<Intent>) {
+        self.send(intent).expect("only actions and answers are refused");
     }
 
     /// The state of the run: `{ position, events, at_ms, playing }`.
@@ -129,65 +106,66 @@ impl Cluster {
 
     /// Runs until the cluster is quiet or, with a time such as `20ms`, for that long.
     pub(crate) fn run(&mut self, lasts: Option<&str>) -> Result<(), String> {
-        self.session.run_for(lasts.map(span).transpose()?);
-        Ok(())
+        self.send(Seek::RunFor(lasts.map(span).transpose()?))
     }
 
     /// Goes this many events, messages, requests or gossip rounds on.
     pub(crate) fn step(&mut self, count: u32, unit: &str) -> Result<(), String> {
-        self.session.step_by(count, unit_of(unit)?);
-        Ok(())
+        self.send(Seek::Steps(count, unit_of(unit)?))
     }
 
     /// Goes this many events, messages, requests or gossip rounds back.
     pub(crate) fn back(&mut self, count: u32, unit: &str) -> Result<(), String> {
         let unit = unit_of(unit)?;
-        self.session.pause();
-        (0..u64::from(count).min(self.session.position())).for_each(|_| self.session.step_back(unit));
+        self.show(Seek::Pause);
+        (0..u64::from(count).min(self.session.position())).for_each(|_| self.show(Seek::Back(Some(unit))));
         Ok(())
     }
 
     /// Sets the clock's destination: a moment such as `120ms` or `end`, or a number of events.
     pub(crate) fn head_for(&mut self, when: &str) -> Result<(), String> {
-        let place = match when.trim().parse() {
-            Ok(event) => Place::Event(event),
-            Err(_) => Place::Moment(
-                figure::time_named(when)
-                    .map_err(|why| format!("{why}; or the number of an event, such as 18"))?,
-            ),
-        };
-        self.session.pause();
-        (self.destination, self.still) = (Some(place), None);
-        self.within_story = place == Place::Moment(figure::END);
-        Ok(())
+        self.set_destination(when, |at| if at == figure::END { Seek::FigureAt(at) } else { Seek::Time(at) })
     }
 
     /// As [`Cluster::head_for`], for the attribute `at`: a time after the end of the story means that end.
     pub(crate) fn begin_at(&mut self, when: &str) -> Result<(), String> {
-        self.head_for(when).map(|()| self.within_story = true)
+        self.set_destination(when, Seek::FigureAt)
+    }
+
+    fn set_destination(&mut self, when: &str, to_moment: fn(Time) -> Seek) -> Result<(), String> {
+        self.destination = Some(match when.trim().parse() {
+            Ok(event) => Seek::Position(event),
+            Err(_) => to_moment(
+                figure::time_named(when)
+                    .map_err(|why| format!("{why}; or the number of an event, such as 18"))?,
+            ),
+        });
+        self.on_arrival.clear();
+        self.send(Seek::Pause)
     }
 
     /// Goes to the destination once the run is simulated that far; in a shorter run, to its end. Until then it
     /// simulates a little more and returns false.
     pub(crate) fn head_on(&mut self) -> bool {
-        match self.destination.take() {
-            Some(Place::Event(position)) => self.session.go_to_event(position),
-            Some(Place::Moment(at)) if !self.within_story => self.session.go_to_time(at),
-            Some(Place::Moment(at)) if self.session.recording().ended() <= at && !self.look_ahead() => {
-                self.destination = Some(Place::Moment(at));
+        let destination = self.destination;
+        match destination {
+            Some(Seek::FigureAt(at)) if self.session.recording().ended() <= at && !self.look_ahead() => {
                 return false;
             }
-            Some(Place::Moment(at)) => {
-                self.session.go_to_time(at.min(self.session.recording().ended()));
-                self.begun = Some((self.session.generation(), self.session.position()));
-            }
+            Some(Seek::FigureAt(at)) => self.show(Seek::FigureAt(at.min(self.session.recording().ended()))),
+            Some(seek) => self.show(seek),
             None => {}
         }
+        self.destination = None;
         if self.session.is_seeking() {
             self.session.run_on(Self::SOON);
             self.session.head_on();
         }
-        !self.session.is_seeking()
+        let has_arrived = !self.session.is_seeking();
+        if has_arrived {
+            std::mem::take(&mut self.on_arrival).into_iter().for_each(|intent| self.show(intent));
+        }
+        has_arrived
     }
 
     /// Goes to the moment that the figure of this view shows, unless the clock has another destination. A lesson stays at
@@ -198,15 +176,14 @@ impl Cluster {
             return;
         }
         if self.session.challenge().is_some() {
-            self.session.show_attempt();
-            self.still = Some((self.session.generation(), self.session.position()));
+            self.show(Seek::Figure(None));
         } else if self.session.lesson().is_none() {
             let view = view.and_then(|name| StageView::named(if name == "both" { "ring" } else { name }));
-            self.session.go_to_figure(view);
-            self.still = Some((self.session.generation(), self.session.position()));
+            self.show(Seek::Figure(view));
             self.awaited = view.filter(|view| self.scene(|scene| view.empty(scene).is_none()));
         } else if self.session.opened().about.trim().is_empty() {
-            self.session.next_stop(true);
+            self.session.reduce_motion(true);
+            self.show(Seek::NextStop);
         }
     }
 
@@ -226,12 +203,8 @@ impl Cluster {
 
     /// Starts the clock. From the still or the end, playback restarts at the beginning.
     pub(crate) fn play(&mut self) {
-        if self.still.take() == Some((self.session.generation(), self.session.position())) {
-            self.session.go_to(0);
-        }
-        (self.pinned, self.tuned) = (false, None);
         self.look_ahead();
-        self.session.play();
+        self.show(Seek::Play);
     }
 
     /// Moves the clock on by this many real milliseconds, if it runs.
@@ -253,33 +226,42 @@ impl Cluster {
         &mut self,
         kind: &str,
         key: &str,
-        mut options: Map<String, Json>,
+        options: Map<String, Json>,
     ) -> Result<String, String> {
+        let id = self.carry_out(self.request(kind, key, options)?, None)?;
+        Ok(id.expect("a request is an operation"))
+    }
+
+    /// The action of such a request.
+    fn request(&self, kind: &str, key: &str, mut options: Map<String, Json>) -> Result<Vec<Act>, String> {
         options.insert("key".to_owned(), json!(key));
         if let Some(via) = self.first_up(key).filter(|_| !options.contains_key("via")) {
             options.insert("via".to_owned(), json!(self.session.recording().setup().name(via)));
         }
-        let id = self.apply(&source::fields(&alone(kind, options)))?;
-        Ok(id.expect("a request is an operation"))
+        self.parse(&source::fields(&alone(kind, options))).map(|(acts, _)| acts)
+    }
+
+    /// The actions of a step, and the setup with the machine that it may add.
+    fn parse(&self, step: &str) -> Result<(Vec<Act>, Setup), String> {
+        Scenario::parse_acts(step, self.session.recording(), &self.session.snapshot().config)
+            .map_err(|error| error.message)
     }
 
     fn first_up(&self, key: &str) -> Option<NodeId> {
-        self.session.snapshot().first_up(&Key::new(key), |_| true)
+        self.session.own_snapshot().first_up(&Key::new(key), |_| true)
     }
 
     /// Carries out a step of a scenario file, such as `crash = "A"`, here and now. The future that it replaces is
     /// discarded. Returns the id of the operation, if the step is one.
     pub(crate) fn apply(&mut self, step: &str) -> Result<Option<String>, String> {
-        let config = self.session.snapshot().config.clone();
-        let (acts, setup) =
-            Scenario::parse_acts(step, self.session.recording(), &config).map_err(|error| error.message)?;
+        let (acts, setup) = self.parse(step)?;
         self.carry_out(acts, Some(setup))
     }
 
     /// Performs these actions at the clock's position. `setup` is the run's own, or has one more machine.
     fn carry_out(&mut self, acts: Vec<Act>, setup: Option<Setup>) -> Result<Option<String>, String> {
         let id = if let [Act::Operation(operation)] = &acts[..] { Some(operation.id.clone()) } else { None };
-        self.still_comparing(|cluster| cluster.session.apply(acts, setup)).map(|()| id)
+        self.send(Intent::Apply(acts, setup.map(Box::new))).map(|()| id)
     }
 
     /// The settings in force, by the keys of `[cluster]`.
@@ -319,7 +301,7 @@ impl Cluster {
 
     /// The link that opens this run here: `#v1.…`.
     pub(crate) fn link(&self) -> String {
-        share::link(&self.session, self.name.as_deref()).to_text() + &share::settings(&self.session)
+        share::of_embed(&self.session.bookmark())
     }
 
     /// The digest of the run so far, as 16 hex digits. At the end of the run it equals that of `ringside digest`.

@@ -38,15 +38,11 @@ impl Cluster {
         }
         Ok(self.scene(|scene| match asked {
             Some(view) if asked != self.awaited || view.empty(scene).is_none() => view,
-            _ if self.is_tuned() && scene.best_view() == StageView::QUORUM => StageView::QUORUM,
-            _ if self.is_tuned() => StageView::worst_case(scene.view().setup()),
-            _ if self.pinned => StageView::home(scene.view().setup()),
-            _ => scene.best_view(),
+            _ if self.session.shows_worst_case() && scene.best_view() == StageView::QUORUM => {
+                StageView::QUORUM
+            }
+            _ => self.session.picked_view().unwrap_or_else(|| scene.best_view()),
         }))
-    }
-
-    fn is_tuned(&self) -> bool {
-        self.tuned == Some((self.session.generation(), self.session.position()))
     }
 
     /// The picture as an SVG element of size `room`, which replaces the static figure. `both` is the ring above the space-time diagram.
@@ -125,7 +121,7 @@ impl Cluster {
     }
 
     fn caption(&self, view: Option<&str>) -> Sentence {
-        let shown = self.shown(view).ok().filter(|_| view.is_some() || self.is_tuned());
+        let shown = self.shown(view).ok().filter(|_| view.is_some() || self.session.shows_worst_case());
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
         let rest =
@@ -138,8 +134,7 @@ impl Cluster {
 
     /// The latest step's text, while a custom scenario shows its first picture. That picture may be all that a reader sees.
     fn still_caption(&self) -> Option<String> {
-        let here = (self.session.generation(), self.session.position());
-        let is_first = self.name.is_none() && [self.still, self.begun].contains(&Some(here));
+        let is_first = self.session.name().is_none() && self.session.shows_still();
         is_first.then(|| self.scene(|scene| scene.said())).flatten()
     }
 

@@ -2,20 +2,26 @@
 
 use crate::scenarios;
 use crate::state::route::Route;
+use ringside_player::{Intent, Seek};
 use ringside_scene::text;
 use ringside_sim::share::link::Place;
 use ringside_sim::{Placed, ScenarioFile};
 use serde_json::{Map, Value as Json};
 
 /// A scenario that has been opened.
+#[derive(Default)]
 pub(super) struct Opened {
     /// Its name, where it is a built-in one.
     pub(super) name: Option<String>,
     pub(super) scenario: ScenarioFile,
     /// The manual actions in it.
     pub(super) acts: Vec<Placed>,
+    /// Those whose coordinator the page has picked.
+    pub(super) picked: Vec<usize>,
     /// The place in the run to begin at.
     pub(super) place: Option<Place>,
+    /// The step or the key to show there.
+    pub(super) on_arrival: Vec<Intent>,
     /// The settings to compare it with.
     pub(super) versus: Option<String>,
     /// The settings of its challenge.
@@ -75,24 +81,36 @@ pub(crate) fn fragment(text: &str) -> Option<&str> {
 }
 
 fn without_actions(scenario: ScenarioFile) -> Opened {
-    Opened { name: None, scenario, acts: Vec::new(), place: None, versus: None, tune: None }
+    Opened { scenario, ..Opened::default() }
 }
 
 fn linked(fragment: &str) -> Result<Opened, String> {
-    let Route { scenario: name, link, at, versus, tune, notice, .. } = Route::parse(fragment);
+    let Route { scenario: name, link, at, versus, tune, notice, phase, lookup, picked, .. } =
+        Route::parse(fragment);
     if let Some(notice) = notice {
         return Err(notice);
     }
     let place = at.map(Place::Moment);
+    let on_arrival =
+        phase.map(|phase| Seek::Phase(phase).into()).into_iter().chain(lookup.map(Intent::TypeKey)).collect();
     if let Some(link) = link {
         let place = place.or(link.place);
-        return Ok(Opened { name: link.name, scenario: link.file, acts: link.acts, place, versus, tune });
+        return Ok(Opened {
+            name: link.name,
+            scenario: link.file,
+            acts: link.acts,
+            picked,
+            on_arrival,
+            place,
+            versus,
+            tune,
+        });
     }
     let name = name.ok_or("a link begins with #v1. or with #s= and the name of a scenario")?;
     let scenario = scenarios::open(&name).ok_or_else(|| {
         format!("there is no built-in scenario \"{}\"; the page lists them", text::clipped(&name, 40))
     })?;
-    Ok(Opened { name: Some(name), scenario, acts: Vec::new(), place, versus, tune })
+    Ok(Opened { name: Some(name), scenario, acts: Vec::new(), picked, on_arrival, place, versus, tune })
 }
 
 /// The text of a scenario file with these settings.

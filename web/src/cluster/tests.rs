@@ -95,7 +95,7 @@ fn a_link_opens_the_run_as_it_stands() {
         (again.digest(), again.state()["position"].clone()),
         (cluster.digest(), cluster.state()["position"].clone())
     );
-    assert_eq!(again.name.as_deref(), Some("stale-read"));
+    assert_eq!(again.session.name(), Some("stale-read"));
 }
 
 #[test]
@@ -215,14 +215,14 @@ fn a_comment_does_not_make_a_link_of_a_scenario() {
         "ringside=1#s=siblings",
         "\u{feff}'ringside' = 1 # https://example.org/#s=siblings\n",
     ] {
-        assert_eq!(open(text).name, None, "{text}");
+        assert_eq!(open(text).session.name(), None, "{text}");
     }
     for link in [
         "#s=siblings\n",
         "<https://example.org/?from=chat#s=siblings>",
         "index.html?a=b#s=siblings&versus=r=1 w=1",
     ] {
-        assert_eq!(open(link).name.as_deref(), Some("siblings"), "{link}");
+        assert_eq!(open(link).session.name(), Some("siblings"), "{link}");
     }
 }
 

@@ -52,8 +52,8 @@ pub(crate) fn App() -> Html {
             }
         });
     }
-    let (look, name) = (Look::of(&page.shared_ui()), page.ui.scenario.clone());
-    share::remember(&page.session(), name.as_deref(), look);
+    let look = Look::of(&page.session());
+    let name = page.scenario();
     use_effect_with(page.ui.screen.is_none().then_some(look), move |look| {
         if let Some(look) = look {
             opening::remember(*look, name.as_deref());
@@ -67,9 +67,11 @@ pub(crate) fn App() -> Html {
     });
     use_saved_visit(&page);
     use_transport_keys(&page);
-    page.handle.play_out(page.mode() == Mode::Playground);
-    page.stage.set_appearance(&page.selection(), palette, still, forced);
-    page.stage.pick(page.picked());
+    let shown = page.clone();
+    use_effect(move || {
+        share::remember(&shown.session());
+        shown.stage.set_appearance(&shown.selection(), palette, still, forced);
+    });
     html! { <ContextProvider<Page> context={page.clone()}>{ layout(&page) }</ContextProvider<Page>> }
 }
 

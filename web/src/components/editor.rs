@@ -18,15 +18,18 @@ pub(crate) fn Editor() -> Html {
         let host = host.clone();
         use_effect_with((), move |()| {
             // For an untouched playground, the Editor opens an example rather than the steps that preload the store.
-            let has_run = !page.is_preloaded() || !page.session().recording().acts().is_empty();
+            let has_run = !page.session().is_preloaded() || !page.session().recording().acts().is_empty();
             let current_run = move || {
                 let session = page.session();
                 let (line, run) = PlayerLine::with_run(
                     &session,
-                    page.ui.depth == Depth::Story && session.challenge().is_some(),
+                    page.depth() == Depth::Story && session.challenge().is_some(),
                 );
                 let text = judges::write(&run);
-                let line = PlayerLine { view: page.ui.view.map(StageView::name), ..line };
+                let line = PlayerLine {
+                    view: session.picked_view().map(StageView::shared).map(StageView::name),
+                    ..line
+                };
                 future_to_promise(async move {
                     let text = text.await.map_err(|why| Error::new(&why))?;
                     Ok(line.above(&text).into())

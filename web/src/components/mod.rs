@@ -18,7 +18,6 @@ pub(crate) use app::App;
 
 /// Actions that single keys trigger, too.
 pub(crate) mod shortcuts {
-    pub(crate) use super::transport::bar::to_start;
     pub(crate) use crate::components::workbench::node_actions::crash_or_restart;
     pub(crate) use crate::components::workbench::partition::begin as partition;
     pub(crate) use crate::components::workbench::request::ask_by_key;

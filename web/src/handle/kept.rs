@@ -1,95 +1,103 @@
 //! Opens scenarios, and keeps the sessions that were left, so that going back finds them.
 
-use super::{Change, Handle, LAID_OUT, is_big};
-use crate::scenarios;
-use ringside_player::Session;
+use super::Handle;
+use super::busy::{LAYING_OUT, is_big};
+use ringside_player::{Action, Bookmark, Intent, Past, Session};
 use ringside_scene::markdown::plain;
-use ringside_sim::{Placed, ScenarioFile};
+use ringside_sim::ScenarioFile;
+use ringside_sim::share::link::FileLink;
 
 /// The most sessions that are kept.
 const MOST: usize = 5;
 
-/// A session that was left, with the name of its built-in scenario.
-pub(super) type Kept = (Option<String>, Session);
-
 impl Handle {
-    /// Opens a scenario that is not built in. A challenge opens where it fails.
-    pub(crate) fn open(&self, scenario: ScenarioFile) {
-        let show = |session: &mut Session| session.show_attempt();
-        self.open_with(None, scenario, Vec::new(), Box::new(show));
+    /// Opens a scenario that is not built in, in the present layout. A challenge opens as such.
+    pub(crate) fn open_file(&self, file: ScenarioFile) {
+        let mut bookmark = Bookmark::default();
+        bookmark.is_workbench = self.read().is_workbench() && file.challenge().is_none();
+        bookmark.link.file = file;
+        self.open(bookmark);
     }
 
-    /// Opens a scenario with its manual actions, then calls `then`.
-    pub(crate) fn open_with(
-        &self,
-        name: Option<String>,
-        scenario: ScenarioFile,
-        acts: Vec<Placed>,
-        then: Change,
-    ) {
-        let big = is_big(scenario.setup());
-        let handle = self.clone();
-        let open = move |session: &mut Session| {
-            handle.restore(session);
-            let next = handle.begun(name.as_deref(), scenario, acts);
-            handle.replace(session, name, next);
-            if session.status().is_empty() {
-                // Most scenarios begin with the same sentence; the title distinguishes them.
-                let title = plain(&session.recording().scenario().title);
-                session.say(title);
-            }
-            then(session);
-        };
-        self.change_maybe_slowly(big, LAID_OUT, Box::new(open));
+    /// Opens the run of a bookmark, and shows what it was left at.
+    pub(crate) fn open(&self, bookmark: Bookmark) {
+        self.leave_counterexample();
+        let notice = is_big(bookmark.link.file.setup()).then_some(LAYING_OUT);
+        let resume = Intent::Resume(Box::new(bookmark.clone()));
+        self.schedule(notice, Box::new(move |handle| handle.replace(handle.begun(&bookmark))));
+        self.send(resume);
     }
 
     /// Returns to the kept session of a scenario, as it was left. Returns whether there was one.
-    pub(crate) fn resume(&self, name: Option<&str>, scenario: &ScenarioFile) -> bool {
-        let Some(kept) = self.take_kept(name, scenario) else { return false };
-        self.change(|session| {
-            self.restore(session);
-            self.replace(session, name.map(str::to_owned), kept);
-        });
+    pub(crate) fn resume(&self, bookmark: &Bookmark) -> bool {
+        if !(self.leave_counterexample() && is_of(&self.read(), &bookmark.link)) {
+            let Some(kept) = self.take_kept(&bookmark.link) else { return false };
+            self.schedule(None, Box::new(move |handle| handle.replace(kept)));
+        }
+        self.send(Intent::Workbench(bookmark.is_workbench));
         true
     }
 
-    fn take_kept(&self, name: Option<&str>, scenario: &ScenarioFile) -> Option<Session> {
+    /// Returns whether a counterexample stood in for the visitor's own run.
+    fn leave_counterexample(&self) -> bool {
+        let is_aside = self.read().set_aside().is_some();
+        if is_aside {
+            self.send(Intent::Guarantees);
+            self.send(Intent::View(None));
+        }
+        is_aside
+    }
+
+    fn take_kept(&self, link: &FileLink) -> Option<Session> {
         let mut kept = self.0.kept.borrow_mut();
-        let same = |(known, session): &Kept| known.as_deref() == name && session.opened_file() == scenario;
-        let at = kept.iter().position(same)?;
-        Some(kept.remove(at).1)
+        let at = kept.iter().position(|session| is_of(session, link))?;
+        Some(kept.remove(at))
     }
 
     /// A session at the beginning of a scenario. A kept session with manual actions is reused, with its branches.
-    fn begun(&self, name: Option<&str>, scenario: ScenarioFile, acts: Vec<Placed>) -> Session {
-        let kept = (acts.is_empty() && name.is_some()).then(|| self.take_kept(name, &scenario)).flatten();
-        let Some(mut session) = kept.filter(Session::is_touched) else {
-            return Session::open(scenario, acts);
-        };
-        session.start_over();
-        session.say(format!("A new run. What you did here before is kept: see “{}”.", session.runs_kept()));
+    fn begun(&self, bookmark: &Bookmark) -> Session {
+        let link = &bookmark.link;
+        let kept = (link.acts.is_empty() && link.name.is_some()).then(|| self.take_kept(link)).flatten();
+        if let Some(mut session) = kept.filter(Session::is_touched) {
+            match session.handle(Action::StartOver) {
+                Ok(()) => session.say(format!(
+                    "A new run. What you did here before is kept: see “{}”.",
+                    session.runs_kept()
+                )),
+                Err(refusal) => session.warn(&refusal.to_string()),
+            }
+            return session;
+        }
+        let mut session = Session::of_bookmark(bookmark, Past::default());
+        if session.status().is_empty() {
+            // Most scenarios begin with the same sentence; the title distinguishes them.
+            session.say(plain(&link.file.scenario().title));
+        }
         session
     }
 
     /// Replaces the session by `next`, and keeps the old one.
-    fn replace(&self, session: &mut Session, name: Option<String>, next: Session) {
-        let mut last = std::mem::replace(session, next);
-        session.succeed(&last);
-        let name = self.0.name.replace(name);
+    fn replace(&self, mut next: Session) {
+        next.succeed(&self.read());
+        let mut last = self.0.session.replace(next);
         // A large ring takes much memory, so it is kept only for what was done on it.
         if is_big(last.recording().setup()) && !last.is_touched() {
             return;
         }
         last.pause();
         let mut kept = self.0.kept.borrow_mut();
-        let is_replaced = |(known, old): &Kept| *known == name && (last.is_touched() || !old.is_touched());
+        let is_replaced =
+            |old: &Session| old.name() == last.name() && (last.is_touched() || !old.is_touched());
         kept.retain(|old| !is_replaced(old));
-        kept.push((name, last));
+        kept.push(last);
         if kept.len() > MOST {
-            let worth =
-                |(name, session): &Kept| (scenarios::is_playground(name.as_deref()), session.is_touched());
-            let least = (0..MOST).min_by_key(|at| worth(&kept[*at])).unwrap_or(0);
+            let least =
+                (0..MOST).min_by_key(|at| (kept[*at].is_preloaded(), kept[*at].is_touched())).unwrap_or(0);
             kept.remove(least);
         }
     }
+}
+
+fn is_of(session: &Session, link: &FileLink) -> bool {
+    session.name() == link.name.as_deref() && *session.opened_file() == link.file
 }

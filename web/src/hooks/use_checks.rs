@@ -39,7 +39,7 @@ fn ask(handle: Handle, asking: Rc<Cell<bool>>, before: Option<(u64, u64)>) {
         spawn_local(async move {
             let judged = judges::check(&question).await;
             // Without checkers the page works, but shows no verdicts. It asks again at the next moment.
-            handle.change_lazily(|session| session.answer(question.moment, judged));
+            handle.take_verdicts(question.moment, judged);
             ask(handle, asking, None);
         });
     } else {

@@ -2,9 +2,8 @@
 
 use crate::handle::{Handle, Revisions};
 use crate::paint::Stage;
-use crate::scenarios;
 use crate::state::{Depth, Mode, Ui, UiAction};
-use ringside_player::Session;
+use ringside_player::{Intent, Seek, Session};
 use ringside_scene::{Palette, Scene, Selection, StageView, Thing, View};
 
 use std::cell::Ref;
@@ -51,19 +50,27 @@ impl Page {
         self.ui.dispatch(action);
     }
 
-    /// A callback that changes the session.
-    pub(crate) fn on<E: 'static>(&self, change: impl Fn(&mut Session) + 'static) -> Callback<E> {
-        let handle = self.handle.clone();
-        Callback::from(move |_| handle.change(&change))
+    /// Sends an intent to the session.
+    pub(crate) fn send(&self, intent: impl Into<Intent>) {
+        self.handle.send(intent);
     }
 
-    /// A callback that performs a manual action.
-    pub(crate) fn does<E: 'static>(&self, act: impl Fn(&mut Session) + 'static) -> Callback<E> {
-        let (handle, act) = (self.handle.clone(), Rc::new(act));
-        Callback::from(move |_| {
-            let act = Rc::clone(&act);
-            handle.act(move |session| act(session));
-        })
+    /// A callback that sends an intent.
+    pub(crate) fn on<E: 'static>(&self, intent: impl Into<Intent>) -> Callback<E> {
+        let handle = self.handle.clone();
+        let intent: Intent = intent.into();
+        Callback::from(move |_| handle.send(intent.clone()))
+    }
+
+    /// Sets the status line.
+    pub(crate) fn say(&self, status: impl Into<String>) {
+        self.send(Intent::Say(status.into()));
+    }
+
+    /// Sends an action that leads to a run with other requests and messages, in which the selection means nothing.
+    pub(crate) fn switch_run(&self, intent: impl Into<Intent>) {
+        self.dispatch(UiAction::NewRun);
+        self.send(intent);
     }
 
     /// Calls `look` with the view at the clock's position.
@@ -81,33 +88,19 @@ impl Page {
         self.with_scene(|scene| look(&scene.presented(self.stage.presentation())))
     }
 
-    /// The view that the visitor has asked for, with a tab or a slider.
-    pub(crate) fn picked(&self) -> Option<StageView> {
-        if self.shows_what_if() { Some(StageView::WHAT_IF) } else { self.ui.view }
-    }
-
     /// Whether the ring shows the worst case for the settings instead of the run.
     pub(crate) fn shows_what_if(&self) -> bool {
-        self.handle.is_what_if()
-            && self.mode() == Mode::Playground
-            && !self.ui.guarantees
-            && self.ui.view.is_none_or(|view| view == StageView::RING)
+        self.session().picked_view() == Some(StageView::WHAT_IF)
     }
 
-    /// Whether the stage shows the worst case for the settings, on the ring or in the Quorum view.
-    pub(crate) fn shows_worst_case(&self) -> bool {
-        self.shows_what_if() || self.ui.view == Some(StageView::QUORUM)
-    }
-
-    /// The page's own state as links, embeds and the saved visit keep it. They know the worst case only as the Quorum view.
-    pub(crate) fn shared_ui(&self) -> Ui {
-        Ui { view: self.picked().map(StageView::shared), ..(*self.ui).clone() }
-    }
-
-    /// The view on the stage: the visitor's pick, or else that of the story.
+    /// The view on the stage.
     pub(crate) fn view(&self) -> StageView {
-        let compared = || self.session().pair(|pair| pair.best_view());
-        self.picked().or_else(compared).unwrap_or_else(|| self.with_scene(|scene| scene.best_view()))
+        self.session().staged_view(&self.selection())
+    }
+
+    /// The view whose tab is open, and whose nodes can be touched. The worst case is drawn on the ring.
+    pub(crate) fn tab_view(&self) -> StageView {
+        if self.shows_what_if() { StageView::RING } else { self.view() }
     }
 
     /// Whether the stage shows a comparison.
@@ -122,20 +115,29 @@ impl Page {
 
     /// One step. A `large` one by events takes the next larger unit.
     pub(crate) fn step(&self, forward: bool, large: bool) {
-        let (by_events, origin) = (self.steps_by_events(), self.origin());
-        // At the end of the run, a step moves nothing.
-        self.handle.end_what_if();
-        let unit = if large { self.ui.unit.larger() } else { self.ui.unit };
-        self.handle.change(|session| match (by_events, forward) {
-            (true, true) => session.step_forward(unit),
-            (true, false) => session.step_back(unit),
-            (false, _) => session.step_story(forward, origin),
-        });
+        let unit = self.steps_by_events().then(|| if large { self.ui.unit.larger() } else { self.ui.unit });
+        self.send(if forward { Seek::Forward(unit) } else { Seek::Back(unit) });
+    }
+
+    /// Plays, or pauses what plays.
+    pub(crate) fn play_or_pause(&self) {
+        let plays = self.session().playing() || self.session().is_touring();
+        self.send(if plays { Seek::Pause } else { Seek::Play });
+    }
+
+    /// How much of the page is shown.
+    pub(crate) fn depth(&self) -> Depth {
+        Depth::of(self.session().is_workbench())
+    }
+
+    /// The built-in scenario that is open; `None` for a file of the visitor.
+    pub(crate) fn scenario(&self) -> Option<String> {
+        self.session().name().map(str::to_owned)
     }
 
     /// The layout of the page.
     pub(crate) fn mode(&self) -> Mode {
-        match self.ui.depth {
+        match self.depth() {
             _ if let Some(screen) = self.ui.screen => Mode::Screen(screen),
             _ if self.ui.lecture => Mode::Lecture,
             Depth::Explore => Mode::Workbench,
@@ -143,16 +145,6 @@ impl Page {
             Depth::Story if self.session().challenge().is_some() => Mode::Challenge,
             Depth::Story => Mode::Playground,
         }
-    }
-
-    /// Whether the run is the playground's own, whose first steps only preload the store.
-    pub(crate) fn is_preloaded(&self) -> bool {
-        scenarios::is_playground(self.ui.scenario.as_deref())
-    }
-
-    /// The position at which the timeline begins.
-    pub(crate) fn origin(&self) -> u64 {
-        scenarios::origin(self.ui.scenario.as_deref(), &self.session())
     }
 
     /// Selects a thing; with a message also its request.
@@ -168,30 +160,28 @@ impl Page {
 
     /// Selects a thing that was pressed on the stage. The playground has one at a time, and pauses so that it stays in its place.
     pub(crate) fn touch(&self, thing: Thing) {
-        if self.mode() != Mode::Playground {
-            return self.select(thing);
+        let node = if let Thing::Node(node) = thing { Some(node) } else { None };
+        let chooses_side = node.is_some() && self.session().chosen_side().is_some();
+        self.send(Intent::Touch(node));
+        if self.mode() == Mode::Playground {
+            if matches!(thing, Thing::Message(_)) {
+                self.send(Seek::Pause);
+            }
+            self.dispatch(UiAction::Deselect);
+            self.dispatch(UiAction::Select(thing));
+        } else if !chooses_side {
+            self.select(thing);
         }
-        if matches!(thing, Thing::Message(_)) || self.session().is_touring() {
-            self.handle.change(Session::pause);
-        }
-        self.dispatch(UiAction::Deselect);
-        self.dispatch(UiAction::Select(thing));
     }
 
-    /// The selection. If it has no key, it gets the typed key before the first request, and afterwards the key of a task of selecting
-    /// nodes.
+    /// The selection to draw with.
     pub(crate) fn selection(&self) -> Selection {
-        let session = self.session();
-        session.complete_selection(session.existing(&self.ui.selection), &self.ui.answers, &self.key())
+        self.session().selection(&self.ui.selection)
     }
 
-    /// The key of the next request: the typed one, or else the first that the scenario asks for. Spaces around a typed
-    /// key cannot be seen, so they do not belong to it.
+    /// The key of the next request.
     pub(crate) fn key(&self) -> String {
-        match &self.ui.key {
-            Some(typed) => typed.trim().to_owned(),
-            None => self.session().first_key().to_owned(),
-        }
+        self.session().key().to_owned()
     }
 }
 

@@ -2,7 +2,6 @@
 //! its own. If that is missing or full, nothing is saved.
 
 use super::Page;
-use crate::state::Ui;
 use crate::state::visit::{self, Visit};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -61,12 +60,8 @@ fn keep(page: &Page) {
     let kept = !crashed
         && window.location().hash().is_ok_and(|address| {
             // Save the visitor's own run rather than a counterexample, which can be found again.
-            let text = match &*page.handle.set_aside() {
-                Some((name, own)) => {
-                    visit::write(own, &Ui { scenario: name.clone(), ..(*page.ui).clone() }, &address)
-                }
-                None => visit::write(&page.session(), &page.shared_ui(), &address),
-            };
+            let session = page.session();
+            let text = visit::write(session.set_aside().unwrap_or(&session), &page.ui, &address);
             store.set_item(NAME, &text).is_ok()
         });
     if kept {
@@ -95,7 +90,7 @@ pub(crate) fn use_saved_visit(page: &Page) {
             move || drop(listening)
         });
     }
-    let run = (page.session().generation(), page.ui.depth, page.ui.screen);
+    let run = (page.session().generation(), page.depth(), page.ui.screen);
     use_effect_with(run, move |_| {
         // Mark the history entry now: while the page unloads, it is too late for a reload.
         if let Some((window, _)) = place() {

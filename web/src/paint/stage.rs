@@ -49,8 +49,6 @@ pub(crate) struct Stage {
     handle: Handle,
     selection: RefCell<Selection>,
     palette: Cell<Palette>,
-    /// The view that the visitor has picked.
-    picked: Cell<Option<StageView>>,
     presentation: Cell<Presentation>,
     still: Cell<bool>,
     forced: Cell<bool>,
@@ -81,7 +79,7 @@ struct Drawn {
     selected: u64,
     appearance: u64,
     previewed: Option<(ringside_player::Quorum, u32)>,
-    sketch: u64,
+    stage: u64,
     /// In a comparison: its revision, and the shape, position and time of its right side.
     compared: Option<[u64; 4]>,
 }
@@ -148,7 +146,6 @@ impl Stage {
             handle,
             selection: RefCell::default(),
             palette: Cell::default(),
-            picked: Cell::new(None),
             presentation: Cell::default(),
             still: Cell::new(false),
             forced: Cell::new(false),
@@ -181,11 +178,6 @@ impl Stage {
         if before != (palette, still, forced) {
             self.appearance.set(self.appearance.get() + 1);
         }
-    }
-
-    /// Sets the view on the stage; without one, the stage follows the story.
-    pub(crate) fn pick(&self, view: Option<StageView>) {
-        self.picked.set(view);
     }
 
     /// Sets how the views on the stage are laid out.
@@ -225,7 +217,7 @@ impl Stage {
         session.show(Spot { position, at: Time::from_micros(now as u64) }, &selection, |scene| {
             let drawn = Drawn {
                 generation: session.generation(),
-                view: self.picked.get().unwrap_or_else(|| scene.best_view()),
+                view: session.picked_view().unwrap_or_else(|| scene.best_view()),
                 beat: Some(scene.beat()),
                 step: scene.step(),
                 shape: ringside_scene::ring::shape(scene.view()),
@@ -236,7 +228,7 @@ impl Stage {
                 selected: self.selected.get().wrapping_add(scene.view().key().map_or(0, hash::position)),
                 appearance: self.appearance.get(),
                 previewed: session.previewed(),
-                sketch: session.sketch_revision(),
+                stage: session.stage_revision(),
                 compared: None,
             };
             let turn = if hurries { self.turn(&self.pictures.borrow(), updates_panels) } else { None };
@@ -244,7 +236,7 @@ impl Stage {
                 let [left, right] = pair.scenes().each_ref().map(Scene::view);
                 let revision = session.comparison_revision().unwrap_or(0);
                 let drawn = Drawn {
-                    view: self.picked.get().unwrap_or_else(|| pair.best_view()),
+                    view: session.picked_view().unwrap_or_else(|| pair.best_view()),
                     beat: Some(pair.scenes()[0].beat()),
                     position: left.position,
                     compared: Some([

@@ -11,7 +11,7 @@ mod tabs;
 mod ui;
 pub(crate) mod visit;
 
-pub(crate) use mode::{Mode, Screen};
+pub(crate) use mode::{Depth, Mode, Screen};
 pub(crate) use panel::Panel;
 pub(crate) use tabs::{ClusterTab, Tab};
-pub(crate) use ui::{Depth, ThemeChoice, Ui, UiAction};
+pub(crate) use ui::{ThemeChoice, Ui, UiAction};

@@ -42,3 +42,19 @@ impl Screen {
         [Self::Lessons, Self::Recap, Self::Editor].into_iter().find(|screen| screen.fragment() == fragment)
     }
 }
+
+/// How much of the page is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Depth {
+    /// The playground or a lesson.
+    Story,
+    /// The workbench.
+    #[default]
+    Explore,
+}
+
+impl Depth {
+    pub(crate) const fn of(is_workbench: bool) -> Self {
+        if is_workbench { Self::Explore } else { Self::Story }
+    }
+}

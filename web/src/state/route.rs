@@ -1,13 +1,13 @@
-//! The contents of a link's fragment: `#s=<name>`, optionally `&at=120ms`, `&stop=2`, `&stage=story`, `&view=merkle`, `&versus=r=2+w=2`
-//! and `&tune=r=1`; or a share link, `#v1.…`.
+//! The contents of a link's fragment: `#s=<name>` or a share link, `#v1.…`, and parts such as `&at=120ms`. docs/page.md lists them.
 
-use super::{Depth, Ui};
+use super::Depth;
 use crate::scenarios;
 use ringside_core::Time;
+use ringside_player::{Bookmark, Session};
 use ringside_scene::StageView;
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::share::copied;
-use ringside_sim::share::link::FileLink;
+use ringside_sim::share::link::{FileLink, Place};
 
 /// The scenario, moment and stage to open.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,6 +24,16 @@ pub(crate) struct Route {
     pub(crate) depth: Depth,
     /// The name of the view, as it is written.
     pub(crate) view: Option<String>,
+    /// Whether the worst case of the Quorum view is drawn on the ring.
+    on_ring: bool,
+    /// The step of a request at its moment.
+    pub(crate) phase: Option<u32>,
+    /// The key of the next request.
+    key: Option<String>,
+    /// A key whose replicas are shown.
+    pub(crate) lookup: Option<String>,
+    /// The indices of the manual requests whose coordinator the page has picked.
+    pub(crate) picked: Vec<usize>,
     /// The settings of the right side of a comparison, as they are written.
     pub(crate) versus: Option<String>,
     /// The settings of a challenge, as they are written.
@@ -37,25 +47,29 @@ impl Route {
     /// cannot be read becomes a notice.
     pub(crate) fn parse(fragment: &str) -> Self {
         let (mut route, mut depth) = (Self::default(), None);
-        for part in copied::fragment(fragment).split('&').filter(|part| !part.is_empty()) {
+        route.key = copied::value(fragment, "key");
+        route.lookup = copied::value(fragment, "lookup");
+        for part in copied::fragment(&without_keys(fragment)).split('&').filter(|part| !part.is_empty()) {
             match part.split_once('=') {
                 Some(("s", name)) => route.scenario = Some(name.to_owned()),
-                Some(("at", at)) => match moment(at) {
-                    Some(at) => route.at = Some(at),
-                    None => {
-                        let notice = format!("“{}” is not a time; write it like 120ms.", clipped(at));
-                        route.notice = Some(notice);
-                    }
-                },
+                Some(("at", at)) => {
+                    route.at = moment(at);
+                    route.expect(route.at.is_some(), at, "a time; write it like 120ms");
+                }
                 Some(("stop", stop)) => {
                     route.stop = stop.parse().ok().filter(|stop| *stop > 0);
-                    if route.stop.is_none() {
-                        route.notice = Some(format!(
-                            "“{}” is not a step of a lesson; write it like stop=2.",
-                            clipped(stop)
-                        ));
-                    }
+                    route.expect(route.stop.is_some(), stop, "a step of a lesson; write it like stop=2");
                 }
+                Some(("phase", phase)) => {
+                    route.phase = phase.parse().ok();
+                    route.expect(route.phase.is_some(), phase, "a step of a request; write it like phase=2");
+                }
+                Some(("picked", list)) => {
+                    let picked: Result<Vec<usize>, _> = list.split(',').map(str::parse).collect();
+                    route.expect(picked.is_ok(), list, "a list of actions; write it like picked=0,2");
+                    route.picked = picked.unwrap_or_default();
+                }
+                Some(("on", "ring")) => route.on_ring = true,
                 Some(("stage", "story")) => depth = Some(Depth::Story),
                 Some(("stage", "explore")) => depth = Some(Depth::Explore),
                 // These parts are for an embedded player; the page ignores them.
@@ -96,12 +110,65 @@ impl Route {
         route
     }
 
+    /// Notes that `given` is not what is `wanted`, unless it `is_valid`.
+    fn expect(&mut self, is_valid: bool, given: &str, wanted: &str) {
+        if !is_valid {
+            self.notice = Some(format!("“{}” is not {wanted}.", clipped(given)));
+        }
+    }
+
+    pub(crate) fn look(&self) -> Look {
+        let look = Look::named(self.depth, self.view.as_deref());
+        if self.on_ring && look.view == Some(StageView::QUORUM) {
+            Look { view: Some(StageView::WHAT_IF), ..look }
+        } else {
+            look
+        }
+    }
+
+    /// What it asks for. Where that cannot be opened, it is something else, and a notice says so.
+    pub(crate) fn bookmark(self) -> (Bookmark, Option<String>) {
+        let look = self.look();
+        let mut notice = self.notice;
+        if let Some(name) = self.view.filter(|_| look.view.is_none() && !look.guarantees) {
+            notice.get_or_insert(format!(
+                "There is no view “{}”. The views are: {}.",
+                clipped(&name),
+                StageView::names()
+            ));
+        }
+        let mut bookmark = Bookmark::default();
+        let named = self.scenario.as_deref().unwrap_or(PLAYGROUND);
+        if let Some(link) = self.link {
+            bookmark.link = *link;
+        } else if let Some(file) = scenarios::open(named) {
+            bookmark.link.name = Some(named.to_owned());
+            bookmark.link.file = file;
+        } else {
+            notice = Some(format!("There is no scenario “{}”; this is the sandbox.", clipped(named)));
+            bookmark.link.name = Some("sandbox".to_owned());
+            bookmark.link.file = scenarios::open("sandbox").unwrap_or_else(scenarios::empty);
+        }
+        bookmark.link.place = self.at.map(Place::Moment).or(bookmark.link.place);
+        bookmark.picked = self.picked;
+        bookmark.phase = self.phase;
+        bookmark.stop = self.stop.map(|stop| stop - 1);
+        bookmark.looks_up = self.lookup.is_some();
+        bookmark.key = self.lookup.or(self.key);
+        bookmark.versus = self.versus;
+        bookmark.tune = self.tune;
+        bookmark.view = look.view;
+        bookmark.shows_guarantees = look.guarantees;
+        bookmark.is_workbench = look.depth == Depth::Explore;
+        (bookmark, notice)
+    }
+
     /// Whether two fragments open the same run, perhaps in another layout or view.
     pub(crate) fn is_same_run(one: &str, other: &str) -> bool {
         let run = |fragment| {
             let route = Self::parse(fragment);
             let scenario = route.scenario.or_else(|| Some(PLAYGROUND.to_owned()));
-            Self { scenario, depth: Depth::Story, view: None, ..route }
+            Self { scenario, depth: Depth::Story, view: None, on_ring: false, ..route }
         };
         run(one) == run(other)
     }
@@ -121,8 +188,20 @@ pub(crate) struct Look {
 }
 
 impl Look {
-    pub(crate) const fn of(ui: &Ui) -> Self {
-        Self { depth: ui.depth, view: ui.view, guarantees: ui.guarantees }
+    pub(crate) fn of(session: &Session) -> Self {
+        Self {
+            depth: Depth::of(session.is_workbench()),
+            view: session.picked_view(),
+            guarantees: session.shows_guarantees(),
+        }
+    }
+
+    pub(crate) const fn of_bookmark(bookmark: &Bookmark) -> Self {
+        Self {
+            depth: Depth::of(bookmark.is_workbench),
+            view: bookmark.view,
+            guarantees: bookmark.shows_guarantees,
+        }
     }
 
     /// The look with this depth and the view of this name, if there is one.
@@ -146,8 +225,9 @@ impl Look {
     /// Rewrites a fragment of the scenario `name` with this look's `stage` and `view`.
     pub(crate) fn written(self, fragment: &str, name: Option<&str>) -> String {
         let parts = fragment.trim_start_matches('#').split('&');
-        let others = parts
-            .filter(|part| !part.is_empty() && !part.starts_with("stage=") && !part.starts_with("view="));
+        let others = parts.filter(|part| {
+            !part.is_empty() && !["stage=", "view=", "on="].iter().any(|own| part.starts_with(own))
+        });
         let mut parts: Vec<String> = others.map(str::to_owned).collect();
         if parts.is_empty() {
             parts.push(format!("s={}", name.unwrap_or(PLAYGROUND)));
@@ -157,10 +237,18 @@ impl Look {
         }
         // A visitor sees the URL, and knows this view by its title.
         let name = |view: StageView| if view == StageView::SEQUENCE { "sequence" } else { view.name() };
-        parts.extend(self.view.map(|view| format!("view={}", name(view))));
+        parts.extend(self.view.map(|view| format!("view={}", name(view.shared()))));
+        parts.extend((self.view == Some(StageView::WHAT_IF)).then(|| "on=ring".to_owned()));
         parts.extend(self.guarantees.then(|| "view=guarantees".to_owned()));
         format!("#{}", parts.join("&"))
     }
+}
+
+/// A fragment without the parts that hold a key. Once it is unescaped, a key may look like further parts.
+fn without_keys(fragment: &str) -> String {
+    let holds_key =
+        |part: &str| ["key=", "lookup="].iter().any(|name| part.trim_start_matches("amp;").starts_with(name));
+    fragment.split('&').filter(|part| !holds_key(part)).collect::<Vec<_>>().join("&")
 }
 
 /// The first characters of a part of a link, to repeat in a notice.

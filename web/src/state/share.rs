@@ -4,63 +4,76 @@ use super::Depth;
 use super::route::Look;
 use crate::scenarios;
 use ringside_core::Time;
-use ringside_player::Session;
+use ringside_player::{Bookmark, Session};
 use ringside_sim::share::link::{FileLink, Place};
 use std::cell::RefCell;
 
 thread_local! {
     /// The run on the page, as it was last shown. It is kept here because a panic may put the session out of reach.
-    static SHOWN: RefCell<Option<Shown>> = RefCell::default();
-}
-
-struct Shown {
-    generation: u64,
-    link: FileLink,
-    look: Look,
-    /// The part of the fragment that opens its comparison, or the settings of its challenge.
-    settings: String,
+    static SHOWN: RefCell<Option<Bookmark>> = RefCell::default();
 }
 
 /// Remembers what is on the page, for [`last_shown`].
-pub(crate) fn remember(session: &Session, name: Option<&str>, look: Look) {
-    SHOWN.with_borrow_mut(|shown| match shown {
-        Some(shown) if shown.generation == session.generation() && shown.link.name.as_deref() == name => {
-            shown.link.place = Some(session.place());
-            (shown.look, shown.settings) = (look, settings(session));
-        }
-        _ => {
-            *shown = Some(Shown {
-                generation: session.generation(),
-                link: link(session, name),
-                look,
-                settings: settings(session),
-            });
-        }
-    });
+pub(crate) fn remember(session: &Session) {
+    SHOWN.set(Some(session.bookmark()));
 }
 
 /// The URL fragment that opens the run last shown; `None` if there was none.
 pub(crate) fn last_shown() -> Option<String> {
-    SHOWN.with_borrow(|shown| shown.as_ref().map(|shown| text(&shown.link, shown.look) + &shown.settings))
+    SHOWN.with_borrow(|shown| shown.as_ref().map(fragment))
 }
 
-/// The URL fragment that opens the run on the page. An unchanged built-in scenario goes by its name, which people can
-/// read. `name` is the built-in scenario that the run began with.
-pub(crate) fn fragment(session: &Session, name: Option<&str>, look: Look) -> String {
-    text(&link(session, name), look) + &settings(session)
+/// The URL fragment that opens a bookmark on the page. An unchanged built-in scenario goes by its name, which people can read.
+pub(crate) fn fragment(bookmark: &Bookmark) -> String {
+    let key = part("key", bookmark.key.as_deref().filter(|_| !bookmark.looks_up).map(escaped_key));
+    text(&bookmark.link, Look::of_bookmark(bookmark)) + &key + &details(bookmark) + &settings(bookmark)
 }
 
-/// The parts of a fragment that open the reader's settings in a challenge, and the session's comparison; empty without them.
-pub(crate) fn settings(session: &Session) -> String {
-    let tune = session.design().map(|design| escaped(&format!("&tune={design}")));
-    tune.unwrap_or_default() + &versus(session)
+/// The fragment that an embed gives for its run: always `#v1.…`, and without the page's layout.
+pub(crate) fn of_embed(bookmark: &Bookmark) -> String {
+    bookmark.link.to_text() + &details(bookmark) + &settings(bookmark)
 }
 
-fn versus(session: &Session) -> String {
-    session
-        .comparison()
-        .map(|comparison| escaped(&format!("&versus={}", comparison.versus())))
-        .unwrap_or_default()
+/// The fragment for an embed of the run as it stands. Unlike [`fragment`], it holds the run itself also in a challenge.
+pub(crate) fn embedded(session: &Session) -> String {
+    let mut bookmark = session.bookmark();
+    bookmark.link = FileLink::to_run(bookmark.link.name, session.recording(), bookmark.link.place);
+    bookmark.tune = None;
+    // A name becomes the attribute `scenario`, which has no room for details.
+    if details(&bookmark).is_empty() {
+        text(&bookmark.link, Look::usual(session.name())) + &settings(&bookmark)
+    } else {
+        of_embed(&bookmark)
+    }
+}
+
+/// The fragment that opens the scenario as it was opened, and so a challenge as a reader begins it.
+pub(crate) fn unsolved(session: &Session) -> String {
+    let mut link = FileLink::default();
+    link.name = session.name().map(str::to_owned);
+    link.file = session.opened_file().clone();
+    text(&link, Look::named(Depth::Story, None))
+}
+
+/// The parts about the run and its picture that `v1` has no field for. static/embed.js passes them on.
+fn details(bookmark: &Bookmark) -> String {
+    let picked: Vec<String> = bookmark.picked.iter().map(usize::to_string).collect();
+    [
+        part("phase", bookmark.phase.map(|phase| phase.to_string())),
+        part("picked", (!picked.is_empty()).then(|| picked.join(","))),
+        part("lookup", bookmark.key.as_deref().filter(|_| bookmark.looks_up).map(escaped_key)),
+    ]
+    .concat()
+}
+
+/// The parts that open the reader's settings in a challenge, and a comparison.
+fn settings(bookmark: &Bookmark) -> String {
+    part("tune", bookmark.tune.as_deref().map(escaped))
+        + &part("versus", bookmark.versus.as_deref().map(escaped))
+}
+
+fn part(name: &str, value: Option<String>) -> String {
+    value.map(|value| format!("&{name}={value}")).unwrap_or_default()
 }
 
 fn escaped(settings: &str) -> String {
@@ -68,26 +81,19 @@ fn escaped(settings: &str) -> String {
     escapes.iter().fold(settings.to_owned(), |text, (from, to)| text.replace(from, to))
 }
 
-/// The fragment for an embed of the run as it stands. Unlike [`fragment`], it holds the run itself also in a challenge.
-pub(crate) fn embedded(session: &Session, name: Option<&str>) -> String {
-    let link = FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()));
-    text(&link, Look::usual(name)) + &versus(session)
-}
-
-/// The fragment that opens the session's challenge as a reader begins it.
-pub(crate) fn unsolved(session: &Session, name: Option<&str>) -> String {
-    let mut link = link(session, name);
-    (link.file, link.acts, link.place) = (session.opened_file().clone(), Vec::new(), None);
-    text(&link, Look::named(Depth::Story, None))
-}
-
-/// The link to the run. That of a reader's settings in a challenge has the challenge's own file; see [`settings`].
-pub(crate) fn link(session: &Session, name: Option<&str>) -> FileLink {
-    let mut link = FileLink::to_run(name.map(str::to_owned), session.recording(), Some(session.place()));
-    if session.design().is_some() {
-        (link.file, link.acts) = (session.opened_file().clone(), Vec::new());
-    }
-    link
+/// Punctuation is escaped too, since it is cut off the end of a link that was copied from a sentence.
+fn escaped_key(key: &str) -> String {
+    key.bytes()
+        .map(
+            |byte| {
+                if byte.is_ascii_alphanumeric() {
+                    char::from(byte).to_string()
+                } else {
+                    format!("%{byte:02X}")
+                }
+            },
+        )
+        .collect()
 }
 
 fn text(link: &FileLink, look: Look) -> String {
@@ -116,50 +122,64 @@ mod tests {
     use super::*;
     use crate::state::route::Route;
     use ringside_core::NodeId;
+    use ringside_player::{Action, Intent, Past, Quorum, Request, Seek, Setting};
     use ringside_sim::Act;
+
+    fn open(fragment: &str) -> Session {
+        let (bookmark, notice) = Route::parse(fragment).bookmark();
+        assert_eq!(notice, None);
+        let mut session = Session::of_bookmark(&bookmark, Past::default());
+        session.reduce_motion(true);
+        session.handle(Intent::Resume(Box::new(bookmark))).unwrap();
+        session
+    }
+
+    /// The link after an intent, which must hold the whole bookmark.
+    fn after(session: &mut Session, intent: impl Into<Intent>) -> String {
+        session.handle(intent).unwrap();
+        let text = fragment(&session.bookmark());
+        assert_eq!(open(&text).bookmark(), session.bookmark(), "{text}");
+        text
+    }
 
     #[test]
     fn a_built_in_scenario_goes_by_its_name_until_something_is_done_to_it() {
-        let opened = || Session::open(scenarios::open("stale-read").expect("it is built in"), Vec::new());
-        let mut session = opened();
-        let shared =
-            |session: &Session| fragment(session, Some("stale-read"), Look::named(Depth::Explore, None));
-        assert_eq!(shared(&session), "#s=stale-read");
-        session.go_to_time(Time::from_micros(23_000));
-        assert_eq!(shared(&session), "#s=stale-read&at=23ms");
-        assert_eq!(
-            fragment(&session, Some("stale-read"), Look::named(Depth::Story, None)),
-            "#s=stale-read&at=23ms&stage=story"
-        );
-
-        session.act(Act::Crash(NodeId(1)));
-        let text = shared(&session);
+        let session = &mut open("#s=stale-read");
+        assert_eq!(after(session, Seek::Pause), "#s=stale-read");
+        assert_eq!(after(session, Seek::Time(Time::from_micros(23_000))), "#s=stale-read&at=23ms");
+        assert_eq!(after(session, Intent::Workbench(false)), "#s=stale-read&at=23ms&stage=story");
+        let text = after(session, Action::Act(Act::Crash(NodeId(1))));
         assert!(text.starts_with("#v1.") && text.len() < 600, "{text}");
-        let link = Route::parse(&text).link.expect("it can be read");
-        assert_eq!((&link.acts[..], &link.file), (session.recording().acts(), opened().recording().file()));
-        assert_eq!(link.place, Some(session.place()));
+    }
+
+    #[test]
+    fn a_link_has_the_step_the_worst_case_and_the_picked_coordinators() {
+        let session = &mut open("");
+        assert!(after(session, Seek::Pause).ends_with("&phase=0"));
+        assert!(after(session, Action::Set(Setting::Quorum(Quorum::R, 1))).ends_with("&view=quorum&on=ring"));
+        after(session, Action::Ask(Request::get("cart")));
+        assert!(after(session, Action::Ask(Request::get("cart"))).ends_with("&picked=1,2"));
+    }
+
+    #[test]
+    fn a_link_has_the_key_whatever_was_typed() {
+        for key in ["dog", "oat milk", "a&view=merkle", "#s=x", "100%25", "end.", "“é”?", "<b>+)", ""] {
+            let session = &mut open("");
+            after(session, Intent::TypeKey(key.to_owned()));
+            assert_eq!(open(&after(session, Seek::Next)).key(), key);
+        }
     }
 
     #[test]
     fn what_was_last_shown_can_be_opened_without_the_session() {
-        let mut session = Session::open(scenarios::open("stale-read").expect("it is built in"), Vec::new());
-        remember(&session, Some("stale-read"), Look::named(Depth::Story, None));
-        session.go_to_time(Time::from_micros(23_000));
-        remember(&session, Some("stale-read"), Look::named(Depth::Explore, None));
+        remember(&open("#s=stale-read&at=23ms"));
         assert_eq!(last_shown().as_deref(), Some("#s=stale-read&at=23ms"));
-        session.act(Act::Crash(NodeId(1)));
-        remember(&session, Some("stale-read"), Look::named(Depth::Explore, None));
-        assert_eq!(
-            last_shown(),
-            Some(fragment(&session, Some("stale-read"), Look::named(Depth::Explore, None)))
-        );
     }
 
     #[test]
     fn a_scenario_of_ones_own_is_in_the_link() {
         let scenario = scenarios::empty().edited(|scenario| scenario.title = "Mine".to_owned());
-        let text =
-            fragment(&Session::open(scenario.clone(), Vec::new()), None, Look::named(Depth::Explore, None));
+        let text = fragment(&Session::open(scenario.clone(), Vec::new()).bookmark());
         assert_eq!(Route::parse(&text).link.map(|link| link.file), Some(scenario));
     }
 }

@@ -1,24 +1,13 @@
-//! The reducer of the page's own state.
+//! The reducer of the page's own state: its panels, dialogs, preferences and selection. The session owns every mode of a run.
 
 use super::{ClusterTab, Panel, Screen, Tab};
-use ringside_core::{Key, Level, NodeId};
+use ringside_core::Key;
 use ringside_player::units::Unit;
-use ringside_player::{Answer, Answers, Via};
 use ringside_scene::rumour::Rumour;
 use ringside_scene::sift::Filter;
-use ringside_scene::{Hues, Selection, StageView, Thing};
+use ringside_scene::{Hues, Selection, Thing};
 use std::rc::Rc;
 use yew::Reducible;
-
-/// How much of the page is shown.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Depth {
-    /// The playground or a lesson.
-    Story,
-    /// The workbench.
-    #[default]
-    Explore,
-}
 
 /// Which theme the visitor wants.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -55,8 +44,6 @@ pub(crate) struct Ui {
     pub(crate) tab: Tab,
     /// The open view of the cluster.
     pub(crate) cluster: ClusterTab,
-    /// How much of the page is shown.
-    pub(crate) depth: Depth,
     /// The panel shown in a window too small for all of them, if one was chosen.
     pub(crate) panel: Option<Panel>,
     /// Whether the event log is folded. `None` until the visitor chooses: it is then folded only during a lesson.
@@ -81,34 +68,14 @@ pub(crate) struct Ui {
     pub(crate) pasting: bool,
     /// The theme.
     pub(crate) theme: ThemeChoice,
-    /// The nodes chosen for one side of a new partition; `None` while no partition is being made.
-    pub(crate) cutting: Option<Vec<NodeId>>,
-    /// The view that the visitor has picked; `None` while the stage follows the story.
-    pub(crate) view: Option<StageView>,
-    /// Whether the Guarantees view covers the stage.
-    pub(crate) guarantees: bool,
     /// Which hues distinguish nodes.
     pub(crate) hues: Hues,
     /// How far a step goes.
     pub(crate) unit: Unit,
-    /// The key as typed. While it is `None`, [`Page::key`](crate::hooks::Page::key) gives the scenario's first key.
-    pub(crate) key: Option<String>,
     /// The value as typed.
     pub(crate) value: String,
-    /// The coordinator of the next request.
-    pub(crate) via: Via,
-    /// The level of the next request; `None` for that of the settings.
-    pub(crate) level: Option<Level>,
-    /// The client that sends the requests; `None` for the default client.
-    pub(crate) client: Option<String>,
-    /// Whether writes carry no context, which makes them concurrent with everything.
-    pub(crate) blind: bool,
     /// Whether single letters act as shortcuts in the ring and in the sequence diagram.
     pub(crate) letters: bool,
-    /// The built-in scenario that is open; `None` for a file of the visitor.
-    pub(crate) scenario: Option<String>,
-    /// The visitor's answers in its lesson.
-    pub(crate) answers: Answers,
 }
 
 /// A change of the page's own state.
@@ -126,16 +93,10 @@ pub(crate) enum UiAction {
     Rumour(Option<Rumour>),
     /// Points at something, or at nothing any more.
     Hover(Option<Thing>),
-    /// Picks a view, or lets the stage follow the story.
-    View(Option<StageView>),
-    /// Opens the Guarantees view.
-    Guarantees,
     /// Opens a tab.
     Open(Tab),
     /// Opens a view of the cluster.
     Cluster(ClusterTab),
-    /// Shows more or less of the page.
-    Depth(Depth),
     /// Opens a panel of a small window.
     Panel(Panel),
     /// Folds the event log away, or unfolds it.
@@ -160,32 +121,18 @@ pub(crate) enum UiAction {
     Paste(bool),
     /// Sets the theme.
     Theme(ThemeChoice),
-    /// Begins or ends the choice of one side of a partition.
-    Cutting(Option<Vec<NodeId>>),
-    /// Adds a node to that side, or removes it.
-    CutToggle(NodeId),
     /// Sets the hues.
     Hues(Hues),
     /// Sets how far a step goes.
     Unit(Unit),
     /// Switches single letters on or off.
     Letters(bool),
-    /// A key was typed.
+    /// A key was typed in the workbench, whose inspector follows it.
     Key(String),
     /// A value was typed.
     Value(String),
-    /// A client was chosen.
-    Client(Option<String>),
-    /// Something was answered in a lesson.
-    Answer(Answer),
-    /// Sets whether writes carry no context, or all that the client has seen.
-    Blind(bool),
-    /// A coordinator was chosen.
-    Via(Via),
-    /// A level was chosen for single requests; `None` uses the level of the settings.
-    Level(Option<Level>),
-    /// A scenario was opened: the name of a built-in one, `None` for a file. Selections of the old one are void.
-    Opened(Option<String>),
+    /// A scenario was opened. Selections of the old one are void.
+    Opened,
     /// The run has other nodes or requests now, so selections of the old ones are void.
     NewRun,
 }
@@ -196,7 +143,6 @@ impl Default for Ui {
             selection: Selection::default(),
             tab: Tab::default(),
             cluster: ClusterTab::default(),
-            depth: Depth::default(),
             panel: None,
             folded: None,
             filter: None,
@@ -209,35 +155,15 @@ impl Default for Ui {
             picturing: false,
             pasting: false,
             theme: ThemeChoice::default(),
-            cutting: None,
             hues: Hues::default(),
             unit: Unit::default(),
-            key: None,
             value: "milk".to_owned(),
-            via: Via::Replica,
-            level: None,
-            client: None,
-            blind: false,
-            view: None,
-            guarantees: false,
             letters: true,
-            scenario: None,
-            answers: Answers::default(),
         }
     }
 }
 
 impl Ui {
-    /// Adds a node to the chosen side of a partition, or removes it. Returns whether a side is being chosen.
-    fn toggle(&mut self, node: NodeId) -> bool {
-        let Some(side) = &mut self.cutting else { return false };
-        match side.iter().position(|other| *other == node) {
-            Some(at) => drop(side.remove(at)),
-            None => side.push(node),
-        }
-        true
-    }
-
     fn select(&mut self, thing: Thing) {
         match thing {
             Thing::Node(node) => {
@@ -267,11 +193,7 @@ impl Reducible for Ui {
     fn reduce(self: Rc<Self>, action: UiAction) -> Rc<Self> {
         let mut next = (*self).clone();
         match action {
-            // While a side of a partition is being chosen, selecting a node adds it to that side or removes it.
-            UiAction::Select(Thing::Node(node)) if next.toggle(node) => {}
             UiAction::Select(thing) => next.select(thing),
-            UiAction::Cutting(side) => next.cutting = side,
-            UiAction::CutToggle(node) => drop(next.toggle(node)),
             UiAction::Clear => next.selection = Selection::default(),
             UiAction::Deselect => {
                 next.selection = Selection { key: next.selection.key, ..Selection::default() }
@@ -284,11 +206,8 @@ impl Reducible for Ui {
             }
             UiAction::Rumour(rumour) => next.selection.rumour = rumour,
             UiAction::Hover(hover) => next.selection.hover = hover,
-            UiAction::View(view) => (next.view, next.guarantees) = (view, false),
-            UiAction::Guarantees => (next.view, next.guarantees) = (None, true),
             UiAction::Open(tab) => next.tab = tab,
             UiAction::Cluster(tab) => next.cluster = tab,
-            UiAction::Depth(depth) => next.depth = depth,
             UiAction::Panel(panel) => next.panel = Some(panel),
             UiAction::Fold(folded) => next.folded = Some(folded),
             UiAction::Filter(filter) => next.filter = filter,
@@ -308,21 +227,10 @@ impl Reducible for Ui {
                 let meant = key.trim();
                 let fits = !meant.is_empty() && meant.len() <= Key::MAX_BYTES;
                 next.selection.key = fits.then(|| Key::new(meant));
-                next.key = Some(key);
             }
             UiAction::Value(value) => next.value = value,
-            UiAction::Client(client) => next.client = client,
-            UiAction::Answer(answer) => next.answers.take(answer),
-            UiAction::Blind(blind) => next.blind = blind,
-            UiAction::Via(via) => next.via = via,
-            UiAction::Level(level) => next.level = level,
-            UiAction::Opened(scenario) => {
-                (next.view, next.guarantees) = (None, false);
-                next.scenario = scenario;
+            UiAction::Opened => {
                 next.selection = Selection::default();
-                next.cutting = None;
-                next.via = Via::Replica;
-                next.key = None;
                 next.panel = None;
                 next.filter = None;
                 next.tab = Tab::default();
@@ -330,8 +238,6 @@ impl Reducible for Ui {
             UiAction::NewRun => {
                 next.selection = Selection::default();
                 next.filter = None;
-                next.cutting = None;
-                next.via = Via::Replica;
             }
         }
         Rc::new(next)
@@ -341,7 +247,7 @@ impl Reducible for Ui {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_core::RequestId;
+    use ringside_core::{NodeId, RequestId};
 
     fn after(actions: impl IntoIterator<Item = UiAction>) -> Rc<Ui> {
         actions.into_iter().fold(Rc::new(Ui::default()), Reducible::reduce)
@@ -356,23 +262,11 @@ mod tests {
     }
 
     #[test]
-    fn while_a_side_is_chosen_selecting_a_node_chooses_it() {
-        let (one, two) = (NodeId(1), NodeId(2));
-        let node = |id| UiAction::Select(Thing::Node(id));
-        let ui = after([UiAction::Cutting(Some(vec![one])), node(two), node(one)]);
-        assert_eq!((ui.cutting.clone(), ui.selection.node), (Some(vec![two]), None));
-        let ui = after([UiAction::Cutting(Some(vec![one])), UiAction::Cutting(None), node(two)]);
-        assert_eq!((ui.cutting.clone(), ui.selection.node), (None, Some(two)));
-        let ui = after([UiAction::Cutting(Some(vec![one])), UiAction::NewRun]);
-        assert_eq!(ui.cutting, None, "another run may not have that node");
-    }
-
-    #[test]
     fn a_typed_key_is_selected_unless_no_store_would_take_it() {
         let long = "k".repeat(Key::MAX_BYTES + 1);
         assert_eq!(after([UiAction::Key("tea".into())]).selection.key, Some(Key::new("tea")));
         assert_eq!(after([UiAction::Key(long.clone())]).selection.key, None);
-        assert_eq!(after([UiAction::Key(long.clone())]).key, Some(long.clone()));
+
         assert_eq!(after([UiAction::Key(String::new())]).selection.key, None);
     }
 
@@ -380,7 +274,7 @@ mod tests {
     fn spaces_around_a_typed_key_do_not_belong_to_it() {
         let ui = after([UiAction::Key(" oat milk ".into())]);
         assert_eq!(ui.selection.key, Some(Key::new("oat milk")));
-        assert_eq!(ui.key.as_deref(), Some(" oat milk "), "the field keeps what is being typed");
+
         assert_eq!(after([UiAction::Key("  ".into())]).selection.key, None);
     }
 
@@ -390,18 +284,17 @@ mod tests {
         let set = UiAction::Filter(Some(filter.clone()));
         assert_eq!(after([set.clone()]).filter, Some(filter));
         assert_eq!(after([set.clone(), UiAction::NewRun]).filter, None);
-        assert_eq!(after([set, UiAction::Opened(None)]).filter, None);
+        assert_eq!(after([set, UiAction::Opened]).filter, None);
     }
 
     #[test]
     fn another_scenario_voids_what_was_selected_and_keeps_what_was_typed() {
         let ui = after([
             UiAction::Value("tea".into()),
-            UiAction::Via(Via::Node(NodeId(9))),
             UiAction::Select(Thing::Request(RequestId(3))),
-            UiAction::Opened(Some("sandbox".into())),
+            UiAction::Opened,
         ]);
-        assert_eq!((ui.selection.request, ui.via), (None, Via::Replica));
+        assert_eq!(ui.selection.request, None);
         assert_eq!(ui.value, "tea");
     }
 }

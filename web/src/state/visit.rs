@@ -1,19 +1,21 @@
 //! The saved form of a visit: the run as a link, and the visitor's choices, one per line. A reload
 //! brings them back.
 
-use super::route::Look;
+use super::route::Route;
 use super::{ClusterTab, Panel, Tab, ThemeChoice, Ui, share};
 use ringside_core::{Key, NodeId, RequestId};
 use ringside_player::clock::Speed;
 use ringside_player::units::Unit;
-use ringside_player::{Answer, Answers};
-use ringside_player::{Session, Via};
+use ringside_player::{Answer, Answers, Intent, Past, Sender, Session, Via};
 use ringside_scene::{Hues, StageView};
 use ringside_sim::MessageId;
 use ringside_sim::vocabulary::{LEVELS, level_name};
 
 /// The word for any node as coordinator.
 const ANY: &str = "any";
+
+/// How many actions Undo can take back exactly after a reload. Each is saved as a link.
+const UNDONE: usize = 10;
 
 /// A saved visit.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,7 +26,17 @@ pub(crate) struct Visit {
     pub(crate) run: String,
     /// The manual speed; `None` for the automatic pace.
     pub(crate) speed: Option<Speed>,
-    /// The visitor's choices, texts and selections. The run determines the scenario and the stage.
+    /// The fragment that opens the scenario as it was opened; `None` in visits that earlier releases saved.
+    opened: Option<String>,
+    /// The last actions: the label of each, and the fragment that opens what was there before it.
+    actions: Vec<(String, String)>,
+    /// The key as typed.
+    key: Option<String>,
+    /// The picked view, which the first releases did not write into `run`.
+    view: Option<StageView>,
+    sender: Sender,
+    answers: Answers,
+    /// The visitor's preferences, panels and selection.
     pub(crate) ui: Ui,
 }
 
@@ -37,10 +49,46 @@ impl Visit {
                 "address" => value.clone_into(&mut visit.address),
                 "run" => value.clone_into(&mut visit.run),
                 "speed" => visit.speed = value.parse().ok().map(Speed::new),
-                _ => drop(choose(&mut visit.ui, name, value)),
+                "opened" => visit.opened = Some(value.to_owned()),
+                "undo" => visit
+                    .actions
+                    .extend(value.split_once(' ').map(|(run, label)| (label.to_owned(), run.to_owned()))),
+                _ => drop(choose(&mut visit, name, value)),
             }
         }
         visit
+    }
+
+    /// The session, and the intents that take it to where it was left. `None` if this release cannot open its run.
+    pub(crate) fn session(&mut self) -> Option<(Session, Vec<Intent>)> {
+        let open = |fragment: &str| {
+            let (bookmark, notice) = Route::parse(fragment).bookmark();
+            notice.is_none().then_some(bookmark)
+        };
+        let mut bookmark = open(&self.run)?;
+        bookmark.key = self.key.clone().or(bookmark.key);
+        bookmark.view = bookmark.view.or(self.view);
+        // Earlier releases showed a typed key by selecting it.
+        bookmark.looks_up |= !bookmark.is_workbench && self.ui.selection.key.take().is_some();
+        let opened = match &self.opened {
+            Some(opened) => open(opened),
+            None => open(&self.address)
+                .filter(|first| first.link.name.is_some() && first.link.name == bookmark.link.name),
+        };
+        let mut past = Past::default();
+        past.opened = opened.map(|opened| opened.link.file);
+        past.actions =
+            self.actions.iter().filter_map(|(label, run)| Some((label.clone(), open(run)?))).collect();
+        past.answers = self.answers.clone();
+        let session = Session::of_bookmark(&bookmark, past);
+        let sender = bookmark.is_workbench.then(|| Intent::Sender(self.sender.clone()));
+        Some((
+            session,
+            [Intent::Resume(Box::new(bookmark)), Intent::Speed(self.speed)]
+                .into_iter()
+                .chain(sender)
+                .collect(),
+        ))
     }
 
     /// Whether a page with the fragment `address` resumes the visit: always for an empty fragment, and otherwise only on a reload (`again`)
@@ -60,7 +108,12 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
         }
     };
     line("address", address);
-    line("run", &share::fragment(session, ui.scenario.as_deref(), Look::of(ui)));
+    line("run", &share::fragment(&session.bookmark()));
+    line("opened", &share::unsolved(session));
+    for (label, before) in session.past(UNDONE).actions {
+        line("undo", &format!("{} {label}", share::fragment(&before)));
+    }
+    let sender = session.sender();
     if let Some(speed) = session.speed() {
         line("speed", &speed.step().to_string());
     }
@@ -68,10 +121,7 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
     line("palette", ui.hues.name());
     line("letters", if ui.letters { "on" } else { "off" });
     line("lecture", if ui.lecture { "on" } else { "off" });
-    if let Some(view) = ui.view {
-        line("view", view.name());
-    }
-    line("context", if ui.blind { "off" } else { "on" });
+    line("context", if sender.is_blind { "off" } else { "on" });
     line("step", ui.unit.name());
     line("tab", ui.tab.name());
     line("cluster", ui.cluster.name());
@@ -79,10 +129,10 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
     let selection = &ui.selection;
     let chosen = [
         ("panel", ui.panel.map(|panel| panel.name().to_owned())),
-        ("key", ui.key.clone()),
-        ("client", ui.client.clone()),
-        ("via", via(ui.via)),
-        ("level", ui.level.map(level_name)),
+        ("key", (session.key_text() != session.key()).then(|| session.key_text().to_owned())),
+        ("client", sender.client),
+        ("via", via(sender.via)),
+        ("level", sender.level.map(level_name)),
         ("selected-node", selection.node.map(|node| node.0.to_string())),
         ("selected-request", selection.request.map(|request| request.0.to_string())),
         ("selected-message", selection.message.map(|message| message.0.to_string())),
@@ -93,7 +143,7 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
             line(name, &value);
         }
     }
-    for answer in ui.answers.all() {
+    for answer in session.answers().all() {
         match answer {
             Answer::Choice(stop, choice) => line("answer", &format!("{stop} {choice}")),
             Answer::Pick(stop, node, count) => line("pick", &format!("{stop} {} {count}", node.0)),
@@ -113,33 +163,34 @@ fn via(via: Via) -> Option<String> {
 }
 
 /// Restores one saved choice; `None` if this version does not understand the line.
-fn choose(ui: &mut Ui, name: &str, value: &str) -> Option<()> {
+fn choose(visit: &mut Visit, name: &str, value: &str) -> Option<()> {
+    let ui = &mut visit.ui;
     let on = value == "on";
     match name {
         "theme" => ui.theme = named(ThemeChoice::ALL, ThemeChoice::name, value)?,
         "palette" => ui.hues = named(Hues::ALL, Hues::name, value)?,
         "letters" => ui.letters = on,
         "lecture" => ui.lecture = on,
-        "view" => ui.view = Some(StageView::named(value)?),
-        "context" => ui.blind = !on,
+        "view" => visit.view = Some(StageView::named(value)?),
+        "context" => visit.sender.is_blind = !on,
         "step" => ui.unit = Unit::named(value)?,
         "tab" => ui.tab = named(Tab::ALL, Tab::name, value)?,
         // Stored visits may name these as tabs of the inspector.
         "cluster" if value == "Claims" => ui.cluster = ClusterTab::Claims,
-        "cluster" if matches!(value, "Merkle" | "Versions") => ui.view = StageView::named(value),
+        "cluster" if matches!(value, "Merkle" | "Versions") => visit.view = StageView::named(value),
         "cluster" => ui.cluster = named(ClusterTab::ALL, ClusterTab::name, value)?,
         "panel" => ui.panel = Some(named(Panel::ALL, Panel::name, value)?),
         "value" => value.clone_into(&mut ui.value),
-        "key" => ui.key = Some(value.to_owned()),
-        "client" => ui.client = Some(value.to_owned()),
-        "via" if value == ANY => ui.via = Via::Any,
-        "via" => ui.via = Via::Node(NodeId(value.parse().ok()?)),
-        "level" => ui.level = Some(LEVELS.iter().find(|(name, _)| *name == value)?.1),
+        "key" => visit.key = Some(value.to_owned()),
+        "client" => visit.sender.client = Some(value.to_owned()),
+        "via" if value == ANY => visit.sender.via = Via::Any,
+        "via" => visit.sender.via = Via::Node(NodeId(value.parse().ok()?)),
+        "level" => visit.sender.level = Some(LEVELS.iter().find(|(name, _)| *name == value)?.1),
         "selected-node" => ui.selection.node = Some(NodeId(value.parse().ok()?)),
         "selected-request" => ui.selection.request = Some(RequestId(value.parse().ok()?)),
         "selected-message" => ui.selection.message = Some(MessageId(value.parse().ok()?)),
         "selected-key" => ui.selection.key = Some(Key::new(value)),
-        "answer" | "pick" => read_answer(&mut ui.answers, value)?,
+        "answer" | "pick" => read_answer(&mut visit.answers, value)?,
         _ => return None,
     }
     Some(())
@@ -161,103 +212,4 @@ fn named<T: Copy, const N: usize>(all: [T; N], name: fn(T) -> &'static str, valu
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::scenarios;
-    use crate::state::{Depth, UiAction};
-    use ringside_core::{Level, Time};
-    use ringside_scene::Thing;
-    use std::rc::Rc;
-    use yew::Reducible;
-
-    fn ui(actions: impl IntoIterator<Item = UiAction>) -> Ui {
-        (*actions.into_iter().fold(Rc::new(Ui::default()), Reducible::reduce)).clone()
-    }
-
-    #[test]
-    fn a_visit_comes_back_as_it_was() {
-        let mut session = Session::open(scenarios::open("stale-read").expect("it is built in"), Vec::new());
-        session.go_to_time(Time::from_micros(23_000));
-        session.set_speed(Some(Speed::new(12)));
-        let seen = ui([
-            UiAction::Theme(ThemeChoice::Dark),
-            UiAction::Hues(Hues::Tol),
-            UiAction::Letters(false),
-            UiAction::Unit(Unit::Round),
-            UiAction::Key(" tea = 2 ".into()),
-            UiAction::Value(String::new()),
-            UiAction::Client(Some("bob".into())),
-            UiAction::Via(Via::Node(NodeId(2))),
-            UiAction::Level(Some(Level::EachQuorum)),
-            UiAction::Blind(true),
-            UiAction::View(Some(StageView::DATACENTERS)),
-            UiAction::Panel(Panel::Log),
-            UiAction::Cluster(ClusterTab::Charts),
-            UiAction::Select(Thing::Message(MessageId(3))),
-            UiAction::Select(Thing::Request(RequestId(1))),
-            UiAction::Select(Thing::Node(NodeId(4))),
-            UiAction::Answer(Answer::Choice(1, 2)),
-            UiAction::Answer(Answer::Pick(2, NodeId(0), 2)),
-            UiAction::Answer(Answer::Pick(2, NodeId(3), 2)),
-        ]);
-        let named = Ui { scenario: Some("stale-read".into()), depth: Depth::Story, ..seen.clone() };
-        let visit = Visit::read(&write(&session, &named, "#s=stale-read"));
-        assert_eq!(visit.ui, seen);
-        assert_eq!(
-            (&*visit.run, visit.speed),
-            ("#s=stale-read&at=23ms&stage=story&view=cluster", Some(Speed::new(12)))
-        );
-        assert_eq!(visit.address, "#s=stale-read");
-        let typed = ui([UiAction::Key("tea".into()), UiAction::Via(Via::Any)]);
-        assert_eq!(Visit::read(&write(&session, &typed, "")).ui, typed);
-        assert_eq!(Visit::read(&write(&session, &Ui::default(), "")).ui, Ui::default());
-    }
-
-    #[test]
-    fn an_address_that_asks_for_something_gets_it_unless_the_page_is_only_loaded_again() {
-        let session = Session::open(scenarios::empty(), Vec::new());
-        let visit = Visit::read(&write(&session, &Ui::default(), "#s=sandbox"));
-        assert!(visit.goes_on("", false) && visit.goes_on("#", false) && visit.goes_on("#s=sandbox", true));
-        assert!(!visit.goes_on("#s=sandbox", false) && !visit.goes_on("#s=overlap", true));
-        assert!(!Visit::read("").goes_on("", true), "nothing was kept");
-    }
-
-    #[test]
-    fn what_another_version_kept_is_left_out() {
-        let text = "address \nrun #s=sandbox\ntheme purple\nselected-node B\npick 1\nmood good\n\nkey tea";
-        let visit = Visit::read(text);
-        assert_eq!((&*visit.run, visit.ui.key.as_deref()), ("#s=sandbox", Some("tea")));
-        assert_eq!(Ui { key: None, ..visit.ui }, Ui::default());
-    }
-
-    #[test]
-    fn a_visit_that_names_inspector_tabs_opens_whole() {
-        let read = |view: &str, tab: &str| {
-            Visit::read(&format!(
-                "address #s=sandbox\nrun #s=sandbox&at=23ms\nspeed 32\ntheme dark\nletters off\nlecture off\n{view}context off\n\
-                 step gossip round\ntab Node\ncluster {tab}\nvalue oat milk\nkey tea\nvia any\nselected-node 2\n"
-            ))
-        };
-        let mut ui = Ui {
-            theme: ThemeChoice::Dark,
-            letters: false,
-            blind: true,
-            unit: Unit::Round,
-            tab: Tab::Node,
-            value: "oat milk".into(),
-            key: Some("tea".into()),
-            via: Via::Any,
-            ..Ui::default()
-        };
-        ui.selection.node = Some(NodeId(2));
-        let visit = |view, cluster| Visit {
-            address: "#s=sandbox".into(),
-            run: "#s=sandbox&at=23ms".into(),
-            speed: Some(Speed::new(32)),
-            ui: Ui { view: Some(view), cluster, ..ui.clone() },
-        };
-        assert_eq!(read("view cluster\n", "Claims"), visit(StageView::DATACENTERS, ClusterTab::Claims));
-        assert_eq!(read("", "Merkle"), visit(StageView::MERKLE, ui.cluster));
-        assert_eq!(read("", "Versions"), visit(StageView::VERSIONS, ui.cluster));
-    }
-}
+mod tests;

@@ -186,7 +186,7 @@ pub(super) fn draw_trace(view: &View<'_>, dial: &Dial, gesture: Gesture, canvas:
             canvas.underlay((from != to).then(|| range.fill(Ink::Node(node)).faded(0.3)));
             (from, dial.disc * 0.66)
         }
-        Gesture::Cut => return,
+        Gesture::Cut | Gesture::Lookup => return,
     };
     let at = dial.on_band(from);
     if dial.discs().iter().all(|(_, disc, _)| Segment::new(*disc, at).length() > dial.disc) {

@@ -24,6 +24,7 @@ const LONGEST_FLIGHT: Span = Span::from_millis(1_000);
 const STRETCH: f64 = 110.0;
 
 /// A place on the axis at which something begins or ends.
+#[derive(Clone, Debug)]
 pub(super) struct Column {
     tick: Tick,
     pub(super) at: Time,
@@ -40,6 +41,7 @@ pub(super) struct Column {
     overhang: f64,
 }
 
+#[derive(Clone, Debug)]
 pub(super) struct Axis {
     pub(super) columns: Vec<Column>,
     /// Least distances in pixels between two ticks, in the order of the later one.

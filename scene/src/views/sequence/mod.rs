@@ -36,7 +36,7 @@ pub(super) const ROW: Row = Row {
     size: SIZE,
     offer: |scene| scene.view.op().is_none().then_some(Experiment::Put),
     still: |scene, canvas| picture::still(&scene.view, &diagram(scene, canvas.size()), canvas),
-    moving: Some(|scene, canvas| picture::moving(&scene.view, &diagram(scene, canvas.size()), canvas)),
+    moving: Some(|scene, canvas| canvas.draw_motion(scene.view.now)),
     describe,
     omitted: |scene, size| diagram(scene, size).omitted,
     ..Row::BLANK

@@ -1,6 +1,7 @@
 //! Draws a diagram. Arrows that are still to come are faint and have no labels; during a question they are hidden.
 
 mod backdrop;
+mod playhead;
 mod responses;
 
 use super::arrows::{Arrow, Role, Tone};
@@ -19,11 +20,13 @@ use crate::facts::delivery::is_late;
 use crate::facts::probe::is_probe;
 use crate::narration::label;
 use crate::views::callouts;
-use crate::views::ring::messages::{bars, form};
+use crate::views::ring::messages::bars;
 use crate::views::ring::verdict;
 use crate::{Size, View};
+use playhead::Playhead;
 use ringside_core::Kind;
 use ringside_sim::MessageRecord;
+use std::rc::Rc;
 
 /// The placement cost of a label that covers a lane; `ARROW` is that of covering another arrow.
 const LANE: u32 = 2;
@@ -76,6 +79,7 @@ impl Labels<'_> {
 /// Draws everything but the progress of messages in flight.
 pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas) {
     let picture = Picture::new(view, diagram);
+    canvas.leave_motion(Rc::new(Playhead::of(&picture)));
     let lanes = &diagram.lanes;
     lanes.draw_names(view, canvas);
     lanes.draw_datacenters(view, canvas);
@@ -102,28 +106,6 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas)
     }
     canvas.draw_all(labels);
     picture.pin_lanes(canvas);
-}
-
-/// Draws the playhead, and how far the messages in flight have come.
-pub(super) fn moving(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas) {
-    let Some(x) = diagram.axis.playhead(view.position, view.now) else { return };
-    let picture = Picture::new(view, diagram);
-    let lanes = &diagram.lanes;
-    let playhead = Mark::line(Point::new(x, lanes.top - 5.0), Point::new(x, lanes.bottom() + 5.0));
-    canvas.underlay([playhead.line_of(Ink::Muted, 1.0).faded(0.7)]);
-    for (arrow, line) in diagram.arrows.iter().zip(&picture.lines) {
-        let Role::Message(message) = arrow.role else { continue };
-        if picture.has_come(arrow.start)
-            && !picture.has_ended(message)
-            && message.way(view.position).is_some()
-        {
-            let head = line.at(((x - line.from.x) / (line.to.x - line.from.x).max(1.0)).clamp(0.0, 1.0));
-            canvas.underlay([Mark::line(line.from, head).stroke(stroke(arrow, Ink::Text, 1.5))]);
-            if !canvas.hides_a_text(Rect::square(head, 16.0)) {
-                canvas.draw_all(form(message.envelope.message.kind(), head, 0.0, 4.5, Ink::Text));
-            }
-        }
-    }
 }
 
 /// Whether it is a message that is held back at first.

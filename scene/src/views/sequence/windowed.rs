@@ -63,7 +63,7 @@ impl<'a> Windowed<'a> {
     pub(crate) fn moving(&self) -> Layer {
         let still = |canvas: &mut Canvas| picture::still(&self.view, &self.diagram, canvas);
         Canvas::layer_over(self.diagram.size, still, |canvas| {
-            picture::moving(&self.view, &self.diagram, canvas);
+            canvas.draw_motion(self.view.now);
         })
     }
 }

@@ -9,7 +9,7 @@ use crate::hooks::{Page, use_page};
 use crate::judges;
 use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, block};
 use crate::state::{Mode, UiAction, file_name, share};
-use ringside_player::Session;
+use ringside_player::{Seek, Session};
 use ringside_scene::compare::Pair;
 use ringside_scene::markdown::plain;
 use ringside_scene::{Selection, StageView, figure};
@@ -34,7 +34,8 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 pub(crate) fn Embed() -> Html {
     let page = use_page();
 
-    let view = use_state_eq(|| page.shared_ui().view.map_or(AUTO, StageView::name));
+    let view =
+        use_state_eq(|| page.session().picked_view().map(StageView::shared).map_or(AUTO, StageView::name));
     let controls = use_state_eq(|| if page.mode() == Mode::Challenge { CHALLENGE } else { CONTROLS[0] });
     let is_challenge = *controls == CHALLENGE;
     let written = use_written(&page, is_challenge);
@@ -45,8 +46,8 @@ pub(crate) fn Embed() -> Html {
         let fragment = if is_challenge { share::unsolved } else { share::embedded };
         Embedded {
             base: Embedded::base(&here),
-            fragment: fragment(&session, page.ui.scenario.as_deref()),
-            file: format!("{}.svg", file_name::picture(page.ui.scenario.as_deref(), &title, session.time())),
+            fragment: fragment(&session),
+            file: format!("{}.svg", file_name::picture(page.scenario().as_deref(), &title, session.time())),
             title: if title.is_empty() { "Ringside".to_owned() } else { title },
             view: None,
             controls: None,
@@ -111,7 +112,7 @@ fn use_written(page: &Page, as_challenge: bool) -> Option<(PlayerLine, Result<St
     use_effect_with(as_challenge, move |_| {
         set.set(None);
         // Pause, so that the snippets and the figure show the same moment.
-        page.handle.change(Session::pause);
+        page.send(Seek::Pause);
         let session = page.session();
         let (line, run) = PlayerLine::with_run(&session, as_challenge);
         let text = judges::write(&run);

@@ -3,6 +3,7 @@
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, STILL, media, use_page};
 use crate::state::UiAction;
+use ringside_player::{Intent, Seek};
 use ringside_scene::StageView;
 use ringside_sim::import::Import;
 use ringside_sim::{ScenarioError, ScenarioFile};
@@ -89,17 +90,14 @@ fn outcome(read: &Result<Import, ScenarioError>) -> Html {
 
 /// Opens an imported cluster in the Datacenters view, and plays its put.
 pub(crate) fn open(page: &Page, scenario: ScenarioFile) {
-    page.dispatch(UiAction::Opened(None));
-    page.dispatch(UiAction::View(Some(StageView::DATACENTERS)));
-    let (small, still) = (scenario.setup().names.len() <= SIMULATED_AHEAD, media(STILL));
-    let start = move |session: &mut ringside_player::Session| {
-        if small {
-            session.run_to_end();
-            session.go_to(session.last_step().unwrap_or(0));
-        }
-        // Play past the put's outcome, until remote replicas have the value too.
-        if still { session.go_to_end() } else { session.play() }
-    };
-    page.handle.open_with(None, scenario, Vec::new(), Box::new(start));
+    page.dispatch(UiAction::Opened);
+    let is_small = scenario.setup().names.len() <= SIMULATED_AHEAD;
+    page.handle.open_file(scenario);
+    page.send(Intent::View(Some(StageView::DATACENTERS)));
+    if is_small {
+        page.send(Seek::LastStep);
+    }
+    // Play past the put's outcome, until remote replicas have the value too.
+    page.send(if media(STILL) { Seek::TowardsEnd } else { Seek::Play });
     crate::components::stage::bring_into_view();
 }

@@ -8,7 +8,7 @@ use crate::components::workbench::request::sentence;
 use crate::hooks::use_page;
 use crate::paint::png;
 use crate::state::{UiAction, file_name};
-use ringside_player::Session;
+use ringside_player::Seek;
 
 use ringside_scene::compare::Pair;
 use ringside_scene::{StageView, svg};
@@ -23,7 +23,7 @@ pub(crate) fn SavePicture() -> Html {
     {
         // Pause, so that the picture shows the moment at which the dialog opened.
         let handle = page.handle.clone();
-        use_effect_with((), move |()| handle.change(Session::pause));
+        use_effect_with((), move |()| handle.send(Seek::Pause));
     }
     let closed = {
         let page = page.clone();
@@ -51,7 +51,7 @@ pub(crate) fn SavePicture() -> Html {
     let file = {
         let session = page.session();
         let title = &session.recording().scenario().title;
-        let stem = file_name::picture(page.ui.scenario.as_deref(), title, session.time());
+        let stem = file_name::picture(page.scenario().as_deref(), title, session.time());
         if *picture == StageView::RING { stem } else { format!("{stem}-{}", picture.name()) }
     };
     let shown = match drawn {

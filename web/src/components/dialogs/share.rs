@@ -3,7 +3,6 @@
 use crate::components::widgets::clipboard::copied;
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, use_page};
-use crate::state::route::Look;
 use crate::state::{UiAction, share};
 use ringside_sim::share::link::Link;
 use web_sys::HtmlInputElement;
@@ -26,12 +25,9 @@ pub(crate) fn Share() -> Html {
     let unsolved = use_state_eq(|| false);
     let link = use_memo(*unsolved, |is_unsolved| {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-        let (session, name) = (page.session(), page.ui.scenario.as_deref());
-        let fragment = if *is_unsolved {
-            share::unsolved(&session, name)
-        } else {
-            share::fragment(&session, name, Look::of(&page.shared_ui()))
-        };
+        let session = page.session();
+        let fragment =
+            if *is_unsolved { share::unsolved(&session) } else { share::fragment(&session.bookmark()) };
         format!("{}{fragment}", here.split('#').next().unwrap_or_default())
     });
     let closed = {

@@ -12,6 +12,7 @@ use crate::hooks::{Page, use_page};
 use crate::paint::after_layout;
 use crate::search::{Progress, Running};
 use crate::state::UiAction;
+use ringside_player::{Action, Intent, Seek};
 use ringside_report::find::{Row, Status};
 use ringside_scene::text;
 use ringside_sim::explore::find::{Fault, Search};
@@ -124,23 +125,26 @@ fn watch(page: &Page, Watched { link, remedy, compares }: Watched) {
             let file = file.edited(|derived| {
                 inherit_assumed_replication(page.session().recording().scenario(), derived);
             });
-            page.handle.watch(file, remedy, compares);
+            page.send(Intent::Counterexample(file, remedy));
+            page.send(Seek::AllSteps);
+            if compares {
+                page.send(Action::Compare(None));
+            }
         }
         Err(why) => {
-            page.handle.change(|session| session.warn(&format!("This run cannot be opened: {why}.")));
-            return page.dispatch(UiAction::View(None));
+            page.send(Intent::Warn(format!("This run cannot be opened: {why}.")));
+            return page.send(Intent::View(None));
         }
     }
-    page.dispatch(UiAction::Opened(None));
+    page.dispatch(UiAction::Opened);
 }
 
 /// Shows the table for the visitor's own run. If a counterexample is on the stage, that run is restored first.
 pub(super) fn open(page: &Page) {
-    page.handle.change(ringside_player::Session::end_comparison);
-    if let Some(name) = page.handle.restore_own_session() {
-        page.dispatch(UiAction::Opened(name));
+    if page.session().set_aside().is_some() {
+        page.dispatch(UiAction::Opened);
     }
-    page.dispatch(UiAction::Guarantees);
+    page.send(Intent::Guarantees);
 }
 
 #[derive(Properties, PartialEq)]

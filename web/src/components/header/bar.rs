@@ -57,19 +57,15 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
         let onclick = Callback::from(move |_: MouseEvent| {
             pressed.emit(());
             let Some(depth) = depth else { return opening::return_to_playground() };
-            if page.ui.screen.is_some() || page.ui.depth != depth {
+            if page.ui.screen.is_some() || page.depth() != depth {
                 opening::add_history_entry();
             }
             page.dispatch(UiAction::Screen(None));
-            page.dispatch(UiAction::Depth(depth));
-            if depth == Depth::Story {
-                // Clear the selection and the picked view: only the workbench has the controls to undo them.
-                [UiAction::NewRun, UiAction::View(None)].into_iter().for_each(|action| page.dispatch(action));
-            }
+            opening::show_depth(&page.handle, &page.ui.dispatcher(), depth);
         });
         html! { <button type="button" class="spread" aria-current={current.then_some("page")} {onclick}>{ name }</button> }
     };
-    let (mode, home) = (page.mode(), page.is_preloaded());
+    let (mode, home) = (page.mode(), page.session().is_preloaded());
     let edit = pressed.reform(|_: MouseEvent| opening::show(Screen::Editor));
     [
         button("Playground", mode == Mode::Playground, home.then_some(Depth::Story)),
@@ -88,9 +84,9 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
 #[function_component]
 fn Scenarios() -> Html {
     let page = use_page();
-    let groups = (*use_memo(page.ui.scenario.clone(), |open| scenarios::groups(open.as_deref()))).clone();
+    let groups = (*use_memo(page.scenario(), |open| scenarios::groups(open.as_deref()))).clone();
     let mut options = Vec::new();
-    if page.ui.scenario.is_none() {
+    if page.scenario().is_none() {
         let title = plain(&page.session().recording().scenario().title);
         options.push((OWN.to_owned(), if title.is_empty() { "Your file".to_owned() } else { title }));
     }
@@ -99,6 +95,6 @@ fn Scenarios() -> Html {
             opening::go_to(&name, Depth::Explore);
         }
     });
-    let value = page.ui.scenario.clone().unwrap_or_else(|| OWN.to_owned());
+    let value = page.scenario().unwrap_or_else(|| OWN.to_owned());
     html! { <List name="Scenario" {options} {groups} {choose} {value}/> }
 }

@@ -2,6 +2,7 @@
 
 use crate::components::widgets::clipboard::copied;
 use crate::hooks::use_page;
+use ringside_player::Intent;
 use ringside_sim::plural;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -24,7 +25,7 @@ pub(crate) fn Digest() -> Html {
                 } else {
                     format!("This browser does not let the page copy; the digest is {digest}.")
                 };
-                handle.change(|session| session.say(said));
+                handle.send(Intent::Say(said));
             });
         })
     };

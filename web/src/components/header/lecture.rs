@@ -1,41 +1,29 @@
 //! Lecture mode: ring and narration alone, in large type, driven by the two keys of a presenter's remote control.
 
 use crate::components::widgets::markdown::authored;
-use crate::handle::Handle;
-use crate::hooks::STILL;
-use crate::hooks::{Page, use_media, use_page, use_window_keys};
+use crate::hooks::{Page, use_page, use_window_keys};
 use crate::state::UiAction;
-use ringside_player::Session;
+use ringside_player::{Intent, Seek};
 use ringside_scene::narrate;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Plays to the next stop or step with a text, or jumps there if the clock is already running.
-fn go_on(handle: &Handle, still: bool) {
-    let taught = handle.read().lesson().is_some();
-    if taught {
-        handle.next_stop(still);
-    } else {
-        handle.change(|session| session.next_words(still));
-    }
-}
-
 /// Replaces the header during a lecture. Its keys work wherever the focus is.
 #[function_component]
 pub(crate) fn Lecture() -> Html {
     let page = use_page();
-    let still = use_media(STILL);
+
     let leave = {
         let page = page.clone();
         Callback::from(move |()| page.dispatch(UiAction::Lecture(false)))
     };
     {
         let (handle, leave) = (page.handle.clone(), leave.clone());
-        use_window_keys(still, move |still, key| {
+        use_window_keys((), move |(), key| {
             match key {
-                "PageDown" => go_on(&handle, still),
-                "PageUp" => handle.change(Session::previous_words),
+                "PageDown" => handle.send(Seek::NextStop),
+                "PageUp" => handle.send(Seek::PreviousStop),
                 "Escape" => leave.emit(()),
                 _ => return false,
             }
@@ -45,9 +33,9 @@ pub(crate) fn Lecture() -> Html {
     {
         let handle = page.handle.clone();
         use_effect_with((), move |()| {
-            handle.change(|session| {
-                session.say("Lecture mode: Page Down goes on, Page Up goes back, Esc leaves.");
-            });
+            handle.send(Intent::Say(
+                "Lecture mode: Page Down goes on, Page Up goes back, Esc leaves.".to_owned(),
+            ));
             large(true);
             focus_ring();
             move || {
@@ -56,16 +44,13 @@ pub(crate) fn Lecture() -> Html {
             }
         });
     }
-    let next = {
-        let handle = page.handle.clone();
-        Callback::from(move |_: MouseEvent| go_on(&handle, still))
-    };
+    let next = page.on(Seek::NextStop);
     let title = page.session().recording().scenario().title.clone();
     html! {
         <header class="header">
             <h1>{ authored(&page, if title.is_empty() { "Ringside" } else { &title }) }</h1>
             <span class="space"/>
-            <button type="button" onclick={page.on(Session::previous_words)}>{ "Back" }</button>
+            <button type="button" onclick={page.on(Seek::PreviousStop)}>{ "Back" }</button>
             <button type="button" onclick={next}>{ if page.session().playing() { "Skip" } else { "Next" } }</button>
             <button type="button" onclick={leave.reform(|_: MouseEvent| ())}>{ "Leave lecture mode" }</button>
         </header>

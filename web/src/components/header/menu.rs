@@ -6,6 +6,7 @@ use crate::components::widgets::controls::List;
 use crate::components::widgets::icons::{self, icon};
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, ThemeChoice, UiAction};
+use ringside_player::{Action, Intent, Restart};
 use ringside_scene::Hues;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, Node};
@@ -140,9 +141,9 @@ fn seed(page: &Page) -> Html {
     let new_seed = {
         let handle = page.handle.clone();
         Callback::from(move |_: MouseEvent| match random() {
-            Some(seed) => handle.change_and_restart(move |session| session.set_seed(seed)),
+            Some(seed) => handle.send(Action::Restart(Restart::Seed(seed))),
             None => handle
-                .change(|session| session.say("This browser gives no random numbers, so the seed stays.")),
+                .send(Intent::Say("This browser gives no random numbers, so the seed stays.".to_owned())),
         })
     };
     html! {

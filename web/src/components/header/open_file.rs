@@ -3,7 +3,8 @@
 use crate::components::dialogs::paste;
 use crate::hooks::Page;
 use crate::judges;
-use crate::state::{Depth, UiAction};
+use crate::state::UiAction;
+use ringside_player::Intent;
 use ringside_sim::Scenario;
 use ringside_sim::import::Import;
 use wasm_bindgen::JsCast;
@@ -48,17 +49,13 @@ pub(crate) fn file_input(page: &Page) -> Html {
 
 /// Opens a file, or says what is wrong with it and leaves the run as it is.
 pub(crate) async fn read(page: Page, file: File) {
-    page.handle.change(|session| session.say(format!("Reading {} …", file.name())));
+    page.say(format!("Reading {} …", file.name()));
     let opened = match JsFuture::from(file.array_buffer()).await {
         Ok(buffer) => open(&page, &js_sys::Uint8Array::new(&buffer)).await,
         Err(_) => Err("it could not be read".to_owned()),
     };
     if let Err(why) = opened {
-        page.handle.change(|session| {
-            // Pause first: during playback, other status messages would replace the warning.
-            session.pause();
-            session.warn(&format!("{} was not opened: {why}", file.name()));
-        });
+        page.send(Intent::Warn(format!("{} was not opened: {why}", file.name())));
     }
 }
 
@@ -72,11 +69,8 @@ async fn open(page: &Page, file: &js_sys::Uint8Array) -> Result<(), String> {
         );
     } else {
         let scenario = judges::read(file).await?;
-        page.dispatch(UiAction::Opened(None));
-        if scenario.challenge().is_some() {
-            page.dispatch(UiAction::Depth(Depth::Story));
-        }
-        page.handle.open(scenario);
+        page.dispatch(UiAction::Opened);
+        page.handle.open_file(scenario);
     }
     Ok(())
 }

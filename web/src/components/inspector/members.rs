@@ -131,7 +131,7 @@ fn left_out(nodes: usize) -> String {
 fn choose(page: &Page, of: NodeId, pressed: bool) {
     let (name, rumour) = page.with_view(|view| (view.name(of).to_owned(), Rumour::newest(view, of)));
     if rumour.is_none() {
-        page.handle.change(|session| session.say(format!("{name} has not gossiped yet.")));
+        page.say(format!("{name} has not gossiped yet."));
     }
     page.dispatch(UiAction::Rumour(rumour.filter(|_| !pressed)));
 }

@@ -4,6 +4,7 @@ use crate::components::widgets::icons::{self, icon};
 use crate::components::widgets::roving::rove;
 use crate::hooks::{Page, use_page};
 use ringside_core::Time;
+use ringside_player::{Action, Seek};
 use ringside_scene::next::{Carried, Next, Sure, running};
 use ringside_scene::{Thing, text};
 use ringside_sim::{Act, Deed, MessageId};
@@ -48,7 +49,7 @@ pub(crate) fn WhatNext() -> Html {
     });
     let crash = |(node, name): &(ringside_core::NodeId, String)| {
         let node = *node;
-        let onclick = page.does(move |session| session.act(Act::Crash(node)));
+        let onclick = page.on(Action::Act(Act::Crash(node)));
         html! { <button key={node.0} type="button" tabindex="-1" {onclick}>{ format!("Crash {name}") }</button> }
     };
     let toggle = {
@@ -137,8 +138,7 @@ fn row(page: &Page, message: &Carried, stop: &'static str) -> Html {
 /// The buttons of one message. In a list they are small, and their labels name the message.
 pub(crate) fn buttons(page: &Page, id: MessageId, held: bool, listed: Option<&str>) -> Html {
     let button = |(name, path, deed): (&'static str, &'static str, Deed)| {
-        let handle = page.handle.clone();
-        let onclick = Callback::from(move |_: MouseEvent| handle.act_on_message(id, deed));
+        let onclick = page.on(Action::OnMessage(id, deed));
         let Some(told) = listed else {
             return html! { <button key={name} type="button" {onclick}>{ name }</button> };
         };
@@ -161,7 +161,7 @@ fn moment(at: Time) -> String {
 /// A row for a timer or a step. Its time is fixed, so its only button seeks to that time.
 fn timer(page: &Page, Sure { at, told }: &Sure, stop: &'static str) -> Html {
     let at = *at;
-    let onclick = page.on(move |session| session.go_to_time(at));
+    let onclick = page.on(Seek::Time(at));
     html! {
         <li key={format!("{told} {at}")}>
             <span class="what">{ told }{ " " }<span class="quiet time">{ moment(at) }</span></span>

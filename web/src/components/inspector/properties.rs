@@ -2,7 +2,6 @@
 
 use crate::components::stage::why::{Of, Why};
 use crate::hooks::use_page;
-use ringside_player::Session;
 use ringside_scene::text;
 use ringside_sim::guarantee::Guarantee;
 use ringside_sim::{Claim, Judgement, Verdict};
@@ -11,6 +10,7 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn Properties() -> Html {
     let page = use_page();
+    let handle = page.handle.clone();
     let session = page.session();
     let (judged, over) = session.judgements();
     let snapshot = session.snapshot();
@@ -24,7 +24,7 @@ pub(crate) fn Properties() -> Html {
             if let Some(why) = session.unjudged() {
                 <p>{ "The properties cannot be checked: " }{ why.to_owned() }{ ". Everything else still works." }</p>
                 <div class="buttons">
-                    <button type="button" onclick={page.on(Session::ask_judges_again)}>{ "Retry" }</button>
+                    <button type="button" onclick={move |_| handle.check_again()}>{ "Retry" }</button>
                 </div>
             }
             <ul>{ for Claim::ALL.into_iter().map(property) }</ul>

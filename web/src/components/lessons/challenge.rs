@@ -6,11 +6,11 @@ use crate::components::opening;
 use crate::components::widgets::about::paragraphs;
 use crate::components::widgets::controls::Slider;
 use crate::components::widgets::markdown::authored;
-use crate::hooks::{Page, STILL, use_media, use_page};
-use crate::scenarios::{self, CHALLENGES};
+use crate::hooks::{Page, use_page};
+use crate::scenarios::CHALLENGES;
 use crate::state::progress::Reached;
-use crate::state::{Depth, Screen, UiAction};
-use ringside_player::{ChallengeState, Control, Session};
+use crate::state::{Depth, Screen};
+use ringside_player::{Action, ChallengeState, Control, Intent};
 use ringside_scene::Requirement;
 use ringside_scene::markdown::plain;
 use ringside_sim::challenge::Tunable;
@@ -18,13 +18,10 @@ use yew::prelude::*;
 
 #[function_component]
 pub(crate) fn Challenge() -> Html {
-    let (page, still) = (use_page(), use_media(STILL));
+    let page = use_page();
     let session = page.session();
     let (state, scenario) = (session.challenge(), session.opened());
-    // Until the new scenario has opened, the session still holds the previous one, so compare the titles.
-    let is_open =
-        |name: &&str| page.ui.scenario.as_deref() == Some(name) && scenarios::title(name) == scenario.title;
-    let number = CHALLENGES.iter().position(is_open);
+    let number = CHALLENGES.iter().position(|name| session.name() == Some(name));
     use_effect_with((number, state.as_ref().is_some_and(|state| state.is_done)), |(number, is_done)| {
         if let Some(number) = number {
             store::note(CHALLENGES[*number], if *is_done { Reached::Done } else { Reached::Step(1) });
@@ -45,7 +42,7 @@ pub(crate) fn Challenge() -> Html {
                     { paragraphs(&page, &scenario.about) }
                 </div>
                 <ul class="requirements" aria-label="Requirements">
-                    { for requirements.iter().enumerate().map(|(index, one)| requirement(&page, index, one, still)) }
+                    { for requirements.iter().enumerate().map(|(index, one)| requirement(&page, index, one)) }
                 </ul>
                 if let Some([lead, because]) = verdict {
                     <Because key={lead} verdict={lead.to_owned()} because={because.to_owned()}/>
@@ -58,8 +55,8 @@ pub(crate) fn Challenge() -> Html {
             </div>
             <div class="challenge-ways">
                 if !is_done {
-                    <button type="button" onclick={does(&page, |session, _| session.say_impossible())}>{ "It cannot be done" }</button>
-                    <button type="button" onclick={does(&page, |session, _| session.show_solution())}>{ "Show a solution" }</button>
+                    <button type="button" onclick={does(&page, |_| Intent::Impossible)}>{ "It cannot be done" }</button>
+                    <button type="button" onclick={does(&page, |_| Action::ShowSolution.into())}>{ "Show a solution" }</button>
                 } else if let Some(number) = number {
                     { onward(number) }
                 }
@@ -69,28 +66,15 @@ pub(crate) fn Challenge() -> Html {
 }
 
 /// A callback that works on the challenge, or says why that is impossible.
-fn does<E: 'static>(
-    page: &Page,
-    work: impl Fn(&mut Session, E) -> Result<(), String> + 'static,
-) -> Callback<E> {
+fn does<E: 'static>(page: &Page, intent: impl Fn(E) -> Intent + 'static) -> Callback<E> {
     let page = page.clone();
-    Callback::from(move |event| {
-        page.dispatch(UiAction::NewRun);
-        page.handle.change(|session| {
-            if let Err(why) = work(session, event) {
-                session.warn(&format!("That did not work: {why}."));
-            }
-        });
-    })
+    Callback::from(move |event| page.switch_run(intent(event)))
 }
 
-fn requirement(page: &Page, index: usize, requirement: &Requirement, still: bool) -> Html {
+fn requirement(page: &Page, index: usize, requirement: &Requirement) -> Html {
     let (class, sign, word) =
         if requirement.is_met { ("met", "✓", "met") } else { ("unmet", "✕", "not met") };
-    let watch = does(page, move |session, _| {
-        session.watch(index, still);
-        Ok(())
-    });
+    let watch = does(page, move |_| Intent::Watch(index));
     html! {
         <li {class}>
             <span class="sign" aria-hidden="true">{ sign }</span>
@@ -109,7 +93,7 @@ fn slider(page: &Page, Control { tunable, label, choices, chosen, .. }: &Control
     let tunable = *tunable;
     let hints = [(Tunable::N, "replicas"), (Tunable::R, "read quorum"), (Tunable::W, "write quorum")];
     let hint = hints.into_iter().find(|(of, _)| *of == tunable).map(|(_, hint)| AttrValue::from(hint));
-    let commit = does(page, move |session, to: i32| session.tune(tunable, &to.to_string()));
+    let commit = does(page, move |to: i32| Action::Tune(tunable, to.to_string()).into());
     html! { <Slider name={label.clone()} {hint} min=1 max={choices.len() as i32} value={*chosen as i32 + 1} {commit} live=true/> }
 }
 
@@ -118,7 +102,7 @@ fn choice(page: &Page, Control { tunable, label, choices, chosen, .. }: &Control
     let tunable = *tunable;
     let choose = |at: usize| {
         let value = choices[at].0.clone();
-        does(page, move |session, ()| session.tune(tunable, &value))
+        does(page, move |()| Action::Tune(tunable, value.clone()).into())
     };
     if tunable == Tunable::Quorum {
         let onchange = choose(1 - chosen).reform(|_: Event| ());

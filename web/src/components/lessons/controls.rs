@@ -4,26 +4,25 @@ use crate::components::widgets::controls::Slider;
 use crate::components::workbench::levels;
 use crate::components::workbench::mechanisms;
 use crate::hooks::Page;
-use crate::state::UiAction;
-use ringside_player::{LessonStep, Quorum, Session, TaskState};
+use ringside_player::{Action, LessonStep, Quorum, Restart, Setting, TaskState};
 use ringside_sim::lesson::Way;
 use ringside_sim::{Act, ConfigChange};
 use yew::prelude::*;
 
-/// The controls for the task of the stop with this index.
-pub(super) fn of_task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
+/// The controls for a task.
+pub(super) fn of_task(page: &Page, task: &TaskState<'_>) -> Html {
     let control = |(act, label): &(&Act, String)| {
         if let Act::Set(change) = act {
             return setting(page, change);
         }
         let act = Act::clone(act);
-        html! { <button type="button" class="primary" onclick={page.does(move |session| session.act_for_task(&act))}>{ label }</button> }
+        html! { <button type="button" class="primary" onclick={page.on(Action::ForTask(act))}>{ label }</button> }
     };
     match task.way {
         Way::Deeds(_) => html! {
             <div class="by-hand" role="group" aria-label="Controls for this task">{ for task.actions.iter().map(control) }</div>
         },
-        Way::Vnodes(_) => html! { <div class="by-hand">{ vnodes(page, number) }</div> },
+        Way::Vnodes(_) => html! { <div class="by-hand">{ vnodes(page) }</div> },
         Way::Select(_) => Html::default(),
     }
 }
@@ -35,7 +34,7 @@ fn setting(page: &Page, change: &ConfigChange) -> Html {
         let (handle, [value, max]) =
             (page.handle.clone(), which.slider(&config, page.session().recording().setup()));
         let commit =
-            Callback::from(move |to: i32| handle.act(move |session| session.set_quorum(which, number(to))));
+            Callback::from(move |to: i32| handle.send(Action::Set(Setting::Quorum(which, number(to)))));
         html! { <Slider name={which.name()} min=1 max={max as i32} value={value as i32} {commit}/> }
     };
     html! {
@@ -49,15 +48,12 @@ fn setting(page: &Page, change: &ConfigChange) -> Html {
 }
 
 /// The slider for the number of tokens per node.
-fn vnodes(page: &Page, stop: usize) -> Html {
+fn vnodes(page: &Page) -> Html {
     let value = page.session().recording().setup().vnodes as i32;
     let commit = {
         let page = page.clone();
         Callback::from(move |to: i32| {
-            page.dispatch(UiAction::NewRun);
-            // After the restart on the new ring, return to the same stop.
-            let change = move |session: &mut Session| session.set_vnodes_at(stop, number(to));
-            page.handle.change_after_notice("Busy: laying out a ring …", Box::new(change));
+            page.switch_run(Action::Restart(Restart::TokensAtStop(number(to))));
         })
     };
     html! { <Slider name="Virtual nodes" patient=true min=1 max={value.max(LessonStep::MOST_VNODES as i32)} {value} {commit}/> }

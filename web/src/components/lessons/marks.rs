@@ -1,6 +1,7 @@
 //! The stops of a lesson, as marks above the timeline.
 
 use crate::hooks::use_page;
+use ringside_player::Seek;
 use ringside_scene::markdown::plain;
 use yew::prelude::*;
 
@@ -34,8 +35,7 @@ pub(crate) fn StopMarks() -> Html {
     }
     let marks = lesson.stops.iter().zip(places).enumerate().filter_map(|(number, (stop, place))| {
         let at = format!("{}%", place?);
-        let handle = page.handle.clone();
-        let onclick = Callback::from(move |_: MouseEvent| handle.go_to_stop(number));
+        let onclick = page.on(Seek::Stop(number));
         let is_here = number + 1 == step;
         let class = is_here.then_some("here");
         let mark = html! { <circle key={number} {class} cx={at} cy="4" r="3.5" {onclick}><title>{ plain(&stop.name) }</title></circle> };

@@ -6,13 +6,13 @@ use crate::components::widgets::about::About;
 use crate::components::widgets::markdown::{authored, markdown};
 use crate::components::widgets::tabs::scroll_into_view;
 use crate::handle::Handle;
-use crate::hooks::{Page, STILL, use_media, use_page, use_window_keys};
+use crate::hooks::{Page, use_page, use_window_keys};
 use crate::paint::after_layout;
 use crate::scenarios;
 use crate::state::progress::Reached;
 use crate::state::{Depth, Screen, UiAction};
+use ringside_player::{Action, Intent, LessonStep, Seek, TaskState};
 
-use ringside_player::{Answer, LessonStep, Session, TaskState};
 use ringside_scene::Thing;
 use ringside_scene::markdown::plain;
 use ringside_sim::lesson::{self, Question, Task, Way};
@@ -23,43 +23,21 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn Lesson() -> Html {
     let page = use_page();
-    let still = use_media(STILL);
     let step = page.session().lesson_step();
-    {
-        let page = page.clone();
-        use_effect_with(step == 0, move |is_at_start| {
-            if *is_at_start {
-                page.dispatch(UiAction::Answer(Answer::Reset));
-            }
-        });
-    }
     let session = page.session();
     let lesson = session.lesson();
     let here = session.stop();
-    let wanted = here.and_then(|(number, stop)| match &stop.task {
-        Some(Task { way: Way::Select(nodes), .. }) => Some((number, nodes.len())),
-        _ => None,
-    });
+    let asks_for_nodes =
+        here.is_some_and(|(_, stop)| matches!(stop.task, Some(Task { way: Way::Select(_), .. })));
     let finished =
-        here.and_then(|(number, _)| Some((number, session.is_task_done(number, &page.ui.answers)?)));
-    let right = matches!(finished, Some((_, true)));
+        here.and_then(|(number, _)| Some((number, session.is_task_done(number, session.answers())?)));
     {
-        // Record node selections as answers. A node that was selected before the step began does not count.
         let page = page.clone();
-        let before = use_mut_ref(|| (None, None));
-        let selected = page.ui.selection.node;
-        use_effect_with((wanted, selected), move |(wanted, selected)| {
-            let last = before.replace((*wanted, *selected));
-            if last.0.is_some() && wanted.is_none() {
-                // The picked nodes do not belong to the next step.
+        let before = use_mut_ref(|| false);
+        use_effect_with(asks_for_nodes, move |asks| {
+            // The picked nodes do not belong to the next step.
+            if before.replace(*asks) && !*asks {
                 page.dispatch(UiAction::Clear);
-            }
-            if let (Some((number, count)), Some(node)) = (*wanted, *selected)
-                && last.0 == Some((number, count))
-                && last.1 != Some(node)
-                && !right
-            {
-                page.dispatch(UiAction::Answer(Answer::Pick(number, node, count)));
             }
         });
     }
@@ -72,13 +50,12 @@ pub(crate) fn Lesson() -> Html {
             if let (Some((was_at, false)), Some((number, true))) = (last, *finished)
                 && was_at == number
             {
-                page.handle.change_lazily(|session| session.say("Done."));
+                page.say("Done.");
             }
         });
     }
     let count = lesson.map_or(0, |lesson| lesson.stops.len());
-    // Until the new scenario has opened, the session still holds the previous one, so compare the titles.
-    let name = page.ui.scenario.clone().filter(|name| scenarios::title(name) == session.opened().title);
+    let name = page.scenario();
     use_effect_with((name, step, count), |(name, step, count)| {
         if let Some(name) =
             name.as_deref().filter(|name| *step > 0 && scenarios::lessons().any(|known| known == *name))
@@ -86,37 +63,37 @@ pub(crate) fn Lesson() -> Html {
             store::note(name, if step == count { Reached::Done } else { Reached::Step(*step) });
         }
     });
-    let (onward, depth) = (Onward::of(&page), page.ui.depth);
+    let (onward, depth) = (Onward::of(&page), page.depth());
     {
         let handle = page.handle.clone();
-        use_window_keys((onward, depth, still), move |(onward, depth, still), key| {
+        use_window_keys((onward, depth), move |(onward, depth), key| {
             if !matches!(key, "PageDown" | "PageUp") || handle.read().lesson().is_none() {
                 return false;
             }
             if key == "PageDown" {
-                go_on(&handle, onward, depth, still);
+                go_on(&handle, onward, depth);
             } else {
-                handle.change(Session::previous_stop);
+                handle.send(Seek::PreviousStop);
             }
             true
         });
     }
     let Some(lesson) = lesson else { return Html::default() };
-    let mut place = scenarios::place(page.ui.scenario.as_deref());
+    let mut place = scenarios::place(page.scenario().as_deref());
     place.push_str(&match step {
         0 => format!(", {count} steps"),
         step => format!(", step {step} of {count}"),
     });
-    let body = match session.current_step(&page.ui.answers) {
+    let body = match session.current_step(session.answers()) {
         Some(current) => at_stop(&page, &current, step == count),
         None => beginning(&page),
     };
     let next = {
         let handle = page.handle.clone();
-        Callback::from(move |_: MouseEvent| go_on(&handle, onward, depth, still))
+        Callback::from(move |_: MouseEvent| go_on(&handle, onward, depth))
     };
-    let back = page.on(|session| session.previous_stop());
-    let forward = session.forward_label(&page.ui.answers, onward.map_or("", Onward::label));
+    let back = page.on(Seek::PreviousStop);
+    let forward = session.forward_label(session.answers(), onward.map_or("", Onward::label));
     let judged = session.is_judged();
     html! {
         <section class="lesson" aria-label="Lesson" data-judged={judged.to_string()}>
@@ -140,7 +117,7 @@ fn beginning(page: &Page) -> Html {
     html! {
         <div class="lesson-told">
             <h2>{ authored(page, &title) }</h2>
-            if page.ui.depth == Depth::Story {
+            if page.depth() == Depth::Story {
                 <About/>
             } else {
                 <p>{ "Next plays to the first step, and pauses there." }</p>
@@ -166,15 +143,11 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
 }
 
 fn question(page: &Page, number: usize, question: &Question) -> Html {
-    let chosen = page.ui.answers.answer(number);
+    let chosen = page.session().answers().answer(number);
     let choices = (1..).zip(&question.choices).map(|(choice, text): (u32, &String)| {
         let text = authored(page, text);
-        let (page, is_right) = (page.clone(), choice == question.answer);
-        let said = plain(&LessonStep::verdict(question, choice));
-        let onclick = Callback::from(move |_: MouseEvent| {
-            page.dispatch(UiAction::Answer(Answer::Choice(number, choice)));
-            page.handle.change(|session| session.say(said.clone()));
-        });
+let is_right = choice == question.answer;
+let onclick = page.on(Intent::Answer(choice));
         let class = classes!("choice", (chosen.is_some() && is_right).then_some("right"));
         let pressed = (chosen == Some(choice)).to_string();
         html! { <button key={choice} type="button" {class} aria-pressed={pressed} {onclick}>{ text }</button> }
@@ -217,20 +190,19 @@ fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
                 Way::Select(nodes) => {
                     for node in nodes {
                         page.dispatch(UiAction::Select(Thing::Node(*node)));
-                        page.dispatch(UiAction::Answer(Answer::Pick(number, *node, nodes.len())));
                     }
                 }
                 Way::Vnodes(_) => page.dispatch(UiAction::NewRun),
                 Way::Deeds(_) => {}
             }
-            page.handle.do_task(number);
+            page.send(Action::SolveTask(number));
         })
     };
     let [lead, text] = task.text;
     html! {
         <div class="lesson-task">
             <p class={task.is_done.then_some("lesson-seen")}><b>{ lead }{ " " }</b>{ authored(page, text) }</p>
-            if task.has_controls && page.ui.depth == Depth::Story { { controls::of_task(page, number, task) } }
+            if task.has_controls && page.depth() == Depth::Story { { controls::of_task(page, task) } }
             if !task.is_done { <button type="button" {onclick}>{ "Do it for me" }</button> }
             if let Some(note) = &task.note { <p class="quiet">{ note }</p> }
         </div>
@@ -242,12 +214,11 @@ fn steps(page: &Page, lesson: &lesson::Lesson, step: usize) -> Html {
     let count = lesson.stops.len();
     let known = page.session().spots();
     let steps = lesson.stops.iter().enumerate().map(|(number, stop)| {
-        let done = page.session().is_task_done(number, &page.ui.answers);
+        let done = page.session().is_task_done(number, page.session().answers());
         let state = if done == Some(true) { ", done" } else { "" };
         let name = format!("Step {} of {count}: {}{state}", number + 1, plain(&stop.name));
         let current = (number + 1 == step).then_some("step");
-        let handle = page.handle.clone();
-        let onclick = Callback::from(move |_: MouseEvent| handle.go_to_stop(number));
+        let onclick = page.on(Seek::Stop(number));
         let there = known.get(number).is_some_and(Option::is_some);
         let class = match (done == Some(true), there) {
             (true, true) => Some("done"),
@@ -280,8 +251,8 @@ impl Onward {
         let session = page.session();
         let after = |name: &str| scenarios::lesson_after(name).map_or(Self::Index, Self::Lesson);
         session
-            .is_lesson_over(&page.ui.answers)
-            .then(|| page.ui.scenario.as_deref().map_or(Self::Beginning, after))
+            .is_lesson_over(session.answers())
+            .then(|| page.scenario().as_deref().map_or(Self::Beginning, after))
     }
 
     fn label(self) -> &'static str {
@@ -295,18 +266,19 @@ impl Onward {
 }
 
 /// What the forward button and Page Down do.
-fn go_on(handle: &Handle, onward: Option<Onward>, depth: Depth, still: bool) {
+fn go_on(handle: &Handle, onward: Option<Onward>, depth: Depth) {
     match onward {
-        None => handle.next_stop(still),
+        None => handle.send(Seek::NextStop),
         Some(Onward::Lesson(name)) => opening::go_to(name, depth),
         Some(Onward::Index) => opening::show(Screen::Lessons),
-        Some(Onward::Beginning) => handle.change(Session::start_over),
+        Some(Onward::Beginning) => handle.send(Action::StartOver),
     }
 }
 
 /// What to remember of the lesson, and what comes after it.
 fn ending(page: &Page, takeaways: &[String]) -> Html {
-    let name = page.ui.scenario.as_deref();
+    let session = page.session();
+    let name = session.name();
     let ends_course = name == scenarios::ESSENTIALS.last().copied();
     html! {
         <>

@@ -28,7 +28,7 @@ pub(super) fn Playground() -> Html {
     };
     html! {
         <div class="side playground">
-            if !page.is_preloaded() {
+            if !page.session().is_preloaded() {
                 <details class="about panel">
                     <summary>{ summary }</summary>
                     <About/>

@@ -5,6 +5,7 @@ use crate::components::workbench::request::ask_near;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
 use ringside_core::NodeId;
+use ringside_player::Action;
 use ringside_scene::{Point, Size, StageView};
 use ringside_sim::{Act, Deed, MessageId, NodeState, Snapshot};
 use web_sys::HtmlElement;
@@ -90,8 +91,9 @@ fn closing(page: &Page, label: String, act: impl Fn(&Page) + 'static) -> Html {
 /// `None` if the message is no longer in flight.
 fn of_message(page: &Page, id: MessageId) -> Option<Html> {
     let hold = page.session().hold_or_release(id)?;
-    let button =
-        |label: &str, deed| closing(page, label.to_owned(), move |page| page.handle.act_on_message(id, deed));
+    let button = |label: &str, deed| {
+        closing(page, label.to_owned(), move |page| page.send(Action::OnMessage(id, deed)))
+    };
     Some(
         html! { <>{ button("Drop", Deed::Drop) }{ button(if hold == Deed::Hold { "Hold" } else { "Release" }, hold) }</> },
     )
@@ -100,7 +102,7 @@ fn of_message(page: &Page, id: MessageId) -> Option<Html> {
 fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
     // The card stays, with the action that undoes this one.
     let changes = |verb: &str, act: fn(NodeId) -> Act| {
-        let onclick = page.does(move |session| session.act(act(node)));
+        let onclick = page.on(Action::Act(act(node)));
         html! { <button type="button" {onclick}>{ format!("{verb} {name}") }</button> }
     };
     let asks = |verb: &str, writes: bool| {
@@ -112,7 +114,7 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
     let cuts = |side: Vec<NodeId>| {
         closing(page, format!("Cut off {name}"), move |page| {
             let side = side.clone();
-            page.handle.act(move |session| session.act(Act::Partition(vec![side])));
+            page.send(Action::Act(Act::Partition(vec![side])));
         })
     };
     match page.with_view(|view| view.state(node)) {

@@ -4,14 +4,15 @@ use crate::components::playground::experiments;
 use crate::components::widgets::controls::Slider;
 use crate::components::workbench::node_actions::NodeActions;
 use crate::components::workbench::settings::VNODES;
+use crate::handle::busy;
 use crate::hooks::Page;
 use crate::scenarios;
-use crate::state::{Mode, UiAction};
+use crate::state::Mode;
 use ringside_core::Config;
-use ringside_player::Session;
+use ringside_player::{Action, Intent, RingChange};
 use ringside_scene::{Experiment, StageView};
-use ringside_sim::ConfigChange;
 use ringside_sim::scenario::PLAYGROUND;
+use ringside_sim::{Act, ConfigChange};
 use yew::prelude::*;
 
 pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
@@ -46,23 +47,12 @@ pub(super) fn offer(page: &Page, view: StageView) -> Html {
         && page.session().snapshot().config.gossip.is_none()
     {
         let change = ConfigChange { gossip: Some(Config::default().gossip), ..ConfigChange::default() };
-        let onclick = page.does(move |session| session.set_mechanism("Gossip", "on", change.clone()));
+        let onclick = page.on(Action::Act(Act::Set(change)));
         return html! { <button type="button" {onclick}>{ "Turn gossip on" }</button> };
     }
     let Some(experiment) = page.with_scene(|scene| view.offer(scene)) else { return Html::default() };
     let label = format!("Try it: {}", experiment.label().to_ascii_lowercase());
     html! { <button type="button" class="offer" onclick={experiments::run(page, experiment)}>{ label }</button> }
-}
-
-/// The row below a comparison of proposed settings, with the button that keeps them.
-pub(super) fn keep(page: &Page, settings: &str) -> Html {
-    let handle = page.handle.clone();
-    let onclick = Callback::from(move |_: MouseEvent| handle.keep_proposal());
-    html! {
-        <div class="stage-bar">
-            <button type="button" class="primary" {onclick}>{ format!("Keep {settings}") }</button>
-        </div>
-    }
 }
 
 /// The buttons that play the race of the worst case, and its caveat, on the visitor's cluster.
@@ -85,22 +75,25 @@ fn vnodes(page: &Page) -> Html {
         let file = session.recording().file();
         (file.setup().vnodes, file.ring_options().tokens().next().is_some())
     };
-    let repeats = |change: fn(&mut Session, u32)| {
+    let repeat = {
         let page = page.clone();
-        Callback::from(move |to: i32| {
-            page.dispatch(UiAction::NewRun);
-            page.dispatch(UiAction::View(Some(StageView::REBALANCING)));
-            page.handle.act_and_replay(move |session| change(session, to.unsigned_abs()));
+        Callback::from(move |change: RingChange| {
+            page.send(Intent::View(Some(StageView::REBALANCING)));
+            page.switch_run(Action::Ring(change));
         })
     };
-    let button = |change| repeats(change).reform(|_: MouseEvent| 0);
     // After a reload the session no longer knows the placed ring, but that of the playground is built in.
-    let has_way_back = is_placed || page.is_preloaded() || page.session().placed_ring().is_some();
-    let back = repeats(|session, _| {
-        if let Some(file) = session.placed_ring().cloned().or_else(|| scenarios::open(PLAYGROUND)) {
-            session.repeat_on_ring_of(&file);
-        }
-    });
+    let has_way_back = is_placed || page.session().is_preloaded() || page.session().placed_ring().is_some();
+    let back = {
+        let page = page.clone();
+        let repeat = repeat.clone();
+        Callback::from(move |()| {
+            let placed = page.session().placed_ring().cloned().or_else(|| scenarios::open(PLAYGROUND));
+            if let Some(file) = placed {
+                repeat.emit(RingChange::TokensOf(file));
+            }
+        })
+    };
     // Each step doubles the tokens. A placed ring has a step of its own, to the left of one hashed token.
     let step = if is_placed { -1 } else { value.max(1).ilog2() as i32 };
     let words = Callback::from(move |to: i32| match to {
@@ -108,17 +101,17 @@ fn vnodes(page: &Page) -> Html {
         _ if to == step => value.to_string(),
         _ => (1 << to).to_string(),
     });
-    let doubled = repeats(Session::repeat_with_vnodes);
+    let doubled = repeat.reform(RingChange::Tokens);
     let to_placed = back.clone();
     let commit =
-        Callback::from(move |to: i32| if to < 0 { to_placed.emit(0) } else { doubled.emit(1 << to) });
+        Callback::from(move |to: i32| if to < 0 { to_placed.emit(()) } else { doubled.emit(1 << to) });
     html! {
         <>
             <Slider name="Virtual nodes" patient=true min={-i32::from(has_way_back)} max={VNODES.max(value).ilog2() as i32}
-                value={step} words={Some(words)} live={!page.handle.replays_slowly()} {commit}/>
-            <button type="button" onclick={button(|session, _| session.hash_again())}>{ "Hash again" }</button>
+                value={step} words={Some(words)} live={!busy::repeats_slowly(&page.session())} {commit}/>
+            <button type="button" onclick={repeat.reform(|_| RingChange::HashAgain)}>{ "Hash again" }</button>
             // If the button appeared during a drag, it would move the slider.
-            if has_way_back { <button type="button" disabled={is_placed} onclick={back.reform(|_| 0)}>{ "Placed ring" }</button> }
+            if has_way_back { <button type="button" disabled={is_placed} onclick={back.reform(|_| ())}>{ "Placed ring" }</button> }
         </>
     }
 }

@@ -3,7 +3,7 @@
 use crate::components::workbench::request::ask_near;
 use crate::hooks::Page;
 use ringside_core::NodeId;
-use ringside_player::Session;
+use ringside_player::Action;
 use ringside_scene::Size;
 use ringside_scene::sites::{self, Does, Floor, Frame, Handle};
 use ringside_sim::Act;
@@ -65,5 +65,5 @@ fn press(page: &Page, does: &Does, of: &str, label: &str) {
         Does::Get(nodes) => return ask_near(page, false, of.to_owned(), nodes.clone()),
     };
     let (acts, label) = (nodes.iter().copied().map(act).collect(), label.to_owned());
-    page.handle.act(move |session: &mut Session| session.act_all(acts, &label));
+    page.send(Action::ActAll(acts, label));
 }

@@ -3,7 +3,7 @@
 use crate::hooks::{Page, use_zoomed};
 use crate::state::{Mode, UiAction};
 use ringside_core::NodeId;
-use ringside_player::Session;
+use ringside_player::{Action, Drag, Intent, RingChange};
 use ringside_scene::{Grips, Movable, Point, Size, StageView};
 use ringside_sim::Act;
 use web_sys::Element;
@@ -31,19 +31,19 @@ struct Press {
     from: Point,
     /// The ring as it was at the press.
     grips: Grips,
-    intent: Intent,
+    release: Release,
     has_moved: bool,
 }
 
 /// What a release would do.
-enum Intent {
+enum Release {
     Move { what: Movable, from: u64, to: u64 },
     Cut(Option<Vec<NodeId>>),
 }
 
 /// The grips of the ring on the stage; `None` if the stage shows something that cannot be touched.
 pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
-    let is_touchable = page.mode() == Mode::Playground && page.view() == StageView::RING;
+    let is_touchable = page.mode() == Mode::Playground && page.tab_view() == StageView::RING;
     is_touchable.then(|| page.with_staged_scene(|scene| Grips::of(scene, StageView::RING.fit(room).0)))
 }
 
@@ -51,7 +51,7 @@ pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
 pub(super) fn move_to(page: &Page, what: Movable, position: u64) {
     // The run has other messages and requests now.
     page.dispatch(UiAction::Deselect);
-    page.handle.act_and_replay(move |session| session.repeat_with_moved(&what, position));
+    page.send(Action::Ring(RingChange::Move(what, position)));
 }
 
 #[hook]
@@ -95,7 +95,7 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
             }
             if press.has_moved {
                 press.follow(&page, at);
-                line.set(matches!(press.intent, Intent::Cut(_)).then_some([press.from, at]));
+                line.set(matches!(press.release, Release::Cut(_)).then_some([press.from, at]));
             }
         })
     };
@@ -105,9 +105,9 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
             let ended = press.borrow_mut().take_if(|press| press.pointer == event.pointer_id());
             let Some(press) = ended.filter(|press| press.has_moved) else { return };
             line.set(None);
-            page.handle.change(Session::end_sketch);
+            page.send(Intent::Drag(None));
             if releases {
-                press.intent.carry_out(&page);
+                press.release.carry_out(&page);
             }
         })
     };
@@ -123,12 +123,12 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
 
 impl Press {
     fn new(pointer: i32, from: Point, grips: Grips, reach: f64) -> Self {
-        let intent = grips.near(from, reach).map_or(Intent::Cut(None), |grip| Intent::Move {
+        let release = grips.near(from, reach).map_or(Release::Cut(None), |grip| Release::Move {
             what: grip.of.clone(),
             from: grip.position,
             to: grip.position,
         });
-        Self { pointer, from, grips, intent, has_moved: false }
+        Self { pointer, from, grips, release, has_moved: false }
     }
 
     fn begin(&mut self, page: &Page, stage: &NodeRef) {
@@ -136,39 +136,35 @@ impl Press {
         // The stage now gets the release and the click, also outside it. This fails only for a pointer that is already gone.
         let _ = stage.cast::<Element>().map(|stage| stage.set_pointer_capture(self.pointer));
         page.dispatch(UiAction::Deselect);
-        page.handle.change(Session::pause);
+        page.send(Intent::Touch(None));
     }
 
     fn follow(&mut self, page: &Page, at: Point) {
-        let selection = page.selection();
-        match &mut self.intent {
-            Intent::Move { what, to, .. } => {
+        match &mut self.release {
+            Release::Move { what, to, .. } => {
                 let position = self.grips.position_towards(at);
                 let is_new = position != *to || !page.session().is_sketching();
                 if is_new && self.grips.is_free(what, position) {
                     *to = position;
-                    page.handle.change(|session| session.sketch_move(what, position, &selection));
+                    page.send(Intent::Drag(Some(Drag::Move(what.clone(), position))));
                 }
             }
-            Intent::Cut(known) => {
+            Release::Cut(known) => {
                 let side = self.grips.side_of([self.from, at]);
                 if side != *known {
                     known.clone_from(&side);
-                    page.handle.change(|session| match side {
-                        Some(side) => session.sketch_cut(side, &selection),
-                        None => session.end_sketch(),
-                    });
+                    page.send(Intent::Drag(side.map(Drag::Cut)));
                 }
             }
         }
     }
 }
 
-impl Intent {
+impl Release {
     fn carry_out(self, page: &Page) {
         match self {
             Self::Move { what, from, to } if from != to => move_to(page, what, to),
-            Self::Cut(Some(side)) => page.handle.act(move |session| session.act(Act::Partition(vec![side]))),
+            Self::Cut(Some(side)) => page.send(Action::Act(Act::Partition(vec![side]))),
             Self::Move { .. } | Self::Cut(None) => {}
         }
     }

@@ -4,6 +4,7 @@
 use super::gestures::{self, REACH};
 use crate::hooks::{Page, use_page};
 use ringside_core::Kind;
+use ringside_player::Action;
 use ringside_scene::{Area, Grip, Point, Size, StageView, Thing, narrate};
 use ringside_sim::{Act, MessageId};
 use yew::prelude::*;
@@ -24,10 +25,10 @@ pub(super) fn Handles(&HandlesProps { room, line }: &HandlesProps) -> Html {
     let Some(grips) = gestures::grips(&page, room) else { return Html::default() };
     let size = StageView::RING.fit(room).0;
     let slider = |grip| slider(&page, room, grips.last(), grip);
-    let is_drawing = page.session().is_sketching();
+    let shows_run = !page.session().is_sketching() && !page.shows_what_if();
     html! {
         <svg class="nodes handles" viewBox={format!("0 0 {} {}", size.width, size.height)} role="group" aria-label="Handles">
-            if !grips.walls().is_empty() && !is_drawing { { wall(&page, grips.walls()) } }
+            if !grips.walls().is_empty() && shows_run { { wall(&page, grips.walls()) } }
             <g>{ for grips.all().iter().map(slider) }</g>
             <g>{ for messages(&page, size).into_iter().map(|(id, area, told)| message(&page, id, &area, told)) }</g>
             if let Some(line) = line { <path class="drawn" d={path(&[line])}/> }
@@ -54,7 +55,7 @@ fn pressed_by_key(press: Callback<()>) -> Callback<KeyboardEvent> {
 }
 
 fn wall(page: &Page, walls: &[[Point; 2]]) -> Html {
-    let heal: Callback<()> = page.does(|session| session.act(Act::Heal));
+    let heal: Callback<()> = page.on(Action::Act(Act::Heal));
     html! {
         <g class="wall" role="button" tabindex="0" aria-label="Heal the partition" onclick={heal.reform(|_| ())}
             onkeydown={pressed_by_key(heal)}>
@@ -109,7 +110,7 @@ pub(super) fn message_areas(page: &Page, size: Size) -> Vec<(MessageId, Area)> {
 
 /// The messages that stand still, each with its sentence.
 fn messages(page: &Page, size: Size) -> Vec<(MessageId, Area, String)> {
-    if page.session().playing() {
+    if page.session().playing() || page.shows_what_if() {
         return Vec::new();
     }
     let told = page.with_view(|view| narrate::under_way(view, usize::MAX).0);

@@ -21,16 +21,13 @@ pub(crate) fn Narration() -> Html {
     let session = page.session();
     let (mode, view) = (page.mode(), page.view());
     let at_stop = !session.playing() && session.stop_here().is_some();
-    let compared = session.pair(|pair| pair.caption(view));
-    let compares = compared.is_some();
-    let invitation = || session.invitation().filter(|_| mode == Mode::Playground && view == StageView::RING);
-    let mut sentence =
-        compared.or_else(invitation).unwrap_or_else(|| page.with_scene(|scene| view.caption(scene)));
+    let compares = session.pair(|_| ()).is_some();
+    let mut sentence = session.caption(&page.selection());
     // A view may have a caption of its own, which takes the place of the scene's.
     let is_alarm =
         !compares && page.with_scene(|scene| scene.announces_violation() && sentence == scene.caption());
     // The rest of the sentence may answer the question that is asked here.
-    let open = |number| page.ui.answers.answer(number).is_none();
+    let open = |number| page.session().answers().answer(number).is_none();
     let asks = session.stop().is_some_and(|(number, stop)| stop.question.is_some() && open(number));
     if at_stop && asks {
         sentence.rest.clear();
@@ -64,7 +61,7 @@ pub(crate) fn Narration() -> Html {
     };
     let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
     // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
-    let step = session.current_step(&page.ui.answers);
+    let step = session.current_step(session.answers());
     let is_told =
         step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
     let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
@@ -77,12 +74,12 @@ pub(crate) fn Narration() -> Html {
             <p class="status" role="status">
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
                 <span class={classes!(said, alarm)}>{ session.status() }</span>
-                if !playing && !page.is_preloaded() {
+                if !playing && !page.session().is_preloaded() {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }
             </p>
-            if !playing && !yields && !compares && !session.is_sketching() {
-                <div class="asides" key={page.ui.scenario.clone().unwrap_or_default()}>
+            if !playing && !yields && !compares && !session.is_sketching() && !session.looks_up() {
+                <div class="asides" key={page.scenario().unwrap_or_default()}>
                     if *differs { <Why of={Of::Differences}/> }
                     // The Rebalancing view is about the ring, and not about the last event.
                     if view != StageView::REBALANCING { <Why of={Of::Event}/> }

@@ -40,7 +40,7 @@ struct Disc {
 pub(crate) fn Nodes(props: &NodesProps) -> Html {
     let page = use_page();
     let group = use_node_ref();
-    let shown = page.view();
+    let shown = page.tab_view();
     let (size, fit) = shown.fit(props.size);
     let places = page.with_staged_scene(|scene| {
         if shown.empty(scene).is_some() { Vec::new() } else { shown.discs(scene, size) }
@@ -92,7 +92,8 @@ pub(crate) fn Nodes(props: &NodesProps) -> Html {
     let selected = page.selection().node;
     let stop = selected.filter(|node| discs.iter().any(|disc| disc.id == *node));
     let stop = stop.or_else(|| discs.first().map(|disc| disc.id));
-    let chosen = page.ui.cutting.as_ref();
+    let session = page.session();
+    let chosen = session.chosen_side();
     if listed {
         return list(&page, &discs, selected);
     }
@@ -199,10 +200,10 @@ fn GoTo() -> Html {
             let input: web_sys::HtmlInputElement = event.target_unchecked_into();
             let found = page.session().recording().setup().node(input.value().trim());
             match found {
-                Some(node) => page.dispatch(UiAction::Select(Thing::Node(node))),
+                Some(node) => page.touch(Thing::Node(node)),
                 None => {
                     let said = format!("There is no node “{}”.", input.value());
-                    page.handle.change(|session| session.say(said));
+                    page.say(said);
                 }
             }
         })

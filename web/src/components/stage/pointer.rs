@@ -2,6 +2,7 @@
 
 use crate::hooks::Page;
 use crate::state::{Mode, UiAction};
+use ringside_player::{Intent, Seek};
 use ringside_scene::{Area, Fit, Point, Size, StageView, Thing, hit};
 use yew::prelude::*;
 
@@ -48,9 +49,14 @@ impl Pointer {
                 None if view == StageView::SEQUENCE => {
                     let x = place(&event).x / fit.map_or(1.0, |fit| fit.scale);
                     let time = page.with_scene(|scene| scene.time_in_sequence(size, x));
-                    page.handle.change(|session| session.go_to_time(time));
+                    page.send(Seek::Time(time));
                 }
-                None if page.mode() == Mode::Playground => page.dispatch(UiAction::Clear),
+                None if page.mode() == Mode::Playground => {
+                    if page.shows_what_if() {
+                        page.send(Intent::Touch(None));
+                    }
+                    page.dispatch(UiAction::Clear);
+                }
                 None => {}
             })
         };

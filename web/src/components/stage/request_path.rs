@@ -1,6 +1,7 @@
 //! Beside the ring: the path of the request on the stage, and what clients saw.
 
 use crate::hooks::{Page, use_page};
+use ringside_player::Seek;
 use ringside_scene::{Answer, Path, Waypoint};
 use yew::prelude::*;
 
@@ -26,7 +27,7 @@ pub(crate) fn RequestPath() -> Html {
 fn phases(page: &Page, Path { title, lines, current, steps, .. }: Path) -> Html {
     let line = |(at, (line, step)): (usize, (String, Waypoint))| {
         let class = (at > current).then_some("ahead");
-        let onclick = page.on(move |session| session.go_to_waypoint(step));
+        let onclick = page.on(Seek::Waypoint(step));
         html! { <li {class} aria-current={(at == current).then_some("step")}><button type="button" {onclick}>{ line }</button></li> }
     };
     let lines = lines.into_iter().zip(steps).enumerate().map(line);

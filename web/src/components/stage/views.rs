@@ -18,7 +18,8 @@ use crate::components::workbench::request::sentence;
 use crate::hooks::{Page, use_media, use_page, use_picture, use_size};
 use crate::keys;
 use crate::paint::Layer;
-use crate::state::{Mode, UiAction};
+use crate::state::Mode;
+use ringside_player::Intent;
 use ringside_scene::{Point, Presentation, Size, StageView, View, narrate, text};
 use yew::prelude::*;
 
@@ -39,50 +40,46 @@ pub(crate) fn StageViews() -> Html {
     };
     // A lesson and a challenge choose the view themselves.
     if matches!(page.mode(), Mode::Lesson | Mode::Challenge | Mode::Lecture)
-        && page.ui.view.is_none()
-        && !page.ui.guarantees
+        && page.session().picked_view().is_none()
+        && !page.session().shows_guarantees()
     {
         return html! { <div class="theatre">{ stage }</div> };
     }
-    let shown = if page.shows_what_if() { StageView::RING } else { page.view() };
+    let shown = page.tab_view();
     let is_folded = page.mode() == Mode::Playground && !*shows_more;
     let offered = |view: &StageView| {
         let is_common = [StageView::RING, StageView::QUORUM, StageView::SEQUENCE].contains(view);
         *view == shown || (is_common || !is_folded) && view.has_tab(page.session().recording().setup())
     };
     let views: Vec<StageView> = StageView::ALL.iter().copied().filter(offered).collect();
-    let has_guarantees = !is_folded || page.ui.guarantees || page.handle.set_aside().is_some();
+    let has_guarantees =
+        !is_folded || page.session().shows_guarantees() || page.session().set_aside().is_some();
     let names: Vec<_> =
         views.iter().map(|view| view.title()).chain(has_guarantees.then_some(guarantees::TITLE)).collect();
     let last = views.len();
-    let open = views.iter().position(|view| *view == shown && !page.ui.guarantees).unwrap_or(last);
-    let (chooser, follower) = (page.clone(), page.clone());
-    let choose = Callback::from(move |at: usize| {
-        chooser.handle.end_what_if();
-        match views.get(at) {
-            Some(view) => chooser.dispatch(UiAction::View(Some(*view))),
-            None => guarantees::open(&chooser),
-        }
+    let open =
+        views.iter().position(|view| *view == shown && !page.session().shows_guarantees()).unwrap_or(last);
+    let chooser = page.clone();
+    let choose = Callback::from(move |at: usize| match views.get(at) {
+        Some(view) => chooser.send(Intent::View(Some(*view))),
+        None => guarantees::open(&chooser),
     });
-    let handle = page.handle.clone();
-    let back = Callback::from(move |_: MouseEvent| handle.end_what_if());
-    let follow = Callback::from(move |_: MouseEvent| follower.dispatch(UiAction::View(None)));
     html! {
         <div class="theatre">
             <Tabs label="View" {names} {open} choose={choose.clone()} focusable=false>
-                if page.ui.guarantees { <Guarantees {memory}/> } else { { stage } }
+                if page.session().shows_guarantees() { <Guarantees {memory}/> } else { { stage } }
             </Tabs>
             if page.mode() == Mode::Playground {
                 <button type="button" class="more-views" aria-label="More views" aria-expanded={shows_more.to_string()}
                     onclick={move |_| shows_more.set(!*shows_more)}>{ "More" }</button>
             }
-            if page.handle.set_aside().is_some() {
+            if page.session().set_aside().is_some() {
                 <button type="button" class="follow primary" onclick={choose.reform(move |_| last)}>{ "Back to your run" }</button>
             } else if page.shows_what_if() {
-                <button type="button" class="follow" onclick={back}>{ "Back to your run" }</button>
-            } else if page.ui.view.is_some() {
+                <button type="button" class="follow" onclick={page.on(Intent::Touch(None))}>{ "Back to your run" }</button>
+            } else if page.session().picked_view().is_some() {
                 <button type="button" class="follow" title="Let the stage follow what is being narrated"
-                    onclick={follow}>{ "Follow" }</button>
+                    onclick={page.on(Intent::View(None))}>{ "Follow" }</button>
             }
         </div>
     }
@@ -146,7 +143,7 @@ pub(crate) fn has_request_path(page: &Page) -> bool {
 
 fn has_request_path_in(page: &Page, view: StageView) -> bool {
     let home = StageView::home(page.session().recording().setup());
-    page.mode() == Mode::Playground && !page.compares() && !page.ui.guarantees && view == home
+    page.mode() == Mode::Playground && !page.compares() && !page.session().shows_guarantees() && view == home
 }
 
 /// Both sides of a comparison. Nothing in them can be selected.
@@ -165,7 +162,6 @@ fn Compared() -> Html {
             <div class="stage">{ for layers.map(|layer| html! { <canvas ref={layer} aria-hidden="true"/> }) }</div>
             // This slot stays in the tree even when empty. Otherwise Yew would replace the canvases, and the new ones are not painted.
             if let Some(lines) = lines { { alternative(lines) } }
-            if let Some(settings) = page.session().proposal() { { bar::keep(&page, &settings) } }
         </section>
     }
 }

@@ -8,10 +8,9 @@ use crate::components::widgets::icons::{self, icon};
 use crate::components::widgets::popover::Popover;
 use crate::hooks::{Page, use_media, use_page};
 use crate::state::{Mode, UiAction};
-use ringside_player::Session;
 use ringside_player::clock::Speed;
 use ringside_player::units::Unit;
-use ringside_scene::StageView;
+use ringside_player::{Action, Intent, Seek};
 use yew::prelude::*;
 
 #[function_component]
@@ -20,21 +19,15 @@ pub(crate) fn Transport() -> Html {
     let (mode, wide) = (page.mode(), use_media("(min-width: 56.25em)"));
     let playing = page.session().playing() || page.session().is_touring();
     let play = {
-        let handle = page.handle.clone();
-        Callback::from(move |_: MouseEvent| handle.play_or_pause())
+        let page = page.clone();
+        Callback::from(move |_: MouseEvent| page.play_or_pause())
     };
-    let to_end = {
-        let handle = page.handle.clone();
-        Callback::from(move |_: MouseEvent| handle.go_to_end())
-    };
+    let to_end = page.on(Seek::End);
     let button = |name: &'static str, path: &'static str, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="square" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
     };
     let (play_name, play_icon) = if playing { ("Pause", icons::PAUSE) } else { ("Play", icons::PLAY) };
-    let rewind = {
-        let page = page.clone();
-        Callback::from(move |_: MouseEvent| to_start(&page))
-    };
+    let rewind = page.on(Seek::Start);
     let step = |forward| {
         let page = page.clone();
         Callback::from(move |_: MouseEvent| page.step(forward, false))
@@ -73,19 +66,10 @@ pub(crate) fn Transport() -> Html {
 fn next(page: &Page) -> Html {
     let session = page.session();
     let progress = session.experiment_progress().map(|(reached, all)| format!("Stop {reached} of {all}"));
-    let (handle, origin) = (page.handle.clone(), page.origin());
     // A disabled button would lose the focus.
     html! {
         <button type="button" class="next-step primary" aria-disabled={(!session.has_next()).then_some("true")}
-            title={progress} onclick={move |_| handle.next(origin)}>{ "Next" }</button>
-    }
-}
-
-/// Goes to where the timeline begins.
-pub(crate) fn to_start(page: &Page) {
-    match page.origin() {
-        0 => page.handle.change(Session::go_to_start),
-        origin => page.handle.change(|session| session.go_to(origin)),
+            title={progress} onclick={page.on(Seek::Next)}>{ "Next" }</button>
     }
 }
 
@@ -93,14 +77,10 @@ fn compare(page: &Page) -> Html {
     let (compares, page) = (page.compares(), page.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         if compares {
-            return page.handle.change(Session::end_comparison);
-        }
-        // The Guarantees and Quorum views describe settings, not a story, so leave them.
-        if page.ui.guarantees || page.ui.view == Some(StageView::QUORUM) {
-            page.dispatch(UiAction::View(None));
+            return page.send(Action::EndComparison);
         }
         page.dispatch(UiAction::Clear);
-        page.handle.compare(page.origin());
+        page.send(Action::Compare(None));
     });
     html! {
         <button type="button" class="compare minor" aria-pressed={compares.to_string()} {onclick}
@@ -109,18 +89,11 @@ fn compare(page: &Page) -> Html {
 }
 
 fn history(page: &Page) -> Html {
-    let (handle, preloaded) = (page.handle.clone(), page.is_preloaded());
-    let start_over = Callback::from(move |_: MouseEvent| {
-        handle.change_and_restart(move |session| {
-            session.start_over();
-            if preloaded {
-                session.play_last_step(true);
-            }
-        });
-    });
+    let restarted = page.clone();
+    let start_over = Callback::from(move |_: MouseEvent| restarted.switch_run(Action::StartOver));
     html! {
         <>
-            <button type="button" class="minor" onclick={page.does(Session::undo)}>{ "Undo" }</button>
+            <button type="button" class="minor" onclick={page.on(Intent::Undo)}>{ "Undo" }</button>
             <button type="button" class="minor" onclick={start_over}>{ "Start over" }</button>
         </>
     }
@@ -140,11 +113,11 @@ fn options(page: &Page) -> Html {
     let speed = page.session().speed();
     let set_speed = {
         let handle = page.handle.clone();
-        Callback::from(move |step| handle.change(|session| session.set_speed(Some(Speed::new(step)))))
+        Callback::from(move |step| handle.send(Intent::Speed(Some(Speed::new(step)))))
     };
 
     let manual = speed.unwrap_or_else(|| Speed::for_hop(2_000.0));
-    let toggle = page.on(move |session| session.set_speed(speed.is_none().then_some(manual)));
+    let toggle = page.on(Intent::Speed(speed.is_none().then_some(manual)));
     let words = Callback::from(move |step| {
         if speed.is_none() && step == manual.step() {
             "automatic".to_owned()

@@ -4,7 +4,7 @@ use crate::components::widgets::controls::List;
 use crate::components::widgets::popover::Popover;
 use crate::hooks::{Page, use_page};
 use crate::state::UiAction;
-use ringside_player::{Branch, Session};
+use ringside_player::{Action, Branch, Session};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -24,8 +24,7 @@ fn kept(page: &Page) -> Html {
         let page = page.clone();
         Callback::from(move |id: String| {
             if let Ok(id) = id.parse() {
-                page.handle.change(|session| session.choose_branch(id));
-                page.dispatch(UiAction::NewRun);
+                page.switch_run(Action::ChooseBranch(id));
             }
         })
     };
@@ -48,19 +47,17 @@ fn row(page: &Page, session: &Session, branch: &Branch) -> Html {
         let handle = page.handle.clone();
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            handle.change(|session| {
-                session.rename_branch(id, &input.value());
-                // A refused name must not stay in the field.
-                let name =
-                    session.branches().iter().find(|branch| branch.id == id).map(|branch| &branch.name);
-                input.set_value(name.map_or("", |name| name));
-            });
+            handle.send(Action::RenameBranch(id, input.value()));
+            let session = handle.read();
+            // A refused name must not stay in the field.
+            let name = session.branches().iter().find(|branch| branch.id == id).map(|branch| &branch.name);
+            input.set_value(name.map_or("", |name| name));
         })
     };
     let remove = {
         let page = page.clone();
         Callback::from(move |_: MouseEvent| {
-            page.handle.change(|session| session.remove_branch(id));
+            page.send(Action::RemoveBranch(id));
             if shown {
                 page.dispatch(UiAction::NewRun);
             }

@@ -1,6 +1,7 @@
 //! The timeline of the playground and of a comparison: equally long chapters under an invisible slider.
 
 use crate::hooks::use_page;
+use ringside_player::Seek;
 use ringside_scene::Timeline;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +14,7 @@ const LABELLED: usize = 7;
 #[function_component]
 pub(crate) fn Chapters() -> Html {
     let (page, input) = (use_page(), use_node_ref());
-    let origin = page.origin();
+    let origin = page.session().origin();
     let timeline = page.session().timeline(origin);
     let (current, count) = (timeline.current(), timeline.count);
     let value = (timeline.reached * PARTS).round().to_string();
@@ -30,7 +31,7 @@ pub(crate) fn Chapters() -> Html {
         let handle = page.handle.clone();
         Callback::from(move |event: InputEvent| {
             let to = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-            handle.change(|session| session.scrub(origin, to / PARTS));
+            handle.send(Seek::Timeline(to / PARTS));
         })
     };
     // One slider value rarely changes the picture, so an arrow key steps through the story instead.

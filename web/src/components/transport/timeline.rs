@@ -2,7 +2,7 @@
 
 use crate::components::lessons::marks::StopMarks;
 use crate::hooks::use_page;
-use ringside_player::{Branch, Session};
+use ringside_player::{Branch, Seek, Session};
 use ringside_scene::spells;
 use ringside_sim::What;
 use web_sys::HtmlInputElement;
@@ -36,10 +36,11 @@ pub(crate) fn Timeline() -> Html {
             let to = input.value_as_number();
             if to.is_finite() {
                 // An arrow key moves by one event, which is a step.
-                handle.change(|session| match session.position().abs_diff(to as u64) {
-                    0 => session.pause(),
-                    1 => session.step_to(to as u64),
-                    _ => session.go_to(to as u64),
+                let distance = handle.read().position().abs_diff(to as u64);
+                handle.send(match distance {
+                    0 => Seek::Pause,
+                    1 => Seek::Event(to as u64),
+                    _ => Seek::Position(to as u64),
                 });
             }
         }
@@ -49,7 +50,7 @@ pub(crate) fn Timeline() -> Html {
         Callback::from(move |event: InputEvent| go(&event.target_unchecked_into()))
     };
     let onchange = Callback::from(move |event: Event| go(&event.target_unchecked_into()));
-    let origin = page.origin().min(position);
+    let origin = page.session().origin().min(position);
     let scale = |at: u64| at.saturating_sub(origin) * 1_000 / (len - origin).max(1);
     let place = |at: u64| scale(at).to_string();
     let forks = forks(&session).into_iter().map(|at| {

@@ -3,10 +3,8 @@
 
 use crate::components::widgets::controls::List;
 use crate::hooks::{Page, use_page};
-use crate::state::UiAction;
 use ringside_core::Level;
-use ringside_player::{Asked, Session};
-use ringside_sim::Carried;
+use ringside_player::{Intent, Sender, Session};
 use ringside_sim::vocabulary::{LEVELS, level_name};
 use yew::prelude::*;
 
@@ -15,9 +13,11 @@ const CLIENTS: [&str; 3] = ["alice", "bob", "carol"];
 /// How many of the run's first requests are scanned for client names: a workload may have thousands.
 const MOST: usize = 20;
 
-/// The chosen context for a write.
-pub(crate) fn context(page: &Page) -> Carried {
-    if page.ui.blind { Carried::Nothing } else { Asked::CONTEXT }
+/// Changes how the next request is sent.
+pub(super) fn change_sender(page: &Page, change: impl FnOnce(&mut Sender)) {
+    let mut sender = page.session().sender();
+    change(&mut sender);
+    page.send(Intent::Sender(sender));
 }
 
 #[function_component]
@@ -30,7 +30,8 @@ pub(crate) fn Client() -> Html {
             names.push(&op.client);
         }
     }
-    let now = page.ui.client.as_deref().unwrap_or_default();
+    let sender = session.sender();
+    let now = sender.client.as_deref().unwrap_or_default();
     if !now.is_empty() && !names.contains(&now) {
         names.push(now);
     }
@@ -42,16 +43,16 @@ pub(crate) fn Client() -> Html {
     let choose_client = {
         let page = page.clone();
         Callback::from(move |name: String| {
-            page.dispatch(UiAction::Client(Some(name).filter(|name| !name.is_empty())));
+            change_sender(&page, |sender| sender.client = Some(name).filter(|name| !name.is_empty()));
         })
     };
     let contexts = [("seen", "all it has seen"), ("none", "none")];
     let contexts = contexts.map(|(value, word)| (value.to_owned(), word.to_owned())).to_vec();
     let choose_context = {
         let page = page.clone();
-        Callback::from(move |value: String| page.dispatch(UiAction::Blind(value == "none")))
+        Callback::from(move |value: String| change_sender(&page, |sender| sender.is_blind = value == "none"))
     };
-    let context = if page.ui.blind { "none" } else { "seen" };
+    let context = if sender.is_blind { "none" } else { "seen" };
     let has_centres = !session.recording().setup().centres.is_empty();
     // The chosen level applies to both gets and puts, so the write-only level `any` is not offered.
     let offered = LEVELS.iter().filter(|(_, level)| {
@@ -64,7 +65,7 @@ pub(crate) fn Client() -> Html {
         let page = page.clone();
         Callback::from(move |name: String| {
             let level = LEVELS.iter().find(|(known, _)| *known == name).map(|(_, level)| *level);
-            page.dispatch(UiAction::Level(level));
+            change_sender(&page, |sender| sender.level = level);
         })
     };
     html! {
@@ -79,7 +80,7 @@ pub(crate) fn Client() -> Html {
             </label>
             <label class="setting">
                 <span aria-hidden="true">{ "Level" }</span>
-                <List name="Level" options={levels} value={page.ui.level.map(level_name).unwrap_or_default()}
+                <List name="Level" options={levels} value={sender.level.map(level_name).unwrap_or_default()}
                     choose={choose_level}/>
             </label>
         </>

@@ -3,12 +3,11 @@
 use super::quorum::choose;
 use crate::components::widgets::controls::{Slider, choices};
 use crate::hooks::{Page, use_page};
-use crate::state::UiAction;
 use ringside_core::Level;
-use ringside_player::sites;
+use ringside_player::{Action, Restart, Setting, sites};
+use ringside_sim::ConfigChange;
 use ringside_sim::import::assumed_replication;
 use ringside_sim::vocabulary::LEVELS;
-use ringside_sim::{ConfigChange, Setup};
 use yew::prelude::*;
 
 /// Whether the cluster has datacenters or named levels, so that R and W are not plain counts.
@@ -46,8 +45,7 @@ pub(crate) fn list(page: &Page, of_gets: bool) -> Html {
         |change| change.apply(&config) == config,
         String::new,
         move |word, change| {
-            let word = word.to_owned();
-            choose(&page, change.clone(), move |session, change| session.set_mechanism(name, &word, change));
+            choose(&page, Setting::Named(name.to_owned(), word.to_owned(), change.clone()));
         },
     )
 }
@@ -66,11 +64,7 @@ pub(crate) fn Copies() -> Html {
         Callback::from(move |to: i32| if to as u32 == value { shares.clone() } else { to.to_string() });
     let commit = Callback::from(move |to: i32| {
         let to = u32::try_from(to).unwrap_or(1);
-        page.dispatch(UiAction::NewRun);
-        page.handle.change_and_restart(move |session| {
-            let word = format!("{to} in each datacenter");
-            session.begin_with("N", &word, |setup: &mut Setup| sites::copies(setup, to));
-        });
+        page.switch_run(Action::Restart(Restart::Copies(to)));
     });
     let most = sites::most_copies(&setup).max(value) as i32;
     html! {

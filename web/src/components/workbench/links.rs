@@ -3,6 +3,7 @@
 use crate::components::widgets::controls::List;
 use crate::hooks::use_page;
 use ringside_core::{NodeId, Span};
+use ringside_player::Action;
 use ringside_sim::{Act, Delay, LinkChange, Ratio};
 use yew::prelude::*;
 
@@ -44,12 +45,10 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
     let lossy = |from, to| LinkChange { loss: Some(Ratio::new(1, 2)), ..same(from, to) };
     let both = |change: &dyn Fn(NodeId, NodeId) -> LinkChange| vec![change(from, to), change(to, from)];
     let button = |verb: &'static str, changes: Vec<LinkChange>| {
-        let (handle, label) = (page.handle.clone(), format!("links between {names}"));
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let acts: Vec<Act> = changes.iter().cloned().map(Act::Link).collect();
-            let label = label.clone();
-            handle.act(move |session| session.act_all(acts, &label));
-        });
+        let onclick = page.on(Action::ActAll(
+            changes.into_iter().map(Act::Link).collect(),
+            format!("links between {names}"),
+        ));
         html! { <button key={verb} type="button" {onclick}>{ verb }</button> }
     };
     let changed = snapshot.changed_links().any(|(ends, _)| *ends == (from, to) || *ends == (to, from));

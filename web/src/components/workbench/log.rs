@@ -6,6 +6,7 @@ use crate::components::widgets::roving::rove;
 use crate::hooks::{Page, use_media, use_page, use_size};
 use crate::paint::after_layout;
 use crate::state::UiAction;
+use ringside_player::Seek;
 use ringside_scene::sift::{Filter, Sifted};
 use ringside_scene::{View, narrate};
 use ringside_sim::plural;
@@ -74,7 +75,7 @@ pub(crate) fn EventLog() -> Html {
         let (handle, events) = (page.handle.clone(), shown.events.clone());
         Callback::from(move |event: MouseEvent| {
             if let Some(at) = line_of(&event).and_then(|line| events.get(line).copied()) {
-                handle.change(|session| session.step_to(at));
+                handle.send(Seek::Event(at));
             }
         })
     };

@@ -2,6 +2,7 @@
 
 use crate::components::widgets::controls;
 use crate::hooks::{Page, use_page};
+use ringside_player::Action;
 use ringside_sim::ConfigChange;
 use ringside_sim::vocabulary::{SETTINGS, Setting};
 use yew::prelude::*;
@@ -33,8 +34,9 @@ fn list(page: &Page, setting: &'static Setting) -> Html {
     let in_force = |change: &ConfigChange| change.apply(&config) == config;
     let handle = page.handle.clone();
     let chosen = move |word: &str, change: &ConfigChange| {
-        let (word, change) = (word.to_owned(), change.clone());
-        handle.tune(move |session| session.set_mechanism(setting.label, &word, change));
+        let named =
+            ringside_player::Setting::Named(setting.label.to_owned(), word.to_owned(), change.clone());
+        handle.send(Action::Set(named));
     };
     controls::choices(setting.label, choices, in_force, || value(&ConfigChange::to(&config)), chosen)
 }

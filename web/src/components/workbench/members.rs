@@ -1,8 +1,9 @@
 //! New nodes: they join, or replace a dead one.
 
-use super::request::{field, sentence};
+use super::request::field;
 use crate::hooks::use_page;
 use ringside_core::NodeId;
+use ringside_player::Action;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -26,13 +27,16 @@ pub(crate) fn Join() -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let (typed, refused, name) = (typed.clone(), refused.clone(), name.clone());
-            page.handle.act_and_replay(move |session| match session.welcome(name.trim(), None) {
-                Ok(()) => {
-                    typed.set(None);
-                    refused.set(None);
-                }
-                Err(why) => refused.set(Some(sentence(&why))),
-            });
+            page.handle.send_then(
+                Action::Join(name.trim().to_owned(), None).into(),
+                Box::new(move |result| match result {
+                    Ok(()) => {
+                        typed.set(None);
+                        refused.set(None);
+                    }
+                    Err(refusal) => refused.set(Some(refusal.to_string())),
+                }),
+            );
         })
     };
     html! {
@@ -55,15 +59,6 @@ pub(crate) fn Replace(props: &ReplaceProps) -> Html {
     let page = use_page();
     let (dead, name) = (props.dead, page.session().next_name());
     let verb = format!("Replace with {name}");
-    let handle = page.handle.clone();
-    let welcomed = name.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let name = welcomed.clone();
-        handle.act_and_replay(move |session| {
-            if let Err(why) = session.welcome(&name, Some(dead)) {
-                session.say(sentence(&why));
-            }
-        });
-    });
+    let onclick = page.on(Action::Join(name, Some(dead)));
     html! { <button type="button" {onclick}>{ verb }</button> }
 }

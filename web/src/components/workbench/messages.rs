@@ -4,6 +4,7 @@
 use crate::components::widgets::controls::List;
 use crate::hooks::use_page;
 use ringside_core::{Kind, NodeId};
+use ringside_player::Action;
 use ringside_sim::{Act, Matcher};
 use yew::prelude::*;
 
@@ -53,12 +54,12 @@ pub(crate) fn Messages() -> Html {
 
     let button = |(name, act): &MessageAction| {
         let act = act(matcher);
-        let onclick = page.does(move |session| session.act(act.clone()));
+        let onclick = page.on(Action::Act(act));
         html! { <button key={*name} type="button" {onclick}>{ *name }</button> }
     };
     let held = snapshot.holds().iter().map(|hold| {
         let (hold, words) = (*hold, words(hold, |id| setup.name(id)));
-        let onclick = page.does(move |session| session.act(Act::Release(hold)));
+        let onclick = page.on(Action::Act(Act::Release(hold)));
         html! { <li>{ &words }{ " " }<button type="button" aria-label={format!("Release {words}")} {onclick}>{ "Release" }</button></li> }
     });
     let held = html! { if !snapshot.holds().is_empty() { <ul class="holds" aria-label="Held messages">{ for held }</ul> } };

@@ -3,6 +3,7 @@
 use crate::components::widgets::controls::choices;
 use crate::hooks::use_page;
 use ringside_core::{Kind, Span};
+use ringside_player::Action;
 use ringside_scene::text;
 use ringside_sim::{Act, Delay, Delays, NetworkChange, Preset, Ratio};
 use yew::prelude::*;
@@ -22,7 +23,7 @@ pub(crate) fn Network() -> Html {
         let handle = page.handle.clone();
         choices(name, changes, in_force, other, move |_, change| {
             let change = change.clone();
-            handle.act(move |session| session.act(Act::Network(change)));
+            handle.send(Action::Act(Act::Network(change)));
         })
     };
     html! {

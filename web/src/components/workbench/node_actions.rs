@@ -6,6 +6,7 @@ use super::partition::Partition;
 use crate::components::widgets::popover::Popover;
 use crate::hooks::{Page, use_page};
 use ringside_core::{NodeId, Want};
+use ringside_player::Action;
 use ringside_sim::{Act, NodeSnapshot, NodeState, Snapshot};
 use yew::prelude::*;
 
@@ -28,7 +29,7 @@ pub(crate) fn NodeActions() -> Html {
 
 /// The buttons for the selected node, for a partition and for healing.
 fn acts(page: &Page, snapshot: &Snapshot, node: Option<&NodeSnapshot>) -> Html {
-    let cutting = page.ui.cutting.is_some();
+    let cutting = page.session().chosen_side().is_some();
     let button = |(verb, act): (&'static str, Act)| {
         // The node's name is beside the button, so one word is enough. For screen readers, “Pause node” differs from
         // the clock's “Pause”.
@@ -37,11 +38,7 @@ fn acts(page: &Page, snapshot: &Snapshot, node: Option<&NodeSnapshot>) -> Html {
         } else {
             verb.to_owned()
         };
-        let page = page.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let act = act.clone();
-            page.handle.act(move |session| session.act(act));
-        });
+        let onclick = page.on(Action::Act(act));
         html! { <button key={verb} type="button" aria-label={name} {onclick}>{ verb }</button> }
     };
     let of_node = |node: &NodeSnapshot| {
@@ -143,10 +140,8 @@ fn more(snapshot: &Snapshot, node: &NodeSnapshot) -> Vec<(&'static str, Act)> {
 
 /// Crashes a running node, restarts one that is down, resumes a paused one, lets one that has left join.
 pub(crate) fn crash_or_restart(page: &Page, node: NodeId) {
-    page.handle.act(move |session| {
-        let state = session.snapshot().nodes.get(node.index()).map(|node| node.state);
-        if let Some((_, act)) = state.and_then(|state| deeds(state).first()) {
-            session.act(act(node));
-        }
-    });
+    let state = page.session().snapshot().nodes.get(node.index()).map(|node| node.state);
+    if let Some((_, act)) = state.and_then(|state| deeds(state).first()) {
+        page.send(Action::Act(act(node)));
+    }
 }

@@ -2,8 +2,8 @@
 //! `Cut` separates them from the rest. While it is open, nodes are chosen in the ring, too.
 
 use crate::hooks::{Page, use_page};
-use crate::state::UiAction;
 use ringside_core::NodeId;
+use ringside_player::{Action, Intent};
 use ringside_sim::{Act, NodeState, Setup};
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -16,11 +16,11 @@ const PANEL: &str = "partition-panel";
 pub(crate) fn Partition() -> Html {
     let page = use_page();
     let opener = use_node_ref();
-    let open = page.ui.cutting.is_some();
+    let open = page.session().chosen_side().is_some();
     let close = {
         let (page, opener) = (page.clone(), opener.clone());
         Callback::from(move |()| {
-            page.dispatch(UiAction::Cutting(None));
+            page.send(Intent::ChooseSide(None));
             // The focused element is about to be removed. Focus this button, so that the ring's shortcuts keep working.
             focus(&opener);
         })
@@ -56,10 +56,10 @@ fn Sides(props: &SidesProps) -> Html {
     let session = page.session();
     let snapshot = session.snapshot();
     let setup = session.recording().setup();
-    let chosen = page.ui.cutting.clone().unwrap_or_default();
+    let chosen = session.chosen_side().unwrap_or_default();
     let toggle = |id: NodeId| {
-        let (page, pressed) = (page.clone(), chosen.contains(&id));
-        let onclick = Callback::from(move |_: MouseEvent| page.dispatch(UiAction::CutToggle(id)));
+        let pressed = chosen.contains(&id);
+        let onclick = page.on(Intent::Touch(Some(id)));
         html! {
             <button key={id.0} type="button" class="side-node" aria-pressed={pressed.to_string()} {onclick}>
                 { setup.name(id) }
@@ -69,20 +69,25 @@ fn Sides(props: &SidesProps) -> Html {
     let few = snapshot.nodes.len() <= ALL_UP_TO;
     let shown = setup.nodes().filter(|id| few || chosen.contains(id));
     let cut = {
-        let (page, close, chosen) = (page.clone(), props.close.clone(), chosen.clone());
+        let page = page.clone();
+        let close = props.close.clone();
         Callback::from(move |_: MouseEvent| {
-            if cut(&page, &chosen) {
-                close.emit(());
-            }
+            let handle = page.handle.clone();
+            let close = close.clone();
+            page.handle.send_then(
+                Action::Cut.into(),
+                Box::new(move |result| match result {
+                    Ok(()) => close.emit(()),
+                    Err(refusal) => handle.send(Intent::Warn(refusal.to_string())),
+                }),
+            );
         })
     };
     let zones = {
         let (page, close) = (page.clone(), props.close.clone());
         Callback::from(move |_: MouseEvent| {
-            page.handle.act(|session| {
-                let groups = zones(session.recording().setup());
-                session.act(Act::Partition(groups));
-            });
+            let groups = zones(page.session().recording().setup());
+            page.send(Action::Act(Act::Partition(groups)));
             close.emit(());
         })
     };
@@ -116,8 +121,8 @@ fn Sides(props: &SidesProps) -> Html {
 
 /// Opens or closes the choice of a side. It preselects the selected node or, without one, half of the nodes.
 pub(crate) fn begin(page: &Page) {
-    if page.ui.cutting.is_some() {
-        return page.dispatch(UiAction::Cutting(None));
+    if page.session().chosen_side().is_some() {
+        return page.send(Intent::ChooseSide(None));
     }
     let snapshot = page.session().snapshot();
     let running = snapshot.nodes.iter().filter(|node| node.state != NodeState::Left).map(|node| node.id);
@@ -126,24 +131,7 @@ pub(crate) fn begin(page: &Page) {
         Some(node) => vec![node],
         None => running[..running.len() / 2].to_vec(),
     };
-    page.dispatch(UiAction::Cutting(Some(guess)));
-}
-
-/// Separates the chosen nodes from the others. Returns false if one side is empty.
-fn cut(page: &Page, chosen: &[NodeId]) -> bool {
-    let mut done = false;
-    page.handle.change(|session| {
-        let all = session.recording().setup().names.len();
-        if chosen.is_empty() || chosen.len() >= all {
-            return session.say("A partition has nodes on both sides: choose some, but not all.");
-        }
-        let mut side = chosen.to_vec();
-        side.sort_unstable();
-        session.finish();
-        session.act(Act::Partition(vec![side]));
-        done = true;
-    });
-    done
+    page.send(Intent::ChooseSide(Some(guess)));
 }
 
 /// The number of datacenters or, without any, of racks. Nodes without a rack count as one more.

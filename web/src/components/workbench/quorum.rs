@@ -7,11 +7,11 @@ use crate::components::stage::{self, views::ROOM_BESIDE};
 use crate::components::widgets::controls::Slider;
 use crate::hooks::{Page, use_media, use_page};
 use crate::state::{Mode, UiAction};
+use ringside_player::{Action, Intent, Quorum, Setting};
 
 use ringside_core::Config;
-use ringside_player::{Quorum, Session};
+use ringside_scene::explain;
 use ringside_scene::survival::survive;
-use ringside_scene::{StageView, explain};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::{ConfigChange, NodeState};
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub(crate) fn QuorumControls() -> Html {
     // The R and W sliders only count answers, from any datacenter, so levels need lists instead.
     let levels = levels::are_in_use(&page);
     let settings = Settings::at(setup, &snapshot, &shown);
-    let shows_worst_case = page.shows_worst_case() && !page.compares();
+    let shows_worst_case = session.shows_worst_case();
     let meaning = if levels && !setup.centres.is_empty() {
         let is_degraded = snapshot.nodes.iter().any(|node| node.state == NodeState::Down);
         let condition = if is_degraded { "If no node were down: " } else { "" };
@@ -74,15 +74,12 @@ fn slider(page: &Page, which: Quorum, hint: &'static str, config: &Config) -> Ht
     let commit = {
         let page = page.clone();
         Callback::from(move |to: i32| {
-            let to = to.unsigned_abs();
-            choose(&page, which.alone(to), move |session, _| session.set_quorum(which, to));
+            choose(&page, Setting::Quorum(which, to.unsigned_abs()));
         })
     };
     let page = page.clone();
     let preview = Callback::from(move |to: Option<i32>| {
-        if answers(&page) {
-            page.handle.change(|session| session.preview_quorum(to.map(|to| (which, to.unsigned_abs()))));
-        }
+        page.send(Intent::Slide(to.map(|to| (which, to.unsigned_abs()))));
     });
     html! { <Slider {name} {hint} min=1 max={max as i32} value={value as i32} {commit} {preview} described_by={MEANING}/> }
 }
@@ -93,54 +90,16 @@ fn sloppy(page: &Page, config: &Config) -> Html {
     let onchange = Callback::from(move |_: Event| {
         let (quorum, word) = if checked { (Strict, "strict") } else { (Sloppy, "sloppy") };
         let change = ConfigChange { quorum: Some(quorum), ..ConfigChange::default() };
-        choose(&page, change, move |session, change| session.set_mechanism("Quorum", word, change));
+        choose(&page, Setting::Named("Quorum".to_owned(), word.to_owned(), change));
     });
     html! { <label class="sloppy"><input type="checkbox" {checked} {onchange}/>{ "Sloppy quorum" }</label> }
 }
 
-/// Changes a setting with `set` or, after a fault, compares the story under `change`.
-pub(super) fn choose(
-    page: &Page,
-    change: ConfigChange,
-    set: impl FnOnce(&mut Session, ConfigChange) + 'static,
-) {
-    if proposes(page) {
+/// Changes a setting. The comparison that this may open is brought into view.
+pub(super) fn choose(page: &Page, setting: Setting) {
+    if page.mode() == Mode::Playground && page.session().compares_settings() {
         page.dispatch(UiAction::Clear);
-        page.handle.propose(page.origin(), change);
         stage::bring_into_view();
-    } else {
-        answers(page);
-        page.handle.tune(move |session| set(session, change));
     }
-}
-
-/// Whether a change of settings is answered by a comparison of the story. A visitor who looks at Guarantees or the worst case is
-/// asking about the settings instead.
-fn proposes(page: &Page) -> bool {
-    let is_about_settings = page.ui.guarantees || page.shows_worst_case();
-    page.mode() == Mode::Playground
-        && (page.compares() || !is_about_settings)
-        && page.session().takes_proposals(page.origin())
-}
-
-/// In the playground, turns to the worst case, unless Guarantees or a comparison shows the effect of a change. Returns whether
-/// the worst case is shown, and so should preview a drag.
-fn answers(page: &Page) -> bool {
-    if page.compares() || proposes(page) {
-        return false;
-    }
-    if page.ui.view == Some(StageView::QUORUM) {
-        return true;
-    }
-    if page.mode() != Mode::Playground || page.ui.guarantees {
-        return false;
-    }
-    let worst_case = StageView::worst_case(page.session().recording().setup());
-    if worst_case == StageView::WHAT_IF {
-        page.dispatch(UiAction::View(page.ui.view.filter(|view| *view == StageView::RING)));
-        page.handle.begin_what_if();
-    } else {
-        page.dispatch(UiAction::View(Some(worst_case)));
-    }
-    true
+    page.send(Action::Set(setting));
 }

@@ -10,6 +10,7 @@ use crate::hooks::use_page;
 use crate::judges;
 use crate::paint::after_layout;
 use ringside_core::Config;
+use ringside_player::{Action, Setting};
 use ringside_scene::explain;
 use ringside_scene::quorum_table::{Figures, QuorumTable as Table, conditions, question};
 use ringside_sim::Delays;
@@ -160,7 +161,7 @@ fn cell(handle: &Handle, config: &Config, table: &Table<'_>, (r, w): (u32, u32))
     let stop = if in_force { chosen } else { (r, w) == (1, 1) };
     let onclick = {
         let handle = handle.clone();
-        Callback::from(move |_: MouseEvent| handle.tune(move |session| session.set_r_and_w(r, w)))
+        Callback::from(move |_: MouseEvent| handle.send(Action::Set(Setting::ReadAndWrite(r, w))))
     };
     html! {
         <td key={w} class={classes!(table.may_miss(r, w).then_some("misses"), chosen.then_some("chosen"))}>

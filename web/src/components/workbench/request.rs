@@ -1,15 +1,15 @@
 //! Put, get and delete, as a visitor types them.
 
-use super::client::{Client, context};
+use super::client::{Client, change_sender};
 use crate::components::stage;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::disclosure::Disclosure;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
-use ringside_core::{Key, NodeId, Value};
-use ringside_player::{Asked, Session, Via};
+use ringside_core::{Key, NodeId};
+use ringside_player::{Action, Intent, Request, Via};
 use ringside_sim::recording::{check_key, check_value};
-use ringside_sim::{NodeSnapshot, NodeState, OperationKind};
+use ringside_sim::{NodeSnapshot, NodeState};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -22,14 +22,14 @@ pub(crate) fn RequestForm() -> Html {
     // An empty key is a mistake only once it has been sent.
     let sent = use_state_eq(|| false);
     let (key, value) = (page.key(), page.ui.value.clone());
-    let typed_key = page.ui.key.clone().unwrap_or_else(|| key.clone());
+    let typed_key = page.session().key_text().to_owned();
     let key_error = check_key(&key).err().filter(|_| *sent || !key.is_empty()).map(|why| sentence(&why));
     let value_error = check_value(&value).err().map(|why| sentence(&why));
     let send = {
         let (page, sent) = (page.clone(), sent.clone());
-        Callback::from(move |kind: fn(&Page) -> OperationKind| {
+        Callback::from(move |kind: fn(&Page) -> Request| {
             sent.set(true);
-            ask(&page, kind);
+            ask(&page, kind(&page));
         })
     };
     let submit = {
@@ -40,8 +40,13 @@ pub(crate) fn RequestForm() -> Html {
         })
     };
     let full = page.mode() == Mode::Workbench;
-    let type_key = typed(&page, UiAction::Key);
-    let type_value = typed(&page, UiAction::Value);
+    let type_key = typed(&page, |page, text| {
+        page.send(Intent::TypeKey(text.clone()));
+        if page.mode() == Mode::Workbench {
+            page.dispatch(UiAction::Key(text));
+        }
+    });
+    let type_value = typed(&page, |page, text| page.dispatch(UiAction::Value(text)));
     html! {
         <form class="request panel" aria-label="Request" onsubmit={submit}>
             <h2>{ "Write and read" }</h2>
@@ -52,11 +57,11 @@ pub(crate) fn RequestForm() -> Html {
             if full { <Coordinator/> }
             <div class="buttons">
                 <button type="submit" class={(page.mode() == Mode::Workbench).then_some("primary")}>{ "Put" }</button>
-                <button type="button" onclick={send.reform(|_: MouseEvent| get as fn(&Page) -> OperationKind)}>
+                <button type="button" onclick={send.reform(|_: MouseEvent| get as fn(&Page) -> Request)}>
                     { "Get" }
                 </button>
                 if full {
-                    <button type="button" onclick={send.reform(|_: MouseEvent| delete as fn(&Page) -> OperationKind)}>
+                    <button type="button" onclick={send.reform(|_: MouseEvent| delete as fn(&Page) -> Request)}>
                         { "Delete" }
                     </button>
                 }
@@ -71,72 +76,42 @@ pub(crate) fn sentence(why: &str) -> String {
     format!("{}.", ringside_scene::text::capital(why))
 }
 
-fn put(page: &Page) -> OperationKind {
-    OperationKind::Put { value: Value::new(&page.ui.value), context: context(page) }
+fn put(page: &Page) -> Request {
+    Request::put(&page.key(), &page.ui.value)
 }
 
-fn get(_: &Page) -> OperationKind {
-    OperationKind::Get
+fn get(page: &Page) -> Request {
+    Request::get(&page.key())
 }
 
-fn delete(page: &Page) -> OperationKind {
-    OperationKind::Delete { context: context(page) }
-}
-
-/// Sends the typed request as the chosen client, or says what is wrong with it.
-fn ask(page: &Page, kind: fn(&Page) -> OperationKind) {
-    let (via, client) = (page.ui.via, page.ui.client.clone());
-    send(page, kind, move |session, key| (session.coordinator(via, key), client.clone()));
+fn delete(page: &Page) -> Request {
+    Request::delete(&page.key())
 }
 
 /// Sends the typed request from a client local to these nodes.
 pub(crate) fn ask_near(page: &Page, writes: bool, client: String, nodes: Vec<NodeId>) {
-    let via = page.ui.via;
-    send(page, if writes { put } else { get }, move |session, key| {
-        let node = session.coordinator_among(&nodes, via, key);
-        // Do not pass a group's default client by name: only an unnamed client gets its group's context.
-        let usual = node.is_some_and(|node| session.client_at(node) == client);
-        (node, (!usual).then(|| client.clone()))
-    });
+    ask(page, if writes { put(page) } else { get(page) }.near(client, nodes));
 }
 
-fn send(
-    page: &Page,
-    kind: fn(&Page) -> OperationKind,
-    sender: impl Fn(&Session, &Key) -> (Option<NodeId>, Option<String>) + 'static,
-) {
-    let kind = kind(page);
-    let value = matches!(kind, OperationKind::Put { .. }).then(|| check_value(&page.ui.value)).transpose();
-    let key = page.key();
-    if let Err(why) = check_key(&key).and_then(|()| value.map(|_| ())) {
-        page.handle.change(|session| session.say(sentence(&why)));
-        return;
-    }
-    let kind = page.ui.level.map_or(kind.clone(), |level| kind.at(level));
-    let key = Key::new(&key);
-    page.handle.act(move |session| {
-        let (via, client) = sender(session, &key);
-        session.ask_as(client.as_deref(), Asked::new(key, via, kind));
-    });
-    page.dispatch(UiAction::FollowLatest);
-    stage::bring_into_view();
-    // Leave Guarantees and, in the playground, any view that does not show requests.
-    if page.ui.guarantees
-        || page.mode() == Mode::Playground && page.ui.view.is_some_and(|view| !view.shows_requests())
-    {
-        page.dispatch(UiAction::View(None));
+fn ask(page: &Page, request: Request) {
+    let is_valid = request.check().is_ok();
+    page.send(Action::Ask(request));
+    // A mistake is shown at its field, which must stay in view.
+    if is_valid {
+        page.dispatch(UiAction::FollowLatest);
+        stage::bring_into_view();
     }
 }
 
 /// Sends the typed request for a letter key of the ring: `w` puts, any other gets.
 pub(crate) fn ask_by_key(page: &Page, letter: &str) {
-    ask(page, if letter == "w" { put } else { get });
+    ask(page, if letter == "w" { put(page) } else { get(page) });
 }
 
-fn typed(page: &Page, action: fn(String) -> UiAction) -> Callback<InputEvent> {
+fn typed(page: &Page, take: fn(&Page, String)) -> Callback<InputEvent> {
     let page = page.clone();
     Callback::from(move |event: InputEvent| {
-        page.dispatch(action(event.target_unchecked_into::<HtmlInputElement>().value()));
+        take(&page, event.target_unchecked_into::<HtmlInputElement>().value());
     })
 }
 
@@ -176,8 +151,8 @@ fn Coordinator() -> Html {
         Some(_) => format!("{}, next replica", setup.name(node)),
         None => setup.name(node).to_owned(),
     });
-    let via = session.coordinator(page.ui.via, &Key::new(&key));
-    let chosen = match page.ui.via {
+    let via = session.coordinator(session.sender().via, &Key::new(&key));
+    let chosen = match session.sender().via {
         Via::Any => ANY.to_owned(),
         Via::Node(_) => via.map(|node| setup.name(node).to_owned()).unwrap_or_default(),
         Via::Replica | _ => String::new(),
@@ -206,11 +181,12 @@ fn Coordinator() -> Html {
         let choose = Callback::from(move |name: String| {
             let node = page.session().recording().setup().node(&name);
             let other = if name == ANY { Via::Any } else { Via::Replica };
-            page.dispatch(UiAction::Via(node.map_or(other, Via::Node)));
+            change_sender(&page, |sender| sender.via = node.map_or(other, Via::Node));
         });
         html! { <List name="Coordinator" shown=true {options} value={chosen.clone()} {choose}/> }
     });
-    let asks = via.and_then(|node| session.asks_from(page.ui.client.as_deref(), &Key::new(&key), node));
+    let asks =
+        via.and_then(|node| session.asks_from(session.sender().client.as_deref(), &Key::new(&key), node));
     html! {
         <>
             { (*list).clone() }

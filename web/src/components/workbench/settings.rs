@@ -11,10 +11,8 @@ use crate::components::playground::experiments::Experiments;
 use crate::components::widgets::controls::Slider;
 use crate::components::widgets::disclosure::Disclosure;
 use crate::components::widgets::staggered::Staggered;
-use crate::handle::Handle;
 use crate::hooks::use_page;
-use crate::state::UiAction;
-use ringside_player::Session;
+use ringside_player::{Action, Restart};
 use ringside_sim::Setup;
 use yew::prelude::*;
 
@@ -29,23 +27,10 @@ pub(crate) fn Settings() -> Html {
     let session = page.session();
     let setup = session.recording().setup();
     let (nodes, vnodes) = (setup.names.len() as u32, setup.vnodes);
-    let slider = |name: &'static str, [value, max, limit]: [u32; 3], change: fn(&mut Session, u32)| {
+    let slider = |name: &'static str, [value, max, limit]: [u32; 3], restart: fn(u32) -> Restart| {
         let page = page.clone();
         let commit = Callback::from(move |to: i32| {
-            let (to, preloaded) = (to.unsigned_abs(), page.is_preloaded());
-            page.dispatch(UiAction::NewRun);
-            let change = move |session: &mut Session| {
-                change(session, to);
-                if preloaded {
-                    session.go_to_end();
-                }
-            };
-            // An upper bound on the tokens of the new ring.
-            if u64::from(to) * u64::from(nodes.max(vnodes)) > Handle::BIG {
-                page.handle.change_after_notice("Busy: laying out a large ring …", Box::new(change));
-            } else {
-                page.handle.change(change);
-            }
+            page.switch_run(Action::Restart(restart(to.unsigned_abs())));
         });
         html! {
             <Slider {name} min=1 max={max.max(value) as i32} typed_max={limit as i32} value={value as i32} {commit} patient=true
@@ -57,8 +42,8 @@ pub(crate) fn Settings() -> Html {
             <QuorumControls/>
             <h2>{ "Cluster" }</h2>
             <p id={RING_MEANING} class="off-screen">{ "Changing this starts a new run on a new ring; this run is kept." }</p>
-            { slider("Nodes", [nodes, NODES, Setup::MAX_NODES], Session::set_nodes) }
-            { slider("Virtual nodes", [vnodes, VNODES, Setup::MAX_VNODES], Session::set_vnodes) }
+            { slider("Nodes", [nodes, NODES, Setup::MAX_NODES], Restart::Nodes) }
+            { slider("Virtual nodes", [vnodes, VNODES, Setup::MAX_VNODES], Restart::Tokens) }
             <Staggered turn=5>
                 <Disclosure title="Cluster setup" class="mechanisms"><ClusterSetup/></Disclosure>
                 <Disclosure title="Mechanisms" class="mechanisms"><Mechanisms/></Disclosure>

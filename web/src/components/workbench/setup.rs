@@ -2,10 +2,10 @@
 
 use crate::components::widgets::controls::List;
 use crate::hooks::use_page;
-use crate::state::UiAction;
 use ringside_core::ring::Placement;
 use ringside_core::{Counters, Span, Versions};
 use ringside_player::sites;
+use ringside_player::{Action, Restart};
 use ringside_sim::preset::Store;
 use ringside_sim::{Delay, Setup};
 use yew::prelude::*;
@@ -36,8 +36,7 @@ pub(crate) fn ClusterSetup() -> Html {
         let page = page.clone();
         let choose = Callback::from(move |at: usize| {
             let (word, store) = PRESETS[at];
-            page.dispatch(UiAction::NewRun);
-            page.handle.change_and_restart(move |session| session.begin_like(store, word));
+            page.switch_run(Action::Restart(Restart::Preset(store, word)));
         });
         list("Preset", &PRESETS.map(|(word, _)| word.to_owned()), now.ok_or("custom"), choose)
     };
@@ -47,8 +46,7 @@ pub(crate) fn ClusterSetup() -> Html {
         let page = page.clone();
         let choose = Callback::from(move |at: usize| {
             let (word, change) = choices[at].clone();
-            page.dispatch(UiAction::NewRun);
-            page.handle.change_and_restart(move |session| session.begin_with(name, &word, change));
+            page.switch_run(Action::Restart(Restart::Setup(name, word, change)));
         });
         list(name, &words, now.ok_or(other), choose)
     };

@@ -4,6 +4,7 @@ use super::request::{field, sentence};
 use crate::components::widgets::controls::setting;
 use crate::hooks::use_page;
 use ringside_core::Span;
+use ringside_player::Action;
 use ringside_sim::{Act, Ratio, Workload};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -82,17 +83,17 @@ pub(crate) fn WorkloadForm() -> Html {
             match typed.workload() {
                 Ok(load) => {
                     refused.set(None);
-                    handle.act(move |session| session.act(Act::Workload(load)));
+                    handle.send(Action::Act(Act::Workload(load)));
                 }
                 Err(wrong) => refused.set(Some(wrong)),
             }
         })
     };
-    let stop = page.does(|session| {
-        if session.snapshot().loads > 0 {
-            session.act(Act::StopWorkloads);
+    let stop = Callback::from(move |_: MouseEvent| {
+        if page.session().snapshot().loads > 0 {
+            page.send(Action::Act(Act::StopWorkloads));
         } else {
-            session.say("No workload is running.");
+            page.say("No workload is running.");
         }
     });
     let state = if under_way { "A workload is running." } else { "No workload is running." };

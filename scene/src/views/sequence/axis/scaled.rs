@@ -17,6 +17,7 @@ const AT_ONCE: f64 = 8.0;
 const GRADUATIONS: f64 = 52.0;
 
 /// The stretch of the axis that shows one period.
+#[derive(Clone, Debug)]
 pub(in crate::views::sequence) struct Ruler {
     start: Time,
     length: Span,

@@ -1,0 +1,289 @@
+//! What each experiment does. An error is a sentence for the visitor.
+
+use super::trial::Trial;
+use crate::Session;
+use ringside_core::{Detector, Key, Message, NodeId, Note, RequestId, Span, Time};
+use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, Snapshot, What};
+
+/// Keys that a stale replica may miss besides the visitor's own.
+const KEYS: [&str; 10] =
+    ["theme", "lunch", "list", "order", "menu", "snack", "stock", "basket", "shelf", "dinner"];
+
+pub(super) fn down(snapshot: &Snapshot) -> Vec<NodeId> {
+    let down =
+        snapshot.nodes.iter().filter(|node| node.state == NodeState::Down && snapshot.plan.has(node.id));
+    down.map(|node| node.id).collect()
+}
+
+fn running(snapshot: &Snapshot) -> impl Iterator<Item = &NodeSnapshot> {
+    snapshot.nodes.iter().filter(|node| node.runs())
+}
+
+pub(super) fn running_replicas(snapshot: &Snapshot, key: &Key) -> Vec<NodeId> {
+    snapshot.owners(key).into_iter().filter(|node| snapshot.reachable(*node, *node)).collect()
+}
+
+/// The first replica that reaches another one, with all that it reaches; empty if none does.
+pub(super) fn connected_replicas(snapshot: &Snapshot, key: &Key) -> Vec<NodeId> {
+    let replicas = running_replicas(snapshot, key);
+    let group = |of: &NodeId| {
+        replicas.iter().copied().filter(|node| snapshot.reachable(*of, *node)).collect::<Vec<_>>()
+    };
+    replicas.iter().map(group).find(|group| group.len() > 1).unwrap_or_default()
+}
+
+fn coordinator(snapshot: &Snapshot, key: &Key) -> Result<NodeId, String> {
+    snapshot.first_up(key, |_| true).ok_or_else(|| "No node is running. Restart one first.".to_owned())
+}
+
+/// The error for a key without two replicas that reach each other, with a remedy.
+pub(super) fn needs_two(snapshot: &Snapshot, purpose: &str) -> String {
+    let remedy = match snapshot.replicas() {
+        _ if snapshot.plan.members().len() < 2 => "Add a node",
+        ..2 => "Raise N",
+        _ if snapshot.needs_healing() => "Heal the network",
+        _ => "Restart the node that is down",
+    };
+    format!("{purpose} needs two replicas that reach each other. {remedy} first.")
+}
+
+pub(super) fn put(trial: &mut Trial, key: &Key) -> Result<RequestId, String> {
+    let snapshot = trial.snapshot();
+    let via = coordinator(&snapshot, key)?;
+    let request = trial.put(Session::CLIENT, via, key, trial.context(key, via, &snapshot))?;
+    trial.settle(request).map(|()| request)
+}
+
+/// Waits until no node coordinates the request any more. A coordinator that does not suspect a replica tries a fallback only after half the
+/// timeout.
+pub(super) fn await_fallbacks(trial: &mut Trial, request: RequestId) -> Result<(), String> {
+    trial
+        .wait_for(|now, _| {
+            running(now).flat_map(|node| &node.coordinating).all(|open| open.request != request)
+        })
+        .map(drop)
+}
+
+pub(super) fn crash(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    let snapshot = trial.snapshot();
+    let victim = running_replicas(&snapshot, key)
+        .pop()
+        .ok_or("No replica of this key is running. Restart one first.")?;
+    if running(&snapshot).count() < 2 {
+        return Err("No node would be left to notice the crash. Add a node first.".to_owned());
+    }
+    trial.act(Act::Crash(victim))?;
+    if snapshot.config.gossip.is_some() && snapshot.config.failure_detector != Detector::Off {
+        trial.wait_for(|now, _| {
+            running(now).flat_map(|node| &node.mind).all(|mind| !mind.detector.believes_up(now.at, victim))
+        })?;
+    }
+    trial.pause()?;
+    let request = put(trial, key)?;
+    await_fallbacks(trial, request)
+}
+
+pub(super) fn restart(trial: &mut Trial) -> Result<(), String> {
+    let down = down(&trial.snapshot());
+    if down.is_empty() {
+        return Err("No node is down.".to_owned());
+    }
+    down.into_iter().try_for_each(|node| trial.act(Act::Restart(node)))?;
+    recover(trial)
+}
+
+/// Waits until nodes that reach each other have replayed their hints, and trust each other again.
+fn recover(trial: &mut Trial) -> Result<(), String> {
+    trial.wait_for(|now, _| {
+        running(now).all(|node| node.hints.owners().all(|owner| !now.reachable(node.id, owner)))
+    })?;
+    let trusts = |now: &Snapshot, node: &NodeSnapshot| {
+        node.mind
+            .iter()
+            .flat_map(|mind| mind.detector.suspected(now.at).chain(mind.detector.avoided()))
+            .all(|peer| !now.reachable(node.id, peer))
+    };
+    trial.wait_for(|now, _| running(now).all(|node| trusts(now, node))).map(drop)
+}
+
+pub(super) fn split(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    let snapshot = trial.snapshot();
+    let [first, second, ..] = running_replicas(&snapshot, key)[..] else {
+        return Err(needs_two(&snapshot, "Writing on both sides"));
+    };
+    // One side is the first replica and the nodes before it, so that each side is contiguous on the ring.
+    let members = snapshot.plan.members().len();
+    let walk = snapshot.plan.ring().preference(key, members as u32);
+    let before = walk.into_iter().rev().filter(|node| ![first, second].contains(node));
+    let side: Vec<NodeId> = before.take(members / 2 - 1).chain([first]).collect();
+    let context = trial.context(key, first, &snapshot);
+    trial.act(Act::Partition(vec![side]))?;
+    for (client, via) in [("client 2", first), (Session::CLIENT, second)] {
+        trial.pause()?;
+        let request = trial.put(client, via, key, context.clone())?;
+        await_fallbacks(trial, request)?;
+    }
+    trial.pause()?;
+    let get = trial.get("client 2", first, key)?;
+    trial.await_answer(get)
+}
+
+pub(super) fn heal(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    if !trial.snapshot().needs_healing() {
+        return Err("The network is not split.".to_owned());
+    }
+    trial.act(Act::Heal)?;
+    recover(trial)?;
+    // A get with a low R may miss one side. Its read repair brings the sides together for a second get.
+    for _ in 0..2 {
+        trial.pause()?;
+        let via = coordinator(&trial.snapshot(), key)?;
+        let request = trial.get(Session::CLIENT, via, key)?;
+        trial.settle(request)?;
+        let held = trial
+            .snapshot()
+            .nodes
+            .get(via.index())
+            .and_then(|node| Some(node.store.get(key)?.versions().len()));
+        let returned = trial
+            .trace()
+            .op(request)
+            .and_then(|op| Some(op.end.as_ref()?.returned.as_ref()?.versions().len()));
+        if returned.is_none() || returned >= held {
+            break;
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
+    let snapshot = trial.snapshot();
+    let group = connected_replicas(&snapshot, key);
+    let [via, ref peers @ ..] = group[..] else { return Err(needs_two(&snapshot, "A repair")) };
+    // Periodic anti-entropy may repair the stale replica first, so retry with another replica or a later start. The coordinator's hint may
+    // too, so retry with its replays dropped for four timeouts: the next replay is then as long away.
+    for (later, timeouts) in [(false, 1), (false, 4), (true, 1)] {
+        for (at, stale) in peers.iter().enumerate().rev().take(3) {
+            let mut attempt = trial.fork();
+            if later {
+                attempt.postpone(snapshot.config.timeout.times(2))?;
+            }
+            miss_writes(&mut attempt, key, via, *stale, timeouts)?;
+            if compare(&mut attempt, group[at], *stale)? {
+                *trial = attempt;
+                return Ok(());
+            }
+        }
+    }
+    Err("Periodic anti-entropy or a fault would get in the way of this repair. Play on a little, and try again.".to_owned())
+}
+
+/// Puts `key` and another key with the same replicas, and drops both writes to `stale` for `timeouts` timeouts.
+fn miss_writes(
+    trial: &mut Trial,
+    key: &Key,
+    via: NodeId,
+    stale: NodeId,
+    timeouts: u64,
+) -> Result<(), String> {
+    let snapshot = trial.snapshot();
+    let mut others =
+        KEYS.into_iter().map(Key::new).chain((1..1_000).map(|number| Key::new(&format!("item{number}"))));
+    let other = others.find(|other| other != key && snapshot.owners(other) == snapshot.owners(key));
+    let mut requests = Vec::new();
+    for key in other.iter().chain([key]) {
+        requests.push(trial.put(Session::CLIENT, via, key, trial.context(key, via, &snapshot))?);
+    }
+    let deadline = trial.here().at + snapshot.config.timeout.times(timeouts);
+    lose_writes(trial, &requests, stale, deadline)?;
+    trial.pause()?;
+    let mut ends = requests.iter().filter_map(|request| trial.trace().op(*request)?.end.as_ref());
+    if ends.any(|end| end.refused().is_some()) {
+        return Err(
+            "No replica can miss a write while writes are refused. Lower W, or end the other faults first."
+                .to_owned(),
+        );
+    }
+    Ok(())
+}
+
+/// Runs a repair to its end. Returns whether it brought the stale replica a key.
+fn compare(trial: &mut Trial, fresh: NodeId, stale: NodeId) -> Result<bool, String> {
+    let from = trial.here().position as usize;
+    trial.act(Act::Repair(fresh))?;
+    let compares = |message: &Message| matches!(message, Message::Merkle { exchange, .. } if exchange.asked);
+    trial.wait_for(|now, trace| {
+        !now.under_way.iter().any(|id| compares(&trace.message(*id).envelope.message))
+    })?;
+    let trace = trial.trace();
+    Ok(trace.events[from..trial.here().position as usize].iter().any(|event| {
+        let What::Delivered(id) = event.what else { return false };
+        let envelope = &trace.message(id).envelope;
+        envelope.to == stale
+            && compares(&envelope.message)
+            && event.notes.iter().any(|note| matches!(note, Note::Synchronised { changed: true, .. }))
+    }))
+}
+
+/// Drops, until `deadline`, the writes of these requests to `node`, their writes to its fallbacks, and all hint replays to it.
+pub(super) fn lose_writes(
+    trial: &mut Trial,
+    requests: &[RequestId],
+    node: NodeId,
+    deadline: Time,
+) -> Result<(), String> {
+    loop {
+        let in_flight = trial.snapshot().under_way;
+        let (trace, here) = (trial.trace(), trial.here());
+        let doomed = |id: &MessageId| {
+            let message = trace.message(*id);
+            let hint_for = if let Message::Write { hint_for, request, .. } = message.envelope.message {
+                requests.contains(&request).then_some(hint_for)?
+            } else {
+                matches!(message.envelope.message, Message::Hint { .. })
+                    .then_some(Some(message.envelope.to))?
+            };
+            let way = message
+                .way(here.position)
+                .filter(|_| message.fate.is_none_or(|fate| fate.position > here.position))?;
+            // A direct write is dropped halfway, so that its loss is visible. Messages with hints are dropped at once.
+            let flown = if hint_for.is_some() { 0 } else { way.due.since(way.from).as_micros() / 2 };
+            (hint_for.unwrap_or(message.envelope.to) == node)
+                .then_some((way.from + Span::from_micros(flown), *id))
+        };
+        let next = in_flight.iter().filter_map(doomed).min();
+        match next {
+            Some((at, message)) if at <= here.at => {
+                trial.act(Act::ToMessage { message, deed: Deed::Drop })?;
+            }
+            _ if trial.step(next.map_or(deadline, |(at, _)| at))? => {}
+            Some((at, _)) => trial.wait_until(at)?,
+            None => return Ok(()),
+        }
+    }
+}
+
+pub(super) fn add(trial: &mut Trial, node: NodeId) -> Result<(), String> {
+    let snapshot = trial.snapshot();
+    if snapshot.config.gossip.is_none() {
+        return Err("A node joins by gossip, which is off. Turn it on in the workbench.".to_owned());
+    }
+    let stuck = "A new node needs its keys from their previous owners.";
+    if snapshot.is_split() {
+        return Err(format!("{stuck} Heal the network first."));
+    }
+    trial.act(Act::Join(node))?;
+    if !trial.wait_for(|now, _| now.plan.has(node))? {
+        let remedy = if down(&snapshot).is_empty() {
+            "End the faults that keep them apart"
+        } else {
+            "Restart the node that is down"
+        };
+        return Err(format!("{stuck} {remedy} first."));
+    }
+    let handed_over = |now: &Snapshot, node: &NodeSnapshot| {
+        node.members.plan().is_some_and(|plan| plan.epoch() == now.plan.epoch())
+            && node.mind.iter().all(|mind| mind.transfers.strange() == 0)
+    };
+    trial.wait_for(|now, _| running(now).all(|node| handed_over(now, node))).map(drop)
+}

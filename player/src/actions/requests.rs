@@ -1,0 +1,143 @@
+//! A visitor's puts, gets and deletes.
+
+use crate::{Refusal, Session, Via};
+use ringside_core::{Key, NodeId, Value};
+use ringside_sim::recording::{check_key, check_value};
+use ringside_sim::{Act, Carried, Operation, OperationKind};
+
+/// A request as it was typed. The session adds its coordinator, client, context and level: see [`Session::sender`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    key: String,
+    kind: OperationKind,
+    /// Its client, and the nodes that this client can ask.
+    from: Option<(String, Vec<NodeId>)>,
+}
+
+impl Request {
+    /// A put.
+    pub fn put(key: &str, value: &str) -> Self {
+        Self {
+            kind: OperationKind::Put { value: Value::new(value), context: Asked::CONTEXT },
+            ..Self::get(key)
+        }
+    }
+
+    /// A get.
+    pub fn get(key: &str) -> Self {
+        Self { key: key.to_owned(), kind: OperationKind::Get, from: None }
+    }
+
+    /// A delete.
+    pub fn delete(key: &str) -> Self {
+        Self { kind: OperationKind::Delete { context: Asked::CONTEXT }, ..Self::get(key) }
+    }
+
+    /// Checks its key and value.
+    ///
+    /// # Errors
+    /// No store would take one of them.
+    pub fn check(&self) -> Result<(), Refusal> {
+        checked_key(&self.key)?;
+        self.kind.value().map_or(Ok(()), |value| check_value(value.as_str())).map_err(Refusal::new)
+    }
+
+    /// The same, from a client that is local to these nodes.
+    #[must_use]
+    pub fn near(self, client: String, nodes: Vec<NodeId>) -> Self {
+        Self { from: Some((client, nodes)), ..self }
+    }
+}
+
+/// A request with its coordinator, for [`Session::ask_as`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Asked {
+    /// The key.
+    pub key: Key,
+    /// The node to ask; `None` for the first node of the key's preference list.
+    pub via: Option<NodeId>,
+    /// The operation.
+    pub kind: OperationKind,
+}
+
+impl Asked {
+    /// A request for a key, through a node or the first replica.
+    pub const fn new(key: Key, via: Option<NodeId>, kind: OperationKind) -> Self {
+        Self { key, via, kind }
+    }
+
+    /// The context of a visitor's writes: all that this client has seen of the key.
+    pub const CONTEXT: Carried = Carried::Session;
+}
+
+/// A typed key, unless no store would take it.
+pub(super) fn checked_key(text: &str) -> Result<Key, Refusal> {
+    check_key(text).map(|()| Key::new(text)).map_err(Refusal::new)
+}
+
+impl Session {
+    pub(super) fn send(&mut self, request: Request) -> Result<(), Refusal> {
+        request.check()?;
+        let Request { key, mut kind, from } = request;
+        let key = Key::new(&key);
+        let sender = self.sender();
+        if let Some(context) = kind.context_mut().filter(|_| sender.is_blind) {
+            *context = Carried::Nothing;
+        }
+        if let Some(level) = sender.level {
+            kind = kind.at(level);
+        }
+        let via = match &from {
+            Some((_, nodes)) => self.coordinator_among(nodes, sender.via, &key),
+            None => self.coordinator(sender.via, &key),
+        };
+        let via = via.ok_or_else(|| Refusal::new("The ring has no node to ask."))?;
+        let is_named =
+            from.as_ref().map_or_else(|| self.node_of_task(&key).is_some(), |(_, nodes)| nodes.len() == 1);
+        // Only an unnamed client gets its group's context.
+        let client = from.map_or(sender.client, |(client, _)| {
+            Some(client).filter(|client| *client != self.client_at(via))
+        });
+        self.try_act(self.operation(client.as_deref(), via, key, kind))?;
+        if sender.via == Via::Replica && !is_named {
+            self.mark_last_picked();
+        }
+        if self.shows_guarantees()
+            || self.is_playground() && self.inputs.view.is_some_and(|view| !view.shows_requests())
+        {
+            self.pick_view(None);
+        }
+        Ok(())
+    }
+
+    /// Sends a request of the visitor's own client where the clock stands.
+    #[cfg(test)]
+    pub(crate) fn ask(&mut self, asked: Asked) {
+        self.ask_as(None, asked);
+    }
+
+    /// Sends a request at the clock's position, from the `chosen` client or else from the client of the coordinator's group.
+    pub fn ask_as(&mut self, chosen: Option<&str>, asked: Asked) {
+        if let Some(via) = asked.via.or_else(|| self.offered(&asked.key)) {
+            self.act(self.operation(chosen, via, asked.key, asked.kind));
+        }
+    }
+
+    /// Notes that the session has picked the coordinator of the last action, so that it is picked again on another ring.
+    pub(crate) fn mark_last_picked(&mut self) {
+        let last = self.recording().acts().len().checked_sub(1);
+        self.run.simulation().mark_picked(last);
+    }
+
+    fn operation(&self, chosen: Option<&str>, via: NodeId, key: Key, mut kind: OperationKind) -> Act {
+        let client = chosen.map_or_else(|| self.client_at(via), str::to_owned);
+        if let Some(context) = kind.context_mut()
+            && chosen.is_none()
+            && *context == Asked::CONTEXT
+        {
+            *context = self.carried(&client, &key);
+        }
+        Act::Operation(Operation { id: self.recording().next_op_id(), client, via, key, kind })
+    }
+}

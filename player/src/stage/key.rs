@@ -1,0 +1,69 @@
+//! The key of the next request, and when the stage is about it.
+
+use super::Stage;
+use crate::Session;
+use ringside_core::Key;
+use ringside_scene::Selection;
+use ringside_sim::recording::check_key;
+
+impl Session {
+    /// The text of the field for the key: what was typed, or else the scenario's first key.
+    pub fn key_text(&self) -> &str {
+        self.inputs.key.as_deref().unwrap_or_else(|| self.first_key())
+    }
+
+    /// The key of the next request. Spaces around a typed key cannot be seen, so they do not belong to it.
+    pub fn key(&self) -> &str {
+        self.inputs.key.as_deref().map_or_else(|| self.first_key(), str::trim)
+    }
+
+    /// Whether the stage shows where that key lives, instead of the story.
+    pub const fn looks_up(&self) -> bool {
+        matches!(self.stage, Stage::Lookup)
+    }
+
+    /// `None` if no key was typed, or no store would take it.
+    pub(crate) fn typed_key(&self) -> Option<Key> {
+        (self.inputs.key.is_some() && check_key(self.key()).is_ok()).then(|| Key::new(self.key()))
+    }
+
+    pub(crate) fn type_key(&mut self, text: String) {
+        if self.is_playground() {
+            self.end_tour();
+            self.skip_to_outcome();
+        }
+        self.return_to_run();
+        self.inputs.key = None;
+        let shown = self.shown_key();
+        self.inputs.key = Some(text);
+        if shown != self.typed_key() {
+            self.look_up();
+        }
+    }
+
+    /// Shows where the typed key lives, unless the stage is taken. In a lesson, that could give away an answer.
+    pub(crate) fn look_up(&mut self) {
+        if matches!(self.stage, Stage::Run)
+            && self.typed_key().is_some()
+            && !self.playing()
+            && self.lesson().is_none()
+        {
+            self.set_stage(Stage::Lookup);
+        }
+    }
+
+    /// Makes a change to the ring. If the picture was about the typed key, it stays so, whatever the last request was about.
+    pub(crate) fn following_key<T>(&mut self, change: impl FnOnce(&mut Self) -> T) -> T {
+        let followed = self.typed_key().filter(|key| self.shown_key().as_ref() == Some(key));
+        let result = change(self);
+        if followed.is_some() && self.shown_key() != followed {
+            self.look_up();
+        }
+        result
+    }
+
+    /// The key that the picture is about.
+    pub(crate) fn shown_key(&self) -> Option<Key> {
+        self.scene(&self.selection(&Selection::default()), |scene| scene.view().key().cloned())
+    }
+}

@@ -1,0 +1,72 @@
+//! The rules of the state machine, on random sequences of intents and on those that visitors are likely to try.
+
+mod moves;
+mod rules;
+mod sequences;
+
+use proptest::collection::vec;
+use proptest::test_runner::{Config, RngSeed, TestRunner};
+use ringside_player::{Bookmark, Intent, Past, Session};
+use ringside_sim::ScenarioFile;
+use ringside_sim::scenario::{PLAYGROUND, builtin};
+
+fn bookmark(name: &str, text: &str) -> Bookmark {
+    let mut bookmark = Bookmark::default();
+    bookmark.link.name = Some(name.to_owned());
+    bookmark.link.file = ScenarioFile::parse(text).expect("it is valid");
+    bookmark
+}
+
+fn built_in(name: &str) -> Bookmark {
+    bookmark(name, builtin(name).expect("it is built in"))
+}
+
+fn open(bookmark: &Bookmark, past: Past) -> Session {
+    let mut session = Session::of_bookmark(bookmark, past);
+    session.reduce_motion(true);
+    session.handle(Intent::Resume(Box::new(bookmark.clone()))).expect("it is never refused");
+    session
+}
+
+/// Checks the rules on random sequences, and shrinks a failure. `RINGSIDE_SEED` draws other sequences.
+fn check(start: &Bookmark, cases: u32) {
+    let seed = std::env::var("RINGSIDE_SEED").map_or(1, |seed| seed.parse().expect("it is a number"));
+    let config =
+        Config { cases, rng_seed: RngSeed::Fixed(seed), failure_persistence: None, ..Config::default() };
+    let sequences = (proptest::bool::ANY, vec(moves::any(&start.link.file), 2..9));
+    let result = TestRunner::new(config).run(&sequences, |(jumps, moves)| {
+        let mut visitor = rules::Visitor::new(start, jumps);
+        moves.iter().try_for_each(|next| visitor.make(next))
+    });
+    if let Err(failure) = result {
+        panic!("{failure}");
+    }
+}
+
+#[test]
+fn the_rules_hold_in_the_playground() {
+    // Its filler and its long start only cost time.
+    let text = builtin(PLAYGROUND).unwrap().replace("filler = 1000", "").replace("\"20s\"", "\"1s\"");
+    check(&bookmark(PLAYGROUND, &text), 1_500);
+}
+
+#[test]
+fn the_rules_hold_in_a_visitors_own_file() {
+    let text = "ringside = 2
+        cluster = { nodes = 5, vnodes = 1, quorum = 'strict', versions = 'lww', gossip = 'off', anti_entropy = 'off' }
+        ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 } }
+        step = [{ put = { key = 'hat', value = 'red' } }, { crash = 'B' }, { get = { key = 'hat', via = 'D' } }]";
+    let mut own = bookmark("", text);
+    own.link.name = None;
+    check(&own, 1_000);
+}
+
+#[test]
+fn the_rules_hold_in_a_lesson() {
+    check(&built_in("quorum-overlap"), 300);
+}
+
+#[test]
+fn the_rules_hold_in_a_challenge() {
+    check(&built_in("design-account"), 200);
+}

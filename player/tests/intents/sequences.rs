@@ -1,0 +1,169 @@
+//! Sequences that visitors are likely to try, with what they then read. The rules are checked on the way.
+
+use crate::built_in;
+use crate::moves::Move::{
+    self, Compare, Crash, Cut, DragKey, Get, Go, Override, Put, Reload, Select, Slide, Sloppy, StartOver,
+    Try, Type, Undo, Workbench,
+};
+use crate::moves::caption;
+use crate::rules::Visitor;
+use ringside_core::NodeId;
+use ringside_player::Quorum::{R, W};
+use ringside_player::{Action, Intent, Request, RingChange, Seek, Session};
+use ringside_scene::{Experiment, Movable, StageView};
+use ringside_sim::OpOutcome;
+use ringside_sim::scenario::PLAYGROUND;
+
+const FINISH: Move = Go(Seek::End);
+
+fn after(moves: &[Move]) -> Session {
+    let mut visitor = Visitor::new(&built_in(PLAYGROUND), true);
+    for next in moves {
+        visitor.make(next).unwrap_or_else(|failure| panic!("{next:?}: {failure}"));
+    }
+    visitor.session
+}
+
+#[track_caller]
+fn assert_says(moves: &[Move], wanted: &str) {
+    let said = caption(&after(moves));
+    assert!(said.contains(wanted), "{said}");
+}
+
+fn coordinators(session: &Session) -> String {
+    let run = session.recording();
+    run.trace().requests().iter().map(|op| run.setup().name(op.via)).collect()
+}
+
+fn chapters(session: &Session) -> Vec<String> {
+    session.timeline(session.origin()).chapters.into_iter().map(|chapter| chapter.label).collect()
+}
+
+#[test]
+fn a_picked_coordinator_is_picked_again_and_that_of_the_file_stays() {
+    assert_eq!(coordinators(&after(&[Put("tea"), Get])), "AAA");
+    assert_eq!(coordinators(&after(&[Put("tea"), Reload, Get, DragKey(40)])), "ACC");
+    assert_eq!(coordinators(&after(&[Crash(2), Put("tea"), DragKey(40)])), "AD", "C is down");
+    assert_eq!(
+        coordinators(&after(&[Cut(1), Put("tea"), DragKey(80)])),
+        "AE",
+        "the client stays on its side"
+    );
+}
+
+#[test]
+fn a_named_coordinator_stays_and_so_does_that_of_an_older_link() {
+    let mut named = after(&[]);
+    named.handle(Action::Ask(Request::get("cart").near("client".into(), vec![NodeId(0)]))).unwrap();
+    let mut older = after(&[Get]).bookmark();
+    older.picked.clear();
+    for mut session in [named, crate::open(&older, Default::default())] {
+        session
+            .handle(Action::Ring(RingChange::Move(Movable::Key(ringside_core::Key::new("cart")), 40)))
+            .unwrap();
+        assert_eq!(coordinators(&session), "AA");
+    }
+}
+
+#[test]
+fn a_typed_key_is_the_subject_until_something_else_happens() {
+    assert_says(&[Get, Type("dog")], "The key dog lives on C, D and E.");
+    assert_says(&[Get, Type("dog"), DragKey(20)], "The key dog lives on B, C and D.");
+    assert_says(&[Get, Type("dog"), Type("cart")], "The get returned eggs.");
+    assert_says(&[Type("dog"), Put("tea"), Get], "The get returned tea.");
+}
+
+#[test]
+fn after_a_fault_a_setting_applies_and_is_compared_with_the_old_one() {
+    let tuned = [Try(Experiment::Crash), FINISH, Slide(W, 3), Sloppy(false)];
+    assert_says(&tuned, "with W = 3 and a strict quorum, it");
+    for between in [&[][..], &[Compare], &[Reload], &[Reload, Compare]] {
+        let session = after(&[&tuned[..], between, &[Put("jam")]].concat());
+        let put = session.recording().trace().ops.last().unwrap();
+        assert_ne!(put.end.as_ref().unwrap().outcome, OpOutcome::Ok, "{between:?}");
+    }
+}
+
+#[test]
+fn moving_a_slider_back_leaves_neither_a_comparison_nor_a_chapter() {
+    let session = after(&[Try(Experiment::Split), FINISH, Slide(W, 3), Slide(W, 1), Slide(W, 2)]);
+    assert!(session.comparison().is_none());
+    assert_eq!(chapters(&session), chapters(&after(&[Try(Experiment::Split), FINISH])));
+}
+
+#[test]
+fn a_lower_w_is_not_blamed_for_a_failed_get() {
+    assert_says(
+        &[Try(Experiment::Split), FINISH, Slide(W, 1)],
+        "earlier and fails: A has not yet given up on B and C",
+    );
+}
+
+#[test]
+fn undo_returns_to_the_caption_before_the_last_action() {
+    let crashed = [Try(Experiment::Crash), FINISH];
+    let point = caption(&after(&crashed));
+    for action in
+        [&[Slide(R, 1), Slide(R, 3)][..], &[Compare], &[StartOver], &[DragKey(20), DragKey(60), Reload]]
+    {
+        assert_says(&[&crashed[..], action, &[Undo]].concat(), &point);
+    }
+}
+
+#[test]
+fn undo_brings_back_a_branch_and_its_name() {
+    let mut session = after(&[Put("tea"), StartOver]);
+    let names =
+        |session: &Session| session.branches().iter().map(|branch| branch.name.clone()).collect::<Vec<_>>();
+    let before = names(&session);
+    for id in session.branches().iter().map(|branch| branch.id).collect::<Vec<_>>() {
+        for action in [Action::RemoveBranch(id), Action::RenameBranch(id, "mine".into())] {
+            session.handle(action).unwrap();
+            assert_ne!(names(&session), before);
+            session.handle(Intent::Undo).unwrap();
+            assert_eq!(names(&session), before);
+        }
+    }
+}
+
+#[test]
+fn the_worst_case_outlasts_settings_and_gives_way_to_a_touch() {
+    assert_eq!(after(&[Slide(R, 1), Slide(W, 1), Go(Seek::Pause)]).picked_view(), Some(StageView::WHAT_IF));
+    for next in [Select(1), DragKey(40), Cut(1), Get, Undo, StartOver, Go(Seek::Play), Workbench(true)] {
+        assert_eq!(after(&[Slide(R, 1), next]).picked_view(), None, "{next:?}");
+    }
+}
+
+#[test]
+fn the_choices_of_the_workbench_end_with_it() {
+    assert_says(
+        &[Workbench(true), Override, Workbench(false), Slide(R, 3), Put("tea"), Get],
+        "The get returned tea. A, C and B replied, which meets R = 3.",
+    );
+    let mut session = after(&[Workbench(true)]);
+    session.handle(Intent::ChooseSide(Some(vec![NodeId(0)]))).unwrap();
+    [1, 0].into_iter().for_each(|node| session.handle(Intent::Touch(Some(NodeId(node)))).unwrap());
+    assert_eq!(session.chosen_side(), Some(&[NodeId(1)][..]));
+    [false, true].into_iter().for_each(|is_open| session.handle(Intent::Workbench(is_open)).unwrap());
+    assert_eq!(session.chosen_side(), None);
+}
+
+#[test]
+fn the_timeline_names_each_fault() {
+    assert!(chapters(&after(&[Crash(1), Crash(0), Cut(2)])).contains(&"crash B, crash A, split".to_owned()));
+}
+
+#[test]
+fn a_read_repair_needs_only_two_replicas_that_reach_each_other() {
+    assert_says(&[Cut(1), Try(Experiment::ReadRepair), Go(Seek::Play), Move::Wait(400)], "Read repair");
+}
+
+#[test]
+fn a_session_keeps_its_stage_while_another_one_is_open() {
+    for moves in [&[][..], &[Get, Compare], &[Slide(R, 1)], &[Type("dog")]] {
+        let mut session = after(moves);
+        let left = (session.bookmark(), caption(&session));
+        session.succeed(&after(&[]));
+        assert_eq!((session.bookmark(), caption(&session)), left, "{moves:?}");
+    }
+}

@@ -1,0 +1,65 @@
+//! The playhead of a sequence diagram, and the messages in flight, which it draws along their arrows.
+
+use super::super::arrows::Role;
+use super::super::axis::Axis;
+use super::{Picture, stroke};
+use crate::draw::canvas::{Canvas, Motion};
+use crate::draw::geometry::{Rect, Segment};
+use crate::draw::mark::{Ink, Mark, Point, Stroke};
+use crate::views::ring::messages::form;
+use ringside_core::{Kind, Time};
+
+#[derive(Debug)]
+pub(super) struct Playhead {
+    axis: Axis,
+    position: u64,
+    top: f64,
+    bottom: f64,
+    flights: Vec<Flight>,
+}
+
+#[derive(Debug)]
+struct Flight {
+    line: Segment,
+    stroke: Stroke,
+    kind: Kind,
+}
+
+impl Playhead {
+    pub(super) fn of(picture: &Picture<'_, '_>) -> Self {
+        let Picture { view, diagram, lines, .. } = picture;
+        let flights = diagram.arrows.iter().zip(lines).filter_map(|(arrow, line)| {
+            let Role::Message(message) = arrow.role else { return None };
+            let is_in_flight = picture.has_come(arrow.start)
+                && !picture.has_ended(message)
+                && message.way(view.position).is_some();
+            is_in_flight.then(|| Flight {
+                line: *line,
+                stroke: stroke(arrow, Ink::Text, 1.5),
+                kind: message.envelope.message.kind(),
+            })
+        });
+        Self {
+            axis: diagram.axis.clone(),
+            position: view.position,
+            top: diagram.lanes.top - 5.0,
+            bottom: diagram.lanes.bottom() + 5.0,
+            flights: flights.collect(),
+        }
+    }
+}
+
+impl Motion for Playhead {
+    fn draw(&self, now: Time, canvas: &mut Canvas) {
+        let Some(x) = self.axis.playhead(self.position, now) else { return };
+        let playhead = Mark::line(Point::new(x, self.top), Point::new(x, self.bottom));
+        canvas.underlay([playhead.line_of(Ink::Muted, 1.0).faded(0.7)]);
+        for Flight { line, stroke, kind } in &self.flights {
+            let head = line.at(((x - line.from.x) / (line.to.x - line.from.x).max(1.0)).clamp(0.0, 1.0));
+            canvas.underlay([Mark::line(line.from, head).stroke(*stroke)]);
+            if !canvas.hides_a_text(Rect::square(head, 16.0)) {
+                canvas.draw_all(form(*kind, head, 0.0, 4.5, Ink::Text));
+            }
+        }
+    }
+}

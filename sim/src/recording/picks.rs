@@ -1,0 +1,58 @@
+//! Requests whose coordinator was picked from the key's preference list, and not named by the user. On another ring it is picked again.
+
+use super::Recording;
+use crate::act::{Act, Operation};
+use crate::setup::Setup;
+use crate::snapshot::Snapshot;
+use ringside_core::NodeId;
+
+impl Recording {
+    /// The indices in [`Recording::acts`] of the requests whose coordinator was picked for the user, in order. They do not change this
+    /// run. Where it is repeated on another ring, such a request goes to the node that has the same place in the preference list there.
+    #[must_use]
+    pub fn picked(&self) -> &[usize] {
+        &self.picked
+    }
+
+    /// Adds to [`Recording::picked`]. An index that is not that of a request is ignored.
+    pub fn mark_picked(&mut self, indices: impl IntoIterator<Item = usize>) {
+        for index in indices {
+            let is_request =
+                self.acts.get(index).is_some_and(|placed| matches!(placed.act, Act::Operation(_)));
+            if is_request && let Err(place) = self.picked.binary_search(&index) {
+                self.picked.insert(place, index);
+            }
+        }
+    }
+
+    /// Whether the action that leads to this position is among [`Recording::picked`].
+    pub(super) fn is_picked(&self, position: u64) -> bool {
+        self.picked.iter().any(|index| self.acts[*index].after + 1 == position)
+    }
+}
+
+/// The node that has the same place among the candidates in `other` as the request's coordinator has in `original`.
+pub(super) fn again(
+    setup: &Setup,
+    request: &Operation,
+    original: &Snapshot,
+    other: &Snapshot,
+) -> Option<NodeId> {
+    let place = candidates(setup, request, original).iter().position(|node| *node == request.via)?;
+    candidates(setup, request, other).get(place).copied()
+}
+
+/// The running nodes in the order of the key's preference list. The client stays in its datacenter, and on its side of a partition.
+fn candidates(setup: &Setup, request: &Operation, now: &Snapshot) -> Vec<NodeId> {
+    let ring = now.plan.ring();
+    let mut nodes = now.owners(&request.key);
+    let mut others = ring.preference(&request.key, u32::try_from(ring.members().len()).unwrap_or(u32::MAX));
+    others.retain(|node| !nodes.contains(node));
+    nodes.append(&mut others);
+    nodes.retain(|node| {
+        now.nodes[node.index()].runs()
+            && setup.centre(*node) == setup.centre(request.via)
+            && now.side(*node) == now.side(request.via)
+    });
+    nodes
+}

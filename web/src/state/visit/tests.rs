@@ -1,0 +1,118 @@
+//! Saved visits of this release, and of earlier ones.
+
+use super::*;
+use crate::scenarios;
+use crate::state::UiAction;
+use ringside_core::Level;
+use ringside_player::{Action, Request, RingChange, Seek};
+use ringside_scene::{Movable, Thing};
+use std::rc::Rc;
+use yew::Reducible;
+
+fn open(text: &str) -> (Session, Ui) {
+    let mut visit = Visit::read(text);
+    let (mut session, intents) = visit.session().expect("its run opens");
+    session.reduce_motion(true);
+    intents.into_iter().for_each(|intent| session.handle(intent).unwrap());
+    (session, visit.ui)
+}
+
+#[test]
+fn a_visit_comes_back_as_it_was() {
+    let (mut session, ui) = open("run #s=stale-read");
+    let mut sender = Sender::default();
+    sender.via = Via::Node(NodeId(2));
+    sender.level = Some(Level::EachQuorum);
+    sender.client = Some("bob".into());
+    sender.is_blind = true;
+    for intent in [
+        Seek::Stop(1).into(),
+        Intent::Answer(2),
+        Intent::Speed(Some(Speed::new(12))),
+        Intent::TypeKey(" tea = 2 ".into()),
+        Intent::Sender(sender.clone()),
+        Intent::View(Some(StageView::DATACENTERS)),
+    ] {
+        session.handle(intent).unwrap();
+    }
+    let actions = [
+        UiAction::Theme(ThemeChoice::Dark),
+        UiAction::Hues(Hues::Tol),
+        UiAction::Letters(false),
+        UiAction::Unit(Unit::Round),
+        UiAction::Value(String::new()),
+        UiAction::Panel(Panel::Log),
+        UiAction::Cluster(ClusterTab::Charts),
+        UiAction::Select(Thing::Message(MessageId(3))),
+        UiAction::Select(Thing::Request(RequestId(1))),
+        UiAction::Key("tea".into()),
+        UiAction::Select(Thing::Node(NodeId(4))),
+    ];
+    let ui = actions.into_iter().fold(Rc::new(ui), Reducible::reduce);
+    let (again, its_ui) = open(&write(&session, &ui, "#s=stale-read"));
+    assert_eq!(its_ui, *ui);
+    assert_eq!(again.bookmark(), session.bookmark());
+    assert_eq!((again.sender(), again.speed()), (sender, Some(Speed::new(12))));
+    assert_eq!((again.key_text(), again.answers().answer(1)), (" tea = 2 ", Some(2)));
+}
+
+#[test]
+fn undo_and_start_over_outlast_a_reload() {
+    let (mut session, ui) = open("run #s=five-nodes");
+    session.handle(Action::Ask(Request::put("cart", "tea"))).unwrap();
+    let before = session.bookmark();
+    session.handle(Action::Ring(RingChange::Move(Movable::Node(NodeId(1)), 40))).unwrap();
+    let saved = write(&session, &ui, "");
+    let mut again = open(&saved).0;
+    again.handle(Intent::Undo).unwrap();
+    assert_eq!((again.bookmark(), again.status()), (before, "Undone: B at 40."));
+    let mut again = open(&saved).0;
+    again.handle(Action::StartOver).unwrap();
+    assert_eq!(Some(again.recording().file()), scenarios::open("five-nodes").as_ref());
+}
+
+#[test]
+fn an_address_that_asks_for_something_gets_it_unless_the_page_is_only_loaded_again() {
+    let session = Session::open(scenarios::empty(), Vec::new());
+    let visit = Visit::read(&write(&session, &Ui::default(), "#s=sandbox"));
+    assert!(visit.goes_on("", false) && visit.goes_on("#", false) && visit.goes_on("#s=sandbox", true));
+    assert!(!visit.goes_on("#s=sandbox", false) && !visit.goes_on("#s=overlap", true));
+    assert!(!Visit::read("").goes_on("", true), "nothing was kept");
+}
+
+#[test]
+fn what_another_version_kept_is_left_out() {
+    let (session, ui) = open(
+        "address \nrun #s=sandbox\ntheme purple\nselected-node B\npick 1\nmood good\nundo #v9.x y\n\nkey tea",
+    );
+    assert_eq!((session.name(), session.key()), (Some("sandbox"), "tea"));
+    assert_eq!(ui, Ui::default());
+}
+
+#[test]
+fn a_visit_that_names_inspector_tabs_opens_whole() {
+    let usual = ClusterTab::default();
+    for (view, tab, shown, cluster) in [
+        ("view cluster\n", "Claims", StageView::DATACENTERS, ClusterTab::Claims),
+        ("", "Merkle", StageView::MERKLE, usual),
+        ("", "Versions", StageView::VERSIONS, usual),
+    ] {
+        let (session, ui) = open(&format!(
+            "address #s=sandbox\nrun #s=sandbox&at=23ms\nspeed 32\ntheme dark\nletters off\nlecture off\n{view}context off\n\
+             step gossip round\ntab Node\ncluster {tab}\nvalue oat milk\nkey tea\nvia any\nselected-node 2\n"
+        ));
+        let mut wanted = Ui {
+            theme: ThemeChoice::Dark,
+            letters: false,
+            unit: Unit::Round,
+            tab: Tab::Node,
+            value: "oat milk".into(),
+            cluster,
+            ..Ui::default()
+        };
+        wanted.selection.node = Some(NodeId(2));
+        assert_eq!(ui, wanted);
+        assert_eq!((session.picked_view(), session.speed()), (Some(shown), Some(Speed::new(32))));
+        assert_eq!((session.key(), session.sender().via, session.sender().is_blind), ("tea", Via::Any, true));
+    }
+}
