@@ -17,7 +17,7 @@
 //! # Ok::<(), ringside_player::Refusal>(())
 //! ```
 //!
-//! The session's other methods that change it are the steps of which intents consist. They keep no history for [`Intent::Undo`].
+//! Prefer intents to the session's other methods that change it: most of those keep no history for [`Intent::Undo`].
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 

@@ -115,7 +115,7 @@ impl Session {
         self.jumps = reduces;
     }
 
-    /// The only way to replace the recording. If `change` does, everything that was about the old one ends.
+    /// Changes the run. If that replaces the recording, everything that was about the old one ends.
     pub(crate) fn change_run<T>(&mut self, change: impl FnOnce(&mut Run) -> T) -> T {
         let before = self.generation();
         let result = change(&mut self.run);

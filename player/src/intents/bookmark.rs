@@ -75,7 +75,7 @@ impl Session {
         session.history.entries = past
             .actions
             .into_iter()
-            .map(|(label, bookmark)| Entry { label, bookmark, place: None })
+            .map(|(label, bookmark)| Entry { label, bookmark, checkpoint: None })
             .collect();
         past.answers.all().for_each(|answer| session.record(answer));
         session
@@ -190,7 +190,7 @@ impl Session {
         }
     }
 
-    /// The bookmark's place is one within the comparison. Its end must return to after the visitor's last action, such as a setting.
+    /// Opens the comparison from the end of the visitor's actions, since ending it returns there. The bookmark's place may lie earlier.
     fn resume_comparison(&mut self, bookmark: &Bookmark, versus: &str) -> Result<(), Refusal> {
         let last = bookmark.link.acts.last().map(|last| last.after + 1);
         if last.is_some_and(|last| last > self.position())

@@ -28,12 +28,12 @@ pub(super) struct Entry {
     pub(super) label: String,
     pub(super) bookmark: Bookmark,
     /// `None` for an action from before a reload.
-    pub(super) place: Option<Place>,
+    pub(super) checkpoint: Option<Checkpoint>,
 }
 
 /// What a bookmark does not hold.
 #[derive(Clone, Debug)]
-pub(super) struct Place {
+pub(super) struct Checkpoint {
     /// The branch that the action renames or removes, if any, and then the current one.
     branches: Vec<Mark>,
     /// See [`Session::own_spot`].
@@ -91,6 +91,7 @@ impl Session {
         let status = self.status.clone();
         let moving = self.history.moving.clone();
         let Err(refusal) = change(self) else { return Ok(()) };
+        // `change_run` would end the modes that are restored here.
         self.run.restore(&branch);
         self.activity.return_to(progress)?;
         self.set_stage(stage);
@@ -113,7 +114,7 @@ impl Session {
             self.skip_to_outcome();
         }
         let bookmark = self.bookmark();
-        let place = self.note_place(other);
+        let checkpoint = self.checkpoint(other);
         let fixed_label = fixed_label(&action);
         let branch = self.branch().id;
         let before = self.standing(other);
@@ -130,7 +131,7 @@ impl Session {
         let entries = &mut self.history.entries;
         match entries.last_mut().filter(|_| continues) {
             Some(last) => last.label = label,
-            None => entries.push(Entry { label, bookmark, place: Some(place) }),
+            None => entries.push(Entry { label, bookmark, checkpoint: Some(checkpoint) }),
         }
         entries.drain(..entries.len().saturating_sub(MOST));
         self.history.moving = moved;
@@ -143,9 +144,9 @@ impl Session {
         (self.generation(), self.versus(), other.map(|branch| branch.name.clone()))
     }
 
-    fn note_place(&self, other: Option<u32>) -> Place {
+    fn checkpoint(&self, other: Option<u32>) -> Checkpoint {
         let other = self.branches().iter().filter(|branch| Some(branch.id) == other);
-        Place {
+        Checkpoint {
             branches: other.chain([self.branch()]).map(|branch| self.run.mark(branch)).collect(),
             spot: self.own_spot(),
             step: self.playback.waypoint(&self.run),
@@ -156,10 +157,10 @@ impl Session {
     pub(super) fn take_back(&mut self) -> Result<(), Refusal> {
         self.inputs.slider = None;
         self.history.end_move();
-        let Some(Entry { label, bookmark, place }) = self.history.entries.last().cloned() else {
+        let Some(Entry { label, bookmark, checkpoint }) = self.history.entries.last().cloned() else {
             return self.take_back_unnoted();
         };
-        if place.is_some() {
+        if checkpoint.is_some() {
             self.rewind()?;
             self.restage(&bookmark)?;
         } else {
@@ -187,18 +188,18 @@ impl Session {
 
     /// Returns the run and the activity to where they were before the last action, which stays in the history.
     pub(crate) fn rewind(&mut self) -> Result<(), Refusal> {
-        let Some(place) = self.history.entries.last().and_then(|entry| entry.place.clone()) else {
+        let Some(checkpoint) = self.history.entries.last().and_then(|entry| entry.checkpoint.clone()) else {
             return Ok(());
         };
         self.end_comparison();
         self.return_to_run();
         self.playback.stop();
-        self.change_run(|run| place.branches.iter().for_each(|branch| run.restore(branch)));
-        self.run.move_to_spot(place.spot);
-        if let Some(step) = place.step {
+        self.change_run(|run| checkpoint.branches.iter().for_each(|branch| run.restore(branch)));
+        self.run.move_to_spot(checkpoint.spot);
+        if let Some(step) = checkpoint.step {
             self.playback.narrate_step(step);
         }
-        self.activity.return_to(place.progress)?;
+        self.activity.return_to(checkpoint.progress)?;
         self.end_tour();
         Ok(())
     }

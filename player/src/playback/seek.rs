@@ -1,4 +1,4 @@
-//! The intents that move the clock. None of them changes the run, except that the opening sends its get.
+//! The intents that move the clock. Undo does not count them, even where the opening, an experiment or a lesson acts on the way.
 
 use crate::Session;
 use crate::stage::{Stage, Still};
@@ -33,8 +33,6 @@ pub enum Seek {
     End,
     /// As [`Seek::End`], but a long run is simulated frame by frame.
     TowardsEnd,
-    /// To the outcome that the clock is playing to.
-    Outcome,
     /// To where this many events have happened.
     Position(u64),
     /// As [`Seek::Position`], and narrates that event instead of the story.
@@ -98,7 +96,6 @@ impl Session {
                 self.go_to_end();
             }
             Seek::TowardsEnd => self.go_to_end(),
-            Seek::Outcome => self.skip_to_outcome(),
             Seek::Position(position) => self.go_to_event(position),
             Seek::Event(position) => self.step_to(position),
             Seek::Time(time) => self.go_to_time(time),

@@ -33,6 +33,7 @@ impl Session {
             self.skip_to_outcome();
         }
         self.return_to_run();
+        // The story's own key needs no lookup. The key typed before would hide which one that is.
         self.inputs.key = None;
         let shown = self.shown_key();
         self.inputs.key = Some(text);

@@ -44,11 +44,9 @@ fn a_picked_coordinator_is_picked_again_and_that_of_the_file_stays() {
     assert_eq!(coordinators(&after(&[Put("tea"), Get])), "AAA");
     assert_eq!(coordinators(&after(&[Put("tea"), Reload, Get, DragKey(40)])), "ACC");
     assert_eq!(coordinators(&after(&[Crash(2), Put("tea"), DragKey(40)])), "AD", "C is down");
-    assert_eq!(
-        coordinators(&after(&[Cut(1), Put("tea"), DragKey(80)])),
-        "AE",
-        "the client stays on its side"
-    );
+    assert_eq!(coordinators(&after(&[Cut(1), Put("tea"), DragKey(80)])), "AE");
+    assert_eq!(coordinators(&after(&[Put("tea"), DragKey(20)])), "AB");
+    assert_eq!(coordinators(&after(&[Cut(1), Put("tea"), DragKey(20)])), "AC", "B is on the other side");
 }
 
 #[test]
