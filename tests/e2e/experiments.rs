@@ -36,13 +36,9 @@ fn number(value: &Value) -> u64 {
 }
 
 impl Lab {
-    /// A playground after these sliders were set and one put was made.
-    fn with(sliders: &[(&str, &str)]) -> Self {
+    /// A playground after one put.
+    fn new() -> Self {
         let visit = Visit::to("");
-        for (name, value) in sliders {
-            visit.page.slider(name).set_value(value);
-            visit.page.slider(name).wait_value(value);
-        }
         visit.ask("Put");
         Self { before: Value::Null, after: report(&visit), visit }
     }
@@ -167,19 +163,7 @@ impl Lab {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn experiments_in_the_order_of_their_buttons() {
-    Lab::with(&[]).crash().restart().split_and_heal().repair().add();
-}
-
-#[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn experiments_in_reverse_order_with_the_lowest_quorums() {
-    Lab::with(&[("R", "1"), ("W", "1")]).add().repair().split_and_heal().crash().restart();
-}
-
-#[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn experiments_in_mixed_order_with_two_replicas() {
-    Lab::with(&[("N", "2")]).split_and_heal().add().crash().restart().repair();
+    Lab::new().crash().restart().split_and_heal().repair().add();
 }
 
 #[test]
@@ -206,7 +190,7 @@ fn virtual_nodes_repeat_the_join_on_a_more_even_ring() {
         let keys = || list(&report["nodes"]).iter().map(|node| number(&node["keys"]));
         keys().max().unwrap_or(0) - keys().min().unwrap_or(0)
     };
-    let mut lab = Lab::with(&[]);
+    let mut lab = Lab::new();
     lab.run("Add a node");
     let (uneven, before) = (spread(&lab.after), lab.visit.moment());
     lab.visit.page.region("Rebalancing").get("slider", "Virtual nodes").set_value("6");

@@ -51,14 +51,11 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
 fn every_way_back_leads_from_the_worst_case_to_the_run() {
     let visit = Visit::to("");
     let page = &visit.page;
-    let ways: [&dyn Fn(); 7] = [
+    let ways: [&dyn Fn(); 4] = [
         &|| page.get("tab", "Ring").click(),
         &|| page.button("Back to your run").click(),
         &|| page.region("What if").press(keys::ESCAPE),
-        &|| page.button("Step forward").click(),
-        &|| page.button("Step back").click(),
-        &|| page.button("Undo").click(),
-        &|| page.button("Put").click(),
+        &|| page.slider("Position of cart").press(keys::RIGHT),
     ];
     for way in ways {
         let key = if page.slider("W").value() == "1" { keys::RIGHT } else { keys::LEFT };

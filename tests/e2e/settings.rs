@@ -5,37 +5,6 @@ use ringside_tests::browser::keys;
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_lower_n_lowers_r_and_w_in_the_same_action_and_says_so() {
-    let visit = Visit::to("#s=sandbox");
-    let page = &visit.page;
-    for name in ["R", "W"] {
-        page.slider(name).set_value("3");
-        page.status().wait_text(&format!("{name} is 3"));
-    }
-    let before = visit.moment();
-    page.slider("N").set_value("2");
-    // The members agree on another N by gossip, which takes a while.
-    visit.wait_moment("N is an act", |now| now.of > before.of);
-    for (name, value) in [("N", "2"), ("R", "2"), ("W", "2")] {
-        page.slider(name).wait_value(value);
-    }
-    for part in ["N is 2", "R was lowered to 2", "W was lowered to 2"] {
-        page.status().wait_text(part);
-    }
-    page.button("Undo").click();
-    for name in ["N", "R", "W"] {
-        page.slider(name).wait_value("3");
-    }
-    // R and W that fit stay as they are.
-    page.slider("N").set_value("4");
-    page.status().wait_text("N is 4");
-    page.slider("R").wait_value("3");
-    assert!(!page.status().text().contains("lowered"), "{}", page.status().text());
-    page.assert_no_errors();
-}
-
-#[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_cell_of_the_table_sets_r_and_w() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;

@@ -59,6 +59,11 @@ const RARE: [&str; 3] = [
             { at = '20ms', put = { key = 'cart', value = 'jam', via = 'A' } }]",
 ];
 
+/// With W = 1, its put does not wait for the replicas that are cut off, so its get begins before A avoids them.
+const TOO_SOON: &str = "ringside = 2
+    ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { cart = 2 } }
+    step = [{ partition = [['B', 'C']] }, { put = { key = 'cart', value = 'tea', via = 'A' } }, { get = { key = 'cart', via = 'A' } }]";
+
 /// Changes what a figure says before it is checked.
 type Forgery = fn(&str) -> String;
 
@@ -115,6 +120,7 @@ impl Findings {
         let subject = Subject { reading, op, key, other: None };
         let then = Reading::at(reading.run, scene.beat().position());
         self.sentences(&scene.caption().whole(), &Subject { reading: &then, ..subject });
+        self.sentences(&scene.about_key().caption().whole(), &subject);
         for shown in StageView::ALL.iter().filter(|shown| shown.empty(scene).is_none()) {
             let mut lines = shown.describe(scene);
             if *shown == StageView::QUORUM {
@@ -229,7 +235,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         bounds.expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000")
     });
     let mut findings = examine(seeds, true, None);
-    for (index, file) in RARE.iter().enumerate() {
+    for (index, file) in RARE.iter().chain([&TOO_SOON]).enumerate() {
         findings.examine(&format!("rare {index}"), file, "w=1", true);
     }
     for (index, file) in merges::files().iter().enumerate() {

@@ -10,6 +10,11 @@ use super::statement::{Rule, Subject, lists};
 pub(crate) const RULES: [&[Rule]; 6] = [ANSWERS, CAUSES, PATHS, HOLDINGS, COMPARISONS, MECHANISMS];
 
 const MECHANISMS: &[Rule] = &[
+    ("The key {} lives on {}.", |s, said| s.are(said[1], &s.reading.replicas(s.key?))),
+    ("No node holds a value for it.", |s, _| {
+        let key = s.key?;
+        Some(s.reading.run.setup().nodes().all(|node| s.reading.kept(node, key).is_empty()))
+    }),
     ("{} asks the coordinator, {}: it is a replica", |s, said| {
         Some(s.reading.preference(s.op?).contains(&s.node(said[1])?))
     }),

@@ -120,6 +120,29 @@ pub(crate) const COMPARISONS: &[Rule] = &[
         let [left, right] = Side::both(s)?;
         Some(if left.is_stale() { left.op.start < right.op.start } else { right.op.start < left.op.start })
     }),
+    ("The timing of the get differs.", |s, _| {
+        let [left, right] = Side::both(s)?;
+        Some(
+            left.op.start != right.op.start
+                && left.reading.preference(left.op) == right.reading.preference(right.op),
+        )
+    }),
+    (
+        "With {}, it begins {} earlier and fails: {} has not yet given up on {}, so it asks no fallback.",
+        |s, said| {
+            let mut sides = Side::both(s)?;
+            sides.sort_by_key(|side| succeeded(side.op, u64::MAX));
+            let [early, late] = sides;
+            let asked = early.reading.fan_out(early.op);
+            Some(
+                early.op.start < late.op.start
+                    && early.op.coordinator?.0 == s.node(said[2])?
+                    && asked.iter().all(|node| early.reading.preference(early.op).contains(node))
+                    && s.all(said[3], |node| asked.contains(&node) && !replies(early.op).contains(&node))?
+                    && !late.reading.fallbacks(late.op).is_empty(),
+            )
+        },
+    ),
     ("With {}, the {} {}; with {}, it {}.", |s, said| {
         let [left, right] = Side::both(s)?;
         Some(left.ends_as(said[2])? && right.ends_as(said[4])?)

@@ -151,7 +151,7 @@ impl Session {
         self.run.take_acted();
         act(self)?;
         if self.plays_out() {
-            self.play_last_action(self.jumps);
+            self.play_acted(self.jumps);
         } else {
             self.play_to_answer(self.jumps);
         }

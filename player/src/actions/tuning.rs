@@ -133,7 +133,7 @@ impl Session {
         let change = ConfigChange::between(&now, &shown);
         if change.apply(&now) != now {
             self.try_act(Act::Set(change))?;
-            self.play_last_action(true);
+            self.play_acted(true);
         }
         Ok(())
     }

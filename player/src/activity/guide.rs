@@ -1,5 +1,6 @@
 //! The playground's *Next*. It leads through the opening and through the stops of an experiment, and elsewhere steps through the story.
 
+use super::Activity;
 use crate::playback::outcome::{Outcome, settled};
 use crate::playback::reading;
 use crate::run::Run;
@@ -39,6 +40,10 @@ impl Session {
     pub fn begin_opening(&mut self, still: bool) {
         self.run_to_end();
         let Some(opening) = Opening::of(self.recording()) else { return self.play_last_step(still) };
+        // The opening takes the place of the file's lesson.
+        if matches!(self.activity.base(), Activity::Lesson(_)) {
+            *self.activity.base_mut() = Activity::Free(Guide::default());
+        }
         self.go_to_waypoint(opening.put()[0]);
         self.follow(Course::Put(Box::new(opening)));
         if !still {
@@ -217,11 +222,15 @@ impl Session {
 
     /// Goes to the stop of [`Experiment::Balance`] with this index, or to its last.
     pub(crate) fn go_to_tokens(&mut self, index: usize) {
-        let index = index.min(TOKENS.len() - 1);
-        let recording = Recording::open(self.recording().file().with_vnodes(TOKENS[index]), Vec::new());
-        self.change_run(|run| run.replace(plural::count(TOKENS[index], "virtual node"), recording));
+        self.go_to_tokens_of(TOKENS[index.min(TOKENS.len() - 1)]);
+    }
+
+    /// Replaces the run by one with this many tokens per node, which counts as the last stop that has no more.
+    pub(crate) fn go_to_tokens_of(&mut self, vnodes: u32) {
+        let recording = Recording::open(self.recording().file().with_vnodes(vnodes), Vec::new());
+        self.change_run(|run| run.replace(plural::count(vnodes, "virtual node"), recording));
         self.go_to_end();
-        self.follow(Course::Tokens(index));
+        self.follow(Course::Tokens(TOKENS.iter().rposition(|tokens| *tokens <= vnodes).unwrap_or(0)));
     }
 
     fn course(&self) -> Option<&Course> {

@@ -7,7 +7,7 @@ pub(crate) use proposal::Proposal;
 use crate::{Action, RingChange, Session, Setting, Until};
 use ringside_core::Key;
 use ringside_scene::{Experiment, Movable};
-use ringside_sim::{Act, ConfigChange, ScenarioFile};
+use ringside_sim::{Act, ConfigChange, ScenarioFile, Setup};
 
 impl Session {
     /// Does several actions at one moment; one Undo takes them all back. `label` describes them together.
@@ -22,6 +22,15 @@ impl Session {
     #[deprecated(note = "use `Session::handle` with `Action::ForTask`")]
     pub fn act_for_task(&mut self, act: &Act) {
         self.act(self.for_task(act.clone()));
+    }
+
+    /// Plays to the outcome of the action that was just performed, as [`Session::play_out`] does.
+    #[deprecated(note = "`Session::handle` plays an action to its outcome")]
+    pub fn play_last_action(&mut self, still: bool) {
+        if !self.run.is_scripted() {
+            self.run_on(self.run.at_once());
+        }
+        self.play_acted(still);
     }
 
     /// Sets R and W where the clock stands, in one action. Neither exceeds N.
@@ -57,6 +66,11 @@ impl Session {
     /// Repeats the run with another number of hashed tokens per node. Consecutive calls leave one branch.
     #[deprecated(note = "use `Session::handle` with `Action::Ring`")]
     pub fn repeat_with_vnodes(&mut self, vnodes: u32) {
+        // The stops of `Experiment::Balance` count as such calls, so their branch is reused.
+        if self.tokens_timeline().is_some() && !self.branch().named {
+            let vnodes = vnodes.clamp(1, Setup::MAX_VNODES);
+            return self.go_to_tokens_of(vnodes);
+        }
         self.repeat_or_warn(RingChange::Tokens(vnodes));
     }
 

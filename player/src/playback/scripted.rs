@@ -87,8 +87,8 @@ impl Session {
         }
     }
 
-    /// Plays to the outcome of the action that was just performed, as [`Session::play_out`] does.
-    pub fn play_last_action(&mut self, still: bool) {
+    /// Plays to the outcome of the action that was just performed. Only a scripted run is not simulated ahead already.
+    pub(crate) fn play_acted(&mut self, still: bool) {
         if self.run.is_scripted() {
             self.run_on(self.run.at_once());
         }

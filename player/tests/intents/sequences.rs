@@ -8,11 +8,11 @@ use crate::moves::Move::{
 use crate::moves::caption;
 use crate::rules::Visitor;
 use ringside_core::NodeId;
-use ringside_player::Quorum::{R, W};
+use ringside_player::Quorum::{N, R, W};
 use ringside_player::{Action, Intent, Request, RingChange, Seek, Session};
 use ringside_scene::{Experiment, Movable, StageView};
-use ringside_sim::OpOutcome;
 use ringside_sim::scenario::PLAYGROUND;
+use ringside_sim::{Act, OpOutcome};
 
 const FINISH: Move = Go(Seek::End);
 
@@ -164,4 +164,44 @@ fn a_session_keeps_its_stage_while_another_one_is_open() {
         session.succeed(&after(&[]));
         assert_eq!((session.bookmark(), caption(&session)), left, "{moves:?}");
     }
+}
+
+#[test]
+fn beyond_its_history_undo_goes_on_one_manual_action_at_a_time() {
+    let mut session = crate::open(&built_in("sandbox"), Default::default());
+    for index in 0..205 {
+        let act = if index % 2 == 0 { Act::Crash(NodeId(0)) } else { Act::Restart(NodeId(0)) };
+        session.handle(Action::Act(act)).unwrap();
+    }
+    for left in (0..205).rev() {
+        session.handle(Intent::Undo).unwrap();
+        assert_eq!(session.recording().acts().len(), left);
+    }
+    assert!(session.handle(Intent::Undo).is_err());
+}
+
+#[test]
+fn an_answer_belongs_to_its_lesson() {
+    let mut answered = crate::open(&built_in("hash-ring"), Default::default());
+    for intent in [Seek::Stop(0).into(), Intent::Answer(1)] {
+        answered.handle(intent).unwrap();
+    }
+    let mut other = crate::open(&built_in("load-balance"), Default::default());
+    other.succeed(&answered);
+    other.handle(Seek::Stop(0)).unwrap();
+    assert_eq!([&answered, &other].map(|session| session.answers().answer(0)), [Some(1), None]);
+}
+
+#[test]
+fn a_lower_n_lowers_r_and_w_in_the_same_action_and_says_so() {
+    let quorums = |session: &Session| {
+        let config = session.tuned_config();
+        [config.n, config.r, config.w]
+    };
+    let all = [Workbench(true), Slide(R, 3), Slide(W, 3)];
+    let lowered = after(&[&all[..], &[Slide(N, 2)]].concat());
+    assert_eq!(quorums(&lowered), [2, 2, 2]);
+    assert!(lowered.status().contains("R was lowered to 2, too; W was lowered to 2"), "{}", lowered.status());
+    assert_eq!(quorums(&after(&[&all[..], &[Slide(N, 2), Undo]].concat())), [3, 3, 3]);
+    assert_eq!(quorums(&after(&[&all[..], &[Slide(N, 4)]].concat())), [4, 3, 3]);
 }

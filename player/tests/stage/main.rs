@@ -14,5 +14,6 @@ mod mechanisms;
 mod pictures;
 mod points;
 mod proposals;
+mod released;
 mod ring;
 mod steps;

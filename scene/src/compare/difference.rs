@@ -6,6 +6,7 @@ use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::cause::{self, Reach, Staleness};
 use crate::facts::event;
+use crate::facts::timing::TooSoon;
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use crate::story::violation;
@@ -13,7 +14,6 @@ use crate::{Selection, View};
 use ringside_core::{Quorum, Span};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::guarantee::quorums_overlap;
-use ringside_sim::warnings::unsuspected;
 use ringside_sim::{Op, OpOutcome, Recording, Versus, What};
 
 type Runs<'a> = [&'a Recording; 2];
@@ -179,23 +179,15 @@ fn head_start(runs: Runs<'_>, gets: [&Op; 2], flaws: [Option<Flaw>; 2], names: &
     })
 }
 
-/// The cause of a get that fails on one side only, if it began there before its coordinator had given up on the silent replicas, and
-/// on the other side late enough for a fallback. The settings have then only moved it. `first` is where both sides begin.
+/// The sentence for a get that the settings have only moved. `first` is where both sides begin.
 fn too_soon(runs: Runs<'_>, gets: [&Op; 2], first: &Stop, names: &[Side; 2]) -> Option<Sentence> {
-    let delay = |side: usize| gets[side].start.since(first.spots[side].at).as_micros();
-    let [early, late] = [[0, 1], [1, 0]].into_iter().find(|[early, late]| delay(*early) < delay(*late))?;
-    let silent = unsuspected(runs[early], gets[early])?;
-    let needs = [0, 1].map(|side| runs[side].trace().level(runs[side].setup(), gets[side]));
-    if needs[0] != needs[1] || Flaw::of(runs[late], gets[late]).is_some_and(Flaw::is_failure) {
-        return None;
-    }
-    at_the_end(runs[late], gets[late], |view| cause::fallbacks(view, gets[late]).pop())?;
-    at_the_end(runs[early], gets[early], |view| {
+    let TooSoon { side, earlier, silent } = TooSoon::of(runs, gets, first.spots.map(|spot| spot.at))?;
+    at_the_end(runs[side], gets[side], |view| {
         let rest = format!(
             "With {}, it begins {} earlier and fails: {} has not yet given up on {}, so it asks no fallback.",
-            names[early],
-            text::rounded(Span::from_micros(delay(late) - delay(early))),
-            view.name(gets[early].coordinator?.0),
+            names[side],
+            text::rounded(earlier),
+            view.name(gets[side].coordinator?.0),
             text::few(view, &silent)
         );
         Some(Sentence::new("The timing of the get differs.", rest))

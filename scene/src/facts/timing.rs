@@ -1,7 +1,8 @@
-//! Two runs of the same requests that differ only in how long those take.
+//! Two runs of the same requests that differ only in when those begin, or in how long they take.
 
 use super::answer::{Flaw, Reply};
-use ringside_core::{RequestId, Span, Time};
+use ringside_core::{Kind, NodeId, RequestId, Span, Time};
+use ringside_sim::warnings::unsuspected;
 use ringside_sim::{Op, Recording, Trace};
 
 /// The most requests that one picture can draw to scale.
@@ -45,6 +46,42 @@ pub(crate) fn periods(runs: [&Recording; 2], mut ops: Vec<[&Op; 2]>) -> Option<[
         sides.iter_mut().filter_map(|side| side.last_mut()).for_each(|period| period.length = length);
     }
     Some(sides)
+}
+
+/// A sloppy get that fails on one side only because it began sooner there: its coordinator had not yet given up on the silent
+/// replicas, and asked nobody else. On the other side, the same coordinator got the same quorum with fallbacks for them.
+#[derive(Clone, Debug)]
+pub(crate) struct TooSoon {
+    /// The side on which it fails.
+    pub(crate) side: usize,
+    pub(crate) earlier: Span,
+    pub(crate) silent: Vec<NodeId>,
+}
+
+impl TooSoon {
+    /// `begins` has the time at which the story begins on each side.
+    pub(crate) fn of(runs: [&Recording; 2], gets: [&Op; 2], begins: [Time; 2]) -> Option<Self> {
+        let delay = |side: usize| gets[side].start.since(begins[side]).as_micros();
+        let [early, late] =
+            [[0, 1], [1, 0]].into_iter().find(|[early, late]| delay(*early) < delay(*late))?;
+        let silent = unsuspected(runs[early], gets[early])?;
+        let quorum = |side: usize| {
+            let (coordinator, began) = gets[side].coordinator?;
+            let replicas = runs[side].snapshot(began).owners(&gets[side].key);
+            Some((coordinator, replicas, runs[side].trace().level(runs[side].setup(), gets[side])))
+        };
+        let (coordinator, replicas, _) = quorum(early).filter(|its| Some(its) == quorum(late).as_ref())?;
+        let asked = |side: usize| {
+            let sent = gets[side].sent.iter().map(move |id| &runs[side].trace().message(*id).envelope);
+            sent.filter(|sent| sent.from == coordinator && sent.message.kind() == Kind::Read)
+                .map(|sent| sent.to)
+        };
+        let is_moved = !Flaw::of(runs[late], gets[late]).is_some_and(Flaw::is_failure)
+            && asked(early).all(|node| replicas.contains(&node))
+            && asked(late).any(|node| !replicas.contains(&node))
+            && gets[late].end.as_ref()?.replies.iter().all(|node| !silent.contains(node));
+        is_moved.then(|| Self { side: early, earlier: Span::from_micros(delay(late) - delay(early)), silent })
+    }
 }
 
 /// How long the client waited for its answer.

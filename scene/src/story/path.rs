@@ -96,17 +96,25 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
 }
 
 impl Scene<'_> {
+    /// [`Scene::path`], unless the picture has turned to another key since that request.
+    #[must_use]
+    pub fn path_of_shown_key(&self) -> Option<Path> {
+        let is_shown = self.phase.is_some() || self.view.key() == Some(&self.followed_request()?.key);
+        is_shown.then(|| self.path()).flatten()
+    }
+
+    fn followed_request(&self) -> Option<&Op> {
+        let latest = || {
+            self.latest(|subject| if let Subject::Request(request) = subject { Some(request) } else { None })
+        };
+        self.view.trace().op(self.phase.map(|(request, _)| request).or_else(latest)?)
+    }
+
     /// The path of the request that the story is about, or was about last. `None` before the first one.
     #[must_use]
     pub fn path(&self) -> Option<Path> {
         let view = &self.view;
-        let latest = || {
-            self.latest(|subject| if let Subject::Request(request) = subject { Some(request) } else { None })
-        };
-        let op = view.trace().op(self.phase.map(|(request, _)| request).or_else(latest)?)?;
-        if self.phase.is_none() && view.key() != Some(&op.key) {
-            return None;
-        }
+        let op = self.followed_request()?;
         let phases = phases(view.recording, op);
         let since = op.coordinator.map_or(u64::MAX, |(_, since)| since);
         let is_reached = |(phase, spot): &(Phase, Spot)| match (self.phase, phase) {

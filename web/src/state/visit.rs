@@ -77,8 +77,10 @@ impl Visit {
         };
         let mut past = Past::default();
         past.opened = opened.map(|opened| opened.link.file);
+        // Undo must not skip an action that this release cannot open, so it ends there.
         past.actions =
-            self.actions.iter().filter_map(|(label, run)| Some((label.clone(), open(run)?))).collect();
+            self.actions.iter().rev().map_while(|(label, run)| Some((label.clone(), open(run)?))).collect();
+        past.actions.reverse();
         past.answers = self.answers.clone();
         let session = Session::of_bookmark(&bookmark, past);
         let sender = bookmark.is_workbench.then(|| Intent::Sender(self.sender.clone()));

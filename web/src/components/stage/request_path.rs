@@ -12,7 +12,7 @@ const SEEN: &str = "What clients saw";
 #[function_component]
 pub(crate) fn RequestPath() -> Html {
     let page = use_page();
-    let (path, answers) = page.with_scene(|scene| (scene.path(), scene.answers(ANSWERS)));
+    let (path, answers) = page.with_scene(|scene| (scene.path_of_shown_key(), scene.answers(ANSWERS)));
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">
             { for path.map(|path| phases(&page, path)) }
