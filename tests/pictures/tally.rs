@@ -104,7 +104,11 @@ fn fits(reading: &Reading<'_>, op: &Op, node: NodeId, sign: Sign) -> bool {
         || !responses.is_empty();
     let has_counted = counted(reading, op).contains(&node);
     let counts_later = op.end.as_ref().is_some_and(|_| replies(op).contains(&node));
+    let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
+    let could_answer = op.coordinator.is_some_and(|(from, _)| reading.now.reachable(from, node));
     match sign {
+        Sign::Cross | Sign::Awaited if is_refused && could_answer => false,
+        Sign::Blank if is_refused && could_answer => true,
         Sign::Counted => has_counted,
         Sign::Late => !has_counted && (has_arrived || is_coordinator),
         Sign::Hint => !has_counted && !is_replica && op.kind.is_write() && (has_arrived || is_coordinator),

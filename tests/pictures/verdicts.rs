@@ -128,7 +128,7 @@ pub(crate) const COMPARISONS: &[Rule] = &[
         )
     }),
     (
-        "With {}, it begins {} earlier and fails: {} has not yet given up on {}, so it asks no fallback.",
+        "With {}, it begins {} earlier, before {} gives up on {}, so it asks no fallback and fails.",
         |s, said| {
             let mut sides = Side::both(s)?;
             sides.sort_by_key(|side| succeeded(side.op, u64::MAX));

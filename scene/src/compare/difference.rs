@@ -184,7 +184,7 @@ fn too_soon(runs: Runs<'_>, gets: [&Op; 2], first: &Stop, names: &[Side; 2]) -> 
     let TooSoon { side, earlier, silent } = TooSoon::of(runs, gets, first.spots.map(|spot| spot.at))?;
     at_the_end(runs[side], gets[side], |view| {
         let rest = format!(
-            "With {}, it begins {} earlier and fails: {} has not yet given up on {}, so it asks no fallback.",
+            "With {}, it begins {} earlier, before {} gives up on {}, so it asks no fallback and fails.",
             names[side],
             text::rounded(earlier),
             view.name(gets[side].coordinator?.0),

@@ -59,8 +59,8 @@ impl Tally {
             (*request == op.request).then(|| preference.to_vec())
         })?;
         // A refused get asks nobody, because replicas are missing and not because it needs none.
-        let has_reserve =
-            asks_only_needed(view, op) && op.end.as_ref().is_none_or(|end| end.refused().is_none());
+        let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
+        let has_reserve = asks_only_needed(view, op) && !is_refused;
         if view.position < since {
             let asked = fan_out(view, op);
             let is_awaited = |node: &&NodeId| !has_reserve || **node == coordinator || asked.contains(node);
@@ -81,6 +81,9 @@ impl Tally {
                 if is_hint { Response::Hint } else { Response::Late }
             } else if (is_elsewhere || has_reserve) && talk.asks.is_empty() {
                 return None;
+            } else if is_refused {
+                // Nobody was asked, so only a replica that could not have answered is missing.
+                (!view.snapshot.reachable(coordinator, node)).then_some(Response::Missing)?
             } else if notes.is_over || node != coordinator && talk.is_broken_off() {
                 Response::Missing
             } else {

@@ -14,6 +14,8 @@ use yew::prelude::*;
 /// The space between the card and its subject, and between the card and the stage's edge, in pixels.
 const GAP: f64 = 10.0;
 const EDGE: f64 = 4.0;
+/// The most height of a card with one button.
+const LOW: f64 = 60.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ActionsProps {
@@ -48,11 +50,13 @@ pub(super) fn Actions(&ActionsProps { room }: &ActionsProps) -> Html {
     html! { <div class="actions" ref={card} role="group" aria-label={format!("Actions of {name}")}>{ buttons }</div> }
 }
 
-/// The top left corner of a card beside a disc: on its outer side, or else on its inner one, and within the room.
+/// The top left corner of a card beside a disc: within the room, and on its outer side if it fits there. A low card
+/// stands on the inner side, where it covers neither the node's value nor much else.
 fn beside(at: Point, radius: f64, card: Size, room: Size) -> Point {
     let (left, right) = (at.x - radius - GAP - card.width, at.x + radius + GAP);
     let fits_right = right + card.width + EDGE <= room.width;
-    let x = if fits_right && (at.x >= room.width / 2.0 || left < EDGE) { right } else { left };
+    let prefers_right = (at.x >= room.width / 2.0) == (card.height > LOW);
+    let x = if fits_right && (prefers_right || left < EDGE) { right } else { left };
     let y = (at.y - card.height / 2.0).min(room.height - card.height - EDGE);
     Point::new(x.max(EDGE), y.max(EDGE))
 }

@@ -76,7 +76,7 @@ pub(crate) fn StageViews() -> Html {
             if page.session().set_aside().is_some() {
                 <button type="button" class="follow primary" onclick={choose.reform(move |_| last)}>{ "Back to your run" }</button>
             } else if page.shows_what_if() {
-                <button type="button" class="follow" onclick={page.on(Intent::Touch(None))}>{ "Back to your run" }</button>
+                <button type="button" class="follow back" onclick={page.on(Intent::Touch(None))}>{ "Back to your run" }</button>
             } else if page.session().picked_view().is_some() {
                 <button type="button" class="follow" title="Let the stage follow what is being narrated"
                     onclick={page.on(Intent::View(None))}>{ "Follow" }</button>

@@ -98,6 +98,10 @@ fn ask(page: &Page, request: Request) {
     page.send(Action::Ask(request));
     // A mistake is shown at its field, which must stay in view.
     if is_valid {
+        // In the playground, the card of a selected node would cover the request.
+        if page.mode() == Mode::Playground {
+            page.dispatch(UiAction::Deselect);
+        }
         page.dispatch(UiAction::FollowLatest);
         stage::bring_into_view();
     }
