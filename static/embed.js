@@ -6,7 +6,7 @@ const EVENTS = ["ready", "play", "pause", "step", "marker", "violation", "change
 // The calls that a page may make: the methods of the element.
 const CALLS = [
   "play", "pause", "step", "back", "seek", "put", "get", "delete", "apply", "config", "set", "state", "ops", "claims",
-  "exportTrace", "exportSvg", "link",
+  "exportTrace", "exportSvg", "link", "choose",
 ];
 
 const player = document.createElement("ringside-player");
@@ -14,10 +14,13 @@ const player = document.createElement("ringside-player");
 const read = () => {
   const fragment = location.hash.slice(1);
   const given = new Map();
-  const details = fragment.match(/&(phase|picked|lookup)=[^&]*/g)?.join("") ?? "";
-  for (const part of fragment.split("&").filter(Boolean)) {
+  // A `tune` with "=" is not the attribute: it has the values that were chosen in a challenge.
+  const chosen = /&tune=[^&]*(=|%3D)[^&]*/i.exec(fragment)?.[0] ?? "";
+  const details = (fragment.match(/&(phase|picked|lookup)=[^&]*/g)?.join("") ?? "") + chosen;
+  for (const part of fragment.replace(chosen, "").split("&").filter(Boolean)) {
     const [, key, value] = /^([a-z]+)(?:=(.*))?$/.exec(part) ?? [];
-    if (key === "s" || key === "scenario") given.set("scenario", decoded(value));
+    if (key === "s" && chosen) given.set("src", `#${part}${chosen}`);
+    else if (key === "s" || key === "scenario") given.set("scenario", decoded(value));
     else if (KEYS.includes(key) || misspelt(key ?? "")) given.set(key, decoded(value));
     else if (/^v\d+\./.test(part)) given.set("src", `#${part}${details}`);
   }

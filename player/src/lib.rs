@@ -40,6 +40,7 @@ pub use actions::{Action, sites};
 pub use activity::answers::{Answer, Answers};
 pub use activity::challenge::{ChallengeState, Control};
 pub use activity::lesson_step::{LessonStep, TaskState};
+pub use activity::tuned::Tuning;
 pub use activity::workbench::Sender;
 pub use intents::bookmark::{Bookmark, Past};
 pub use intents::{Intent, Refusal};
@@ -49,6 +50,7 @@ pub use playback::{clock, units};
 pub use run::verdicts::{Moment, Question};
 pub use run::{Branch, Fork, label};
 pub use session::Session;
+pub use stage::press::Press;
 pub use stage::sketch::Drag;
 pub use stage::status::StatusKind;
 

@@ -6,6 +6,7 @@ mod markers;
 mod moment;
 mod request;
 mod screen;
+mod tuned;
 
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::documents::document;
@@ -13,6 +14,7 @@ pub use markers::{END, marker, markers, time_named};
 pub use moment::{moment, moment_for};
 pub use request::Request;
 pub use screen::{Screen, Shot};
+pub use tuned::{moment_to_tune, view_to_tune};
 
 use crate::compare::Pair;
 use crate::draw::board::Board;

@@ -32,8 +32,8 @@ pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{
-    Answer, Beat, Chapter, Experiment, Gesture, Opening, Path, Performed, Presentation, Requirement, Scene,
-    Story, Timeline, Waypoint,
+    Answer, Beat, Chapter, Experiment, Gesture, Landmark, Opening, Path, Performed, Presentation,
+    Requirement, Scene, Story, Timeline, Waypoint,
 };
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};

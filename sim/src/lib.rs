@@ -67,6 +67,7 @@ pub mod share;
 pub mod snapshot;
 mod spelling;
 pub mod trace;
+pub mod tuning;
 pub mod vocabulary;
 pub mod warnings;
 pub mod wire;

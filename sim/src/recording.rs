@@ -14,7 +14,8 @@ mod stops;
 mod twin;
 
 pub use admit::{check_key, check_value};
-pub use twin::{Twin, TwinError};
+pub(crate) use twin::Recasting;
+pub use twin::{Telling, Twin, TwinError};
 
 use self::room::Room;
 use crate::act::{Act, Operation};
@@ -79,6 +80,8 @@ pub struct Recording {
     acts: Vec<Placed>,
     /// See [`Recording::picked`].
     picked: Vec<usize>,
+    /// How many of `acts`, counted from the first, repeat the steps of a scenario.
+    scripted: usize,
     /// How many of `acts` have been done, counted from the first.
     done: usize,
     trace: Trace,
@@ -121,6 +124,7 @@ impl Recording {
             labels: Arc::default(),
             acts,
             picked: Vec::new(),
+            scripted: 0,
             done: 0,
             trace,
             checkpoints: vec![Checkpoint { world: Arc::new(head.clone()), size: 0, room: Room::default() }],
@@ -129,6 +133,12 @@ impl Recording {
             head,
             finished: false,
         }
+    }
+
+    /// The manual actions, without those that repeat the steps of a scenario under a reader's choices.
+    #[must_use]
+    pub fn own_acts(&self) -> &[Placed] {
+        &self.acts[self.scripted..]
     }
 
     /// The whole scenario file of the run.

@@ -139,7 +139,7 @@ class Editor {
     for (const tab of pane.all) tab.onclick = () => this.#showPane(tab);
     for (const tab of view.all) tab.onclick = () => this.#setOption("view", tab.value || undefined);
     saving.onclick = () => this.#offerExport();
-    controls.onchange = () => this.#setOption("controls", controls.selectedIndex > 0 ? controls.value : undefined);
+    controls.onchange = () => this.#setOption("controls", controls.value === usualControls(this.#field.text()) ? undefined : controls.value);
     current.onclick = () => this.#attempt(async () => this.#replace(await this.#currentRun()));
     open.onclick = () => file.click();
     file.onchange = () => {
@@ -251,7 +251,7 @@ class Editor {
     this.#drawn = text;
     const asked = optionIn(text, "view")?.toLowerCase();
     view.select(view.all.find((tab) => tab.value === asked || tab.textContent?.toLowerCase() === asked) ?? view.all[0]);
-    controls.value = optionIn(text, "controls") ?? "transport";
+    controls.value = optionIn(text, "controls") ?? usualControls(text);
 
     const size = /** @type {[number, number, boolean]} */ ([room.clientWidth, Math.min(room.clientWidth * 0.75, 480), isDark(room)]);
     const step = this.#followsCursor ? this.#step : undefined;
@@ -295,7 +295,7 @@ class Editor {
 
   async #insertWords() {
     const [{ text, view }, { exported }] = await Promise.all([this.#settled(), import("../export/index.js")]);
-    const fence = withOptions(text, { view, controls: optionIn(text, "controls") ?? "transport" });
+    const fence = withOptions(text, { view, controls: optionIn(text, "controls") ?? usualControls(text) });
     const table = await (await exported("words", fence, { page: this.#page })).text();
     const [before, after] = [this.#field.text(), withWords(this.#field.text(), table)];
     if (after === undefined) throw new Error("write your words as a table under [words] first.");
@@ -343,6 +343,9 @@ class Editor {
     }
   }
 }
+
+/** @param {string} text */
+const usualControls = (text) => (optionIn(text, "tune") ? "none" : "transport");
 
 /** @param {unknown} error */
 const isAborted = (error) => error instanceof DOMException && error.name === "AbortError";

@@ -6,17 +6,31 @@ import { placeAfter } from "./toml.js";
 
 /** @import { Schema, Suggest, Suggestion } from "./types.js" */
 
-/** What the option `hide` can leave out. */
-const DETAILS = Object.entries({
-  positions: "the numbers of tokens and keys",
-  timestamps: "those of last-write-wins",
-  vectors: "version vectors",
-  tally: "which responses counted",
-  late: "responses that arrive after the client has its answer",
-  background: "handoff, anti-entropy and transfers",
-}).map(([label, detail]) => ({ label, detail }));
-/** The end of a line that is in the value of `hide`: the names before the one that is being typed, and that one. */
-const IN_HIDE = /\shide\s*=\s*(["'](?:\w+[\s,+]+)*|(?:\w+\+)*)(\w*)$/;
+/** The items of the options that are lists, each with what it stands for. */
+const ITEMS = {
+  hide: {
+    positions: "the numbers of tokens and keys",
+    timestamps: "those of last-write-wins",
+    vectors: "version vectors",
+    tally: "which responses counted",
+    late: "responses that arrive after the client has its answer",
+    background: "handoff, anti-entropy and transfers",
+  },
+  tune: {
+    n: "a slider for N",
+    r: "a slider for R",
+    w: "a slider for W",
+    quorum: "sloppy or strict",
+    versions: "siblings or last-write-wins",
+    read_repair: "when reads repair",
+    vnodes: "a slider for the tokens per node",
+    keys: "drag the keys round a placed ring",
+    tokens: "drag the nodes round a placed ring",
+    down: "select the nodes that crash",
+  },
+};
+/** The end of a line that is in such a list: its option, the items before the one that is being typed, and that one. */
+const IN_LIST = /\s(hide|tune)\s*=\s*(["'](?:\w+[\s,+]+)*|(?:\w+[,+])*)(\w*)$/;
 
 /**
  * A schema and all that it may stand for: its alternatives, and the elements of a list.
@@ -76,8 +90,11 @@ export const suggester = (schema, views) => (text, offset, asked) => {
   // A word that is complete gets no list, which would swallow the Enter that ends its line.
   const offer = (/** @type {Suggestion[]} */ options, typed = word) =>
     options.some(({ label, apply = label }) => apply === typed) ? null : { from: offset - typed.length, options };
-  const [, hidden, detail] = (PLAYER_LINE.test(line) && IN_HIDE.exec(line)) || [];
-  if (hidden !== undefined) return detail || asked ? offer(DETAILS.filter(({ label }) => !hidden.includes(label)), detail) : null;
+  const [, list, listed, item] = (PLAYER_LINE.test(line) && IN_LIST.exec(line)) || [];
+  if (list === "hide" || list === "tune") {
+    const left = Object.entries(ITEMS[list]).filter(([label]) => !listed.split(/\W/).includes(label));
+    return item || asked ? offer(left.map(([label, detail]) => ({ label, detail })), item) : null;
+  }
   // Within a string or a comment, the author writes what they like.
   const rest = before.replace(PLAYER_LINE, "").replace(/"(?:[^"\\]|\\.)*"|'[^']*'/g, "");
   if (/["'#]/.test(rest) || (!word && !asked)) return null;

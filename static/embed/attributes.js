@@ -1,10 +1,10 @@
 // The attributes of <ringside-player>, and the mistakes in them that can be found without the simulator.
 
 /** A change of one of these opens another run. */
-export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure", "hide", "node"];
-export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare", "heading", "duration"];
+export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure", "hide", "node", "tune"];
+export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare", "heading", "duration", "loop"];
 /** These need no value. */
-export const FLAGS = ["autoplay", "bare", "heading"];
+export const FLAGS = ["autoplay", "bare", "heading", "loop"];
 
 export const CHOICES = new Map([
   ["controls", ["transport", "full", "sliders", "lesson", "challenge", "none"]],
@@ -33,7 +33,7 @@ export function mistakeIn(name, value) {
   if (name === "speed" && !(Number(value) >= 0.05 && Number(value) <= 100)) return `${wrong} a factor from 0.05 to 100, such as 2`;
   const pixels = Number(/^(\d+)(px)?$/.exec(value)?.[1]);
   if (name === "height" && !(pixels >= 100 && pixels <= 10_000)) return `${wrong} a number of pixels from 100 to 10000, such as 360`;
-  if (["bare", "heading"].includes(name) && ![name, "true", "1", "false", "0"].includes(value)) return `${wrong} true or false`;
+  if (["bare", "heading", "loop"].includes(name) && ![name, "true", "1", "false", "0"].includes(value)) return `${wrong} true or false`;
   return undefined;
 }
 
@@ -44,8 +44,8 @@ export function mistakeIn(name, value) {
 export function misspelt(name) {
   const shortened = (/** @type {string} */ word) => [word, ...Array.from(word, (_, at) => word.slice(0, at) + word.slice(at + 1))];
   if (name.length < 4 || ATTRIBUTES.includes(name)) return undefined;
-  // Hosts have attributes such as `mode` and `side`.
-  const guessed = ATTRIBUTES.filter((known) => !["hide", "node"].includes(known));
+  // Hosts have attributes such as `mode`, `side`, `tone` and `logo`.
+  const guessed = ATTRIBUTES.filter((known) => !["hide", "node", "tune", "loop"].includes(known));
   return guessed.find((known) => shortened(known).some((word) => shortened(name).includes(word)));
 }
 
@@ -79,3 +79,16 @@ export function flag(element, name) {
   const value = element.getAttribute(name);
   return value !== null && !/^(false|0)$/.test(value) && !mistakeIn(name, value);
 }
+
+/**
+ * What the reader may change: by the attribute, or else by the link in `src`. There, a `tune` with "=" has chosen values instead.
+ * @param {Element} element
+ */
+export const tuneOf = (element) =>
+  option(element, "tune") ?? /#.*&tune=((?:[a-z_,+-]|%2C|%20)+)(?:&|$)/i.exec(option(element, "src") ?? "")?.[1].replace(/%2C|%20/gi, ",");
+
+/**
+ * A player's `controls`. One with `tune` has no others, unless the attribute names them.
+ * @param {Element} element
+ */
+export const controlsOf = (element) => option(element, "controls") ?? (tuneOf(element) ? "none" : "transport");

@@ -38,7 +38,7 @@ export function viewFor(attribute, link = "") {
  * @throws {AttributeError}
  */
 export async function begin(cluster, attribute, view, pause) {
-  const [at, step, controls, versus] = ["at", "step", "controls", "versus"].map(attribute);
+  const [at, step, controls, versus, tune] = ["at", "step", "controls", "versus", "tune"].map(attribute);
   for (const name of ["from", "hide", "node"]) {
     const value = attribute(name);
     if (value) applying(name, () => cluster.present(name, value));
@@ -46,6 +46,7 @@ export async function begin(cluster, attribute, view, pause) {
   if (controls === "lesson") applying("controls", () => cluster.teach());
   if (controls === "challenge") applying("controls", () => cluster.beginChallenge());
   if (versus) applying("versus", () => cluster.compare(versus));
+  if (tune) applying("tune", () => cluster.tune(tune));
   if (at) {
     applying("at", () => cluster.beginAt(at));
   } else if (step) {

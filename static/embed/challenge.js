@@ -2,6 +2,7 @@
 
 import { relabel, wordFor } from "./look.js";
 import { make, paragraph } from "./markup.js";
+import { settingControl } from "./settings.js";
 
 /** @import { Challenge, Gesture, Look, Requirement, Setting, Texts } from "./types.js" */
 
@@ -87,32 +88,12 @@ export class ChallengePanel {
   }
 
   /**
-   * A slider for a number, a checkbox for the sloppy quorum, and otherwise a button for each value.
    * @param {Setting} setting
    * @param {number} at
    */
-  #setting({ name, label, choices, slider }, at) {
-    const tune = (/** @type {string} */ value) => this.#perform(["tune", name, value]);
-    const follow = (/** @type {(setting: Setting) => void} */ update) => this.#updates.push(({ controls }) => update(controls[at]));
-    if (slider) {
-      const [input, shown] = [make("input", { type: "range", "aria-label": label, min: "1" }), make("span")];
-      input.oninput = () => tune(input.value);
-      follow((now) => {
-        Object.assign(input, { max: now.choices.length, value: now.chosen + 1 });
-        shown.textContent = input.value;
-      });
-      return make("span", { class: "slider" }, make("b", {}, label), input, shown);
-    }
-    if (name === "quorum") {
-      const input = make("input", { type: "checkbox" });
-      input.onchange = () => tune(choices[Number(input.checked)][0]);
-      follow(({ chosen }) => Object.assign(input, { checked: chosen === 1 }));
-      return make("label", { class: "row" }, input, label);
-    }
-    const buttons = choices.map(([value, text]) => Object.assign(make("button", { type: "button" }, text), { onclick: () => tune(value) }));
-    follow(({ chosen }) => {
-      for (const [index, button] of buttons.entries()) button.setAttribute("aria-pressed", String(index === chosen));
-    });
-    return make("span", { class: "row", role: "group", "aria-label": label }, label, ...buttons);
+  #setting(setting, at) {
+    const { element, show } = settingControl(setting, (value) => this.#perform(["tune", setting.name, value]));
+    this.#updates.push(({ controls }) => show(controls[at]));
+    return element;
   }
 }

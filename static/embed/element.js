@@ -1,13 +1,13 @@
 // <ringside-player>: shows a still at once, and hands over to the live run (live.js) when that is needed.
 
-import { ATTRIBUTES, FLAGS, RUN, choosesMoments, flag, mistakes, option } from "./attributes.js";
+import { ATTRIBUTES, FLAGS, RUN, choosesMoments, controlsOf, flag, mistakes, option, tuneOf } from "./attributes.js";
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
 import { messageOf } from "./files.js";
 import { fillsFrame, offerFullScreen } from "./fullscreen.js";
 import { directionOf, make, styled, write } from "./markup.js";
-import { build } from "./shell.js";
-import { STYLE, stageHeight } from "./style.js";
+import { build, reserveKnobs } from "./shell.js";
+import { STYLE, naturalHeight } from "./style.js";
 import { aheadOfPrint, fitSlide, isDark, keepColours, keepInput, prefersStill, watchTheme } from "./surroundings.js";
 
 /** @import { Gesture, Given, Live, Method, Options, Parts, Span } from "./types.js" */
@@ -18,7 +18,7 @@ import { aheadOfPrint, fitSlide, isDark, keepColours, keepInput, prefersStill, w
  */
 const METHODS = [
   "play", "pause", "back", "seek", "put", "get", "delete", "apply", "config", "set", "state", "ops", "claims", "exportTrace",
-  "exportSvg", "link",
+  "exportSvg", "link", "choose",
 ];
 
 /** @type {Options & { style: CSSStyleSheet }} */
@@ -52,6 +52,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   #starting;
   /** @type {Live | undefined} */
   #live;
+  /** @type {Live | undefined} A closed run that is on display until the next one is drawn. */
+  #outgoing;
   /** @type {string | undefined} */
   #text;
   /** What failed last. */
@@ -119,7 +121,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       if (this.isConnected || !this.#parts) return;
       this.#connected.abort();
       this.#end();
-      this.#parts = undefined;
+      this.#parts = this.#outgoing = undefined;
       this.shadowRoot?.replaceChildren();
     });
   }
@@ -188,7 +190,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    * @param {Parts} parts
    * @param {AbortSignal} signal
    */
-  #observe({ player, stage, words, panels }, signal) {
+  #observe({ player, stage, drawing, words, panels }, signal) {
     watchTheme(() => this.#dress(), signal);
     const seen = new IntersectionObserver((entries) => {
       this.#seen = Boolean(entries.at(-1)?.isIntersecting);
@@ -209,7 +211,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       this.#fitWords(words);
       if (isFull) return;
       const cut = [panels.lesson.lastElementChild, panels.challenge].reduce((sum, part) => sum + (part ? part.scrollHeight - part.clientHeight : 0), 0);
-      const natural = Math.round(player.clientHeight - stage.clientHeight + stageHeight(stage) + cut);
+      const natural = Math.round(naturalHeight(player, stage, drawing) + cut);
       this.#tell("resize", { height: parseInt(option(this, "height") ?? "", 10) || natural });
     };
     // An observer's callback must not change the sizes that it observes.
@@ -227,7 +229,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   }
 
   #isInteractive() {
-    return ["full", "sliders", "lesson", "challenge"].includes(option(this, "controls") ?? "");
+    return ["full", "sliders", "lesson", "challenge"].includes(controlsOf(this)) || Boolean(tuneOf(this));
   }
 
   #dress() {
@@ -235,7 +237,9 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     const { player, caption } = this.#parts;
     const theme = matchMedia("print").matches ? "light" : option(this, "theme");
     player.classList.toggle("dark", theme === "dark" || (theme !== "light" && isDark(this)));
-    player.dataset.controls = option(this, "controls") ?? "transport";
+    player.dataset.controls = controlsOf(this);
+    player.classList.toggle("tuned", Boolean(tuneOf(this)));
+    player.classList.toggle("looping", flag(this, "loop"));
     player.classList.toggle("compared", Boolean(option(this, "versus") ?? option(this, "src")?.includes("&versus=")));
     player.classList.toggle("bare", flag(this, "bare"));
     player.style.height = option(this, "height")?.replace(/(px)?$/, "px") ?? "";
@@ -259,9 +263,37 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     if (!parts) return;
     this.#end();
     this.#dress();
+    if (!this.#outgoing) reserveKnobs(parts.tuning.knobs, tuneOf(this) ?? "");
     const { signal } = this.#shown;
     // Attributes are often set several at a time.
-    queueMicrotask(() => signal.aborted || this.#show(parts, signal).catch((error) => signal.aborted || this.#fail(error)));
+    queueMicrotask(() => signal.aborted || this.#show(parts, signal).catch((error) => signal.aborted || this.#giveUp(parts, error)));
+  }
+
+  /**
+   * Reports why a run cannot be shown. The picture of the last one would be mistaken for it.
+   * @param {Parts} parts
+   * @param {unknown} error
+   */
+  #giveUp(parts, error) {
+    if (this.#outgoing) this.#blank(parts);
+    this.#fail(error);
+  }
+
+  /** @param {Parts} parts */
+  #makeWay(parts) {
+    if (!this.#outgoing) return;
+    this.#outgoing.clear();
+    this.#outgoing = undefined;
+    reserveKnobs(parts.tuning.knobs, tuneOf(this) ?? "");
+  }
+
+  /** @param {Parts} parts */
+  #blank(parts) {
+    this.#makeWay(parts);
+    parts.drawing.replaceChildren(make("slot"));
+    write(parts.setting, "");
+    parts.open.hidden = true;
+    this.#say("", flag(this, "bare") ? "" : "Loading …");
   }
 
   /**
@@ -271,11 +303,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    */
   async #show(parts, signal) {
     const { name } = this.#given();
-    parts.drawing.replaceChildren(make("slot"));
-    write(parts.setting, "");
-    parts.open.hidden = true;
+    if (!this.#outgoing) this.#blank(parts);
     this.#report("");
-    this.#say("", flag(this, "bare") ? "" : "Loading …");
     this.#autoplay();
     const url = figureUrl(this, name, shared.site);
     const file = url && (await loadFigure(url, signal).catch((error) => {
@@ -283,7 +312,10 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       if (option(this, "figure")) this.#fail(error);
     }));
     signal.throwIfAborted();
-    if (file && !this.#live) this.#showFigure(parts, file, name);
+    if (file && !this.#live) {
+      if (this.#outgoing) this.#blank(parts);
+      this.#showFigure(parts, file, name);
+    }
     // Only the simulator reads Markdown, the title, and the author's words and colours.
     const isStyled = /[*_`]/.test(option(this, "caption") ?? "") || flag(this, "heading") || (file && "styled" in file.figure.dataset);
     if (!file || this.#isInteractive() || isStyled) {
@@ -420,6 +452,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
         place: (position, events, at) => this.#place(position, events, at),
         tell: (name, detail) => this.#tell(name, detail),
         fail: (error) => this.#fail(error),
+        makeWay: () => this.#makeWay(parts),
       });
       if (signal.aborted) live.close();
       signal.throwIfAborted();
@@ -440,6 +473,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     this.#shown.abort();
     this.#shown = new AbortController();
     this.#live?.close();
+    this.#outgoing = this.#live ?? this.#outgoing;
     this.#live = this.#starting = undefined;
     this.#autoplayed = false;
   }

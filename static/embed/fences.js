@@ -4,7 +4,7 @@
 import { ATTRIBUTES, FLAGS } from "./attributes.js";
 
 /** Where tools put the language of a block: on its `code`, on its `pre`, or on a frame around these. */
-const MARKED = ".language-ringside, .highlight-ringside, pre.ringside, pre > code.ringside";
+const MARKED = ".language-ringside, .highlight-ringside, pre.ringside, pre > code.ringside, pre[data-language=ringside]";
 /** Blocks that stay code. The tabs of a VitePress code group find their blocks by index, which a sibling would shift. */
 const EXCLUDED = "ringside-player, .vp-code-group";
 /** The attribute of the elements that this module adds. */
@@ -13,8 +13,12 @@ const ADDED = "data-ringside-fence";
 export const OPTIONS = ATTRIBUTES.filter((name) => name !== "src");
 /** The beginning of such a line. */
 export const PLAYER_LINE = /^\s*#\s*:\s*player\b:?/i;
-/** A name in it, with its value in double quotes, in single quotes or bare. A comma ends a bare value, except in the list of `hide`. */
-export const OPTION = /([^\s=,]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s,]*(?:,(?:positions|timestamps|vectors|tally|late|background)(?![^\s,]))*)))?/g;
+/** Holds within the bare value of an option that is a list. */
+const IN_A_LIST = /(?<=(?:^|[\s,:])(?:hide|tune)\s*=\s*[^\s,]*(?:,\s*[^\s=,]+)*)/;
+/** A further item of a list: a word that is no option. */
+const ITEM = new RegExp(`,\\s*(?!(?:${FLAGS.join("|")})(?![^\\s,]))[^\\s=,]+(?![^\\s,]|\\s*=)`);
+/** A name in such a line, with its value in double quotes, in single quotes or bare. A comma ends a bare value, except in a list. */
+export const OPTION = new RegExp(`([^\\s=,]+)(?:\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s,]*(?:${IN_A_LIST.source}${ITEM.source})*)))?`, "g");
 
 /** @typedef {{ name: string, value: string, line: number, column: number }} Option Lines and columns count from 1. */
 
@@ -54,11 +58,11 @@ export function fenceOptions(text) {
  */
 function sourceOf(node) {
   if (node instanceof Text) return node.data;
-  if (!(node instanceof Element) || node.matches("button, .linenos")) return "";
+  if (!(node instanceof Element) || node.matches("button, .linenos, .ec-line > .gutter")) return "";
   if (node.localName === "br") return "\n";
   const text = [...node.childNodes].map(sourceOf).join("");
-  // Docusaurus and reveal.js make an element of each line, with any number of line breaks in it.
-  return node.matches(".token-line, tr") ? `${text.replaceAll("\n", "")}\n` : text;
+  // Docusaurus, Starlight and reveal.js make an element of each line, with any number of line breaks in it.
+  return node.matches(".token-line, .ec-line, tr") ? `${text.replaceAll("\n", "")}\n` : text;
 }
 
 /** The text of each block, by its outermost element, which includes the tool's frame and copy button. */
@@ -66,7 +70,7 @@ function findBlocks() {
   /** @type {Map<HTMLElement, string>} */
   const blocks = new Map();
   for (const marked of document.querySelectorAll(MARKED)) {
-    const block = marked.closest("pre") ?? marked;
+    const block = marked.closest(".expressive-code") ?? marked.closest("pre") ?? marked;
     if (!(block instanceof HTMLElement) || block.parentElement?.closest(`${MARKED}, ${EXCLUDED}`)) continue;
     // Line numbers may have a `pre` of their own, before the code.
     const pre = block.closest("pre") ?? [...block.querySelectorAll("pre")].at(-1);

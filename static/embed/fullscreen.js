@@ -17,13 +17,18 @@ export function offerFullScreen(element, { player, enlarge, gap }) {
   const canFillWindow = "popover" in player && !fillsFrame(element);
   enlarge.hidden = !document.fullscreenEnabled && !canFillWindow;
 
+  /** @type {{ left: number, top: number } | undefined} A swipe on a player that fills the window scrolls the document behind it. */
+  let scrolled;
   const show = (/** @type {boolean} */ isFull) => {
+    if (!isFull && scrolled) scrollTo({ ...scrolled, behavior: "instant" });
+    if (!isFull) scrolled = undefined;
     player.classList.toggle("full", isFull);
     enlarge.setAttribute("aria-pressed", String(isFull));
     if (!isFull) player.removeAttribute("popover");
   };
   const fillWindow = () => {
     if (!canFillWindow) return enlarge.toggleAttribute("hidden", true);
+    scrolled = { left: scrollX, top: scrollY };
     player.popover = "auto";
     player.showPopover();
     show(true);

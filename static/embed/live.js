@@ -1,6 +1,6 @@
 // The live run of a <ringside-player>: connects the wasm's class `Cluster` to the element and to animation frames.
 
-import { flag, option } from "./attributes.js";
+import { controlsOf, flag, option, tuneOf } from "./attributes.js";
 import { begin, viewFor } from "./begin.js";
 import { messageOf, scenarioAt } from "./files.js";
 import { PLAIN, applyLook, relabel, wordFor } from "./look.js";
@@ -9,8 +9,9 @@ import { directionOf, draw, make, styled, write } from "./markup.js";
 import { keepNames, namesPattern } from "./names.js";
 import { Panels } from "./panels.js";
 import { prefersStill } from "./surroundings.js";
+import { TuningPanel } from "./tuning.js";
 
-/** @import { Changing, Cluster, Code, Gesture, Given, Host, Live, Moving, Reading, Texts } from "./types.js" */
+/** @import { Changing, Cluster, Code, Gesture, Given, Hand, Host, Live, Moving, Reading, Texts } from "./types.js" */
 
 /** @param {Host} host */
 const viewOf = ({ element, given }) => viewFor((name) => option(element, name), given.source);
@@ -22,6 +23,7 @@ class Run {
   #look;
   #marks;
   #panels;
+  #tuning;
   /** @type {number | undefined} The next animation frame. */
   #frame;
   /** @type {number | undefined} The time of the last one. */
@@ -53,6 +55,7 @@ class Run {
     applyLook(parts.player, this.#look);
     parts.value.defaultValue = wordFor(this.#look, "bread");
     this.#panels = parts.panels && new Panels(parts.panels, this.#look, (gesture) => this.perform(gesture), this.#texts);
+    this.#tuning = parts.tuning && tuneOf(element) ? new TuningPanel(parts.tuning, this.#look, (gesture) => this.perform(gesture), this.#hand()) : undefined;
     this.#marks = new Marks(cluster, host);
     parts.key.defaultValue = cluster.controls().key;
     this.#mount(parts.drawing);
@@ -100,10 +103,42 @@ class Run {
     if (!this.#host.signal.aborted) this.#show();
   }
 
+  /** @param {unknown} choices */
+  choose(choices) {
+    if (this.#cluster.choose(choices)) this.#changed();
+  }
+
   /** @param {Gesture} gesture */
   perform(gesture) {
+    this.#attempt(() => this.#cluster.perform(gesture, prefersStill()));
+  }
+
+  /** @returns {Hand} */
+  #hand() {
+    const cluster = this.#cluster;
+    const picture = () => /** @type {const} */ ([this.#host.parts.drawing.clientWidth, this.#host.parts.drawing.clientHeight, viewOf(this.#host)]);
+    return {
+      grab: (x, y) => cluster.grab(x, y, ...picture()),
+      dragTo: (x, y) => this.#attempt(() => cluster.dragTo(x, y)),
+      letGo: (isReleased) => this.#attempt(() => cluster.letGo(isReleased)),
+      nudge: (index, key) => {
+        /** @type {boolean | undefined} */
+        let hasChanged = false;
+        this.#attempt(() => {
+          hasChanged = cluster.nudge(index, key, ...picture());
+          return hasChanged;
+        });
+        return hasChanged !== undefined;
+      },
+    };
+  }
+
+  /** @param {() => boolean | undefined} act What the reader does. It returns whether the run has changed. */
+  #attempt(act) {
+    // The controls of a closed run are on display until the next run draws.
+    if (this.#host.signal.aborted) return;
     try {
-      if (this.#cluster.perform(gesture, prefersStill())) this.#changed();
+      if (act()) this.#changed();
       else this.#show();
       if (this.#cluster.isSearching()) this.#search().catch((error) => this.#host.fail(error));
     } catch (error) {
@@ -123,6 +158,7 @@ class Run {
       parts.title.replaceChildren(...(flag(element, "heading") && this.#look.title ? [this.#texts.markdown(this.#look.title)] : []));
       parts.title.dir = directionOf(this.#look.title);
     }
+    this.#cluster.setLoop(flag(element, "loop") && !prefersStill());
     this.#narrate();
     this.#panels?.show(this.#cluster.controls());
     this.#draw();
@@ -131,13 +167,20 @@ class Run {
   close() {
     if (this.#frame) cancelAnimationFrame(this.#frame);
     this.#marks.stop();
-    this.#panels?.close();
+    this.#tuning?.close();
     this.#label(false);
-    applyLook(this.#host.parts.player, PLAIN);
-    this.#host.parts.title?.replaceChildren();
-    for (const part of [this.#host.parts.drawing, this.#host.parts.setting]) part.style.cssText = "";
+    if (!this.#host.makeWay) this.clear();
     // A listener may have closed it in the middle of a call.
     setTimeout(() => this.#cluster.free());
+  }
+
+  clear() {
+    const { player, title, drawing, setting } = this.#host.parts;
+    this.#panels?.close();
+    this.#tuning?.clear();
+    applyLook(player, PLAIN);
+    title?.replaceChildren();
+    for (const part of [drawing, setting]) part.style.cssText = "";
   }
 
   /** @param {Reading} name */
@@ -173,7 +216,7 @@ class Run {
     this.#touched = true;
     this.#marks.restart();
     this.#show();
-    this.#host.tell("change", this.#cluster.state());
+    this.#host.tell("change", { ...this.#cluster.state(), choices: this.#cluster.choices() });
   }
 
   /** Shows the current state, and dispatches its events. */
@@ -228,9 +271,11 @@ class Run {
     const { element, parts } = this.#host;
     const { clientWidth: width, clientHeight: height } = parts.drawing;
     if (!width || !height) return;
-    const [view, controls] = [viewOf(this.#host), option(element, "controls")];
-    const hasNodes = Boolean(this.#panels) && (controls === "full" || controls === "lesson");
+    const [view, controls] = [viewOf(this.#host), controlsOf(element)];
+    const tuned = this.#tuning && this.#cluster.tuned(width, height, view);
+    const hasNodes = Boolean(this.#panels) && (controls === "full" || controls === "lesson" || tuned?.down);
     const nodes = hasNodes ? this.#cluster.nodes(width, height, view) : [];
+    if (tuned) this.#tuning?.show(tuned);
     this.#paint("picture", this.#cluster.picture(width, height, view, option(element, "palette"), parts.player.matches(".dark")));
     this.#paint("buttons", controls === "none" ? "" : this.#cluster.buttons(width, height, view, nodes.length > 0));
     this.#panels?.showNodes(nodes);
@@ -331,7 +376,7 @@ export async function open(host, code) {
   const cluster = await read(code, host.given, option(host.element, "seed"));
   try {
     const pause = () => breath().then(() => host.signal.throwIfAborted());
-    const picture = await begin(cluster, (name) => option(host.element, name), viewOf(host), pause);
+    const picture = await begin(cluster, (name) => (name === "tune" ? tuneOf(host.element) : option(host.element, name)), viewOf(host), pause);
     // Whatever keeps it from drawing shows now, while the host's fallback text is still in place.
     draw(make("div"), picture);
     host.signal.throwIfAborted();
@@ -339,5 +384,6 @@ export async function open(host, code) {
     cluster.free();
     throw error;
   }
+  host.makeWay?.();
   return new Run(cluster, host);
 }

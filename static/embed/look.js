@@ -12,14 +12,15 @@ import { write } from "./markup.js";
 export const wordFor = ({ words }, english) => (Object.hasOwn(words, english) ? words[english] : english);
 
 /**
- * Gives an element a label, wherever it has one. A control whose label is hidden is hidden too; a group keeps its English name.
+ * Gives an element a label, wherever it has one. A control or a row of controls whose label is hidden is hidden too; any other
+ * group keeps its English name.
  * @param {HTMLElement} element
  * @param {Look} look
  * @param {string} english
  */
 export function relabel(element, look, english) {
   const text = wordFor(look, english);
-  element.classList.toggle("unwanted", !text && !element.matches("[role=group]"));
+  element.classList.toggle("unwanted", !text && !element.matches("[role=group]:not(.quorum, .request)"));
   for (const name of ["aria-label", "title"]) if (element.hasAttribute(name)) element.setAttribute(name, text || english);
   if (element.hasAttribute("placeholder")) element.setAttribute("placeholder", text === english ? text.toLowerCase() : text);
   if (element.matches("a")) element.firstElementChild?.replaceChildren(`${text} `);

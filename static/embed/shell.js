@@ -22,7 +22,12 @@ export function build() {
   const drawing = make("div", { class: "figure-room drawing" });
   const setting = make("div", { class: "setting" });
   const words = make("p", { class: "words" });
-  const stage = make("div", { class: "stage" }, drawing, setting, words);
+  const tuning = {
+    grips: make("div", { class: "grips", translate: "no" }),
+    knobs: make("div", { class: "knobs" }),
+    reset: make("button", { type: "button", class: "reset link", hidden: "" }, "Reset"),
+  };
+  const stage = make("div", { class: "stage" }, drawing, tuning.grips, tuning.knobs, tuning.reset, setting, words);
   const problem = make("p", { class: "problem", role: "alert" });
   const [title, caption] = [make("p", { class: "title" }), make("p", { class: "caption", dir: "auto" })];
 
@@ -54,6 +59,17 @@ export function build() {
   const player = make("div", { class: "player" }, problem, title, panels.quorum, stage, panels.lesson, request, controls, panels.challenge, caption);
   const gap = make("div", { class: "gap" });
   return {
-    player, gap, stage, drawing, setting, words, problem, title, caption, key, value, asks, request, panels, play, back, on, timeline, enlarge, open,
+    player, gap, stage, drawing, setting, words, problem, title, caption, key, value, asks, request, panels, tuning, play, back, on, timeline, enlarge, open,
   };
+}
+
+/**
+ * Keeps the room of the controls that `tune` names, so that nothing shifts when they arrive.
+ * @param {HTMLElement} knobs
+ * @param {string} tune
+ */
+export function reserveKnobs(knobs, tune) {
+  const names = new Set(tune.toLowerCase().replaceAll("-", "_").split(/[\s,+]+/));
+  const below = ["n", "r", "w", "quorum", "versions", "read_repair", "vnodes"].filter((name) => names.has(name));
+  knobs.replaceChildren(...below.map((name) => make("div", { class: "knob", "data-knob": name })));
 }

@@ -2,17 +2,23 @@
 // The colours are those of style.css.
 
 /**
- * The height of picture and narration where nothing limits it: see `.stage` below.
+ * The height of a player where nothing limits it: see `.stage` and `.tuned .drawing` below.
+ * @param {HTMLElement} player
  * @param {HTMLElement} stage
+ * @param {HTMLElement} drawing
  */
-export function stageHeight(stage) {
+export function naturalHeight(player, stage, drawing) {
   const [width, tallest] = [stage.clientWidth, parseFloat(getComputedStyle(stage).getPropertyValue("--tallest"))];
-  return width < 480 ? (stage.closest(".compared") ? 1.4 : 0.87) * width + 100 : Math.min(0.6 * width, tallest) + 48;
+  const [isNarrow, isCompared] = [width < 480, player.matches(".compared")];
+  if (player.matches(".tuned")) {
+    return player.clientHeight - drawing.clientHeight + (isNarrow ? (isCompared ? 1.5 : 1.04) * width : Math.min(0.66 * width, tallest));
+  }
+  return player.clientHeight - stage.clientHeight + (isNarrow ? (isCompared ? 1.4 : 0.87) * width + 100 : Math.min(0.6 * width, tallest) + 48);
 }
 
 export const STYLE = `
 :host { display: block; break-inside: avoid; }
-:host([hidden]), [hidden], .problem:empty, .title:empty, .caption:empty, .nodes:empty, .unwanted { display: none !important; }
+:host([hidden]), [hidden], .problem:empty, .title:empty, .caption:empty, .nodes:empty, .knobs:empty, .unwanted { display: none !important; }
 * { box-sizing: border-box; }
 p { margin: 0; }
 code { font: 0.93em/1 ui-monospace, monospace; font-weight: inherit; }
@@ -116,12 +122,43 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .link { display: inline; min-height: 24px; padding: 0 4px; border: 0; text-decoration: underline; }
 .off-screen { position: absolute; clip-path: inset(50%); width: 1px; height: 1px; overflow: hidden; white-space: nowrap; }
 
+/* Neither the picture nor the controls below it move, whatever the sentence about a choice says. */
+.player.tuned .stage { --tallest: 420px; height: auto; }
+.player.tuned .drawing { flex: 1 1 auto; height: min(66cqw, var(--tallest)); cursor: auto; }
+.tuned .words { text-align: center; text-wrap: balance; }
+.player.tuned:not(.bare) .words { height: 60px; min-height: 0; max-height: none; }
+.knobs { flex: none; display: flex; flex-wrap: wrap; justify-content: center; gap: 0 24px; }
+.knob { flex: 1 1 140px; display: flex; justify-content: center; max-width: 320px; min-height: var(--control); }
+.knob:is([data-knob="versions"], [data-knob="read_repair"]) { flex-basis: 100%; max-width: none; }
+.knob[data-knob="vnodes"] { flex-basis: 260px; }
+.knob .row { flex: 0 1 auto; flex-wrap: wrap; justify-content: center; }
+.knob :is(b, .of, label) { font-weight: 600; white-space: nowrap; }
+.knob .shown { min-width: 1ch; font-weight: 600; }
+.knob:not([data-knob]) .shown, [data-knob="vnodes"] .shown { min-width: 3ch; }
+.knob [type="checkbox"] { flex: none; width: 18px; accent-color: var(--ink); cursor: pointer; }
+.knob [aria-pressed="true"] { border-color: var(--ink); background: var(--ink); color: var(--ground); }
+.reset { position: absolute; top: -14px; right: -8px; min-height: 28px; padding: 0 8px; font-size: 13px; }
+.grips { position: absolute; top: 0; left: 0; width: 100%; }
+.grip {
+  position: absolute; display: grid; place-content: center; width: max(44px, 2 * var(--radius) + 12px); aspect-ratio: 1; border-radius: 50%;
+  translate: -50% -50%; cursor: grab; touch-action: pan-y pinch-zoom; user-select: none; -webkit-user-select: none; -webkit-tap-highlight-color: transparent;
+}
+.grip::before { content: ""; width: max(22px, 2 * var(--radius) + 8px); aspect-ratio: 1; border-radius: 50%; box-sizing: border-box; }
+.grip::before, .tuned .nodes .disc { border: 1.5px solid var(--edge); }
+.grip:is(:hover, .held)::before { border: 2.5px solid var(--ink); }
+.grip.held { cursor: grabbing; }
+/* A loop without a transport keeps its one button, in the corner. */
+.player.looping:is([data-controls="none"], [data-controls="sliders"]) .controls { display: flex; position: absolute; top: 2px; left: 2px; }
+.looping:is([data-controls="none"], [data-controls="sliders"]) .controls > :not(.play) { display: none; }
+.looping:is([data-controls="none"], [data-controls="sliders"]) .play { --control: 32px; border-color: transparent; background: none; color: var(--quiet); }
+
+:is(.controls, .request):not(:has(> :not(.unwanted, [hidden], .bare .hint))),
 .player:not([data-controls="challenge"]) .challenge, .name:has(:empty), .title:not(:empty) ~ .challenge .name,
 .player:not([data-controls="full"], [data-controls="sliders"]) .row.quorum,
 .player:not([data-controls="full"]) .request,
 .player:not([data-controls="lesson"]) .lesson,
 :is([data-controls="none"], [data-controls="sliders"]) :is(.controls, .setting),
-.failed :is(.row.quorum, .request, .lesson, .challenge, .words, .setting, .back, .on, .timeline, .enlarge, .open) { display: none; }
+.failed :is(.knobs, .row.quorum, .request, .lesson, .challenge, .words, .setting, .back, .on, .timeline, .enlarge, .open) { display: none; }
 :is([data-controls="full"], [data-controls="sliders"], [data-controls="lesson"], [data-controls="challenge"]) .drawing { cursor: auto; }
 /* The stage keeps its height, so that a longer reason moves no slider away from the pointer. */
 [data-controls="challenge"] .stage { --tallest: 300px; flex: none; max-height: 46%; }
@@ -136,11 +173,11 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .player.bare .words { min-height: var(--longest, 0px); }
 .bare :is(.words, .caption) { text-align: center; text-wrap: balance; }
 .player.failed .stage { height: auto; min-height: 0; }
-.failed .drawing { flex: auto; container-type: normal; cursor: auto; }
+.player.failed .drawing { flex: auto; height: auto; container-type: normal; cursor: auto; }
 
 .player.full {
   position: fixed; inset: 0; width: 100%; height: 100% !important; max-height: none !important; margin: 0; border: 0;
-  background: var(--ground); overflow: auto;
+  background: var(--ground); overflow: auto; overscroll-behavior: contain;
 }
 .player:not(.full) + .gap { display: none; }
 .full[data-controls="challenge"] .stage { height: 46%; }
@@ -163,7 +200,16 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .player > * { --control: 44px; }
   .stage { height: calc(87cqw + 100px); padding-top: 12px; }
   .compared .stage { height: calc(140cqw + 100px); }
-  .nodes { top: 12px; }
+  .nodes, .grips { top: 12px; }
+  .player.tuned .drawing { height: 104cqw; }
+  .player.tuned.compared .drawing { height: 150cqw; }
+  .player.tuned:not(.bare) .words { height: 80px; }
+  .knobs { column-gap: 14px; }
+  .knob { flex-basis: 90px; }
+  .knob[data-knob="quorum"] { flex-basis: 140px; }
+  .knob:is([data-knob="versions"], [data-knob="read_repair"]) { min-height: 70px; }
+  .knob .of { width: 100%; text-align: center; }
+  .knob button { padding: 0 6px; font-size: 13px; }
   .words { min-height: max(60px, var(--longest, 0px)); }
   .row.quorum { flex-wrap: wrap; gap: 0 14px; }
   .controls { gap: 4px; }
@@ -182,7 +228,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 @media screen and (max-height: 360px) {
   .player { gap: 4px; padding: 10px; }
   .stage { gap: 4px; padding-top: 0; }
-  .nodes { top: 0; }
+  .nodes, .grips { top: 0; }
   .words { min-height: 40px; max-height: 40px; }
   @container (max-width: 479px) {
     .setting, .hint { display: none; }
@@ -192,6 +238,6 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .drawing:has(slot) ~ .words:not(.failed *) { display: none; }
   .player:not(.failed) .drawing:has(slot)::after { content: "This figure was still loading. Print again to include it."; display: block; }
   .player { --ground: #fff; break-inside: avoid; }
-  .row.quorum, .request, .controls, .nodes, .buttons, .lesson > .row button, .actions { display: none !important; }
+  .row.quorum, .request, .controls, .nodes, .grips, .reset, .buttons, .lesson > .row button, .actions { display: none !important; }
 }
 `;

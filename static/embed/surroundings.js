@@ -108,7 +108,7 @@ export function keepInput(player) {
     player.addEventListener(kind, (event) => isUsed(event) && event.stopPropagation());
   }
   for (const kind of ["pointerdown", "pointermove", "touchstart", "touchmove"]) {
-    player.addEventListener(kind, (event) => event.target instanceof HTMLInputElement && event.stopPropagation(), { passive: true });
+    player.addEventListener(kind, (event) => event.target instanceof Element && event.target.matches("input, .grip") && event.stopPropagation(), { passive: true });
   }
 }
 

@@ -60,7 +60,7 @@ export interface Requirement {
   fails: boolean;
 }
 
-/** A setting that the reader of a challenge may change. */
+/** A setting that the reader of a challenge or a figure may change. */
 export interface Setting {
   name: string;
   label: string;
@@ -77,6 +77,37 @@ export interface Challenge {
   controls: Setting[];
   verdict: Paragraph | null;
   done: boolean;
+}
+
+/** A key or a node that the reader may move. */
+export interface Position {
+  index: number;
+  name: string;
+  label: string;
+  value: number;
+  max: number;
+  node: boolean;
+  /** Centre and radius in pixels; null if the view has no ring to drag it on. */
+  disc: [number, number, number] | null;
+}
+
+/** The controls of `tune`. */
+export interface Tuned {
+  settings: Setting[];
+  positions: Position[];
+  /** Whether the reader selects the nodes that crash. */
+  down: boolean;
+  /** Whether a choice differs from the file. */
+  differs: boolean;
+}
+
+/** What a pointer or a key does to a grip. Points are in the pixels of the picture. */
+export interface Hand {
+  grab(x: number, y: number): void;
+  dragTo(x: number, y: number): void;
+  letGo(isReleased: boolean): void;
+  /** Returns whether that key moves a grip. */
+  nudge(index: number, key: string): boolean;
 }
 
 /** What a scenario's `lang`, `[words]` and `[colours]` mean for the controls. */
@@ -111,14 +142,15 @@ export type Gesture =
   | ["get" | "delete" | "node" | "button", name: string]
   | ["action" | "watch", index: string]
   | ["slider" | "drag" | "tune", name: string, value: string]
+  | ["place", index: string, position: string]
   | ["answer", choice: string]
-  | ["next" | "back" | "solve" | "impossible" | "solution" | "forward" | "backward"];
+  | ["reset" | "next" | "back" | "solve" | "impossible" | "solution" | "forward" | "backward"];
 
 type Call = (...given: unknown[]) => unknown;
 export type Moving = "play" | "pause" | "step" | "back";
 export type Changing = "put" | "get" | "delete" | "apply" | "set";
 export type Reading = "config" | "state" | "ops" | "claims" | "exportTrace" | "exportSvg" | "link";
-export type Method = Moving | Changing | Reading | "seek";
+export type Method = Moving | Changing | Reading | "seek" | "choose";
 
 /** The class of web/src/cluster/api.rs. */
 export interface Cluster extends Record<Moving | Changing | Reading, Call> {
@@ -138,6 +170,15 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   teach(): void;
   beginChallenge(): void;
   compare(versus: string): void;
+  tune(list: string): void;
+  choose(choices: unknown): boolean;
+  choices(): object;
+  tuned(width: number, height: number, view?: string): Tuned | null;
+  grab(x: number, y: number, width: number, height: number, view?: string): void;
+  dragTo(x: number, y: number): boolean;
+  letGo(isReleased: boolean): boolean;
+  nudge(index: number, key: string, width: number, height: number, view?: string): boolean | undefined;
+  setLoop(loops: boolean): void;
   frame(ms: number): void;
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;
   buttons(width: number, height: number, view: string | undefined, withoutNodes: boolean): string;
@@ -174,11 +215,12 @@ export interface Given {
 }
 
 export type Parts = ReturnType<typeof import("./shell.js").build>;
+export type TuningParts = Parts["tuning"];
 
 /** The element, as its live run sees it. An element of an earlier release lacks what is optional. */
 export interface Host {
   element: HTMLElement;
-  parts: Omit<Parts, "panels" | "title"> & Partial<Pick<Parts, "panels" | "title">>;
+  parts: Omit<Parts, "panels" | "title" | "tuning"> & Partial<Pick<Parts, "panels" | "title" | "tuning">>;
   given: Given;
   /** The URL of the hosted page. */
   site?: string;
@@ -189,13 +231,17 @@ export interface Host {
   place(position: number, events: number, at: number): void;
   tell(name: string, detail: object): void;
   fail(error: unknown): void;
+  /** Removes what the last run has left on display. The new run calls it just before it draws. */
+  makeWay?(): void;
 }
 
 export interface Live extends Record<Method, Call> {
   toggle(): void;
   perform(gesture: Gesture): void;
   dress(): void;
+  /** Ends the run. If the host has `makeWay`, its picture and its controls stay until `clear`. */
   close(): void;
+  clear(): void;
 }
 
 export interface Options {

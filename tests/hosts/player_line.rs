@@ -19,7 +19,10 @@ const PREFIXES: [&str; 6] = [
     "x = 1 #:player ",
 ];
 const SEPARATORS: [&str; 3] = [" ", ", ", ","];
-const OPTIONS: [&str; 13] = [
+const OPTIONS: [&str; 16] = [
+    "tune=r,w",
+    "tune = down, keys",
+    "loop",
     "hide=positions,timestamps,vectors,tally,late,background",
     "bare",
     "bare=false",

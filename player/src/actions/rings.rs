@@ -2,7 +2,7 @@
 
 use crate::{Refusal, Session};
 use ringside_core::ring::Placement;
-use ringside_scene::{Experiment, Movable, instructive_salt};
+use ringside_scene::{Experiment, Movable, Performed, instructive_salt};
 use ringside_sim::plural;
 use ringside_sim::{Act, Recording, ScenarioFile, Setup};
 
@@ -37,8 +37,14 @@ impl Session {
         // An experiment chose its faults for the key's replicas. Without the notes that mark it, no caption makes its point.
         let ends_experiments = matches!(change, RingChange::Move(..));
         let ended = self.running_experiment().filter(|_| ends_experiments);
-        let keeps: fn(&Act) -> bool = if ends_experiments { |act| *act != Act::Note } else { |_| true };
-        let repeated = self.recording().repeated_on(file, self.position(), keeps);
+        // A race has also slowed the links to those replicas, which would now read as faults of the story.
+        let is_staged = |position, act: &Act| {
+            *act == Act::Note
+                || matches!(act, Act::Link(_) | Act::Heal)
+                    && Performed::race_until(self.recording(), position).is_some()
+        };
+        let keeps = |position, act: &Act| !(ends_experiments && is_staged(position, act));
+        let repeated = self.recording().repeated_on(file, self.position(), &keeps);
         let repeated = repeated
             .map_err(|why| Refusal::because("The ring stays as it is", format!("on the other one, {why}")))?;
         self.switch_ring(name, repeated);

@@ -61,6 +61,27 @@ pub struct Control {
     pub is_slider: bool,
 }
 
+impl Control {
+    /// The control of each setting of a design.
+    pub(crate) fn all(design: &Design, file: &ScenarioFile) -> Vec<Self> {
+        let words = &file.look().words;
+        let control = |(tunable, value): (Tunable, Choice)| {
+            let options = design.options(tunable, file.setup());
+            Self {
+                tunable,
+                label: name(tunable, words).to_owned(),
+                chosen: options.iter().position(|choice| *choice == value).unwrap_or(0),
+                choices: options
+                    .into_iter()
+                    .map(|choice| (choice.to_string(), label(choice, words)))
+                    .collect(),
+                is_slider: tunable.is_number(file.setup()),
+            }
+        };
+        design.settings().map(control).collect()
+    }
+}
+
 impl Trying {
     pub(crate) fn new(file: &ScenarioFile) -> Result<Self, String> {
         let trial = Trial::new(file)?;
@@ -121,26 +142,8 @@ impl Session {
             Some(Answer::GaveUp) => Some([words.word("The author's solution does not work."), ""]),
             None => None,
         };
-        let control = |(tunable, value): (Tunable, Choice)| {
-            let options = attempt.design.options(tunable, file.setup());
-            Control {
-                tunable,
-                label: name(tunable, words).to_owned(),
-                chosen: options.iter().position(|choice| *choice == value).unwrap_or(0),
-                choices: options
-                    .into_iter()
-                    .map(|choice| (choice.to_string(), label(choice, words)))
-                    .collect(),
-                is_slider: tunable.is_number(file.setup()),
-            }
-        };
         let is_done = attempt.is_solved() || answer.is_some() && !is_possible;
-        Some(ChallengeState {
-            requirements,
-            controls: attempt.design.settings().map(control).collect(),
-            verdict,
-            is_done,
-        })
+        Some(ChallengeState { requirements, controls: Control::all(&attempt.design, file), verdict, is_done })
     }
 
     /// Changes one setting of the challenge, repeats its steps, and shows the result.

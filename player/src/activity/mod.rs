@@ -7,6 +7,7 @@ pub(crate) mod guide;
 mod lesson;
 pub(crate) mod lesson_step;
 mod task;
+pub(crate) mod tuned;
 pub(crate) mod workbench;
 
 use crate::run::Run;
@@ -15,6 +16,7 @@ use answers::Answers;
 use challenge::Trying;
 use guide::Guide;
 use ringside_sim::challenge::Design;
+use tuned::Tuning;
 use workbench::Workbench;
 
 /// What the visitor is doing.
@@ -24,6 +26,8 @@ pub(crate) enum Activity {
     Free(Guide),
     Lesson(Answers),
     Challenge(Box<Trying>),
+    /// An embed whose reader, or whose host's script, changes the story.
+    Tuned(Box<Tuning>),
     /// A run that Guarantees has found, in place of the visitor's `own` session.
     Counterexample {
         guide: Guide,
@@ -39,6 +43,8 @@ pub(crate) enum Progress {
     Guide(Guide),
     Answers(Answers),
     Design(Design),
+    /// Choices are no actions, so Undo leaves them.
+    Tuned,
 }
 
 impl Activity {
@@ -84,6 +90,10 @@ impl Activity {
         if let Self::Challenge(trying) = self.base_mut() { Some(trying) } else { None }
     }
 
+    pub(crate) fn tuning_mut(&mut self) -> Option<&mut Tuning> {
+        if let Self::Tuned(tuning) = self.base_mut() { Some(tuning) } else { None }
+    }
+
     /// Moves it out, and leaves a new playground.
     fn take(&mut self) -> Self {
         std::mem::replace(self, Self::Free(Guide::default()))
@@ -93,7 +103,7 @@ impl Activity {
     pub(crate) fn forget_run(&mut self) {
         match self {
             Self::Free(guide) | Self::Counterexample { guide, .. } => *guide = Guide::default(),
-            Self::Lesson(_) => {}
+            Self::Lesson(_) | Self::Tuned(_) => {}
             Self::Challenge(trying) => trying.stop_searching(),
             Self::Workbench(workbench) => workbench.over.forget_run(),
         }
@@ -104,6 +114,7 @@ impl Activity {
             Self::Free(guide) | Self::Counterexample { guide, .. } => Progress::Guide(guide.clone()),
             Self::Lesson(answers) => Progress::Answers(answers.clone()),
             Self::Challenge(trying) => Progress::Design(trying.design().clone()),
+            Self::Tuned(_) => Progress::Tuned,
             Self::Workbench(workbench) => workbench.over.progress(),
         }
     }

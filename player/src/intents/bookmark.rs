@@ -96,6 +96,9 @@ impl Session {
             link.file = self.opened_file().clone();
             link.acts.clear();
         }
+        if self.tuning().is_some_and(|tuning| !tuning.choices().is_empty()) {
+            link.file = link.file.without_callouts();
+        }
         let mut bookmark = Bookmark {
             link,
             picked: self.recording().picked().to_vec(),

@@ -7,9 +7,10 @@ pub(crate) mod undo;
 pub use refusal::Refusal;
 
 use crate::clock::Speed;
-use crate::{Action, Answer, Bookmark, Drag, Quorum, Seek, Sender, Session};
+use crate::{Action, Answer, Bookmark, Drag, Quorum, RingChange, Seek, Sender, Session};
 use ringside_core::NodeId;
 use ringside_scene::StageView;
+use ringside_sim::tuning::{Pick, Tune};
 use ringside_sim::{Act, ScenarioFile, Setup};
 
 /// Something that a visitor, or a program, wants of a session.
@@ -57,6 +58,14 @@ pub enum Intent {
     BeginLesson,
     /// Has an embed take its scenario's challenge.
     BeginChallenge,
+    /// Lets the reader of an embed change these parts of its story as it stands.
+    BeginTuning(Tune),
+    /// Repeats an embed's story with these changes to the choices so far, and shows the corresponding moment.
+    Choose(Vec<Pick>),
+    /// Repeats it as its author wrote it.
+    ResetChoices,
+    /// Sets whether playback starts over after a rest.
+    Loop(bool),
     /// Performs a program's actions, and leaves the clock there: see [`Session::apply`].
     Apply(Vec<Act>, Option<Box<Setup>>),
     /// Sets the status line.
@@ -88,7 +97,12 @@ impl Session {
 
     fn route(&mut self, intent: Intent) -> Result<(), Refusal> {
         match intent {
-            Intent::Do(action) => self.all_or_nothing(|session| session.undoably(*action))?,
+            Intent::Do(action) => match *action {
+                Action::Ring(RingChange::Move(what, position)) if self.tuning().is_some() => {
+                    self.move_in_figure(what, position)?;
+                }
+                action => self.all_or_nothing(|session| session.undoably(action))?,
+            },
             Intent::Undo => self.all_or_nothing(Self::take_back)?,
             Intent::Seek(seek) => self.seek(seek),
             Intent::Speed(speed) => self.set_speed(speed),
@@ -100,6 +114,7 @@ impl Session {
             Intent::Guarantees => self.show_guarantees(),
             Intent::Counterexample(file, remedy) => self.open_counterexample(file, remedy),
             Intent::Touch(node) => self.touch(node),
+            Intent::Drag(drag) if self.tuning().is_some() => self.drag_in_figure(drag)?,
             Intent::Drag(drag) => self.drag(drag),
             Intent::Slide(slider) => self.slide(slider),
             Intent::TypeKey(text) => self.type_key(text),
@@ -111,6 +126,10 @@ impl Session {
             Intent::Watch(requirement) => self.watch(requirement, self.jumps),
             Intent::BeginLesson => self.teach(),
             Intent::BeginChallenge => self.begin_challenge().map_err(Refusal::failed)?,
+            Intent::BeginTuning(tune) => self.begin_tuning(tune)?,
+            Intent::Choose(picks) => self.choose(picks)?,
+            Intent::ResetChoices => self.reset_choices()?,
+            Intent::Loop(loops) => self.playback.set_loop(loops),
             Intent::Apply(acts, setup) => {
                 let apply =
                     |session: &mut Self| session.apply(acts, setup.map(|setup| *setup)).map_err(Refusal::new);

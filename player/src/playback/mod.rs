@@ -48,6 +48,10 @@ pub(crate) struct Playback {
     stepped: Option<u64>,
     /// The waypoint that the last step through the story went to.
     waypoint: Option<Waypoint>,
+    /// Whether playback goes on where it would stop by itself: at the end, from the beginning.
+    loops: bool,
+    /// The milliseconds that are left of its rest there. It counts as playing meanwhile.
+    rest: Option<f64>,
 }
 
 /// The outcome that the clock plays to.
@@ -74,6 +78,8 @@ impl Playback {
             beyond: false,
             stepped: None,
             waypoint: None,
+            loops: false,
+            rest: None,
         }
     }
 
@@ -96,7 +102,8 @@ impl Playback {
     /// Plays from here, and with `beyond` past the end of the run. An experiment that was paused goes on to its outcome.
     pub(crate) fn start(&mut self, run: &Run, beyond: bool) {
         self.aim.take_if(|aim| !matches!(aim.outcome, Outcome::Reached(_)));
-        (self.playing, self.destination) = (true, None);
+        self.play_on(true);
+        self.destination = None;
         self.hurry_up(false);
         self.reset_pace(run, true);
         self.beyond |= beyond;
@@ -104,7 +111,8 @@ impl Playback {
 
     /// Plays to an outcome.
     pub(crate) fn play_to(&mut self, run: &Run, aim: Aim) {
-        (self.playing, self.destination, self.aim) = (true, None, Some(aim));
+        self.play_on(true);
+        (self.destination, self.aim) = (None, Some(aim));
         self.hurry_up(true);
         self.reset_pace(run, false);
     }
@@ -112,6 +120,7 @@ impl Playback {
     /// Starts or stops the clock, and keeps its aim and destination.
     pub(crate) const fn play_on(&mut self, playing: bool) {
         self.playing = playing;
+        self.rest = None;
     }
 
     pub(crate) const fn halt(&mut self) {
@@ -120,8 +129,34 @@ impl Playback {
 
     /// Stops the clock, and clears its aim, destination and last step.
     pub(crate) fn stop(&mut self) {
-        (self.playing, self.aim, self.stepped, self.destination) = (false, None, None, None);
+        self.halt();
+        (self.aim, self.stepped, self.destination) = (None, None, None);
         self.waypoint = None;
+    }
+
+    pub(crate) const fn set_loop(&mut self, loops: bool) {
+        self.loops = loops;
+        if !loops && self.rest.is_some() {
+            self.halt();
+        }
+    }
+
+    /// Whether it goes on after a rest where it would stop. It does not at the outcome of an action.
+    pub(crate) const fn loops(&self) -> bool {
+        self.loops && self.aim.is_none()
+    }
+
+    pub(crate) const fn begin_rest(&mut self, ms: f64) {
+        self.playing = true;
+        self.skips = None;
+        self.rest = Some(ms);
+    }
+
+    /// Counts a frame of the rest. Returns whether the rest is over, or `None` if there is none.
+    pub(crate) fn rest_for(&mut self, frame_ms: f64) -> Option<bool> {
+        let left = self.rest.as_mut()?;
+        *left -= frame_ms;
+        Some(*left <= 0.0)
     }
 
     /// Drops the places of a run that has been replaced. A running clock keeps its aim, so that a workload plays on during a fault.

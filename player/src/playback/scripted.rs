@@ -72,7 +72,9 @@ impl Session {
 
     /// Goes to the moment that the scenario's figure shows, or that of one of its views.
     pub fn go_to_figure(&mut self, view: Option<StageView>) {
-        let spot = match view {
+        let is_tuned = self.tuned_view().is_some();
+        let spot = match view.or_else(|| self.tuned_view()) {
+            Some(view) if is_tuned => figure::moment_to_tune(self.run.simulation(), view),
             Some(view) => figure::moment_for(self.run.simulation(), view),
             None => figure::moment(self.run.simulation()),
         };

@@ -11,6 +11,9 @@ use crate::units::Unit;
 use ringside_core::{RequestId, Span};
 use ringside_sim::{OpOutcome, Standstill, What};
 
+/// How long a loop rests on its last picture.
+const LOOP_REST_MS: f64 = 2_000.0;
+
 impl Session {
     /// Starts the clock. Past the end of the run, gossip and anti-entropy go on for as long as it runs. If nothing is
     /// left to happen, the status says so instead.
@@ -62,6 +65,13 @@ impl Session {
         if !self.playing() {
             return self.tour(frame_ms);
         }
+        if let Some(is_over) = self.playback.rest_for(frame_ms) {
+            if is_over {
+                self.play();
+            }
+            return is_over;
+        }
+        let loops = self.playback.loops() && self.run.is_scripted();
         if let Stage::Compared(compared) = &mut self.stage {
             if compared.advance(&mut self.run, frame_ms) {
                 self.playback.halt();
@@ -69,6 +79,9 @@ impl Session {
             }
         } else {
             self.advance_run(frame_ms);
+        }
+        if loops && !self.playing() {
+            self.playback.begin_rest(LOOP_REST_MS);
         }
         true
     }

@@ -41,6 +41,11 @@ impl Compared {
         }
     }
 
+    /// Whether it still shows the point at which it opened.
+    pub(crate) fn is_at_its_point(&self, run: &Run) -> bool {
+        self.is_untouched && self.progress.0 == run.spot()
+    }
+
     fn progress(&self, run: &Run) -> Progress {
         if self.progress.0 == run.spot() { self.progress.1 } else { self.comparison.progress(run.spot()) }
     }
@@ -59,8 +64,7 @@ impl Compared {
     /// Prepares playback: from the beginning if the comparison has just opened or is at its end.
     pub(crate) fn start(&mut self, run: &mut Run) {
         let progress = self.progress(run);
-        let restarts =
-            self.is_untouched && self.progress.0 == run.spot() || progress.stop >= self.comparison.last();
+        let restarts = self.is_at_its_point(run) || progress.stop >= self.comparison.last();
         let progress = if restarts { Progress::default() } else { progress };
         self.go_to(run, progress);
         self.stretch = Some(Stretch::of(&self.comparison, run.recording(), progress, false));

@@ -2,6 +2,7 @@
 
 pub(crate) mod compared;
 mod key;
+pub(crate) mod press;
 mod scenes;
 pub(crate) mod sketch;
 pub(crate) mod status;
@@ -47,7 +48,7 @@ impl Session {
         if matches!(self.stage, Stage::WorstCase) {
             Some(StageView::worst_case(self.recording().setup()))
         } else {
-            self.inputs.view
+            self.inputs.view.or_else(|| self.tuned_view())
         }
     }
 

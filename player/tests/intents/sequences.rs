@@ -91,10 +91,7 @@ fn moving_a_slider_back_leaves_neither_a_comparison_nor_a_chapter() {
 
 #[test]
 fn a_lower_w_is_not_blamed_for_a_failed_get() {
-    assert_says(
-        &[Try(Experiment::Split), FINISH, Slide(W, 1)],
-        "earlier and fails: A has not yet given up on B and C",
-    );
+    assert_says(&[Try(Experiment::Split), FINISH, Slide(W, 1)], "earlier, before A gives up on B and C");
 }
 
 #[test]
@@ -204,4 +201,10 @@ fn a_lower_n_lowers_r_and_w_in_the_same_action_and_says_so() {
     assert!(lowered.status().contains("R was lowered to 2, too; W was lowered to 2"), "{}", lowered.status());
     assert_eq!(quorums(&after(&[&all[..], &[Slide(N, 2), Undo]].concat())), [3, 3, 3]);
     assert_eq!(quorums(&after(&[&all[..], &[Slide(N, 4)]].concat())), [4, 3, 3]);
+}
+
+#[test]
+fn a_drag_leaves_the_requests_of_a_race_without_its_slow_links() {
+    let chapters = chapters(&after(&[Slide(R, 1), Try(Experiment::Race), FINISH, DragKey(40)]));
+    assert_eq!(chapters[2..], ["put tea", "get"]);
 }

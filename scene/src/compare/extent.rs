@@ -73,7 +73,7 @@ impl Extent {
         }
         let (run, story) = (&*run, Story::of(run));
         let (steps, sets) =
-            run.acts().split_at(run.acts().iter().rposition(is_step).map_or(0, |last| last + 1));
+            run.own_acts().split_at(run.own_acts().iter().rposition(is_step).map_or(0, |last| last + 1));
         let until = sets.first().filter(|_| !steps.is_empty()).map_or(run.len(), |set| set.after);
         let begins = latest_beginning(run, origin);
         let is_manual = |position: u64| sets.iter().any(|set| set.after + 1 == position);
@@ -139,7 +139,7 @@ const fn is_step(placed: &Placed) -> bool {
 
 /// The first position of the latest story: `origin`, unless there are manual steps.
 fn latest_beginning(run: &Recording, origin: u64) -> u64 {
-    let last = run.acts().iter().rfind(|placed| is_step(placed));
+    let last = run.own_acts().iter().rfind(|placed| is_step(placed));
     last.map_or(origin, |last| beginning(run, last.after + 1))
 }
 
@@ -150,12 +150,12 @@ fn beginning(run: &Recording, action: u64) -> u64 {
         Some(experiment) if action <= experiment.ends => experiment.begins,
         _ => {
             let since = experiment.map_or(0, |experiment| experiment.ends);
-            let own = run.acts().iter().find(|placed| placed.after >= since && is_step(placed));
+            let own = run.own_acts().iter().find(|placed| placed.after >= since && is_step(placed));
             own.map_or(action, |placed| placed.after + 1)
         }
     };
     let before = run.snapshot(begins - 1);
     let is_faulty = before.is_split() || before.nodes.iter().any(|node| node.state == NodeState::Down);
-    let earlier = run.acts().iter().rfind(|placed| placed.after + 1 < begins && is_step(placed));
+    let earlier = run.own_acts().iter().rfind(|placed| placed.after + 1 < begins && is_step(placed));
     earlier.filter(|_| is_faulty).map_or(begins, |placed| beginning(run, placed.after + 1))
 }

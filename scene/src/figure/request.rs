@@ -1,7 +1,10 @@
 //! The options of `ringside render` and their defaults, for the native command and for that of the npm package.
 
 use super::frame::Frame;
-use super::{captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, time_named};
+use super::{
+    captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, moment_to_tune, time_named,
+    view_to_tune,
+};
 use crate::compare::{Comparison, Pair, Progress};
 use crate::draw::palette::{Hues, Palette, Theme};
 use crate::narration::markdown::Styled;
@@ -13,11 +16,12 @@ use ringside_core::{Span, Time};
 use ringside_sim::lesson::Spot;
 use ringside_sim::look::Look;
 use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin, span};
+use ringside_sim::tuning::{Tune, Tuner};
 use ringside_sim::warnings::differences;
-use ringside_sim::{Recording, ScenarioFile, Setup, What};
+use ringside_sim::{Recording, ScenarioFile, Setup, Versus, What};
 
 /// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
-const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration";
+const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration, tune, loop";
 
 /// The options of a figure. Those that are not set are derived from the run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -68,8 +72,8 @@ impl Request {
         Ok((request, scenario))
     }
 
-    /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, `node`, `duration`, or one
-    /// of a [`Presentation`].
+    /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, `node`, `duration`, `tune`,
+    /// or one of a [`Presentation`].
     ///
     /// # Errors
     /// What is wrong with the value. The message begins with the name.
@@ -91,6 +95,7 @@ impl Request {
                     Some(duration.ok_or_else(|| wrong("is not a duration from 1s to 2m, such as 8s"))?);
             }
             "controls" => value.clone_into(&mut self.controls),
+            "tune" => self.presentation.tune = Tune::parse(value).map_err(|why| format!("tune: {why}"))?,
             "theme" => {
                 self.palette.get_or_insert_default().theme = match value {
                     "light" => Theme::Light,
@@ -115,7 +120,7 @@ impl Request {
         }
         match (name, value) {
             ("bare" | "heading", _) => self.set(name, value)?,
-            ("autoplay", _) | ("theme", "auto") | ("palette", "wong") => {}
+            ("autoplay" | "loop", _) | ("theme", "auto") | ("palette", "wong") => {}
             (_, "") => return Err(format!("\"{name}\" needs a value; write {name}=VALUE")),
             ("scenario" | "figure" | "height", _) => {}
             ("speed", _) => self.speed = Some(value.to_owned()),
@@ -177,8 +182,22 @@ impl Request {
         self.presentation.about(setup, &self.node)
     }
 
-    pub(super) fn asked_view(&self) -> Option<StageView> {
-        self.view.or((self.controls == "sliders" && self.versus.is_none()).then_some(StageView::QUORUM))
+    pub(super) fn asked_view(&self, setup: &Setup) -> Option<StageView> {
+        let of_sliders = (self.controls == "sliders" && self.versus.is_none()).then_some(StageView::QUORUM);
+        self.view.or(of_sliders).or_else(|| view_to_tune(self.presentation.tune, setup))
+    }
+
+    /// Checks that a player could offer what `tune` names.
+    fn check_tune(&self, recording: &Recording) -> Result<(), String> {
+        if self.presentation.tune.is_empty() {
+            return Ok(());
+        }
+        let tuner = Tuner::new(recording.clone())?;
+        let file = recording.file();
+        // The comparison reports a mistake in `versus`.
+        let versus =
+            self.versus.as_ref().and_then(|text| Versus::parse_for(text, file, &file.setup().config).ok());
+        self.presentation.tune.knobs().try_for_each(|knob| tuner.check(knob, versus.as_ref()))
     }
 
     /// The figure as an SVG file. Runs the recording as far as that takes; with another seed, from its beginning.
@@ -269,12 +288,14 @@ impl Request {
         if self.seed.is_some() {
             *recording = Recording::open(self.seeded(recording.file()), Vec::new());
         }
+        self.check_tune(recording).map_err(|why| format!("tune: {why}"))?;
         let asked = match self.moment(recording)? {
             // A later moment than a lesson's first stop would give away its answers.
             None if self.controls == "lesson" => Some(run_to_marker(recording, 1)?),
             asked => asked,
         };
-        let (view, presentation) = (self.asked_view(), self.presentation(recording.setup())?);
+        let (view, presentation) =
+            (self.asked_view(recording.setup()), self.presentation(recording.setup())?);
         let picked = view.or(self.at.map(|_| StageView::home(recording.setup())));
         if let Some(versus) = &self.versus {
             let comparison = Comparison::new(recording, 0, Some(versus))?;
@@ -294,6 +315,7 @@ impl Request {
         }
         let spot = match (asked, view) {
             (Some(spot), _) => spot,
+            (None, Some(view)) if !self.presentation.tune.is_empty() => moment_to_tune(recording, view),
             (None, Some(view)) => moment_for(recording, view),
             (None, None) => moment(recording),
         };
@@ -315,10 +337,16 @@ impl Request {
         self.svg(&mut recording)?;
         let drawn = words.noted();
         let mut table = format!("[words]\n{}", words.lines(&drawn));
-        if !matches!(&*self.controls, "" | "none") {
+        let tune = self.presentation.tune;
+        if !matches!(&*self.controls, "" | "none") || !tune.is_empty() {
             self.draw_story(&mut recording);
             let later: Vec<&str> = words.noted().into_iter().filter(|label| !drawn.contains(label)).collect();
-            let controls = ringside_sim::look::controls(&self.controls, !file.setup().centres.is_empty());
+            let mut controls = ringside_sim::look::controls_to_tune(tune);
+            if !matches!(&*self.controls, "" | "none") {
+                let others = ringside_sim::look::controls(&self.controls, !file.setup().centres.is_empty());
+                controls.retain(|label| !others.contains(label));
+                controls.extend(others);
+            }
             for (about, labels) in [("At other moments", later), ("The player's controls", controls)] {
                 table.extend((!labels.is_empty()).then(|| format!("# {about}\n{}", words.lines(&labels))));
             }
@@ -337,7 +365,7 @@ impl Request {
             let snapshot = &recording.snapshot(position);
             let now = recording.trace().time_of(position);
             story.show(&View { recording, snapshot, position, now, selection }, false, |scene| {
-                let shown = self.asked_view().unwrap_or_else(|| scene.best_view());
+                let shown = self.asked_view(recording.setup()).unwrap_or_else(|| scene.best_view());
                 shown.marks(&scene.presented(self.presentation), shown.size())
             });
         }

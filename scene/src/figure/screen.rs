@@ -64,7 +64,7 @@ impl Screen {
             size: request.size.unwrap_or(SIZE),
             palette: request.palette.unwrap_or_default(),
             presentation: request.presentation,
-            view: request.asked_view(),
+            view: request.asked_view(&Setup::default()),
             note: request.caption.clone(),
             band: 0.0,
         }
@@ -75,7 +75,11 @@ impl Screen {
     /// # Errors
     /// The cluster has no such part.
     pub fn for_cluster(request: &Request, setup: &Setup) -> Result<Self, String> {
-        Ok(Self { presentation: request.presentation(setup)?, ..Self::new(request) })
+        Ok(Self {
+            presentation: request.presentation(setup)?,
+            view: request.asked_view(setup),
+            ..Self::new(request)
+        })
     }
 
     /// The size of each frame, in pixels.

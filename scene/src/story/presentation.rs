@@ -8,6 +8,7 @@ use crate::narration::text;
 use ringside_core::{NodeId, Time};
 use ringside_sim::Setup;
 use ringside_sim::scenario::span;
+use ringside_sim::tuning::Tune;
 
 /// The options that change what a view draws of a moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -26,6 +27,10 @@ pub struct Presentation {
     pub(crate) is_tight: bool,
     /// See [`Presentation::with_ring_panel`]; in thousandths.
     pub(crate) ring_panel: u16,
+    /// See [`Presentation::tuned`].
+    pub(crate) tune: Tune,
+    /// Whether the author's callouts are hidden. Their room stays free, so that the picture keeps its place.
+    pub(crate) hides_callouts: bool,
 }
 
 impl Presentation {
@@ -68,6 +73,13 @@ impl Presentation {
     #[must_use]
     pub fn with_ring_panel(self, share: f64) -> Self {
         Self { ring_panel: libm::round(share.clamp(0.0, 0.5) * 1_000.0) as u16, ..self }
+    }
+
+    /// For a figure whose reader may change `tune`: what a choice could move keeps its place. If a choice `differs` from the file,
+    /// the author's callouts may no longer be true, and are hidden.
+    #[must_use]
+    pub const fn tuned(self, tune: Tune, differs: bool) -> Self {
+        Self { tune, hides_callouts: differs, ..self }
     }
 
     /// The Ring view's part of the room that another view has.

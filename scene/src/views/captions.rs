@@ -8,8 +8,10 @@ use crate::narration::narrate::{self, Sentence};
 use crate::narration::text;
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
-use crate::story::{Scene, Subject, conclusions, requests};
+use crate::story::{Gesture, Scene, Subject, conclusions, requests};
 use ringside_core::{Change, Message, Note};
+use ringside_sim::challenge::Tunable;
+use ringside_sim::tuning::Knob;
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
 
 impl Scene<'_> {
@@ -67,6 +69,16 @@ impl Scene<'_> {
         Some(Styled::parse(self.view.recording.scenario().steps.get(step as usize)?.say.as_deref()?.trim()))
     }
 
+    /// Whether all that a reader's choice can show is where the key lives.
+    fn is_about_placement(&self) -> bool {
+        let moves_replicas = [Knob::Keys, Knob::Tokens, Knob::Setting(Tunable::N)];
+        moves_replicas.into_iter().any(|knob| self.presentation.tune.has(knob))
+            && self.beat.subject == Subject::Cluster
+            && matches!(self.action(), None | Some(Act::Note))
+            && self.view.key().is_some()
+            && self.view.trace().requests().is_empty()
+    }
+
     fn stepped(&self) -> Option<(&Op, Phase)> {
         self.phase.and_then(|(request, phase)| Some((self.view.trace().op(request)?, phase)))
     }
@@ -108,6 +120,9 @@ impl Scene<'_> {
                 Some(Sentence::new("A workload is running.", "Its requests are shown in fast forward."))
             }
             Subject::Workload => Some(Sentence::new("The workload has sent all its requests.", "")),
+            Subject::Cluster if self.is_about_placement() => {
+                Some(Sentence::new(Gesture::Lookup.caption(&self.view).lead, ""))
+            }
             Subject::Cluster => {
                 self.action().and_then(|act| fault(&then, act)).or_else(|| more_replicas(&then))
             }
@@ -124,7 +139,7 @@ impl Scene<'_> {
     /// The subject in a few words, and a line below them. `None` for a request, whose quorum is the headline.
     pub(crate) fn headline(&self) -> Option<[String; 2]> {
         let view = &self.view;
-        if let Some(gesture) = self.gesture {
+        if let Some(gesture) = self.gesture.or(self.is_about_placement().then_some(Gesture::Lookup)) {
             return Some(gesture.headline(view));
         }
         if let Some((op, phase)) = self.stepped().filter(|(_, phase)| *phase != Phase::Answer) {

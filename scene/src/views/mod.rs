@@ -28,6 +28,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Experiment, Scene};
 use highlight::Highlight;
+use ring::dial::Dial;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
 
@@ -84,6 +85,8 @@ struct Row {
     moving: Option<Draw>,
     /// Where the page puts its controls for the nodes. It draws and pins nothing.
     discs: fn(&Scene<'_>, Size) -> Vec<Disc>,
+    /// Its ring, if that shows positions, so that keys and nodes can be dragged along it.
+    dial: Option<fn(&Scene<'_>, Size) -> Dial>,
     /// The view's own caption, used when the story is about something that the view does not show.
     caption: fn(&Scene<'_>) -> Option<Sentence>,
     /// Its text alternative, in sentences.
@@ -122,6 +125,7 @@ impl Row {
         still: |_, _| {},
         moving: None,
         discs: |_, _| Vec::new(),
+        dial: None,
         caption: |_| None,
         describe: |_| Vec::new(),
         omitted: |_, _| Vec::new(),
@@ -296,6 +300,10 @@ impl StageView {
     #[must_use]
     pub fn discs(self, scene: &Scene<'_>, size: Size) -> Vec<Disc> {
         (self.0.discs)(scene, self.inner(scene, size))
+    }
+
+    pub(crate) fn dial(self, scene: &Scene<'_>, size: Size) -> Option<Dial> {
+        Some(self.0.dial?(scene, self.inner(scene, size)))
     }
 
     /// The picture for a room, and its size.

@@ -66,6 +66,15 @@ impl Tunable {
 
     /// Why the reader of this scenario cannot choose it, as a clause.
     pub(crate) fn obstacle(self, scenario: &Scenario) -> Option<&'static str> {
+        self.obstacle_among(&scenario.setup, scenario.steps.iter().map(|step| &step.act))
+    }
+
+    /// [`Tunable::obstacle`], for a story with these actions.
+    pub(crate) fn obstacle_among<'a>(
+        self,
+        setup: &Setup,
+        mut acts: impl Iterator<Item = &'a Act>,
+    ) -> Option<&'static str> {
         let sets = |act: &Act| {
             let Act::Set(change) = act else { return false };
             match self {
@@ -77,10 +86,10 @@ impl Tunable {
                 Self::ReadRepair => change.read_repair.is_some(),
             }
         };
-        if self == Self::N && !scenario.setup.centres.is_empty() {
+        if self == Self::N && !setup.centres.is_empty() {
             return Some("each datacenter has its own number of replicas");
         }
-        scenario.steps.iter().any(|step| sets(&step.act)).then_some("a step sets it")
+        acts.any(sets).then_some("a step sets it")
     }
 }
 
@@ -106,7 +115,7 @@ impl Design {
         Self { entries: settings.into_iter().map(entry).collect() }
     }
 
-    pub(super) fn of(tune: &[Tunable], config: &Config, setup: &Setup) -> Self {
+    pub(crate) fn of(tune: &[Tunable], config: &Config, setup: &Setup) -> Self {
         Self::new(tune.iter().map(|tunable| (*tunable, tunable.value(config, setup))))
     }
 

@@ -3,14 +3,11 @@
 use super::{Challenge, Design, Need};
 use crate::check::{Claim, Verdict, expect};
 use crate::guarantee::{Guarantee, Threat};
-use crate::recording::{Recording, TwinError};
+use crate::recording::{Recasting, Recording, Telling};
 use crate::scenario::{Expectation, Expected, ScenarioFile};
 use crate::spelling::read::grouped;
 use crate::spelling::text::quoted;
 
-/// The most events of a run, and the most events × nodes. A run is repeated whenever a slider moves.
-const MAX_EVENTS: u64 = 20_000;
-const MAX_WORK: u64 = 1_000_000;
 /// The most choices of settings that are all tried, and the most [effort](Trial::effort) of that.
 const MAX_CHOICES: usize = 1_000;
 const MAX_EFFORT: u64 = 5_000_000;
@@ -116,11 +113,9 @@ impl Trial {
     /// A clause that says why: the file has no challenge, or its story is too long.
     pub fn new(file: &ScenarioFile) -> Result<Self, String> {
         let challenge = file.challenge().ok_or("the scenario has no [challenge] table")?.clone();
-        let mut trial = Self { challenge, original: Recording::open(file.clone(), Vec::new()) };
-        if !trial.original.run_story(trial.most_events()) || trial.original.is_cut_short() {
-            return Err(trial.too_long());
-        }
-        Ok(trial)
+        let mut original = Recording::open(file.clone(), Vec::new());
+        original.run_for_repeating()?;
+        Ok(Self { challenge, original })
     }
 
     /// Its challenge.
@@ -227,26 +222,8 @@ impl Trial {
     }
 
     fn repeated(&self, design: &Design) -> Result<Recording, String> {
-        let (original, most) = (&self.original, self.most_events());
-        let twin = original.try_twin(0..=original.len(), &design.versus(original.file())?, most);
-        let mut run = twin
-            .map_err(|error| match error {
-                why @ TwinError::Unanswered(_) => format!("with {design}, {why}"),
-                TwinError::TooLong | TwinError::OutOfRoom => format!("with {design}, {}", self.too_long()),
-            })?
-            .into_run();
-        if original.scenario().until.is_none() && !run.run_story(most.saturating_sub(run.len())) {
-            return Err(format!("with {design}, {}", self.too_long()));
-        }
-        Ok(run)
-    }
-
-    fn most_events(&self) -> u64 {
-        (MAX_WORK / self.original.setup().names.len().max(1) as u64).min(MAX_EVENTS)
-    }
-
-    fn too_long(&self) -> String {
-        let most = grouped(self.most_events());
-        format!("the story takes more than {most} events; shorten it, or switch off gossip and anti-entropy")
+        let file = self.original.file();
+        let telling = self.original.retold(file, &design.versus(file)?, &Recasting::default());
+        telling.map(Telling::into_run).map_err(|why| format!("with {design}, {why}"))
     }
 }

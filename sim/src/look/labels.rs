@@ -1,5 +1,8 @@
 //! The one table of built-in labels. Scenario files name a label by its English text, so a released text must not change.
 
+use crate::challenge::Tunable;
+use crate::tuning::{Knob, Tune};
+
 /// The labels of pictures. A word in braces is a placeholder.
 #[rustfmt::skip]
 const LABELS: &[&str] = &[
@@ -64,7 +67,7 @@ pub(super) const UNUSED: [&str; 5] =
 
 /// The labels of a player's controls, by the part of the player that has them.
 #[rustfmt::skip]
-const CONTROLS: [(&str, &[&str]); 6] = [
+const CONTROLS: [(&str, &[&str]); 7] = [
     ("transport", &["Play", "Pause", "Step back", "Step forward", "Timeline", "Full screen", "Open in Ringside"]),
     ("sliders", &["Quorum"]),
     ("full", &[
@@ -77,6 +80,7 @@ const CONTROLS: [(&str, &[&str]); 6] = [
         "Not quite. The answer is “{answer}”.", "Your turn:", "Done.", "Do it for me", "Virtual nodes", "Select {name}",
         "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.",
     ]),
+    ("tune", &["Reset", "Position of {name}"]),
     ("challenge", &[
         "Challenge", "Requirements", "met", "not met", "Watch", "Your settings", "Sloppy quorum", "Conflicts", "Keep siblings",
         "Last write wins", "Read repair", "Off", "After the answer", "Before the answer", "It cannot be done", "Show a solution",
@@ -84,6 +88,26 @@ const CONTROLS: [(&str, &[&str]); 6] = [
         "The author's solution does not work.",
     ]),
 ];
+
+/// The labels of the controls with which a reader changes what `tune` names.
+#[must_use]
+pub fn controls_to_tune(tune: Tune) -> Vec<&'static str> {
+    let of_knob = |knob| -> &[&'static str] {
+        match knob {
+            Knob::Setting(Tunable::N | Tunable::R | Tunable::W) => &[],
+            Knob::Setting(Tunable::Quorum) => &["Sloppy quorum"],
+            Knob::Setting(Tunable::Versions) => &["Conflicts", "Keep siblings", "Last write wins"],
+            Knob::Setting(Tunable::ReadRepair) => {
+                &["Read repair", "Off", "After the answer", "Before the answer"]
+            }
+            Knob::Vnodes => &["Virtual nodes"],
+            Knob::Tokens if tune.has(Knob::Keys) => &[],
+            Knob::Keys | Knob::Tokens => &["Position of {name}"],
+            Knob::Down => &["Node {node}, {condition}", "Crash {name}", "Restart {name}"],
+        }
+    };
+    tune.knobs().flat_map(of_knob).copied().chain((!tune.is_empty()).then_some("Reset")).collect()
+}
 
 /// The labels of a player with these `controls`. One with datacenters also has buttons in its picture.
 #[must_use]

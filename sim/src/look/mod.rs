@@ -3,7 +3,7 @@
 mod labels;
 mod words;
 
-pub use labels::{all as labels, controls};
+pub use labels::{all as labels, controls, controls_to_tune};
 pub use words::Words;
 
 use crate::act::{Act, Operation};

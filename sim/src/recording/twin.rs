@@ -1,6 +1,11 @@
 //! Repeats a run's steps under other settings, or on another ring. A step that followed a request still follows it, after the
 //! same pause, however long that request takes.
 
+mod retell;
+
+pub(crate) use retell::Recasting;
+pub use retell::Telling;
+
 use super::{Placed, Recording, picks};
 use crate::act::{Act, Operation};
 use crate::scenario::{Scenario, ScenarioFile, Versus};
@@ -69,31 +74,33 @@ impl Recording {
         versus: &Versus,
         max_events: u64,
     ) -> Result<Twin, TwinError> {
-        let is_manual = |event: &Event| matches!(event.what, What::Act { step: None, .. });
+        let script_ends = self.acts[..self.scripted].last().map_or(0, |last| last.after + 1);
+        let is_manual = |position: u64, event: &Event| {
+            position > script_ends && matches!(event.what, What::Act { step: None, .. })
+        };
         let first = self.trace.acts().find(|(position, _)| story.contains(position));
-        let branches = first.filter(|(_, event)| is_manual(event) && versus.restarts_from().is_none());
+        let branches =
+            first.filter(|(position, event)| is_manual(*position, event) && versus.restarts_from().is_none());
         let mut twin = match branches {
             Some((position, event)) => Twin::branched(self, position - 1, event.at, versus, max_events),
-            None => Twin::restarted(self, versus, max_events),
+            None => Twin::restarted(self, &self.file, versus, max_events),
         };
         let repeats = |(position, event): &(u64, &Event)| {
-            position <= story.end() && branches.is_none_or(|(from, _)| from <= *position && is_manual(event))
+            position <= story.end()
+                && branches.is_none_or(|(from, _)| from <= *position && is_manual(*position, event))
         };
         let mut pending: Vec<&Op> = Vec::new();
         for (position, event) in self.trace.acts().filter(repeats) {
             let What::Act { act, .. } = &event.what else { continue };
-            let act = if let Act::Set(set) = act { Act::Set(set.then(versus.change())) } else { act.clone() };
-            twin.repeat(self, position, act, &mut pending)?;
+            twin.repeat(self, position, versus.overriding(act), &mut pending)?;
             pending.extend(self.begun_by(event));
         }
-        twin.await_ended(&mut pending, *story.end())?;
-        let end = twin.time(self.trace.time_of(*story.end()));
-        twin.run_while(|run| run.head.next_at().is_some_and(|next| next <= end))?;
+        twin.run_as_far_as(self, *story.end(), &mut pending)?;
         Ok(twin)
     }
 
-    /// A run of `file`, which has the same steps as this run's, with the manual actions up to `position` that `keeps` accepts.
-    /// They are repeated as in [`Recording::try_twin`], and each also still follows the steps that it followed. The run is
+    /// A run of `file`, which has the same steps as this run's, with the manual actions up to `position` that `keeps` accepts
+    /// by their positions. They are repeated as in [`Recording::try_twin`], and each also still follows the steps that it followed. The run is
     /// simulated as far as the last of them.
     ///
     /// # Errors
@@ -102,9 +109,10 @@ impl Recording {
         &self,
         file: ScenarioFile,
         position: u64,
-        keeps: fn(&Act) -> bool,
+        keeps: &dyn Fn(u64, &Act) -> bool,
     ) -> Result<Self, TwinError> {
-        let last = self.acts.iter().rfind(|placed| placed.after < position && keeps(&placed.act));
+        let last =
+            self.acts.iter().rfind(|placed| placed.after < position && keeps(placed.after + 1, &placed.act));
         let end = last.map_or(0, |last| last.after + 1);
         let mut twin = Twin::opened(self, file, u64::MAX);
         let mut pending = Vec::new();
@@ -112,7 +120,7 @@ impl Recording {
             let What::Act { act, step, .. } = &event.what else { continue };
             let has_happened = match step {
                 Some(step) => twin.await_step(*step, event.at)?,
-                None if keeps(act) => {
+                None if keeps(position, act) => {
                     twin.repeat(self, position, act.clone(), &mut pending).map(|()| true)?
                 }
                 None => false,
@@ -143,7 +151,7 @@ impl Twin {
     }
 
     /// Its run, without the original's expectations. They name steps that it does not have, so no link or file could hold them.
-    pub(crate) fn into_run(mut self) -> Recording {
+    fn into_run(mut self) -> Recording {
         let file = &self.run.file;
         self.run.file = file.edited(|scenario| scenario.expectations.clear()).with_look(file.look().clone());
         self.run
@@ -191,12 +199,11 @@ impl Twin {
         }
     }
 
-    fn restarted(original: &Recording, versus: &Versus, max_events: u64) -> Self {
+    fn restarted(original: &Recording, file: &ScenarioFile, versus: &Versus, max_events: u64) -> Self {
         let setup = versus.restarts_from().unwrap_or(original.setup());
         let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
         let (title, expectations) =
             (original.scenario().title.clone(), original.scenario().expectations.clone());
-        let file = &original.file;
         let file = versus.ring().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring.clone()));
         let stepless = file.with_scenario(Scenario { title, setup, expectations, ..Scenario::default() });
         Self::opened(original, stepless.with_look(file.look().clone()), max_events)
@@ -214,6 +221,18 @@ impl Twin {
     /// The moment here that corresponds to one of the original.
     fn time(&self, original: Time) -> Time {
         (self.anchor.1 + original.max(self.anchor.0).since(self.anchor.0)).max(self.run.head.now())
+    }
+
+    /// Runs as far as corresponds to a position of the original.
+    fn run_as_far_as(
+        &mut self,
+        original: &Recording,
+        position: u64,
+        pending: &mut Vec<&Op>,
+    ) -> Result<(), TwinError> {
+        self.await_ended(pending, position)?;
+        let end = self.time(original.trace.time_of(position));
+        self.run_while(|run| run.head.next_at().is_some_and(|next| next <= end))
     }
 
     /// Runs while a condition holds and something happens.

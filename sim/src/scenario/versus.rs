@@ -3,7 +3,7 @@
 use super::read::{Read, Table, mistake};
 use super::text::{listed, quoted};
 use super::{ScenarioFile, cluster, format, ring};
-use crate::act::ConfigChange;
+use crate::act::{Act, ConfigChange};
 use crate::setup::Setup;
 use crate::vocabulary::{SETTINGS, Setting, names};
 use ringside_core::Config;
@@ -134,6 +134,11 @@ impl Versus {
 
     pub(crate) const fn change(&self) -> &ConfigChange {
         &self.change
+    }
+
+    /// An action as the other side performs it: a `set` there cannot take back what differs.
+    pub(crate) fn overriding(&self, act: &Act) -> Act {
+        if let Act::Set(set) = act { Act::Set(set.then(&self.change)) } else { act.clone() }
     }
 
     /// The setup from which the other side must begin; `None` if it can branch off a running cluster.

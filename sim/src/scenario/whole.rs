@@ -140,6 +140,12 @@ impl ScenarioFile {
         self.with_look(Look { words, ..self.look().clone() })
     }
 
+    /// A copy without callouts, for a run of which they may not be true.
+    #[must_use]
+    pub fn without_callouts(&self) -> Self {
+        self.with_look(Look { callouts: Vec::new(), ..self.look().clone() })
+    }
+
     /// A copy with another look. Unlike [`ScenarioFile::edited`], this keeps callouts whose subject is not among the steps.
     pub(crate) fn with_look(&self, look: Look) -> Self {
         Self {

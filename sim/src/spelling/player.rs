@@ -33,7 +33,7 @@ impl PlayerOption {
                 let mut option =
                     Self { name: name.to_owned(), value: String::new(), place: (number, column) };
                 let unclosed = || option.error(format!("the value of {} has no closing quote", quoted(name)));
-                let (given, after) = value(after).ok_or_else(unclosed)?;
+                let (given, after) = value(name, after).ok_or_else(unclosed)?;
                 if name == "scenario" && has_scenario {
                     let both = "this file names a built-in scenario and has its own; remove one";
                     return Err(option.error(both.to_owned()));
@@ -69,24 +69,30 @@ fn word(text: &str, ends: fn(char) -> bool) -> (&str, &str) {
 }
 
 /// The value after a name, and the rest of the line. `None` if a quote is not closed.
-fn value(text: &str) -> Option<(&str, &str)> {
+fn value<'t>(name: &str, text: &'t str) -> Option<(&'t str, &'t str)> {
     let Some(text) = text.trim_start().strip_prefix('=').map(str::trim_start) else {
         return Some(("", text));
     };
     match text.chars().next() {
         Some(quote @ ('"' | '\'')) => text[1..].split_once(quote),
-        _ => Some(text.split_at(bare_value(text))),
+        _ => Some(text.split_at(bare_value(name, text))),
     }
 }
 
-/// The length of a value without quotes. A comma ends it, except in the list of `hide`, such as `tally,late`.
-fn bare_value(text: &str) -> usize {
-    let item = |text| word(text, |letter| letter.is_whitespace() || letter == ',');
-    let is_detail = |(name, _): &(&str, &str)| {
-        ["positions", "timestamps", "vectors", "tally", "late", "background"].contains(name)
+/// The length of a value without quotes. A comma ends it, except in a list such as `tally,late`, which goes on up to the next option.
+fn bare_value(name: &str, text: &str) -> usize {
+    const LISTS: [&str; 2] = ["hide", "tune"];
+    const FLAGS: [&str; 4] = ["autoplay", "bare", "heading", "loop"];
+    let is_item = |(item, after): &(&str, &str)| {
+        LISTS.contains(&name)
+            && !item.is_empty()
+            && !FLAGS.contains(item)
+            && !after.trim_start().starts_with('=')
     };
-    let mut rest = item(text).1;
-    while let Some((_, after)) = rest.strip_prefix(',').map(item).filter(is_detail) {
+    let mut rest = word(text, |letter| letter.is_whitespace() || letter == ',').1;
+    while let Some((_, after)) =
+        rest.strip_prefix(',').map(|more| word(more.trim_start(), ends_name)).filter(is_item)
+    {
         rest = after;
     }
     text.len() - rest.len()
@@ -106,6 +112,10 @@ mod tests {
     fn a_comma_continues_a_list_unless_an_option_follows() {
         let expected = ["1:10: hide=tally,late", "1:26: bare=", "1:31: at=end", "1:38: view=ring"];
         assert_eq!(read(b"#:player hide=tally,late,bare,at=end,view=ring"), expected);
+        assert_eq!(
+            read(b"#:player tune=r, w, loop, at = end"),
+            ["1:10: tune=r, w", "1:21: loop=", "1:27: at=end"]
+        );
     }
 
     #[test]

@@ -1,4 +1,4 @@
-import type { Cluster, Duration, Marker, State, StepUnit, View, Violation } from "./index.js";
+import type { Choices, Cluster, Duration, Marker, State, StepUnit, View, Violation } from "./index.js";
 
 /** The attributes of `<ringside-player>`. */
 export interface RingsidePlayerAttributes {
@@ -37,6 +37,10 @@ export interface RingsidePlayerAttributes {
   node?: string;
   /** The length of a GIF, such as `8s`. A player ignores it. */
   duration?: string;
+  /** What the reader may change, separated by commas: n, r, w, quorum, versions, read_repair, vnodes, keys, tokens, down. */
+  tune?: string;
+  /** Playback starts over after a short rest. */
+  loop?: boolean;
 }
 
 /** The `detail` of each event. */
@@ -45,7 +49,8 @@ export interface RingsidePlayerEventDetails {
   play: State;
   pause: State;
   step: State;
-  change: State;
+  /** `choices` has the values of what `tune` names, and whatever else was chosen. */
+  change: State & { choices?: Choices };
   marker: Marker;
   violation: Violation;
   error: { message: string };
@@ -58,7 +63,7 @@ export type RingsidePlayerEventMap = {
 
 /** Assigning null removes the attribute. */
 type Reflected = {
-  [Name in Exclude<keyof RingsidePlayerAttributes, "step" | "autoplay" | "bare" | "heading">]: Required<RingsidePlayerAttributes>[Name] | null;
+  [Name in Exclude<keyof RingsidePlayerAttributes, "step" | "autoplay" | "bare" | "heading" | "loop">]: Required<RingsidePlayerAttributes>[Name] | null;
 };
 
 type ClusterMethod =
@@ -82,11 +87,14 @@ export interface RingsidePlayer extends HTMLElement, Reflected, Methods {
   autoplay: boolean;
   bare: boolean;
   heading: boolean;
+  loop: boolean;
   /** Calling it steps forward. Assigning to it sets the attribute `step`. */
   get step(): (n?: number, unit?: StepUnit) => Promise<void>;
   set step(marker: number | string | null);
   play(): Promise<void>;
   pause(): Promise<void>;
+  /** Repeats the story with these choices and the earlier ones, and shows the corresponding moment. */
+  choose(choices: Choices): Promise<void>;
   addEventListener: Listen<AddEventListenerOptions> & HTMLElement["addEventListener"];
   removeEventListener: Listen<EventListenerOptions> & HTMLElement["removeEventListener"];
 }

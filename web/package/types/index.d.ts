@@ -21,6 +21,33 @@ export interface State {
   playing: boolean;
 }
 
+/** What a reader can choose in a figure. */
+export interface Choices {
+  n?: number;
+  /** With datacenters, a level such as "local-quorum". */
+  r?: number | string;
+  w?: number | string;
+  quorum?: "strict" | "sloppy";
+  versions?: "dotted" | "last-write-wins";
+  read_repair?: "off" | "async" | "blocking";
+  vnodes?: number;
+  /** Positions on a placed ring, by key. */
+  keys?: Record<string, number>;
+  /** Positions on a placed ring, by node. */
+  tokens?: Record<string, number>;
+  /** The nodes of the story's first crash or, without one, those that are down from the start. */
+  down?: string[];
+}
+
+export interface SvgOptions {
+  /** Such as "640x400". By default the picture has a layout for every size. */
+  size?: string | [width: number, height: number];
+  /** Leaves out generated headlines, counters, legends and captions. */
+  bare?: boolean;
+  /** What to leave out: positions, timestamps, vectors, tally, late, background. */
+  hide?: string | string[];
+}
+
 /** A client's request, as in `ringside run --json`. */
 export interface Operation {
   id: string;
@@ -119,7 +146,7 @@ export class Cluster {
   /** The trace as JSON lines. */
   exportTrace(): string;
   /** The current moment as an SVG file, by default the ring. */
-  exportSvg(view?: View): string;
+  exportSvg(view?: View, options?: SvgOptions): string;
   /** Releases the memory without waiting for garbage collection. The cluster is unusable afterwards. */
   free(): void;
 }

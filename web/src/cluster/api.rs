@@ -5,6 +5,8 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "JavaScript hands its values over")]
 
+mod tuned;
+
 use super::Cluster;
 use crate::state::embed::milliseconds;
 use js_sys::{Error, JSON};
@@ -205,13 +207,13 @@ impl Class {
         self.0.trace()
     }
 
-    /// A view of this moment as an SVG file; the ring where none is named.
+    /// A view of this moment as an SVG file; the ring where none is named. `options` are `size`, `bare` and `hide`.
     ///
     /// # Errors
-    /// There is no such view, or nothing to be seen in it yet.
+    /// There is no such view or option, or nothing to be seen in it yet.
     #[wasm_bindgen(js_name = exportSvg)]
-    pub fn export_svg(&self, view: JsValue) -> Thrown<String> {
-        self.0.svg(word(&view)?.as_deref().unwrap_or("ring")).map_err(thrown)
+    pub fn export_svg(&self, view: JsValue, options: JsValue) -> Thrown<String> {
+        self.0.svg(word(&view)?.as_deref().unwrap_or("ring"), &object(&options)?).map_err(thrown)
     }
 
     /// Starts the clock; at the end, from the beginning.

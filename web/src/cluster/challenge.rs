@@ -24,17 +24,20 @@ impl Cluster {
     pub(super) fn challenge(&self) -> Option<Json> {
         let state = self.session.challenge()?;
         let requirement = |it: &Requirement| json!({ "text": it.text, "met": it.is_met, "why": it.why, "fails": it.can_be_watched });
-        let control = |it: &Control| {
-            let choices: Json = it.choices.iter().map(|(value, label)| json!([value, label])).collect();
-            json!({ "name": it.tunable.name(), "label": it.label, "choices": choices, "chosen": it.chosen, "slider": it.is_slider })
-        };
         Some(json!({
             "title": self.session.opened().title, "about": self.session.opened().about.split("\n\n").collect::<Json>(),
             "requirements": state.requirements.iter().map(requirement).collect::<Json>(),
-            "controls": state.controls.iter().map(control).collect::<Json>(),
+            "controls": state.controls.iter().map(setting).collect::<Json>(),
             "verdict": state.verdict, "done": state.is_done,
         }))
     }
+}
+
+/// `Setting` of `static/embed/types.d.ts`.
+pub(super) fn setting(control: &Control) -> Json {
+    let Control { tunable, label, choices, chosen, is_slider, .. } = control;
+    let choices: Json = choices.iter().map(|(value, label)| json!([value, label])).collect();
+    json!({ "name": tunable.name(), "label": label, "choices": choices, "chosen": chosen, "slider": is_slider })
 }
 
 /// The intent of a gesture that belongs to a challenge; `None` if it is another one.

@@ -3,7 +3,7 @@
 use super::{Cluster, challenge};
 use ringside_core::NodeId;
 use ringside_core::order::inserted;
-use ringside_player::{Action, Intent, Quorum, Seek, Session, Setting};
+use ringside_player::{Action, Intent, Quorum, Seek, Setting};
 use ringside_scene::{Size, explain, ring, text};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::vocabulary::level_name;
@@ -35,30 +35,31 @@ impl Cluster {
     }
 
     /// The nodes that a reader can click, each with its disc in a picture of this size if the view draws one.
-    pub(crate) fn nodes(&self, mut room: Size, asked: Option<&str>) -> Result<Vec<Json>, String> {
+    pub(crate) fn nodes(&self, room: Size, asked: Option<&str>) -> Result<Vec<Json>, String> {
         let (shown, selects) = (self.shown(asked)?, self.session.lesson().is_some());
+        let chosen = self.chosen_down();
+        let is_compared = self.session.comparison().is_some();
         if selects && self.session.nodes_to_select(self.session.answers()).is_none()
-            || self.session.comparison().is_some()
+            || is_compared && chosen.is_none()
         {
             return Ok(Vec::new());
         }
-        if asked == Some("both") {
-            room.height /= 2.0;
-        }
-        let board = shown.board(room);
-        let size = board.map_or(room, |board| board.size);
-        let scale = (room.width / size.width).min(room.height / size.height);
+        let (size, fit) = super::picture::placement(shown, room, asked);
+        let has_discs = !is_compared && (shown.board(room).is_some() || chosen.is_some());
         Ok(self.scene(|scene| {
-            let (view, discs) =
-                (scene.view(), if board.is_some() { shown.discs(scene, size) } else { Vec::new() });
+            let view = scene.view();
+            let discs =
+                if has_discs && shown.empty(scene).is_none() { shown.discs(scene, size) } else { Vec::new() };
             let owners = view.key().map(|key| view.snapshot.owners(key)).unwrap_or_default();
             let few = view.snapshot.nodes.len() <= ring::CROWD as usize;
             let button = |node: NodeId| {
-                let (name, state) = (view.name(node), view.state(node));
+                let name = view.name(node);
+                let chosen_state =
+                    |down: &Vec<NodeId>| if down.contains(&node) { NodeState::Down } else { NodeState::Up };
+                let state = chosen.as_ref().map_or_else(|| view.state(node), chosen_state);
                 let disc = discs.iter().find(|disc| disc.0 == node).map(|(_, at, radius)| {
-                    let (x, y) = (at.x - size.width / 2.0, at.y - size.height / 2.0);
-                    [room.width / 2.0 + x * scale, room.height / 2.0 + y * scale, radius * scale]
-                        .map(f64::round)
+                    let at = fit.place(*at);
+                    [at.x, at.y, radius * fit.scale].map(f64::round)
                 });
                 let down = state == NodeState::Down;
                 let does = if selects {
@@ -86,12 +87,9 @@ impl Cluster {
     /// Does what a `Gesture` of `static/embed/types.d.ts` asks for, and plays to its outcome; with `still`, it jumps there.
     /// Returns whether the run has changed.
     pub(crate) fn perform(&mut self, gesture: &[&str], still: bool) -> Result<bool, String> {
-        let run = |session: &Session| (session.generation(), session.comparison_revision());
-        let before = run(&self.session);
         self.session.reduce_motion(still);
-        let intent = self.intent(gesture)?;
-        self.send(intent)?;
-        Ok(run(&self.session) != before)
+        let intent = self.intent_in_figure(gesture).unwrap_or_else(|| self.intent(gesture))?;
+        self.send_all(vec![intent])
     }
 
     fn intent(&self, gesture: &[&str]) -> Result<Intent, String> {

@@ -12,12 +12,13 @@ mod picture;
 pub(crate) mod source;
 #[cfg(test)]
 mod tests;
+mod tuned;
 
 use crate::state::share;
 use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId, Time};
 use ringside_player::units::Unit;
-use ringside_player::{Action, Intent, Seek, Session};
+use ringside_player::{Action, Intent, Press, Seek, Session};
 use ringside_report::{Operation, Property};
 use ringside_scene::{Presentation, StageView, figure, text};
 use ringside_sim::check::BreachSearch;
@@ -39,6 +40,8 @@ pub(crate) struct Cluster {
     /// The view of the still. While it has nothing to draw, the story's view is shown instead.
     awaited: Option<StageView>,
     presentation: Presentation,
+    /// The pointer that is down on a grip.
+    press: Option<Press>,
     /// The search for violations, and the generation that it belongs to.
     violations: RefCell<(u64, BreachSearch)>,
 }
@@ -71,6 +74,7 @@ impl Cluster {
             on_arrival,
             awaited: None,
             presentation: Presentation::default(),
+            press: None,
             violations: RefCell::default(),
         };
         tune.map_or(Ok(()), |tune| cluster.send(Action::TuneAll(tune)))
@@ -89,6 +93,14 @@ impl Cluster {
     /// Sends an intent. The error is worded as on the command line.
     fn send(&mut self, intent: impl Into<Intent>) -> Result<(), String> {
         self.session.handle(intent).map_err(|refusal| refusal.reason().to_owned())
+    }
+
+    /// Sends intents up to the first that is refused. Returns whether the run has changed.
+    fn send_all(&mut self, intents: Vec<Intent>) -> Result<bool, String> {
+        let run = |session: &Session| (session.generation(), session.comparison_revision());
+        let before = run(&self.session);
+        intents.into_iter().try_for_each(|intent| self.send(intent))?;
+        Ok(run(&self.session) != before)
     }
 
     /// Sends an intent that only moves the clock or turns the stage.
@@ -318,6 +330,11 @@ impl Cluster {
 /// `{ name: table }`
 fn alone(name: &str, table: Map<String, Json>) -> Map<String, Json> {
     inserted([(name.to_owned(), Json::Object(table))])
+}
+
+/// A string as it is, and any other value as JSON.
+fn word(value: &Json) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
 fn unit_of(name: &str) -> Result<Unit, String> {

@@ -1,6 +1,6 @@
 //! Pictures and words for the current moment of a run.
 
-use super::Cluster;
+use super::{Cluster, word};
 use ringside_core::order::inserted;
 use ringside_scene::compare::Pair;
 use ringside_scene::mark::{Anchor, Ink, Lettering, Mark, Point};
@@ -8,9 +8,11 @@ use ringside_scene::markdown::{Styled, plain};
 use ringside_scene::narrate::Sentence;
 
 use ringside_scene::svg;
-use ringside_scene::{Inks, Palette, Scene, Selection, Size, StageView, Story, View, figure, text};
+use ringside_scene::{
+    Fit, Inks, Palette, Presentation, Scene, Selection, Size, StageView, Story, View, figure, text,
+};
 
-use serde_json::{Value as Json, json};
+use serde_json::{Map, Value as Json, json};
 
 /// The height of the labels in the upper corners of a player, in pixels. The ring fits between them; any other view
 /// starts below.
@@ -22,11 +24,15 @@ impl Cluster {
     }
 
     pub(super) fn scene<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        self.session.scene(&self.selection(), |scene| look(&scene.presented(self.presentation)))
+        self.session.scene(&self.selection(), |scene| look(&scene.presented(self.presented())))
     }
 
     fn pair<T>(&self, look: impl FnOnce(&Pair<'_>) -> T) -> Option<T> {
-        self.session.pair(|pair| look(&pair.presented(self.presentation)))
+        self.session.pair(|pair| look(&pair.presented(self.presented())))
+    }
+
+    fn presented(&self) -> Presentation {
+        self.session.presentation(self.presentation)
     }
 
     /// The view to display for the requested one, if any. For `both` it is the ring.
@@ -90,7 +96,7 @@ impl Cluster {
         let mut colours = if inks.is_fixed() { svg::variables(&inks) } else { Vec::new() };
         colours.extend(inks.is_fixed().then(|| ("edge", inks.rgb(Ink::Muted).css())));
         let colours: Json = colours.into_iter().map(|(name, colour)| json!([name, colour])).collect();
-        let words: serde_json::Map<String, Json> =
+        let words: Map<String, Json> =
             inserted(file.look().words.replaced().map(|(label, text)| (label.to_owned(), json!(text))));
         json!({ "lang": file.look().lang, "words": words, "colours": colours, "transparent": inks.is_transparent(), "title": self.title() })
     }
@@ -121,7 +127,10 @@ impl Cluster {
     }
 
     fn caption(&self, view: Option<&str>) -> Sentence {
-        let shown = self.shown(view).ok().filter(|_| view.is_some() || self.session.shows_worst_case());
+        let shown = self
+            .shown(view)
+            .ok()
+            .filter(|_| view.is_some() || self.session.shows_worst_case() || self.is_tuned());
         let Sentence { lead, rest } =
             self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
         let rest =
@@ -132,29 +141,72 @@ impl Cluster {
         Sentence { lead, rest }
     }
 
+    fn is_tuned(&self) -> bool {
+        self.session.tuning().is_some_and(|tuning| !tuning.tune().is_empty())
+    }
+
     /// The latest step's text, while a custom scenario shows its first picture. That picture may be all that a reader sees.
     fn still_caption(&self) -> Option<String> {
         let is_first = self.session.name().is_none() && self.session.shows_still();
         is_first.then(|| self.scene(|scene| scene.said())).flatten()
     }
 
-    /// A view of this moment as an SVG file.
+    /// A view of this moment as an SVG file. `options` may have a `size`, `bare` and `hide`, as `render` reads them.
     ///
     /// # Errors
-    /// There is no such view, or nothing to be seen in it yet.
-    pub(crate) fn svg(&self, view: &str) -> Result<String, String> {
-        let (picture, title) = (named(view)?, self.title());
-        let draw = |scene: &Scene<'_>| figure::of_scene(&scene.presented(self.presentation), picture, title);
+    /// There is no such view or option, or nothing to be seen in the view yet.
+    pub(crate) fn svg(&self, view: &str, options: &Map<String, Json>) -> Result<String, String> {
+        let shown = named(view)?;
+        let mut presentation = self.presented();
+        let mut request = figure::Request::default();
+        for (name, value) in options.iter().filter(|(_, value)| !value.is_null()) {
+            let value = match value {
+                Json::Array(items) => {
+                    items.iter().map(word).collect::<Vec<_>>().join(if name == "size" { "x" } else { "," })
+                }
+                Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) | Json::Object(_) => {
+                    word(value)
+                }
+            };
+            match name.as_str() {
+                "size" => request.set(name, &value)?,
+                "bare" | "hide" => presentation.set(name, &value)?,
+                _ => {
+                    return Err(format!(
+                        "there is no option {:?}; the options are: size, bare, hide",
+                        text::clipped(name, 40)
+                    ));
+                }
+            }
+        }
+        let draw = |scene: &Scene<'_>| {
+            let scene = scene.presented(presentation);
+            match request.size {
+                Some(size) => figure::sized(&scene, shown, size, None),
+                None => figure::of_scene(&scene, shown, self.title()),
+            }
+        };
         let alone = || {
             self.session.view(&Selection::default(), |view| Story::of(view.recording).show(view, false, draw))
         };
-        self.pair(|pair| figure::of_pair(pair, picture, Pair::SIZE, None)).map_or_else(alone, Ok)
+        let size = request.size.unwrap_or(Pair::SIZE);
+        self.session
+            .pair(|pair| figure::of_pair(&pair.presented(presentation), shown, size, None))
+            .map_or_else(alone, Ok)
     }
 
     /// The title of the scenario.
     pub(crate) fn title(&self) -> &str {
         &self.session.recording().scenario().title
     }
+}
+
+/// The size at which [`Cluster::picture`] lays out a view for a room, and where that drawing lies in the room.
+pub(super) fn placement(shown: StageView, room: Size, asked: Option<&str>) -> (Size, Fit) {
+    let height = if asked == Some("both") { room.height / 2.0 } else { room.height };
+    let top = if shown.board(room).is_some() { 0.0 } else { TOP };
+    let (size, fit) = shown.fit(Size { height: (height - top).max(1.0), ..room });
+    (size, Fit { corner: fit.corner.moved(0.0, top), ..fit })
 }
 
 /// `Span[]` of `static/embed/types.d.ts`.

@@ -198,10 +198,15 @@ fn a_run_is_shown_and_told() {
     let words = cluster.words(None);
     assert!(words["lead"].as_str().is_some_and(|lead| !lead.is_empty()) && words["title"] == title);
     assert!(
-        cluster.svg("ring").unwrap().starts_with("<svg ")
-            && cluster.svg("spacetime").unwrap().starts_with("<svg ")
+        cluster.svg("ring", &Map::new()).unwrap().starts_with("<svg ")
+            && cluster.svg("spacetime", &Map::new()).unwrap().starts_with("<svg ")
     );
-    assert!(cluster.svg("round").unwrap_err().contains("the views are: ring, cluster, quorum, spacetime"));
+    assert!(
+        cluster
+            .svg("round", &Map::new())
+            .unwrap_err()
+            .contains("the views are: ring, cluster, quorum, spacetime")
+    );
     cluster.run(None).unwrap();
     assert!(cluster.markers().len() > 1, "a lesson stops more than once");
     let broken = told(cluster.violations());

@@ -23,6 +23,8 @@ pub(crate) struct Embedded {
     pub(crate) view: Option<&'static str>,
     /// The controls to show; `None` for the usual ones.
     pub(crate) controls: Option<&'static str>,
+    /// What the reader may change.
+    pub(crate) tune: Option<&'static str>,
 }
 
 impl Embedded {
@@ -32,22 +34,26 @@ impl Embedded {
         page[..page.rfind('/').map_or(0, |slash| slash + 1)].to_owned()
     }
 
+    /// The fragment of its frame.
+    pub(crate) fn frame_fragment(&self) -> String {
+        self.options()
+            .fold(self.fragment.clone(), |fragment, (name, value)| format!("{fragment}&{name}={value}"))
+    }
+
+    fn options(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let options = [("view", self.view), ("controls", self.controls), ("tune", self.tune)];
+        options.into_iter().filter_map(|(name, value)| Some((name, value?)))
+    }
+
     /// A frame, which needs no script in the document.
     pub(crate) fn frame(&self) -> String {
-        let option = |name: &str, value: Option<&str>| {
-            value.map(|value| format!("&{name}={value}")).unwrap_or_default()
-        };
-        let (base, fragment, title) = (&self.base, &self.fragment, escaped(&self.title));
-        let address = format!(
-            "{base}embed.html{fragment}{}{}",
-            option("view", self.view),
-            option("controls", self.controls)
-        );
-        let address = escaped(&address);
+        let title = escaped(&self.title);
+        let address = escaped(&format!("{}embed.html{}", self.base, self.frame_fragment()));
         let height = match self.controls {
             Some(CHALLENGE) => 860,
             Some("lesson") => 680,
             Some("full") => 540,
+            _ if self.tune.is_some() => 540,
             _ => 400,
         };
         format!(
@@ -67,8 +73,7 @@ impl Embedded {
             None => format!("src=\"{}\"", escaped(&format!("{base}{}", self.fragment))),
         };
 
-        let options = [("view", self.view), ("controls", self.controls)];
-        let options: String = options.into_iter().map(|(name, value)| option(name, value)).collect();
+        let options: String = self.options().map(|(name, value)| option(name, Some(value))).collect();
         format!(
             "<script type=\"module\" src=\"{base}ringside.js\"></script>\n<ringside-player {run}{options}>{title}</ringside-player>"
         )
@@ -112,6 +117,7 @@ impl Embedded {
 pub(crate) struct PlayerLine {
     pub(crate) view: Option<&'static str>,
     pub(crate) controls: Option<&'static str>,
+    pub(crate) tune: Option<&'static str>,
     pub(crate) at: Option<Time>,
     pub(crate) versus: Option<String>,
 }
@@ -143,6 +149,7 @@ impl PlayerLine {
             ("view", self.view.map(str::to_owned)),
             ("at", self.at.map(milliseconds)),
             ("controls", self.controls.map(str::to_owned)),
+            ("tune", self.tune.map(str::to_owned)),
             ("versus", self.versus.as_ref().map(quoted)),
         ];
         let written = options.into_iter().filter_map(|(name, value)| Some(format!(" {name}={}", value?)));
@@ -178,6 +185,7 @@ mod tests {
             file: "stale-read-23ms.svg".to_owned(),
             view: None,
             controls: None,
+            tune: None,
         }
     }
 
@@ -216,10 +224,11 @@ mod tests {
         let line = PlayerLine {
             view: Some("quorum"),
             controls: Some("full"),
+            tune: Some("n"),
             at: Some(Time::from_micros(23_000)),
             versus: Some("r=2 w=2".to_owned()),
         };
-        let text = "#:player view=quorum at=23ms controls=full versus=\"r=2 w=2\"\nringside = 1";
+        let text = "#:player view=quorum at=23ms controls=full tune=n versus=\"r=2 w=2\"\nringside = 1";
         assert_eq!(line.above("ringside = 1"), text);
     }
 

@@ -75,7 +75,9 @@ impl Route {
                 // These parts are for an embedded player; the page ignores them.
                 Some(("step", _) | ("view", "both")) => {}
                 Some(("versus", _)) => route.versus = copied::value(fragment, "versus"),
-                Some(("tune", _)) => route.tune = copied::value(fragment, "tune"),
+                Some(("tune", _)) => {
+                    route.tune = copied::value(fragment, "tune").filter(|tune| tune.contains('='))
+                }
                 Some(("view", name)) => route.view = Some(name.to_owned()),
                 None if part.starts_with('v') => match FileLink::parse(part) {
                     Ok(link) => route.link = Some(Box::new(link)),

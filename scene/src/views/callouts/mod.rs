@@ -135,7 +135,7 @@ fn strip_height(boxes: &[Size], width: f64, mut spare: f64) -> f64 {
 pub(super) fn wanted<'a>(scene: &Scene<'a>) -> Vec<(usize, &'a Callout)> {
     let other = if scene.side == Some(1) { Side::Left } else { Side::Right };
     let mut due = due(&scene.view);
-    due.retain(|(_, callout)| callout.side != other);
+    due.retain(|(_, callout)| callout.side != other && !scene.presentation.hides_callouts);
     due
 }
 

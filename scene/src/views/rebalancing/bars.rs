@@ -11,6 +11,8 @@ use crate::facts::balance::percent;
 use crate::facts::movement::{Movement, Phase};
 use crate::narration::text::grouped;
 use crate::views::split::bar_label;
+use ringside_core::Key;
+use ringside_sim::ScenarioFile;
 
 /// The least and the greatest height of a row.
 const LOWEST_ROW: f64 = 12.0;
@@ -24,6 +26,8 @@ pub(super) struct Bars {
     /// What follows the title.
     note: String,
     loads: Vec<Load>,
+    /// The least number that a full bar stands for.
+    least_scale: usize,
 }
 
 #[derive(Clone, Copy)]
@@ -71,7 +75,7 @@ impl Bars {
         } else {
             spread(view, &loads).unwrap_or_default()
         };
-        Self { measure: Measure::Keys, note, loads }
+        Self { measure: Measure::Keys, note, loads, least_scale: 1 }
     }
 
     /// A bar for each node's share of the ring as first replica, which is what the curve of all rings is about.
@@ -80,15 +84,23 @@ impl Bars {
         let shares = balance.shares().iter();
         let loads =
             shares.map(|(node, share)| Load { node: *node, before: percent(*share), now: percent(*share) });
-        Self { measure: Measure::Share, note: String::new(), loads: loads.collect() }
+        // Shares keep one scale, so that the largest is seen to shrink with more tokens.
+        let least_scale = (250 / loads.len().max(1)).clamp(1, 100);
+        Self { measure: Measure::Share, note: String::new(), loads: loads.collect(), least_scale }
     }
 
-    /// The least number that a full bar stands for. Shares keep one scale, so that the largest is seen to shrink with more tokens.
-    fn least_scale(&self) -> usize {
-        match self.measure {
-            Measure::Keys => 1,
-            Measure::Share => (250 / self.loads.len().max(1)).clamp(1, 100),
-        }
+    /// With a scale that none of a reader's choices exceeds.
+    pub(super) fn on_a_fixed_scale(self, view: &View<'_>) -> Self {
+        let most = match self.measure {
+            Measure::Keys => {
+                let mut keys: Vec<&Key> = view.trace().ops.iter().map(|op| &op.key).collect();
+                keys.sort_unstable();
+                keys.dedup();
+                keys.len()
+            }
+            Measure::Share => largest_share(view.recording.file()),
+        };
+        Self { least_scale: self.least_scale.max(most), ..self }
     }
 
     pub(super) fn draw(&self, view: &View<'_>, room: Rect, canvas: &mut Canvas) {
@@ -110,7 +122,7 @@ impl Bars {
         canvas.comment(title.within(room.size.width + 12.0).at(corner.moved(0.0, 9.0)));
 
         let most =
-            loads.iter().map(|load| load.before.max(load.now)).max().unwrap_or(0).max(self.least_scale());
+            loads.iter().map(|load| load.before.max(load.now)).max().unwrap_or(0).max(self.least_scale);
         let numbers = left(letters - 1.5);
         let right = room.right() - numbers.width(&self.measure.widest(most)) - 8.0;
         for (index, &Load { node, before, now }) in (0..).zip(loads) {
@@ -125,6 +137,14 @@ impl Bars {
             canvas.text(Point::new(right + 8.0, from.y), self.measure.words(before, now), numbers, Ink::Text);
         }
     }
+}
+
+/// The largest share, in per cent, that a node has with few hashed tokens. With more, shares are far nearer to the fair one.
+fn largest_share(file: &ScenarioFile) -> usize {
+    const FEW: u32 = 8;
+    let largest =
+        |vnodes| file.with_vnodes(vnodes).ring().balance().shares().iter().map(|(_, share)| *share).max();
+    (1..=FEW).filter_map(largest).max().map_or(100, percent)
 }
 
 /// The ratio of the most to the fewest keys per member, as a suffix for the title; `None` while a change is pending.

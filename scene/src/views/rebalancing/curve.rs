@@ -32,6 +32,10 @@ pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
         balance.percent,
         percent(1.0, balance)
     );
+    // On the one ring that a reader tries, more tokens need not even anything out.
+    if super::tunes_tokens(scene) {
+        return Sentence::new(format!("Each node has {}.", counted(balance.tokens, "hashed token")), own);
+    }
     let typical = percent(curve(scene, balance).typical(balance.tokens), balance);
     if balance.is_placed {
         let tokens = counted(balance.tokens, "hashed token");

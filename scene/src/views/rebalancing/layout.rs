@@ -1,6 +1,6 @@
 //! The places of the ring, the bars and the curve.
 
-use super::{balance, is_loaded, movement};
+use super::{balance, is_loaded, movement, tunes_tokens};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::Point;
 use crate::draw::parts::is_narrow;
@@ -33,14 +33,15 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn new(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
-        let has_bars = places::placed(view).next().is_none() || is_loaded(view);
+        let has_bars = places::placed(view).next().is_none() || is_loaded(view) || tunes_tokens(scene);
         let layout = match (size.height < LOW, has_bars) {
             (true, true) => Self::low_with_bars(view, size),
             (true, false) => Self::low(view, size),
             (false, true) => Self::with_bars(scene, size),
             (false, false) => Self::of(split::ring_alone(scene, size, 0.32)),
         };
-        Self { dial: layout.dial.inset(), ..layout }
+        let dial = if tunes_tokens(scene) { layout.dial.with_every_token(view) } else { layout.dial };
+        Self { dial: dial.inset(), ..layout }
     }
 
     const fn of(dial: Dial) -> Self {
@@ -82,7 +83,7 @@ impl Layout {
         let compares = |moved: &Movement| moved.shares().is_some() && moved.phase(view) != Phase::Aborted;
         // Beside a membership change, the curve is there only for the slider of hashed rings.
         let suits = |balance: Balance| moved.is_none() || !is_narrow(size) && !balance.is_placed;
-        let has_curve = explains && balance(scene).is_some_and(suits);
+        let has_curve = explains && scene.presentation.tune.is_empty() && balance(scene).is_some_and(suits);
         let layout = if explains && moved.as_deref().is_some_and(compares) {
             Self::two_rings(view, size)
         } else {

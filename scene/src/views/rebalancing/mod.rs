@@ -10,7 +10,7 @@ use super::ring::places;
 use super::{Experiment, Row};
 use crate::View;
 use crate::facts::actions;
-use crate::facts::balance::Balance;
+use crate::facts::balance::{Balance, percent};
 use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, few, grouped, labels};
@@ -19,6 +19,7 @@ use crate::views::highlight::Highlight;
 use layout::Layout;
 use ringside_core::{Change, Key, NodeId};
 use ringside_sim::Act;
+use ringside_sim::tuning::Knob;
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -32,6 +33,7 @@ pub(super) const ROW: Row = Row {
     still: picture::still,
     moving: Some(picture::moving),
     discs: |scene, size| Layout::new(scene, size).dial.discs(),
+    dial: Some(|scene, size| Layout::new(scene, size).dial),
     caption,
     describe,
     ..Row::BLANK
@@ -49,11 +51,17 @@ fn is_loaded(view: &View<'_>) -> bool {
     view.recording.file().filler() > 0 || actions(view.recording).any(|act| matches!(act, Act::Workload(_)))
 }
 
+/// Whether the reader chooses the tokens per node, so that the picture is about the nodes' shares of the ring.
+fn tunes_tokens(scene: &Scene<'_>) -> bool {
+    scene.presentation.tune.has(Knob::Vnodes)
+}
+
 /// The balance of the ring, if the curve of all rings applies to it. Racks and datacenters balance replicas by other rules.
 fn balance(scene: &Scene<'_>) -> Option<Balance> {
     let view = &scene.view;
     let setup = scene.view.setup();
-    let applies = is_loaded(view) && setup.centres.is_empty() && setup.zones.is_empty();
+    let applies =
+        (is_loaded(view) || tunes_tokens(scene)) && setup.centres.is_empty() && setup.zones.is_empty();
     applies.then(|| Balance::of(view.snapshot.plan.ring()))?
 }
 
@@ -245,7 +253,18 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     let [heading, below] = summary(scene, few);
     let mut lines =
         vec![if below.is_empty() { format!("{heading}.") } else { format!("{heading}: {below}.") }];
-    for Load { node, before, now } in loads(view, movement.as_deref()).into_iter().take(24) {
+    let shows_shares = tunes_tokens(scene) && movement.is_none();
+    let shares = shows_shares.then(|| view.snapshot.plan.ring().balance());
+    for (node, share) in shares.iter().flat_map(|balance| balance.shares()).take(24) {
+        lines.push(format!(
+            "{} is the first replica for {} % of the ring.",
+            view.name(*node),
+            percent(*share)
+        ));
+    }
+    for Load { node, before, now } in
+        loads(view, movement.as_deref()).into_iter().take(24).filter(|_| !shows_shares)
+    {
         let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
         lines.push(format!("{} holds {}{earlier}.", view.name(node), counted(now, "key")));
     }
@@ -262,7 +281,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
             lines.push(format!("{} moves to {}.", text::brief(key.as_str()), few(view, &to)));
         }
     }
-    lines.extend(balance(scene).map(|balance| curve::caption(scene, balance).rest));
+    lines.extend(balance(scene).filter(|_| !shows_shares).map(|balance| curve::caption(scene, balance).rest));
     lines.extend(places::describe(view));
     lines
 }

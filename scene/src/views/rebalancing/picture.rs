@@ -2,7 +2,7 @@
 
 use super::bars::Bars;
 use super::layout::Layout;
-use super::{balance, copies, curve, movement};
+use super::{balance, copies, curve, movement, tunes_tokens};
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
@@ -58,8 +58,9 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
 
     let curve = layout.curve.zip(balance(scene));
     if let Some(room) = layout.bars {
-        let shows_shares = curve.is_some() && movement.is_none();
+        let shows_shares = (curve.is_some() || tunes_tokens(scene)) && movement.is_none();
         let bars = if shows_shares { Bars::of_shares(view) } else { Bars::of_keys(view, movement) };
+        let bars = if scene.presentation.tune.is_empty() { bars } else { bars.on_a_fixed_scale(view) };
         bars.draw(view, room, canvas);
     }
     if let Some((room, balance)) = curve {

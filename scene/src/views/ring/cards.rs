@@ -1,5 +1,9 @@
 //! A client outside the ring: a figure with its name, a card with its request and its answer, and an arrow to or from its node.
 
+mod stands;
+
+pub(super) use stands::Stand;
+
 use super::dial::Dial;
 use crate::Size;
 use crate::draw::canvas::{Canvas, Pinned};
@@ -18,6 +22,8 @@ const NEAR: [f64; 3] = [34.0, 22.0, 52.0];
 const FAR: [f64; 4] = [72.0, 96.0, 130.0, 180.0];
 /// How many of the [`Placer`]'s directions are tried: those that do not lead into the ring.
 const DIRECTIONS: usize = 19;
+
+static NO_CARD: Form = Form { now: Vec::new(), last: Vec::new() };
 
 pub(crate) struct Client {
     /// Its name in the scenario, for callouts.
@@ -78,6 +84,11 @@ enum Effort {
     Covering,
     /// It may stand inside the ring, where it covers nothing.
     Inside,
+}
+
+impl Effort {
+    /// The least first.
+    const ALL: [Self; 4] = [Self::Clean, Self::Passing, Self::Covering, Self::Inside];
 }
 
 impl Line {
@@ -147,8 +158,7 @@ impl Client {
 
     /// The last resort: a place for its figure alone.
     fn place_without_card(&self, dial: &Dial, placer: &Placer) -> Option<Place<'_>> {
-        static EMPTY: Form = Form { now: Vec::new(), last: Vec::new() };
-        let at = |length: &f64| self.place_at(dial, placer, &EMPTY, *length, Effort::Passing);
+        let at = |length: &f64| self.place_at(dial, placer, &NO_CARD, *length, Effort::Passing);
         NEAR.iter().chain(&FAR).find_map(at)
     }
 
@@ -309,8 +319,7 @@ pub(crate) fn draw(
         both.or_else(|| Some(vec![(client, client.roomy_place(dial, placer)?)]))
     });
     let anyhow = || {
-        let efforts = [Effort::Clean, Effort::Passing, Effort::Covering, Effort::Inside];
-        let place = efforts.into_iter().find_map(|effort| client.place(dial, placer, effort));
+        let place = Effort::ALL.into_iter().find_map(|effort| client.place(dial, placer, effort));
         place.or_else(|| client.place_without_card(dial, placer)).map(|place| vec![(client, place)])
     };
     for (client, place) in tidy.or_else(anyhow).unwrap_or_default() {

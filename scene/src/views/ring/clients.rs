@@ -109,6 +109,45 @@ pub(super) fn client(view: &View<'_>, op: &Op) -> Client {
     }
 }
 
+/// The client of a request, with cards that are large enough for the answers that other settings or faults could give it.
+pub(super) fn with_any_answer(view: &View<'_>, op: &Op) -> Client {
+    let form = |letters: usize, shape: Shape| {
+        let puts = view.trace().ops.iter().filter(|other| other.key == op.key && other.request != op.request);
+        let values = puts.filter(|put| !put.is_of_workload()).filter_map(|put| {
+            let OpKind::Put(value) = &put.kind else { return None };
+            Some(text::visible(&shorten::value(view.trace(), value.as_str(), letters)))
+        });
+        let longest = values.max_by_key(|value| text::cells(value));
+        let mut answers =
+            [Flaw::Failed, Flaw::TimedOut].map(|flaw| Line::Answer(label::marked(view, flaw))).to_vec();
+        let mut remark = None;
+        if op.kind.is_write() {
+            let returned = longest.filter(|_| shape == Shape::Wide);
+            answers.extend(returned.map(|value| Line::Answer(view.say("ok, returns {value}", &[&value]))));
+        } else if shape != Shape::Least {
+            let found = [view.word("not found"), view.say_number("{n} siblings", 2)]
+                .into_iter()
+                .chain(longest.clone());
+            answers.extend(found.map(|words| Line::Answer(format!("✕ {words}"))));
+            remark = Some(Line::Remark(view.say("misses {value}", &[&longest.unwrap_or_default()])));
+        }
+        // A card is as wide as its widest line, and the answers take one.
+        let answer = answers.into_iter().max_by_key(|line| text::cells(line.words()));
+        let pending = View { position: 0, ..*view };
+        let now = card(&pending, op, Detail { letters, shape });
+        let kept = now.iter().filter(|_| !matches!(shape, Shape::Low | Shape::Least)).cloned();
+        Form { last: kept.chain(answer).chain(remark).collect(), now }
+    };
+    let details = [
+        (text::LONGEST, Shape::Wide),
+        (LETTERS, Shape::Narrow),
+        (8, Shape::Narrow),
+        (8, Shape::Low),
+        (8, Shape::Least),
+    ];
+    Client { forms: details.map(|(letters, shape)| form(letters, shape)).into(), ..client(view, op) }
+}
+
 fn card(view: &View<'_>, op: &Op, Detail { letters, shape }: Detail) -> Vec<Line> {
     let answer = Answered::of(view, op, letters);
     let mut lines = Vec::new();

@@ -10,6 +10,7 @@ use crate::story::detail::Hidden;
 use crate::views::ring::layout::{Layout, clockwise, direction};
 use crate::views::ring::{band, layers};
 use crate::{Size, View};
+use ringside_core::ring::Token;
 use ringside_core::{Key, NodeId, Ring, hash};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use std::ops::Deref;
@@ -25,6 +26,8 @@ pub(crate) struct Dial {
     layout: Layout,
     /// The tokens that have discs, in ring order. Empty if the nodes are spaced evenly.
     seats: Vec<Seat>,
+    /// Whether all tokens have discs of one size.
+    are_alike: bool,
     /// Whether the central text and the nodes' roles are omitted, which frees their space for labels and lines.
     pub(crate) bare: bool,
     pub(crate) hidden: Hidden,
@@ -52,7 +55,7 @@ pub(crate) struct TokenDisc {
 impl Dial {
     /// Nodes spaced evenly, whatever their tokens.
     pub(crate) const fn even(layout: Layout) -> Self {
-        Self { layout, seats: Vec::new(), bare: false, hidden: Hidden::NONE }
+        Self { layout, seats: Vec::new(), are_alike: false, bare: false, hidden: Hidden::NONE }
     }
 
     /// The circle on which the Ring view seats its nodes.
@@ -111,6 +114,29 @@ impl Dial {
         Self { seats: spaced(seats, (layout.edge() * 2.0 + 3.0) / radius), ..Self::even(layout) }
     }
 
+    /// Gives every token of a hashed ring a disc with its node's name, if they fit without moving far.
+    pub(crate) fn with_every_token(mut self, view: &View<'_>) -> Self {
+        /// The least radius at which a disc holds a letter, and the part of the circle that the discs may take.
+        const SMALLEST: f64 = 8.5;
+        const FILLED: f64 = 0.85;
+        let ring = view.snapshot.plan.next_ring().unwrap_or(view.snapshot.plan.ring());
+        let room = self.orbit * TAU * FILLED / ring.tokens().len().max(1) as f64;
+        let has_every_node = ring.members().len() == view.setup().names.len();
+        if self.is_seated() || !has_every_node || room < SMALLEST * 2.0 + 1.0 {
+            return self;
+        }
+        self.layout.disc = (room / 4.0).clamp(SMALLEST, self.disc.min(13.0).max(SMALLEST));
+        self.are_alike = true;
+        let seat = |token: &Token| Seat {
+            node: token.node,
+            token: token.position,
+            angle: direction(token.position),
+            is_main: ring.tokens_of(token.node).next().is_some_and(|first| first.position == token.position),
+        };
+        self.seats = spaced(ring.tokens().iter().map(seat).collect(), (self.disc * 2.0 + 1.0) / self.orbit);
+        self
+    }
+
     /// For views that do not draw tokens: if any node has several, spaces all nodes evenly rather than picking one token.
     pub(crate) fn without_further_tokens(mut self) -> Self {
         if self.further().next().is_some() {
@@ -156,7 +182,11 @@ impl Dial {
             node: seat.node,
             position: seat.token,
             at: self.centre.polar(self.orbit, seat.angle),
-            radius: if seat.is_main { self.disc } else { (self.disc * 0.62).max(9.0).min(self.disc) },
+            radius: if seat.is_main || self.are_alike {
+                self.disc
+            } else {
+                (self.disc * 0.62).max(9.0).min(self.disc)
+            },
         })
     }
 

@@ -1,9 +1,10 @@
-//! The places at which the Ring view can be touched, and the trace that a drag leaves in it.
+//! The places at which a ring can be touched, and the trace that a drag leaves in it.
 
 use super::dial::Dial;
 use super::layers;
 use super::layout::{clockwise, direction};
 use super::partition::Partition;
+use super::places;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Segment;
 use crate::draw::mark::{Ink, Mark, Point, Stroke};
@@ -24,6 +25,8 @@ pub struct Grips {
     radius: f64,
     /// The number of whole positions, and how many of them count as 1; `None` on a ring without positions.
     scale: Option<(u64, u64)>,
+    /// The whole positions of the placed tokens.
+    taken: Vec<(NodeId, u64)>,
     grips: Vec<Grip>,
     nodes: Vec<(NodeId, Point)>,
     walls: Vec<[Point; 2]>,
@@ -61,19 +64,43 @@ impl Grips {
     pub fn of(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
         let dial = Dial::of(scene, StageView::RING.inner(scene, size));
-        let options = view.snapshot.plan.ring().options();
         let walls = Partition::of(view, &dial).walls(layers::room(&dial));
+        Self {
+            grips: if is_movable(view) { grips(view, &dial, view.key().into_iter()) } else { Vec::new() },
+            nodes: dial.discs().into_iter().map(|(node, at, _)| (node, at)).collect(),
+            walls: walls.into_iter().map(|wall| [wall.from, wall.to]).collect(),
+            ..Self::none(view, &dial)
+        }
+    }
+
+    /// The grips of a figure at this size: the keys and nodes that it draws, among those that its reader may move. It cannot be cut.
+    /// `None` if the view has no ring with positions.
+    #[must_use]
+    pub fn among(scene: &Scene<'_>, shown: StageView, size: Size, movable: &[Movable]) -> Option<Self> {
+        let view = &scene.view;
+        let dial = shown.dial(scene, size)?;
+        let mut keys: Vec<&Key> = places::placed(view).take(places::MOST).collect();
+        keys.extend(view.key().filter(|key| shown == StageView::RING && !keys.contains(key)));
+        keys.sort();
+        let mut grips = grips(view, &dial, keys.into_iter());
+        grips.retain(|grip| movable.contains(&grip.of));
+        Some(Self { grips, ..Self::none(view, &dial) })
+    }
+
+    fn none(view: &View<'_>, dial: &Dial) -> Self {
+        let options = view.snapshot.plan.ring().options();
         Self {
             centre: dial.centre,
             radius: dial.orbit,
             scale: options.size().map(|size| (size, options.unit())),
-            grips: if is_movable(view) { grips(view, &dial) } else { Vec::new() },
-            nodes: dial.discs().into_iter().map(|(node, at, _)| (node, at)).collect(),
-            walls: walls.into_iter().map(|wall| [wall.from, wall.to]).collect(),
+            taken: options.tokens().filter_map(|(name, at)| Some((view.setup().node(name)?, at))).collect(),
+            grips: Vec::new(),
+            nodes: Vec::new(),
+            walls: Vec::new(),
         }
     }
 
-    /// The key, then the nodes.
+    /// The keys, then the nodes.
     #[must_use]
     pub fn all(&self) -> &[Grip] {
         &self.grips
@@ -115,7 +142,8 @@ impl Grips {
         let stride = (size / unit / 100).max(1) * unit;
         let after =
             |steps: i64| (grip.position as i64 + steps * stride as i64).rem_euclid(size as i64) as u64;
-        let further = (0..=self.grips.len() as i64).map(|more| after(steps + more * steps.signum()));
+        let further = (0..=(self.grips.len() + self.taken.len()) as i64)
+            .map(|more| after(steps + more * steps.signum()));
         further.into_iter().find(|at| self.is_free(&grip.of, *at)).unwrap_or(grip.position)
     }
 
@@ -123,8 +151,10 @@ impl Grips {
     #[must_use]
     pub fn is_free(&self, what: &Movable, position: u64) -> bool {
         let is_other_node = |grip: &&Grip| matches!(grip.of, Movable::Node(_)) && grip.of != *what;
+        let is_others = |(node, at): &(NodeId, u64)| *at == position && Movable::Node(*node) != *what;
         matches!(what, Movable::Key(_))
             || self.grips.iter().filter(is_other_node).all(|grip| grip.position != position)
+                && !self.taken.iter().any(is_others)
     }
 
     /// The nodes on the smaller side of a line; `None` unless the line runs right across the ring, with nodes on both sides.
@@ -151,16 +181,18 @@ fn is_movable(view: &View<'_>) -> bool {
     ring.options().size().is_some() && ring.members().len() == view.setup().names.len()
 }
 
-fn grips(view: &View<'_>, dial: &Dial) -> Vec<Grip> {
+fn grips<'k>(view: &View<'_>, dial: &Dial, keys: impl Iterator<Item = &'k Key>) -> Vec<Grip> {
     let ring = view.snapshot.plan.ring();
-    let key = view.key().map(|key| Grip {
+    let keys = keys.map(|key| Grip {
         of: Movable::Key(key.clone()),
         name: key.as_str().to_owned(),
         position: ring.options().to_whole(view.position_of(key)),
         at: dial.key_dot(view, key),
         radius: dial.small * 0.45,
     });
-    let has_one_token = |node| ring.placement() == Placement::Random && ring.tokens_of(node).count() == 1;
+    let has_one_token = |node| {
+        ring.placement() == Placement::Random && dial.tokens().filter(|token| token.node == node).count() == 1
+    };
     let mut nodes: Vec<_> = dial.tokens().filter(|token| has_one_token(token.node)).collect();
     // The order of their controls must not change when one node passes another.
     ringside_core::order::by_number(&mut nodes, |token| token.node.0.into());
@@ -171,7 +203,7 @@ fn grips(view: &View<'_>, dial: &Dial) -> Vec<Grip> {
         at: token.at,
         radius: token.radius,
     });
-    key.into_iter().chain(nodes).collect()
+    keys.chain(nodes).collect()
 }
 
 /// Draws where a dragged key or node was. For a node, it also marks the range between there and its token, which changes its owner.

@@ -1,6 +1,7 @@
 //! The ring's picture, in layers by how often they change. From the bottom up: [`band`] (ring, size, palette), [`crowd`]
 //! (condition of the nodes), [`still`] (position, selection) and [`moving`] (every frame).
 
+use super::cards::Stand;
 use super::dial::Dial;
 use super::layout::Layout;
 use super::lines::Lines;
@@ -25,6 +26,9 @@ use ringside_sim::{NodeState, Op};
 use std::collections::BTreeMap;
 
 pub use crate::draw::canvas::Layer;
+
+/// The width of a usual chip with its padding, in letters.
+const USUAL_LETTERS: f64 = 6.5;
 
 /// The geometry for a view and a size.
 #[must_use]
@@ -111,6 +115,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
         walk::pale_rest(view, dial, canvas);
     }
     let partition = Partition::of(view, dial);
+    let stands = staging.is_tuned.then(|| stands(view, dial, staging, &partition, canvas));
     let walls = partition.walls(room(dial));
     let lines = Lines::of(view, staging);
     let changed = reach::changed(view);
@@ -145,7 +150,12 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
         let width = Lettering::plain(dial.small).width(&view.word("coordinator"));
         kept_free.extend(labels::usual_places(dial, canvas.placer(), &[node], width));
     }
-    draw_clients(view, dial, staging, &kept_free, canvas);
+    match stands {
+        Some(stands) => {
+            stands.iter().for_each(|(op, stand)| stand.draw(dial, &clients::client(view, op), canvas))
+        }
+        None => draw_clients(view, dial, staging, &kept_free, canvas),
+    }
     draw_labels(view, dial, staging, &named, canvas);
     places::numbers(view, dial, canvas);
     partition.name(view, dial, room(dial), canvas);
@@ -187,6 +197,31 @@ fn value_width<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>) -> f64 {
     let letters = |op: &Op| if let OpKind::Put(value) = &op.kind { text::cells(value.as_str()) } else { 0 };
     let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(4, 9);
     (letters as f64 + 1.5) * dial.small * MONO
+}
+
+/// Takes the places of the clients, by the ring and a partition's walls alone.
+fn stands<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    staging: &Staging<'a>,
+    partition: &Partition,
+    canvas: &mut Canvas,
+) -> Vec<(&'a Op, Stand)> {
+    let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return Vec::new() };
+    let mut plan = canvas.part(canvas.size());
+    dial.reserve(plan.placer());
+    partition.draw_walls(room(dial), &mut plan);
+    let nodes: Vec<NodeId> =
+        view.setup().nodes().take(if dial.nodes > CROWD { 0 } else { usize::MAX }).collect();
+    let kept_free = labels::usual_places(dial, plan.placer(), &nodes, dial.small * MONO * USUAL_LETTERS);
+    let find = |op: &'a Op| {
+        let is_needed = op.request == request.request;
+        let stand =
+            Stand::find(dial, &clients::with_any_answer(view, op), &kept_free, is_needed, plan.placer())?;
+        stand.take(canvas.placer());
+        Some((op, stand))
+    };
+    [request].into_iter().chain(staging.other_writer(view)).filter_map(find).collect()
 }
 
 fn draw_clients<'a>(

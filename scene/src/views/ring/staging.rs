@@ -23,6 +23,8 @@ pub(super) struct Staging<'a> {
     pub(super) hidden: Hidden,
     /// Whether the scene is about one key, so that its walk and its messages stand out.
     pub(super) follows_key: bool,
+    /// Whether a reader's choices must not move the clients.
+    pub(super) is_tuned: bool,
 }
 
 impl<'a> Staging<'a> {
@@ -37,6 +39,7 @@ impl<'a> Staging<'a> {
             hidden: scene.presentation.hidden,
             // A dragged node is about the ranges.
             follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
+            is_tuned: !scene.presentation.tune.is_empty(),
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
@@ -58,6 +61,7 @@ impl<'a> Staging<'a> {
             background: Vec::new(),
             hidden: Hidden::NONE,
             follows_key: view.key().is_some(),
+            is_tuned: false,
         }
     }
 

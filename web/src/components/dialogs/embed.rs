@@ -10,9 +10,10 @@ use crate::judges;
 use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, block};
 use crate::state::{Mode, UiAction, file_name, share};
 use ringside_player::{Seek, Session};
-use ringside_scene::compare::Pair;
+use ringside_scene::compare::{Comparison, Pair};
 use ringside_scene::markdown::plain;
 use ringside_scene::{Selection, StageView, figure};
+use ringside_sim::tuning::{Tune, Tuner};
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -21,6 +22,22 @@ use yew::prelude::*;
 const AUTO: &str = "automatic";
 /// The controls of an embed; the first is the default.
 const CONTROLS: [&str; 6] = ["transport", "full", "sliders", "lesson", CHALLENGE, "none"];
+
+/// The values of `tune`, each with its label.
+const TUNES: [(&str, &str); 11] = [
+    ("r", "R"),
+    ("w", "W"),
+    ("r,w", "R and W"),
+    ("n", "N"),
+    ("quorum", "sloppy or strict"),
+    ("versions", "conflicts"),
+    ("read_repair", "read repair"),
+    ("vnodes", "virtual nodes"),
+    ("keys", "the keys’ positions"),
+    ("tokens", "the nodes’ positions"),
+    ("down", "which nodes crash"),
+];
+const NOTHING: &str = "nothing";
 
 /// The header's Embed button. When the header is too narrow, the menu has one instead.
 pub(crate) fn embed_button(page: &Page) -> Html {
@@ -36,8 +53,15 @@ pub(crate) fn Embed() -> Html {
 
     let view =
         use_state_eq(|| page.session().picked_view().map(StageView::shared).map_or(AUTO, StageView::name));
-    let controls = use_state_eq(|| if page.mode() == Mode::Challenge { CHALLENGE } else { CONTROLS[0] });
-    let is_challenge = *controls == CHALLENGE;
+    let tune = use_state_eq(|| NOTHING);
+    let tunes = use_memo((), |()| tunes(&page.session()));
+    // `None` until the author chooses, since the default depends on `tune`.
+    let picked = use_state_eq(|| (page.mode() == Mode::Challenge).then_some(CHALLENGE));
+    let takes_tune = !matches!(*picked, Some("lesson" | CHALLENGE));
+    let tuned = Some(*tune).filter(|tune| takes_tune && *tune != NOTHING);
+    let usual = if tuned.is_some() { "none" } else { CONTROLS[0] };
+    let controls = picked.unwrap_or(usual);
+    let is_challenge = controls == CHALLENGE;
     let written = use_written(&page, is_challenge);
     let run = use_memo(is_challenge, |_| {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
@@ -51,31 +75,25 @@ pub(crate) fn Embed() -> Html {
             title: if title.is_empty() { "Ringside".to_owned() } else { title },
             view: None,
             controls: None,
+            tune: None,
         }
     });
     let chosen = |of: &'static str, usual: &'static str| (of != usual).then_some(of);
-    let run =
-        Embedded { view: chosen(*view, AUTO), controls: chosen(*controls, CONTROLS[0]), ..(*run).clone() };
+    let run = Embedded {
+        view: chosen(*view, AUTO),
+        controls: chosen(controls, usual),
+        tune: tuned,
+        ..(*run).clone()
+    };
     let closed = {
         let page = page.clone();
         Callback::from(move |()| page.dispatch(UiAction::Embed(false)))
     };
-    let choice = |name: &'static str, all: Vec<&'static str>, state: &UseStateHandle<&'static str>| {
-        let (options, value) = (
-            all.iter().map(|one| ((*one).to_owned(), label(one).to_owned())).collect::<Vec<_>>(),
-            (**state).to_owned(),
-        );
-        let set = state.setter();
-        let choose = Callback::from(move |name: String| {
-            if let Some(one) = all.iter().find(|one| **one == name) {
-                set.set(one);
-            }
-        });
-        html! { <label class="setting"><span aria-hidden="true">{ name }</span><List {name} {options} {value} {choose}/></label> }
-    };
-    let preview = preview(&run);
+    let preview = format!("embed.html{}", run.frame_fragment());
     let fence = written.map_or_else(String::new, |(line, toml)| match toml {
-        Ok(text) => block(&PlayerLine { view: run.view, controls: run.controls, ..line }.above(&text)),
+        Ok(text) => {
+            block(&PlayerLine { view: run.view, controls: run.controls, tune: run.tune, ..line }.above(&text))
+        }
         Err(why) => format!("The scenario cannot be written here: {why}"),
     });
     let about = if is_challenge {
@@ -88,8 +106,9 @@ pub(crate) fn Embed() -> Html {
             <p class="quiet">{ about }</p>
             <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} allowfullscreen=true></iframe>
             <div class="embed-choices">
-                { choice("View", views(), &view) }
-                { choice("Controls", offered(&page.session()), &controls) }
+                { choice("View", views(), *view, view.setter().to_callback()) }
+                { choice("Controls", offered(&page.session()), controls, picked.setter().to_callback().reform(Some)) }
+                if takes_tune && tunes.len() > 1 { { choice("Reader changes", (*tunes).clone(), *tune, tune.setter().to_callback()) } }
             </div>
 
             <Snippet name="Element" about="For pages that may have scripts." text={run.element()}/>
@@ -143,11 +162,31 @@ fn figure_file(page: &Page, run: &Embedded, view: &str) -> Html {
     }
 }
 
-/// The URL of the preview frame.
-fn preview(run: &Embedded) -> String {
-    let options = [("view", run.view), ("controls", run.controls)];
-    let options = options.into_iter().filter_map(|(name, value)| Some(format!("&{name}={}", value?)));
-    format!("embed.html{}{}", run.fragment, options.collect::<String>())
+fn choice(
+    name: &'static str,
+    all: Vec<(&'static str, &'static str)>,
+    value: &str,
+    set: Callback<&'static str>,
+) -> Html {
+    let options: Vec<_> = all.iter().map(|(one, label)| ((*one).to_owned(), (*label).to_owned())).collect();
+    let choose = Callback::from(move |name: String| {
+        if let Some((one, _)) = all.iter().find(|(one, _)| *one == name) {
+            set.emit(one);
+        }
+    });
+    let value = value.to_owned();
+    html! { <label class="setting"><span aria-hidden="true">{ name }</span><List {name} {options} {value} {choose}/></label> }
+}
+
+/// The values of `tune` that work with the run.
+fn tunes(session: &Session) -> Vec<(&'static str, &'static str)> {
+    let tuner = Tuner::new(session.recording().clone()).ok();
+    let versus = session.comparison().map(Comparison::versus);
+    let works = |(list, _): &(&str, &str)| {
+        let knobs = tuner.as_ref().zip(Tune::parse(list).ok());
+        knobs.is_some_and(|(tuner, tune)| tune.knobs().all(|knob| tuner.check(knob, versus).is_ok()))
+    };
+    [(NOTHING, NOTHING)].into_iter().chain(TUNES.into_iter().filter(works)).collect()
 }
 
 #[derive(Properties, PartialEq)]
@@ -192,21 +231,17 @@ fn Snippet(props: &SnippetProps) -> Html {
     }
 }
 
-/// A view goes by its title.
-fn label(choice: &'static str) -> &'static str {
-    StageView::named(choice).map_or(choice, StageView::title)
+/// The views of an embed, each with its title.
+fn views() -> Vec<(&'static str, &'static str)> {
+    let named = StageView::ALL.iter().map(|view| (view.name(), view.title()));
+    [(AUTO, AUTO)].into_iter().chain(named).chain([("both", "both")]).collect()
 }
 
-/// The views of an embed.
-fn views() -> Vec<&'static str> {
-    [AUTO].into_iter().chain(StageView::ALL.iter().map(|view| view.name())).chain(["both"]).collect()
-}
-
-fn offered(session: &Session) -> Vec<&'static str> {
+fn offered(session: &Session) -> Vec<(&'static str, &'static str)> {
     let is_offered = |name: &&str| match *name {
         "lesson" => session.lesson().is_some(),
         CHALLENGE => session.challenge().is_some(),
         _ => true,
     };
-    CONTROLS.into_iter().filter(is_offered).collect()
+    CONTROLS.into_iter().filter(is_offered).map(|name| (name, name)).collect()
 }

@@ -1,10 +1,11 @@
 //! The controls over the playground's ring, besides its nodes: a slider for the key and for each node, a button for each message in
 //! flight, and one for a partition's wall.
 
-use super::gestures::{self, REACH};
+use super::gestures;
 use crate::hooks::{Page, use_page};
+use crate::state::UiAction;
 use ringside_core::Kind;
-use ringside_player::Action;
+use ringside_player::{Action, Press};
 use ringside_scene::{Area, Grip, Point, Size, StageView, Thing, narrate};
 use ringside_sim::{Act, MessageId};
 use yew::prelude::*;
@@ -68,23 +69,19 @@ fn wall(page: &Page, walls: &[[Point; 2]]) -> Html {
 
 /// `last` is the last position of the ring.
 fn slider(page: &Page, room: Size, last: u64, grip: &Grip) -> Html {
-    let reach = REACH / StageView::RING.fit(room).1.scale;
+    let reach = Press::REACH / StageView::RING.fit(room).1.scale;
     let onkeydown = {
         let (page, what) = (page.clone(), grip.of.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let steps = match event.key().as_str() {
-                "ArrowRight" | "ArrowUp" => 1,
-                "ArrowLeft" | "ArrowDown" => -1,
-                "PageUp" => 10,
-                "PageDown" => -10,
-                _ => return,
+            // A key that is held repeats faster than the page renders, so the position is read again.
+            let grips = gestures::grips(&page, room);
+            let Some(action) = grips.and_then(|grips| Press::by_key(&event.key(), &what, &grips)) else {
+                return;
             };
             event.prevent_default();
-            // A key that is held repeats faster than the page renders, so the position is read again.
-            let Some(grips) = gestures::grips(&page, room) else { return };
-            if let Some(grip) = grips.all().iter().find(|grip| grip.of == what) {
-                gestures::move_to(&page, what.clone(), grips.stepped(grip, steps));
-            }
+            // The run has other messages and requests now.
+            page.dispatch(UiAction::Deselect);
+            page.send(action);
         })
     };
     let number = |position| page.session().recording().file().ring_options().number(position);

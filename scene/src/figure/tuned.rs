@@ -1,0 +1,44 @@
+//! The view and the moment with which a figure opens if its reader may change something.
+
+use super::moment_for;
+use crate::facts::answer::Flaw;
+use crate::story::{Story, Subject};
+use crate::views::StageView;
+use ringside_sim::lesson::Spot;
+use ringside_sim::tuning::{Knob, Tune};
+use ringside_sim::{Recording, Setup};
+
+/// The view of a figure with this `tune`, unless its author names one. It must not change with the reader's choices. `None` if
+/// `tune` is empty.
+#[must_use]
+pub fn view_to_tune(tune: Tune, setup: &Setup) -> Option<StageView> {
+    let view = if tune.has(Knob::Vnodes) {
+        StageView::REBALANCING
+    } else if tune.has(Knob::Keys) || tune.has(Knob::Tokens) {
+        StageView::RING
+    } else {
+        StageView::home(setup)
+    };
+    (!tune.is_empty()).then_some(view)
+}
+
+/// As [`moment_for`], but a request without a flaw gives way to the last one. A choice could not show before that.
+pub fn moment_to_tune(recording: &mut Recording, view: StageView) -> Spot {
+    let usual = moment_for(recording, view);
+    let trace = recording.trace();
+    let is_plain = match Story::of(recording).at(usual.position).subject {
+        Subject::Request(request) => trace
+            .op(request)
+            .is_some_and(|op| op.end_by(usual.position).is_none() || Flaw::of(recording, op).is_none()),
+        Subject::Cluster
+        | Subject::Workload
+        | Subject::Handoff(_)
+        | Subject::Exchange(_)
+        | Subject::Suspicion(_)
+        | Subject::Rebalance(_) => false,
+    };
+    let requests = trace.requests().iter().filter(|op| !op.is_of_workload());
+    let last = requests.filter_map(|op| op.end.as_ref()).max_by_key(|end| end.position);
+    let later = last.filter(|end| is_plain && end.position > usual.position);
+    later.map_or(usual, |end| Spot { position: end.position, at: end.at })
+}

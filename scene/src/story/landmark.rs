@@ -1,0 +1,157 @@
+//! The moment that corresponds to another one, when a story is repeated under other choices.
+
+use super::{Beat, Story, Subject};
+use crate::facts::timing;
+use ringside_core::Span;
+use ringside_sim::lesson::Spot;
+use ringside_sim::tuning::Telling;
+use ringside_sim::{Op, Recording};
+use std::mem::{Discriminant, discriminant};
+
+/// A moment, in terms that hold for every [`Telling`] of its story.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Landmark(Place);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Place {
+    End,
+    /// The request of this name has its answer, and its last messages have arrived.
+    PlayedOut(String),
+    /// The first or the last beat with a subject of this kind, after this many actions and before the next.
+    Beat {
+        actions: usize,
+        kind: Discriminant<Subject>,
+        is_first: bool,
+    },
+    /// This long after an anchor, but before the next action.
+    After(Anchor, Span),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Anchor {
+    /// This many actions have happened.
+    Actions(usize),
+    /// The request of this name has its answer.
+    Answer(String),
+}
+
+impl Landmark {
+    /// The end of the story.
+    pub const END: Self = Self(Place::End);
+
+    /// A moment that somebody has chosen. It keeps its distance from the last action or answer before it.
+    #[must_use]
+    pub fn at(telling: &Telling, spot: Spot) -> Self {
+        let run = telling.run();
+        if spot.position >= run.len() && spot.position > 0 {
+            return Self::END;
+        }
+        let actions = actions_by(telling, spot.position);
+        let answers = requests(run).filter_map(|op| Some((op.end_by(spot.position)?.position, op)));
+        let latest = answers.max_by_key(|(position, _)| *position);
+        let anchor = match latest.filter(|(position, _)| *position >= after_actions(telling, actions)) {
+            Some((_, op)) => Anchor::Answer(op.id.clone()),
+            None => Anchor::Actions(actions),
+        };
+        let since = run.trace().time_of(anchor.position(telling));
+        Self(Place::After(anchor, spot.at.max(since).since(since)))
+    }
+
+    /// A moment that was found because it shows the point of the story: the outcome of a request or of another mechanism.
+    #[must_use]
+    pub fn of_point(telling: &Telling, spot: Spot) -> Self {
+        let run = telling.run();
+        let story = Story::of(run);
+        let beat = story.at(spot.position);
+        let actions = actions_by(telling, spot.position);
+        match beat.subject {
+            Subject::Request(request) if let Some(op) = run.trace().op(request) => {
+                let is_later = op.end.as_ref().is_some_and(|end| end.position < spot.position);
+                let id = op.id.clone();
+                Self(if is_later {
+                    Place::PlayedOut(id)
+                } else {
+                    Place::After(Anchor::Answer(id), Span::ZERO)
+                })
+            }
+            Subject::Cluster | Subject::Request(_) => Self::at(telling, spot),
+            Subject::Workload
+            | Subject::Handoff(_)
+            | Subject::Exchange(_)
+            | Subject::Suspicion(_)
+            | Subject::Rebalance(_) => {
+                let kind = discriminant(&beat.subject);
+                let alike = beats_of_kind(&story, telling, actions, kind);
+                let is_first = alike.len() > 1 && alike.first() == Some(&beat);
+                Self(Place::Beat { actions, kind, is_first })
+            }
+        }
+    }
+
+    /// Where it is in a telling. If that lacks the mechanism, it is where the mechanism would have had its last chance.
+    #[must_use]
+    pub fn find(&self, telling: &Telling) -> Spot {
+        let run = telling.run();
+        let spot = |position| Spot { position, at: run.trace().time_of(position) };
+        match &self.0 {
+            Place::End => spot(run.len()),
+            Place::PlayedOut(id) => {
+                let answer = Anchor::Answer(id.clone()).position(telling);
+                let last =
+                    run.trace().op_named(id).map_or(answer, |op| timing::last_position(run.trace(), op));
+                spot(last.min(before_next_action(telling, answer)))
+            }
+            Place::Beat { actions, kind, is_first } => {
+                let alike = beats_of_kind(&Story::of(run), telling, *actions, *kind);
+                let beat = if *is_first { alike.first() } else { alike.last() };
+                let last_chance = || before_next_action(telling, after_actions(telling, *actions));
+                spot(beat.map_or_else(last_chance, Beat::position))
+            }
+            Place::After(anchor, Span::ZERO) => spot(anchor.position(telling)),
+            Place::After(anchor, span) => {
+                let from = anchor.position(telling);
+                let last = before_next_action(telling, from);
+                let at = (spot(from).at + *span).min(spot((last + 1).min(run.len())).at);
+                Spot { position: run.position_at(at).clamp(from, last), at }
+            }
+        }
+    }
+}
+
+impl Anchor {
+    fn position(&self, telling: &Telling) -> u64 {
+        let run = telling.run();
+        match self {
+            Self::Actions(actions) => after_actions(telling, *actions),
+            Self::Answer(id) => {
+                run.trace().op_named(id).and_then(|op| op.end.as_ref()).map_or(run.len(), |end| end.position)
+            }
+        }
+    }
+}
+
+/// The requests that every telling has.
+fn requests(run: &Recording) -> impl Iterator<Item = &Op> {
+    run.trace().requests().iter().filter(|op| !op.is_of_workload())
+}
+
+fn actions_by(telling: &Telling, position: u64) -> usize {
+    telling.actions().partition_point(|action| *action <= position)
+}
+
+/// The position at which this many actions have happened. Nodes that are down from the start are so before the first.
+fn after_actions(telling: &Telling, actions: usize) -> u64 {
+    actions.checked_sub(1).and_then(|last| telling.actions().get(last)).copied().unwrap_or(telling.start())
+}
+
+/// The last position before the first action after `position`, or the end.
+fn before_next_action(telling: &Telling, position: u64) -> u64 {
+    let acts = &telling.run().trace().acts;
+    acts.get(acts.partition_point(|action| *action <= position)).map_or(telling.run().len(), |next| next - 1)
+}
+
+fn beats_of_kind(story: &Story, telling: &Telling, actions: usize, kind: Discriminant<Subject>) -> Vec<Beat> {
+    let from = after_actions(telling, actions);
+    let beats = story.around(before_next_action(telling, from)).0.iter().copied();
+    beats.filter(|beat| beat.position >= from && discriminant(&beat.subject) == kind).collect()
+}

@@ -1,0 +1,133 @@
+//! Repeats a whole story whenever a control moves, for challenges and for figures with something to try.
+
+use super::{Twin, TwinError};
+use crate::act::Act;
+use crate::recording::Recording;
+use crate::scenario::{ScenarioFile, Versus};
+use crate::spelling::read::grouped;
+use crate::trace::What;
+
+/// The most events of such a story, and the most events × nodes.
+const MAX_EVENTS: u64 = 20_000;
+const MAX_WORK: u64 = 1_000_000;
+
+/// A run of a story to its end: the original, or one under a reader's choices.
+#[derive(Clone, Debug)]
+pub struct Telling {
+    run: Recording,
+    start: u64,
+    actions: Vec<u64>,
+}
+
+/// Changes to the actions of a story, by their positions in the original.
+#[derive(Debug, Default)]
+pub(crate) struct Recasting {
+    /// Each comes just before the action at its position; for position 0, at the very beginning.
+    pub(crate) added: Vec<(u64, Act)>,
+    pub(crate) dropped: Vec<u64>,
+}
+
+impl Telling {
+    pub(crate) fn of(original: Recording) -> Self {
+        Self { start: 0, actions: original.trace.acts.iter().copied().collect(), run: original }
+    }
+
+    /// Its run.
+    #[must_use]
+    pub const fn run(&self) -> &Recording {
+        &self.run
+    }
+
+    pub(crate) fn into_run(self) -> Recording {
+        self.run
+    }
+
+    /// The position from which its story is told: after the crashes of nodes that are down from the start.
+    #[must_use]
+    pub const fn start(&self) -> u64 {
+        self.start
+    }
+
+    /// For each action of the original, the position at which it has happened here, or would have.
+    #[must_use]
+    pub fn actions(&self) -> &[u64] {
+        &self.actions
+    }
+}
+
+impl Recording {
+    /// Runs to the end of the story. The error says that it is too long to repeat at every move of a control.
+    pub(crate) fn run_for_repeating(&mut self) -> Result<(), String> {
+        let left = self.most_repeated().saturating_sub(self.len());
+        if self.run_story(left) && !self.is_cut_short() { Ok(()) } else { Err(self.too_long_to_repeat()) }
+    }
+
+    /// Repeats all actions on the ring of `file` and under other settings, to the end of the story. The error is a clause.
+    pub(crate) fn retold(
+        &self,
+        file: &ScenarioFile,
+        versus: &Versus,
+        recasting: &Recasting,
+    ) -> Result<Telling, String> {
+        let mut twin = Twin::restarted(self, file, versus, self.most_repeated());
+        let (actions, scripted) = twin.retell(self, versus, recasting).map_err(|error| match error {
+            why @ TwinError::Unanswered(_) => why.to_string(),
+            TwinError::TooLong | TwinError::OutOfRoom => self.too_long_to_repeat(),
+        })?;
+        let mut run = twin.into_run();
+        run.scripted = scripted;
+        if self.scenario().until.is_none() {
+            run.run_for_repeating()?;
+        }
+        let opening = recasting.added.iter().filter(|(before, _)| *before == 0).count();
+        let start = run.acts[..opening].last().map_or(0, |last| last.after + 1);
+        Ok(Telling { run, start, actions })
+    }
+
+    fn most_repeated(&self) -> u64 {
+        (MAX_WORK / self.setup().names.len().max(1) as u64).min(MAX_EVENTS)
+    }
+
+    fn too_long_to_repeat(&self) -> String {
+        let most = grouped(self.most_repeated());
+        format!("the story takes more than {most} events; shorten it, or switch off gossip and anti-entropy")
+    }
+}
+
+impl Twin {
+    /// Returns [`Telling::actions`], and how many of its own actions come before the original's first manual one.
+    fn retell(
+        &mut self,
+        original: &Recording,
+        versus: &Versus,
+        recasting: &Recasting,
+    ) -> Result<(Vec<u64>, usize), TwinError> {
+        let added = |position| recasting.added.iter().filter(move |(before, _)| *before == position);
+        for (_, act) in added(0) {
+            self.act(0, self.run.head.now(), 0, act.clone())?;
+        }
+        let mut pending = Vec::new();
+        let mut actions = Vec::new();
+        let mut scripted = None;
+        for (position, event) in original.trace.acts() {
+            let What::Act { act, step, .. } = &event.what else { continue };
+            if step.is_none() {
+                scripted.get_or_insert(self.run.acts.len());
+            }
+            for (_, act) in added(position) {
+                self.repeat(original, position, act.clone(), &mut pending)?;
+            }
+            if recasting.dropped.contains(&position) {
+                self.await_ended(&mut pending, position - 1)?;
+                let at = self.time(event.at);
+                self.run_while(|run| run.head.next_at().is_some_and(|next| next < at))?;
+            } else {
+                self.repeat(original, position, versus.overriding(act), &mut pending)?;
+                pending.extend(original.begun_by(event));
+            }
+            actions.push(self.run.len());
+        }
+        self.run_as_far_as(original, original.len(), &mut pending)?;
+        Ok((actions, scripted.unwrap_or(self.run.acts.len())))
+    }
+}

@@ -1,0 +1,85 @@
+// The controls of a figure with `tune`: settings below the picture, grips on it, and Reset.
+
+import { Grips } from "./grips.js";
+import { relabel } from "./look.js";
+import { make, write } from "./markup.js";
+import { settingControl } from "./settings.js";
+
+/** @import { Gesture, Hand, Look, Position, Tuned, TuningParts } from "./types.js" */
+
+export class TuningPanel {
+  #parts;
+  #perform;
+  #grips;
+  /** @type {((tuned: Tuned) => void)[]} */
+  #updates = [];
+  /** Which controls there are. */
+  #built = "";
+
+  /**
+   * @param {TuningParts} parts
+   * @param {Look} look
+   * @param {(gesture: Gesture) => void} perform
+   * @param {Hand} hand
+   */
+  constructor(parts, look, perform, hand) {
+    this.#parts = parts;
+    this.#perform = perform;
+    this.#grips = new Grips(parts.grips, hand);
+    relabel(parts.reset, look, "Reset");
+    parts.reset.onclick = () => {
+      // The button is about to go, and would take the focus with it.
+      const isFocused = parts.reset.matches(":focus-visible");
+      perform(["reset"]);
+      const first = parts.reset.parentElement?.querySelector(".grip, .knob :is(input, button), .nodes button");
+      if (isFocused && first instanceof HTMLElement) first.focus({ preventScroll: true });
+    };
+  }
+
+  /** @param {Tuned} tuned */
+  show(tuned) {
+    const sliders = tuned.positions.filter(({ disc }) => !disc);
+    const key = JSON.stringify([tuned.settings.map(({ name }) => name), sliders.map(({ index }) => index)]);
+    if (key !== this.#built) this.#build(tuned, sliders);
+    this.#built = key;
+    for (const update of this.#updates) update(tuned);
+    this.#grips.show(tuned.positions.filter(({ disc }) => disc), tuned.down ? (name) => this.#perform(["node", name]) : undefined);
+    this.#parts.reset.hidden = !tuned.differs;
+  }
+
+  /** Stops listening. Its elements stay until the next run replaces them. */
+  close() {
+    this.#grips.close();
+  }
+
+  clear() {
+    this.#parts.grips.replaceChildren();
+    this.#parts.reset.hidden = true;
+  }
+
+  /**
+   * @param {Tuned} tuned
+   * @param {Position[]} sliders The keys and nodes that the view has no ring for.
+   */
+  #build({ settings }, sliders) {
+    this.#updates = [];
+    const controls = settings.map((setting, at) => {
+      const { element, show } = settingControl(setting, (value) => this.#perform(["tune", setting.name, value]));
+      this.#updates.push((tuned) => show(tuned.settings[at]));
+      return make("div", { class: "knob", "data-knob": setting.name }, element);
+    });
+    this.#parts.knobs.replaceChildren(...controls, ...sliders.map((position) => this.#slider(position)));
+  }
+
+  /** @param {Position} position */
+  #slider({ index, name, label, max }) {
+    const [input, shown] = [make("input", { type: "range", "aria-label": label || name, min: "0", max: String(max) }), make("span", { class: "shown" })];
+    input.oninput = () => this.#perform(["place", String(index), input.value]);
+    this.#updates.push(({ positions }) => {
+      const value = String(positions.find((other) => other.index === index)?.value);
+      input.value = value;
+      write(shown, value);
+    });
+    return make("div", { class: "knob" }, make("span", { class: "slider" }, make("b", { translate: "no" }, name), input, shown));
+  }
+}

@@ -1,0 +1,92 @@
+//! The methods of the JavaScript class `Cluster` for figures with something to try, and for loops.
+
+use super::{Class, Thrown, given, text, thrown, word};
+use ringside_player::Intent;
+use ringside_scene::{Point, Size};
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen(js_class = Cluster)]
+impl Class {
+    /// Lets the reader change what this list names: `tune("r,w")`.
+    ///
+    /// # Errors
+    /// One of them cannot work with this scenario.
+    pub fn tune(&mut self, list: JsValue) -> Thrown<()> {
+        self.0.tune(&text(&list)?).map_err(thrown)
+    }
+
+    /// Repeats the story with further choices: `choose({ r: 2, down: ["B"] })`. Returns whether the run has changed.
+    ///
+    /// # Errors
+    /// A choice is invalid, or cannot work with this scenario.
+    pub fn choose(&mut self, choices: JsValue) -> Thrown<bool> {
+        let choices = serde_json::from_str(&text(&choices)?);
+        let choices =
+            choices.map_err(|_| thrown("the choices must be an object such as { r: 2, down: [\"B\"] }"))?;
+        self.0.choose(&choices).map_err(thrown)
+    }
+
+    /// The choices in force, in the form that `choose` takes.
+    #[must_use]
+    pub fn choices(&self) -> JsValue {
+        given(&self.0.choices())
+    }
+
+    /// The controls of `tune` for a picture of this size; null without it.
+    ///
+    /// # Errors
+    /// `view` cannot be converted to text.
+    pub fn tuned(&self, width: f64, height: f64, view: JsValue) -> Thrown<JsValue> {
+        Ok(given(&self.0.tuned(Size { width, height }, word(&view)?.as_deref())))
+    }
+
+    /// A pointer goes down on a grip, in a picture of this size.
+    ///
+    /// # Errors
+    /// `view` cannot be converted to text.
+    pub fn grab(&mut self, x: f64, y: f64, width: f64, height: f64, view: JsValue) -> Thrown<()> {
+        self.0.grab(Point::new(x, y), Size { width, height }, word(&view)?.as_deref());
+        Ok(())
+    }
+
+    /// That pointer moves. Returns whether the run has changed.
+    ///
+    /// # Errors
+    /// Why the story cannot be repeated with the grip there.
+    #[wasm_bindgen(js_name = dragTo)]
+    pub fn drag_to(&mut self, x: f64, y: f64) -> Thrown<bool> {
+        self.0.drag_to(Point::new(x, y)).map_err(thrown)
+    }
+
+    /// That pointer is released, or else cancelled. Returns whether the choices have changed.
+    ///
+    /// # Errors
+    /// As `dragTo`.
+    #[wasm_bindgen(js_name = letGo)]
+    pub fn let_go(&mut self, is_released: bool) -> Thrown<bool> {
+        self.0.let_go(is_released).map_err(thrown)
+    }
+
+    /// A key is pressed on the grip with this index. Returns whether the run has changed, or nothing if that key moves no grip.
+    ///
+    /// # Errors
+    /// As `dragTo`.
+    pub fn nudge(
+        &mut self,
+        index: usize,
+        key: JsValue,
+        width: f64,
+        height: f64,
+        view: JsValue,
+    ) -> Thrown<Option<bool>> {
+        let moved = self.0.nudge(index, &text(&key)?, Size { width, height }, word(&view)?.as_deref());
+        moved.transpose().map_err(thrown)
+    }
+
+    /// Sets whether playback starts over after a rest.
+    #[wasm_bindgen(js_name = setLoop)]
+    pub fn set_loop(&mut self, loops: bool) {
+        self.0.show(Intent::Loop(loops));
+    }
+}

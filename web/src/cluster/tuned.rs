@@ -1,0 +1,256 @@
+//! A figure with something to try: its controls, its grips, and choices as a script writes them.
+
+use super::{Cluster, challenge, word};
+use ringside_core::NodeId;
+use ringside_core::order::inserted;
+use ringside_player::{Intent, Press, Tuning};
+use ringside_scene::{Fit, Grips, Movable, Point, Size, text};
+use ringside_sim::Recording;
+use ringside_sim::challenge::Choice;
+use ringside_sim::tuning::{Choices, Knob, Pick, Tune, Tuner};
+use serde_json::{Map, Value as Json, json};
+
+/// The most keys and nodes that get sliders in a view without a ring to drag them on.
+const MOST_SLIDERS: usize = 8;
+
+impl Cluster {
+    /// Lets the reader change what this list names.
+    pub(crate) fn tune(&mut self, list: &str) -> Result<(), String> {
+        Tune::parse(list)
+            .and_then(|tune| self.send(Intent::BeginTuning(tune)))
+            .map_err(|why| format!("tune: {why}"))
+    }
+
+    /// Adds choices to those so far: `{ r: 2, keys: { cart: 60 }, down: ["B"] }`. Returns whether the run has changed.
+    pub(crate) fn choose(&mut self, given: &Map<String, Json>) -> Result<bool, String> {
+        let picks = match self.session.tuning() {
+            Some(tuning) => picks(tuning.tuner(), given),
+            None => picks(&Tuner::new(self.session.recording().clone())?, given),
+        }?;
+        self.send_all(vec![Intent::Choose(picks)])
+    }
+
+    /// The values of what `tune` names, and the other choices that differ from the file, in the form that [`Cluster::choose`] takes.
+    pub(crate) fn choices(&self) -> Map<String, Json> {
+        let Some(tuning) = self.session.tuning() else { return Map::new() };
+        let is_listed = |knob: &Knob| {
+            tuning.tune().has(*knob) || tuning.choices().picks().any(|pick| pick.knob() == *knob)
+        };
+        let value =
+            |knob: Knob| Some((knob.name().to_owned(), value_of(tuning.tuner(), tuning.choices(), knob)?));
+        inserted(Knob::all().filter(is_listed).filter_map(value))
+    }
+
+    /// `Tuned` of `static/embed/types.d.ts`, for a picture of this size; `None` without a `tune`.
+    pub(crate) fn tuned(&self, room: Size, view: Option<&str>) -> Option<Json> {
+        let tuning = self.session.tuning().filter(|tuning| !tuning.tune().is_empty())?;
+        let run = self.session.recording();
+        let options = run.file().ring_options();
+        let on_ring = self.grips(room, view);
+        let position = |(index, (what, position)): (usize, (Movable, u64))| {
+            let disc = match &on_ring {
+                Some((grips, fit)) => {
+                    let grip = grips.all().iter().find(|grip| grip.of == what)?;
+                    let at = fit.place(grip.at);
+                    json!([at.x, at.y, grip.radius * fit.scale])
+                }
+                None => (index < MOST_SLIDERS).then_some(Json::Null)?,
+            };
+            let name = name_of(run, &what);
+            Some(json!({
+                "index": index, "name": name, "label": run.file().look().words.say("Position of {name}", &[name]),
+                "value": number(run, position), "max": number(run, options.size()? - 1), "disc": disc,
+                "node": matches!(what, Movable::Node(_)),
+            }))
+        };
+        let settings =
+            tuning.controls().iter().map(challenge::setting).chain(vnodes(tuning, run)).collect::<Json>();
+        let positions: Json = tuning.movable().into_iter().enumerate().filter_map(position).collect();
+        Some(json!({
+            "settings": settings, "positions": positions, "down": tuning.tune().has(Knob::Down),
+            "differs": !tuning.choices().is_empty(),
+        }))
+    }
+
+    /// The nodes that crash, if the reader selects them.
+    pub(super) fn chosen_down(&self) -> Option<Vec<NodeId>> {
+        let tuning = self.session.tuning().filter(|tuning| tuning.tune().has(Knob::Down))?;
+        Some(tuning.tuner().down(tuning.choices()))
+    }
+
+    /// The intent of a gesture that makes a choice; `None` if it is another one.
+    pub(super) fn intent_in_figure(&self, gesture: &[&str]) -> Option<Result<Intent, String>> {
+        let tuning = self.session.tuning()?;
+        let pick = match *gesture {
+            ["reset"] => return Some(Ok(Intent::ResetChoices)),
+            ["tune", name, value] => Knob::named(name).and_then(|knob| scalar(knob, value)),
+            ["place", index, number] => {
+                let (what, _) = tuning.movable().into_iter().nth(index.parse().ok()?)?;
+                let picked = tuning.tuner().position(number).map(|position| placed(what, position));
+                // A slider passes over the positions of other nodes.
+                let is_free = |pick: &Pick| tuning.tuner().with(tuning.choices(), [pick.clone()]).is_ok();
+                return Some(picked.map(|pick| Intent::Choose(pick.filter(is_free).into_iter().collect())));
+            }
+            ["node", name] => {
+                let mut down = self.chosen_down()?;
+                tuning.tuner().node(name).map(|node| {
+                    let was_down = down.contains(&node);
+                    down.retain(|other| *other != node);
+                    down.extend((!was_down).then_some(node));
+                    Pick::Down(down)
+                })
+            }
+            _ => return None,
+        };
+        Some(pick.map(|pick| Intent::Choose(vec![pick])))
+    }
+
+    /// A pointer goes down at a point of a picture of this size.
+    pub(crate) fn grab(&mut self, at: Point, room: Size, view: Option<&str>) {
+        self.press = self.grips(room, view).map(|(grips, fit)| Press::new(at, grips, fit));
+    }
+
+    /// That pointer moves. Returns whether the run has changed, as the next two do.
+    pub(crate) fn drag_to(&mut self, at: Point) -> Result<bool, String> {
+        let intents = self.press.as_mut().map(|press| press.follow(at));
+        self.send_all(intents.unwrap_or_default())
+    }
+
+    /// That pointer is released, or else cancelled.
+    pub(crate) fn let_go(&mut self, is_released: bool) -> Result<bool, String> {
+        let before = self.choices();
+        let intents =
+            self.press.take().map(|press| if is_released { press.release() } else { press.cancel() });
+        self.send_all(intents.unwrap_or_default()).map(|_| self.choices() != before)
+    }
+
+    /// A key is pressed on the grip with this index. `None` if that key moves nothing.
+    pub(crate) fn nudge(
+        &mut self,
+        index: usize,
+        key: &str,
+        room: Size,
+        view: Option<&str>,
+    ) -> Option<Result<bool, String>> {
+        let (what, _) = self.session.tuning()?.movable().into_iter().nth(index)?;
+        let action = Press::by_key(key, &what, &self.grips(room, view)?.0)?;
+        Some(self.send_all(vec![action.into()]))
+    }
+
+    /// The grips in a picture of this size, and where their drawing lies in it; `None` if it has no ring to drag them on.
+    fn grips(&self, room: Size, view: Option<&str>) -> Option<(Grips, Fit)> {
+        let tuning = self.session.tuning().filter(|_| self.session.comparison().is_none())?;
+        let movable: Vec<Movable> = tuning.movable().into_iter().map(|(what, _)| what).collect();
+        let shown = self.shown(view).ok().filter(|_| !movable.is_empty())?;
+        let (size, fit) = super::picture::placement(shown, room, view);
+        let grips = self.scene(|scene| Grips::among(scene, shown, size, &movable))?;
+        (!grips.all().is_empty()).then_some((grips, fit))
+    }
+}
+
+/// The slider of the tokens per node, if the reader has one.
+fn vnodes(tuning: &Tuning, run: &Recording) -> Option<Json> {
+    let chosen = tuning.tuner().vnodes(tuning.choices());
+    let mut all = tuning.tune().has(Knob::Vnodes).then(|| tuning.tuner().doublings())?;
+    // A script may choose any number.
+    let index = all.binary_search(&chosen).unwrap_or_else(|index| {
+        all.insert(index, chosen);
+        index
+    });
+    let choices: Json = all.iter().map(|vnodes| json!([vnodes.to_string(), vnodes.to_string()])).collect();
+    let label = run.file().look().words.word("Virtual nodes");
+    Some(
+        json!({ "name": Knob::Vnodes.name(), "label": label, "choices": choices, "chosen": index, "slider": true }),
+    )
+}
+
+fn name_of<'a>(run: &'a Recording, what: &'a Movable) -> &'a str {
+    match what {
+        Movable::Key(key) => key.as_str(),
+        Movable::Node(node) => run.setup().name(*node),
+        _ => "",
+    }
+}
+
+fn placed(what: Movable, position: u64) -> Option<Pick> {
+    match what {
+        Movable::Key(key) => Some(Pick::Key(key, position)),
+        Movable::Node(node) => Some(Pick::Token(node, position)),
+        _ => None,
+    }
+}
+
+/// A whole position in the units of the file.
+fn number(run: &Recording, position: u64) -> Json {
+    let unit = run.file().ring_options().unit();
+    if position.is_multiple_of(unit) { json!(position / unit) } else { json!(position as f64 / unit as f64) }
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "a script gets every other choice as a word")]
+fn value_of(tuner: &Tuner, choices: &Choices, knob: Knob) -> Option<Json> {
+    let run = tuner.original().run();
+    let name = |node: NodeId| run.setup().name(node).to_owned();
+    Some(match knob {
+        Knob::Setting(tunable) => {
+            match tuner.design(choices).ok()?.settings().find(|(known, _)| *known == tunable)?.1 {
+                Choice::Number(number) => json!(number),
+                choice => json!(choice.to_string()),
+            }
+        }
+        Knob::Vnodes => json!(tuner.vnodes(choices)),
+        Knob::Keys => Json::Object(inserted(
+            tuner.keys(choices).into_iter().map(|(key, at)| (key.to_string(), number(run, at))),
+        )),
+        Knob::Tokens => Json::Object(inserted(
+            tuner.tokens(choices).into_iter().map(|(node, at)| (name(node), number(run, at))),
+        )),
+        Knob::Down => tuner.down(choices).into_iter().map(name).collect(),
+        _ => return None,
+    })
+}
+
+/// The changes that a script asks for. N comes first, since it bounds R and W.
+fn picks(tuner: &Tuner, given: &Map<String, Json>) -> Result<Vec<Pick>, String> {
+    let named = given.iter().map(|(name, value)| Ok((Knob::named(name)?, value)));
+    let named = named.collect::<Result<Vec<_>, String>>()?;
+    let mut picks = Vec::new();
+    for (knob, value) in Knob::all().filter_map(|knob| named.iter().find(|(known, _)| *known == knob)) {
+        tuner.check(*knob, None)?;
+        let wrong = |example: &str| {
+            format!(
+                "\"{}\" must be such as {example}, not {}",
+                knob.name(),
+                text::clipped(&value.to_string(), 40)
+            )
+        };
+        let positions = |example| value.as_object().ok_or_else(|| wrong(example));
+        if *knob == Knob::Keys {
+            for (key, at) in positions("{ cart: 60 }")? {
+                picks.push(Pick::Key(Tuner::key(key)?, tuner.position(&word(at))?));
+            }
+        } else if *knob == Knob::Tokens {
+            for (node, at) in positions("{ A: 60 }")? {
+                picks.push(Pick::Token(tuner.node(node)?, tuner.position(&word(at))?));
+            }
+        } else if *knob == Knob::Down {
+            let names = value.as_array().ok_or_else(|| wrong("[\"B\", \"C\"]"))?;
+            picks.push(Pick::Down(
+                names.iter().map(|name| tuner.node(&word(name))).collect::<Result<_, _>>()?,
+            ));
+        } else {
+            picks.push(scalar(*knob, &word(value))?);
+        }
+    }
+    Ok(picks)
+}
+
+/// The change of a setting, or of the tokens per node.
+fn scalar(knob: Knob, value: &str) -> Result<Pick, String> {
+    if let Knob::Setting(tunable) = knob {
+        return Ok(Pick::Setting(tunable, value.to_owned()));
+    }
+    let vnodes = value.parse().ok().filter(|_| knob == Knob::Vnodes);
+    vnodes
+        .map(Pick::Vnodes)
+        .ok_or_else(|| format!("\"{}\" must be such as 8, not {}", knob.name(), text::clipped(value, 40)))
+}
