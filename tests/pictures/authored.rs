@@ -16,7 +16,7 @@ fn reworded(label: &str, change: fn(&str) -> String) -> String {
     parts.flat_map(|(text, placeholder)| [change(text), placeholder.to_owned()]).collect()
 }
 
-fn with_words(file: &str, change: fn(&str) -> String) -> String {
+pub(super) fn with_words(file: &str, change: fn(&str) -> String) -> String {
     look::labels().fold(format!("{file}\n[words]\n"), |mut file, label| {
         writeln!(file, "{label:?} = {:?}", reworded(label, change)).expect("a string takes any text");
         file

@@ -22,6 +22,7 @@ mod overlap;
 mod reading;
 mod repairs;
 mod rules;
+mod settings;
 mod statement;
 mod story;
 mod tally;

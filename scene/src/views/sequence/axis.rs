@@ -6,6 +6,7 @@ mod scaled;
 pub(super) use scaled::Ruler;
 
 use super::arrows::{Arrow, Role};
+use super::changes::Change;
 use super::episodes::Tick;
 use super::labels::Style;
 use super::lanes::Lanes;
@@ -57,11 +58,12 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    /// The axis of these arrows and the ends of these bands, as narrow as their labels allow.
+    /// The axis of these arrows, the ends of these bands and these changes, as narrow as their labels allow.
     pub(super) fn new(
         trace: &Trace,
         arrows: &[Arrow<'_>],
         bands: &[(Tick, Tick)],
+        changes: &[Change],
         lanes: &Lanes<'_>,
         style: Style,
     ) -> Self {
@@ -80,14 +82,10 @@ impl Axis {
                 distances.extend(next.map(|next| (arrow.start, next.start, width)));
                 margins.push((arrow.start, 0.0, width));
             }
-            // The label of a loss is centred on its cross, so it needs room on both sides.
             if arrow.is_loss() {
                 let half = style.label_size(arrow).width / 2.0 + 4.0;
-                let others = || arrows.iter().filter(|other| !other.is_loss() || other.from == arrow.from);
-                let before = others().map(|other| other.end).filter(|end| *end < arrow.start).max();
-                let after = others().map(|other| other.start).filter(|start| *start > arrow.start).min();
-                distances.extend(before.map(|before| (before, arrow.start, half)));
-                distances.extend(after.map(|after| (arrow.start, after, half)));
+                let others = arrows.iter().filter(|other| !other.is_loss() || other.from == arrow.from);
+                distances.extend(centred(arrow.start, half, others));
                 margins.push((arrow.start, half, half));
             }
             if let Some(side) = lanes.side(arrow) {
@@ -101,6 +99,10 @@ impl Axis {
                 ));
             }
         }
+        for change in changes {
+            distances.extend(around(change, arrows, style));
+            margins.push((change.tick, change.reach(style), change.reach(style)));
+        }
         // Client labels on the same side of the nodes must not overlap, except that one set aside may lie below the previous label.
         for labels in &mut beside {
             by_number(labels, |label| label.0.0);
@@ -111,7 +113,11 @@ impl Axis {
                 }));
             }
         }
-        let columns = columns(trace, arrows, &distances, style);
+        let mut columns = columns(trace, arrows, &distances, style);
+        for change in changes {
+            let at = columns.partition_point(|column| column.tick < change.tick);
+            columns[at].reach = change.reach(style);
+        }
         by_number(&mut distances, |distance| distance.1.0);
         let mut axis = Self { columns, distances, margins, needed: 0.0, spare: 0.0, rulers: Vec::new() };
         axis.needed = axis.solve(0.0);
@@ -247,6 +253,25 @@ impl Axis {
         let part = (x - last.x) / (next.x - last.x).max(1.0);
         Some(last.at + Span::from_micros((next.at.since(last.at).as_micros() as f64 * part) as u64))
     }
+}
+
+/// The distances that give a change its column, and keep arrows off its label and the labels of answers off its bar.
+fn around(change: &Change, arrows: &[Arrow<'_>], style: Style) -> Vec<(Tick, Tick, f64)> {
+    let tick = change.tick;
+    let aside = arrows.iter().filter(|arrow| arrow.end < tick && style.is_aside(arrow));
+    let answers = aside.map(|arrow| (arrow.end, tick, style.reach(arrow).1 + style.size));
+    centred(tick, change.reach(style), arrows.iter()).chain(answers).chain([(tick, tick, 0.0)]).collect()
+}
+
+/// The distances that keep `others` off a label that is centred on a tick, and reaches `half` to each side.
+fn centred<'s, 'a: 's>(
+    tick: Tick,
+    half: f64,
+    others: impl Iterator<Item = &'s Arrow<'a>> + Clone,
+) -> impl Iterator<Item = (Tick, Tick, f64)> {
+    let before = others.clone().map(|other| other.end).filter(|end| *end < tick).max();
+    let after = others.map(|other| other.start).filter(|start| *start > tick).min();
+    before.map(|before| (before, tick, half)).into_iter().chain(after.map(|after| (tick, after, half)))
 }
 
 /// The gap of a column after idle time.

@@ -3,6 +3,7 @@
 use super::arrows::{Arrow, Letters, Wording};
 use super::axis::Axis;
 use super::bands::{Band, bands};
+use super::changes::{Change, History};
 use super::choice::Order;
 use super::episodes::{self, Episode, Party, Tick, Topic};
 use super::labels::Style;
@@ -63,6 +64,7 @@ pub(super) struct Diagram<'a> {
     /// In the order of their episodes.
     pub(super) arrows: Vec<Arrow<'a>>,
     pub(super) bands: Vec<Band>,
+    pub(super) changes: Vec<Change>,
     /// What is left out, such as `2 earlier requests`.
     pub(super) omitted: Vec<String>,
     pub(super) hidden: Hidden,
@@ -74,6 +76,7 @@ struct Source<'v, 'a> {
     size: Size,
     episodes: Vec<Episode<'a>>,
     bands: Vec<Band>,
+    settings: History,
     /// The positions that may be shown.
     limits: Range<u64>,
     wording: Wording,
@@ -139,6 +142,7 @@ impl<'a> Diagram<'a> {
             size,
             episodes,
             bands: bands(view),
+            settings: History::of(view),
             limits,
             wording: Wording { letters, hidden: brief.hidden },
             callouts: callouts::moments(view, size),
@@ -269,14 +273,16 @@ impl<'a> Source<'_, 'a> {
             let from = Some(band.from).filter(|from| within.contains(from));
             ends.extend(from.or(band.to).map(|from| (Tick::at(from), Tick::at(band.to.unwrap_or(from)))));
         }
-        let mut axis = Axis::new(view.trace(), &arrows, &ends, &lanes, style);
+        let change = |two: &[&Episode<'_>]| self.settings.between(view, two[0].start, two[1].start);
+        let changes: Vec<Change> = shown.windows(2).filter_map(change).collect();
+        let mut axis = Axis::new(view.trace(), &arrows, &ends, &changes, &lanes, style);
         for (moment, width) in &self.callouts {
             let position = view.recording.position_at(*moment);
             if within.contains(&position) {
                 axis.add_callout(position, *moment, *width, style);
             }
         }
-        Diagram { size, style, lanes, axis, arrows, bands, omitted, hidden: self.wording.hidden }
+        Diagram { size, style, lanes, axis, arrows, bands, changes, omitted, hidden: self.wording.hidden }
     }
 
     /// What a diagram leaves out, if `dropped` of its arrows have no lanes.

@@ -1,11 +1,13 @@
 //! The Sequence view: the story as arrows between the lanes of clients and nodes.
 //!
 //! `episodes` finds the messages, `arrows` labels them, `diagram` chooses those that fit in the order of `choice`, `lanes` and
-//! `axis` position them, `labels` places their text, and `picture` draws them. The layout includes future events, so playback only fills it in.
+//! `axis` position them, `labels` places their text, and `picture` draws them, over the faults of `bands` and the settings of `changes`.
+//! The layout includes future events, so playback only fills it in.
 
 mod arrows;
 mod axis;
 mod bands;
+mod changes;
 mod choice;
 mod diagram;
 mod episodes;
@@ -24,6 +26,7 @@ use crate::views::highlight::Highlight;
 use crate::views::ring::clients;
 use crate::{Size, View};
 use arrows::{Arrow, Role};
+use changes::Change;
 use diagram::{Brief, Diagram, Window};
 use episodes::{Party, Topic};
 use ringside_core::Time;
@@ -85,7 +88,16 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     let begun = diagram.arrows.iter().filter(|arrow| arrow.start.position() <= view.position);
     // A picture of another size may show more or less.
     let omitted = diagram.omissions("Not described").into_iter().take(1).map(|omitted| format!("{omitted}."));
-    omitted.chain(begun.map(|arrow| sentence(view, arrow))).collect()
+    let mut lines: Vec<String> = omitted.collect();
+    let mut changes =
+        diagram.changes.iter().filter(|change| change.tick.position() <= view.position).peekable();
+    let said = |change: &Change| format!("The settings change: {}.", text::list(change.lines.clone()));
+    for arrow in begun {
+        lines.extend(changes.next_if(|change| change.tick <= arrow.start).map(said));
+        lines.push(sentence(view, arrow));
+    }
+    lines.extend(changes.map(said));
+    lines
 }
 
 fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {

@@ -89,6 +89,7 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas)
     }
     let mut labels = Labels { placer: canvas.placer(), marks: Vec::new() };
     picture.reserve(labels.placer);
+    picture.label_changes(&mut labels);
     picture.label_arrows(&mut labels);
     picture.label_durations(&mut labels);
     picture.label_bands(&mut labels);
@@ -100,6 +101,7 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas)
     canvas.underlay(rules.map(|y| lanes.line(y).mark().line_of(Ink::Hair, 1.4)));
     picture.draw_cuts(canvas);
     picture.draw_bands(canvas);
+    picture.draw_changes(canvas);
     canvas.underlay(picture.waits());
     for index in 0..diagram.arrows.len() {
         picture.draw_arrow(index, canvas);

@@ -4,6 +4,7 @@ use super::{Axis, LEAST_IDLE};
 use crate::draw::scale::Scale;
 use crate::facts::timing::Period;
 use crate::views::sequence::arrows::{Arrow, Role};
+use crate::views::sequence::episodes::Tick;
 use crate::views::sequence::labels::Style;
 use ringside_core::{Span, Time};
 use std::ops::Range;
@@ -44,6 +45,14 @@ impl Ruler {
 }
 
 impl Axis {
+    /// The place of a tick that parts two episodes. To scale, that is the gap between their periods, where no arrow ends.
+    pub(in crate::views::sequence) fn parting(&self, tick: Tick) -> f64 {
+        let x = self.x(tick);
+        let next = self.columns.iter().find(|column| column.tick > tick).map_or(x, |column| column.x);
+        let begun = self.rulers.iter().find(|ruler| x < ruler.left && ruler.left <= next);
+        begun.map_or(x, |ruler| ruler.left - APART / 2.0)
+    }
+
     /// Places the columns by their times. A short period still gets the width of its request's label.
     pub(in crate::views::sequence) fn draw_to_scale(
         &mut self,

@@ -1,17 +1,19 @@
-//! The background of the diagram: bands for faults, cuts in the axis, and times.
+//! The background of the diagram: bands for faults, changes of settings, cuts in the axis, and times.
 
 use super::{ARROW, Labels, Picture};
 use crate::Size;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::placer::ANY_LINES;
 use crate::narration::text;
 use crate::views::sequence::arrows::{Arrow, Role};
 use crate::views::sequence::bands::{Band, Fault};
+use crate::views::sequence::changes::Change;
 use crate::views::sequence::diagram::Diagram;
 use crate::views::sequence::episodes::{Party, Tick};
-use crate::views::sequence::labels::Style;
+use crate::views::sequence::labels::{LINE, Style};
+use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time};
 use ringside_sim::Loss;
 
@@ -114,6 +116,36 @@ impl Picture<'_, '_> {
                 labels.write(&places, words, lettering, Ink::Muted, limit)
             });
             labels.marks.extend(text.filter(|_| band.from <= self.view.position));
+        }
+    }
+
+    /// Settings apply to all nodes, so a change is a bar across the lanes.
+    fn bar(&self, change: &Change) -> Segment {
+        let Diagram { lanes, axis, .. } = self.diagram;
+        let x = axis.parting(change.tick);
+        Segment::new(Point::new(x, lanes.top), Point::new(x, lanes.bottom()))
+    }
+
+    pub(super) fn draw_changes(&self, canvas: &mut Canvas) {
+        let made = self.diagram.changes.iter().filter(|change| self.has_come(change.tick));
+        canvas.underlay(made.map(|change| self.bar(change).mark().line_of(Ink::Hair, 4.0)));
+    }
+
+    pub(super) fn label_changes(&self, labels: &mut Labels<'_>) {
+        let Diagram { lanes, style, changes, .. } = self.diagram;
+        // The middle comes first, since the labels of clients stand at the outer lanes.
+        let mut gaps: Vec<usize> = (1..lanes.parties.len()).collect();
+        by_number(&mut gaps, |gap| (2 * gap).abs_diff(lanes.parties.len() + 1) as u64);
+        for change in changes {
+            let top = self.bar(change).from;
+            let places: Vec<Point> =
+                gaps.iter().map(|gap| top.moved(0.0, (*gap as f64 - 0.5) * lanes.step)).collect();
+            let taken = labels.take(&places, change.label_size(*style), None, ANY_LINES);
+            let Some(rect) = taken.filter(|_| self.has_come(change.tick)) else { continue };
+            for (row, line) in (0..).zip(&change.lines) {
+                let at = Point::new(top.x, rect.top() + (f64::from(row) + 0.5) * style.size * LINE);
+                labels.marks.push(Mark::text(at, line, Change::lettering(*style), Ink::Text));
+            }
         }
     }
 

@@ -1,0 +1,99 @@
+//! Changes of settings, which explain why equal requests end differently.
+
+use super::episodes::Tick;
+use super::labels::{LINE, Style};
+use crate::draw::mark::Lettering;
+use crate::{Size, View};
+use ringside_core::{Config, Detector, Tombstones};
+use ringside_sim::vocabulary::{SETTINGS, Setting, lasting};
+use ringside_sim::{Act, ConfigChange, What, look};
+
+/// The most lines of a label.
+const LINES: usize = 3;
+
+/// The settings that differ between two neighbouring episodes of a diagram.
+pub(super) struct Change {
+    /// The last step between them that sets something.
+    pub(super) tick: Tick,
+    /// Its label, such as `W = 1`.
+    pub(super) lines: Vec<String>,
+}
+
+/// The settings of a run, each with the position from which they are in force.
+pub(super) struct History(Vec<(u64, Config)>);
+
+impl Change {
+    pub(super) const fn lettering(style: Style) -> Lettering {
+        Lettering::plain(style.size).bold()
+    }
+
+    pub(super) fn label_size(&self, style: Style) -> Size {
+        let width = self.lines.iter().map(|line| Self::lettering(style).width(line)).fold(0.0, f64::max);
+        Size::new(width, self.lines.len() as f64 * style.size * LINE)
+    }
+
+    /// The room that its label needs on each side of its bar.
+    pub(super) fn reach(&self, style: Style) -> f64 {
+        self.label_size(style).width / 2.0 + 6.0
+    }
+}
+
+impl History {
+    pub(super) fn of(view: &View<'_>) -> Self {
+        let mut configs = vec![(0, view.setup().config.clone())];
+        for (position, event) in view.trace().acts() {
+            if let (What::Act { act: Act::Set(change), .. }, Some((_, last))) = (&event.what, configs.last())
+            {
+                configs.push((position, change.apply(last)));
+            }
+        }
+        Self(configs)
+    }
+
+    /// The net change from one position to a later one. A moved slider sets many values, and a comparison repeats its own.
+    pub(super) fn between(&self, view: &View<'_>, earlier: u64, later: u64) -> Option<Change> {
+        let in_force = |position: u64| &self.0[self.0.partition_point(|(from, _)| *from <= position) - 1];
+        let (since, before) = in_force(earlier);
+        let (position, after) = in_force(later);
+        if since == position {
+            return None;
+        }
+        let change = ConfigChange::between(before, after);
+        let mut lines: Vec<String> =
+            SETTINGS.iter().filter_map(|setting| line(view, setting, &change)).collect();
+        if lines.len() > LINES {
+            let more = lines.split_off(LINES - 1).len();
+            lines.push(view.say_number("{n} more settings", more));
+        }
+        (!lines.is_empty()).then(|| Change { tick: Tick::at(*position), lines })
+    }
+}
+
+/// `None` if the setting stays as it is, or the author hides the label.
+fn line(view: &View<'_>, setting: &Setting, change: &ConfigChange) -> Option<String> {
+    let value =
+        quantity(view, &setting.only(change)).or_else(|| Some(word(view, &setting.value(change)?)))?;
+    let name = word(view, setting.label);
+    Some(view.say("{setting} = {value}", &[&name, &value]))
+        .filter(|line| !line.is_empty() && !name.is_empty())
+}
+
+/// The value of a change of one setting, if it has both a number and words.
+fn quantity(view: &View<'_>, change: &ConfigChange) -> Option<String> {
+    if let Some(every) = change.anti_entropy.or(change.gossip).flatten() {
+        Some(view.say("every {time}", &[&lasting(every)]))
+    } else if let Some(Tombstones::Grace(grace)) = change.tombstones {
+        Some(view.say("for {time}", &[&lasting(grace)]))
+    } else if let Some(Detector::Timeout(limit)) = change.failure_detector {
+        Some(view.say("timeout {time}", &[&lasting(limit)]))
+    } else {
+        change.clock_limit.filter(|entries| *entries > 0).map(|entries| entries.to_string())
+    }
+}
+
+/// The author's text for a name or a keyword. Numbers, times and N, R and W are no labels, and stay as they are.
+fn word(view: &View<'_>, english: &str) -> String {
+    look::labels()
+        .find(|label| *label == english)
+        .map_or_else(|| english.to_owned(), |label| view.word(label))
+}
