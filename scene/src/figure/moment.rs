@@ -87,7 +87,7 @@ impl<'a> Search<'a> {
             .or_else(|| self.answer(|_, end| end.outcome != OpOutcome::Ok))
             .or_else(|| self.exchange(1))
             .or_else(|| self.siblings())
-            .or_else(|| self.noted(|note| matches!(note, Note::HintStored { .. })))
+            .or_else(|| self.hint())
             .or_else(|| self.noted(|note| matches!(note, Note::Repairs { .. })))
             .or_else(|| self.further_read())
             .or_else(|| self.suspicion())
@@ -170,6 +170,19 @@ impl<'a> Search<'a> {
         })
     }
 
+    /// The first stored hint, once its write is answered and has reached the replicas that are up. A coordinator stores its hint
+    /// before either.
+    fn hint(&self) -> Option<Spot> {
+        let stored = self.noted(|note| matches!(note, Note::HintStored { .. }))?;
+        let outcome = self.answers().find_map(|(op, end)| {
+            let (hint, _) = op.hinted.iter().find(|(_, position)| *position == stored.position)?;
+            let spot = self.spot(self.last_arrival(op, end, |kind| kind == Kind::Write).max(stored.position));
+            let holder = &self.recording.snapshot(spot.position).nodes[hint.holder.index()];
+            holder.hints.of_key(&op.key).any(|(owner, _)| owner == hint.owner).then_some(spot)
+        });
+        Some(outcome.unwrap_or(stored))
+    }
+
     /// The answer to the first get that asked a replica in place of another.
     fn further_read(&self) -> Option<Spot> {
         self.answer(|op, _| {
@@ -207,18 +220,24 @@ impl<'a> Search<'a> {
     /// When the last write of the key at `spot` has reached its replicas, or the next request begins. `None` if that is
     /// no later than `spot`.
     fn last_write(&self, spot: Spot) -> Option<Spot> {
-        let trace = self.recording.trace();
         let key = self.look(spot, |scene| scene.view.key().cloned())?;
         let writes =
             self.answers().filter(|(op, _)| op.key == key && op.dot.is_some() && !op.is_of_workload());
         let (op, end) = writes.last()?;
-        let arrivals = op.sent.iter().filter_map(|id| Some(trace.message(*id).fate?.position));
+        let last = self.last_arrival(op, end, |_| true);
+        (last > spot.position).then(|| self.spot(last))
+    }
+
+    /// The position of a request's answer, or of the last of its `wanted` messages that ends before the next request begins.
+    fn last_arrival(&self, op: &Op, end: &OpEnd, wanted: fn(Kind) -> bool) -> u64 {
+        let trace = self.recording.trace();
+        let sent =
+            op.sent.iter().map(|id| trace.message(*id)).filter(|sent| wanted(sent.envelope.message.kind()));
         let next =
             trace.ops.iter().find(|next| next.start_at > end.position).map_or(u64::MAX, |next| next.start_at);
-        let last = arrivals
+        sent.filter_map(|sent| Some(sent.fate?.position))
             .filter(|position| *position < next && *position <= self.end)
-            .fold(end.position, u64::max);
-        (last > spot.position).then(|| self.spot(last))
+            .fold(end.position, u64::max)
     }
 
     /// When the last arrow of the sequence diagram has arrived.

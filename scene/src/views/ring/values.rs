@@ -95,20 +95,26 @@ impl Values {
     /// quiz question, whose answer it would give away.
     pub(super) fn word(&self, view: &View<'_>, node: NodeId) -> Option<String> {
         let holding = self.at(view, node)?;
-        if !holding.hint_for.is_empty() {
-            return Some(view.say("hint for {node}", &[&label::nodes(view, &holding.hint_for)]));
-        }
         // One of several concurrent versions is not stale.
-        if view.selection.quiz || holding.versions.iter().any(|(_, newest)| *newest) {
-            // A coordinator may keep a hint beside its own copy.
-            let hints = view.snapshot.nodes.get(node.index())?.hints.of_key(&self.key);
-            let owners: Vec<NodeId> = hints.map(|(owner, _)| owner).collect();
-            return (!owners.is_empty())
-                .then(|| view.say("hint for {node}", &[&label::nodes(view, &owners)]));
+        let is_current = holding.versions.iter().any(|(_, newest)| *newest);
+        if !holding.hint_for.is_empty() || view.selection.quiz || is_current {
+            return self.hint_note(view, node);
         }
         // Beside the chip "nothing", the word would read as "nothing stale".
         self.write_at(view, node)?;
         Some(view.word(self.defeat(view, node).map_or("stale", Defeat::words)))
+    }
+
+    /// The owners for which a node keeps a hint of the key. A coordinator may keep one beside its own copy.
+    pub(crate) fn hinted(&self, view: &View<'_>, node: NodeId) -> Vec<NodeId> {
+        let node = view.snapshot.nodes.get(node.index()).into_iter();
+        node.flat_map(|node| node.hints.of_key(&self.key)).map(|(owner, _)| owner).collect()
+    }
+
+    /// Such as `hint for C`; `None` if the node keeps no hint of the key.
+    pub(crate) fn hint_note(&self, view: &View<'_>, node: NodeId) -> Option<String> {
+        let owners = self.hinted(view, node);
+        (!owners.is_empty()).then(|| view.say("hint for {node}", &[&label::nodes(view, &owners)]))
     }
 
     /// Why the node's version loses to the newest one, if the newest does not causally supersede it.

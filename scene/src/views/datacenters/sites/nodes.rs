@@ -1,4 +1,4 @@
-//! The nodes in their racks: a disc, the chip of its value on one side, and a caption on the other.
+//! The nodes in their racks: a disc, the chip of its value on one side, and a caption with its hints on the other.
 
 use super::floor::{CHIPPED, Floor, Rack, Site};
 use crate::View;
@@ -14,6 +14,8 @@ use ringside_sim::availability::Share;
 
 /// The smallest radius at which a disc has a caption.
 const CAPTIONED: f64 = 7.0;
+/// The distance between the lines of a caption, as a multiple of the size of small text.
+const LINE: f64 = 1.2;
 
 /// A node that is drawn, and its place.
 struct Seat<'a> {
@@ -42,7 +44,8 @@ pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, ownership: &[(NodeId, Sha
                     seat.chip(values, canvas);
                 }
                 let share = ownership.iter().find(|(owner, _)| *owner == node).map(|(_, share)| *share);
-                seat.caption(share, canvas);
+                let hint = values.as_ref().map(|values| seat.hint(values)).unwrap_or_default();
+                seat.caption(share, &hint, canvas);
             }
         }
     }
@@ -72,8 +75,48 @@ impl Seat<'_> {
         canvas.draw_all(chips.at(beyond_rim(floor.chip_height() / 2.0 - 2.0)));
     }
 
-    fn caption(&self, share: Option<Share>, canvas: &mut Canvas) {
-        let Some(words) = self.words(share).filter(|_| self.floor.disc >= CAPTIONED) else { return };
+    /// The wordings of the node's hints, the longest first; none if it has no hint, or the author hides the words.
+    fn hint(&self, values: &Values) -> Vec<String> {
+        let Self { view, node, .. } = *self;
+        let Some(named) = values.hint_note(view, node).filter(|note| !note.is_empty()) else {
+            return Vec::new();
+        };
+        let count = values.hinted(view, node).len();
+        let has_count = view.has_word_like(label::HINTS[usize::from(count > 1)], "hint for {node}");
+        [named].into_iter().chain(has_count.then(|| view.count(count, label::HINTS))).collect()
+    }
+
+    /// `hint` has the wordings of the node's hints. They get a line of their own, or else the place of the share.
+    fn caption(&self, share: Option<Share>, hint: &[String], canvas: &mut Canvas) {
+        let Self { view, floor, .. } = *self;
+        if floor.disc < CAPTIONED {
+            return;
+        }
+        let shares: Vec<String> = share
+            .into_iter()
+            .flat_map(|share| [view.say("owns {share}", &[&share.to_string()]), share.to_string()])
+            .collect();
+        let has_two_lines = floor.headroom(self.rack) >= floor.small * (1.25 + LINE);
+        let first = self.words(if hint.is_empty() || has_two_lines { &shares } else { hint });
+        let second = Label::of_forms(hint, self.lettering(), Ink::Text)
+            .whole_within(floor.room(self.node) - 4.0)
+            .filter(|_| has_two_lines)
+            .map(|words| words.at(self.line(if first.is_some() { 1.0 } else { 0.0 })));
+        for words in first.into_iter().chain(second) {
+            self.write(words, canvas);
+        }
+    }
+
+    const fn lettering(&self) -> Lettering {
+        Lettering::plain(self.floor.small - 1.0)
+    }
+
+    /// The middle of a line of the caption; 0 is the one at the disc.
+    fn line(&self, number: f64) -> Point {
+        self.at.moved(0.0, -self.site.away * (self.floor.disc + self.floor.small * (0.75 + number * LINE)))
+    }
+
+    fn write(&self, words: Mark, canvas: &mut Canvas) {
         // The caption gets a background, since a client's arrow may pass behind it.
         if !self.is_rack_low() {
             let behind = if self.site.name.or(self.rack.name).is_some() { Ink::Ground } else { Ink::Shade };
@@ -86,20 +129,17 @@ impl Seat<'_> {
         self.floor.headroom(self.rack) < self.floor.small
     }
 
-    /// The node's name unless that is inside the disc, and its ownership if there is room.
-    fn words(&self, share: Option<Share>) -> Option<Mark> {
+    /// The node's name unless that is inside the disc, and the first of `notes` for which there is room.
+    fn words(&self, notes: &[String]) -> Option<Mark> {
         let Self { view, floor, node, .. } = *self;
         let room = floor.room(node);
-        let lettering = Lettering::plain(floor.small - 1.0);
+        let lettering = self.lettering();
         let name = node::name_inside(view, node, floor.disc).is_none().then(|| view.label(node));
-        let shares = share
-            .into_iter()
-            .flat_map(|share| [view.say("owns {share}", &[&share.to_string()]), share.to_string()]);
-        let with_share: Vec<String> =
-            shares.map(|share| label::joined([name.unwrap_or_default().to_owned(), share], " · ")).collect();
+        let named = |note: &String| label::joined([name.unwrap_or_default().to_owned(), note.clone()], " · ");
+        let with_note: Vec<String> = notes.iter().map(named).collect();
         if self.is_rack_low() {
             // In a low rack the words stand beside the disc, off the line of a client's arrow.
-            let forms = with_share.iter().map(String::as_str).chain(name);
+            let forms = with_note.iter().map(String::as_str).chain(name);
             let beside = Label::of_forms(forms, lettering.anchor(Anchor::Start), Ink::Muted)
                 .whole_within(room / 2.0 - floor.disc + 2.0);
             if name.is_none() || beside.is_some() {
@@ -113,9 +153,9 @@ impl Seat<'_> {
             let forms = [view.name(node).to_owned(), name.to_owned()].into_iter().chain(ends);
             Label::of_forms(forms, lettering, Ink::Muted).within(room + 4.0)
         };
-        let words = Label::of_forms(with_share, lettering, Ink::Muted)
+        let words = Label::of_forms(with_note, lettering, Ink::Muted)
             .whole_within(room - 4.0)
             .or_else(|| name.map(alone))?;
-        Some(words.at(self.at.moved(0.0, -self.site.away * (floor.disc + floor.small * 0.75))))
+        Some(words.at(self.line(0.0)))
     }
 }
