@@ -161,6 +161,9 @@ impl Format {
             Some("html" | "htm") => {
                 "an HTML file needs the player of the npm package; use: ringside-player render".to_owned()
             }
+            Some("pdf") => {
+                "a PDF is made from an SVG; write a.svg, then run: inkscape a.svg -o a.pdf".to_owned()
+            }
             Some(other) => format!(".{other} is not a supported format; end the name in .svg, .png or .gif"),
         };
         Err(Failure::usage(format!("--out {}: {why}", out.display())))

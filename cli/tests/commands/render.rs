@@ -88,10 +88,14 @@ fn the_extension_chooses_the_format() {
         (500, 300, &[0x0f, 0x12, 0x14, 0xff][..])
     );
     assert!(image.pixels().iter().any(|pixel| pixel.red() > 200), "something is drawn");
-    let refused = render(&["--out", &path("figure.pdf")]);
-    assert_eq!(refused.status.code(), Some(2));
-    assert!(text(&refused.stderr).contains("end the name in .svg, .png or .gif"));
-    assert!(!std::path::Path::new(&path("figure.pdf")).exists());
+    for (name, advice) in
+        [("figure.jpg", "end the name in .svg, .png or .gif"), ("figure.pdf", "inkscape a.svg -o a.pdf")]
+    {
+        let refused = render(&["--out", &path(name)]);
+        assert_eq!(refused.status.code(), Some(2));
+        assert!(text(&refused.stderr).contains(advice), "{}", text(&refused.stderr));
+        assert!(!std::path::Path::new(&path(name)).exists());
+    }
 }
 
 #[test]
