@@ -20,7 +20,7 @@ use crate::draw::inks::Inks;
 use crate::draw::mark::{Mark, Point};
 use crate::draw::palette::Palette;
 use crate::draw::parts::transform;
-use crate::draw::svg::{self, Paint};
+use crate::draw::svg::{self, Paint, Sheet};
 use crate::narration::markdown::{self, Styled};
 use crate::narration::{narrate, text};
 use crate::story::{Scene, Story};
@@ -32,6 +32,8 @@ use ringside_sim::lesson::Spot;
 
 /// The size of a figure that is drawn on boards.
 const SIZE: Size = Size { width: 640.0, height: 400.0 };
+/// The class of the layout that a file shows at its own size, if a player has no use for it. Players of every release remove it.
+const OWN: &str = "framed";
 /// Further layouts of a view without boards, which `figure.css` shows in small players.
 const LAYOUTS: [(&str, Size); 2] = [
     ("layout-medium", Size { width: 640.0, height: 350.0 }),
@@ -42,8 +44,7 @@ const PLAYER_LABELS: f64 = 20.0;
 
 /// [`of_view`] for the ring or the datacenters, which are never empty.
 pub(crate) fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
-    let paint = Paint::of(view, None);
-    Story::of(view.recording).show(view, false, |scene| on_boards(scene, shown, title, &paint, &Board::ALL))
+    Story::of(view.recording).show(view, false, |scene| on_boards(scene, shown, title, None))
 }
 
 /// The figure of the ring or the datacenters for use inside a page, whose style sheet chooses board and colours. It omits
@@ -70,15 +71,28 @@ pub fn of(recording: &mut Recording) -> String {
     let snapshot = recording.snapshot(position);
     let selection = Selection::default();
     let view = View { recording, snapshot: &snapshot, position, now: at, selection: &selection };
-    let best = Story::of(recording).show(&view, false, |scene| scene.best_view());
     let title = &recording.scenario().title;
-    of_view(&view, best, title).unwrap_or_else(|_| standalone(&view, StageView::home(view.setup()), title))
+    Story::of(recording).show(&view, false, |scene| {
+        for_any_size(scene, scene.best_view(), title, "")
+            .unwrap_or_else(|_| on_boards(scene, StageView::home(view.setup()), title, None))
+    })
 }
 
-/// A file with the ring or the datacenters, which shows the board that fits.
-fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, paint: &Paint, boards: &[Board]) -> String {
-    let content = svg::backdrop(paint, &Board::css("@media")) + &drawn_on(scene, shown, paint, boards, true);
-    svg::root(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &content)
+/// A file with the ring or the datacenters, which shows the board that fits. A picture of its `own` size takes the place of
+/// the boards wherever it is legible.
+fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, own: Option<&[Mark]>) -> String {
+    let paint = Paint::of(scene.view(), None);
+    let further = shown.boards().and_then(|boards| boards.further);
+    let boards = Board::by_room().filter(|(board, _)| Board::ALL.contains(board) || further == Some(board));
+    let mut layouts: Vec<(&str, Size)> = boards.map(|(board, least)| (board.name, least)).collect();
+    let mut content = String::new();
+    if let Some(marks) = own {
+        layouts.push((OWN, Board { name: OWN, size: SIZE }.least()));
+        content += &svg::nested(marks, SIZE, OWN, &paint, true);
+    }
+    content += &drawn_on(scene, shown, &paint, &Board::ALL, own.is_none());
+    let sheet = Sheet::choosing(SIZE, &layouts);
+    svg::file(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &paint, sheet, &content)
 }
 
 /// The ring or the datacenters on each of `boards`. Without a style sheet one of them is visible, or none.
@@ -168,34 +182,68 @@ pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String,
 /// # Errors
 /// Why there is nothing to draw at this moment.
 pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<String, String> {
-    for_any_size(scene, shown, title, "")
+    let (frame, _) = own_frame(scene, shown, "");
+    if frame.height() > 0.0 {
+        for_any_size(scene, shown, title, "")
+    } else if shown.boards().is_some() {
+        Ok(on_boards(scene, shown, title, None))
+    } else {
+        in_layouts(scene, shown, None, "")
+    }
 }
 
-/// [`of_scene`] with a caption. With the author's texts around it, the picture has one layout, which is scaled as a whole. The
-/// others are still in the file, hidden, for a player that shows those texts itself.
+/// The default figure of `ringside render`. At its own size it has the picture of a [`sized`] one, where [`of_scene`] has the
+/// nearest board. Its other layouts are for small rooms, and for a player.
+///
+/// With the author's texts around it, the picture is scaled as a whole. A player shows those texts itself.
 fn for_any_size(scene: &Scene<'_>, shown: StageView, title: &str, caption: &str) -> Result<String, String> {
+    let room = own_room(shown);
+    let (picture, _) = shown.draw(&shown.for_still(scene, room), room)?;
+    let (frame, size) = own_frame(scene, shown, caption);
+    if frame.height() > 0.0 {
+        in_layouts(scene, shown, Some((&frame.around(picture, room.height), size)), &svg::view_box(size))
+    } else if shown.boards().is_some() {
+        Ok(on_boards(scene, shown, title, Some(&picture)))
+    } else {
+        // Only callouts make it differ from a player's largest layout.
+        let differs = picture != shown.draw(scene, room)?.0;
+        in_layouts(scene, shown, differs.then_some((&picture, size)), "")
+    }
+}
+
+/// A file that always shows the same layout: its `own` picture of some size, or else the largest. `more` is added to the
+/// attributes of its root.
+fn in_layouts(
+    scene: &Scene<'_>,
+    shown: StageView,
+    own: Option<(&[Mark], Size)>,
+    more: &str,
+) -> Result<String, String> {
     let paint = Paint::of(scene.view(), None);
-    let has_boards = shown.boards().is_some();
-    let room = if has_boards { SIZE } else { shown.size() };
+    let mut content =
+        own.map_or_else(String::new, |(marks, size)| svg::nested(marks, size, OWN, &paint, true));
+    content += &if shown.boards().is_some() {
+        drawn_on(scene, shown, &paint, &Board::ALL, own.is_none())
+    } else {
+        layouts(scene, shown, &paint, own.is_none())?
+    };
+    let size = own.map_or(own_room(shown), |(_, size)| size);
+    let attributes = root_attributes(scene, shown) + more;
+    let name = name(scene, &|| shown.alternative(scene));
+    Ok(svg::file(size, &attributes, &name, &paint, Sheet::hiding(), &content))
+}
+
+/// The size of the picture in a file for any size.
+const fn own_room(shown: StageView) -> Size {
+    if shown.boards().is_some() { SIZE } else { shown.size() }
+}
+
+/// The frame of a file for any size, and its whole size.
+fn own_frame(scene: &Scene<'_>, shown: StageView, caption: &str) -> (Frame, Size) {
+    let room = own_room(shown);
     let frame = Frame::new(scene, &said(scene), caption, room);
     let size = Size { height: room.height + frame.height(), ..room };
-    let is_framed = frame.height() > 0.0;
-    if has_boards && !is_framed {
-        return Ok(on_boards(scene, shown, title, &paint, &Board::ALL));
-    }
-    let mut content = svg::backdrop(&paint, "");
-    let mut attributes = root_attributes(scene, shown);
-    if is_framed {
-        let marks = frame.around(shown.draw(&shown.for_still(scene, room), room)?.0, room.height);
-        content += &svg::nested(&marks, size, "framed", &paint, true);
-        attributes += &svg::view_box(size);
-    }
-    content += &if has_boards {
-        drawn_on(scene, shown, &paint, &Board::ALL, false)
-    } else {
-        layouts(scene, shown, &paint, !is_framed)?
-    };
-    Ok(svg::root(size, &attributes, &name(scene, &|| shown.alternative(scene)), &content))
+    (frame, size)
 }
 
 /// The text below a bare figure: that of the latest step.

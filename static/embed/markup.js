@@ -115,7 +115,7 @@ export function figureOf(file) {
     throw new Error("This file is not a Ringside figure: `ringside render` writes one.");
   }
   figure.classList.add("figure");
-  // The player shows the heading and the texts itself, around one of the file's other layouts.
+  // This layout is for the file by itself. The player shows one of the others, and the heading and the texts around it.
   const framed = figure.querySelector(".framed");
   if (framed) figure.removeAttribute("viewBox");
   framed?.remove();

@@ -6,6 +6,7 @@ mod elements;
 mod frames;
 mod full_screen;
 mod neighbours;
+mod pasted;
 mod policy;
 mod readers;
 mod stills;

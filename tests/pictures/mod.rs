@@ -12,6 +12,7 @@ mod coordinators;
 mod dice;
 mod drawn;
 mod explanations;
+mod files;
 mod incidents;
 mod kinds;
 mod known;

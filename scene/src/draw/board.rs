@@ -79,20 +79,25 @@ impl Board {
         }
     }
 
+    /// The boards with their least rooms, in the order of a style sheet: the last one that fits is shown. The first fits any room.
+    pub(crate) fn by_room() -> impl Iterator<Item = (&'static Self, Size)> {
+        let [desk, window, smaller @ .., (stamp, _)] = Self::choices();
+        let wide = (&Self::WIDE, Self::WIDE.least());
+        let any = Size { width: 0.0, height: 0.0 };
+        [(stamp, any)].into_iter().chain(smaller.into_iter().rev()).chain([wide, window, desk])
+    }
+
     /// The rules that make a style sheet choose the same board as [`Board::for_room`]. `query` is `@media` for a file
     /// by itself and `@container` for a figure inside a document. Only a figure of datacenters, whose class is `sites`, has
-    /// [`Board::WIDE`].
+    /// [`Board::WIDE`]. The rules are not scoped, so they act on every element with a board's class.
     #[must_use]
     pub fn css(query: &str) -> String {
-        let [desk, window, smaller @ ..] = Self::choices();
         let mut css = String::new();
-        let wide = (&Self::WIDE, Self::WIDE.least());
-        for (board, Size { width, height }) in smaller.into_iter().rev().chain([wide, window, desk]) {
+        // Even the smallest board has a query, so a renderer without queries applies no rule at all.
+        for (board, Size { width, height }) in Self::by_room() {
             let name = board.name;
             let others = if *board == Self::WIDE { ":where(.sites) .board" } else { ".board" };
             let rules = format!("{others}{{display:none}}.{name}{{display:inline}}");
-            // Even the smallest board has a query, so a renderer without queries applies no rule at all.
-            let (width, height) = if css.is_empty() { (0.0, 0.0) } else { (width, height) };
             css.push_str(&format!("{query}(min-width:{width}px) and (min-height:{height}px){{{rules}}}"));
         }
         css
@@ -160,9 +165,7 @@ mod tests {
     fn the_page_has_the_same_rules_as_a_file() {
         let sheet = include_str!("../../../static/figure.css");
         let mut last = 0;
-        let [desk, window, smaller @ ..] = Board::choices();
-        let wide = (&Board::WIDE, Board::WIDE.least());
-        for (Board { name, .. }, least) in smaller.into_iter().rev().skip(1).chain([wide, window, desk]) {
+        for (Board { name, .. }, least) in Board::by_room().skip(1) {
             let query = format!("(min-width: {}px) and (min-height: {}px)", least.width, least.height);
             let at = sheet.find(&query).unwrap_or_else(|| panic!("{name}: {query}"));
             assert!(sheet[at..].contains(&format!(".{name} {{")) && at > last, "{name}, the smallest first");

@@ -1,11 +1,15 @@
 //! The SVG writer.
 //!
 //! A file draws correctly from its attributes alone. librsvg, CairoSVG and resvg lack CSS variables, media queries or
-//! `paint-order`, so CSS only adds the dark theme.
+//! `paint-order`, so CSS only adds the dark theme and the choice of a layout.
+
+mod sheet;
+
+pub(crate) use sheet::Sheet;
 
 use crate::draw::inks::Inks;
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, Stroke};
-use crate::draw::palette::{Palette, Theme};
+use crate::draw::palette::Palette;
 use crate::draw::runs;
 use crate::{Size, View};
 use std::f64::consts::TAU;
@@ -87,9 +91,30 @@ pub fn for_both_themes(marks: &[Mark], size: Size, title: &str) -> String {
 
 /// An SVG file with one drawing. `attributes` are added to the root element; each must begin with a space.
 pub(crate) fn single(marks: &[Mark], size: Size, paint: &Paint, title: &str, attributes: &str) -> String {
-    let mut svg = Writer { out: backdrop(paint, ""), paint: paint.clone() };
+    let mut svg = Writer { out: String::new(), paint: paint.clone() };
     marks.iter().for_each(|mark| svg.mark(mark));
-    root(size, &(view_box(size) + attributes), title, &svg.out)
+    file(size, &(view_box(size) + attributes), title, paint, Sheet::default(), &svg.out)
+}
+
+/// An SVG file: its style sheet, an opaque background, since the embedding page may use another theme, and `content`.
+pub(crate) fn file(
+    size: Size,
+    attributes: &str,
+    title: &str,
+    paint: &Paint,
+    sheet: Sheet,
+    content: &str,
+) -> String {
+    let sheet = if paint.1 == Theming::Classes { sheet.with_dark_theme() } else { sheet };
+    let (scope, style) = sheet.scoped();
+    let mut svg = Writer { out: style, paint: paint.clone() };
+    if !paint.0.is_transparent() {
+        svg.raw("<rect width=\"100%\" height=\"100%\"");
+        svg.painted(Some(Ink::Ground), None, 1.0);
+        svg.raw("/>");
+    }
+    svg.raw(content);
+    root(size, &format!("{attributes}{scope}"), title, &svg.out)
 }
 
 /// The outermost element.
@@ -102,28 +127,6 @@ pub(crate) fn root(size: Size, attributes: &str, title: &str, content: &str) -> 
     // Typst skips generic families, and would fall back to the document's serif.
     let fonts = format!("{PLAIN}, DejaVu Sans, Arial");
     format!("{} font-family=\"{fonts}\"><title>{}</title>{content}</svg>\n", svg.out, escape(title))
-}
-
-/// The style sheet of a file, with extra `rules`, and an opaque background, since the embedding page may use another theme.
-pub(crate) fn backdrop(paint: &Paint, rules: &str) -> String {
-    let mut svg = Writer { out: String::new(), paint: paint.clone() };
-    if paint.1 == Theming::Classes {
-        svg.raw("<style>svg{color-scheme:light dark}@media(prefers-color-scheme:dark){");
-        for (ink, name) in THEMED {
-            let dark = Palette { theme: Theme::Dark, ..Palette::default() }.rgb(ink).css();
-            // LibreOffice applies the rules inside any media query, but none with `:root`.
-            svg.raw(&format!(":root .fill-{name}{{fill:{dark}}}:root .stroke-{name}{{stroke:{dark}}}"));
-        }
-        svg.raw(&format!("}}{rules}</style>"));
-    } else if !rules.is_empty() {
-        svg.raw(&format!("<style>{rules}</style>"));
-    }
-    if !paint.0.is_transparent() {
-        svg.raw("<rect width=\"100%\" height=\"100%\"");
-        svg.painted(Some(Ink::Ground), None, 1.0);
-        svg.raw("/>");
-    }
-    svg.out
 }
 
 /// The CSS variables of [`Colours::Variables`], by name, with their values in these colours.
@@ -391,7 +394,7 @@ impl Writer {
         let half = if is_recentred { lettering.width(text) / 2.0 } else { 0.0 };
         self.attribute("x", at.x - half);
         if is_recentred {
-            self.raw(" style=\"text-anchor:var(--centred,middle);translate:");
+            self.raw(" style=\"text-anchor:var(--ringside-centred,middle);translate:");
             self.number(half);
             self.raw("px\"");
         }
@@ -441,7 +444,7 @@ impl Writer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::mark::Lettering;
+    use crate::draw::palette::Theme;
 
     fn svg(mark: Mark) -> String {
         document(&[mark], Size { width: 10.0, height: 10.0 }, Palette::default(), "a < b")

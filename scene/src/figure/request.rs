@@ -1,7 +1,9 @@
 //! The options of `ringside render` and their defaults, for the native command and for that of the npm package.
 
 use super::frame::Frame;
-use super::{captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, time_named};
+use super::{
+    captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, own_frame, time_named,
+};
 use crate::compare::{Comparison, Pair, Progress};
 use crate::draw::palette::{Hues, Palette, Theme};
 use crate::narration::markdown::Styled;
@@ -190,11 +192,15 @@ impl Request {
             Drawn::Pair(pair) => {
                 Ok(captioned_pair(pair, shown, self.size.unwrap_or(Pair::SIZE), self.palette, &self.caption))
             }
-            Drawn::One(scene) if self.palette.is_none() && self.size.is_none() && !self.single => {
+            Drawn::One(scene) if self.fits_any_size() => {
                 for_any_size(scene, shown, &scene.view.recording.scenario().title, &self.caption)
             }
             Drawn::One(scene) => captioned(scene, shown, self.size, self.palette, &self.caption),
         })
+    }
+
+    const fn fits_any_size(&self) -> bool {
+        self.palette.is_none() && self.size.is_none() && !self.single
     }
 
     /// What an author should know before publishing the figure: what it leaves out, the labels that are not in its language,
@@ -206,7 +212,10 @@ impl Request {
         let english = self.untranslated(recording.file())?;
         self.show(recording, |drawn, shown| {
             let omitted = |size| drawn.omitted(shown, size, &self.caption);
-            let missing = omitted(self.size);
+            let missing = omitted(match drawn {
+                Drawn::One(scene) if self.fits_any_size() => Some(own_frame(scene, shown, &self.caption).1),
+                Drawn::One(_) | Drawn::Pair(_) => self.size,
+            });
             let mut wider = WIDER.into_iter().map(|(width, height)| Size { width, height });
             let omission = (!missing.is_empty()).then(|| {
                 let advice = match wider.find(|size| omitted(Some(*size)).is_empty()) {

@@ -1,0 +1,114 @@
+//! Figures as files: what the default one shows, and what it leaves alone in a page.
+
+use std::collections::BTreeMap;
+
+use ringside_scene::StageView;
+use ringside_scene::figure::Request;
+use ringside_sim::{Recording, ScenarioFile};
+
+use super::story::Story;
+
+const CALLOUT: &str = "\n[[callout]]\nkey = KEY\ntext = \"Mind this key\"\n";
+
+fn request(options: &[(&str, &str)]) -> Request {
+    let mut request = Request::default();
+    for (name, value) in options {
+        request.set(name, value).expect("the option is valid");
+    }
+    request
+}
+
+/// Generated stories, of which every other has a callout.
+fn stories(count: u64) -> impl Iterator<Item = (String, Recording)> {
+    (0..count).map(|seed| {
+        let mut file = Story::of(seed).file;
+        let key = file.split_once("key = ").and_then(|(_, rest)| rest.split([',', ' ']).next());
+        file.extend(key.filter(|_| seed % 2 == 1).map(|key| CALLOUT.replace("KEY", key)));
+        let parsed = ScenarioFile::parse(&file).unwrap_or_else(|error| panic!("{error}\n{file}"));
+        (file, Recording::open(parsed, Vec::new()))
+    })
+}
+
+fn between<'a>(text: &'a str, from: &str, to: &str) -> &'a str {
+    text.split_once(from).and_then(|(_, rest)| rest.split_once(to)).map_or("", |(inner, _)| inner)
+}
+
+/// The marks of the layout that a file shows without its style sheet.
+fn visible(svg: &str) -> &str {
+    let layouts = svg.split("<svg class=").skip(1).filter_map(|layout| layout.split_once('>'));
+    let shown: Vec<_> = layouts.filter(|(tag, _)| !tag.contains("display=\"none\"")).collect();
+    assert_eq!(shown.len(), 1, "one layout is visible");
+    shown[0].1.split("</svg>").next().unwrap_or_default()
+}
+
+#[test]
+fn at_its_own_size_the_default_figure_is_the_sized_one_with_the_same_warnings() {
+    let mut compared = 0;
+    for (file, mut run) in stories(24) {
+        for view in StageView::ALL.iter().map(|view| view.name()) {
+            let default = request(&[("view", view)]);
+            let Ok(svg) = default.svg(&mut run) else { continue };
+            let size = format!("{}x{}", between(&svg, " width=\"", "\""), between(&svg, " height=\"", "\""));
+            let sized = request(&[("view", view), ("size", &size)]);
+            let expected = sized.svg(&mut run).expect("there is a figure");
+            assert!(between(&expected, "/>", "</svg>") == visible(&svg), "{view} of\n{file}");
+            assert_eq!(default.warnings(&mut run), sized.warnings(&mut run), "{view} of\n{file}");
+            compared += 1;
+        }
+    }
+    assert!(compared > 150, "{compared}");
+}
+
+#[test]
+fn a_rule_acts_only_on_figures_with_the_same_style_sheet() {
+    let options: [&[(&str, &str)]; 6] = [
+        &[("view", "ring")],
+        &[("view", "cluster")],
+        &[("view", "sequence")],
+        &[("caption", "A *caption*")],
+        &[("size", "500x300")],
+        &[("versus", "w=1")],
+    ];
+    let mut sheets = BTreeMap::new();
+    for (_, mut run) in stories(4) {
+        for options in options {
+            let svg = request(options).svg(&mut run).expect("there is a figure");
+            let root = between(&svg, "<svg", ">");
+            let scope = format!("[data-ringside={}]", between(root, "data-ringside=\"", "\""));
+            let sheet = between(&svg, "<style>", "</style>").to_owned();
+            // What stands before a brace is a selector or a query.
+            let preludes = sheet.split_inclusive(['{', '}']).filter(|piece| piece.ends_with('{'));
+            for selector in preludes.filter(|prelude| !prelude.starts_with('@')) {
+                assert!(selector.split(',').all(|one| one.starts_with(&scope)), "{options:?}: {selector}");
+            }
+            for by_window in sheet.split("@media(min-").skip(1).map(|rest| between(rest, "{", "}}")) {
+                let is_of_root = |rule: &str| rule.starts_with(&format!("{scope}:root"));
+                assert!(by_window.split('}').all(is_of_root), "{options:?}: {by_window}");
+            }
+            assert!(svg.split("var(").skip(1).all(|name| name.starts_with("--ringside-")), "{options:?}");
+            assert!(!svg.contains(" id=\""), "{options:?}");
+            assert_eq!(*sheets.entry(scope).or_insert_with(|| sheet.clone()), sheet, "{options:?}");
+        }
+    }
+    assert!(sheets.len() >= 4 && sheets.values().all(|sheet| !sheet.is_empty()), "{sheets:?}");
+}
+
+#[test]
+fn the_default_figure_of_a_cluster_with_a_node_down_shows_the_answer_and_the_hint() {
+    for nodes in 3..=6 {
+        for (down, level) in (0..3).zip(["ONE", "QUORUM", "LOCAL_QUORUM"]) {
+            let names: Vec<String> = (1..=nodes).map(|node| format!("n{node}")).collect();
+            let (down, via) = (&names[down], &names[down + 1 - 3 * (down / 2)]);
+            let file = format!(
+                "ringside = 2
+                cluster = {{ preset = 'cassandra', datacenters = {{ north = {names:?} }}, n = {nodes}, w = '{level}' }}
+                step = [{{ crash = '{down}' }}, {{ at = '30s', put = {{ key = 'cart', value = 'milk', via = '{via}' }} }}]"
+            );
+            let parsed = ScenarioFile::parse(&file).unwrap_or_else(|error| panic!("{error}"));
+            let svg = request(&[]).svg(&mut Recording::open(parsed, Vec::new())).expect("there is a figure");
+            let count = |text: &str| visible(&svg).matches(&format!(">{text}<")).count();
+            let found = [count("ok").min(1), count(&format!("hint for {down}")), count("milk")];
+            assert_eq!(found, [1, 1, nodes - 1], "{file}");
+        }
+    }
+}
