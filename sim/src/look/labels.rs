@@ -39,8 +39,8 @@ const LABELS: &[&str] = &[
     // Settings that change, and their values. "Quorum" and "Read repair" are also controls.
     "{setting} = {value}", "{n} more settings", "Hinted handoff", "Anti-entropy", "Gossip", "Gossip fan-out",
     "Failure detector", "Tombstones", "Timeout", "Hint window", "Clock limit", "Pending acks", "Stream from",
-    "on", "off", "none", "strict", "sloppy", "async", "blocking", "keep", "all replicas", "extra", "count (unsafe)",
-    "giver", "any (unsafe)", "every {time}", "for {time}",
+    "on", "off", "none", "strict", "sloppy", "async", "blocking", "keep", "all replicas", "extra", "count",
+    "giver", "every {time}", "for {time}",
     // The Versions view.
     "at {nodes}", "a hint at {nodes}", "no node has it", "won, {place}", "back, {place}", "still {place}",
     "loses, still {place}", "collected", "lost update", "overwritten unseen",

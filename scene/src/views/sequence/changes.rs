@@ -71,9 +71,13 @@ impl History {
 
 /// `None` if the setting stays as it is, or the author hides the label.
 fn line(view: &View<'_>, setting: &Setting, change: &ConfigChange) -> Option<String> {
-    let value =
-        quantity(view, &setting.only(change)).or_else(|| Some(word(view, &setting.value(change)?)))?;
-    let name = word(view, setting.label);
+    let shown = setting.value(change)?;
+    // The page adds a warning to some keywords, so the file's spelling comes first.
+    let value = word(view, setting.written(change)?.trim_matches('"'))
+        .or_else(|| word(view, &shown))
+        .or_else(|| quantity(view, &setting.only(change)))
+        .unwrap_or(shown);
+    let name = word(view, setting.label).unwrap_or_else(|| setting.label.to_owned());
     Some(view.say("{setting} = {value}", &[&name, &value]))
         .filter(|line| !line.is_empty() && !name.is_empty())
 }
@@ -91,9 +95,7 @@ fn quantity(view: &View<'_>, change: &ConfigChange) -> Option<String> {
     }
 }
 
-/// The author's text for a name or a keyword. Numbers, times and N, R and W are no labels, and stay as they are.
-fn word(view: &View<'_>, english: &str) -> String {
-    look::labels()
-        .find(|label| *label == english)
-        .map_or_else(|| english.to_owned(), |label| view.word(label))
+/// The author's text for a name or a keyword; `None` for what is no label, such as a number or N.
+fn word(view: &View<'_>, english: &str) -> Option<String> {
+    look::labels().find(|label| *label == english).map(|label| view.word(label))
 }
