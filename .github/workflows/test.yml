@@ -52,7 +52,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        release: [c1d44f2cb71abb7c94e449ee0e73c0f1148aec70, cf92021277a58cf815a756c9861afbc796db2f17]
+        release: [c8b4918, c1d44f2, cf92021, 136ced30, 4657587a, 5725c8a2]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -64,6 +64,4 @@ jobs:
           # Each version reads only a few formats of rustdoc's JSON; Rust 1.95 writes v57. Update it with `rust-version`.
           tool: cargo-semver-checks@0.51.0
       - name: The libraries are compatible with the release
-        run: >-
-          cargo semver-checks --baseline-rev ${{ matrix.release }} --release-type minor
-          -p ringside-core -p ringside-sim -p ringside-scene -p ringside-report
+        run: .github/semver.sh ${{ matrix.release }}

@@ -9,6 +9,9 @@ use ringside_core::Key;
 use ringside_scene::{Experiment, Movable};
 use ringside_sim::{Act, ConfigChange, ScenarioFile, Setup};
 
+// A session was released with this trait. It would lose it only for the caches that it shares through `Rc`.
+impl std::panic::UnwindSafe for Session {}
+
 impl Session {
     /// Does several actions at one moment; one Undo takes them all back. `label` describes them together.
     #[deprecated(note = "use `Session::handle` with `Action::ActAll`")]

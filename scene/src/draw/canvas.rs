@@ -60,7 +60,8 @@ pub(crate) struct Canvas {
 }
 
 /// What moves over a still layer between two events. A view whose layout is expensive leaves it there, so that a frame needs none.
-pub(crate) trait Motion: std::fmt::Debug {
+/// A [`Story`](crate::Story) keeps it, and was released as `UnwindSafe`.
+pub(crate) trait Motion: std::fmt::Debug + std::panic::RefUnwindSafe {
     fn draw(&self, now: Time, canvas: &mut Canvas);
 }
 

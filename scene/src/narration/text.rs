@@ -9,7 +9,11 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Claim, Delay, NodeState, Op, Preset, Recording, Trace, plural};
 
-pub use ringside_sim::vocabulary::lasting;
+/// A span as a setting is written: `10 s`. It is no re-export, which cargo-semver-checks would take for a removal.
+#[must_use]
+pub fn lasting(span: Span) -> String {
+    ringside_sim::vocabulary::lasting(span)
+}
 
 /// Units of time, in microseconds.
 const SECOND: u64 = 1_000_000;
