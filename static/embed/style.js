@@ -143,8 +143,9 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   position: absolute; display: grid; place-content: center; width: max(44px, 2 * var(--radius) + 12px); aspect-ratio: 1; border-radius: 50%;
   translate: -50% -50%; cursor: grab; touch-action: pan-y pinch-zoom; user-select: none; -webkit-user-select: none; -webkit-tap-highlight-color: transparent;
 }
-.grip::before { content: ""; width: max(22px, 2 * var(--radius) + 8px); aspect-ratio: 1; border-radius: 50%; box-sizing: border-box; }
-.grip::before, .tuned .nodes .disc { border: 1.5px solid var(--edge); }
+.grip::before { content: ""; width: max(24px, 2 * var(--radius) + 8px); aspect-ratio: 1; border-radius: 50%; box-sizing: border-box; }
+.grip::before, .tuned .nodes .disc { border: 2px solid var(--quiet); box-shadow: 0 1px 6px color-mix(in srgb, var(--ink) 35%, transparent); }
+.tuned .nodes .disc:hover { border-color: var(--ink); }
 .grip:is(:hover, .held)::before { border: 2.5px solid var(--ink); }
 .grip.held { cursor: grabbing; }
 /* A loop without a transport keeps its one button, in the corner. */

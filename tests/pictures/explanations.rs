@@ -184,7 +184,10 @@ fn is_as_said(s: &Subject<'_>, op: &Op, position: u64, words: &str) -> Option<bo
         Some(Fate { lost: Some(_), position, .. }) => {
             let then = Reading::at(s.reading.run, position).now;
             let has_cause = if said[3].contains("The network splits") {
-                then.side(from) != then.side(to)
+                // A message that was sent into a partition is lost even if that heals before it is due.
+                [then, Reading::at(s.reading.run, sent.sent_at).now]
+                    .iter()
+                    .any(|then| then.side(from) != then.side(to))
             } else {
                 !said[3].contains(" crashes") || !then.nodes[to.index()].runs()
             };

@@ -27,6 +27,7 @@ mod settings;
 mod statement;
 mod story;
 mod tally;
+mod tuned;
 mod unchecked;
 mod verdicts;
 
@@ -64,7 +65,8 @@ const RARE: [&str; 3] = [
 /// With W = 1, its put does not wait for the replicas that are cut off, so its get begins before A avoids them.
 const TOO_SOON: &str = "ringside = 2
     ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { cart = 2 } }
-    step = [{ partition = [['B', 'C']] }, { put = { key = 'cart', value = 'tea', via = 'A' } }, { get = { key = 'cart', via = 'A' } }]";
+    step = [{ partition = [['B', 'C']] }, { put = { key = 'cart', value = 'tea', via = 'A', id = 'p' } },
+      { get = { key = 'cart', via = 'A' }, after = 'p', plus = '150ms' }]";
 
 /// Changes what a figure says before it is checked.
 type Forgery = fn(&str) -> String;

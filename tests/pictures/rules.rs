@@ -11,10 +11,6 @@ pub(crate) const RULES: [&[Rule]; 6] = [ANSWERS, CAUSES, PATHS, HOLDINGS, COMPAR
 
 const MECHANISMS: &[Rule] = &[
     ("The key {} lives on {}.", |s, said| s.are(said[1], &s.reading.replicas(s.key?))),
-    ("No node holds a value for it.", |s, _| {
-        let key = s.key?;
-        Some(s.reading.run.setup().nodes().all(|node| s.reading.kept(node, key).is_empty()))
-    }),
     ("{} asks the coordinator, {}: it is a replica", |s, said| {
         Some(s.reading.preference(s.op?).contains(&s.node(said[1])?))
     }),
@@ -204,6 +200,10 @@ const PATHS: &[Rule] = &[
 ];
 
 const HOLDINGS: &[Rule] = &[
+    ("No node holds a value for it.", |s, _| {
+        let key = s.key?;
+        Some(s.reading.run.setup().nodes().all(|node| s.reading.kept(node, key).is_empty()))
+    }),
     ("Replicas of {}: {}.", |s, said| s.are(said[1], &s.reading.replicas(&Key::new(said[0])))),
     ("{} is at {}, on {}.", |s, said| {
         let (key, reading) = (Key::new(said[0]), s.reading);

@@ -17,6 +17,8 @@ enum Sign {
     Hint,
     Cross,
     Awaited,
+    /// A thin tick, where `late` or `hint` has no room.
+    Tick,
     Blank,
 }
 
@@ -68,6 +70,7 @@ fn sign(marks: &[Mark], cell: Point) -> Sign {
         Shape::Path { points, .. } if points.len() == 2 && is_here(points[0].towards(points[1], 0.5)) => {
             Some(Sign::Cross)
         }
+        Shape::Path { points, .. } if points.len() == 3 && points[1].distance(cell) < 6.0 => Some(Sign::Tick),
         _ => None,
     });
     found.unwrap_or(Sign::Blank)
@@ -110,7 +113,7 @@ fn fits(reading: &Reading<'_>, op: &Op, node: NodeId, sign: Sign) -> bool {
         Sign::Cross | Sign::Awaited if is_refused && could_answer => false,
         Sign::Blank if is_refused && could_answer => true,
         Sign::Counted => has_counted,
-        Sign::Late => !has_counted && (has_arrived || is_coordinator),
+        Sign::Late | Sign::Tick => !has_counted && (has_arrived || is_coordinator),
         Sign::Hint => !has_counted && !is_replica && op.kind.is_write() && (has_arrived || is_coordinator),
         Sign::Cross => !has_counted && !has_arrived && !counts_later,
         Sign::Awaited => !has_counted && !has_arrived,

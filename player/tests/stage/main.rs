@@ -17,3 +17,4 @@ mod proposals;
 mod released;
 mod ring;
 mod steps;
+mod tuned;

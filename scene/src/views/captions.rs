@@ -10,8 +10,6 @@ use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, requests};
 use ringside_core::{Change, Message, Note};
-use ringside_sim::challenge::Tunable;
-use ringside_sim::tuning::Knob;
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
 
 impl Scene<'_> {
@@ -71,8 +69,7 @@ impl Scene<'_> {
 
     /// Whether all that a reader's choice can show is where the key lives.
     fn is_about_placement(&self) -> bool {
-        let moves_replicas = [Knob::Keys, Knob::Tokens, Knob::Setting(Tunable::N)];
-        moves_replicas.into_iter().any(|knob| self.presentation.tune.has(knob))
+        self.presentation.tune.moves_replicas()
             && self.beat.subject == Subject::Cluster
             && matches!(self.action(), None | Some(Act::Note))
             && self.view.key().is_some()

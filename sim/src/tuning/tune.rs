@@ -89,6 +89,14 @@ impl Tune {
         self.0 == 0
     }
 
+    /// Whether it lists something that gives a key other replicas.
+    #[must_use]
+    pub fn moves_replicas(self) -> bool {
+        [Knob::Keys, Knob::Tokens, Knob::Vnodes, Knob::Setting(Tunable::N)]
+            .into_iter()
+            .any(|knob| self.has(knob))
+    }
+
     /// What it lists.
     pub fn knobs(self) -> impl Iterator<Item = Knob> {
         Knob::all().filter(move |knob| self.has(*knob))

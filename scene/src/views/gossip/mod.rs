@@ -214,7 +214,11 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             Fanout::Exactly(peers) => format!("{peers} random peers"),
             Fanout::UpTo(peers) => format!("up to {peers} random peers"),
         };
-        let arrows = if found.observers.len() <= picture::FEW { "An arrow shows who told whom." } else { "" };
+        let arrows = if found.observers.len() <= picture::FEW {
+            "An arrow shows where a node got the news."
+        } else {
+            ""
+        };
         return Some(
             Sentence::new(lead, format!("In each round, a node swaps news with {peers}.")).and(arrows),
         );

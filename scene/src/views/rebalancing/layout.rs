@@ -30,6 +30,10 @@ pub(super) struct Layout {
     pub(super) curve: Option<Rect>,
 }
 
+fn has_keys(view: &View<'_>) -> bool {
+    !view.trace().ops.is_empty() || places::placed(view).next().is_some()
+}
+
 impl Layout {
     pub(super) fn new(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
@@ -87,7 +91,9 @@ impl Layout {
         let layout = if explains && moved.as_deref().is_some_and(compares) {
             Self::two_rings(view, size)
         } else {
-            let Split { dial, bars } = Split::new(scene, size, 72.0, if has_curve { 150.0 } else { 118.0 });
+            // The margin is for keys, as dots or with labels.
+            let margin = if tunes_tokens(scene) && !has_keys(view) { 30.0 } else { 72.0 };
+            let Split { dial, bars } = Split::new(scene, size, margin, if has_curve { 150.0 } else { 118.0 });
             Self { bars: Some(bars), ..Self::of(dial) }
         };
         if has_curve { layout.with_curve(size) } else { layout }

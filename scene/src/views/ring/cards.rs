@@ -107,6 +107,14 @@ impl Line {
     }
 }
 
+impl Form {
+    /// The room that it needs, before and after the answer.
+    fn size(&self, dial: &Dial) -> Size {
+        let [now, last] = [&self.now, &self.last].map(|lines| card_size(dial, lines));
+        Size::new(now.width.max(last.width), now.height.max(last.height))
+    }
+}
+
 fn line_height(dial: &Dial) -> f64 {
     dial.small * 1.3
 }
@@ -177,8 +185,7 @@ impl Client {
         effort: Effort,
     ) -> Option<Place<'a>> {
         let node = Circle::new(dial.node(self.via), dial.disc + 5.0);
-        let [now, last] = [&form.now, &form.last].map(|lines| card_size(dial, lines));
-        let size = Size::new(now.width.max(last.width), now.height.max(last.height));
+        let size = form.size(dial);
         let limit = if effort == Effort::Covering { ANY_LINES } else { 0 };
         let has_room = |rect: Rect| {
             (effort == Effort::Inside || rect.distance(dial.centre) > dial.band_outer)

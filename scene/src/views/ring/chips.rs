@@ -18,6 +18,8 @@ const GAP: f64 = 3.0;
 pub(crate) struct Chips {
     pub(crate) versions: Vec<Version>,
     pub(crate) is_hint: bool,
+    /// Whether its one chip says that there is no version.
+    pub(super) is_nothing: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,18 +44,27 @@ impl Chips {
     /// `newest` are the versions that the key's replicas would agree on. Without versions, there is one chip: `nothing`.
     pub(crate) fn of(view: &View<'_>, held: &Siblings, newest: &Siblings) -> Self {
         if held.versions().is_empty() {
-            return Self::of_value(view.word("nothing"), false);
+            return Self { is_nothing: true, ..Self::of_value(view.word("nothing"), false) };
         }
         let versions = held.versions().iter().map(|version| Version {
             words: content_text(view, &version.content),
             is_tombstone: matches!(version.content, Content::Tombstone),
             is_current: newest.versions().iter().any(|new| new.request == version.request),
         });
-        Self { versions: versions.collect(), is_hint: false }
+        Self { versions: versions.collect(), is_hint: false, is_nothing: false }
     }
 
     pub(crate) fn of_value(words: String, is_current: bool) -> Self {
-        Self { versions: vec![Version { words, is_tombstone: false, is_current }], is_hint: false }
+        Self {
+            versions: vec![Version { words, is_tombstone: false, is_current }],
+            is_hint: false,
+            is_nothing: false,
+        }
+    }
+
+    /// The least width to which they may be cut, as a multiple of the font size. A cut `nothing` would read as a value.
+    pub(super) const fn least_width(&self) -> f64 {
+        if self.is_nothing { 5.8 } else { 0.0 }
     }
 
     fn has_current(&self) -> bool {

@@ -7,7 +7,7 @@ use crate::draw::placer::Placer;
 use crate::facts::walk::deciding;
 use crate::story::Scene;
 use crate::story::detail::Hidden;
-use crate::views::ring::layout::{Layout, clockwise, direction};
+use crate::views::ring::layout::{LETTERED, Layout, clockwise, direction};
 use crate::views::ring::{band, layers};
 use crate::{Size, View};
 use ringside_core::ring::Token;
@@ -116,16 +116,16 @@ impl Dial {
 
     /// Gives every token of a hashed ring a disc with its node's name, if they fit without moving far.
     pub(crate) fn with_every_token(mut self, view: &View<'_>) -> Self {
-        /// The least radius at which a disc holds a letter, and the part of the circle that the discs may take.
-        const SMALLEST: f64 = 8.5;
-        const FILLED: f64 = 0.85;
+        /// The part of the circle that the discs may take. With more, they would make the ranges look even.
+        const FILLED: f64 = 0.7;
+        const LARGEST: f64 = 13.0;
         let ring = view.snapshot.plan.next_ring().unwrap_or(view.snapshot.plan.ring());
         let room = self.orbit * TAU * FILLED / ring.tokens().len().max(1) as f64;
         let has_every_node = ring.members().len() == view.setup().names.len();
-        if self.is_seated() || !has_every_node || room < SMALLEST * 2.0 + 1.0 {
+        if self.is_seated() || !has_every_node || room < LETTERED * 2.0 + 1.0 {
             return self;
         }
-        self.layout.disc = (room / 4.0).clamp(SMALLEST, self.disc.min(13.0).max(SMALLEST));
+        self.layout.disc = (room / 3.0).clamp(LETTERED, LARGEST);
         self.are_alike = true;
         let seat = |token: &Token| Seat {
             node: token.node,

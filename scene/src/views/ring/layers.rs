@@ -115,7 +115,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
         walk::pale_rest(view, dial, canvas);
     }
     let partition = Partition::of(view, dial);
-    let stands = staging.is_tuned.then(|| stands(view, dial, staging, &partition, canvas));
+    let stands = (!staging.tune.is_empty()).then(|| stands(view, dial, staging, &partition, canvas));
     let walls = partition.walls(room(dial));
     let lines = Lines::of(view, staging);
     let changed = reach::changed(view);
@@ -199,7 +199,7 @@ fn value_width<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>) -> f64 {
     (letters as f64 + 1.5) * dial.small * MONO
 }
 
-/// Takes the places of the clients, by the ring and a partition's walls alone.
+/// Takes the places of the clients, by only those parts of the picture that no choice changes.
 fn stands<'a>(
     view: &View<'a>,
     dial: &Dial,
@@ -211,14 +211,20 @@ fn stands<'a>(
     let mut plan = canvas.part(canvas.size());
     dial.reserve(plan.placer());
     partition.draw_walls(room(dial), &mut plan);
-    let nodes: Vec<NodeId> =
-        view.setup().nodes().take(if dial.nodes > CROWD { 0 } else { usize::MAX }).collect();
+    let nodes: Vec<NodeId> = if staging.tune.moves_replicas() {
+        // The key's walk may pass anywhere.
+        plan.placer().take_band(Circle::new(dial.centre, dial.band_outer + dial.small), dial.band_outer);
+        view.setup().nodes().filter(|_| dial.nodes <= CROWD).collect()
+    } else {
+        key_and_walk(view, dial, &mut plan);
+        view.snapshot.owners(&request.key)
+    };
     let kept_free = labels::usual_places(dial, plan.placer(), &nodes, dial.small * MONO * USUAL_LETTERS);
     let find = |op: &'a Op| {
         let is_needed = op.request == request.request;
         let stand =
             Stand::find(dial, &clients::with_any_answer(view, op), &kept_free, is_needed, plan.placer())?;
-        stand.take(canvas.placer());
+        stand.take(dial, &clients::client(view, op), canvas.placer());
         Some((op, stand))
     };
     [request].into_iter().chain(staging.other_writer(view)).filter_map(find).collect()

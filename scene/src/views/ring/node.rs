@@ -262,8 +262,9 @@ pub(crate) fn label(
     let with_name = |row: Option<Row>| Form::of(row.into_iter().chain(name.clone()).collect());
     let mut values = vec![with_name(chips.map(|chips| chips.dot(view)))];
     if let Some(chips) = chips.filter(|_| dial.around) {
+        let widths = WIDTHS.into_iter().filter(|letters| *letters >= chips.least_width());
         values
-            .extend(WIDTHS.map(|letters| with_name(Some(chips.row(view, small.size, letters * small.size)))));
+            .extend(widths.map(|letters| with_name(Some(chips.row(view, small.size, letters * small.size)))));
     }
     NodeLabel { node, radius: radius + (radius * 0.2).clamp(2.5, 5.0), values, notes: Vec::new() }
 }

@@ -9,6 +9,7 @@ use crate::facts::exchange::Exchange;
 use crate::story::detail::Hidden;
 use crate::story::path::Phase;
 use crate::story::{Gesture, Scene, Subject};
+use ringside_sim::tuning::Tune;
 use ringside_sim::{MessageId, MessageRecord, Op};
 
 pub(super) struct Staging<'a> {
@@ -23,8 +24,8 @@ pub(super) struct Staging<'a> {
     pub(super) hidden: Hidden,
     /// Whether the scene is about one key, so that its walk and its messages stand out.
     pub(super) follows_key: bool,
-    /// Whether a reader's choices must not move the clients.
-    pub(super) is_tuned: bool,
+    /// What a reader may change. None of it moves the clients.
+    pub(super) tune: Tune,
 }
 
 impl<'a> Staging<'a> {
@@ -39,7 +40,7 @@ impl<'a> Staging<'a> {
             hidden: scene.presentation.hidden,
             // A dragged node is about the ranges.
             follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
-            is_tuned: !scene.presentation.tune.is_empty(),
+            tune: scene.presentation.tune,
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
@@ -61,7 +62,7 @@ impl<'a> Staging<'a> {
             background: Vec::new(),
             hidden: Hidden::NONE,
             follows_key: view.key().is_some(),
-            is_tuned: false,
+            tune: Tune::default(),
         }
     }
 

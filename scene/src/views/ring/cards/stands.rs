@@ -1,6 +1,6 @@
 //! Clients that keep their places whatever a reader chooses. They are placed first, by what no choice changes.
 
-use super::{Client, Effort, Place, Side, card_size};
+use super::{Client, Effort, Form, NO_CARD, Place, Side};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::placer::Placer;
@@ -31,26 +31,27 @@ impl Stand {
         });
         let anyhow = || Effort::ALL.into_iter().find_map(|effort| largest.place(dial, plan, effort));
         let place = if is_needed { tidy.or_else(anyhow) } else { tidy }?;
-        let stand = Self { figure: place.figure, card: place.card, side: place.side, arrow: place.arrow };
-        stand.take(plan);
-        Some(stand)
+        place.take(plan);
+        Some(Self { figure: place.figure, card: place.card, side: place.side, arrow: place.arrow })
     }
 
-    pub(crate) fn take(self, placer: &mut Placer) {
-        self.with(&super::NO_CARD).take(placer);
+    /// Takes the room that the client needs under the present choices.
+    pub(crate) fn take(self, dial: &Dial, client: &Client, placer: &mut Placer) {
+        self.place(dial, client).take(placer);
     }
 
-    /// Draws the client with the fullest card that fits.
     pub(crate) fn draw(self, dial: &Dial, client: &Client, canvas: &mut Canvas) {
-        let fits = |lines| {
-            let size = card_size(dial, lines);
+        client.draw(dial, &self.place(dial, client), canvas);
+    }
+
+    /// The client's place, with the fullest card that fits.
+    fn place<'c>(self, dial: &Dial, client: &'c Client) -> Place<'c> {
+        let fits = |form: &&Form| {
+            let size = form.size(dial);
             size.width <= self.card.size.width + 0.5 && size.height <= self.card.size.height + 0.5
         };
-        let form = client.forms.iter().find(|form| fits(&form.now) && fits(&form.last));
-        client.draw(dial, &self.with(form.unwrap_or(&super::NO_CARD)), canvas);
-    }
-
-    const fn with(self, form: &super::Form) -> Place<'_> {
-        Place { form, figure: self.figure, card: self.card, side: self.side, arrow: self.arrow }
+        let form = client.forms.iter().find(fits).unwrap_or(&NO_CARD);
+        let card = self.side.anchored(self.card, form.size(dial));
+        Place { form, figure: self.figure, card, side: self.side, arrow: self.arrow }
     }
 }
