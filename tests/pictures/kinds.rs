@@ -204,6 +204,14 @@ fn the_walk_names_the_rack_for_which_it_skips_a_token() {
 }
 
 #[test]
+fn a_node_with_different_hints_shows_the_newest_with_its_owner() {
+    let file = "ring = { tokens = { A = 10, B = 30, C = 50, D = 70 }, keys = { cart = 99 } }
+        step = [{ crash = 'C' }, { put = { key = 'cart', value = 'tea' } }, { crash = 'B' },
+                { plus = '30s', put = { key = 'cart', value = 'jam' } }]";
+    says("view=ring at=end", file, &["hint for B|", "!hint for B and C"]);
+}
+
+#[test]
 fn a_wiped_disk_and_an_expired_hint_are_shown_as_causes() {
     let wiped = "cluster = { nodes = 3, quorum = 'strict', read_repair = 'off', anti_entropy = 'off' }
         step = [{ put = { key = 'k', value = 'v', via = 'A', w = 'all' } }, { wipe = 'C' },

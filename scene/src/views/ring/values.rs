@@ -41,10 +41,9 @@ impl Values {
     pub fn at(&self, view: &View<'_>, node: NodeId) -> Option<Holding> {
         let node = view.snapshot.nodes.get(node.index())?;
         let own = node.store.get(&self.key).filter(|kept| !kept.versions().is_empty());
-        let hints: Vec<_> = node.hints.of_key(&self.key).collect();
-        let (kept, hint_for) = match (own, hints.first()) {
+        let (kept, hint_for) = match (own, self.best_hint(view, node.id)) {
             (Some(own), _) => (own, Vec::new()),
-            (None, Some((_, hint))) => (&hint.versions, hints.iter().map(|(owner, _)| *owner).collect()),
+            (None, Some(hint)) => hint,
             (None, None) => return self.lacking(view, node.id),
         };
         let is_newest = |request| self.newest.versions().iter().any(|version| version.request == request);
@@ -57,12 +56,26 @@ impl Values {
         Some(Holding { versions, hint_for, behind })
     }
 
+    /// Of a node's hints, the one with most of the newest versions, and the owners for which it keeps exactly those versions.
+    fn best_hint<'a>(&self, view: &View<'a>, node: NodeId) -> Option<(&'a Siblings, Vec<NodeId>)> {
+        let hints: Vec<_> = view.snapshot.nodes.get(node.index())?.hints.of_key(&self.key).collect();
+        let lacks = |kept: &Siblings| {
+            let has = |request| kept.versions().iter().any(|version| version.request == request);
+            self.newest.versions().iter().filter(|version| !has(version.request)).count()
+        };
+        let best = hints.iter().map(|(_, hint)| &hint.versions).min_by_key(|kept| lacks(kept))?;
+        Some((
+            best,
+            hints.iter().filter(|(_, hint)| hint.versions == *best).map(|(owner, _)| *owner).collect(),
+        ))
+    }
+
     /// The chips of a node; `None` where [`at`](Self::at) is.
     pub(crate) fn chips(&self, view: &View<'_>, node: NodeId) -> Option<Chips> {
         let holding = self.at(view, node)?;
         let node = view.snapshot.nodes.get(node.index())?;
         let own = node.store.get(&self.key).filter(|kept| !kept.versions().is_empty());
-        let held = own.or_else(|| node.hints.of_key(&self.key).map(|(_, hint)| &hint.versions).next());
+        let held = own.or_else(|| Some(self.best_hint(view, node.id)?.0));
         let chips = Chips::of(view, held.unwrap_or(&Siblings::new()), &self.newest);
         Some(Chips { is_hint: !holding.hint_for.is_empty(), ..chips })
     }
@@ -70,7 +83,7 @@ impl Values {
     /// The write whose version a node shows, if it shows one.
     fn write_at<'a>(&self, view: &View<'a>, node: NodeId) -> Option<&'a Op> {
         let node = view.snapshot.nodes.get(node.index())?;
-        let hints = node.hints.of_key(&self.key).map(|(_, hint)| &hint.versions);
+        let hints = self.best_hint(view, node.id).map(|(versions, _)| versions);
         let version =
             node.store.get(&self.key).into_iter().chain(hints).find_map(|kept| kept.versions().first())?;
         view.trace().op(version.request)
@@ -113,8 +126,8 @@ impl Values {
 
     /// Such as `hint for C`; `None` if the node keeps no hint of the key.
     pub(crate) fn hint_note(&self, view: &View<'_>, node: NodeId) -> Option<String> {
-        let owners = self.hinted(view, node);
-        (!owners.is_empty()).then(|| view.say("hint for {node}", &[&label::nodes(view, &owners)]))
+        let (_, owners) = self.best_hint(view, node)?;
+        Some(view.say("hint for {node}", &[&label::nodes(view, &owners)]))
     }
 
     /// Why the node's version loses to the newest one, if the newest does not causally supersede it.

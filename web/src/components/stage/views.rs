@@ -19,7 +19,7 @@ use crate::hooks::{Page, use_media, use_page, use_picture, use_size};
 use crate::keys;
 use crate::paint::Layer;
 use crate::state::Mode;
-use ringside_player::Intent;
+use ringside_player::{Action, Intent};
 use ringside_scene::{Point, Presentation, Size, StageView, View, narrate, text};
 use yew::prelude::*;
 
@@ -77,6 +77,8 @@ pub(crate) fn StageViews() -> Html {
                 <button type="button" class="follow primary" onclick={choose.reform(move |_| last)}>{ "Back to your run" }</button>
             } else if page.shows_what_if() {
                 <button type="button" class="follow back" onclick={page.on(Intent::Touch(None))}>{ "Back to your run" }</button>
+            } else if page.compares() && page.mode() == Mode::Playground {
+                <button type="button" class="follow back" onclick={page.on(Action::EndComparison)}>{ "Back to your run" }</button>
             } else if page.session().picked_view().is_some() {
                 <button type="button" class="follow" title="Let the stage follow what is being narrated"
                     onclick={page.on(Intent::View(None))}>{ "Follow" }</button>

@@ -116,3 +116,18 @@ fn a_visit_that_names_inspector_tabs_opens_whole() {
         assert_eq!((session.key(), session.sender().via, session.sender().is_blind), ("tea", Via::Any, true));
     }
 }
+
+#[test]
+fn a_visit_that_5725c8a2_saved_opens_whole() {
+    let (session, ui) = open(
+        "address #s=five-nodes&view=sequence\n\
+         run #v1.d.VY07CsJAFEXfzZtEJotwBzbRDfhdhN2QjBASE0miYCu4BJsoiIidreIG4h7EXqxcgzjaWJ0L58CFOwpnupGkgc4v5ePuEBHsFW-XlSROJ57jx6FOChK-ygpwoRWVvDhV0l0bwNoYfuLWL2YxzXUGVoGiHR9fX9v8swScD1dJFABtF-jUga4H9AZAf8jmzhcW22aJcRhH8lmL9vPbGw&view=sequence\n\
+         theme auto\npalette wong\nletters on\nlecture off\nview spacetime\ncontext on\nstep event\ntab Request\n\
+         cluster Properties\nvalue ada\nkey user\n",
+    );
+    let caption = session.scene(&ui.selection, |scene| scene.caption().whole());
+    assert_eq!(caption, "The get returned ada. D and A replied, which meets R = 2.");
+    assert_eq!((session.key(), ui.value.as_str()), ("user", "ada"));
+    assert_eq!(session.picked_view(), Some(StageView::SEQUENCE));
+    assert_eq!(session.recording().acts().len(), 4);
+}
