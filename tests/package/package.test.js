@@ -102,6 +102,8 @@ test("check reports each mistake at its position in the file", () => {
     ["seed.md", withOptions("seed=-1"), "2:10", "seed"],
     ["step.md", withOptions("step=3"), "2:10", "no step 3"],
     ["lesson.md", withOptions("autoplay controls=lesson"), "2:19", "needs a scenario with a .lesson. table"],
+    ["tune.md", withOptions("tune=keys"), "2:10", "write ring = "],
+    ["tune.toml", `#:player tune=keys\n${SCENARIO}`, "1:10", "write ring = "],
     ["versus.md", withOptions("versus=nodse=5"), "2:10", "nodse"],
     ["name.md", fence("#:player scenario=no-such\n"), "1:1", "no-such"],
   ];

@@ -42,6 +42,7 @@ const ANSWERS: &[Rule] = &[
     ("The {} failed.", |s, _| Some(s.op?.end.as_ref()?.outcome == OpOutcome::Failed)),
     ("{}, which meets {}.", |s, said| s.are(said[0].rsplit_once(' ')?.0, &replies(s.op?))),
     ("Only {} of {} arrived.", |s, said| Some(said[0].parse() == Ok(replies(s.op?).len()))),
+    ("Only {} of {} counted.", |s, said| Some(said[0].parse() == Ok(replies(s.op?).len()))),
     ("Only {} of {} arrived, too few from {}.", |s, said| {
         let (setup, replies) = (s.reading.run.setup(), replies(s.op?));
         let there =
@@ -53,7 +54,9 @@ const ANSWERS: &[Rule] = &[
                 && said[2].split(" and ").flat_map(|names| names.split(", ")).all(is_short),
         )
     }),
-    ("Node {} is down.", |s, said| Some(s.op?.via == s.node(said[0])? && s.op?.coordinator.is_none())),
+    ("It was sent only to {}, which is down.", |s, said| {
+        Some(s.op?.via == s.node(said[0])? && s.op?.coordinator.is_none())
+    }),
     ("Stale read: the get returned {}.", |s, said| {
         Some(
             lists(said[0], &s.reading.returned(s.op?))
@@ -93,6 +96,9 @@ const ANSWERS: &[Rule] = &[
         s.all(said[0], |node| s.reading.delivery(put, Kind::Write, node).is_some_and(|at| has_it(at, node)))
     }),
     ("It has not reached {} yet.", |s, said| {
+        s.all(said[0], |node| s.op.is_some_and(|put| s.reading.delivery(put, Kind::Write, node).is_none()))
+    }),
+    ("It has not reached {}.", |s, said| {
         s.all(said[0], |node| s.op.is_some_and(|put| s.reading.delivery(put, Kind::Write, node).is_none()))
     }),
     ("{} missed it.", |s, said| {

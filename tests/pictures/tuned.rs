@@ -62,7 +62,8 @@ fn draw(tuner: &Tuner, knob: Knob, dice: &mut Dice) -> Pick {
     };
     match knob {
         Knob::Setting(tunable) => {
-            let choice: Choice = dice.pick(&tuner.design(none).unwrap().options(tunable, file.setup()));
+            let choice: Choice =
+                dice.pick(&tuner.design(none).expect("it has no choices").options(tunable, file.setup()));
             Pick::Setting(tunable, choice.to_string())
         }
         Knob::Vnodes => Pick::Vnodes(dice.pick(&tuner.doublings())),

@@ -97,12 +97,13 @@ impl Session {
 
     fn route(&mut self, intent: Intent) -> Result<(), Refusal> {
         match intent {
-            Intent::Do(action) => match *action {
-                Action::Ring(RingChange::Move(what, position)) if self.tuning().is_some() => {
-                    self.move_in_figure(what, position)?;
-                }
-                action => self.all_or_nothing(|session| session.undoably(action))?,
-            },
+            Intent::Do(ref action)
+                if let Action::Ring(RingChange::Move(what, position)) = &**action
+                    && self.tuning().is_some() =>
+            {
+                self.move_in_figure(what.clone(), *position)?;
+            }
+            Intent::Do(action) => self.all_or_nothing(|session| session.undoably(*action))?,
             Intent::Undo => self.all_or_nothing(Self::take_back)?,
             Intent::Seek(seek) => self.seek(seek),
             Intent::Speed(speed) => self.set_speed(speed),

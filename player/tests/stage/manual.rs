@@ -112,5 +112,5 @@ fn a_request_to_a_crashed_node_says_why_it_failed() {
     let mut session = open("sandbox");
     act(&mut session, Act::Crash(NodeId(1)));
     put(&mut session, Some(NodeId(1)), "milk");
-    assert_eq!(watch(&mut session)[0].caption, "The put failed. Node B is down.");
+    assert_eq!(watch(&mut session)[0].caption, "The put failed. It was sent only to B, which is down.");
 }

@@ -23,7 +23,7 @@ fn one_undo_takes_back_each_call() {
         |session| session.hash_again(),
         |session| [2, 4].into_iter().for_each(|vnodes| session.repeat_with_vnodes(vnodes)),
         |session| {
-            [20, 40].into_iter().for_each(|to| session.repeat_with_moved(&Movable::Node(NodeId(1)), to))
+            [20, 40].into_iter().for_each(|to| session.repeat_with_moved(&Movable::Node(NodeId(1)), to));
         },
         |session| {
             session.begin_experiment(Experiment::Balance, &Key::new("cart"), true).unwrap();

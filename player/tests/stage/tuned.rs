@@ -36,7 +36,7 @@ fn send(session: &mut Session, intents: impl IntoIterator<Item = Intent>) {
     intents.into_iter().for_each(|intent| session.handle(intent).expect("it is possible"));
 }
 
-fn set(tunable: Tunable, value: impl ToString) -> Intent {
+fn set(tunable: Tunable, value: impl std::fmt::Display) -> Intent {
     Intent::Choose(vec![Pick::Setting(tunable, value.to_string())])
 }
 
@@ -76,6 +76,21 @@ fn a_figure_opens_on_the_request_that_a_choice_can_change() {
     assert_shows(&session, "get cart: eggs");
     send(&mut session, [set(Tunable::R, 1)]);
     assert_shows(&session, "Stale read");
+}
+
+#[test]
+fn last_write_wins_is_shown_with_the_write_that_it_discards() {
+    let story = "step = [{ put = { key = 'cart', value = 'tea', client = 'Alice' } },
+        { put = { key = 'cart', value = 'jam', client = 'Bob' } }, { get = { key = 'cart' } }]";
+    let mut session = figure(story, "versions");
+    assert_eq!(session.staged_view(&Selection::default()), StageView::VERSIONS);
+    assert_shows(&session, "2 siblings");
+    send(&mut session, [set(Tunable::Versions, "lww")]);
+    assert_shows(&session, "discards tea, which the writer of jam had not seen");
+
+    let mut informed = figure(&story.replace("Bob", "Alice"), "versions");
+    send(&mut informed, [set(Tunable::Versions, "lww")]);
+    assert!(!shown(&informed).contains("discards"), "{}", shown(&informed));
 }
 
 #[test]

@@ -4,6 +4,7 @@ use super::moment_for;
 use crate::facts::answer::Flaw;
 use crate::story::{Story, Subject};
 use crate::views::StageView;
+use ringside_sim::challenge::Tunable;
 use ringside_sim::lesson::Spot;
 use ringside_sim::tuning::{Knob, Tune};
 use ringside_sim::{Recording, Setup};
@@ -16,6 +17,9 @@ pub fn view_to_tune(tune: Tune, setup: &Setup) -> Option<StageView> {
         StageView::REBALANCING
     } else if tune.has(Knob::Keys) || tune.has(Knob::Tokens) {
         StageView::RING
+    } else if tune.has(Knob::Setting(Tunable::Versions)) {
+        // On the ring, a get that returns one value looks better than one that returns siblings.
+        StageView::VERSIONS
     } else {
         StageView::home(setup)
     };

@@ -32,7 +32,12 @@ impl Flaw {
 impl Failure {
     /// Such as `only 1 of 2 acks`. With `verb` it is a whole clause, for a caption.
     pub(crate) fn clause(self, view: &View<'_>, op: &Op, verb: bool) -> String {
-        let arrived = if verb { " arrived" } else { "" };
+        let arrived = match (verb, op.hinted.is_empty()) {
+            (false, _) => "",
+            (true, true) => " arrived",
+            // Under a strict quorum, the holders of hints ack too.
+            (true, false) => " counted",
+        };
         let unit = if op.kind.is_write() { "acks" } else { "replies" };
         let only = |have: u32| if have == 0 { "" } else { "only " };
         // Without "required", the second number would read as N.

@@ -8,18 +8,25 @@ use crate::facts::harm::Harm;
 use crate::facts::probe::probed;
 use crate::facts::progress::Progress;
 use crate::facts::versions::Conflict;
-use crate::facts::writes::Defeat;
+use crate::facts::writes::{self, Defeat};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use ringside_core::{Kind, Level, Message, NodeId, Value};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Fate, Op, OpEnd, Trace};
+use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
 
 pub(crate) fn caption(view: &View<'_>, op: &Op) -> Sentence {
     let Some((end, reply)) = op.end_by(view.position).zip(Reply::of(op)) else { return pending(view, op) };
     let kind = op.kind.name();
-    let why = Failure::of(view.trace(), op).map(|failure| failure.clause(view, op, true));
+    let why = Failure::of(view.trace(), op).map(|failure| {
+        if matches!(failure, Failure::NodeDown) {
+            // Enough replicas may be up, so the caption says why they were not asked.
+            format!("it was sent only to {}, which is down", view.name(op.via))
+        } else {
+            failure.clause(view, op, true)
+        }
+    });
     let why = why.map(|why| format!("{}.", text::capital(&why))).unwrap_or_default();
     match reply {
         Reply::Failed => Sentence::new(format!("The {kind} failed."), why)
@@ -160,7 +167,10 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value]) -> Sentence
     let others = match (&flying[..], &late[..]) {
         ([], []) => String::new(),
         ([], late) => format!("It reached {} too.", text::few(view, late)),
-        (flying, _) => format!("It has not reached {} yet.", text::few(view, flying)),
+        (flying, _) => {
+            let may_arrive = flying.iter().all(|node| view.snapshot.nodes[node.index()].runs());
+            format!("It has not reached {}{}.", text::few(view, flying), if may_arrive { " yet" } else { "" })
+        }
     };
     Sentence::new(lead, met(view, op, end)).and(&others)
 }
@@ -208,6 +218,22 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
         (nodes, _) => format!("Read repair sends the newest version to {}.", text::few(view, nodes)),
     };
     Sentence::new(lead, met(view, op, end)).and(&repair)
+}
+
+/// What last-write-wins has cost a get that is not stale: the latest acknowledged write that its value replaced unseen.
+pub(crate) fn overwritten(view: &View<'_>, get: &Op) -> Option<String> {
+    let end = get.end_by(view.position).filter(|_| !get.kind.is_write())?;
+    let winner =
+        answer::writers(view.trace(), end).next().filter(|_| Flaw::of(view.recording, get).is_none())?;
+    let (order, (all, _)) = (view.recording.write_order(), writes::of_key(view, &get.key, View::RECENT));
+    let lost = all.iter().rfind(|write| {
+        matches!(write.fate, writes::Fate::Overwritten | writes::Fate::Discarded(_))
+            && order.outranks(winner, write.op)
+            && write.op.end_by(view.position).is_some_and(|end| end.outcome == OpOutcome::Ok)
+            && write.op.write.is_some_and(|id| !winner.saw.contains(id))
+    })?;
+    let [lost, kept] = [lost.op, winner].map(|write| text::written(view.trace(), write));
+    Some(format!("Last-write-wins discards {lost}, which the writer of {kept} had not seen."))
 }
 
 /// The replicas that a get's read repair has updated so far.

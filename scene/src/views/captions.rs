@@ -10,6 +10,8 @@ use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, requests};
 use ringside_core::{Change, Message, Note};
+use ringside_sim::challenge::Tunable;
+use ringside_sim::tuning::Knob;
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
 
 impl Scene<'_> {
@@ -108,7 +110,14 @@ impl Scene<'_> {
         let then = View { position: self.beat.position, ..self.view };
         let caption = match self.beat.subject {
             Subject::Request(_) if matches!(self.action(), Some(Act::Release(_))) => None,
-            Subject::Request(request) => then.trace().op(request).map(|op| requests::caption(&then, op)),
+            Subject::Request(request) => then.trace().op(request).map(|op| {
+                let usual = requests::caption(&then, op);
+                let is_chosen = self.presentation.tune.has(Knob::Setting(Tunable::Versions));
+                match is_chosen.then(|| requests::overwritten(&then, op)).flatten() {
+                    Some(loss) => Sentence::new(usual.lead, loss),
+                    None => usual,
+                }
+            }),
             Subject::Handoff(id) => handoff(&then, id),
             Subject::Exchange(_) => merkle::caption(self),
             Subject::Suspicion(_) => gossip::caption(self),

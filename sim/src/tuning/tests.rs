@@ -121,6 +121,11 @@ fn a_choice_that_cannot_work_says_what_to_write() {
         (PLACED, Knob::Vnodes, "remove \"tokens\""),
         ("cluster = { vnodes = { A = 2 } }", Knob::Vnodes, "write one number"),
         ("step = [{ set = { r = 1 } }]", Knob::Setting(Tunable::R), "a step sets it; set it in [cluster]"),
+        (
+            "step = [{ get = { key = 'k', r = 1 } }]",
+            Knob::Setting(Tunable::R),
+            "every get has a level of its own",
+        ),
     ] {
         let why = tuner(file).check(knob, None).unwrap_err();
         assert!(why.contains(wanted), "{why}");

@@ -73,6 +73,7 @@ impl Tuner {
                 tunable
                     .obstacle_among(file.setup(), acts)
                     .map(|why| format!("cannot be chosen, since {why}; {remedy}"))
+                    .or_else(|| self.own_levels(tunable))
             }
             Knob::Vnodes if options.tokens().next().is_some() => {
                 Some("needs hashed tokens; remove \"tokens\" from [ring]".to_owned())
@@ -94,6 +95,22 @@ impl Tuner {
             }
             Knob::Vnodes | Knob::Keys | Knob::Tokens | Knob::Down => None,
         }
+    }
+
+    /// Why R or W would change nothing: every request that it is for has a level of its own.
+    fn own_levels(&self, tunable: Tunable) -> Option<String> {
+        let (is_write, kind) = match tunable {
+            Tunable::R => (false, "get"),
+            Tunable::W => (true, "write"),
+            Tunable::N | Tunable::Quorum | Tunable::Versions | Tunable::ReadRepair => return None,
+        };
+        let ops = self.original.run().trace().requests().iter();
+        let mut ops = ops.filter(|op| op.kind.is_write() == is_write).peekable();
+        (ops.peek().is_some() && ops.all(|op| op.level.is_some())).then(|| {
+            format!(
+                "cannot be chosen, since every {kind} has a level of its own; set it in [cluster] instead"
+            )
+        })
     }
 
     /// The choices after these changes. A lower N lowers R and W.

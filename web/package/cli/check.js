@@ -40,6 +40,7 @@ export async function check(args) {
       scenarios += 1;
       try {
         if (block) await checkBlock(block.lines.map(({ text }) => text).join("\n"));
+        else if (fenceOptions(decode(bytes)).length > 0) await checkBlock(decode(bytes));
         else checkScenario(bytes);
       } catch (error) {
         report(error, file, block);

@@ -76,7 +76,7 @@ impl Route {
                 Some(("step", _) | ("view", "both")) => {}
                 Some(("versus", _)) => route.versus = copied::value(fragment, "versus"),
                 Some(("tune", _)) => {
-                    route.tune = copied::value(fragment, "tune").filter(|tune| tune.contains('='))
+                    route.tune = copied::value(fragment, "tune").filter(|tune| tune.contains('='));
                 }
                 Some(("view", name)) => route.view = Some(name.to_owned()),
                 None if part.starts_with('v') => match FileLink::parse(part) {

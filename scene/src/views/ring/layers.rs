@@ -152,7 +152,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     }
     match stands {
         Some(stands) => {
-            stands.iter().for_each(|(op, stand)| stand.draw(dial, &clients::client(view, op), canvas))
+            stands.iter().for_each(|(op, stand)| stand.draw(dial, &clients::client(view, op), canvas));
         }
         None => draw_clients(view, dial, staging, &kept_free, canvas),
     }

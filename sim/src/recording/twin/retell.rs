@@ -29,7 +29,7 @@ pub(crate) struct Recasting {
 
 impl Telling {
     pub(crate) fn of(original: Recording) -> Self {
-        Self { start: 0, actions: original.trace.acts.iter().copied().collect(), run: original }
+        Self { start: 0, actions: original.trace.acts.to_vec(), run: original }
     }
 
     /// Its run.

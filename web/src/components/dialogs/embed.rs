@@ -98,6 +98,8 @@ pub(crate) fn Embed() -> Html {
     });
     let about = if is_challenge {
         "Readers get the challenge unsolved, whatever settings you have tried."
+    } else if tuned.is_some() {
+        "Readers see this moment, and the same story under their own choices."
     } else {
         "Readers see this moment, and can play the run in place."
     };
