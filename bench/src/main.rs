@@ -4,6 +4,7 @@
 //! They are not tests: a missed budget fails nothing. `RINGSIDE_PROFILE=FILE` saves a CPU profile of the last
 //! measurement on the page, for the browser's developer tools.
 
+mod figures;
 mod growth;
 mod load;
 mod native;
@@ -67,6 +68,7 @@ fn main() -> ExitCode {
         page::seeks(&mut table);
         page::sliders(&mut table);
         page::grips(&mut table);
+        figures::controls(&mut table);
         page::counterexamples(&mut table);
     }
     if wanted("editor") {

@@ -8,6 +8,7 @@ import { fillsFrame, offerFullScreen } from "./fullscreen.js";
 import { directionOf, make, styled, write } from "./markup.js";
 import { build, reserveKnobs } from "./shell.js";
 import { STYLE, naturalHeight } from "./style.js";
+import { letSlidersScroll } from "./sliders.js";
 import { aheadOfPrint, fitSlide, isDark, keepColours, keepInput, prefersStill, watchTheme } from "./surroundings.js";
 
 /** @import { Gesture, Given, Live, Method, Options, Parts, Span } from "./types.js" */
@@ -167,6 +168,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   /** @param {Parts} parts */
   #listen({ player, play, drawing, back, on, timeline, asks, key, value }) {
     keepInput(player);
+    letSlidersScroll(player);
     play.onclick = () => this.#use((live) => live.toggle());
     drawing.onclick = () => this.#isInteractive() || player.matches(".failed") || play.click();
     back.onclick = () => this.#use((live) => live.perform(["backward"]));

@@ -8,7 +8,7 @@ import { make } from "./markup.js";
 /** A finger that rests on a grip for this many ms drags it in any direction. Before that, a swipe up or down scrolls. */
 const HOLD = 250;
 /** How far a pointer moves before its direction counts, in pixels. */
-const SLOP = 6;
+export const SLOP = 6;
 
 export class Grips {
   #layer;

@@ -133,6 +133,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .knob[data-knob="vnodes"] { flex-basis: 260px; }
 .knob .row { flex: 0 1 auto; flex-wrap: wrap; justify-content: center; }
 .knob :is(b, .of, label) { font-weight: 600; white-space: nowrap; }
+.knob [type="range"] { border-radius: 6px; outline-offset: 0; }
 .knob .shown { min-width: 1ch; font-weight: 600; }
 .knob:not([data-knob]) .shown, [data-knob="vnodes"] .shown { min-width: 3ch; }
 .knob [type="checkbox"] { flex: none; width: 18px; accent-color: var(--ink); cursor: pointer; }
@@ -145,6 +146,9 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 }
 .grip::before { content: ""; width: max(24px, 2 * var(--radius) + 8px); aspect-ratio: 1; border-radius: 50%; box-sizing: border-box; }
 .grip::before, .tuned .nodes .disc { border: 2px solid var(--quiet); box-shadow: 0 1px 6px color-mix(in srgb, var(--ink) 35%, transparent); }
+/* The rings of what can be touched lie under the picture, so that they cross no label. */
+.tuned .stage { isolation: isolate; }
+.tuned .stage:has(.grip, .nodes .disc) .drawing { position: relative; z-index: 1; pointer-events: none; }
 .tuned .nodes .disc:hover { border-color: var(--ink); }
 .grip:is(:hover, .held)::before { border: 2.5px solid var(--ink); }
 .grip.held { cursor: grabbing; }
@@ -205,6 +209,8 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .player.tuned .drawing { height: 104cqw; }
   .player.tuned.compared .drawing { height: 150cqw; }
   .player.tuned:not(.bare) .words { height: 80px; }
+  /* A loop beside a text is narrow, and needs the padding for its labels. */
+  .looping.bare[data-controls="none"] .stage { margin: -16px -16px 0; }
   .knobs { column-gap: 14px; }
   .knob { flex-basis: 90px; }
   .knob[data-knob="quorum"] { flex-basis: 140px; }

@@ -1,71 +1,15 @@
 //! Touching the playground's ring, with a mouse, a finger and the keyboard.
 
 use super::visit::Visit;
+use ringside_tests::browser::hand::{Hand, Place, between, middle};
 use ringside_tests::browser::{Browser, Locator, keys};
 use serde_json::json;
 
-/// A place in the window, in CSS pixels.
-type Place = [f64; 2];
-
-#[derive(Clone, Copy, Debug)]
-enum Hand {
-    Mouse,
-    Finger,
-}
-
-impl Hand {
-    const BOTH: [Self; 2] = [Self::Mouse, Self::Finger];
-
-    /// The playground in a window that suits it.
-    fn visit(self) -> Visit {
-        let visit = Visit::to("");
-        if let Self::Finger = self {
-            visit.page.resize(390, 844);
-            visit.page.cdp("Emulation.setTouchEmulationEnabled", &json!({ "enabled": true }));
-        }
-        visit.page.next_frame();
-        visit.page.next_frame();
-        visit
-    }
-
-    fn send(self, page: &Browser, [mouse, touch]: [&str; 2], [x, y]: Place) {
-        let is_up = mouse == "mouseReleased";
-        let points = if is_up { json!([]) } else { json!([{ "x": x, "y": y }]) };
-        let pressed = json!({ "type": mouse, "x": x, "y": y, "button": "left", "buttons": u8::from(!is_up), "clickCount": 1 });
-        match self {
-            Self::Mouse => page.cdp("Input.dispatchMouseEvent", &pressed),
-            Self::Finger => {
-                page.cdp("Input.dispatchTouchEvent", &json!({ "type": touch, "touchPoints": points }))
-            }
-        };
-    }
-
-    /// Presses and moves, without letting go.
-    fn pull(self, page: &Browser, from: Place, to: Place) {
-        self.send(page, ["mousePressed", "touchStart"], from);
-        for step in 1..=8 {
-            self.send(page, ["mouseMoved", "touchMove"], between(from, to, f64::from(step) / 8.0));
-        }
-    }
-
-    fn release(self, page: &Browser, at: Place) {
-        self.send(page, ["mouseReleased", "touchEnd"], at);
-    }
-
-    fn tap(self, page: &Browser, element: &Locator<'_>) {
-        let at = middle(element);
-        self.send(page, ["mousePressed", "touchStart"], at);
-        self.release(page, at);
-    }
-}
-
-fn between(from: Place, to: Place, part: f64) -> Place {
-    [0, 1].map(|axis| from[axis] + (to[axis] - from[axis]) * part)
-}
-
-fn middle(element: &Locator<'_>) -> Place {
-    let bounds = element.bounds();
-    [bounds.x + bounds.width / 2.0, bounds.y + bounds.height / 2.0]
+/// The playground in a window that suits a hand.
+fn playground(hand: Hand) -> Visit {
+    let visit = Visit::to("");
+    hand.prepare(&visit.page);
+    visit
 }
 
 fn grip<'a>(page: &'a Browser, name: &str) -> Locator<'a> {
@@ -95,7 +39,7 @@ fn undo(visit: &Visit) {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_dragged_key_gets_other_replicas_at_once_and_the_run_is_repeated_on_release() {
     for hand in Hand::BOTH {
-        let visit = hand.visit();
+        let visit = playground(hand);
         let page = &visit.page;
         let to = between(place(page, "B"), place(page, "C"), 0.5);
         hand.pull(page, place(page, "cart"), to);
@@ -113,7 +57,7 @@ fn a_dragged_key_gets_other_replicas_at_once_and_the_run_is_repeated_on_release(
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_dragged_node_takes_over_a_range_and_is_not_selected_by_that() {
     for hand in Hand::BOTH {
-        let visit = hand.visit();
+        let visit = playground(hand);
         let page = &visit.page;
         let to = between(place(page, "B"), place(page, "C"), 0.5);
         hand.pull(page, place(page, "B"), to);
@@ -148,7 +92,7 @@ fn arrow_keys_move_the_key_and_a_node_and_one_undo_takes_back_each() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_line_across_the_ring_partitions_it_and_selecting_the_line_heals_it() {
     for hand in Hand::BOTH {
-        let visit = hand.visit();
+        let visit = playground(hand);
         let page = &visit.page;
         let height = between(place(page, "A"), place(page, "B"), 0.5)[1];
         let (from, to) = ([place(page, "D")[0] - 20.0, height], [place(page, "B")[0] + 20.0, height]);
@@ -169,7 +113,7 @@ fn a_line_across_the_ring_partitions_it_and_selecting_the_line_heals_it() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_swipe_that_scrolls_cuts_nothing() {
-    let visit = Hand::Finger.visit();
+    let visit = playground(Hand::Finger);
     let page = &visit.page;
     let across = between(place(page, "C"), place(page, "B"), 0.5)[0];
     let (from, to) = ([across, place(page, "C")[1] + 10.0], [across, place(page, "cart")[1] - 10.0]);
@@ -200,7 +144,7 @@ fn the_keyboard_cuts_nodes_off_and_heals() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_message_in_flight_is_dropped_from_a_card_beside_it() {
     for hand in [Some(Hand::Mouse), Some(Hand::Finger), None] {
-        let visit = hand.unwrap_or(Hand::Mouse).visit();
+        let visit = playground(hand.unwrap_or(Hand::Mouse));
         let page = &visit.page;
         page.button("A writes, and sends it to B and C").click();
         let handles = page.get("group", "Handles");
@@ -224,7 +168,7 @@ fn a_message_in_flight_is_dropped_from_a_card_beside_it() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn right_after_a_replica_has_crashed_a_node_that_is_no_replica_serves_a_put_and_a_get() {
-    let visit = Hand::Mouse.visit();
+    let visit = playground(Hand::Mouse);
     let page = &visit.page;
     for (node, action, result) in [
         ("A", "Crash A", "A crashes."),
@@ -241,7 +185,7 @@ fn right_after_a_replica_has_crashed_a_node_that_is_no_replica_serves_a_put_and_
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_pinch_on_a_node_zooms_and_a_swipe_then_pans_and_neither_changes_the_run() {
-    let visit = Hand::Finger.visit();
+    let visit = playground(Hand::Finger);
     let page = &visit.page;
     page.cdp(
         "Emulation.setDeviceMetricsOverride",

@@ -58,3 +58,16 @@ fn an_author_can_rename_the_button() {
     );
     host.page.button("Vollbild").wait();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_reader_returns_to_the_same_place_after_the_document_has_scrolled_behind_the_player() {
+    let without_api = "<script>Object.defineProperty(document, 'fullscreenEnabled', {})</script>";
+    let host = Host::with_script(&format!("{without_api}{PLAYER}<div style='height: 3000px'></div>"));
+    host.wait_ready(1);
+    host.page.button("Full screen").click();
+    host.page.wait_until("it is large", "box(part(0, 'player'))[3] === innerHeight");
+    host.value("scrollBy(0, 300)");
+    host.page.press(keys::ESCAPE);
+    host.page.wait_until("it is where it was", &format!("{IS_BACK} && scrollY === 0"));
+}

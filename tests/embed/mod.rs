@@ -11,6 +11,7 @@ mod policy;
 mod readers;
 mod stills;
 mod translation;
+mod tuned;
 
 use ringside_tests::browser::{Browser, Site, dist, root};
 use serde_json::Value;

@@ -64,6 +64,24 @@ fn docusaurus() {
 
 #[test]
 #[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+fn starlight() {
+    let packages = ["astro@5.14.1", "@astrojs/starlight@0.36.0"];
+    let program = tools::npm_program(&tools::npm("starlight", &packages), "astro");
+    let book =
+        Project::new("starlight", "Astro Starlight").with_fence("src/content/docs/page.md").with_package();
+    book.run(
+        Command::new(program)
+            .args(["build", "--base", "/some/where/", "--outDir"])
+            .arg(&book.out)
+            .env("ASTRO_TELEMETRY_DISABLED", "1"),
+    );
+    let reader = Reader::at(&book.site.url("page/index.html"));
+    reader.plays_fence(&book);
+    reader.sees_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
 fn mdbook() {
     let program = tools::cargo("mdbook", "0.5.4");
     let book = Project::new("mdbook", "mdBook").with_fence("src/page.md").with_package();

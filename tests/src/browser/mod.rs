@@ -38,6 +38,7 @@
 mod axe;
 mod driver;
 mod engine;
+pub mod hand;
 pub mod keys;
 mod locator;
 mod page;

@@ -1,4 +1,5 @@
 mod controls;
+mod tuned;
 
 use super::*;
 use ringside_scene::{Hues, Palette, Size};
