@@ -3,7 +3,7 @@
 use ringside_core::NodeId;
 use ringside_scene::compare::{Comparison, Progress};
 use ringside_scene::{
-    Landmark, Mark, Point, Presentation, Scene, Selection, Shape, StageView, Story, View, figure,
+    Landmark, Mark, Point, Presentation, Scene, Selection, Shape, Size, StageView, Story, View, figure,
 };
 use ringside_sim::challenge::Choice;
 use ringside_sim::lesson::Spot;
@@ -80,6 +80,15 @@ impl Tuned {
 
     fn view(&self) -> StageView {
         figure::view_to_tune(self.tune(), self.telling.run().setup()).expect("it tunes something")
+    }
+
+    fn draw(&self, scene: &Scene<'_>, room: Size) -> Vec<Mark> {
+        match self.view().draw(scene, room) {
+            Ok((marks, _)) => marks,
+            // Until a put succeeds, there are no versions.
+            Err(_) if self.view() == StageView::VERSIONS => Vec::new(),
+            Err(why) => panic!("{}: {why}", self.name),
+        }
     }
 
     /// The moment of the figure before and after the choice.
@@ -168,9 +177,7 @@ fn a_tuned_figure_is_true_and_legible() {
         findings.place = format!("{}, after {} events, in:\n{}", tuned.name, spot.position, tuned.file);
         tuned.show(run, spot, |scene| {
             findings.statements(scene, &Reading::at(run, spot.position));
-            findings.layouts(run, &tuned.name, |room| {
-                tuned.view().draw(scene, room).expect("it is never empty").0
-            });
+            findings.layouts(run, &tuned.name, |room| tuned.draw(scene, room));
         });
     }
     findings.untrue.iter().for_each(|fault| println!("untrue: {fault}"));
@@ -211,7 +218,7 @@ fn no_choice_moves_the_ring_or_the_client() {
                     // Clients give way to nodes, which have their large discs at the tokens that the key's walk meets.
                     let discs = tuned.view().discs(scene, room);
                     let op = scene.view().op().map(|op| (op.id.clone(), op.client.clone(), discs));
-                    (tuned.view().draw(scene, room).expect("it is never empty").0, op)
+                    (tuned.draw(scene, room), op)
                 })
             };
             let ((one, request), (other, again)) =

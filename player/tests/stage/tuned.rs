@@ -85,11 +85,11 @@ fn last_write_wins_is_shown_with_the_write_that_it_discards() {
     let mut session = figure(story, "versions");
     assert_eq!(session.staged_view(&Selection::default()), StageView::VERSIONS);
     assert_shows(&session, "2 siblings");
-    send(&mut session, [set(Tunable::Versions, "lww")]);
+    send(&mut session, [set(Tunable::Versions, "last-write-wins")]);
     assert_shows(&session, "discards tea, which the writer of jam had not seen");
 
     let mut informed = figure(&story.replace("Bob", "Alice"), "versions");
-    send(&mut informed, [set(Tunable::Versions, "lww")]);
+    send(&mut informed, [set(Tunable::Versions, "last-write-wins")]);
     assert!(!shown(&informed).contains("discards"), "{}", shown(&informed));
 }
 

@@ -32,11 +32,15 @@ impl Flaw {
 impl Failure {
     /// Such as `only 1 of 2 acks`. With `verb` it is a whole clause, for a caption.
     pub(crate) fn clause(self, view: &View<'_>, op: &Op, verb: bool) -> String {
-        let arrived = match (verb, op.hinted.is_empty()) {
+        // Under a strict quorum, a node that takes a hint acks too.
+        let is_uncounted = |node| op.end.as_ref().is_some_and(|end| !end.replies.contains(&node));
+        let mut holders = op.hinted.iter().map(|(hint, _)| hint.holder);
+        let has_other_acks =
+            holders.any(|node| is_uncounted(node) && op.coordinator.is_some_and(|(it, _)| it != node));
+        let arrived = match (verb, has_other_acks) {
             (false, _) => "",
-            (true, true) => " arrived",
-            // Under a strict quorum, the holders of hints ack too.
-            (true, false) => " counted",
+            (true, false) => " arrived",
+            (true, true) => " counted",
         };
         let unit = if op.kind.is_write() { "acks" } else { "replies" };
         let only = |have: u32| if have == 0 { "" } else { "only " };

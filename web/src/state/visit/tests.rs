@@ -129,5 +129,6 @@ fn a_visit_that_5725c8a2_saved_opens_whole() {
     assert_eq!(caption, "The get returned ada. D and A replied, which meets R = 2.");
     assert_eq!((session.key(), ui.value.as_str()), ("user", "ada"));
     assert_eq!(session.picked_view(), Some(StageView::SEQUENCE));
-    assert_eq!(session.recording().acts().len(), 4);
+    let requests = session.recording().trace().requests().iter();
+    assert_eq!(requests.map(|op| op.key.as_str()).collect::<Vec<_>>(), ["cart", "cart", "user", "user"]);
 }
