@@ -32,7 +32,9 @@ export function letSlidersScroll(player) {
   for (const kind of ["touchend", "touchcancel"]) {
     player.addEventListener(kind, () => {
       const ended = touch;
-      setTimeout(() => touch === ended && (touch = undefined));
+      setTimeout(() => {
+        if (touch === ended) touch = undefined;
+      });
     }, early);
   }
   for (const kind of ["input", "change"]) {

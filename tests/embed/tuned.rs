@@ -82,12 +82,25 @@ fn a_swipe_that_begins_on_a_control_scrolls_and_changes_nothing() {
         assert_eq!(host.value("heard(0, 'change').length"), 0, "{option}");
         if option == "tune=r" {
             assert_eq!(host.value("part(0, 'knobs').querySelector('input').value"), "1");
-            host.value("scrollTo(0, 0)");
-            for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))] {
-                host.page.cdp("Input.dispatchTouchEvent", &json!({ "type": kind, "touchPoints": points }));
-            }
-            host.page.wait_until("a tap still moves the slider", "heard(0, 'change').length > 0");
         }
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_finger_moves_a_slider_by_a_tap_or_sideways() {
+    for (offsets, r) in [(&[0.0][..], "2"), (&[0.0, 40.0, 80.0, 140.0], "3")] {
+        let host = article(&["tune=r"]);
+        Hand::Finger.prepare(&host.page);
+        let [x, y] = middle(&host.page.get("slider", "R"));
+        let touch = |kind, points| {
+            host.page.cdp("Input.dispatchTouchEvent", &json!({ "type": kind, "touchPoints": points }));
+        };
+        for (index, offset) in offsets.iter().enumerate() {
+            touch(if index == 0 { "touchStart" } else { "touchMove" }, json!([{ "x": x + offset, "y": y }]));
+        }
+        touch("touchEnd", json!([]));
+        host.page.wait_until("it is chosen", &format!("heard(0, 'change').at(-1)?.detail.choices.r === {r}"));
     }
 }
 

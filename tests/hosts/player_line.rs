@@ -59,6 +59,10 @@ fn render_and_the_player_read_the_same_options() {
         // After a space, a lone `=` would give the option before it a value, which only `render` checks.
         let pairs = OPTIONS.iter().flat_map(|first| OPTIONS.map(|second| (first, second)));
         let pairs = pairs.filter(|(_, second)| *second != "=" || separator != " ");
+        // After a list and a comma, a lone word is one more item, which the player leaves to its wasm to check.
+        let is_list = |option: &str| option.starts_with("hide") || option.starts_with("tune");
+        let pairs =
+            pairs.filter(|(first, second)| !is_list(first) || *second != "caption" || separator == " ");
         files.extend(pairs.map(|(first, second)| format!("{prefix}{first}{separator}{second}\n")));
     }
     let input = Path::new(env!("CARGO_TARGET_TMPDIR")).join("player-lines.json");

@@ -231,7 +231,8 @@ impl Browser {
         let id = id.expect("some element always has the focus, the body at least");
         let ask = |what: &str| {
             let answer = self.driver.call("GET", &format!("/element/{id}/{what}"), &Value::Null)?;
-            Ok(answer.as_str().unwrap_or_default().to_owned())
+            // Some versions of Chromium keep the space between a label's text and its control.
+            Ok(answer.as_str().unwrap_or_default().trim().to_owned())
         };
         Ok((ask("computedrole")?, ask("computedlabel")?))
     }
