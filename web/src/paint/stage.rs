@@ -257,12 +257,19 @@ impl Stage {
 
     /// Paints the canvases that are out of date, except those that wait for their turn.
     fn paint(&self, scene: &Scene<'_>, pair: Option<&Pair<'_>>, drawn: Drawn, turn: Option<usize>) {
+        let mut below_waits = false;
         for (at, shown) in self.pictures.borrow().iter().enumerate() {
             let (room, view) = (shown.surface.size(), shown.fixed.unwrap_or(drawn.view));
             let wanted = Drawn { view, ..drawn.of(shown.layer) };
             let same_subject =
                 shown.drawn.get().is_some_and(|last| (last.view, last.beat) == (view, wanted.beat));
-            let waits = shown.layer == Layer::Position && same_subject && turn.is_some_and(|turn| turn != at);
+            let waits = match shown.layer {
+                Layer::Ring => false,
+                Layer::Position => same_subject && turn.is_some_and(|turn| turn != at),
+                // The playhead belongs to the diagram below it. Drawn alone, it would choose the next diagram just for its place.
+                Layer::Moment => below_waits && view == StageView::SEQUENCE,
+            };
+            below_waits = waits;
             let stale = shown.drawn.get() != Some(wanted) && !waits;
             if (shown.surface.fit() || stale) && room.width >= 1.0 && room.height >= 1.0 {
                 shown.drawn.set(Some(wanted));
