@@ -126,7 +126,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .player.tuned .stage { --tallest: 420px; height: auto; }
 .player.tuned .drawing { flex: 1 1 auto; height: min(66cqw, var(--tallest)); cursor: auto; }
 .tuned .words { text-align: center; text-wrap: balance; }
-.player.tuned:not(.bare) .words { height: 60px; min-height: 0; max-height: none; }
+.player.tuned:not(.bare) .words { min-height: max(60px, var(--longest, 0px)); max-height: none; }
 .knobs { flex: none; display: flex; flex-wrap: wrap; justify-content: center; gap: 0 24px; }
 .knob { flex: 1 1 140px; display: flex; justify-content: center; max-width: 320px; min-height: var(--control); }
 .knob:is([data-knob="versions"], [data-knob="read_repair"]) { flex-basis: 100%; max-width: none; }
@@ -208,7 +208,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .nodes, .grips { top: 12px; }
   .player.tuned .drawing { height: 104cqw; }
   .player.tuned.compared .drawing { height: 150cqw; }
-  .player.tuned:not(.bare) .words { height: 80px; }
+  .player.tuned:not(.bare) .words { min-height: max(80px, var(--longest, 0px)); }
   /* A loop beside a text is narrow, and needs the padding for its labels. */
   .looping.bare[data-controls="none"] .stage { margin: -16px -16px 0; }
   .knobs { column-gap: 14px; }
