@@ -210,7 +210,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .player.tuned.compared .drawing { height: 150cqw; }
   .player.tuned:not(.bare) .words { min-height: max(80px, var(--longest, 0px)); }
   /* A loop beside a text is narrow, and needs the padding for its labels. */
-  .looping.bare[data-controls="none"] .stage { margin: -16px -16px 0; }
+  .looping.bare[data-controls="none"] .stage { margin: -16px -16px -8px; }
   .knobs { column-gap: 14px; }
   .knob { flex-basis: 90px; }
   .knob[data-knob="quorum"] { flex-basis: 140px; }
