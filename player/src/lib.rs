@@ -40,6 +40,7 @@ pub use actions::{Action, sites};
 pub use activity::answers::{Answer, Answers};
 pub use activity::challenge::{ChallengeState, Control};
 pub use activity::lesson_step::{LessonStep, TaskState};
+pub use activity::topic::Topic;
 pub use activity::tuned::Tuning;
 pub use activity::workbench::Sender;
 pub use intents::bookmark::{Bookmark, Past};

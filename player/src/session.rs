@@ -230,6 +230,13 @@ impl Session {
         self.run.succeed(&other.run);
     }
 
+    /// Becomes `next`, and returns what it was.
+    pub(crate) fn become_session(&mut self, mut next: Self) -> Self {
+        next.succeed(self);
+        next.jumps = self.jumps;
+        std::mem::replace(self, next)
+    }
+
     /// The world where the clock stands.
     pub fn snapshot(&self) -> Rc<Snapshot> {
         self.run.snapshot_at(self.position())

@@ -29,9 +29,7 @@ impl Session {
 
     /// Becomes `next`, in the same layout, and returns what it was.
     fn give_way_to(&mut self, mut next: Self) -> Self {
-        next.succeed(self);
-        next.jumps = self.jumps;
         next.set_workbench(self.is_workbench());
-        std::mem::replace(self, next)
+        self.become_session(next)
     }
 }

@@ -47,8 +47,13 @@ impl Session {
             self.run.run_until(|run| ahead(&run.spots()));
         }
         let next = self.spots().iter().skip(step).position(Option::is_some).map(|ahead| step + ahead);
+        // A last stop that looks back stands just after the previous one, perhaps past the end of the run.
+        let looks_back =
+            |number: usize| self.spots()[number].is_some_and(|spot| spot.at > self.recording().ended());
         match next {
-            Some(number) if jump => self.go_to_stop(number),
+            Some(number) if jump || looks_back(number) && self.stop_here().is_some() => {
+                self.go_to_stop(number)
+            }
             None if self.at_end() => {
                 self.playback.halt();
                 self.say("This is the end of the lesson.");
@@ -120,6 +125,7 @@ impl Session {
         if let Some(aim) = self.playback.take_aim() {
             self.status = self.status.take().followed_by(aim.said);
         }
+        self.offer_tune();
         if let Some(Err(why)) = self.stop_comparison.at(&self.run).as_deref() {
             self.warn(&format!("This step has no comparison: {why}."));
         }

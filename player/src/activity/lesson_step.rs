@@ -18,7 +18,7 @@ pub struct LessonStep<'a> {
     pub stop: &'a Stop,
     /// The result of the previous step's task, which may not have been shown yet.
     pub previous_result: Option<&'a str>,
-    /// The stop's text. Like the result, it is true only of the stop's moment, and absent once the clock has moved on.
+    /// The stop's text. Like the result, it is true only of the stop's moment, and absent once the clock has moved on or a choice is made.
     pub say: Option<&'a str>,
     /// Whether the clock still stands at the stop.
     pub is_here: bool,
@@ -65,12 +65,13 @@ impl Session {
             number.checked_sub(1).filter(|before| self.is_task_done(*before, answers) == Some(true));
         let previous_result = previous.and_then(|before| Some(stops[before].task.as_ref()?.then.as_str()));
         let is_shown = |text: &&str| is_here && !text.is_empty();
+        let has_chosen = self.tuning().is_some_and(|tuning| !tuning.choices().is_empty());
         let concludes = number + 1 == stops.len() && !is_open(number, stop, answers);
         Some(LessonStep {
             number,
             stop,
             previous_result: previous_result.filter(is_shown),
-            say: Some(stop.say.as_str()).filter(is_shown),
+            say: Some(stop.say.as_str()).filter(|say| is_shown(say) && !has_chosen),
             is_here,
             task: stop.task.as_ref().map(|task| self.task_state(number, task, answers)),
             takeaways: if concludes { self.recording().file().takeaways() } else { &[] },

@@ -7,6 +7,7 @@ pub(crate) mod guide;
 mod lesson;
 pub(crate) mod lesson_step;
 mod task;
+pub(crate) mod topic;
 pub(crate) mod tuned;
 pub(crate) mod workbench;
 
@@ -33,7 +34,11 @@ pub(crate) enum Activity {
         guide: Guide,
         own: Box<Session>,
     },
-    /// Every control, over one of the others.
+    /// A lesson without its questions and tasks, in place of the visitor's `own` session.
+    Topic {
+        own: Box<Session>,
+    },
+    /// Every control, over one of the others but a topic.
     Workbench(Box<Workbench>),
 }
 
@@ -90,10 +95,6 @@ impl Activity {
         if let Self::Challenge(trying) = self.base_mut() { Some(trying) } else { None }
     }
 
-    pub(crate) fn tuning_mut(&mut self) -> Option<&mut Tuning> {
-        if let Self::Tuned(tuning) = self.base_mut() { Some(tuning) } else { None }
-    }
-
     /// Moves it out, and leaves a new playground.
     fn take(&mut self) -> Self {
         std::mem::replace(self, Self::Free(Guide::default()))
@@ -103,7 +104,7 @@ impl Activity {
     pub(crate) fn forget_run(&mut self) {
         match self {
             Self::Free(guide) | Self::Counterexample { guide, .. } => *guide = Guide::default(),
-            Self::Lesson(_) | Self::Tuned(_) => {}
+            Self::Lesson(_) | Self::Tuned(_) | Self::Topic { .. } => {}
             Self::Challenge(trying) => trying.stop_searching(),
             Self::Workbench(workbench) => workbench.over.forget_run(),
         }
@@ -114,7 +115,7 @@ impl Activity {
             Self::Free(guide) | Self::Counterexample { guide, .. } => Progress::Guide(guide.clone()),
             Self::Lesson(answers) => Progress::Answers(answers.clone()),
             Self::Challenge(trying) => Progress::Design(trying.design().clone()),
-            Self::Tuned(_) => Progress::Tuned,
+            Self::Tuned(_) | Self::Topic { .. } => Progress::Tuned,
             Self::Workbench(workbench) => workbench.over.progress(),
         }
     }

@@ -4,14 +4,15 @@ use super::Activity;
 use crate::stage::compared::Compared;
 use crate::stage::{Stage, Still};
 use crate::{Control, Drag, Refusal, Session};
+use ringside_core::NodeId;
 use ringside_scene::compare::Comparison;
 use ringside_scene::{Landmark, Movable, Presentation, StageView, figure};
-use ringside_sim::Versus;
 use ringside_sim::lesson::Spot;
 use ringside_sim::tuning::{Choices, Knob, Pick, Telling, Tune, Tuner};
+use ringside_sim::{Recording, Versus};
 
 /// A story, and what its reader has chosen.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Tuning {
     tuner: Tuner,
     tune: Tune,
@@ -35,7 +36,60 @@ struct Moment {
     shown: Spot,
 }
 
+impl Moment {
+    /// Where it is in the story under these choices.
+    fn find(&self, choices: &Choices, telling: &Telling) -> Spot {
+        if self.first.0 == *choices { self.first.1 } else { self.landmark.find(telling) }
+    }
+}
+
 impl Tuning {
+    pub(crate) fn new(tuner: Tuner, tune: Tune, versus: Option<Versus>) -> Self {
+        let telling = tuner.original().clone();
+        Self { tuner, tune, versus, choices: Choices::default(), telling, moment: None, before_drag: None }
+    }
+
+    /// With the moment that [`Tuning::at_same_moment`] finds again.
+    pub(crate) fn looking_at(self, spot: Spot) -> Self {
+        let landmark = Landmark::at(&self.telling, spot);
+        Self { moment: Some(Moment { landmark, first: (self.choices.clone(), spot), shown: spot }), ..self }
+    }
+
+    /// The story under other choices, and the corresponding moment in it. The error is a clause.
+    pub(crate) fn at_same_moment(&self, choices: Choices) -> Result<(Self, Spot), String> {
+        let telling = self.tuner.tell(&choices)?;
+        let spot = match &self.moment {
+            Some(moment) => moment.find(&choices, &telling),
+            None => Landmark::END.find(&telling),
+        };
+        Ok((Self { choices, telling, ..self.clone() }, spot))
+    }
+
+    /// The story under the choices.
+    pub(crate) const fn run(&self) -> &Recording {
+        self.telling.run()
+    }
+
+    pub(crate) fn presentation(&self, authored: Presentation) -> Presentation {
+        authored.tuned(self.tune, !self.choices.is_empty())
+    }
+
+    /// The nodes that crash, if the reader selects them.
+    #[must_use]
+    pub fn down(&self) -> Option<Vec<NodeId>> {
+        self.tune.has(Knob::Down).then(|| self.tuner.down(&self.choices))
+    }
+
+    /// The choice that selecting a node makes, if the reader selects those that crash.
+    #[must_use]
+    pub fn toggled(&self, node: NodeId) -> Option<Pick> {
+        let mut down = self.down()?;
+        let was_down = down.contains(&node);
+        down.retain(|other| *other != node);
+        down.extend((!was_down).then_some(node));
+        Some(Pick::Down(down))
+    }
+
     /// What the reader may change.
     #[must_use]
     pub const fn tune(&self) -> Tune {
@@ -81,18 +135,31 @@ impl Tuning {
 }
 
 impl Session {
-    /// The reader's choices in a figure; `None` unless it has a `tune`, or a program has chosen something.
+    /// The reader's choices in a figure or at a lesson's last stop; `None` unless that has a `tune`, or a program has chosen something.
     pub fn tuning(&self) -> Option<&Tuning> {
-        if let Activity::Tuned(tuning) = self.activity.base() { Some(tuning) } else { None }
+        let of_figure =
+            if let Activity::Tuned(tuning) = self.activity.base() { Some(&**tuning) } else { None };
+        of_figure.or_else(|| Some(&self.tried()?.tuning))
+    }
+
+    fn tuning_mut(&mut self) -> Option<&mut Tuning> {
+        match (self.activity.base_mut(), &mut self.stage) {
+            (Activity::Tuned(tuning), _) => Some(tuning),
+            (_, Stage::Tried(tried)) => Some(&mut tried.tuning),
+            _ => None,
+        }
     }
 
     /// An author's options, with what the reader's choices add to them.
     pub fn presentation(&self, authored: Presentation) -> Presentation {
-        self.tuning().map_or(authored, |tuning| authored.tuned(tuning.tune, !tuning.choices.is_empty()))
+        self.tuning().map_or(authored, |tuning| tuning.presentation(authored))
     }
 
     pub(crate) fn tuned_view(&self) -> Option<StageView> {
-        figure::view_to_tune(self.tuning()?.tune, self.recording().setup())
+        let tune = self.tuning()?.tune;
+        self.tried()
+            .and_then(|tried| tried.view)
+            .or_else(|| figure::view_to_tune(tune, self.recording().setup()))
     }
 
     /// Lets the reader change the story as it stands.
@@ -111,16 +178,7 @@ impl Session {
         let tuner = Tuner::new(self.recording().clone()).map_err(Refusal::new)?;
         let versus = self.comparison().map(|comparison| comparison.versus().clone());
         tune.knobs().try_for_each(|knob| tuner.check(knob, versus.as_ref())).map_err(Refusal::new)?;
-        let telling = tuner.original().clone();
-        Ok(Tuning {
-            tuner,
-            tune,
-            versus,
-            choices: Choices::default(),
-            telling,
-            moment: None,
-            before_drag: None,
-        })
+        Ok(Tuning::new(tuner, tune, versus))
     }
 
     pub(crate) fn choose(&mut self, picks: Vec<Pick>) -> Result<(), Refusal> {
@@ -141,7 +199,7 @@ impl Session {
 
     /// In a figure, a drag shows its result at once. Its end takes that back, and its release chooses it.
     pub(crate) fn drag_in_figure(&mut self, drag: Option<Drag>) -> Result<(), Refusal> {
-        let Some(tuning) = self.activity.tuning_mut() else { return Ok(()) };
+        let Some(tuning) = self.tuning_mut() else { return Ok(()) };
         match drag {
             Some(Drag::Move(what, position)) => {
                 tuning.before_drag.get_or_insert_with(|| tuning.choices.clone());
@@ -164,12 +222,17 @@ impl Session {
     /// Repeats the story under these choices, and shows the corresponding moment.
     fn retell(&mut self, choices: Choices) -> Result<(), Refusal> {
         let Some(tuning) = self.tuning().filter(|tuning| tuning.choices != choices) else { return Ok(()) };
+        if let Some(tried) = self.tried() {
+            let tried = tried.with(choices)?;
+            self.set_stage(Stage::Tried(Box::new(tried)));
+            return Ok(());
+        }
         let telling = tuning.tuner.tell(&choices).map_err(Refusal::new)?;
         let mut run = telling.run().clone();
         let compare = |versus: &Versus| Comparison::new(&mut run, 0, Some(&versus.to_string()));
         let comparison = tuning.versus.as_ref().map(compare).transpose().map_err(Refusal::new)?;
         let mut moment = self.moment_in(tuning);
-        let spot = if moment.first.0 == choices { moment.first.1 } else { moment.landmark.find(&telling) };
+        let spot = moment.find(&choices, &telling);
         let stage = self.stage.clone();
         let shows_point_of_comparison =
             self.compared().is_some_and(|compared| compared.is_at_its_point(&self.run));
@@ -187,7 +250,7 @@ impl Session {
             self.run.move_to_spot(spot);
         }
         moment.shown = self.run.spot();
-        if let Some(tuning) = self.activity.tuning_mut() {
+        if let Some(tuning) = self.tuning_mut() {
             tuning.choices = choices;
             tuning.telling = telling;
             tuning.moment = Some(moment);

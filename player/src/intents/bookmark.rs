@@ -96,7 +96,7 @@ impl Session {
             link.file = self.opened_file().clone();
             link.acts.clear();
         }
-        if self.tuning().is_some_and(|tuning| !tuning.choices().is_empty()) {
+        if self.tried().is_none() && self.tuning().is_some_and(|tuning| !tuning.choices().is_empty()) {
             link.file = link.file.without_callouts();
         }
         let mut bookmark = Bookmark {
@@ -108,7 +108,7 @@ impl Session {
             looks_up: self.looks_up(),
             versus: self.versus(),
             tune,
-            view: self.picked_view(),
+            view: self.chosen_view(),
             shows_guarantees: self.shows_guarantees(),
             is_workbench: self.is_workbench(),
         };

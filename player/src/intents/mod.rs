@@ -7,7 +7,7 @@ pub(crate) mod undo;
 pub use refusal::Refusal;
 
 use crate::clock::Speed;
-use crate::{Action, Answer, Bookmark, Drag, Quorum, RingChange, Seek, Sender, Session};
+use crate::{Action, Answer, Bookmark, Drag, Quorum, RingChange, Seek, Sender, Session, Topic};
 use ringside_core::NodeId;
 use ringside_scene::StageView;
 use ringside_sim::tuning::{Pick, Tune};
@@ -33,8 +33,10 @@ pub enum Intent {
     Guarantees,
     /// Sets the visitor's run aside for a counterexample, whose comparison opens with this remedy.
     Counterexample(ScenarioFile, Option<String>),
+    /// Sets the visitor's run aside for a topic, or returns to it.
+    Topic(Option<Topic>),
     /// Touches the stage, or a node on it. The worst case gives way to the run. A node counts for the side of a partition that is being
-    /// chosen, or for a task that asks for nodes.
+    /// chosen, for a task that asks for nodes, or for the reader's choice of those that crash.
     Touch(Option<NodeId>),
     /// Shows what the release of a gesture would do, or the run again.
     Drag(Option<Drag>),
@@ -92,7 +94,9 @@ impl Session {
     /// # Errors
     /// Why it is not possible now. The session is then as it was.
     pub fn handle(&mut self, intent: impl Into<Intent>) -> Result<(), Refusal> {
-        self.route(intent.into())
+        let intent = intent.into();
+        let meant = if self.is_topic() { self.meant_in_topic(intent)? } else { Some(intent) };
+        meant.map_or(Ok(()), |intent| self.route(intent))
     }
 
     fn route(&mut self, intent: Intent) -> Result<(), Refusal> {
@@ -114,6 +118,13 @@ impl Session {
             Intent::View(view) => self.pick_view(view),
             Intent::Guarantees => self.show_guarantees(),
             Intent::Counterexample(file, remedy) => self.open_counterexample(file, remedy),
+            Intent::Topic(Some(topic)) => self.open_topic(topic)?,
+            Intent::Topic(None) => self.leave_topic(),
+            Intent::Touch(Some(node))
+                if let Some(pick) = self.tuning().and_then(|tuning| tuning.toggled(node)) =>
+            {
+                self.choose(vec![pick])?;
+            }
             Intent::Touch(node) => self.touch(node),
             Intent::Drag(drag) if self.tuning().is_some() => self.drag_in_figure(drag)?,
             Intent::Drag(drag) => self.drag(drag),
@@ -144,6 +155,7 @@ impl Session {
             }
         }
         self.forget_missing_nodes();
+        self.offer_tune();
         // Before its first stop, a lesson begins again.
         if self.lesson_step() == 0 && !self.is_seeking() {
             self.record(Answer::Reset);

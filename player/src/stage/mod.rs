@@ -7,12 +7,14 @@ mod scenes;
 pub(crate) mod sketch;
 pub(crate) mod status;
 pub(crate) mod stop_comparison;
+pub(crate) mod tried;
 
 use crate::Session;
 use compared::Compared;
 use ringside_scene::StageView;
 use sketch::Sketch;
 use std::rc::Rc;
+use tried::Tried;
 
 /// What the stage shows.
 #[derive(Clone, Debug)]
@@ -29,6 +31,8 @@ pub(crate) enum Stage {
     Dragging(Rc<Sketch>),
     /// The latest story beside the same steps under other settings.
     Compared(Box<Compared>),
+    /// A lesson's story under the choices of its last stop.
+    Tried(Box<Tried>),
     /// What can go wrong with the settings. The host draws that.
     Guarantees,
 }
@@ -48,8 +52,13 @@ impl Session {
         if matches!(self.stage, Stage::WorstCase) {
             Some(StageView::worst_case(self.recording().setup()))
         } else {
-            self.inputs.view.or_else(|| self.tuned_view())
+            self.inputs.view.or_else(|| self.tuned_view()).or_else(|| self.view_between_stops())
         }
+    }
+
+    /// As [`Session::picked_view`], without the views that a lesson's stops bring: a link must not keep those.
+    pub fn chosen_view(&self) -> Option<StageView> {
+        if self.tried().is_some() || self.is_topic() { self.inputs.view } else { self.picked_view() }
     }
 
     /// Whether the stage shows the worst case for the settings, on the ring or in the Quorum view.
@@ -83,7 +92,7 @@ impl Session {
             Stage::Still(_) | Stage::Lookup | Stage::WorstCase | Stage::Dragging(_) => {
                 self.set_stage(Stage::Run);
             }
-            Stage::Run | Stage::Compared(_) | Stage::Guarantees => {}
+            Stage::Run | Stage::Compared(_) | Stage::Tried(_) | Stage::Guarantees => {}
         }
     }
 

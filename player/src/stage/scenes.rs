@@ -18,6 +18,9 @@ impl Session {
         if let Stage::Dragging(sketch) = &self.stage {
             return sketch.show(look);
         }
+        if let Some(tried) = self.tried() {
+            return tried.show(look);
+        }
         // Other views have captions of their own, and follow the selected key.
         let is_ring = |view| [StageView::RING, StageView::DATACENTERS].contains(&view);
         let selection = &self.with_typed_key(spot, selection);

@@ -5,6 +5,7 @@ use crate::act::Act;
 use crate::lesson::{Deed, Lesson, Spot, Stop, Way};
 use crate::recording::{Placed, Recording};
 use crate::scenario::{Expected, Scenario, ScenarioFile, When};
+use crate::tuning::Tuner;
 use ringside_core::Time;
 use std::cmp::Ordering;
 
@@ -192,7 +193,14 @@ pub fn walk_file(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
             },
         }
     });
-    (walked.collect(), recording)
+    let mut walked: Vec<Walked> = walked.collect();
+    if let Some(last) = walked.last_mut().filter(|_| !file.lesson_tune().is_empty())
+        && let Err(why) = Tuner::of_lesson(file)
+    {
+        last.done = Some(false);
+        last.why = format!("Its \"tune\" does not work: {why}.");
+    }
+    (walked, recording)
 }
 
 /// Performs one action of a task, and runs to the end. A refused action changes nothing.
@@ -218,6 +226,22 @@ fn perform(recording: &Recording, here: Spot, deed: &Deed) -> (Recording, Spot) 
 mod tests {
     use super::*;
     use crate::scenario::builtin;
+
+    #[test]
+    fn a_last_stop_may_look_back_only_with_a_tune_that_works() {
+        let last = |tune: &str| {
+            let text = format!(
+                "ringside = 2\nstep = [{{ put = {{ id = 'w', key = 'k', value = 'v' }} }}, {{ at = '1s', note = true }}]\n\
+                 lesson = {{ {tune} stop = [{{ at = '1s' }}, {{ after = 'w' }}] }}"
+            );
+            walk_file(&ScenarioFile::parse(&text).unwrap()).0.pop().unwrap()
+        };
+        assert_eq!(last("").at, None);
+        let works = last("tune = ['w'],");
+        assert_eq!((works.at, works.done), (Some(Time::from_micros(1_000_001)), None));
+        let fails = last("tune = ['keys'],");
+        assert!(fails.done == Some(false) && fails.why.contains("needs a ring with positions"), "{fails:?}");
+    }
 
     /// The verdict on a stop's task, after these of its actions were done at the stop and the run has ended.
     fn after(name: &str, number: usize, acts: &[usize]) -> Option<bool> {

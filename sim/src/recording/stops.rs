@@ -5,25 +5,47 @@ use crate::act::{Act, Operation};
 use crate::lesson::{Deed, Lesson, Spot, Stop, operation, same_kind_and_key};
 use crate::scenario::When;
 use crate::trace::Op;
-use ringside_core::Time;
+use ringside_core::{Span, Time};
 
 impl Lesson {
     /// The place of each stop in this run. `None` if the run has not come so far, or the operation that the stop waits
-    /// for has not ended. If the run is over, stops after its end stand at its end.
+    /// for has not ended. If the run is over, stops after its end stand at its end. A last stop that looks back, as one with a `tune`
+    /// may, stands just after the one before it.
     #[must_use]
     pub fn spots(&self, recording: &Recording) -> Vec<Option<Spot>> {
-        let spot = |stop: &Stop| {
-            let at = self.moment(stop, recording)?;
-            if at > recording.ended() && !recording.finished() {
-                return None;
-            }
-            // Manual actions at this moment come after the stop.
-            let manual = recording.acts().iter().find(|placed| placed.at >= at);
-            let position = recording.position_at(at);
-            let position = manual.map_or(position, |placed| position.min(placed.after));
-            Some(Spot { position, at: at.min(recording.ended()) })
-        };
-        self.stops.iter().map(spot).collect()
+        let mut spots: Vec<Option<Spot>> = self.stops.iter().map(|stop| self.spot(stop, recording)).collect();
+        if !recording.file().lesson_tune().is_empty()
+            && let [.., before, last] = &mut spots[..]
+        {
+            let follows = |(before, last): (Spot, Spot)| {
+                if last.at > before.at {
+                    last
+                } else {
+                    Spot { at: before.at + Span::from_micros(1), ..before }
+                }
+            };
+            // An earlier stop that waits for a task's operation never comes if the task is left out.
+            *last = before.zip(*last).map(follows).or(last.filter(|_| recording.story_is_over()));
+        }
+        spots
+    }
+
+    /// The moment that its last stop shows, also if that lies before other stops.
+    #[must_use]
+    pub fn last_shown(&self, recording: &Recording) -> Option<Spot> {
+        self.spot(self.stops.last()?, recording)
+    }
+
+    fn spot(&self, stop: &Stop, recording: &Recording) -> Option<Spot> {
+        let at = self.moment(stop, recording)?;
+        if at > recording.ended() && !recording.finished() {
+            return None;
+        }
+        // Manual actions at this moment come after the stop.
+        let manual = recording.acts().iter().find(|placed| placed.at >= at);
+        let position = recording.position_at(at);
+        let position = manual.map_or(position, |placed| position.min(placed.after));
+        Some(Spot { position, at: at.min(recording.ended()) })
     }
 
     /// The moment of the latest stop, leaving out those that wait for an operation.

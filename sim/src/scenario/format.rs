@@ -11,6 +11,7 @@ use crate::look::Side;
 use crate::preset::Store;
 use crate::setup::Setup;
 use crate::trace::OpOutcome;
+use crate::tuning::Knob;
 use crate::vocabulary::{Key, SETTINGS, Shape, word_shape};
 use ringside_core::merkle::Tree;
 use ringside_core::ring::RingOptions;
@@ -404,6 +405,7 @@ pub fn hinted() -> Vec<Key> {
 /// The keys of `[lesson]`.
 #[must_use]
 pub fn lesson() -> Vec<Key> {
+    const KNOBS: Shape = Shape::List(&Shape::Words(|| Knob::all().map(Knob::name).collect()));
     vec![
         Key::new(
             "number",
@@ -417,6 +419,7 @@ pub fn lesson() -> Vec<Key> {
             "[\"Quorums overlap if R + W > N.\"]",
             "1 to 5 sentences to remember, shown at the last stop.",
         ),
+        Key::new("tune", KNOBS, "[\"r\"]", "What the reader may change at the last stop."),
         Key::new("stop", Shape::List(&Shape::Table(stop)), "[]", "Where playing pauses."),
     ]
 }

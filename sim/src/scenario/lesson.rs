@@ -7,6 +7,7 @@ use super::read::{Item, Read, Table};
 use super::{LessonExtras, ScenarioFile, Versus, When, expect, format, step};
 use crate::lesson::{Deed, Lesson, Question, Stop, Task, Way};
 use crate::setup::Setup;
+use crate::tuning::{Knob, Tune};
 use crate::vocabulary::names;
 use ringside_core::{Span, Time};
 
@@ -23,6 +24,7 @@ const DEEDS: &str = "a task has 1 to 32 actions";
 pub(super) struct Raw<'t> {
     number: u32,
     takeaways: Option<Item<'t>>,
+    tune: Option<Item<'t>>,
     stops: Vec<RawStop<'t>>,
 }
 
@@ -46,7 +48,7 @@ pub(super) fn raw<'t>(item: &Item<'t>) -> Read<Raw<'t>> {
     let items = list.list("a list of tables: write [[lesson.stop]], in two brackets, above each")?;
     within(&list, &items, 1..=Lesson::MAX_STOPS, "a lesson has 1 to 64 stops")?;
     let stops = items.iter().map(raw_stop).collect::<Read<_>>()?;
-    Ok(Raw { number, takeaways: table.get("takeaways"), stops })
+    Ok(Raw { number, takeaways: table.get("takeaways"), tune: table.get("tune"), stops })
 }
 
 fn raw_stop<'t>(item: &Item<'t>) -> Read<RawStop<'t>> {
@@ -105,7 +107,7 @@ impl<'t> Raw<'t> {
         Ok(Lesson { number: self.number, stops })
     }
 
-    /// Reads the takeaways, and what the stops show. A `versus` must suit `cluster`.
+    /// Reads the takeaways, the `tune`, and what the stops show. A `versus` must suit `cluster`.
     pub(super) fn extras(&self, cluster: &ScenarioFile) -> Read<LessonExtras> {
         let mut extras = LessonExtras::default();
         if let Some(list) = &self.takeaways {
@@ -114,6 +116,9 @@ impl<'t> Raw<'t> {
             for item in &items {
                 extras.takeaways.push(text(item, Lesson::MAX_TEXT)?);
             }
+        }
+        if let Some(list) = &self.tune {
+            extras.tune = self.tune(list)?;
         }
         for (number, RawStop { table, .. }) in (0..).zip(&self.stops) {
             if let Some(item) = table.get("view") {
@@ -127,6 +132,22 @@ impl<'t> Raw<'t> {
             }
         }
         Ok(extras)
+    }
+
+    fn tune(&self, list: &Item<'_>) -> Read<Tune> {
+        const WANTED: &str = "a list of what the reader may change, such as [\"r\", \"w\"]";
+        let names: Vec<(&str, Knob)> = Knob::all().map(|knob| (knob.name(), knob)).collect();
+        let tune = list.list(WANTED)?.iter().map(|item| item.choice(&names)).collect::<Read<Tune>>()?;
+        if tune.is_empty() {
+            return Err(list.error(format_args!("\"tune\" is empty; it must be {WANTED}")));
+        }
+        let last = &self.stops.last().expect("a lesson has a stop").table;
+        match ["question", "act", "versus"].into_iter().find_map(|key| Some((key, last.get(key)?))) {
+            Some((key, item)) => Err(item.error(format_args!(
+                "the last stop offers \"tune\", so it cannot have \"{key}\"; add a stop after it"
+            ))),
+            None => Ok(tune),
+        }
     }
 
     fn deeds(&self) -> impl Iterator<Item = &RawAction<'t>> {

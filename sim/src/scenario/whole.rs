@@ -5,6 +5,7 @@ use crate::challenge::Challenge;
 use crate::lesson::Lesson;
 use crate::look::{Look, Words};
 use crate::setup::Setup;
+use crate::tuning::Tune;
 use ringside_core::ring::{Placement, RingOptions};
 use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Ring, Span, Value};
 use std::sync::Arc;
@@ -62,6 +63,8 @@ pub(crate) struct LessonExtras {
     pub(crate) views: Vec<(u32, &'static str)>,
     /// Likewise.
     pub(crate) versus: Vec<(u32, String)>,
+    /// What the reader may change at the last stop.
+    pub(crate) tune: Tune,
 }
 
 impl LessonExtras {
@@ -160,6 +163,23 @@ impl ScenarioFile {
         &self.extras.lesson.takeaways
     }
 
+    /// What the reader may change at the last stop of its lesson.
+    #[must_use]
+    pub fn lesson_tune(&self) -> Tune {
+        self.extras.lesson.tune
+    }
+
+    /// A copy whose lesson has no questions and no tasks.
+    #[must_use]
+    pub fn as_topic(&self) -> Self {
+        self.edited(|scenario| {
+            for stop in scenario.lesson.iter_mut().flat_map(|lesson| &mut lesson.stops) {
+                stop.question = None;
+                stop.task = None;
+            }
+        })
+    }
+
     /// The name of the view that the lesson's stop with this index asks for.
     #[must_use]
     pub fn view_at(&self, stop: usize) -> Option<&'static str> {
@@ -236,6 +256,7 @@ impl ScenarioFile {
             (!data.is_empty(), "\"data\""),
             (*filler > 0, "\"filler\""),
             (!lesson.takeaways.is_empty(), "\"takeaways\""),
+            (!lesson.tune.is_empty(), "a lesson with \"tune\""),
             (!lesson.views.is_empty(), "a stop with \"view\""),
             (!lesson.versus.is_empty(), "a stop with \"versus\""),
             (challenge.is_some(), "[challenge]"),

@@ -13,6 +13,7 @@ use crate::recording::{check_key, check_value};
 use crate::scenario::format::VIEWS;
 use crate::scenario::{Extras, LessonExtras, ScenarioFile};
 use crate::setup::Setup;
+use crate::tuning::Tune;
 use ringside_core::merkle::Shape;
 use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
 
@@ -34,6 +35,7 @@ enum Setting {
     ReadsOnlyNeeded,
     AnyNodeCoordinates,
     CoordinatorHoldsHints,
+    LessonTune(String),
 }
 
 /// A part of a [`Look`].
@@ -66,6 +68,7 @@ variants! {
         14 => ReadsOnlyNeeded,
         15 => AnyNodeCoordinates,
         16 => CoordinatorHoldsHints,
+        17 => LessonTune(list),
     }
     Tunable {
         0 => N,
@@ -147,6 +150,9 @@ impl Code for Extras {
         if ring.hint_holder() == HintHolder::Coordinator {
             add(Setting::CoordinatorHoldsHints);
         }
+        if !lesson.tune.is_empty() {
+            add(Setting::LessonTune(lesson.tune.to_string()));
+        }
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
@@ -211,6 +217,10 @@ impl Extras {
                     return Err("a lesson has at most 5 takeaways".to_owned());
                 }
                 lesson.takeaways.push(bounded(text)?);
+                Ok(ring)
+            }
+            Setting::LessonTune(list) => {
+                lesson.tune = Tune::parse(&list)?;
                 Ok(ring)
             }
             Setting::View(stop, name) => {

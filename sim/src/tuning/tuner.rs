@@ -33,6 +33,16 @@ impl Tuner {
         Ok(Self { outage: Outage::of(&original), original: Telling::of(original) })
     }
 
+    /// The story of a lesson, without its tasks, for the reader of its last stop.
+    ///
+    /// # Errors
+    /// A clause that says why [`ScenarioFile::lesson_tune`] does not work with that story.
+    pub fn of_lesson(file: &ScenarioFile) -> Result<Self, String> {
+        let tuner = Self::new(Recording::open(file.as_topic(), Vec::new()))?;
+        file.lesson_tune().knobs().try_for_each(|knob| tuner.check(knob, None))?;
+        Ok(tuner)
+    }
+
     /// The story as its author wrote it.
     #[must_use]
     pub const fn original(&self) -> &Telling {

@@ -3,7 +3,7 @@
 use super::{Cluster, challenge};
 use ringside_core::NodeId;
 use ringside_core::order::inserted;
-use ringside_player::{Action, Intent, Quorum, Seek, Setting};
+use ringside_player::{Action, Intent, Quorum, Seek, Setting, Tuning};
 use ringside_scene::{Size, explain, ring, text};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::vocabulary::level_name;
@@ -36,8 +36,9 @@ impl Cluster {
 
     /// The nodes that a reader can click, each with its disc in a picture of this size if the view draws one.
     pub(crate) fn nodes(&self, room: Size, asked: Option<&str>) -> Result<Vec<Json>, String> {
-        let (shown, selects) = (self.shown(asked)?, self.session.lesson().is_some());
-        let chosen = self.chosen_down();
+        let shown = self.shown(asked)?;
+        let chosen = self.session.tuning().and_then(Tuning::down);
+        let selects = self.session.lesson().is_some() && chosen.is_none();
         let is_compared = self.session.comparison().is_some();
         if selects && self.session.nodes_to_select(self.session.answers()).is_none()
             || is_compared && chosen.is_none()

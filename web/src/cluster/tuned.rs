@@ -72,12 +72,6 @@ impl Cluster {
         }))
     }
 
-    /// The nodes that crash, if the reader selects them.
-    pub(super) fn chosen_down(&self) -> Option<Vec<NodeId>> {
-        let tuning = self.session.tuning().filter(|tuning| tuning.tune().has(Knob::Down))?;
-        Some(tuning.tuner().down(tuning.choices()))
-    }
-
     /// The intent of a gesture that makes a choice; `None` if it is another one.
     pub(super) fn intent_in_figure(&self, gesture: &[&str]) -> Option<Result<Intent, String>> {
         let tuning = self.session.tuning()?;
@@ -91,15 +85,7 @@ impl Cluster {
                 let is_free = |pick: &Pick| tuning.tuner().with(tuning.choices(), [pick.clone()]).is_ok();
                 return Some(picked.map(|pick| Intent::Choose(pick.filter(is_free).into_iter().collect())));
             }
-            ["node", name] => {
-                let mut down = self.chosen_down()?;
-                tuning.tuner().node(name).map(|node| {
-                    let was_down = down.contains(&node);
-                    down.retain(|other| *other != node);
-                    down.extend((!was_down).then_some(node));
-                    Pick::Down(down)
-                })
-            }
+            ["node", name] => tuning.tuner().node(name).map(|node| tuning.toggled(node)).transpose()?,
             _ => return None,
         };
         Some(pick.map(|pick| Intent::Choose(vec![pick])))

@@ -15,7 +15,7 @@ fn run(keys: &str) -> Recording {
     run
 }
 
-const NEWER: [&str; 17] = [
+const NEWER: [&str; 18] = [
     "cluster.coordinator = 'any'",
     "cluster.hint_holder = 'coordinator'",
     "cluster.read_fanout = 'needed'",
@@ -31,6 +31,7 @@ const NEWER: [&str; 17] = [
     "data = { b = '1', a = '2' }",
     "cluster.racks = { r = ['A', 'B'] }\nstep = [{ crash = 'r' }, { plus = '5ms', heal = true }]",
     "lesson = { takeaways = ['One.', 'Two.'], stop = [{ at = '1ms' }] }",
+    "lesson = { tune = ['r', 'down'], stop = [{ at = '1ms' }] }",
     "lesson.stop = [{ at = '1ms' }, { at = '2ms', view = 'quorum' }]",
     "lesson.stop = [{ at = '1ms', versus = 'r=1 w=1' }]",
 ];
@@ -112,6 +113,11 @@ fn mistakes_have_their_place() {
         ("cluster.merkle = { width = 17 }", "2:28: \"width\" must be a whole number from 2 to 16"),
         ("lesson.stop = [{ at = '1ms', view = 'qorum' }]", "2:37: "),
         ("lesson.stop = [{ at = '1ms', versus = 'r=4' }]", "2:39: "),
+        ("lesson = { tune = [], stop = [{ at = '1ms' }] }", "2:19: \"tune\" is empty"),
+        (
+            "lesson = { tune = ['r'], stop = [{ at = '1ms', versus = 'w=1' }] }",
+            "2:57: the last stop offers \"tune\", so it cannot have \"versus\"; add a stop after it",
+        ),
         ("lesson = { takeaways = [], stop = [{ at = '1ms' }] }", "2:24: a lesson has 1 to 5 takeaways"),
         ("data = { '' = 'a' }", "2:10: a key has at least one character"),
         ("data = { k = true }", "2:14: \"k\" must be a value in quotes"),

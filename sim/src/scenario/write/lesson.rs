@@ -17,6 +17,8 @@ pub(super) fn write(
     let mut head = Fields::default();
     head.add("number", number.to_string());
     head.add_unless(file.takeaways().is_empty(), "takeaways", || texts(file.takeaways()));
+    let tune = file.lesson_tune();
+    head.add_unless(tune.is_empty(), "tune", || list(tune.knobs().map(|knob| quoted(knob.name()))));
     section(out, "[lesson]", &head);
     // Operations of a lesson are written with their names, so that nothing depends on what comes before.
     writer.next_op = None;
