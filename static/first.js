@@ -39,7 +39,7 @@ addEventListener("click", ({ target }) => {
   ringsidePressed = button;
   showProgress();
 });
-addEventListener("input", showProgress);
+for (const kind of ["input", "hashchange"]) addEventListener(kind, showProgress);
 
 // Enter in a field puts, as on the live page.
 addEventListener("keydown", ({ target, key }) => {

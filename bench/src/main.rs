@@ -12,6 +12,7 @@ mod page;
 mod runs;
 mod search;
 mod table;
+mod topics;
 mod wasm;
 
 use ringside_scene::StageView;
@@ -70,6 +71,9 @@ fn main() -> ExitCode {
         page::grips(&mut table);
         figures::controls(&mut table);
         page::counterexamples(&mut table);
+    }
+    if wanted("topics") {
+        topics::measure(&mut table);
     }
     if wanted("editor") {
         page::keystrokes(&mut table);

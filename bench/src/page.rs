@@ -10,6 +10,7 @@ use crate::table::{Table, log, quantile, worst};
 use ringside_scene::StageView;
 use ringside_sim::Scenario;
 use ringside_tests::browser::{Browser, Site, dist, keys};
+use ringside_tests::own_cluster;
 use serde_json::{Value, json};
 
 /// The number of frames measured per view.
@@ -87,10 +88,10 @@ pub(crate) fn guarantees(table: &mut Table, budgets: [f64; 2]) {
     add(table, "during that search", &[summary("Guarantees", &times[3..])], budgets);
 }
 
-/// Plays the playground's experiments at the automatic pace, and measures all frames of each.
+/// Plays the experiments of an opened file at the automatic pace, and measures all frames of each.
 pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
     let site = Site::start(&dist(), &[]);
-    let page = hooked(&site, "");
+    let page = hooked(&site, &own_cluster());
     let until_paused = "const done = arguments[0];
         window.framesTaken.length = 0;
         (function look() {
@@ -122,13 +123,13 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
             let took = profiled(&page, || numbers(&page.execute_async(until_paused, &[])));
             add(
                 table,
-                "playground, comparison of Split and Heal",
+                "1,000 keys, comparison of Split and Heal",
                 &[summary("Compare", &took)],
                 [12.0, 24.0],
             );
         }
     }
-    add(table, "playground, slowest experiment", &times, budgets);
+    add(table, "1,000 keys, slowest experiment", &times, budgets);
     page.assert_no_errors();
 }
 
@@ -177,7 +178,12 @@ pub(crate) fn sliders(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
     for (fragment, sliders, region, answer) in [
         ("", QUORUMS, "What if", "the worst case"),
-        ("#s=five-nodes&view=rebalancing", &[("Virtual nodes", 6)], "Rebalancing", "the balance of a ring"),
+        (
+            &format!("{}&view=rebalancing", own_cluster()),
+            &[("Virtual nodes", 6)],
+            "Rebalancing",
+            "the balance of a ring",
+        ),
         ("#s=design-cart", QUORUMS, "Challenge", "a challenge's requirements"),
     ] {
         let page = hooked(&site, fragment);
@@ -320,7 +326,7 @@ fn open(site: &Site, fragment: &str, view: StageView) -> Browser {
     hooked(site, &format!("{fragment}&view={}", view.name()))
 }
 
-fn hooked(site: &Site, fragment: &str) -> Browser {
+pub(crate) fn hooked(site: &Site, fragment: &str) -> Browser {
     let page = Browser::in_real_time();
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": HOOK }));
     page.open(&site.url(fragment));
@@ -335,6 +341,6 @@ fn frames_taken(page: &Browser, count: u64) -> Vec<f64> {
     numbers(&page.execute_async(script, &[json!(count)]))
 }
 
-fn numbers(values: &Value) -> Vec<f64> {
+pub(crate) fn numbers(values: &Value) -> Vec<f64> {
     values.as_array().map(|all| all.iter().filter_map(Value::as_f64).collect()).unwrap_or_default()
 }

@@ -217,5 +217,5 @@ fn path_list(path: &ringside_scene::Path) -> String {
         format!("<li{state}><button type=\"button\">{}</button></li>", svg::escape(words))
     };
     let lines: String = path.lines.iter().enumerate().map(line).collect();
-    format!("<h2>{}</h2><ol class=\"path\">{lines}</ol>", path.title)
+    format!("<div class=\"path-room\"><h2>{}</h2><ol class=\"path\">{lines}</ol></div>", path.title)
 }

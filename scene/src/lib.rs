@@ -32,8 +32,8 @@ pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{
-    Answer, Beat, Chapter, Experiment, Gesture, Landmark, Opening, Path, Performed, Presentation,
-    Requirement, Scene, Story, Timeline, Waypoint,
+    Answer, Beat, Chapter, Experiment, Gesture, Held, Holdings, Landmark, Opening, Path, Performed,
+    Presentation, Requirement, Scene, Story, Timeline, Waypoint,
 };
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};
@@ -264,7 +264,12 @@ impl<'a> View<'a> {
             spot.is_some_and(|spot| spot.position <= self.position && spot.at <= self.now)
         };
         let stop = lesson.spots(self.recording).iter().rposition(reached)?;
-        lesson.key_named(&lesson.stops[stop], &scenario.steps, shown.map(|op| &op.key))
+        let stop = &lesson.stops[stop];
+        let quoted = || {
+            let is_first = shown.is_none_or(Op::is_preloaded);
+            views::ring::places::placed(self).find(|key| is_first && stop.quotes(key))
+        };
+        lesson.key_named(stop, &scenario.steps, shown.map(|op| &op.key)).or_else(quoted)
     }
 }
 

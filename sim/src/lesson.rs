@@ -129,6 +129,12 @@ impl Stop {
         deeds.iter()
     }
 
+    /// Whether its `say` has this key as code, between backticks.
+    #[must_use]
+    pub fn quotes(&self, key: &Key) -> bool {
+        self.say.split('`').skip(1).step_by(2).any(|code| code == key.as_str())
+    }
+
     /// Whether one of its texts has this key as a word.
     fn names(&self, key: &Key) -> bool {
         let question = self.question.iter().flat_map(|question| [&question.ask, &question.because]);

@@ -55,7 +55,8 @@ class Run {
     applyLook(parts.player, this.#look);
     parts.value.defaultValue = wordFor(this.#look, "bread");
     this.#panels = parts.panels && new Panels(parts.panels, this.#look, (gesture) => this.perform(gesture), this.#texts);
-    this.#tuning = parts.tuning && tuneOf(element) ? new TuningPanel(parts.tuning, this.#look, (gesture) => this.perform(gesture), this.#hand()) : undefined;
+    const hasChoices = tuneOf(element) || controlsOf(element) === "lesson";
+    this.#tuning = parts.tuning && hasChoices ? new TuningPanel(parts.tuning, this.#look, (gesture) => this.perform(gesture), this.#hand()) : undefined;
     this.#marks = new Marks(cluster, host);
     parts.key.defaultValue = cluster.controls().key;
     this.#mount(parts.drawing);
@@ -276,6 +277,7 @@ class Run {
     const hasNodes = Boolean(this.#panels) && (controls === "full" || controls === "lesson" || tuned?.down);
     const nodes = hasNodes ? this.#cluster.nodes(width, height, view) : [];
     if (tuned) this.#tuning?.show(tuned);
+    else this.#tuning?.hide();
     this.#paint("picture", this.#cluster.picture(width, height, view, option(element, "palette"), parts.player.matches(".dark")));
     this.#paint("buttons", controls === "none" ? "" : this.#cluster.buttons(width, height, view, nodes.length > 0));
     this.#panels?.showNodes(nodes);

@@ -47,6 +47,14 @@ export class TuningPanel {
     this.#parts.reset.hidden = !tuned.differs;
   }
 
+  /** Removes the controls. A lesson has them only at its last stop. */
+  hide() {
+    if (!this.#built) return;
+    this.#built = "";
+    this.#parts.knobs.replaceChildren();
+    this.clear();
+  }
+
   /** Stops listening. Its elements stay until the next run replaces them. */
   close() {
     this.#grips.close();

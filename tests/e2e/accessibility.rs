@@ -3,6 +3,7 @@
 use super::visit::{Visit, sandbox_nodes};
 use ringside_scene::StageView;
 use ringside_tests::browser::Browser;
+use ringside_tests::own_cluster;
 
 /// A desktop and a phone: width and height in CSS pixels.
 const SIZES: [(u32, u32); 2] = [(1440, 900), (390, 844)];
@@ -102,7 +103,7 @@ fn a_finger_hits_the_transport_on_a_phone() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn axe_finds_nothing_in_any_view() {
-    let visit = Visit::to("");
+    let visit = Visit::to(&own_cluster());
     let page = &visit.page;
     visit.pick("Merkle trees");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "an empty view");

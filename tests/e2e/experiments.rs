@@ -1,9 +1,10 @@
-//! The playground's experiments. The numbers on the stage are compared with the report of the shared run, replayed natively.
+//! The experiments of an opened file. The numbers on the stage are compared with the report of the shared run, replayed natively.
 
 use super::visit::Visit;
 use ringside_report::Report;
 use ringside_sim::Recording;
 use ringside_sim::share::link::FileLink;
+use ringside_tests::own_cluster;
 use serde_json::Value;
 
 /// A playground, with the reports of its run before and after the latest action.
@@ -38,7 +39,7 @@ fn number(value: &Value) -> u64 {
 impl Lab {
     /// A playground after one put.
     fn new() -> Self {
-        let visit = Visit::to("");
+        let visit = Visit::to(&own_cluster());
         visit.ask("Put");
         Self { before: Value::Null, after: report(&visit), visit }
     }
@@ -169,7 +170,7 @@ fn experiments_in_the_order_of_their_buttons() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn an_experiment_that_cannot_run_says_why_and_changes_nothing() {
-    let visit = Visit::to("");
+    let visit = Visit::to(&own_cluster());
     let page = &visit.page;
     visit.select_node("A", "up");
     let split = visit.ask("Cut off A");

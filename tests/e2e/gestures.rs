@@ -43,7 +43,7 @@ fn a_dragged_key_gets_other_replicas_at_once_and_the_run_is_repeated_on_release(
         let page = &visit.page;
         let to = between(place(page, "B"), place(page, "C"), 0.5);
         hand.pull(page, place(page, "cart"), to);
-        visit.picture("Ring").wait_text("Replicas: C, D, E.");
+        visit.picture("Ring").wait_text("Replicas of cart: C, D and E.");
         hand.release(page, to);
         visit.picture("Ring").wait_text("E holds eggs");
         wait_position(page, "cart", "40");

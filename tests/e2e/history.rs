@@ -16,7 +16,8 @@ fn wait_title(visit: &Visit, wanted: &str) {
 fn each_area_has_a_title_and_a_history_entry_and_keeps_its_run() {
     let visit = Visit::to("");
     let page = &visit.page;
-    let crashed = visit.ask("Crash a replica");
+    visit.select_node("C", "up");
+    let crashed = visit.ask("Crash C");
     let areas = [
         ("Workbench", "Ringside: Playground (Workbench)"),
         ("Lessons", "Ringside: Lessons"),
@@ -48,12 +49,13 @@ fn each_area_has_a_title_and_a_history_entry_and_keeps_its_run() {
 fn a_lesson_and_the_playground_both_keep_their_place() {
     let visit = Visit::to("");
     let page = &visit.page;
-    let crashed = visit.ask("Crash a replica");
-    page.get("link", "Take the lesson").click();
+    visit.select_node("C", "up");
+    let crashed = visit.ask("Crash C");
+    page.execute("location.hash = '#s=quorum-overlap&stage=story'", &[]);
     page.get("list", "Steps").wait();
     let taught = visit.move_by("Next");
     page.back();
-    page.button("Restart").wait();
+    page.button("Node C, down").wait();
     assert_eq!(visit.moment().event, crashed.event);
     page.execute("history.forward()", &[]);
     page.get("list", "Steps").wait();

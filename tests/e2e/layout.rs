@@ -2,6 +2,7 @@
 
 use super::visit::{Visit, assert_in_sight, native};
 use ringside_tests::browser::{Browser, keys};
+use ringside_tests::own_cluster;
 use serde_json::{Value, json};
 
 /// Where the picture is in the window.
@@ -19,7 +20,7 @@ fn on_a_phone(fragment: &str) -> Visit {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_stage_of_a_phone_stays_in_place_while_controls_are_used() {
-    let visit = on_a_phone("");
+    let visit = on_a_phone(&own_cluster());
     let page = &visit.page;
     let before = place(page);
     visit.type_request("basket", "bread");

@@ -42,6 +42,7 @@ mod small_windows;
 mod stages;
 mod structure;
 mod tasks;
+mod topics;
 pub(crate) mod translation;
 mod views;
 mod visit;

@@ -2,6 +2,7 @@
 
 use super::visit::{Visit, text};
 use ringside_tests::browser::{Site, dist};
+use ringside_tests::own_cluster;
 use serde_json::json;
 
 #[test]
@@ -67,7 +68,7 @@ fn the_figure_that_embed_saves_is_of_the_chosen_view_and_stands_in_a_player() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_view_on_the_stage_is_the_one_that_is_saved() {
-    let visit = Visit::to("");
+    let visit = Visit::to(&own_cluster());
     let page = &visit.page;
     page.execute("HTMLAnchorElement.prototype.click = function () { window.saved = [this.download, decodeURIComponent(this.href)]; }", &[]);
     for experiment in ["Repair a stale replica", "Add a node"] {

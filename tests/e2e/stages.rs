@@ -36,6 +36,6 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     page.region("Inspector").wait_gone();
     assert!(page.url().contains("stage=story"), "{}", page.url());
     page.button("Playground").click();
-    page.region("Experiments").wait();
+    page.get("list", "Topics").wait();
     page.assert_no_errors();
 }

@@ -14,7 +14,6 @@ const SETTINGS: &[[&str; 4]] = &[
     ["one-site-is-gone", "combobox", "W, puts wait for", "local-quorum"],
     ["overlap", "slider", "R", "2"],
     ["puzzle-lost-bread", "combobox", "Hint window", "3 h"],
-    ["quorum-overlap", "slider", "R", "2"],
     ["same-sum", "slider", "R", "1"],
     ["same-sum", "slider", "W", "2"],
     ["stale-tombstone", "combobox", "Tombstones", "all replicas"],

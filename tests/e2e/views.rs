@@ -1,12 +1,13 @@
 //! Which view is on the stage: that of the story, until the visitor picks one.
 
 use super::visit::Visit;
+use ringside_tests::own_cluster;
 use serde_json::json;
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_stage_follows_the_story_until_a_view_is_picked() {
-    let visit = Visit::to("");
+    let visit = Visit::to(&own_cluster());
     let page = &visit.page;
     assert_eq!(page.get("tablist", "View").all("tab").names(), ["Ring", "Quorum", "Sequence"]);
     page.button("More views").click();
@@ -62,7 +63,7 @@ fn playback_passes_through_the_views_and_shows_that_it_skips() {
             if (view !== views.at(-1)) views.push(view);
             skipped ||= /^Skipping [0-9]/.test(document.querySelector('.skipping')?.innerText);
         }).observe(document.body, { subtree: true, childList: true, attributes: true });";
-    let visit = Visit::moving("");
+    let visit = Visit::moving(&own_cluster());
     let page = &visit.page;
     page.execute(WATCH, &[]);
     page.button("Crash a replica").click();

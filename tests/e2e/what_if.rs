@@ -2,6 +2,7 @@
 
 use super::visit::{Visit, assert_in_sight};
 use ringside_tests::browser::keys;
+use ringside_tests::own_cluster;
 
 /// Whether the middle layer of a comparison has something in its left and in its right half.
 const PAINTED: &str = "[0, 1].every((half) => {
@@ -27,7 +28,6 @@ fn a_slider_leads_to_a_stale_read_in_one_click_and_to_its_fresh_twin_in_another(
     let page = &visit.page;
     visit.picture("Ring").wait_text("Stale read");
     page.get("list", "What clients saw").wait_text("eggs ✕ stale");
-    assert_eq!(page.button("Read right after a write").description(), "quorums");
 
     page.button("Compare").click();
     page.status().wait_text("With R = 1, the get returns eggs, which is stale; with R = 2, it returns tea.");
@@ -93,7 +93,7 @@ fn a_fallback_breaks_an_overlap_and_a_strict_quorum_refuses_instead() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn after_a_fault_a_setting_applies_and_opens_the_comparison_of_that_story() {
-    let visit = Visit::to("");
+    let visit = Visit::to(&own_cluster());
     let page = &visit.page;
     let sloppy = page.get("checkbox", "Sloppy quorum");
     visit.ask("Split the network");

@@ -224,3 +224,22 @@ fn hidden_controls_leave_no_gap_and_starlights_blocks_are_fences() {
         "its padding"
     );
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_lesson_offers_its_tune_at_its_last_stop_only() {
+    let host = Host::with_script(r#"<ringside-player scenario="cap" controls="lesson"></ringside-player>"#);
+    let page = &host.page;
+    page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
+    host.wait_ready(1);
+    for step in 1..=4 {
+        assert!(!page.slider("R").exists());
+        page.button("Next").click();
+        page.get("group", "Lesson").wait_text(&format!("Step {step} of 4"));
+    }
+    page.slider("R").set_value("1");
+    host.wait_text(0, "words", "Stale read: the get returned milk.");
+    page.button("Back").click();
+    page.slider("R").wait_gone();
+    page.assert_no_errors();
+}

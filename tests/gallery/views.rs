@@ -2,6 +2,7 @@
 
 use ringside_sim::Scenario;
 use ringside_sim::share::link::Link;
+use ringside_tests::own_cluster;
 
 /// What is done before a picture.
 pub(super) enum Act {
@@ -50,7 +51,7 @@ fn named(name: &'static str, fragment: &str, acts: Vec<Act>) -> View {
 /// Each view of the stage, after the experiment that fills it.
 fn stage() -> Vec<View> {
     let after = |name, buttons: &[&'static str]| {
-        named(name, "#s=five-nodes", buttons.iter().copied().map(Act::Press).collect())
+        named(name, &own_cluster(), buttons.iter().copied().map(Act::Press).collect())
     };
     vec![
         after("stage-ring", &[]),
@@ -61,7 +62,7 @@ fn stage() -> Vec<View> {
         after("stage-rebalancing", &["Add a node"]),
         named(
             "stage-gossip",
-            "#s=five-nodes",
+            &own_cluster(),
             vec![
                 Act::Press("Crash a replica"),
                 Act::Press("Next"),
@@ -69,6 +70,9 @@ fn stage() -> Vec<View> {
                 Act::Tab("Gossip"),
             ],
         ),
+        named("stage-node", "#s=five-nodes", vec![Act::Press("Node B, up")]),
+        named("topic", "#topic=read-path&stop=3", vec![]),
+        named("topic-to-try", "#topic=hash-ring&stop=9", vec![]),
         named("stage-sequence", "#s=five-nodes&view=spacetime", vec![]),
         named("stage-members", "#s=five-nodes&view=members", vec![]),
         named("stage-charts", "#s=five-nodes&view=charts", vec![]),

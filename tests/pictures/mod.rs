@@ -27,6 +27,7 @@ mod settings;
 mod statement;
 mod story;
 mod tally;
+mod topics;
 mod tuned;
 mod unchecked;
 mod verdicts;
@@ -185,6 +186,7 @@ impl Findings {
         let sentence = self.forgery.map_or_else(|| sentence.to_owned(), |forge| forge(sentence));
         let Some((pattern, is_true, said)) = all_rules()
             .chain(balance::RULES.into_iter().flatten())
+            .chain(topics::RULES)
             .find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
         else {
             for kind in unchecked::kinds(&sentence, subject.reading.run) {

@@ -48,6 +48,17 @@ pub(crate) const RULES: &[Rule] = &[
         };
         Some(s.reading.missed(get).is_empty() && writes.iter().any(is_harmed))
     }),
+    ("Fresh read: {} supersedes {}, which {} sent.", |s, said| {
+        let (get, node, reading) = (s.op?, s.node(said[2])?, s.reading);
+        let replies = reading.messages(get, Kind::ReadReply);
+        let reply = replies.iter().find(|reply| reply.envelope.from == node)?;
+        let Message::ReadReply { versions, .. } = &reply.envelope.message else { return None };
+        let [old] = reading.writers(Some(versions))[..] else { return None };
+        let is_sent_back =
+            reading.messages(get, Kind::Repair).iter().any(|repair| repair.envelope.to == node);
+        let is_newer = s.writes(said[0]).iter().any(|new| reading.supersedes(new, old));
+        Some(reading.missed(get).is_empty() && s.writes(said[1]).contains(&old) && is_newer && is_sent_back)
+    }),
     ("Read repair updated {}", |s, said| {
         let get = s.op?;
         let is_harmless = of_get(s.reading, get).all(|arrival| !arrival.does_harm());

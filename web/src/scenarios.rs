@@ -1,30 +1,42 @@
-//! The built-in scenarios as the page offers them: the course, the other lessons by topic, and the remaining runs.
+//! The built-in scenarios as the page offers them: the course, the other lessons by subject, and the remaining runs.
 
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{self, PLAYGROUND};
 
-/// The essentials, in order.
-pub(crate) const ESSENTIALS: [&str; 9] = [
-    "hash-ring",
-    "load-balance",
-    "write-path",
-    QUORUMS,
-    "read-path",
-    "sloppy-quorum",
-    "vector-clocks",
-    "merkle-repair",
-    "gossip",
+/// The essentials, in order, each with its name as a topic of the first page.
+pub(crate) const TOPICS: [(&str, &str); 10] = [
+    ("hash-ring", "Consistent hashing"),
+    ("load-balance", "Virtual nodes"),
+    ("write-path", "Replication"),
+    (QUORUMS, "Quorums"),
+    ("read-path", "Read repair"),
+    ("sloppy-quorum", "Hinted handoff"),
+    ("cap", "CAP"),
+    ("vector-clocks", "Vector clocks"),
+    ("merkle-repair", "Merkle trees"),
+    ("gossip", "Gossip"),
 ];
+
+/// The scenarios of [`TOPICS`].
+pub(crate) const ESSENTIALS: [&str; TOPICS.len()] = {
+    let mut names = [""; TOPICS.len()];
+    let mut at = 0;
+    while at < names.len() {
+        names[at] = TOPICS[at].0;
+        at += 1;
+    }
+    names
+};
 
 /// The design challenges, which follow the essentials.
 pub(crate) const CHALLENGES: [&str; 4] =
     ["design-cart", "design-account", "design-catalogue", "design-partition"];
 
-/// The lesson to which "New to quorums?" leads.
+/// The lesson to which "New to quorums?" leads, beside an opened file.
 pub(crate) const QUORUMS: &str = "quorum-overlap";
 
-/// The lessons after the essentials, by topic and in order.
-pub(crate) const TOPICS: [(&str, &[&str]); 4] = [
+/// The lessons after the essentials, by subject and in order.
+pub(crate) const DEEPER: [(&str, &[&str]); 4] = [
     ("Consistency", &["unknown", "not-linearizable", "compare-and-set", "both-sides-say-ok", "same-sum"]),
     (
         "Versions and deletes",
@@ -84,7 +96,7 @@ fn current(name: &str) -> &str {
 
 /// The lessons of the index, in order.
 pub(crate) fn lessons() -> impl Iterator<Item = &'static str> {
-    ESSENTIALS.into_iter().chain(TOPICS.iter().flat_map(|(_, names)| names.iter().copied()))
+    ESSENTIALS.into_iter().chain(DEEPER.iter().flat_map(|(_, names)| names.iter().copied()))
 }
 
 /// The lesson or challenge that follows this lesson.
@@ -95,7 +107,7 @@ pub(crate) fn lesson_after(name: &str) -> Option<&'static str> {
     lessons().skip_while(|lesson| *lesson != current(name)).nth(1)
 }
 
-/// The heading of a scenario that has stops: `Lesson 4 of 9` among the essentials, else `Puzzle` or `Lesson`.
+/// The heading of a scenario that has stops: `Lesson 4 of 10` among the essentials, else `Puzzle` or `Lesson`.
 pub(crate) fn place(name: Option<&str>) -> String {
     match ESSENTIALS.iter().position(|essential| Some(*essential) == name) {
         Some(at) => format!("Lesson {} of {}", at + 1, ESSENTIALS.len()),
@@ -112,7 +124,7 @@ pub(crate) fn groups(open: Option<&str>) -> Vec<(&'static str, Vec<(String, Stri
         ("The essentials", &ESSENTIALS),
         ("Design challenges", &CHALLENGES),
     ];
-    groups.extend(TOPICS);
+    groups.extend(DEEPER);
     let is_left = |name: &&str| {
         groups.iter().all(|(_, names)| !names.contains(name))
             && (current(name) == *name || open == Some(name))
@@ -173,7 +185,7 @@ mod tests {
         assert_eq!(lesson_after("puzzle-vanished-eggs"), None);
         assert_eq!(
             [Some(QUORUMS), Some("stale-read"), None].map(place),
-            ["Lesson 4 of 9", "Lesson", "Lesson"]
+            ["Lesson 4 of 10", "Lesson", "Lesson"]
         );
     }
 }

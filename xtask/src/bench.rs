@@ -11,7 +11,7 @@ use crate::tools::Toolbox;
 /// The benchmarks that measure the simulator alone.
 const WITHOUT_PAGE: [&str; 4] = ["peers", "growth", "native", "search"];
 /// Those that need the page and a browser.
-const WITH_PAGE: [&str; 7] = ["editor", "guarantees", "load", "small", "large", "seeks", "wasm"];
+const WITH_PAGE: [&str; 8] = ["editor", "guarantees", "load", "small", "large", "seeks", "topics", "wasm"];
 /// The end of a table in the document. `<!-- bench NAME -->` is its beginning.
 const END: &str = "<!-- end -->";
 

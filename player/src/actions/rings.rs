@@ -6,6 +6,9 @@ use ringside_scene::{Experiment, Movable, Performed, instructive_salt};
 use ringside_sim::plural;
 use ringside_sim::{Act, Recording, ScenarioFile, Setup};
 
+/// Enough keys for their numbers to follow the shares of the ring.
+const KEYS_TO_BALANCE: u32 = 1_000;
+
 /// Another ring for the same steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -99,20 +102,20 @@ impl Session {
         Some(file.with_ring_options(moved.ok()?))
     }
 
-    /// Repeats the scenario as it was opened, with one hashed token per node.
+    /// Repeats the scenario as it was opened, with one hashed token per node. Without filler of its own, it gets some.
     ///
     /// # Errors
     /// Why its ring has no balance to show.
     pub(crate) fn repeat_unbalanced(&mut self) -> Result<(), String> {
         let file = self.opened_file().with_vnodes(1);
+        let file = if file.filler() == 0 { file.with_filler(KEYS_TO_BALANCE) } else { file };
         let setup = file.setup();
         let founders = setup.names.len() - setup.joiners as usize;
         let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();
         let is_plain =
             setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
-        let salt = (is_plain && file.filler() > 0).then(|| instructive_salt(&members)).flatten().ok_or(
-            "This needs 2 to 16 nodes without racks or datacenters, and many keys. The playground has them.",
-        )?;
+        let salt = is_plain.then(|| instructive_salt(&members)).flatten();
+        let salt = salt.ok_or("This needs 2 to 16 nodes without racks or datacenters.")?;
         let file = file.with_ring_options(file.ring_options().clone().with_salt(salt));
         self.switch_ring(Experiment::Balance.label().to_owned(), Recording::open(file, Vec::new()));
         Ok(())

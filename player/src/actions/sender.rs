@@ -12,6 +12,8 @@ use ringside_sim::{Act, Carried, NodeState, Op, OpOutcome, Placed, Snapshot, Wha
 
 /// The most nodes of a side that are listed by name; a larger side is given as a count.
 const NAMED: usize = 6;
+/// The clients on the further sides of a partition in the playground, whose opening has introduced the first of them.
+const PEOPLE: [&str; 4] = [Race::READER, "Carol", "Dave", "Erin"];
 
 /// The node that a client sends its requests to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -82,10 +84,15 @@ impl Session {
 
     /// The client that asks this node, unless the visitor chose one.
     pub fn client_at(&self, via: NodeId) -> String {
-        match self.places(&self.snapshot()).client(via) {
-            0 => Self::CLIENT.to_owned(),
-            place => format!("{} {}", Self::CLIENT, place + 1),
-        }
+        self.client_of_group(self.places(&self.snapshot()).client(via))
+    }
+
+    /// The client of the group with this index.
+    pub(crate) fn client_of_group(&self, group: usize) -> String {
+        let Some(further) = group.checked_sub(1) else { return Self::CLIENT.to_owned() };
+        let has_people = self.is_preloaded() && self.recording().setup().centres.is_empty();
+        let person = PEOPLE.get(further).filter(|_| has_people);
+        person.map_or_else(|| format!("{} {}", Self::CLIENT, group + 1), |name| (*name).to_owned())
     }
 
     /// Text that says which client sends a request through `via`, where that client is, and how to send from another group. `None` if there

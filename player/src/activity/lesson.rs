@@ -47,13 +47,8 @@ impl Session {
             self.run.run_until(|run| ahead(&run.spots()));
         }
         let next = self.spots().iter().skip(step).position(Option::is_some).map(|ahead| step + ahead);
-        // A last stop that looks back stands just after the previous one, perhaps past the end of the run.
-        let looks_back =
-            |number: usize| self.spots()[number].is_some_and(|spot| spot.at > self.recording().ended());
         match next {
-            Some(number) if jump || looks_back(number) && self.stop_here().is_some() => {
-                self.go_to_stop(number)
-            }
+            Some(number) if jump || self.looks_back_next() => self.go_to_stop(number),
             None if self.at_end() => {
                 self.playback.halt();
                 self.say("This is the end of the lesson.");
@@ -64,6 +59,12 @@ impl Session {
                 self.playback.hurry_up(true);
             }
         }
+    }
+
+    /// Whether the next stop is a last one that looks back, and stands just past the end of the run, where playback cannot reach it.
+    pub(crate) fn looks_back_next(&self) -> bool {
+        let next = self.spots().get(self.lesson_step()).copied().flatten();
+        next.is_some_and(|spot| spot.at > self.recording().ended())
     }
 
     /// Goes back to the start of the current step or, if the clock is already there, to the previous step.

@@ -91,7 +91,8 @@ impl Session {
     pub fn is_lesson_over(&self, answers: &Answers) -> bool {
         let Some((number, _)) = self.stop().filter(|_| !self.playing()) else { return false };
         let pending = self.has_tried(number) && self.is_task_done(number, answers) == Some(false);
-        self.at_end() || !pending && self.lesson().is_some_and(|lesson| lesson.stops.len() == number + 1)
+        self.at_end() && !self.looks_back_next()
+            || !pending && self.lesson().is_some_and(|lesson| lesson.stops.len() == number + 1)
     }
 
     /// [`LessonStep::verdict`] in the author's words.

@@ -39,6 +39,7 @@ impl Session {
             Some(self.opened_file()).filter(|file| self.is_topic() && !file.lesson_tune().is_empty())?;
         let tried = Tried::of(file).ok()?;
         let mut figure = Self::open_scripted(file.clone(), Vec::new()).named(self.name().map(str::to_owned));
+        figure.run_to_end();
         figure.seek(Seek::FigureAt(tried.spot().at));
         figure.inputs.view = tried.view;
         figure.begin_tuning(file.lesson_tune()).ok()?;

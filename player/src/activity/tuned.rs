@@ -117,6 +117,19 @@ impl Tuning {
         controls
     }
 
+    /// The numbers of tokens per node that the reader may choose, and the index of the chosen one; `None` without that choice.
+    #[must_use]
+    pub fn vnodes(&self) -> Option<(Vec<u32>, usize)> {
+        let chosen = self.tuner.vnodes(&self.choices);
+        let mut all = self.tune.has(Knob::Vnodes).then(|| self.tuner.doublings())?;
+        // A script may choose any number.
+        let index = all.binary_search(&chosen).unwrap_or_else(|index| {
+            all.insert(index, chosen);
+            index
+        });
+        Some((all, index))
+    }
+
     /// The keys and nodes that the reader may move, each with its whole position.
     #[must_use]
     pub fn movable(&self) -> Vec<(Movable, u64)> {

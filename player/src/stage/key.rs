@@ -4,7 +4,11 @@ use super::Stage;
 use crate::Session;
 use ringside_core::Key;
 use ringside_scene::Selection;
+use ringside_sim::What;
 use ringside_sim::recording::check_key;
+
+/// The most preloaded keys on the ring. The names of more would leave no room for the visitor's own.
+const MOST_PRELOADED: usize = 16;
 
 impl Session {
     /// The text of the field for the key: what was typed, or else the scenario's first key.
@@ -61,6 +65,27 @@ impl Session {
             self.look_up();
         }
         result
+    }
+
+    /// The keys that stay on the playground's ring: those that are preloaded by name, or were put or deleted before a position.
+    pub(crate) fn keys_put(&self, position: u64) -> Vec<Key> {
+        if !self.is_playground() {
+            return Vec::new();
+        }
+        let trace = self.recording().trace();
+        let requests = trace.acts().take_while(|(at, _)| *at <= position).filter_map(|(_, event)| {
+            let What::Act { request, .. } = event.what else { return None };
+            trace.op(request?)
+        });
+        let written = requests.filter(|op| op.kind.is_write()).map(|op| &op.key);
+        let preloaded = self.recording().file().data().iter().map(|(key, _)| key).take(MOST_PRELOADED);
+        let mut keys: Vec<Key> = Vec::new();
+        for key in preloaded.chain(written) {
+            if !keys.contains(key) {
+                keys.push(key.clone());
+            }
+        }
+        keys
     }
 
     /// The key that the picture is about.

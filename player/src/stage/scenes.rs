@@ -15,8 +15,9 @@ impl Session {
 
     /// Looks at the scene at any simulated moment, as for an animation towards the clock.
     pub fn show<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        let keys = &self.keys_put(spot.position);
         if let Stage::Dragging(sketch) = &self.stage {
-            return sketch.show(look);
+            return sketch.show(|scene| look(&scene.with_keys(keys)));
         }
         if let Some(tried) = self.tried() {
             return tried.show(look);
@@ -33,7 +34,10 @@ impl Session {
             let view = View { snapshot: previewed.as_ref().unwrap_or(view.snapshot), ..*view };
             let is_about_key =
                 self.looks_up() && self.inputs.view.is_none_or(is_ring) && selection.request.is_none();
-            let look = |scene: &Scene<'_>| look(&if is_about_key { scene.about_key() } else { *scene });
+            let look = |scene: &Scene<'_>| {
+                let scene = if is_about_key { scene.about_key() } else { *scene }.with_keys(keys);
+                look(&if self.is_workbench() { scene.with_every_message() } else { scene })
+            };
             match self
                 .playback
                 .waypoint(&self.run)

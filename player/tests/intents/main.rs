@@ -4,9 +4,11 @@ mod moves;
 mod rules;
 mod sequences;
 
+use moves::Move;
 use proptest::collection::vec;
+use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
-use ringside_player::{Bookmark, Intent, Past, Session};
+use ringside_player::{Bookmark, Intent, Past, Seek, Session, Topic};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtin};
 
@@ -45,8 +47,8 @@ fn check(start: &Bookmark, cases: u32) {
 
 #[test]
 fn the_rules_hold_in_the_playground() {
-    // Its filler and its long start only cost time.
-    let text = builtin(PLAYGROUND).unwrap().replace("filler = 1000", "").replace("\"20s\"", "\"1s\"");
+    // Its long start only costs time.
+    let text = builtin(PLAYGROUND).unwrap().replace("\"20s\"", "\"1s\"");
     check(&bookmark(PLAYGROUND, &text), 1_500);
 }
 
@@ -69,4 +71,41 @@ fn the_rules_hold_in_a_lesson() {
 #[test]
 fn the_rules_hold_in_a_challenge() {
     check(&built_in("design-account"), 200);
+}
+
+#[test]
+fn no_move_changes_a_topics_run_or_the_cluster_behind_it() {
+    let text = builtin(PLAYGROUND).unwrap().replace("\"20s\"", "\"1s\"");
+    let start = bookmark(PLAYGROUND, &text);
+    let lesson = built_in("write-path").link.file;
+    let config =
+        Config { cases: 300, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() };
+    let sequences = (vec(moves::any(&start.link.file), 0..5), 0..6_usize, vec(moves::any(&lesson), 1..9));
+    let result = TestRunner::new(config).run(&sequences, |(before, stop, within)| {
+        let mut visitor = rules::Visitor::new(&start, true);
+        before.iter().try_for_each(|next| visitor.make(next))?;
+        let mut session = visitor.session;
+        session.handle(Seek::Pause).expect("it is never refused");
+        let own = session.bookmark();
+        session
+            .handle(Intent::Topic(Some(Topic::new("write-path", lesson.clone(), stop))))
+            .expect("it is a lesson");
+        // These two lead back to the visitor's cluster.
+        for next in within.iter().filter(|next| !matches!(next, Move::Workbench(_) | Move::Guarantees)) {
+            for intent in next.intents(&session) {
+                let generation = session.generation();
+                let is_refused = session.handle(intent).is_err();
+                prop_assert!(
+                    session.generation() == generation && session.stop_here().is_some(),
+                    "{is_refused}"
+                );
+            }
+        }
+        session.handle(Intent::Topic(None)).expect("it is never refused");
+        prop_assert_eq!(session.bookmark(), own);
+        Ok(())
+    });
+    if let Err(failure) = result {
+        panic!("{failure}");
+    }
 }

@@ -50,6 +50,7 @@ pub(crate) fn any(file: &ScenarioFile) -> impl Strategy<Value = Move> {
         vec![
             Move::Go(Seek::NextStop),
             Move::Go(Seek::Stop(1)),
+            Move::Go(Seek::Stop(4)),
             Move::Go(Seek::PreviousStop),
             Move::Answer(1),
             Move::SolveTask,

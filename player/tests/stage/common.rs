@@ -31,8 +31,9 @@ pub(crate) fn caption(session: &Session) -> String {
     look(session, |scene| scene.caption().whole())
 }
 
+/// The playground's cluster with 1,000 keys, as the experiments need them.
 pub(crate) fn playground() -> Session {
-    let mut session = open(scenario::PLAYGROUND);
+    let mut session = Session::open(open(scenario::PLAYGROUND).opened_file().with_filler(1_000), Vec::new());
     session.play_last_step(true);
     session
 }

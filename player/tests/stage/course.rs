@@ -12,7 +12,7 @@ fn course() -> Vec<(&'static str, Session)> {
     let all = builtins().map(|(name, _)| (name, open(name)));
     let course: Vec<_> =
         all.filter(|(_, session)| !session.recording().file().takeaways().is_empty()).collect();
-    assert_eq!(course.len(), 12);
+    assert_eq!(course.len(), 13);
     course
 }
 
@@ -87,8 +87,8 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
             3,
             &["With R = 1, the get returns milk, which is stale; with R = 2, it returns eggs"],
         ),
-        ("sloppy-quorum", 2, &["With a sloppy quorum, the put succeeds; with a strict quorum, it times out"]),
-        ("sloppy-quorum", 3, &["Stale read", "Bob, get cart: milk"]),
+        ("cap", 2, &["With R = 2, the get fails; with R = 1, it returns milk, which is stale"]),
+        ("sloppy-quorum", 2, &["Stale read", "Bob, get cart: milk"]),
         ("merkle-repair", 1, &["The tree of A", "The tree of B"]),
         ("vector-clocks", 1, &["with a strict quorum, it times out", "Bob, put tea: ok"]),
         ("vector-clocks", 3, &["milk (A:1), by w1: current", "tea (C:1), by w2: current"]),

@@ -17,4 +17,6 @@ mod proposals;
 mod released;
 mod ring;
 mod steps;
+mod store;
+mod topics;
 mod tuned;

@@ -51,6 +51,6 @@ fn the_opening_leads_through_any_scenario_with_a_put() {
 fn the_path_of_the_last_request_outlasts_the_selection_of_another_key() {
     let other = Selection { key: Some(Key::new("dog")), ..Selection::default() };
     let paths =
-        playground().scene(&other, |scene| [scene.path().is_some(), scene.path_of_shown_key().is_some()]);
+        playground().scene(&other, |scene| [scene.path().is_some(), scene.path_of_subject().is_some()]);
     assert_eq!(paths, [true, false]);
 }

@@ -7,6 +7,7 @@ pub(crate) mod client;
 pub(crate) mod delivery;
 pub(crate) mod exchange;
 pub(crate) mod harm;
+pub(crate) mod mending;
 pub(crate) mod modulo;
 pub(crate) mod movement;
 pub(crate) mod news;

@@ -3,6 +3,7 @@
 use super::{Beat, Scene, Subject};
 use crate::View;
 use crate::facts::balance::percent;
+use crate::facts::walk::Strategy;
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::{Key, NodeId, Ring};
@@ -37,7 +38,7 @@ impl Gesture {
 
     pub(crate) fn headline(self, view: &View<'_>) -> [String; 2] {
         match self {
-            Self::Key(_) | Self::Lookup => [format!("Replicas: {}", replicas(view)), String::new()],
+            Self::Key(_) | Self::Lookup => view.key().map(|key| hashed(view, key)).unwrap_or_default(),
             Self::Node { node, share, .. } => {
                 let now = percent(share_of(view.snapshot.plan.ring(), node));
                 [format!("{} owns {now} %", view.label(node)), format!("{} % before", percent(share))]
@@ -113,8 +114,23 @@ fn listed(view: &View<'_>, nodes: &[NodeId]) -> String {
     nodes.iter().map(|node| view.label(*node).to_string()).collect::<Vec<_>>().join(", ")
 }
 
-fn replicas(view: &View<'_>) -> String {
-    listed(view, &view.key().map(|key| view.snapshot.owners(key)).unwrap_or_default())
+/// A key's position, and the replicas that follow from it. A question about those hides them.
+fn hashed(view: &View<'_>, key: &Key) -> [String; 2] {
+    /// The most letters of a key that fit the middle of the ring.
+    const LETTERS: usize = 12;
+    let ring = view.snapshot.plan.ring();
+    let hash = format!("hash({})", text::clipped(key.as_str(), LETTERS));
+    let hash =
+        if ring.options().size().is_some() { format!("{hash} = {}", view.position_name(key)) } else { hash };
+    let replicas = listed(view, &view.snapshot.owners(key));
+    let found = match Strategy::of(ring) {
+        _ if view.selection.asked || replicas.is_empty() => String::new(),
+        Strategy::NextNodes | Strategy::DistinctNodes | Strategy::NextPartitions => {
+            format!("then clockwise: {replicas}")
+        }
+        Strategy::Racks | Strategy::Datacenters => format!("replicas: {replicas}"),
+    };
+    [hash, found]
 }
 
 /// The side of the first node, and the other one.

@@ -96,10 +96,12 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
 }
 
 impl Scene<'_> {
-    /// [`Scene::path`], unless the picture has turned to another key since that request.
+    /// [`Scene::path`], while the picture is about that request.
     #[must_use]
-    pub fn path_of_shown_key(&self) -> Option<Path> {
-        let is_shown = self.phase.is_some() || self.view.key() == Some(&self.followed_request()?.key);
+    pub fn path_of_subject(&self) -> Option<Path> {
+        let is_shown = self.phase.is_some()
+            || matches!(self.beat.subject, Subject::Request(_))
+                && self.view.key() == Some(&self.followed_request()?.key);
         is_shown.then(|| self.path()).flatten()
     }
 

@@ -11,7 +11,7 @@ use crate::facts::versions::Conflict;
 use crate::facts::writes::{self, Defeat};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
-use ringside_core::{Kind, Level, Message, NodeId, Value};
+use ringside_core::{Kind, Level, Message, NodeId, ReadRepair, Value};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
@@ -234,6 +234,24 @@ pub(crate) fn overwritten(view: &View<'_>, get: &Op) -> Option<String> {
     })?;
     let [lost, kept] = [lost.op, winner].map(|write| text::written(view.trace(), write));
     Some(format!("Last-write-wins discards {lost}, which the writer of {kept} had not seen."))
+}
+
+/// What a get without read repair has left: the replicas that it heard from and that still lack what it returned.
+pub(crate) fn unrepaired(view: &View<'_>, get: &Op) -> Option<String> {
+    let is_off = view.snapshot.config.read_repair == ReadRepair::Off;
+    let end = get
+        .end_by(view.position)
+        .filter(|end| is_off && !get.kind.is_write() && end.outcome == OpOutcome::Ok)?;
+    let write =
+        answer::writers(view.trace(), end).next().filter(|_| Flaw::of(view.recording, get).is_none())?;
+    let is_stale = |node: &NodeId| {
+        let held = view.snapshot.nodes[node.index()].store.get(&get.key);
+        let order = view.recording.write_order();
+        held.is_some_and(|held| writes::made(view.trace(), held).all(|old| order.supersedes(write, old)))
+    };
+    let stale: Vec<NodeId> = end.replies.iter().copied().filter(is_stale).collect();
+    (!stale.is_empty())
+        .then(|| format!("Read repair is off, which leaves {} stale.", text::few(view, &stale)))
 }
 
 /// The replicas that a get's read repair has updated so far.

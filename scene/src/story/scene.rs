@@ -28,6 +28,10 @@ pub struct Scene<'a> {
     /// In a comparison whose sides differ only in time: what both draw to one scale. Otherwise empty.
     pub(crate) periods: &'a [Period],
     pub(crate) gesture: Option<Gesture>,
+    /// See [`Scene::with_keys`].
+    pub(crate) keys: &'a [Key],
+    /// See [`Scene::with_every_message`].
+    pub(crate) has_every_message: bool,
 }
 
 impl Story {
@@ -46,6 +50,8 @@ impl Story {
             side: None,
             periods: &[],
             gesture: None,
+            keys: &[],
+            has_every_message: false,
         })
     }
 
@@ -99,6 +105,8 @@ impl Story {
             side: None,
             periods: &[],
             gesture: None,
+            keys: &[],
+            has_every_message: false,
         })
     }
 
@@ -122,6 +130,18 @@ impl<'a> Scene<'a> {
     #[must_use]
     pub const fn view(&self) -> &View<'a> {
         &self.view
+    }
+
+    /// The same moment, with these keys on the ring besides the one that it is about.
+    #[must_use]
+    pub const fn with_keys(&self, keys: &'a [Key]) -> Self {
+        Self { keys, ..*self }
+    }
+
+    /// The same moment, also with the acks and repairs in flight that its story does not mention.
+    #[must_use]
+    pub const fn with_every_message(&self) -> Self {
+        Self { has_every_message: true, ..*self }
     }
 
     /// The beat that is being narrated.

@@ -5,7 +5,7 @@ use super::{Beat, Gesture, Presentation, Scene};
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Mark, Point};
 use crate::{Selection, Size};
-use ringside_core::{Config, RequestId};
+use ringside_core::{Config, Key, RequestId};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -30,6 +30,7 @@ pub(crate) struct Stamp {
     beat: Beat,
     exact: bool,
     gesture: Option<Gesture>,
+    keys: Vec<Key>,
     phase: Option<(RequestId, Phase)>,
     presentation: Presentation,
     selection: Selection,
@@ -54,6 +55,7 @@ impl Stamp {
             beat: scene.beat,
             exact: scene.exact,
             gesture: scene.gesture,
+            keys: scene.keys.to_vec(),
             phase: scene.phase,
             presentation: scene.presentation,
             selection: scene.view.selection.clone(),

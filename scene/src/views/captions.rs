@@ -8,7 +8,7 @@ use crate::narration::narrate::{self, Sentence};
 use crate::narration::text;
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
-use crate::story::{Gesture, Scene, Subject, conclusions, requests};
+use crate::story::{Gesture, Scene, Subject, conclusions, requests, stop_at};
 use ringside_core::{Change, Message, Note};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::Knob;
@@ -78,6 +78,15 @@ impl Scene<'_> {
             && self.view.trace().requests().is_empty()
     }
 
+    /// Whether a lesson's stop speaks of a key before any request or fault.
+    fn introduces_key(&self) -> bool {
+        let view = &self.view;
+        self.beat.subject == Subject::Cluster
+            && view.begun().iter().all(Op::is_preloaded)
+            && matches!(self.action(), None | Some(Act::Note | Act::Slow { .. }))
+            && stop_at(view).zip(view.key()).is_some_and(|(stop, key)| stop.quotes(key))
+    }
+
     fn stepped(&self) -> Option<(&Op, Phase)> {
         self.phase.and_then(|(request, phase)| Some((self.view.trace().op(request)?, phase)))
     }
@@ -112,9 +121,12 @@ impl Scene<'_> {
             Subject::Request(_) if matches!(self.action(), Some(Act::Release(_))) => None,
             Subject::Request(request) => then.trace().op(request).map(|op| {
                 let usual = requests::caption(&then, op);
-                let is_chosen = self.presentation.tune.has(Knob::Setting(Tunable::Versions));
-                match is_chosen.then(|| requests::overwritten(&then, op)).flatten() {
-                    Some(loss) => Sentence::new(usual.lead, loss),
+                let is_chosen = |tunable| self.presentation.tune.has(Knob::Setting(tunable));
+                let loss = is_chosen(Tunable::Versions).then(|| requests::overwritten(&then, op)).flatten();
+                let left =
+                    || is_chosen(Tunable::ReadRepair).then(|| requests::unrepaired(&self.view, op)).flatten();
+                match loss.or_else(left) {
+                    Some(cost) => Sentence::new(usual.lead, cost),
                     None => usual,
                 }
             }),
@@ -145,7 +157,8 @@ impl Scene<'_> {
     /// The subject in a few words, and a line below them. `None` for a request, whose quorum is the headline.
     pub(crate) fn headline(&self) -> Option<[String; 2]> {
         let view = &self.view;
-        if let Some(gesture) = self.gesture.or(self.is_about_placement().then_some(Gesture::Lookup)) {
+        let looks_up = || (self.is_about_placement() || self.introduces_key()).then_some(Gesture::Lookup);
+        if let Some(gesture) = self.gesture.or_else(looks_up) {
             return Some(gesture.headline(view));
         }
         if let Some((op, phase)) = self.stepped().filter(|(_, phase)| *phase != Phase::Answer) {

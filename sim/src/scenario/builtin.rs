@@ -21,6 +21,7 @@ const NEWER: &[(&str, &str)] = scenarios![
     "quorum-overlap",
     "read-path",
     "sloppy-quorum",
+    "cap",
     "vector-clocks",
     "merkle-repair",
     "gossip",
@@ -84,6 +85,11 @@ const EARLIER: &[(&str, &str)] = scenarios![
     "sloppy-quorum" in "earlier",
     "design-cart" in "earlier",
     "five-nodes" in "earlier/4657587a",
+    "hash-ring" in "earlier/5725c8a2",
+    "load-balance" in "earlier/5725c8a2",
+    "vector-clocks" in "earlier/5725c8a2",
+    "merkle-repair" in "earlier/5725c8a2",
+    "gossip" in "earlier/5725c8a2",
 ];
 
 /// The earlier editions of the built-in scenario of that name.
@@ -117,6 +123,11 @@ mod tests {
             "#v1.p.AQ1zbG9wcHktcXVvcnVt9NvxuwsAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawwSD3s",
             "#v1.p.AQtkZXNpZ24tY2FydLOlppULAAAAAQAAAABkAQFBCgEBQh4BAUMyAQFERgEBRVoDBGNhcnRjDE9_6w",
             "#v1.p.AQpmaXZlLW5vZGVzuJrm2wYAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawnoB2zAlus",
+            "#v1.d.HcotDsJAEMXxfcysgCDRGAymBoXlqxqNm5QNuwmdNrslWLgGCZdAEU7BkSgrXvKS_w9DL8kXMejp-3y9x8YY9DNHYDUC1lOgnAObBbAtgd2BuJLYVcS1hPOEWN01zYiTb9qCuHNSL4kvycW9zWTgg82Vm9apzZ6jhP7-FYnq7f55_AA",
+            "#v1.p.AQxsb2FkLWJhbGFuY2Xf0MHmAgAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaCfQDIygiSg",
+            "#v1.p.AQ12ZWN0b3ItY2xvY2tzpfCB1AIAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGOprlIr",
+            "#v1.d.Lco9DoJAGIThHRYaExtbExtbLVx-LfGvtrYxGrYgQCB7CA7HASg4CDVD8hXzPs1g21hX1fbsbPcr3TD1Y6CUAqcKIN8AtwNwN8DjBTw_2qsuPmN2THhkohMTX5kkZ9I3k319Twe86rYuqBFDMRJjMRFTMVvFf94v",
+            "#v1.p.AQZnb3NzaXDunuriAQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0Ywl8e4U",
         ];
         assert_eq!(links.len(), super::EARLIER.len());
         for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {

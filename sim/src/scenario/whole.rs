@@ -230,6 +230,13 @@ impl ScenarioFile {
         })
     }
 
+    /// A copy with this many further preloaded keys, but at most [`ScenarioFile::MAX_FILLER`].
+    #[must_use]
+    pub fn with_filler(&self, keys: u32) -> Self {
+        let filler = keys.min(Self::MAX_FILLER);
+        Self::new(self.scenario().clone(), Extras { filler, ..Extras::clone(&self.extras) })
+    }
+
     /// A copy with other preloaded data.
     pub(crate) fn with_data(&self, data: Vec<(Key, Value)>) -> Self {
         Self::new(self.scenario().clone(), Extras { data, ..Extras::clone(&self.extras) })

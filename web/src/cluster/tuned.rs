@@ -136,13 +136,7 @@ impl Cluster {
 
 /// The slider of the tokens per node, if the reader has one.
 fn vnodes(tuning: &Tuning, run: &Recording) -> Option<Json> {
-    let chosen = tuning.tuner().vnodes(tuning.choices());
-    let mut all = tuning.tune().has(Knob::Vnodes).then(|| tuning.tuner().doublings())?;
-    // A script may choose any number.
-    let index = all.binary_search(&chosen).unwrap_or_else(|index| {
-        all.insert(index, chosen);
-        index
-    });
+    let (all, index) = tuning.vnodes()?;
     let choices: Json = all.iter().map(|vnodes| json!([vnodes.to_string(), vnodes.to_string()])).collect();
     let label = run.file().look().words.word("Virtual nodes");
     Some(

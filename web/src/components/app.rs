@@ -10,6 +10,7 @@ use super::lessons::{challenge::Challenge, index::Index, recap::Recap, step::Les
 use super::opening;
 use super::playground::Playground;
 use super::stage::{narration::Narration, views::StageViews};
+use super::topic::{TopicBar, TopicPanel};
 use super::transport::bar::Transport;
 use super::widgets::staggered::Staggered;
 use super::workbench;
@@ -18,7 +19,7 @@ use crate::hooks::{Page, STILL, saved_visit, use_checks, use_media, use_palette,
 use crate::keys::use_transport_keys;
 use crate::paint::{Frames, Stage};
 use crate::state::route::Look;
-use crate::state::{Mode, Panel, Screen, share};
+use crate::state::{Mode, Panel, Screen, share, topic};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -54,11 +55,13 @@ pub(crate) fn App() -> Html {
     }
     let look = Look::of(&page.session());
     let name = page.scenario();
-    use_effect_with(page.ui.screen.is_none().then_some(look), move |look| {
+    let topic = topic::shown(&page.session());
+    use_effect_with((page.ui.screen.is_none() && topic.is_none()).then_some(look), move |look| {
         if let Some(look) = look {
             opening::remember(*look, name.as_deref());
         }
     });
+    use_effect_with(topic, |topic| topic.as_deref().into_iter().for_each(opening::replace_fragment));
     let title = opening::title(page.mode(), &page.session().recording().scenario().title);
     use_effect_with(title, |title| {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
@@ -94,6 +97,7 @@ fn layout(page: &Page) -> Html {
             };
         }
         Mode::Playground => ("main story", html! { <Staggered turn=2><Playground/></Staggered> }),
+        Mode::Topic => ("main story topic", html! { <Staggered turn=0><TopicPanel/></Staggered> }),
         Mode::Lesson => ("main story taught", Html::default()),
         Mode::Challenge => {
             ("main story taught designing", html! { <Staggered turn=2><Challenge/></Staggered> })
@@ -108,14 +112,14 @@ fn layout(page: &Page) -> Html {
                 aria-busy={page.handle.busy().then_some("true")}>
                 <Staggered turn=0>
                     <Narration/>
-                    if !lecture { <Lesson/> }
+                    if !lecture && mode != Mode::Topic { <Lesson/> }
                 </Staggered>
                 <Staggered turn=1><StageViews/></Staggered>
-                if !lecture { <Staggered turn=0><Transport/></Staggered> }
+                if !lecture { <Staggered turn=0>if mode == Mode::Topic { <TopicBar/> } else { <Transport/> }</Staggered> }
                 { beside }
             </main>
-            // The playground shows no verdicts, and a challenge has its own.
-            if !matches!(mode, Mode::Playground | Mode::Challenge) { <Checks/> }
+            // The playground and its topics show no verdicts, and a challenge has its own.
+            if !matches!(mode, Mode::Playground | Mode::Topic | Mode::Challenge) { <Checks/> }
             if page.ui.help { <Help/> }
             if page.ui.glossary { <Glossary/> }
             if page.ui.sharing { <Share/> }

@@ -10,6 +10,7 @@ mod lessons;
 mod opening;
 mod playground;
 mod stage;
+mod topic;
 mod transport;
 mod widgets;
 mod workbench;

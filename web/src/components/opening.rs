@@ -1,10 +1,10 @@
 //! The page's URL: what it asks to open, and keeping it in step with what is shown.
 
 use crate::handle::Handle;
-use crate::hooks::{STILL, is_revisited, media};
+use crate::hooks::{Page, STILL, is_revisited, media};
 use crate::state::route::{Look, Route};
 use crate::state::visit::Visit;
-use crate::state::{Depth, Mode, Screen, Ui, UiAction};
+use crate::state::{Depth, Mode, Screen, Ui, UiAction, topic};
 use ringside_player::{Bookmark, Intent, Past, Seek, Session};
 use ringside_scene::markdown::plain;
 use ringside_sim::scenario::PLAYGROUND;
@@ -15,7 +15,7 @@ use web_sys::HashChangeEvent;
 use yew::prelude::*;
 
 thread_local! {
-    /// While a [`Screen`] is shown, the fragment from which the visitor came. Going back there keeps the run.
+    /// While a [`Screen`] or a topic is shown, the fragment from which the visitor came. Going back there keeps the run.
     static BEHIND: RefCell<Option<String>> = RefCell::default();
     /// The fragment that opened the run on the page.
     static OPENED: RefCell<String> = RefCell::default();
@@ -25,7 +25,7 @@ thread_local! {
 
 /// The initial session and UI state: those of the saved visit, or what the URL asks for.
 pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
-    OPENED.set(Some(fragment()).filter(|now| Screen::at(now).is_none()).unwrap_or_default());
+    OPENED.set(Some(fragment()).filter(|now| !is_aside(now)).unwrap_or_default());
     let resumed = visit.as_mut().and_then(Visit::session);
     let is_lost = visit.is_some() && resumed.is_none();
     let (session, intents) = resumed.unwrap_or_else(|| {
@@ -44,6 +44,7 @@ pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
     let handle = Handle::new(session);
     handle.keep_still(media(STILL));
     intents.into_iter().for_each(|intent| handle.send(intent));
+    open_topic(&handle, &fragment());
     let mut ui = visit.map(|visit| visit.ui).unwrap_or_default();
     if is_lost {
         // A selection made in another run means nothing in this one.
@@ -56,13 +57,20 @@ pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
 pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<Ui>) {
     let now = fragment();
     ui.dispatch(UiAction::Screen(Screen::at(&now)));
-    if Screen::at(&now).is_some() {
-        let old = change.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::old_url).unwrap_or_default();
-        let old = old.find('#').map_or("", |hash| &old[hash..]);
-        if Screen::at(old).is_none() {
+    if handle.read().is_topic() || topic::is_asked(&now) {
+        ui.dispatch(UiAction::NewRun);
+    }
+    if !topic::is_asked(&now) {
+        handle.leave_topic();
+    }
+    if is_aside(&now) {
+        let old = change.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::old_url);
+        let old = old.as_deref().map(|old| old.find('#').map_or("", |hash| &old[hash..]));
+        if let Some(old) = old.filter(|old| !is_aside(old)) {
             BEHIND.set(Some(old.to_owned()));
         }
-        return handle.send(Seek::Pause);
+        handle.send(Seek::Pause);
+        return open_topic(handle, &now);
     }
     let is_traversal = change.has_type::<HashChangeEvent>() && is_revisited();
     let is_same_run = Route::is_same_run(&OPENED.replace(now.clone()), &now);
@@ -86,8 +94,52 @@ pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<
     }
 }
 
+/// Whether a fragment shows something in place of the visitor's run, which stays behind it.
+fn is_aside(fragment: &str) -> bool {
+    Screen::at(fragment).is_some() || topic::is_asked(fragment)
+}
+
+/// Opens the topic that a fragment asks for, if it asks for one.
+fn open_topic(handle: &Handle, fragment: &str) {
+    match topic::asked(fragment) {
+        Some(Ok(topic)) => handle.send(Intent::Topic(Some(topic))),
+        Some(Err(notice)) => {
+            handle.leave_topic();
+            handle.send(Intent::Warn(notice));
+        }
+        None => {}
+    }
+}
+
+/// Goes to the playground or the workbench, with the run that is on the page or behind it.
+pub(super) fn show_own_run(page: &Page, depth: Depth) {
+    let is_topic = page.session().is_topic();
+    if page.ui.screen.is_some() || is_topic || page.depth() != depth {
+        add_history_entry();
+    }
+    page.dispatch(UiAction::Screen(None));
+    if is_topic {
+        page.dispatch(UiAction::NewRun);
+    }
+    show_depth(&page.handle, &page.ui.dispatcher(), depth);
+}
+
+/// Goes to the playground: with the visitor's run if that is the playground's own, and otherwise with the one that was left there.
+pub(super) fn show_playground(page: &Page) {
+    let is_home = {
+        let session = page.session();
+        session.behind_topic().unwrap_or(&session).is_preloaded()
+    };
+    if is_home {
+        show_own_run(page, Depth::Story);
+    } else {
+        RETURNS.set(true);
+        go_to(PLAYGROUND, Depth::Story);
+    }
+}
+
 /// Enters or leaves the workbench, with the same run.
-pub(super) fn show_depth(handle: &Handle, ui: &UseReducerDispatcher<Ui>, depth: Depth) {
+fn show_depth(handle: &Handle, ui: &UseReducerDispatcher<Ui>, depth: Depth) {
     let leaves = depth == Depth::Story && handle.read().is_workbench();
     handle.send(Intent::Workbench(depth == Depth::Explore));
     if leaves {
@@ -97,14 +149,8 @@ pub(super) fn show_depth(handle: &Handle, ui: &UseReducerDispatcher<Ui>, depth: 
     }
 }
 
-/// Goes to the playground, with the run that was left there.
-pub(super) fn return_to_playground() {
-    RETURNS.set(true);
-    go_to(PLAYGROUND, Depth::Story);
-}
-
 /// Copies the current history entry, so that Back returns to it after the layout has changed.
-pub(super) fn add_history_entry() {
+fn add_history_entry() {
     if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
         // Where a page may not do this, such as in a sandboxed frame, Back leaves the page.
         let _ = history.push_state(&history.state().unwrap_or_default(), "");
@@ -118,10 +164,15 @@ pub(super) fn link(name: &str, depth: Depth) -> String {
 
 /// Opens a built-in scenario, as a link to it would.
 pub(super) fn go_to(name: &str, depth: Depth) {
-    let (Some(window), to) = (web_sys::window(), link(name, depth)) else { return };
+    go_to_fragment(&link(name, depth));
+}
+
+/// Opens a fragment of the page's own, as a link to it would.
+pub(super) fn go_to_fragment(to: &str) {
+    let Some(window) = web_sys::window() else { return };
     // Neither call fails for our own fragment. Setting the current fragment fires no `hashchange`, so dispatch one.
     if fragment() != to {
-        let _ = window.location().set_hash(&to);
+        let _ = window.location().set_hash(to);
     } else if let Ok(event) = Event::new("hashchange") {
         let _ = window.dispatch_event(&event);
     }
@@ -137,17 +188,18 @@ pub(super) fn show(screen: Screen) {
 
 /// Writes the run's [`Look`] into the URL, without opening anything or adding a history entry.
 pub(super) fn remember(look: Look, name: Option<&str>) {
-    let history = web_sys::window().and_then(|window| window.history().ok());
-    let left_screen = Screen::at(&fragment()).is_some();
-    let fragment = if left_screen { BEHIND.take().unwrap_or_default() } else { fragment() };
-    let said = Route::parse(&fragment).look();
-    if let Some(history) = history.filter(|_| left_screen || said != look) {
+    let has_returned = is_aside(&fragment());
+    let fragment = if has_returned { BEHIND.take().unwrap_or_default() } else { fragment() };
+    if has_returned || Route::parse(&fragment).look() != look {
+        replace_fragment(&look.written(&fragment, name));
+    }
+}
+
+/// Writes a fragment into the URL, without opening anything or adding a history entry.
+pub(super) fn replace_fragment(fragment: &str) {
+    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
         // Where a page may not do this, such as in a sandboxed frame, the URL stays as it is.
-        let _ = history.replace_state_with_url(
-            &history.state().unwrap_or_default(),
-            "",
-            Some(&look.written(&fragment, name)),
-        );
+        let _ = history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(fragment));
     }
 }
 
@@ -158,7 +210,7 @@ fn fragment() -> String {
 /// What the page's URL asks for, and a notice about what of that cannot be opened.
 fn asked() -> (Bookmark, Option<String>) {
     let fragment = fragment();
-    Route::parse(if Screen::at(&fragment).is_some() { "" } else { &fragment }).bookmark()
+    Route::parse(if is_aside(&fragment) { "" } else { &fragment }).bookmark()
 }
 
 /// The window's title for an area of the page, with the scenario's title.
@@ -170,6 +222,8 @@ pub(super) fn title(mode: Mode, scenario: &str) -> String {
         Mode::Screen(Screen::Recap) => "Ringside: Recap".to_owned(),
         Mode::Screen(Screen::Editor) => "Ringside: Editor".to_owned(),
         Mode::Workbench => format!("Ringside: {about} (Workbench)"),
-        Mode::Playground | Mode::Lesson | Mode::Challenge | Mode::Lecture => format!("Ringside: {about}"),
+        Mode::Playground | Mode::Topic | Mode::Lesson | Mode::Challenge | Mode::Lecture => {
+            format!("Ringside: {about}")
+        }
     }
 }

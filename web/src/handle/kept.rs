@@ -21,6 +21,7 @@ impl Handle {
 
     /// Opens the run of a bookmark, and shows what it was left at.
     pub(crate) fn open(&self, bookmark: Bookmark) {
+        self.leave_topic();
         self.leave_counterexample();
         let notice = is_big(bookmark.link.file.setup()).then_some(LAYING_OUT);
         let resume = Intent::Resume(Box::new(bookmark.clone()));
@@ -36,6 +37,13 @@ impl Handle {
         }
         self.send(Intent::Workbench(bookmark.is_workbench));
         true
+    }
+
+    /// Returns to the visitor's own run, if a topic stands in for it.
+    pub(crate) fn leave_topic(&self) {
+        if self.read().is_topic() {
+            self.send(Intent::Topic(None));
+        }
     }
 
     /// Returns whether a counterexample stood in for the visitor's own run.

@@ -85,7 +85,8 @@ impl Page {
 
     /// As [`Page::with_scene`], laid out as on the stage.
     pub(crate) fn with_staged_scene<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        self.with_scene(|scene| look(&scene.presented(self.stage.presentation())))
+        let presentation = self.session().presentation(self.stage.presentation());
+        self.with_scene(|scene| look(&scene.presented(presentation)))
     }
 
     /// Whether the ring shows the worst case for the settings instead of the run.
@@ -141,6 +142,7 @@ impl Page {
             _ if let Some(screen) = self.ui.screen => Mode::Screen(screen),
             _ if self.ui.lecture => Mode::Lecture,
             Depth::Explore => Mode::Workbench,
+            Depth::Story if self.session().is_topic() => Mode::Topic,
             Depth::Story if self.session().lesson().is_some() => Mode::Lesson,
             Depth::Story if self.session().challenge().is_some() => Mode::Challenge,
             Depth::Story => Mode::Playground,
@@ -161,15 +163,20 @@ impl Page {
     /// Selects a thing that was pressed on the stage. The playground has one at a time, and pauses so that it stays in its place.
     pub(crate) fn touch(&self, thing: Thing) {
         let node = if let Thing::Node(node) = thing { Some(node) } else { None };
-        let chooses_side = node.is_some() && self.session().chosen_side().is_some();
+        let is_choice =
+            self.session().tuning().is_some() || node.is_some() && self.session().chosen_side().is_some();
         self.send(Intent::Touch(node));
         if self.mode() == Mode::Playground {
-            if matches!(thing, Thing::Message(_)) {
-                self.send(Seek::Pause);
-            }
             self.dispatch(UiAction::Deselect);
-            self.dispatch(UiAction::Select(thing));
-        } else if !chooses_side {
+            match thing {
+                Thing::Key(key) => self.send(Intent::TypeKey(key.as_str().to_owned())),
+                Thing::Message(_) => {
+                    self.send(Seek::Pause);
+                    self.dispatch(UiAction::Select(thing));
+                }
+                Thing::Node(_) | Thing::Request(_) => self.dispatch(UiAction::Select(thing)),
+            }
+        } else if !is_choice {
             self.select(thing);
         }
     }

@@ -59,9 +59,10 @@ fn keep(page: &Page) {
     let crashed = root.and_then(|root| root.get_attribute("data-state")).as_deref() == Some("failed");
     let kept = !crashed
         && window.location().hash().is_ok_and(|address| {
-            // Save the visitor's own run rather than a counterexample, which can be found again.
+            // Save the visitor's own run rather than a counterexample, which can be found again, or a topic, which the URL names.
             let session = page.session();
-            let text = visit::write(session.set_aside().unwrap_or(&session), &page.ui, &address);
+            let own = session.set_aside().or_else(|| session.behind_topic()).unwrap_or(&session);
+            let text = visit::write(own, &page.ui, &address);
             store.set_item(NAME, &text).is_ok()
         });
     if kept {

@@ -250,7 +250,7 @@ impl Stage {
                 self.paint(scene, Some(pair), drawn, turn);
             });
             if compared.is_none() {
-                self.paint(&scene.presented(self.presentation()), None, drawn, turn);
+                self.paint(&scene.presented(session.presentation(self.presentation())), None, drawn, turn);
             }
         });
     }

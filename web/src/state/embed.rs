@@ -133,6 +133,14 @@ impl PlayerLine {
 
     /// The line and the run for a fence: the session as it stands or, `as_challenge`, its challenge as a reader begins it.
     pub(crate) fn with_run(session: &Session, as_challenge: bool) -> (Self, Cow<'_, Recording>) {
+        if session.tuning().is_some() && session.lesson().is_none() {
+            // The figure of a topic needs neither its lesson nor the author's checks.
+            let file = session.opened_file().edited(|scenario| {
+                scenario.lesson = None;
+                scenario.expectations.clear();
+            });
+            return (Self::of(session), Cow::Owned(Recording::open(file, Vec::new())));
+        }
         if !as_challenge {
             return (Self::of(session), Cow::Borrowed(session.recording()));
         }

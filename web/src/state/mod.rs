@@ -8,6 +8,7 @@ pub(crate) mod progress;
 pub(crate) mod route;
 pub(crate) mod share;
 mod tabs;
+pub(crate) mod topic;
 mod ui;
 pub(crate) mod visit;
 

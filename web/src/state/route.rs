@@ -193,7 +193,7 @@ impl Look {
     pub(crate) fn of(session: &Session) -> Self {
         Self {
             depth: Depth::of(session.is_workbench()),
-            view: session.picked_view(),
+            view: session.chosen_view(),
             guarantees: session.shows_guarantees(),
         }
     }

@@ -108,7 +108,8 @@ impl Session {
         } else {
             self.run.with_setup(setup)
         };
-        let mut trial = Trial::new(recording, self.run.spot(), self.run.at_once() * 20);
+        let mut trial =
+            Trial::new(recording, self.run.spot(), self.run.at_once() * 20, self.client_of_group(1));
         if let Some(remedy) = remedy {
             perform(&mut trial, remedy, key, None)?;
             trial.postpone(Span::from_millis(1))?;

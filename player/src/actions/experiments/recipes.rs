@@ -118,13 +118,14 @@ pub(super) fn split(trial: &mut Trial, key: &Key) -> Result<(), String> {
     let side: Vec<NodeId> = before.take(members / 2 - 1).chain([first]).collect();
     let context = trial.context(key, first, &snapshot);
     trial.act(Act::Partition(vec![side]))?;
-    for (client, via) in [("client 2", first), (Session::CLIENT, second)] {
+    let other = &trial.other_client.clone();
+    for (client, via) in [(other.as_str(), first), (Session::CLIENT, second)] {
         trial.pause()?;
         let request = trial.put(client, via, key, context.clone())?;
         await_fallbacks(trial, request)?;
     }
     trial.pause()?;
-    let get = trial.get("client 2", first, key)?;
+    let get = trial.get(other, first, key)?;
     trial.await_answer(get)
 }
 

@@ -22,16 +22,30 @@ pub(super) struct Trial {
     /// The last position that may be simulated. It bounds how long the page blocks.
     limit: u64,
     cursor: Cursor,
+    /// The client on the smaller side of a partition.
+    pub(super) other_client: String,
 }
 
 impl Trial {
-    pub(super) fn new(recording: Recording, here: Spot, events: u64) -> Self {
-        Self { recording, here, begun: here, limit: here.position + events, cursor: Cursor::default() }
+    pub(super) fn new(recording: Recording, here: Spot, events: u64, other_client: String) -> Self {
+        Self {
+            recording,
+            here,
+            begun: here,
+            limit: here.position + events,
+            cursor: Cursor::default(),
+            other_client,
+        }
     }
 
     /// A copy, for an attempt that may be given up.
     pub(super) fn fork(&self) -> Self {
-        Self { recording: self.recording.clone(), cursor: Cursor::default(), ..*self }
+        Self {
+            recording: self.recording.clone(),
+            cursor: Cursor::default(),
+            other_client: self.other_client.clone(),
+            ..*self
+        }
     }
 
     /// The run, the position from which to play it, and that of the outcome.

@@ -3,6 +3,7 @@
 use super::dial::Dial;
 use crate::Size;
 use crate::draw::canvas::Canvas;
+use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape};
 use crate::draw::parts::transform;
@@ -49,6 +50,25 @@ impl Row {
         let words = words.into();
         let (width, height) = (lettering.width(&words), lettering.size + 2.5);
         Self { marks: vec![Mark::text(Point::default(), words, lettering, ink)], width, height }
+    }
+
+    /// A word in an outlined chip, as a message without a value has it.
+    pub(super) fn word(word: &str, size: f64) -> Self {
+        let lettering = Lettering::plain(size).bold();
+        let chip = Chip { text: word, lettering, size: Size::new(lettering.width(word) + 12.0, size + 6.0) };
+        Self {
+            marks: chip.marks(Point::default(), Finish::Outlined),
+            width: chip.size.width,
+            height: chip.size.height,
+        }
+    }
+
+    /// This row, with another one below it.
+    pub(super) fn above(self, lower: Self) -> Self {
+        let width = self.width.max(lower.width);
+        let height = self.height + lower.height;
+        let [up, down] = [-lower.height, self.height].map(|shift| Point::new(0.0, shift / 2.0));
+        Self { marks: [self.at(up), lower.at(down)].concat(), width, height }
     }
 
     pub(crate) const fn width(&self) -> f64 {

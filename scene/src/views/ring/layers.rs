@@ -20,7 +20,7 @@ use crate::facts::progress;
 use crate::narration::text;
 use crate::views::callouts;
 use crate::{Size, View};
-use ringside_core::NodeId;
+use ringside_core::{Key, NodeId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{NodeState, Op};
 use std::collections::BTreeMap;
@@ -141,7 +141,8 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
 
     let named = nodes(view, dial, canvas);
     places::further_tokens(view, dial, canvas);
-    key_and_walk(view, dial, canvas);
+    let further = places::further_dots(view, dial, staging.keys, canvas);
+    keys_and_walk(view, dial, &further, canvas);
     let mut kept_free = labels::usual_places(dial, canvas.placer(), &parties, chip);
     // A coordinator without a value has only its word, which would otherwise end up beside the client, and seem to name that.
     if let Some((node, _)) =
@@ -160,6 +161,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     places::numbers(view, dial, canvas);
     partition.name(view, dial, room(dial), canvas);
     changed.iter().for_each(|changed| changed.draw_label(view, dial, course(changed), canvas));
+    places::further_names(view, dial, &further, canvas);
 
     // These come last, so that no label moves when a node is selected.
     for (node, radius) in named {
@@ -177,9 +179,16 @@ pub(crate) fn reserve(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 
 /// Draws the keys, and the way of the current one to its replicas.
 pub(crate) fn key_and_walk(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    keys_and_walk(view, dial, &[], canvas);
+}
+
+/// As [`key_and_walk`], without the keys that are `drawn` already.
+fn keys_and_walk(view: &View<'_>, dial: &Dial, drawn: &[&Key], canvas: &mut Canvas) {
     canvas.draw_all(node::badges(view, dial));
     walk::draw(view, dial, canvas);
-    places::keys(view, dial, &named_keys(view, dial), canvas);
+    let mut named = named_keys(view, dial);
+    named.retain(|named| !drawn.contains(&named.key));
+    places::keys(view, dial, &named, canvas);
     walk::skipped(view, dial, canvas);
 }
 

@@ -7,8 +7,9 @@ use super::partition::Partition;
 use super::routes::{Lane, Link, Routes};
 use super::staging::Staging;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
-use crate::draw::mark::{Ink, Mark, Point, arrowhead, cross};
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead, cross};
 use crate::draw::placer::Weight;
 use crate::facts::probe;
 use crate::facts::{delivery, writes};
@@ -103,6 +104,9 @@ impl<'a> Lines<'a> {
                 } else if fate.is_some() {
                     canvas.underlay(arrow(course));
                     draw_cargo(view, dial, message, course, canvas);
+                    if message.envelope.message.kind() == Kind::Repair && !view.selection.quiz && !dial.bare {
+                        name_repair(view, dial, course, canvas);
+                    }
                 }
                 continue;
             };
@@ -114,7 +118,7 @@ impl<'a> Lines<'a> {
     }
 }
 
-/// Puts on the line of a handoff or a repair what it has brought. No client's card says that.
+/// Puts on the line of a handoff or an exchange what it has brought. No client's card says that.
 fn draw_cargo(view: &View<'_>, dial: &Dial, message: &MessageRecord, course: Course, canvas: &mut Canvas) {
     let content = &message.envelope.message;
     let Some(key) = view.key().filter(|_| content.request().is_none() && !view.selection.quiz) else {
@@ -130,6 +134,16 @@ fn draw_cargo(view: &View<'_>, dial: &Dial, message: &MessageRecord, course: Cou
     if let Some(at) = [0.5, 0.4, 0.6, 0.3].map(|part| course.at(part)).into_iter().find(is_free) {
         canvas.draw_all(chip.at(at));
     }
+}
+
+/// Writes "repair" beside the line of a read repair, which would otherwise look like that of a write.
+fn name_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas) {
+    let label = Label::new(view.word("repair"), Lettering::plain(dial.small - 0.5).bold(), Ink::Text);
+    canvas.place(&label, |placer, size| {
+        let beside = |(gap, part)| placer.around(Circle::new(course.at(part), gap), 0.0, size);
+        let places = [6.0, 12.0, 18.0].into_iter().flat_map(|gap| [0.5, 0.65, 0.35].map(|part| (gap, part)));
+        placer.first_free(places.flat_map(beside))
+    });
 }
 
 /// Whether the partition stops a message.

@@ -159,7 +159,7 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
             let lane = if has_line { Lane::First } else { lines.other_lane(lines::link(message)) };
             let course = lines::course(view, routes, &partition, message, lane);
             flights.push(Flight { id, message, course, stand, is_blocked: lines::is_blocked(view, message) });
-        } else if !is_crowded {
+        } else if !is_crowded && (stand == Stand::Held || !staging.is_stray(view, id)) {
             let whole = Course::on(dial, message.envelope.from, message.envelope.to, None);
             dots.push((
                 id,

@@ -21,6 +21,9 @@ pub(crate) const MOST: usize = 32;
 /// The least distance of a key's label from the left and right edge, which on a phone are those of the screen.
 const EDGE: f64 = 8.0;
 
+/// The distance from a key's dot within which a pointer selects it.
+const DOT_REACH: f64 = 10.0;
+
 /// A key to label, with alternative notes for the line below its name, the longest first.
 pub(crate) struct Named<'a> {
     pub(crate) key: &'a Key,
@@ -171,17 +174,21 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
         let dot = dial.key_dot(view, named.key);
         canvas.draw(Mark::circle(dot, radius).fill(Ink::Text).line_of(Ink::Ground, 1.5));
         canvas.pin(Pinned::Key(named.key.clone()), Circle::new(dot, radius).bounds());
+        canvas.spot(Thing::Key(named.key.clone()), dot, DOT_REACH);
     }
     let (first, others): (Vec<_>, Vec<_>) = keys.iter().partition(|named| named.matters);
     // If space is short, keys that the picture is not about lose their notes, to leave room for the names of all keys.
     let has_room = keys.len() as f64 * 75.0 < dial.band_outer * 2.0 * PI;
     for named in first.into_iter().chain(others).take(MOST) {
         let position = ring.position(named.key);
-        let dot = dial.key_dot(view, named.key);
         let [name, short] = [text::LONGEST, 12].map(|most| text::clipped(named.key.as_str(), most));
         let lettering = Lettering::plain(dial.small - if has_room { 0.0 } else { 1.5 }).mono();
         let row = |words: &str| {
-            Row::text(words, if named.matters { lettering.bold() } else { lettering }, Ink::Text)
+            if named.matters {
+                Row::text(words, lettering.bold(), Ink::Text)
+            } else {
+                Row::text(words, lettering, Ink::Muted)
+            }
         };
         let full = row(&number(ring, position)
             .filter(|_| !dial.hidden.has(Detail::Positions))
@@ -190,18 +197,49 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
         let forms = notes
             .map(|note| vec![full.clone(), note.clone()])
             .chain([full.clone(), row(&name), row(&short)].map(|row| vec![row]));
-        let forms: Vec<Form> = forms.map(Form::of).collect();
-        let Some((rect, form)) = place(dial, canvas.placer(), dot, dial.angle(position), &forms) else {
-            continue;
-        };
-        let leader = Segment::new(dot, rect.nearest(dot));
-        if leader.length() > 17.0 {
-            canvas.draw(Mark::line(leader.along(radius + 2.0), leader.to).line_of(Ink::Muted, 0.9));
-        }
-        canvas.placer().take(rect);
-        canvas.area(Thing::Key(named.key.clone()), rect.midline(), 14.0);
-        form.draw(rect.centre, Alignment::CENTRED, canvas);
+        draw_label(view, dial, named.key, &forms.map(Form::of).collect::<Vec<_>>(), canvas);
     }
+}
+
+/// Draws a small dot for each of these keys but the view's own, and returns those.
+pub(super) fn further_dots<'k>(
+    view: &View<'_>,
+    dial: &Dial,
+    keys: &'k [Key],
+    canvas: &mut Canvas,
+) -> Vec<&'k Key> {
+    let further: Vec<&Key> = keys.iter().filter(|key| view.key() != Some(key)).collect();
+    for key in &further {
+        let dot = dial.key_dot(view, key);
+        canvas.underlay([Mark::circle(dot, dial.small * 0.3).fill(Ink::Text).line_of(Ink::Ground, 1.2)]);
+        canvas.spot(Thing::Key((*key).clone()), dot, DOT_REACH);
+    }
+    further
+}
+
+/// Names the keys of [`further_dots`], in the room that the story leaves.
+pub(super) fn further_names(view: &View<'_>, dial: &Dial, keys: &[&Key], canvas: &mut Canvas) {
+    let lettering = Lettering::plain(dial.small - 1.0).mono();
+    for key in keys.iter().take(MOST) {
+        let form = |most| Form::of(vec![Row::text(text::clipped(key.as_str(), most), lettering, Ink::Muted)]);
+        draw_label(view, dial, key, &[text::LONGEST, 12].map(form), canvas);
+    }
+}
+
+/// Draws the fullest form of a key's label that has room.
+fn draw_label(view: &View<'_>, dial: &Dial, key: &Key, forms: &[Form], canvas: &mut Canvas) {
+    let dot = dial.key_dot(view, key);
+    let Some((rect, form)) = place(dial, canvas.placer(), dot, dial.angle(view.position_of(key)), forms)
+    else {
+        return;
+    };
+    let leader = Segment::new(dot, rect.nearest(dot));
+    if leader.length() > 17.0 {
+        canvas.draw(Mark::line(leader.along(dial.small * 0.4 + 2.0), leader.to).line_of(Ink::Muted, 0.9));
+    }
+    canvas.placer().take(rect);
+    canvas.area(Thing::Key(key.clone()), rect.midline(), 14.0);
+    form.draw(rect.centre, Alignment::CENTRED, canvas);
 }
 
 /// The fullest form that has a free place near its dot, outside the ring if possible.

@@ -9,6 +9,7 @@ use crate::facts::exchange::Exchange;
 use crate::story::detail::Hidden;
 use crate::story::path::Phase;
 use crate::story::{Gesture, Scene, Subject};
+use ringside_core::{Key, Kind};
 use ringside_sim::tuning::Tune;
 use ringside_sim::{MessageId, MessageRecord, Op};
 
@@ -26,6 +27,10 @@ pub(super) struct Staging<'a> {
     pub(super) follows_key: bool,
     /// What a reader may change. None of it moves the clients.
     pub(super) tune: Tune,
+    /// Further keys to show.
+    pub(super) keys: &'a [Key],
+    /// The subject whose acks and repairs in flight are the only ones shown; `None` if all are.
+    only_of: Option<Subject>,
 }
 
 impl<'a> Staging<'a> {
@@ -41,6 +46,9 @@ impl<'a> Staging<'a> {
             // A dragged node is about the ranges.
             follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
             tune: scene.presentation.tune,
+            keys: scene.keys,
+            only_of: Some(scene.beat.subject)
+                .filter(|subject| *subject != Subject::Workload && !scene.exact && !scene.has_every_message),
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
@@ -63,7 +71,25 @@ impl<'a> Staging<'a> {
             hidden: Hidden::NONE,
             follows_key: view.key().is_some(),
             tune: Tune::default(),
+            keys: &[],
+            only_of: None,
         }
+    }
+
+    /// Whether a message is an ack or a repair that the story does not mention. Its sign would only raise a question.
+    pub(super) fn is_stray(&self, view: &View<'a>, id: MessageId) -> bool {
+        let message = &view.trace().message(id).envelope.message;
+        let is_awaited = || {
+            let op = message.request().and_then(|request| view.trace().op(request));
+            op.is_some_and(|op| op.end_by(view.position).is_none())
+        };
+        self.only_of.is_some_and(|subject| match message.kind() {
+            Kind::RepairAck | Kind::HintAck | Kind::CollectAck | Kind::TransferAck => true,
+            Kind::WriteAck => !is_awaited(),
+            Kind::Repair | Kind::Hint | Kind::Merkle => !subject.follows(view.trace(), id),
+            Kind::Write | Kind::Read | Kind::ReadReply | Kind::Forward => false,
+            Kind::Gossip | Kind::Transfer | Kind::Collect => false,
+        })
     }
 
     /// The write that is shown with a get.

@@ -4,6 +4,7 @@ use crate::View;
 use crate::facts::answer::{Failure, Flaw, reflects};
 use crate::facts::cause::{Freshness, Staleness};
 use crate::facts::harm::Harm;
+use crate::facts::mending::Mending;
 use crate::facts::probe::is_probing;
 use crate::facts::progress::Progress;
 use crate::facts::succeeded;
@@ -115,9 +116,15 @@ pub(crate) fn cause(view: &View<'_>) -> String {
                 Some(format!("{} discarded {own}: {}", view.label(discard.node), discard.defeat.words()))
             }
             None => {
-                op.end_by(view.position)?;
+                let end = op.end_by(view.position)?;
                 if let Some(harm) = Harm::of_read_repair(view, op) {
                     return Some(format!("after read repair, {}", harm.outcome(view)));
+                }
+                if let Some(Mending { replica, old, new }) =
+                    Mending::of(view, op).filter(|_| end.position < view.position)
+                {
+                    let [old, new] = [old, new].map(|write| text::written(view.trace(), write));
+                    return Some(format!("{new} supersedes {old}, which {} sent", view.label(replica)));
                 }
                 let write = part.put.filter(|put| !put.is_preloaded())?;
                 Some(Freshness::of(view, write, op)?.clause(view, write))

@@ -14,6 +14,7 @@ use ringside_scene::compare::{Comparison, Pair};
 use ringside_scene::markdown::plain;
 use ringside_scene::{Selection, StageView, figure};
 use ringside_sim::tuning::{Tune, Tuner};
+use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -50,11 +51,12 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 #[function_component]
 pub(crate) fn Embed() -> Html {
     let page = use_page();
-
-    let view =
-        use_state_eq(|| page.session().picked_view().map(StageView::shared).map_or(AUTO, StageView::name));
-    let tune = use_state_eq(|| NOTHING);
-    let tunes = use_memo((), |()| tunes(&page.session()));
+    let source = use_memo((), |()| Source { figure: page.session().figure_of_topic(), page: page.clone() });
+    let view = use_state_eq(|| {
+        source.read(|session| session.chosen_view().map(StageView::shared).map_or(AUTO, StageView::name))
+    });
+    let tune = use_state_eq(|| source.tune());
+    let tunes = use_memo((), |()| source.read(tunes));
     // `None` until the author chooses, since the default depends on `tune`.
     let picked = use_state_eq(|| (page.mode() == Mode::Challenge).then_some(CHALLENGE));
     let takes_tune = !matches!(*picked, Some("lesson" | CHALLENGE));
@@ -62,22 +64,8 @@ pub(crate) fn Embed() -> Html {
     let usual = if tuned.is_some() { "none" } else { CONTROLS[0] };
     let controls = picked.unwrap_or(usual);
     let is_challenge = controls == CHALLENGE;
-    let written = use_written(&page, is_challenge);
-    let run = use_memo(is_challenge, |_| {
-        let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-        let session = page.session();
-        let title = plain(&session.recording().scenario().title);
-        let fragment = if is_challenge { share::unsolved } else { share::embedded };
-        Embedded {
-            base: Embedded::base(&here),
-            fragment: fragment(&session),
-            file: format!("{}.svg", file_name::picture(page.scenario().as_deref(), &title, session.time())),
-            title: if title.is_empty() { "Ringside".to_owned() } else { title },
-            view: None,
-            controls: None,
-            tune: None,
-        }
-    });
+    let written = use_written(&source, is_challenge);
+    let run = use_memo(is_challenge, |_| source.read(|session| embedded(session, is_challenge)));
     let chosen = |of: &'static str, usual: &'static str| (of != usual).then_some(of);
     let run = Embedded {
         view: chosen(*view, AUTO),
@@ -118,39 +106,76 @@ pub(crate) fn Embed() -> Html {
             // A figure of the run on the stage could give the solution away.
             if !is_challenge {
                 <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={run.markdown()}/>
-                if run.needs_file() { { figure_file(&page, &run, &view) } }
+                if run.needs_file() { { source.read(|session| figure_file(session, &run, &view)) } }
             }
             <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={fence}/>
         </Dialog>
     }
 }
 
+/// What the dialog embeds: the figure on which a topic ends, or else the run on the page.
+struct Source {
+    page: Page,
+    figure: Option<Session>,
+}
+
+impl Source {
+    fn read<T>(&self, look: impl FnOnce(&Session) -> T) -> T {
+        match &self.figure {
+            Some(figure) => look(figure),
+            None => look(&self.page.session()),
+        }
+    }
+
+    /// The entry of [`TUNES`] for what the figure's reader may change.
+    fn tune(&self) -> &'static str {
+        let own = self.figure.as_ref().and_then(Session::tuning).map(|tuning| tuning.tune().to_string());
+        TUNES.into_iter().map(|(list, _)| list).find(|list| own.as_deref() == Some(list)).unwrap_or(NOTHING)
+    }
+}
+
+/// A session's run, before the author's choices.
+fn embedded(session: &Session, is_challenge: bool) -> Embedded {
+    let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    let title = plain(&session.recording().scenario().title);
+    let fragment = if is_challenge { share::unsolved } else { share::embedded };
+    Embedded {
+        base: Embedded::base(&here),
+        fragment: fragment(session),
+        file: format!("{}.svg", file_name::picture(session.name(), &title, session.time())),
+        title: if title.is_empty() { "Ringside".to_owned() } else { title },
+        view: None,
+        controls: None,
+        tune: None,
+    }
+}
+
 /// The `#:player` line and the text of the scenario, once a worker has written it. The worker answers in order.
 #[hook]
-fn use_written(page: &Page, as_challenge: bool) -> Option<(PlayerLine, Result<String, String>)> {
+fn use_written(source: &Rc<Source>, as_challenge: bool) -> Option<(PlayerLine, Result<String, String>)> {
     let written = use_state_eq(|| None);
-    let (set, page) = (written.setter(), page.clone());
+    let (set, source) = (written.setter(), Rc::clone(source));
     use_effect_with(as_challenge, move |_| {
         set.set(None);
         // Pause, so that the snippets and the figure show the same moment.
-        page.send(Seek::Pause);
-        let session = page.session();
-        let (line, run) = PlayerLine::with_run(&session, as_challenge);
-        let text = judges::write(&run);
+        source.page.send(Seek::Pause);
+        let (line, text) = source.read(|session| {
+            let (line, run) = PlayerLine::with_run(session, as_challenge);
+            (line, judges::write(&run))
+        });
         spawn_local(async move { set.set(Some((line, text.await))) });
     });
     (*written).clone()
 }
 
 /// The button that saves the figure of this view, or the reason why there is none. `both` uses the scene's best view.
-fn figure_file(page: &Page, run: &Embedded, view: &str) -> Html {
-    let shown = StageView::named(view).or_else(|| page.session().pair(|pair| pair.best_view()));
-    let shown = shown.unwrap_or_else(|| page.with_scene(|scene| scene.best_view()));
+fn figure_file(session: &Session, run: &Embedded, view: &str) -> Html {
     // Draw the figure as the embedded player will: without this page's selection.
-    let alone =
-        || page.session().view(&Selection::default(), |view| figure::of_view(view, shown, &run.title));
-    let drawn =
-        page.session().pair(|pair| figure::of_pair(pair, shown, Pair::SIZE, None)).map_or_else(alone, Ok);
+    let selection = &Selection::default();
+    let shown = StageView::named(view).or_else(|| session.pair(|pair| pair.best_view()));
+    let shown = shown.unwrap_or_else(|| session.scene(selection, |scene| scene.best_view()));
+    let alone = || session.view(selection, |view| figure::of_view(view, shown, &run.title));
+    let drawn = session.pair(|pair| figure::of_pair(pair, shown, Pair::SIZE, None)).map_or_else(alone, Ok);
     let (figure, name) = match drawn {
         Ok(figure) => (figure, run.file.clone()),
         Err(why) => return html! { <p class="embed-file">{ sentence(&why) }</p> },

@@ -21,7 +21,7 @@ const KEYS: [(&str, &str); 19] = [
     ("P", "starts a partition: Enter cuts, Esc cancels"),
     ("?", "shows this help"),
     ("Esc", "clears the selection; closes what is open"),
-    ("Page Down, Page Up", "in a lesson or a lecture: next and previous"),
+    ("Page Down, Page Up", "in a topic, a lesson or a lecture: next and previous"),
     ("Tab", "to the next control; a group of nodes or tabs is one stop"),
     ("Arrows, Home, End", "within nodes, tabs, sliders and lists"),
     ("Enter, Space", "on a node: selects it"),
@@ -29,9 +29,13 @@ const KEYS: [(&str, &str); 19] = [
 ];
 
 /// Terms of the field, in alphabetical order.
-pub(crate) const TERMS: [(&str, &str); 29] = [
+pub(crate) const TERMS: [(&str, &str); 32] = [
     ("ack", "A message confirming that a write is stored."),
     ("anti-entropy", "Replicas compare Merkle trees in the background and copy what differs."),
+    (
+        "AP",
+        "In CAP, answering during a partition at the risk of stale reads. It depends on the settings and the request, not on the store’s name.",
+    ),
     (
         "CAP",
         "During a partition, a store cannot be both consistent (linearizable) and available on every side.",
@@ -45,6 +49,10 @@ pub(crate) const TERMS: [(&str, &str); 29] = [
     (
         "coordinator",
         "The node that serves a client’s request: it asks the replicas and counts their answers.",
+    ),
+    (
+        "eventual consistency",
+        "If writes stop and repairs can run, the replicas come to agree. It sets no deadline, and does not say that every write survives.",
     ),
     ("fallback", "A node further along the ring that stands in for an unreachable replica."),
     ("gossip", "Nodes regularly send a few peers what they know about every node."),
@@ -71,6 +79,10 @@ pub(crate) const TERMS: [(&str, &str); 29] = [
     ("siblings", "Concurrent versions of a key: neither has seen the other, so both are kept."),
     ("simulated time", "The time inside the run. It stops while the run is paused."),
     ("sloppy quorum", "A quorum that also counts answers from fallbacks."),
+    (
+        "strong consistency",
+        "Strictly, linearizability. It is also said of R + W > N, which guarantees less: with strict quorums, a get sees the last successful put.",
+    ),
     ("suspected", "Considered down by a node, which may be wrong."),
     ("token", "A position on the ring where a node’s range ends."),
     ("tombstone", "The version that a delete leaves, so that older versions do not come back."),

@@ -3,7 +3,7 @@
 use crate::components::widgets::clipboard::copied;
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, use_page};
-use crate::state::{UiAction, share};
+use crate::state::{UiAction, share, topic};
 use ringside_sim::share::link::Link;
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
@@ -26,8 +26,9 @@ pub(crate) fn Share() -> Html {
     let link = use_memo(*unsolved, |is_unsolved| {
         let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         let session = page.session();
-        let fragment =
-            if *is_unsolved { share::unsolved(&session) } else { share::fragment(&session.bookmark()) };
+        let run =
+            || if *is_unsolved { share::unsolved(&session) } else { share::fragment(&session.bookmark()) };
+        let fragment = topic::shown(&session).unwrap_or_else(run);
         format!("{}{fragment}", here.split('#').next().unwrap_or_default())
     });
     let closed = {
@@ -61,7 +62,11 @@ pub(crate) fn Share() -> Html {
     html! {
         <Dialog class="share" name="Share" title="A link to this run" {closed}>
             <p class="quiet">
-                { "It opens what you see: the scenario, your manual actions and the current time. All of that is in the link itself; nothing is sent anywhere." }
+                if page.session().is_topic() {
+                    { "It opens this topic at this stop, without your choices." }
+                } else {
+                    { "It opens what you see: the scenario, your manual actions and the current time. All of that is in the link itself; nothing is sent anywhere." }
+                }
             </p>
             if page.session().challenge().is_some() {
                 <label class="sloppy">

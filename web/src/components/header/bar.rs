@@ -8,7 +8,7 @@ use crate::components::opening;
 use crate::components::widgets::controls::List;
 use crate::hooks::{Page, use_page};
 use crate::scenarios;
-use crate::state::{Depth, Mode, Screen, UiAction};
+use crate::state::{Depth, Mode, Screen};
 use ringside_scene::markdown::plain;
 use yew::prelude::*;
 
@@ -56,19 +56,17 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
         let (page, pressed) = (page.clone(), pressed.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             pressed.emit(());
-            let Some(depth) = depth else { return opening::return_to_playground() };
-            if page.ui.screen.is_some() || page.depth() != depth {
-                opening::add_history_entry();
+            match depth {
+                Some(depth) => opening::show_own_run(&page, depth),
+                None => opening::show_playground(&page),
             }
-            page.dispatch(UiAction::Screen(None));
-            opening::show_depth(&page.handle, &page.ui.dispatcher(), depth);
         });
         html! { <button type="button" class="spread" aria-current={current.then_some("page")} {onclick}>{ name }</button> }
     };
     let (mode, home) = (page.mode(), page.session().is_preloaded());
     let edit = pressed.reform(|_: MouseEvent| opening::show(Screen::Editor));
     [
-        button("Playground", mode == Mode::Playground, home.then_some(Depth::Story)),
+        button("Playground", matches!(mode, Mode::Playground | Mode::Topic), None),
         button("Workbench", mode == Mode::Workbench, Some(Depth::Explore)),
         html! {
             <button type="button" class="spread" aria-current={(mode == Mode::Screen(Screen::Editor)).then_some("page")} onclick={edit}>{ "Editor" }</button>

@@ -4,16 +4,15 @@ use super::step::Because;
 use super::store;
 use crate::components::opening;
 use crate::components::widgets::about::paragraphs;
-use crate::components::widgets::controls::Slider;
+use crate::components::widgets::design;
 use crate::components::widgets::markdown::authored;
 use crate::hooks::{Page, use_page};
 use crate::scenarios::CHALLENGES;
 use crate::state::progress::Reached;
 use crate::state::{Depth, Screen};
-use ringside_player::{Action, ChallengeState, Control, Intent};
+use ringside_player::{Action, ChallengeState, Intent};
 use ringside_scene::Requirement;
 use ringside_scene::markdown::plain;
-use ringside_sim::challenge::Tunable;
 use yew::prelude::*;
 
 #[function_component]
@@ -31,8 +30,7 @@ pub(crate) fn Challenge() -> Html {
         return Html::default();
     };
     let place = number.map(|at| format!(" {} of {}", at + 1, CHALLENGES.len())).unwrap_or_default();
-    let (sliders, others): (Vec<&Control>, Vec<&Control>) =
-        controls.iter().partition(|control| control.is_slider);
+    let choose = does(&page, |(tunable, value)| Action::Tune(tunable, value).into());
     html! {
         <section class="challenge" aria-label="Challenge">
             <div class="challenge-body" role="group" aria-label="The task" tabindex="0" key={scenario.title.clone()}>
@@ -50,8 +48,7 @@ pub(crate) fn Challenge() -> Html {
             </div>
             <div class="design" role="group" aria-label="Your settings">
                 <h3 aria-hidden="true">{ "Your settings" }</h3>
-                <div class="quorum">{ for sliders.into_iter().map(|control| slider(&page, control)) }</div>
-                { for others.into_iter().map(|control| choice(&page, control)) }
+                { design::controls(&controls, &choose) }
             </div>
             <div class="challenge-ways">
                 if !is_done {
@@ -86,37 +83,6 @@ fn requirement(page: &Page, index: usize, requirement: &Requirement) -> Html {
                 }
             </span>
         </li>
-    }
-}
-
-fn slider(page: &Page, Control { tunable, label, choices, chosen, .. }: &Control) -> Html {
-    let tunable = *tunable;
-    let hints = [(Tunable::N, "replicas"), (Tunable::R, "read quorum"), (Tunable::W, "write quorum")];
-    let hint = hints.into_iter().find(|(of, _)| *of == tunable).map(|(_, hint)| AttrValue::from(hint));
-    let commit = does(page, move |to: i32| Action::Tune(tunable, to.to_string()).into());
-    html! { <Slider name={label.clone()} {hint} min=1 max={choices.len() as i32} value={*chosen as i32 + 1} {commit} live=true/> }
-}
-
-/// A checkbox for the sloppy quorum, and otherwise a button for each value.
-fn choice(page: &Page, Control { tunable, label, choices, chosen, .. }: &Control) -> Html {
-    let tunable = *tunable;
-    let choose = |at: usize| {
-        let value = choices[at].0.clone();
-        does(page, move |()| Action::Tune(tunable, value.clone()).into())
-    };
-    if tunable == Tunable::Quorum {
-        let onchange = choose(1 - chosen).reform(|_: Event| ());
-        return html! { <label class="sloppy"><input type="checkbox" checked={*chosen == 1} {onchange}/>{ label }</label> };
-    }
-    let button = |(at, (_, text)): (usize, &(String, String))| {
-        let onclick = choose(at).reform(|_: MouseEvent| ());
-        html! { <button type="button" aria-pressed={(at == *chosen).to_string()} {onclick}>{ text }</button> }
-    };
-    html! {
-        <div class="alternatives" role="group" aria-label={label.clone()}>
-            <span class="quiet" aria-hidden="true">{ label }</span>
-            { for choices.iter().enumerate().map(button) }
-        </div>
     }
 }
 

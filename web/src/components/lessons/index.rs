@@ -3,7 +3,7 @@
 use super::store;
 use crate::components::dialogs::help::GlossaryLink;
 use crate::components::opening;
-use crate::scenarios::{self, CHALLENGES, ESSENTIALS, TOPICS};
+use crate::scenarios::{self, CHALLENGES, DEEPER, ESSENTIALS};
 use crate::state::progress::{Progress, Reached};
 use crate::state::{Depth, Screen};
 use yew::prelude::*;
@@ -22,7 +22,7 @@ pub(crate) fn Index() -> Html {
     });
     let done = ESSENTIALS.iter().filter(|name| progress.of(name) == Some(Reached::Done)).count();
     let summary = match done {
-        0 => "Nine lessons, about 20 minutes: what a design interview or a first course asks.".to_owned(),
+        0 => "Ten lessons, about 25 minutes: what a design interview or a first course asks.".to_owned(),
         done => format!("{done} of {} done.", ESSENTIALS.len()),
     };
     let (href, onward) = match progress.next() {
@@ -36,12 +36,12 @@ pub(crate) fn Index() -> Html {
         let class = (progress.next() == Some(name)).then_some("next");
         html! { <li><a {class} href={link(name, &progress)}><b>{ scenarios::title(name) }</b>{ " " }{ state(name, &progress) }</a></li> }
     };
-    let topic = |(topic, names): (&'static str, &[&'static str])| {
+    let group = |(subject, names): (&'static str, &[&'static str])| {
         let entry = |name: &&'static str| {
             let title = scenarios::title(name).trim_start_matches("Puzzle: ");
             html! { <li><a href={link(name, &progress)}>{ ringside_scene::text::capital(title) }{ " " }{ state(name, &progress) }</a></li> }
         };
-        html! { <div><h3>{ topic }</h3><ul>{ for names.iter().map(entry) }</ul></div> }
+        html! { <div><h3>{ subject }</h3><ul>{ for names.iter().map(entry) }</ul></div> }
     };
     html! {
         <main class="course" aria-label="Lessons">
@@ -56,7 +56,7 @@ pub(crate) fn Index() -> Html {
             <ol class="essentials challenges" aria-label="Design challenges">{ for CHALLENGES.map(challenge) }</ol>
             <p class="to-recap"><a href={Screen::Recap.fragment()}>{ "Recap" }</a>{ ": the whole design on two sheets, to read or print. The " }<GlossaryLink/>{ " has all terms." }</p>
             <h2>{ "Going deeper" }</h2>
-            <div class="topics">{ for TOPICS.map(topic) }</div>
+            <div class="deeper">{ for DEEPER.map(group) }</div>
             if !progress.is_empty() {
                 <p class="quiet">
                     { if store::is_stored() { "Your progress is kept in this browser. " } else { "This browser does not let the page store your progress, so a reload forgets it. " } }

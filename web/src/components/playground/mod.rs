@@ -1,10 +1,11 @@
-//! The playground: put and get, the quorum, and an experiment for each mechanism.
+//! The playground: put and get, the quorum, and the topics. An opened file has experiments in their place.
 
 pub(super) mod experiments;
 
 use super::opening;
 use super::stage::request_path::RequestPath;
 use super::stage::views::{ROOM_BESIDE, has_request_path};
+use super::topic::Topics;
 use super::widgets::about::About;
 use super::workbench::quorum::QuorumControls;
 use super::workbench::request::RequestForm;
@@ -36,11 +37,15 @@ pub(super) fn Playground() -> Html {
             }
             <RequestForm/>
             <section class="panel numbers" aria-label="Quorum settings"><QuorumControls/></section>
-            <section class="panel" aria-label="Experiments">
-                <h2>{ "See what happens" }</h2>
-                <Experiments/>
-            </section>
-            <p class="onward">{ "New to quorums? " }<a href={lesson}>{ "Take the lesson" }</a></p>
+            if page.session().is_preloaded() {
+                <Topics/>
+            } else {
+                <section class="panel" aria-label="Experiments">
+                    <h2>{ "See what happens" }</h2>
+                    <Experiments/>
+                </section>
+                <p class="onward">{ "New to quorums? " }<a href={lesson}>{ "Take the lesson" }</a></p>
+            }
             if !wide && has_request_path(&page) { <RequestPath/> }
         </div>
     }

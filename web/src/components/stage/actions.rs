@@ -1,6 +1,7 @@
-//! The actions of the selected node or message in the playground, on a card beside it.
+//! The card beside the selected node or message in the playground: its actions, and what a node holds.
 
 use super::handles::message_areas;
+use super::holdings::holdings;
 use crate::components::workbench::request::ask_near;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
@@ -14,12 +15,12 @@ use yew::prelude::*;
 /// The space between the card and its subject, and between the card and the stage's edge, in pixels.
 const GAP: f64 = 10.0;
 const EDGE: f64 = 4.0;
-/// The most height of a card with one button.
-const LOW: f64 = 60.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ActionsProps {
     pub(super) room: Size,
+    /// The width of the panel to the right of the stage. The card may cover that, rather than the middle of the ring.
+    pub(super) panel: f64,
 }
 
 /// What the card is about.
@@ -32,7 +33,7 @@ struct Subject {
 }
 
 #[function_component]
-pub(super) fn Actions(&ActionsProps { room }: &ActionsProps) -> Html {
+pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     let (page, card) = (use_page(), use_node_ref());
     let subject = subject(&page, room).filter(|_| page.mode() == Mode::Playground);
     {
@@ -40,7 +41,7 @@ pub(super) fn Actions(&ActionsProps { room }: &ActionsProps) -> Html {
         use_effect(move || {
             if let Some((card, (at, radius))) = card.cast::<HtmlElement>().zip(place) {
                 let size = Size { width: card.offset_width().into(), height: card.offset_height().into() };
-                let corner = beside(at, radius, size, room);
+                let corner = beside(at, radius, size, Size { width: room.width + panel, ..room });
                 // The page's policy allows no style attribute. Setting a valid property never fails.
                 let _ = card.style().set_property("translate", &format!("{}px {}px", corner.x, corner.y));
             }
@@ -50,12 +51,11 @@ pub(super) fn Actions(&ActionsProps { room }: &ActionsProps) -> Html {
     html! { <div class="actions" ref={card} role="group" aria-label={format!("Actions of {name}")}>{ buttons }</div> }
 }
 
-/// The top left corner of a card beside a disc: within the room, and on its outer side if it fits there. A low card
-/// stands on the inner side, where it covers neither the node's value nor much else.
+/// The top left corner of a card beside a disc: within the room, and on its outer side if it fits there.
 fn beside(at: Point, radius: f64, card: Size, room: Size) -> Point {
     let (left, right) = (at.x - radius - GAP - card.width, at.x + radius + GAP);
     let fits_right = right + card.width + EDGE <= room.width;
-    let prefers_right = (at.x >= room.width / 2.0) == (card.height > LOW);
+    let prefers_right = at.x >= room.width / 2.0;
     let x = if fits_right && (prefers_right || left < EDGE) { right } else { left };
     let y = (at.y - card.height / 2.0).min(room.height - card.height - EDGE);
     Point::new(x.max(EDGE), y.max(EDGE))
@@ -78,7 +78,7 @@ fn subject(page: &Page, room: Size) -> Option<Subject> {
     let discs = page.with_staged_scene(|scene| view.discs(scene, size));
     let (_, at, radius) = discs.into_iter().find(|(known, ..)| *known == node)?;
     let name = page.session().recording().setup().name(node).to_owned();
-    let buttons = of_node(page, node, &name);
+    let buttons = html! { <>{ holdings(page, node) }{ of_node(page, node, &name) }</> };
     Some(on_stage(name, at, radius, buttons))
 }
 
@@ -127,7 +127,12 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
         NodeState::Left => changes("Join", Act::Join),
         NodeState::Up | NodeState::Joining | NodeState::Leaving => {
             let side = cut_off_with(&page.session().snapshot(), node);
-            html! { <>{ changes("Crash", Act::Crash) }{ asks("Put via", true) }{ asks("Get via", false) }{ for side.map(cuts) }</> }
+            let repairs = closing(page, format!("Repair {name}"), move |page| {
+                page.send(Action::Act(Act::Repair(node)))
+            });
+            html! {
+                <>{ asks("Put via", true) }{ asks("Get via", false) }{ changes("Crash", Act::Crash) }{ for side.map(cuts) }{ repairs }</>
+            }
         }
     }
 }

@@ -18,13 +18,22 @@ use yew::prelude::*;
 pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
     match page.mode() {
         Mode::Workbench => html! { <NodeActions/> },
-        Mode::Lesson | Mode::Challenge | Mode::Lecture | Mode::Screen(_) => Html::default(),
+        Mode::Topic | Mode::Lesson | Mode::Lecture => super::knobs::knobs(page),
+        Mode::Challenge | Mode::Screen(_) => Html::default(),
         Mode::Playground if empty => Html::default(),
         Mode::Playground if view.shared() == StageView::QUORUM => watch(page),
         Mode::Playground if view == StageView::REBALANCING => {
             html! { <>{ vnodes(page) }{ offer(page, view) }</> }
         }
-        Mode::Playground if view == StageView::RING => html! { <p class="quiet hint">{ hint(page) }</p> },
+        Mode::Playground if view == StageView::RING => html! {
+            <>
+                <p class="quiet hint">{ hint(page) }</p>
+                // An opened file has it among its experiments.
+                if page.session().is_preloaded() {
+                    <button type="button" class="add" onclick={experiments::run(page, Experiment::AddNode)}>{ Experiment::AddNode.label() }</button>
+                }
+            </>
+        },
         Mode::Playground => offer(page, view),
     }
 }
@@ -35,9 +44,9 @@ fn hint(page: &Page) -> &'static str {
     if snapshot.is_split() {
         "Select the line to heal the network."
     } else if snapshot.plan.ring().options().size().is_some() {
-        "Drag the key, select or drag a node, or draw a line across the ring."
+        "Drag or select keys and nodes, or draw a line across."
     } else {
-        "Select a node, or draw a line across the ring."
+        "Select a key or a node, or draw a line across the ring."
     }
 }
 

@@ -1,9 +1,9 @@
-//! Pointer gestures in the playground's ring: dragging the key or a node, and drawing a line across the ring.
+//! Pointer gestures on the stage: dragging a key or a node, and drawing a line across the playground's ring.
 
 use crate::hooks::{Page, use_zoomed};
 use crate::state::{Mode, UiAction};
 use ringside_player::{Intent, Press};
-use ringside_scene::{Grips, Point, Size, StageView};
+use ringside_scene::{Grips, Movable, Point, Size, StageView};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -18,10 +18,17 @@ pub(super) struct Gestures {
     pub(super) is_zoomed: bool,
 }
 
-/// The grips of the ring on the stage; `None` if the stage shows something that cannot be touched.
+/// The grips on the stage; `None` if it shows something that cannot be touched.
 pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
-    let is_touchable = page.mode() == Mode::Playground && page.tab_view() == StageView::RING;
-    is_touchable.then(|| page.with_staged_scene(|scene| Grips::of(scene, StageView::RING.fit(room).0)))
+    let view = page.tab_view();
+    let size = view.fit(room).0;
+    if let Some(tuning) = page.session().tuning() {
+        let movable: Vec<Movable> = tuning.movable().into_iter().map(|(what, _)| what).collect();
+        let among = || page.with_staged_scene(|scene| Grips::among(scene, view, size, &movable));
+        return (!movable.is_empty()).then(among)?;
+    }
+    let is_touchable = page.mode() == Mode::Playground && view == StageView::RING;
+    is_touchable.then(|| page.with_staged_scene(|scene| Grips::of(scene, size)))
 }
 
 fn send(page: &Page, intents: Vec<Intent>) {
@@ -47,10 +54,12 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
     let onpointerdown = {
         let (page, press, place) = (page.clone(), press.clone(), place.clone());
         Callback::from(move |event: PointerEvent| {
-            let is_on_a_card = event.target_dyn_into::<Element>().is_some_and(|it| it.tag_name() == "BUTTON");
+            let is_on_a_card = event
+                .target_dyn_into::<Element>()
+                .is_some_and(|it| matches!(it.closest("button, .actions"), Ok(Some(_))));
             let pans = is_zoomed && event.pointer_type() == "touch";
             if event.is_primary() && event.button() == 0 && !is_on_a_card && !pans {
-                let fit = StageView::RING.fit(room).1;
+                let fit = page.tab_view().fit(room).1;
                 let pressed = place(&event).zip(grips(&page, room));
                 press.replace(pressed.map(|(at, grips)| (event.pointer_id(), Press::new(at, grips, fit))));
             }
@@ -72,7 +81,7 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
                 page.dispatch(UiAction::Deselect);
             }
             send(&page, intents);
-            line.set(press.line());
+            line.set(press.line().filter(|_| page.mode() == Mode::Playground));
         })
     };
     let end = |intents: fn(Press) -> Vec<Intent>| {

@@ -1,17 +1,19 @@
-//! The controls over the playground's ring, besides its nodes: a slider for the key and for each node, a button for each message in
-//! flight, and one for a partition's wall.
+//! The controls over the picture, besides its nodes: a slider for what can be dragged and, in the playground, a button for each other
+//! key, for each message in flight, and for a partition's wall.
 
 use super::gestures;
 use crate::hooks::{Page, use_page};
-use crate::state::UiAction;
-use ringside_core::Kind;
+use crate::state::{Mode, UiAction};
+use ringside_core::{Key, Kind};
 use ringside_player::{Action, Press};
-use ringside_scene::{Area, Grip, Point, Size, StageView, Thing, narrate};
+use ringside_scene::{Area, Grip, Grips, Movable, Point, Size, StageView, Thing, narrate};
 use ringside_sim::{Act, MessageId};
 use yew::prelude::*;
 
 /// The most messages that get a button.
 const MOST_MESSAGES: usize = 12;
+/// The radius of a key's button, in pixels.
+const KEY_REACH: f64 = 13.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct HandlesProps {
@@ -24,12 +26,14 @@ pub(super) struct HandlesProps {
 pub(super) fn Handles(&HandlesProps { room, line }: &HandlesProps) -> Html {
     let page = use_page();
     let Some(grips) = gestures::grips(&page, room) else { return Html::default() };
-    let size = StageView::RING.fit(room).0;
+    let size = page.tab_view().fit(room).0;
+    let is_playground = page.mode() == Mode::Playground;
     let slider = |grip| slider(&page, room, grips.last(), grip);
     let shows_run = !page.session().is_sketching() && !page.shows_what_if();
     html! {
-        <svg class="nodes handles" viewBox={format!("0 0 {} {}", size.width, size.height)} role="group" aria-label="Handles">
+        <svg class={classes!("nodes", "handles", (!is_playground).then_some("tuned"))} viewBox={format!("0 0 {} {}", size.width, size.height)} role="group" aria-label="Handles">
             if !grips.walls().is_empty() && shows_run { { wall(&page, grips.walls()) } }
+            <g>{ for other_keys(&page, size, &grips).into_iter().map(|(key, at)| key_button(&page, key, at)) }</g>
             <g>{ for grips.all().iter().map(slider) }</g>
             <g>{ for messages(&page, size).into_iter().map(|(id, area, told)| message(&page, id, &area, told)) }</g>
             if let Some(line) = line { <path class="drawn" d={path(&[line])}/> }
@@ -69,7 +73,7 @@ fn wall(page: &Page, walls: &[[Point; 2]]) -> Html {
 
 /// `last` is the last position of the ring.
 fn slider(page: &Page, room: Size, last: u64, grip: &Grip) -> Html {
-    let reach = Press::REACH / StageView::RING.fit(room).1.scale;
+    let reach = Press::REACH / page.tab_view().fit(room).1.scale;
     let onkeydown = {
         let (page, what) = (page.clone(), grip.of.clone());
         Callback::from(move |event: KeyboardEvent| {
@@ -86,10 +90,43 @@ fn slider(page: &Page, room: Size, last: u64, grip: &Grip) -> Html {
     };
     let number = |position| page.session().recording().file().ring_options().number(position);
     html! {
-        <g role="slider" tabindex="0" aria-label={format!("Position of {}", grip.name)} aria-valuemin="0"
+        <g role="slider" class={matches!(grip.of, Movable::Node(_)).then_some("of-node")} tabindex="0" aria-label={format!("Position of {}", grip.name)} aria-valuemin="0"
             aria-valuemax={number(last)} aria-valuenow={number(grip.position)} {onkeydown}>
             { circle("hit", grip.at, grip.radius.max(reach)) }
             { circle("focus", grip.at, grip.radius + 6.0) }
+        </g>
+    }
+}
+
+/// Whether the playground shows its run, and nothing in it moves.
+fn shows_still_run(page: &Page) -> bool {
+    page.mode() == Mode::Playground && !page.session().playing() && !page.shows_what_if()
+}
+
+/// The keys on the ring that have no slider, each with its dot.
+fn other_keys(page: &Page, size: Size, grips: &Grips) -> Vec<(Key, Point)> {
+    if !shows_still_run(page) || page.session().is_sketching() {
+        return Vec::new();
+    }
+    let has_slider = |key: &Key| grips.all().iter().any(|grip| grip.of == Movable::Key(key.clone()));
+    let dot = |area: Area| match area.thing {
+        Thing::Key(key) if area.from == area.to && !has_slider(&key) => Some((key, area.from)),
+        Thing::Key(_) | Thing::Node(_) | Thing::Message(_) | Thing::Request(_) => None,
+    };
+    page.with_staged_scene(|scene| {
+        StageView::RING.still(scene, size).areas.into_iter().filter_map(dot).collect()
+    })
+}
+
+fn key_button(page: &Page, key: Key, at: Point) -> Html {
+    let label = format!("Key {key}");
+    let page = page.clone();
+    let select = Callback::from(move |()| page.touch(Thing::Key(key.clone())));
+    html! {
+        <g key={label.clone()} role="button" tabindex="0" aria-label={label.clone()} onclick={select.reform(|_| ())}
+            onkeydown={pressed_by_key(select)}>
+            { circle("hit", at, KEY_REACH) }
+            { circle("focus", at, KEY_REACH - 3.0) }
         </g>
     }
 }
@@ -107,7 +144,7 @@ pub(super) fn message_areas(page: &Page, size: Size) -> Vec<(MessageId, Area)> {
 
 /// The messages that stand still, each with its sentence.
 fn messages(page: &Page, size: Size) -> Vec<(MessageId, Area, String)> {
-    if page.session().playing() || page.shows_what_if() {
+    if !shows_still_run(page) {
         return Vec::new();
     }
     let told = page.with_view(|view| narrate::under_way(view, usize::MAX).0);

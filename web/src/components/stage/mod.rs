@@ -6,6 +6,8 @@ mod bar;
 pub(super) mod datacenters;
 mod gestures;
 mod handles;
+mod holdings;
+mod knobs;
 pub(super) mod legend;
 pub(super) mod narration;
 pub(super) mod nodes;

@@ -46,13 +46,18 @@ pub(crate) fn Narration() -> Html {
     let [lead, rest] = markdown::caption(&page, &parts, &quoted.unwrap_or_default(), help::explained);
     let prelude = session.prelude().map(|words| html! { <span class="prelude">{ words }{ " " }</span> });
     let sentence = html! { <>{ for prelude }<b {class}>{ lead }</b>{ " " }{ rest }</> };
+    let step = session.current_step(session.answers());
+    // A topic has no panel for the text of its stop.
+    let of_topic = step.as_ref().and_then(|step| step.say).filter(|_| mode == Mode::Topic && at_stop);
+    let (sentence, long) = of_topic.map_or((sentence, long), |say| (markdown::authored(&page, say), None));
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
     });
     // Hide the status visually where it is redundant: at a stop the lesson panel says the same, and in the playground or a lesson the
     // caption is enough.
-    let plain = matches!(mode, Mode::Playground | Mode::Lesson | Mode::Challenge) && !page.handle.busy();
+    let plain = matches!(mode, Mode::Playground | Mode::Topic | Mode::Lesson | Mode::Challenge)
+        && !page.handle.busy();
     let repeats = plain || at_stop && session.status_kind() == StatusKind::Stop;
     let said = match (session.warns(), repeats) {
         (true, _) => "said warning",
@@ -61,11 +66,15 @@ pub(crate) fn Narration() -> Html {
     };
     let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
     // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
-    let step = session.current_step(session.answers());
     let is_told =
         step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
     let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
     let class = if yields { "narration yields" } else { "narration" };
+    let is_about_run = mode != Mode::Topic
+        && !compares
+        && !session.is_sketching()
+        && !session.looks_up()
+        && session.tuning().is_none();
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {
         <section {class} aria-label="Narration" tabindex="0">
@@ -78,7 +87,7 @@ pub(crate) fn Narration() -> Html {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }
             </p>
-            if !playing && !yields && !compares && !session.is_sketching() && !session.looks_up() {
+            if !playing && !yields && is_about_run {
                 <div class="asides" key={page.scenario().unwrap_or_default()}>
                     if *differs { <Why of={Of::Differences}/> }
                     // The Rebalancing view is about the ring, and not about the last event.

@@ -29,12 +29,12 @@ impl Pointer {
                     Some(fit) => areas.into_iter().map(|area| fit.area(area)).collect(),
                     None => areas,
                 };
-                // Only the workbench has an inspector. The playground has actions for nodes, and for the messages in its ring.
+                // Only the workbench has an inspector. The playground has actions for nodes, and for the keys and messages in its ring.
                 let has_actions = page.mode() == Mode::Playground && view == StageView::RING;
                 hit::thing(&areas, at, SLACK)
                     .filter(|thing| match thing {
                         Thing::Node(_) => true,
-                        Thing::Message(_) if has_actions => true,
+                        Thing::Message(_) | Thing::Key(_) if has_actions => true,
                         Thing::Message(_) | Thing::Request(_) | Thing::Key(_) => {
                             page.mode() == Mode::Workbench
                         }

@@ -12,10 +12,10 @@ const SEEN: &str = "What clients saw";
 #[function_component]
 pub(crate) fn RequestPath() -> Html {
     let page = use_page();
-    let (path, answers) = page.with_scene(|scene| (scene.path_of_shown_key(), scene.answers(ANSWERS)));
+    let (path, answers) = page.with_scene(|scene| (scene.path_of_subject(), scene.answers(ANSWERS)));
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">
-            { for path.map(|path| phases(&page, path)) }
+            <div class="path-room">{ for path.map(|path| phases(&page, path)) }</div>
             if !answers.is_empty() {
                 <h2>{ SEEN }</h2>
                 <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>

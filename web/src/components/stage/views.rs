@@ -38,9 +38,9 @@ pub(crate) fn StageViews() -> Html {
     } else {
         html! { <Stage/> }
     };
-    // A lesson and a challenge choose the view themselves.
-    if matches!(page.mode(), Mode::Lesson | Mode::Challenge | Mode::Lecture)
-        && page.session().picked_view().is_none()
+    // A topic, a lesson and a challenge choose the view themselves.
+    if matches!(page.mode(), Mode::Topic | Mode::Lesson | Mode::Challenge | Mode::Lecture)
+        && page.session().chosen_view().is_none()
         && !page.session().shows_guarantees()
     {
         return html! { <div class="theatre">{ stage }</div> };
@@ -79,7 +79,7 @@ pub(crate) fn StageViews() -> Html {
                 <button type="button" class="follow back" onclick={page.on(Intent::Touch(None))}>{ "Back to your run" }</button>
             } else if page.compares() && page.mode() == Mode::Playground {
                 <button type="button" class="follow back" onclick={page.on(Action::EndComparison)}>{ "Back to your run" }</button>
-            } else if page.session().picked_view().is_some() {
+            } else if page.session().chosen_view().is_some() {
                 <button type="button" class="follow" title="Let the stage follow what is being narrated"
                     onclick={page.on(Intent::View(None))}>{ "Follow" }</button>
             }
@@ -99,6 +99,11 @@ fn Stage() -> Html {
     let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
     let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };
     page.stage.present(Presentation::default().with_ring_panel(panel_share));
+    // The table is about the run's settings, not about those that a reader tries.
+    let has_trade_offs = beside
+        && view == StageView::QUORUM
+        && page.mode() != Mode::Topic
+        && page.session().tuning().is_none();
     let watches_beside = beside && view == StageView::WHAT_IF;
     let (playing, skipping) = (page.session().playing(), page.session().skipping());
     let (empty, lines) =
@@ -115,11 +120,11 @@ fn Stage() -> Html {
                     // These charts get their prediction from the worker, and have a table of staleness.
                     <div class="exhibit tab-panel" role="group" aria-label="Latency and staleness" tabindex="0"><ChartsTab/></div>
                 } else {
-                    <Canvases {size} {line}/>
+                    <Canvases {size} {line} panel={if beside && has_request_path(&page) { panel.width } else { 0.0 }}/>
                 }
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
-            if beside && view == StageView::QUORUM { <TradeOffs/> }
+            if has_trade_offs { <TradeOffs/> }
             if watches_beside {
                 <div class="what-if"><div class="buttons">{ bar::watch(&page) }</div><TradeOffs/></div>
             }
@@ -131,9 +136,9 @@ fn Stage() -> Html {
             <div class="stage-bar">
                 <Nodes {size} beside=true/>
                 if !watches_beside { { bar::controls(&page, view, empty.is_some()) } }
-                if view == StageView::DATACENTERS && !matches!(page.mode(), Mode::Lesson | Mode::Challenge | Mode::Lecture) { <Survival/> }
+                if view == StageView::DATACENTERS && matches!(page.mode(), Mode::Playground | Mode::Workbench) { <Survival/> }
             </div>
-            if view == StageView::RING && !page.ui.lecture { <Legend/> }
+            if view == StageView::RING && !matches!(page.mode(), Mode::Topic | Mode::Lecture) { <Legend/> }
         </section>
     }
 }
@@ -177,6 +182,8 @@ struct CanvasesProps {
     size: Size,
     /// The line that is being drawn across the ring.
     line: Option<[Point; 2]>,
+    /// The width of the panel beside the stage.
+    panel: f64,
 }
 
 #[function_component]
@@ -195,7 +202,7 @@ fn Canvases(props: &CanvasesProps) -> Html {
             <canvas ref={moving} aria-hidden="true" {onclick} {onmousemove} {onmouseleave}/>
             <Handles room={props.size} line={props.line}/>
             <Nodes size={props.size}/>
-            <Actions room={props.size}/>
+            <Actions room={props.size} panel={props.panel}/>
             if view == StageView::DATACENTERS { { datacenters::buttons(&page, size) } }
         </>
     }

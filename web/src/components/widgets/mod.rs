@@ -3,6 +3,7 @@
 pub(super) mod about;
 pub(super) mod clipboard;
 pub(super) mod controls;
+pub(super) mod design;
 pub(super) mod dialog;
 pub(super) mod disclosure;
 pub(super) mod drawing;

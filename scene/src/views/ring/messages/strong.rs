@@ -4,7 +4,6 @@ use super::{Course, Stand, bars, form};
 use crate::Size;
 use crate::View;
 use crate::draw::canvas::Canvas;
-use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point, Stroke, Thing, arrowhead, cross};
@@ -77,21 +76,15 @@ impl Flight<'_> {
             .and_then(|request| view.trace().op(request))
             .is_some_and(|op| Some(&op.key) == view.key());
         let versions = replied.filter(|_| is_of_key).or_else(|| delivery::carried(message, view.key()?));
-        if let Some(versions) = versions {
-            let chips = Chips { is_hint: message.kind() == Kind::Hint, ..Chips::of(view, versions, newest) };
-            return WIDTHS.map(|letters| chips.row(view, size, letters * size)).into();
-        }
         let word =
             view.word(if message.kind() == Kind::Forward { "forward" } else { text::kind(message.kind()) });
-        let lettering = Lettering::plain(size).bold();
-        let chip =
-            Chip { text: &word, lettering, size: Size::new(lettering.width(&word) + 12.0, size + 6.0) };
-        let row = Row {
-            marks: chip.marks(Point::default(), Finish::Outlined),
-            width: chip.size.width,
-            height: chip.size.height,
-        };
-        Vec::from_iter((!word.is_empty()).then_some(row))
+        let word = (!word.is_empty()).then(|| Row::word(&word, size));
+        let Some(versions) = versions else { return Vec::from_iter(word) };
+        let chips = Chips { is_hint: message.kind() == Kind::Hint, ..Chips::of(view, versions, newest) };
+        let values = WIDTHS.map(|letters| chips.row(view, size, letters * size));
+        // Without its word, a repair would look like a write.
+        let named = word.filter(|_| message.kind() == Kind::Repair).map(|word| word.above(values[0].clone()));
+        named.into_iter().chain(values).collect()
     }
 
     /// Its chip, and the part of its line along which that covers nothing. `None` if the line has no room for a chip.

@@ -1,0 +1,174 @@
+//! Topics, and the last stop of a lesson with a `tune`.
+
+use crate::common::{open, playground, total, watch};
+use ringside_core::NodeId;
+use ringside_player::{Action, Intent, Request, Seek, Session, Topic};
+use ringside_scene::{Selection, Shape, Size, StageView};
+use ringside_sim::ScenarioFile;
+use ringside_sim::challenge::Tunable;
+use ringside_sim::scenario::{builtin, builtins};
+use ringside_sim::tuning::Pick;
+
+fn names() -> impl Iterator<Item = &'static str> {
+    builtins().map(|(name, _)| name).filter(|name| !file(name).lesson_tune().is_empty())
+}
+
+fn file(name: &str) -> ScenarioFile {
+    ScenarioFile::parse(builtin(name).expect("it is built in")).expect("it is valid")
+}
+
+fn topic(name: &str, stop: usize) -> Session {
+    let mut session = playground();
+    session.handle(Intent::Topic(Some(Topic::new(name, file(name), stop)))).expect("it is a lesson");
+    session
+}
+
+fn caption(session: &Session) -> String {
+    session.caption(&Selection::default()).whole()
+}
+
+fn choose(session: &mut Session, picks: &[(Tunable, &str)]) {
+    let picks = picks.iter().map(|(tunable, value)| Pick::Setting(*tunable, (*value).to_owned()));
+    session.handle(Intent::Choose(picks.collect())).expect("it is offered");
+}
+
+fn said(session: &Session) -> Option<&str> {
+    session.current_step(session.answers())?.say
+}
+
+#[test]
+fn next_alone_reaches_something_to_try_and_each_stop_has_a_short_caption() {
+    for name in names() {
+        let mut session = topic(name, 0);
+        let stops = session.lesson().unwrap().stops.clone();
+        for (number, stop) in stops.iter().enumerate() {
+            assert!(stop.question.is_none() && stop.task.is_none());
+            assert_eq!((session.lesson_step(), said(&session)), (number + 1, Some(&*stop.say)), "{name}");
+            assert!(stop.say.chars().count() <= 150 && stop.name.len() <= 30, "{name}: {}", stop.say);
+            let shown = session.staged_view(&Selection::default());
+            assert_eq!(Some(shown.name()), file(name).view_at(number), "{name}, stop {number}");
+            assert_eq!(session.tuning().is_some(), number + 1 == stops.len(), "{name}, stop {number}");
+            session.handle(Seek::Next).unwrap();
+            assert!(total(&watch(&mut session)) < 8_000, "{name}, stop {number}");
+        }
+        assert!(session.tuning().is_some() && stops.last().unwrap().say.contains("Your turn: "), "{name}");
+        for back in (1..stops.len()).rev().chain([1]) {
+            session.handle(Seek::Back(None)).unwrap();
+            assert_eq!((session.lesson_step(), session.stop_here().is_some()), (back, true), "{name}");
+        }
+    }
+}
+
+#[test]
+fn the_visitors_cluster_is_kept_with_its_undo() {
+    let mut session = playground();
+    session.reduce_motion(true);
+    session.handle(Action::Ask(Request::put("pear", "green"))).unwrap();
+    let before = session.bookmark();
+    for name in ["cap", "gossip"] {
+        session.handle(Intent::Topic(Some(Topic::new(name, file(name), 9)))).unwrap();
+        assert!(
+            session.handle(Action::Ask(Request::get("pear"))).is_err()
+                && session.handle(Intent::Undo).is_err()
+        );
+        assert_eq!(session.behind_topic().map(Session::bookmark).as_ref(), Some(&before));
+    }
+    session.handle(Intent::Topic(None)).unwrap();
+    assert_eq!(session.bookmark(), before);
+    session.handle(Intent::Undo).unwrap();
+    assert_eq!(session.recording().acts(), []);
+}
+
+#[test]
+fn each_invitation_leads_to_what_its_topic_is_about() {
+    let cases: [(&str, &[(Tunable, &str)], &str); 6] = [
+        ("quorum-overlap", &[(Tunable::R, "2")], "Bob reads Alice’s put from B."),
+        ("read-path", &[(Tunable::ReadRepair, "off")], "Read repair is off, which leaves C stale."),
+        ("sloppy-quorum", &[(Tunable::Quorum, "strict")], "The put timed out."),
+        ("cap", &[(Tunable::R, "1")], "Stale read: the get returned milk."),
+        ("cap", &[(Tunable::R, "3")], "The get failed."),
+        ("vector-clocks", &[(Tunable::Versions, "lww")], "Last-write-wins discards"),
+    ];
+    for (name, picks, wanted) in cases {
+        let mut session = topic(name, 9);
+        choose(&mut session, picks);
+        assert!(
+            caption(&session).contains(wanted) && said(&session).is_none(),
+            "{name}: {}",
+            caption(&session)
+        );
+        session.handle(Intent::ResetChoices).unwrap();
+        assert!(said(&session).is_some(), "{name}");
+    }
+    let mut session = topic("write-path", 9);
+    session.handle(Intent::Touch(Some(NodeId(1)))).unwrap();
+    assert!(caption(&session).starts_with("The put succeeded."), "{}", caption(&session));
+}
+
+#[test]
+fn the_embedded_figure_is_the_picture_of_the_last_stop() {
+    let texts = |session: &Session| {
+        let view = session.staged_view(&Selection::default());
+        let presentation = session.presentation(ringside_scene::Presentation::default());
+        let marks = session.scene(&Selection::default(), |scene| {
+            view.marks(&scene.presented(presentation), Size { width: 720.0, height: 450.0 })
+        });
+        let text = |shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None };
+        (view.name(), marks.into_iter().filter_map(|mark| text(mark.shape)).collect::<Vec<_>>())
+    };
+    for name in names() {
+        let figure = topic(name, 0).figure_of_topic().expect(name);
+        assert_eq!(figure.tuning().map(ringside_player::Tuning::tune), Some(file(name).lesson_tune()));
+        assert_eq!(texts(&figure), texts(&topic(name, 9)), "{name}");
+    }
+    assert!(playground().figure_of_topic().is_none());
+}
+
+#[test]
+fn a_lessons_choices_end_with_its_last_stop_and_leave_its_run_alone() {
+    let mut session = open("quorum-overlap");
+    session.reduce_motion(true);
+    session.handle(Seek::Stop(0)).unwrap();
+    session.handle(Intent::Answer(2)).unwrap();
+    assert!(session.handle(Intent::Choose(vec![Pick::Setting(Tunable::R, "2".to_owned())])).is_err());
+    session.handle(Seek::Stop(4)).unwrap();
+    let before = session.bookmark();
+    choose(&mut session, &[(Tunable::R, "3")]);
+    assert_eq!(session.scene(&Selection::default(), |scene| scene.view().snapshot.config.r), 3);
+    assert_eq!((session.bookmark(), session.answers().answer(0)), (before, Some(2)));
+    assert_eq!((session.chosen_view(), session.picked_view()), (None, Some(StageView::QUORUM)));
+
+    session.handle(Intent::Workbench(true)).unwrap();
+    assert!(session.tuning().is_none(), "the workbench has controls of its own");
+    session.handle(Intent::Workbench(false)).unwrap();
+    assert!(session.tuning().is_some_and(|tuning| tuning.choices().is_empty()));
+    session.handle(Seek::PreviousStop).unwrap();
+    assert!(session.tuning().is_none());
+}
+
+#[test]
+fn a_last_stop_that_looks_back_is_reached_even_at_the_end_of_the_run() {
+    let text = "ringside = 2
+        cluster = { gossip = 'off', anti_entropy = 'off' }
+        step = [{ put = { id = 'w', key = 'k', value = 'v' } }, { get = { key = 'k' } }]
+        lesson = { tune = ['w'], stop = [{ at = '1h' }, { after = 'w' }] }";
+    let mut session = Session::open(ScenarioFile::parse(text).unwrap(), Vec::new());
+    for step in 1..=2 {
+        session.handle(Seek::NextStop).unwrap();
+        watch(&mut session);
+        assert_eq!(session.lesson_step(), step);
+    }
+    assert!(caption(&session).starts_with("The put succeeded."), "{}", caption(&session));
+}
+
+#[test]
+fn a_tune_that_does_not_work_says_why() {
+    let text = "ringside = 2\nlesson = { tune = ['keys'], stop = [{ at = '0ms' }] }";
+    let mut session = Session::open(ScenarioFile::parse(text).unwrap(), Vec::new());
+    session.handle(Seek::Stop(0)).unwrap();
+    assert!(
+        session.warns() && session.status().contains("\"keys\" needs a ring with positions"),
+        "{}",
+        session.status()
+    );
+}

@@ -1,0 +1,92 @@
+//! What one node holds, as a list.
+
+use super::Scene;
+use crate::facts::writes::newest;
+use crate::narration::{text, wording};
+use ringside_core::order::inserted;
+use ringside_core::{Key, NodeId, Siblings, Value};
+use std::collections::BTreeSet;
+
+/// The most keys that are listed.
+const MOST: usize = 50;
+
+/// The keys and hints on a node's disk.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Holdings {
+    /// Such as `B holds 3 of 4 keys`. The cluster's keys are those that any node holds, also as a hint.
+    pub title: String,
+    /// Its hints, then its keys in their order.
+    pub listed: Vec<Held>,
+    /// How many more there are.
+    pub more: usize,
+}
+
+/// A node's copy of one key, or its hint.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Held {
+    /// The key.
+    pub key: String,
+    /// Its value, its siblings, or `deleted`.
+    pub value: String,
+    /// `stale`, `hint for C`, or nothing.
+    pub note: String,
+    /// Whether it has a version that no stored write supersedes.
+    pub is_current: bool,
+}
+
+impl Scene<'_> {
+    /// What a node holds at this moment; `None` if the cluster has no such node.
+    #[must_use]
+    pub fn holdings(&self, node: NodeId) -> Option<Holdings> {
+        let view = &self.view;
+        let own = view.snapshot.nodes.get(node.index())?;
+        let hints = own.hints.iter().map(|(owner, key, hint)| (key, &hint.versions, Some(owner)));
+        let copies = own.store.iter().map(|(key, versions)| (key, versions, None));
+        let listed: Vec<Held> = hints
+            .chain(copies)
+            .take(MOST)
+            .map(|(key, versions, owner)| self.held(key, versions, owner))
+            .collect();
+        let stored = view.snapshot.nodes.iter().flat_map(|node| {
+            node.store.iter().map(|(key, _)| key).chain(node.hints.iter().map(|(_, key, _)| key))
+        });
+        let all: BTreeSet<&Key> = inserted(stored);
+        Some(Holdings {
+            title: format!(
+                "{} holds {} of {}",
+                view.name(node),
+                own.store.len(),
+                text::counted(all.len(), "key")
+            ),
+            more: own.store.len() + own.hints.len() - listed.len(),
+            listed,
+        })
+    }
+
+    /// `owner` is the node for which the versions are a hint.
+    fn held(&self, key: &Key, versions: &Siblings, owner: Option<NodeId>) -> Held {
+        let view = &self.view;
+        let newest = newest(view.snapshot, key);
+        let is_current = versions
+            .versions()
+            .iter()
+            .any(|own| newest.versions().iter().any(|new| new.request == own.request));
+        let values: Vec<&Value> = versions.values().collect();
+        Held {
+            key: text::brief(key.as_str()),
+            value: if values.is_empty() {
+                view.word("deleted")
+            } else {
+                wording::values(view.trace(), &values)
+            },
+            note: match owner {
+                Some(owner) => view.say("hint for {node}", &[view.label(owner)]),
+                None if is_current => String::new(),
+                None => view.word("stale"),
+            },
+            is_current,
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! The topics of the first page, and the visitor's own cluster behind them. `player/tests/stage/topics.rs` has their rules.
+
+use super::visit::{Visit, assert_in_sight};
+use ringside_tests::browser::hand::{Hand, middle};
+use ringside_tests::browser::{Browser, keys};
+
+const TOPICS: [&str; 10] = [
+    "Consistent hashing",
+    "Virtual nodes",
+    "Replication",
+    "Quorums",
+    "Read repair",
+    "Hinted handoff",
+    "CAP",
+    "Vector clocks",
+    "Merkle trees",
+    "Gossip",
+];
+
+fn wait_open(page: &Browser, topic: &str) {
+    page.region("Topic").get("heading", topic).wait();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn next_alone_leads_through_every_topic_on_a_phone_and_the_cluster_is_kept() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.resize(390, 844);
+    visit.type_request("pear", "green");
+    let before = visit.ask("Put");
+    let topics = page.get("list", "Topics");
+    assert_eq!(topics.all("link").names(), TOPICS);
+    assert_in_sight(&topics.get("link", TOPICS[0]));
+    topics.get("link", TOPICS[0]).click();
+    for (index, topic) in TOPICS.into_iter().enumerate() {
+        wait_open(page, topic);
+        while page.button("Next").exists() {
+            let url = page.url();
+            page.button("Next").click();
+            page.wait_until("the URL has the next stop", &format!("location.href !== {url:?}"));
+        }
+        page.status().wait_text("Your turn: ");
+        assert_in_sight(&page.get("group", "Your turn"));
+        if index % 3 == 0 {
+            assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{topic}");
+        }
+        if index + 1 < TOPICS.len() {
+            page.button("Next topic").click();
+        }
+    }
+    // The cluster outlasts a reload in the topic, too.
+    page.reload();
+    wait_open(page, "Gossip");
+    page.status().wait_text("Your turn: ");
+    page.get("link", "Your cluster").click();
+    visit.wait_moment("the visitor's run", |now| now.event == before.event);
+    assert!(!page.url().contains("topic="), "{}", page.url());
+    page.back();
+    wait_open(page, "Gossip");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn each_kind_of_control_changes_the_picture_and_reset_takes_it_back() {
+    let visit = Visit::to("#topic=cap&stop=9");
+    let page = &visit.page;
+    let open = |topic: &str| {
+        page.get("list", "Topics").get("link", topic).click();
+        wait_open(page, topic);
+        page.region("Topic").eval("this.querySelector('li:last-child button').click()");
+        page.status().wait_text("Your turn: ");
+    };
+    page.slider("R").set_value("1");
+    page.status().wait_text("Stale read: the get returned milk.");
+    page.button("Reset").click();
+    page.slider("R").wait_value("2");
+
+    open("Replication");
+    page.button("Node B, down").click();
+    page.status().wait_text("The put succeeded.");
+    open("Read repair");
+    page.button("Off").click();
+    page.status().wait_text("leaves C stale");
+    open("Virtual nodes");
+    let before = visit.picture("Rebalancing").text();
+    page.slider("Virtual nodes").press(keys::RIGHT);
+    page.poll(|| {
+        if visit.picture("Rebalancing").text() == before { Err("it is as before".to_owned()) } else { Ok(()) }
+    });
+
+    open("Consistent hashing");
+    let [from, to] = ["F", "A"].map(|node| middle(&page.slider(&format!("Position of {node}"))));
+    let position = page.slider("Position of F").attribute("aria-valuenow");
+    let beyond = to.map(|at| at + 60.0);
+    Hand::Mouse.pull(page, from, beyond);
+    Hand::Mouse.release(page, beyond);
+    page.status().wait_text("F has joined");
+    assert_ne!(page.slider("Position of F").attribute("aria-valuenow"), position);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn embed_gives_the_figure_of_the_last_stop_and_a_wrong_name_a_notice() {
+    let visit = Visit::to("#topic=cap");
+    let page = &visit.page;
+    assert!(visit.link().ends_with("#topic=cap"));
+    page.button("Embed").click();
+    let dialog = page.get("dialog", "Embed");
+    let element = dialog.get("textbox", "Element").value();
+    assert!(element.contains(r#"scenario="cap" at="300ms" view="ring" tune="r">"#), "{element}");
+    page.poll(|| {
+        Some(dialog.get("textbox", "Code block").value())
+            .filter(|block| block.contains("tune=r"))
+            .ok_or_else(String::new)
+    });
+    assert!(!dialog.get("textbox", "Code block").value().contains("lesson"));
+    dialog.get("button", "Close").click();
+
+    page.execute("location.hash = '#topic=paxos'", &[]);
+    page.status().wait_text("There is no topic “paxos”. The topics are: hash-ring,");
+    page.button("Put").wait();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_key_is_selected_on_the_ring_and_a_node_lists_what_it_holds() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    for (key, value) in [("apple", "red"), ("pear", "green")] {
+        visit.type_request(key, value);
+        visit.ask("Put");
+    }
+    page.button("Key apple").click();
+    page.status().wait_text("The key apple lives on");
+    page.textbox("Key").wait_value("apple");
+    visit.select_node("B", "up");
+    let card = page.get("group", "Actions of B");
+    card.wait_text("of 3 keys");
+    card.all("list").wait_text("eggs");
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
+    visit.ask("Repair B");
+    visit.picture("Merkle trees");
+    visit.pick("Ring");
+    page.button("Add a node").click();
+    page.status().wait_text("F");
+    visit.picture("Rebalancing").wait_text("F has joined");
+    page.assert_no_errors();
+}
