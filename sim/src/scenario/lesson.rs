@@ -102,7 +102,9 @@ impl<'t> Raw<'t> {
                 let count = deeds.len();
                 return Err(list.error(format_args!("{DEEDS}, one for each node; these are {count}")));
             }
-            stops.push(stop(raw, deeds, &known, &stops)?);
+            let may_look_back = self.tune.is_some() && stops.len() + 1 == self.stops.len();
+            let after = last_time(&stops).filter(|_| !may_look_back);
+            stops.push(stop(raw, deeds, &known, &stops, after)?);
         }
         Ok(Lesson { number: self.number, stops })
     }
@@ -160,11 +162,18 @@ fn last_time(stops: &[Stop]) -> Option<Time> {
     stops.iter().rev().find_map(|stop| if let When::At(at) = stop.when { Some(at) } else { None })
 }
 
-fn stop(raw: &RawStop<'_>, deeds: Vec<Deed>, known: &Scope<'_>, earlier: &[Stop]) -> Read<Stop> {
+/// `after` is the time that its `at` must exceed.
+fn stop(
+    raw: &RawStop<'_>,
+    deeds: Vec<Deed>,
+    known: &Scope<'_>,
+    earlier: &[Stop],
+    after: Option<Time>,
+) -> Read<Stop> {
     let table = &raw.table;
     check_complete(table)?;
     let when = step::when(table, known.ops)?;
-    if let (When::At(at), Some(item), Some(before)) = (&when, table.get("at"), last_time(earlier))
+    if let (When::At(at), Some(item), Some(before)) = (&when, table.get("at"), after)
         && *at <= before
     {
         return Err(item.error(format_args!("stops must be in order of time; one above this is at {before}")));
