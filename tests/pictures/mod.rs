@@ -28,6 +28,7 @@ mod statement;
 mod story;
 mod tally;
 mod topics;
+mod trees;
 mod tuned;
 mod unchecked;
 mod verdicts;
@@ -241,7 +242,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         bounds.expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000")
     });
     let mut findings = examine(seeds, true, None);
-    for (index, file) in RARE.iter().chain([&TOO_SOON]).enumerate() {
+    for (index, file) in RARE.iter().chain([&TOO_SOON, &trees::ONE_KEY]).enumerate() {
         findings.examine(&format!("rare {index}"), file, "w=1", true);
     }
     for (index, file) in merges::files().iter().enumerate() {

@@ -75,6 +75,38 @@ pub(crate) const RULES: &[Rule] = &[
         let mut events = s.reading.events().map(|(_, event)| event);
         Some(events.any(|event| event.notes.iter().any(sends) && event.sent.iter().any(is_from_there)))
     }),
+    ("The hashes led to {}, in the leaf from {} to {}.", |s, said| {
+        let key = Key::new(said[0]);
+        let ring = s.reading.now.plan.ring();
+        let options = ring.options();
+        let leaf_at =
+            |position: &u64| position * u64::from(ring.merkle().leaves()) / options.size().unwrap_or(1);
+        let mut own = (0..options.size()?).filter(|position| leaf_at(position) == u64::from(ring.leaf(&key)));
+        let is_alone = |note: &Note| matches!(note, Note::KeysSent { keys, .. } if *keys == [key.clone()]);
+        let was_sent = s.reading.events().any(|(_, event)| event.notes.iter().any(is_alone));
+        Some(
+            was_sent && options.number(own.next()?) == said[1] && options.number(own.next_back()?) == said[2],
+        )
+    }),
+    ("After the repair, the root hashes match.", |s, _| {
+        let agree = |arrival: Arrival<'_>| {
+            let What::Delivered(id) = s.reading.events().find(|(at, _)| *at == arrival.position)?.1.what
+            else {
+                return None;
+            };
+            let pair = [s.reading.run.trace().message(id).envelope.from, arrival.node];
+            let then = Reading::at(s.reading.run, arrival.position);
+            let mut shared =
+                keys(s.reading).filter(|key| pair.iter().all(|node| then.replicas(key).contains(node)));
+            let is_repair = keys(s.reading).any(|key| s.reading.changes(arrival.position, arrival.node, key));
+            Some(is_repair && shared.all(|key| then.stored(pair[0], key) == then.stored(pair[1], key)))
+        };
+        Some(
+            all(s.reading)
+                .filter(|arrival| arrival.kind == Kind::Merkle)
+                .any(|arrival| agree(arrival) == Some(true)),
+        )
+    }),
     ("No read repair took place", |s, _| {
         let get = s.op?;
         Some(!of_get(s.reading, get).any(|it| s.reading.changes(it.position, it.node, &get.key)))

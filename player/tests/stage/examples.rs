@@ -203,13 +203,15 @@ fn small_trees_are_drawn_whole_and_more_hashes_than_keys_are_no_saving() {
     for (width, depth, below_the_root) in [(2, 2, 6), (3, 2, 12), (2, 4, 30), (16, 1, 16), (4, 3, 13)] {
         let session = repaired(&format!(", merkle = {{ width = {width}, depth = {depth} }}"));
         assert!(said(&session).contains(&format!(" {} hashes compared and 1 key sent", 1 + width * depth)));
+        // Whole trees need no rule below them, and have the hashes before the repair beside their own.
+        let is_whole = u32::pow(width, depth) <= 16;
         let is_hash = |text: &&String| {
-            let text = text.trim_start_matches("was ");
+            let text = if is_whole { text } else { text.trim_start_matches("was ") };
             text == "–" || text.len() > 1 && text.bytes().all(|byte| byte.is_ascii_hexdigit())
         };
         let hashes = texts(&session, StageView::MERKLE).iter().filter(is_hash).count();
-        let in_the_rule = 1 + width.min(3);
-        assert_eq!(hashes, 2 * (1 + below_the_root) + in_the_rule, "{width} × {depth}");
+        let in_the_rule = if is_whole { 0 } else { 1 + width.min(3) };
+        assert_eq!(hashes as u32, 2 * (1 + below_the_root) + in_the_rule, "{width} × {depth}");
         for room in ROOMS {
             assert_eq!(
                 look(&session, |scene| collisions(scene, StageView::MERKLE, room)),

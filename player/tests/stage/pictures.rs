@@ -54,7 +54,7 @@ fn root_hashes_are_those_that_the_nodes_send() {
             let (hash, name) = (&format!("{root:032x}")[..4], session.recording().setup().name(from));
             let line = described.split(". ").find(|line| line.starts_with(&format!("The tree of {name}")));
             assert!(line.is_some_and(|line| line.ends_with(hash)), "{name}, {hash}: {described}");
-            assert!(drawn.iter().any(|text| text == hash), "{hash}: {drawn:?}");
+            assert!(drawn.iter().any(|text| text.trim_start_matches("was ") == hash), "{hash}: {drawn:?}");
         }
     }
 }

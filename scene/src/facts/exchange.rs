@@ -6,7 +6,7 @@ use ringside_core::merkle::{self, Shape, Tree};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::node::store::Store;
 use ringside_core::order::by_number;
-use ringside_core::{Envelope, Key, Message, NodeId, Note, Siblings};
+use ringside_core::{Envelope, Key, Message, NodeId, Note, Ring, Siblings};
 use ringside_sim::{Event, MessageId, Recording, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,6 +28,8 @@ pub(crate) struct Exchange {
     pub(crate) sent: BTreeMap<Key, (usize, Siblings)>,
     /// The keys that the exchange changed, each with the side whose copy changed.
     pub(crate) repaired: Vec<(usize, Key)>,
+    /// The position of the latest such change.
+    pub(crate) repaired_at: Option<u64>,
     both_send: bool,
 }
 
@@ -51,6 +53,27 @@ pub(crate) struct Replicas {
     pub(crate) keys: [usize; 2],
     /// The keys that both nodes own and at least one holds, each with its leaf, in ring order.
     pub(crate) shared: Vec<(u32, Key)>,
+    /// The two just after the exchange's latest repair. Other exchanges may have changed them too.
+    repaired: Option<Box<Self>>,
+}
+
+/// One hash of one side's tree.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Hash {
+    pub(crate) side: usize,
+    /// 0 for the root.
+    pub(crate) depth: u32,
+    /// From the left of its level.
+    pub(crate) index: u32,
+}
+
+/// The first and the last position of a leaf, in the numbers of the file; `None` unless it is a range of a ring with positions.
+pub(crate) fn range_of(ring: &Ring, leaf: u32) -> Option<[String; 2]> {
+    let options = ring.options();
+    let leaves = u64::from(options.merkle()?.leaves());
+    let size = options.size()?;
+    let [first, next] = [leaf, leaf + 1].map(|leaf| (u64::from(leaf) * size).div_ceil(leaves));
+    (first < next).then(|| [first, next - 1].map(|position| options.number(position)))
 }
 
 /// The exchange that a message belongs to.
@@ -85,6 +108,7 @@ impl Exchange {
             levels: Vec::new(),
             sent: BTreeMap::new(),
             repaired: Vec::new(),
+            repaired_at: None,
             both_send: false,
         };
         let mut next = 0;
@@ -98,7 +122,7 @@ impl Exchange {
                 Some(fate) if fate.lost.is_some() => exchange.lost = true,
                 Some(fate) => {
                     let Some(event) = event(trace, fate.position) else { continue };
-                    event.notes.iter().for_each(|note| exchange.record_note(1 - side, note));
+                    event.notes.iter().for_each(|note| exchange.record_note(1 - side, note, fate.position));
                     // A duplicate would count every hash below it twice.
                     let answers = |id: &&MessageId| {
                         exchange_of(trace, **id) == exchange_of(trace, root)
@@ -150,6 +174,11 @@ impl Exchange {
         self.sent.values().next().map(|(side, _)| *side).filter(|_| !self.both_send)
     }
 
+    /// The keys that it has changed on one side.
+    pub(crate) fn repaired_on(&self, side: usize) -> impl Iterator<Item = &Key> {
+        self.repaired.iter().filter(move |(on, _)| *on == side).map(|(_, key)| key)
+    }
+
     /// Whether the hash at `index` of level `depth` has been found to differ.
     pub(crate) fn differs(&self, depth: u32, index: u32) -> bool {
         self.levels.get(depth as usize).is_some_and(|level| level.places.contains(&index))
@@ -181,13 +210,14 @@ impl Exchange {
         }
     }
 
-    fn record_note(&mut self, side: usize, note: &Note) {
+    fn record_note(&mut self, side: usize, note: &Note, position: u64) {
         if let Note::HashesCompared { level, equal, different, .. } = note {
             let level = self.level(*level);
             level.compared += (equal + different) as usize;
             level.different += *different as usize;
         } else if let Note::Synchronised { key, changed: true, .. } = note {
             self.repaired.push((side, key.clone()));
+            self.repaired_at = self.repaired_at.max(Some(position));
         }
     }
 }
@@ -200,7 +230,12 @@ impl Level {
 
 impl Replicas {
     pub(crate) fn of(recording: &Recording, exchange: &Exchange) -> Self {
-        let snapshot = recording.snapshot(exchange.compared_at);
+        let repaired = exchange.repaired_at.map(|position| Box::new(Self::at(recording, exchange, position)));
+        Self { repaired, ..Self::at(recording, exchange, exchange.compared_at) }
+    }
+
+    fn at(recording: &Recording, exchange: &Exchange, position: u64) -> Self {
+        let snapshot = recording.snapshot(position);
         let node = |side: usize| snapshot.nodes.get(exchange.between[side].index());
         let stores = [0, 1].map(|side| node(side).map(|node| node.store.clone()).unwrap_or_default());
         let only_second = stores[1].iter().filter(|(key, _)| stores[0].get(key).is_none());
@@ -230,13 +265,41 @@ impl Replicas {
             roots[0] = sent;
         }
         let keys = [0, 1].map(|side| held(side).count());
-        Self { shape, roots, trees, stores, keys, shared }
+        Self { shape, roots, trees, stores, keys, shared, repaired: None }
     }
 
-    /// A side's hash below the root, by its level and its index in that level.
-    pub(crate) fn hash(&self, side: usize, depth: u32, index: u32) -> u128 {
+    /// A hash as it was compared.
+    pub(crate) fn hash(&self, hash: Hash) -> u128 {
+        if hash.depth == 0 { self.roots[hash.side] } else { self.in_tree(hash) }
+    }
+
+    /// A hash once the exchange has made its repairs so far.
+    pub(crate) fn latest(&self, hash: Hash) -> u128 {
+        self.repaired.as_ref().map_or_else(|| self.hash(hash), |repaired| repaired.in_tree(hash))
+    }
+
+    /// A side's versions of a key at that moment.
+    pub(crate) fn latest_versions(&self, side: usize, key: &Key) -> Siblings {
+        self.repaired.as_deref().unwrap_or(self).stores[side].get(key).cloned().unwrap_or_default()
+    }
+
+    /// Whether the repairs have made the roots equal.
+    pub(crate) fn have_converged(&self) -> bool {
+        self.repaired.as_ref().is_some_and(|repaired| repaired.trees[0].root() == repaired.trees[1].root())
+    }
+
+    fn in_tree(&self, Hash { side, depth, index }: Hash) -> u128 {
         let width = self.shape.width();
-        self.shape.children(&self.trees[side], depth - 1, index / width)[(index % width) as usize]
+        match depth {
+            0 => self.trees[side].root(),
+            _ => self.shape.children(&self.trees[side], depth - 1, index / width)[(index % width) as usize],
+        }
+    }
+
+    /// How many keys lie below a hash.
+    pub(crate) fn keys_below(&self, Hash { depth, index, .. }: Hash) -> usize {
+        let leaves = self.shape.width().pow(self.shape.depth() - depth);
+        self.shared.iter().filter(|(leaf, _)| leaf / leaves == index).count()
     }
 
     pub(crate) fn keys_of(&self, leaf: u32) -> impl Iterator<Item = &Key> {

@@ -5,6 +5,7 @@ pub(crate) mod balance;
 pub(crate) mod cause;
 pub(crate) mod client;
 pub(crate) mod delivery;
+pub(crate) mod difference;
 pub(crate) mod exchange;
 pub(crate) mod harm;
 pub(crate) mod mending;

@@ -1,11 +1,58 @@
 //! The baseline of a membership change: each key on node `hash mod nodes` and the nodes after it.
 
-use ringside_core::{Change, Key, NodeId, hash};
+use ringside_core::order::by_number;
+use ringside_core::{Change, Key, NodeId, Ring, hash};
 use ringside_sim::Setup;
 
 /// The members, numbered from 0.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Slots(Vec<NodeId>);
+
+/// The node of a key with one copy, before and after a membership change.
+#[derive(Debug)]
+pub(crate) struct Reassignment {
+    pub(crate) key: Key,
+    /// Its position as the picture shows it, so that a reader can divide it.
+    pub(crate) hash: u64,
+    pub(crate) ring: [NodeId; 2],
+    /// The remainders of its hash, and the nodes of those slots.
+    pub(crate) remainders: [usize; 2],
+    pub(crate) modulo: [NodeId; 2],
+}
+
+impl Reassignment {
+    /// Those of these keys, in ring order. `None` unless all have whole numbers as their positions.
+    pub(super) fn of_all<'k>(
+        keys: impl Iterator<Item = &'k Key>,
+        [old, new]: [&Ring; 2],
+        [before, after]: [&Slots; 2],
+    ) -> Option<Vec<Self>> {
+        let options = old.options();
+        options.size()?;
+        let of = |key: &Key| {
+            let position = old.position(key);
+            let whole =
+                Some(options.to_whole(position)).filter(|whole| whole.is_multiple_of(options.unit()))?;
+            let hash = whole / options.unit();
+            let remainder = |slots: &Slots| Some(hash.checked_rem(slots.0.len() as u64)? as usize);
+            let replica = |ring: &Ring| ring.preference_at(position, 1).first().copied();
+            let remainders = [remainder(before)?, remainder(after)?];
+            let modulo = [before.0[remainders[0]], after.0[remainders[1]]];
+            Some(Self { key: key.clone(), hash, ring: [replica(old)?, replica(new)?], remainders, modulo })
+        };
+        let mut all: Vec<Self> = keys.map(of).collect::<Option<_>>()?;
+        by_number(&mut all, |one| one.hash);
+        Some(all)
+    }
+
+    pub(crate) fn moves_on_the_ring(&self) -> bool {
+        self.ring[0] != self.ring[1]
+    }
+
+    pub(crate) fn moves_by_modulo(&self) -> bool {
+        self.modulo[0] != self.modulo[1]
+    }
+}
 
 impl Slots {
     /// The slots once the changes of a log have taken effect.

@@ -1,6 +1,6 @@
 //! The keys that one membership change moves, counted when it begins.
 
-use super::modulo::Slots;
+use super::modulo::{Reassignment, Slots};
 use super::walk::Strategy;
 use super::{event, writes};
 use crate::View;
@@ -21,6 +21,8 @@ const SAMPLES: u64 = 60;
 pub(crate) const NAMED: usize = 12;
 /// With fewer keys than this, the share that moves is mostly chance, and is not compared with `hash mod nodes`.
 const ENOUGH_TO_COMPARE: usize = 50;
+/// The fewest named keys that are compared one by one.
+const ENOUGH_TO_LIST: usize = 6;
 
 #[derive(Debug, Default)]
 pub(crate) struct Movement {
@@ -49,6 +51,10 @@ pub(crate) struct Movement {
     pub(crate) has_data: bool,
     /// The moves of the placed keys, and of all others if they are few.
     pub(crate) named: Vec<(Key, Vec<Move>)>,
+    /// Every key under both methods, if the keys are few and have one copy each. Otherwise empty.
+    pub(crate) listed: Vec<Reassignment>,
+    /// Each member's part of the ring when the change begins.
+    pub(crate) parts_before: Vec<(NodeId, u128)>,
     placement: Placement,
     /// That of the ring after the change.
     pub(crate) strategy: Strategy,
@@ -147,7 +153,18 @@ impl Movement {
         movement.modulo = Modulo { before, after, n, ..Modulo::default() };
         let moves: Vec<_> = keys.iter().map(|key| (*key, moving(key))).collect();
         movement.count(moves, [old, new], n);
+        movement.listed = movement.list([old, new]).unwrap_or_default();
+        movement.parts_before = old.balance().shares().to_vec();
         movement
+    }
+
+    fn list(&self, rings: [&Ring; 2]) -> Option<Vec<Reassignment>> {
+        let Modulo { before, after, n, .. } = &self.modulo;
+        let suits = (ENOUGH_TO_LIST..=NAMED).contains(&self.keys)
+            && [self.named.len(), self.total] == [self.keys; 2]
+            && *n == 1
+            && self.stranded.is_empty();
+        suits.then(|| Reassignment::of_all(self.named.iter().map(|(key, _)| key), rings, [before, after]))?
     }
 
     /// Counts the copies of these keys, each with its moves, and samples them.
@@ -227,6 +244,21 @@ impl Movement {
             Placement::Even => "even spacing",
             Placement::Random | Placement::Partitions(_) => "consistent hashing",
         }
+    }
+
+    /// How many of the listed keys would move under `hash mod nodes`.
+    pub(crate) fn listed_moves_by_modulo(&self) -> usize {
+        self.listed.iter().filter(|key| key.moves_by_modulo()).count()
+    }
+
+    /// The members that are the first replica for more of `ring` than before the change.
+    pub(crate) fn gainers(&self, ring: &Ring) -> Vec<NodeId> {
+        let gains = |(node, part): &&(NodeId, u128)| *part > self.part_before(*node);
+        ring.balance().shares().iter().filter(gains).map(|(node, _)| *node).collect()
+    }
+
+    pub(crate) fn part_before(&self, node: NodeId) -> u128 {
+        self.parts_before.iter().find(|(member, _)| *member == node).map_or(0, |(_, part)| *part)
     }
 
     /// `None` for too few keys.

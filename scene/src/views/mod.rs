@@ -11,6 +11,7 @@ mod layers;
 mod members;
 pub(crate) mod merkle;
 mod quorum;
+mod rail;
 mod rebalancing;
 pub(crate) mod ring;
 pub(crate) mod sequence;
@@ -28,7 +29,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Experiment, Scene};
 use highlight::Highlight;
-use ring::dial::Dial;
+use ring::grips::Grips;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
 
@@ -85,8 +86,8 @@ struct Row {
     moving: Option<Draw>,
     /// Where the page puts its controls for the nodes. It draws and pins nothing.
     discs: fn(&Scene<'_>, Size) -> Vec<Disc>,
-    /// Its ring, if that shows positions, so that keys and nodes can be dragged along it.
-    dial: Option<fn(&Scene<'_>, Size) -> Dial>,
+    /// The keys and nodes that can be dragged in it; `None` if it shows no positions.
+    grips: fn(&Scene<'_>, Size) -> Option<Grips>,
     /// The view's own caption, used when the story is about something that the view does not show.
     caption: fn(&Scene<'_>) -> Option<Sentence>,
     /// Its text alternative, in sentences.
@@ -125,7 +126,7 @@ impl Row {
         still: |_, _| {},
         moving: None,
         discs: |_, _| Vec::new(),
-        dial: None,
+        grips: |_, _| None,
         caption: |_| None,
         describe: |_| Vec::new(),
         omitted: |_, _| Vec::new(),
@@ -302,8 +303,8 @@ impl StageView {
         (self.0.discs)(scene, self.inner(scene, size))
     }
 
-    pub(crate) fn dial(self, scene: &Scene<'_>, size: Size) -> Option<Dial> {
-        Some(self.0.dial?(scene, self.inner(scene, size)))
+    pub(crate) fn grips(self, scene: &Scene<'_>, size: Size) -> Option<Grips> {
+        (self.0.grips)(scene, self.inner(scene, size))
     }
 
     /// The picture for a room, and its size.

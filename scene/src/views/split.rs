@@ -2,12 +2,13 @@
 
 use super::ring::dial::Dial;
 use crate::draw::board::Fit;
-use crate::draw::canvas::Canvas;
+use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::{is_narrow, left};
 use crate::story::Scene;
+use crate::views::ring::layout::LETTERED;
 use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
@@ -88,17 +89,24 @@ pub(super) fn discs(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     }
 }
 
+/// The place of the disc before a bar, from `at` on, in a row of this height.
+pub(super) fn bar_disc(at: Point, row: f64) -> Circle {
+    let radius = (row * 0.42).clamp(LETTERED.min(row * 0.48), 13.0);
+    Circle::new(at.moved(radius, 0.0), radius)
+}
+
 /// Draws the node that a bar belongs to, from `at` on, in a row of this height. Returns where the bar begins.
 pub(super) fn bar_label(view: &View<'_>, node: NodeId, at: Point, row: f64, canvas: &mut Canvas) -> Point {
     /// No panel has room for more bars.
     const MOST_BARS: usize = 24;
     const WIDEST_NAME: f64 = 76.0;
-    let radius = (row * 0.42).min(13.0);
+    let disc = bar_disc(at, row);
     let nodes = || view.setup().nodes().take(MOST_BARS);
-    if nodes().all(|node| node::name_inside(view, node, radius).is_some()) {
-        node::disc(view, node, Circle::new(at.moved(radius, 0.0), radius), canvas);
-        return at.moved(radius * 2.0 + 9.0, 0.0);
+    if nodes().all(|node| node::name_inside(view, node, disc.radius).is_some()) {
+        node::disc(view, node, disc, canvas);
+        return at.moved(disc.radius * 2.0 + 9.0, 0.0);
     }
+    canvas.pin(Pinned::Node(node), disc.bounds());
     let lettering = left(11.5).bold();
     let width = nodes().map(|node| lettering.width(view.label(node))).fold(0.0, f64::max).min(WIDEST_NAME);
     canvas.label(&Label::new(view.label(node), lettering, Ink::Text), at, width);

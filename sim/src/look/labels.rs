@@ -47,6 +47,8 @@ const LABELS: &[&str] = &[
     // The Versions view.
     "at {nodes}", "a hint at {nodes}", "no node has it", "won, {place}", "back, {place}", "still {place}",
     "loses, still {place}", "collected", "lost update", "overwritten unseen",
+    // The Rebalancing view.
+    "fair share",
     // The Merkle trees view.
     "now {hash}", "was {value}", "had none",
     "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",

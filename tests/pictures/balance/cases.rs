@@ -30,7 +30,12 @@ const RESURRECTED: &str = "cluster = { nodes = 3, quorum = 'strict', hinted_hand
     step = [{ partition = [['C']] }, { delete = { key = 'k', via = 'A' } }, { plus = '5s', note = true }]";
 
 /// Stories for sentences that generated ones hardly ever have.
-pub(super) const RARE: [&str; 11] = [
+pub(super) const RARE: [&str; 14] = [
+    "data = { a = 1, b = 1, c = 1, d = 1, e = 1, f = 1, g = 1, h = 1 }\ncluster = { n = 1, gossip = '200ms' }
+    ring.tokens = { A = 10, B = 45, C = 70, D = 90 }\nstep = [{ leave = 'B' }]",
+    "cluster = { n = 1, gossip = '200ms' }\nstep = [{ join = 'D' }]
+    ring = { tokens = { A = 10, B = 45, C = 70, D = 20 }, keys = { a = 1, b = 15, c = 30, d = 50, e = 64, f = 99 } }",
+    "cluster = { n = 1, vnodes = 4, gossip = '200ms' }\nstep = [{ leave = 'B' }, { plus = '2s', join = 'F' }]",
     HINTED,
     ONLY_A_HINT,
     STALLED,

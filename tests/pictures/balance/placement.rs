@@ -108,12 +108,31 @@ impl<'a> Rebalance<'a> {
         self.keys.iter().map(|key| replicas(self.setup, &self.new, self.new.position(key)).len()).sum()
     }
 
-    /// The percentage of copies that `hash mod nodes` gives a new node.
-    pub(super) fn modulo(&self) -> usize {
+    /// The members by their remainders, before and after the change.
+    fn slots(&self) -> [Vec<NodeId>; 2] {
         let mut slots: Vec<NodeId> = self.setup.founding().collect();
         self.earlier.iter().for_each(|change| apply(change, &mut slots));
         let before = slots.clone();
         apply(self.change, &mut slots);
+        [before, slots]
+    }
+
+    /// The keys that get another node if their positions are divided by the number of nodes, each with both nodes. `None` unless
+    /// keys have positions, and one copy each.
+    pub(super) fn moved_by_position(&self) -> Option<Vec<(Key, [NodeId; 2])>> {
+        let options = self.old.options();
+        options.size().filter(|_| self.total() == self.keys.len())?;
+        let way = |key: &Key| {
+            let position: usize = options.number(options.to_whole(self.old.position(key))).parse().ok()?;
+            Some((key.clone(), self.slots().map(|slots| slots[position % slots.len()])))
+        };
+        let ways: Vec<_> = self.keys.iter().map(way).collect::<Option<_>>()?;
+        Some(ways.into_iter().filter(|(_, [from, to])| from != to).collect())
+    }
+
+    /// The percentage of copies that `hash mod nodes` gives a new node.
+    pub(super) fn modulo(&self) -> usize {
+        let [before, slots] = self.slots();
         let nodes = |slots: &[NodeId], key: &Key| -> BTreeSet<NodeId> {
             let first = (hash::position(key) % slots.len() as u64) as usize;
             (first..first + self.setup.config.n as usize).map(|slot| slots[slot % slots.len()]).collect()

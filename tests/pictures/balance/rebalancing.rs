@@ -34,6 +34,12 @@ pub(super) const CHANGES: &[Rule] = &[
         let gainers = Vec::from_iter(gainers.collect::<BTreeSet<_>>());
         Some(number(said[0])? == ranges.len() && s.are(said[2], &gainers)?)
     }),
+    ("More of the ring now belongs to {}.", |s, said| {
+        let Rebalance { old, new, .. } = latest(s)?;
+        let gainers =
+            new.members().iter().copied().filter(|node| share(&new, *node) > share(&old, *node) + 1e-12);
+        s.are(said[0], &gainers.collect::<Vec<_>>())
+    }),
     ("No other range moves.", |s, _| {
         let change = latest(s)?;
         let mut others =
@@ -116,6 +122,17 @@ pub(super) const MODULO: &[Rule] = &[
     ("{} % would move", |s, said| Some(latest(s)?.stranded.is_empty() && modulo_share(s, said[0])?)),
     ("{} % would be", |s, said| modulo_share(s, said[0])),
     ("With hash mod nodes, {} % would have.", |s, said| modulo_share(s, said[0])),
+    ("With hash mod nodes, {} of {} keys would have.", |s, said| {
+        let change = latest(s)?;
+        Some(number(said[0])? == change.moved_by_position()?.len() && number(said[1])? == change.keys.len())
+    }),
+    ("With hash mod nodes, {} would go from {} to {}.", |s, said| {
+        let way = (Key::new(said[0]), [s.node(said[1])?, s.node(said[2])?]);
+        Some(latest(s)?.moved_by_position()?.contains(&way))
+    }),
+    ("{} would move", |s, said| Some(said[0].parse() == Ok(latest(s)?.moved_by_position()?.len()))),
+    ("{} move", |s, said| Some(said[0].parse() == Ok(latest(s)?.moving().len()))),
+    ("1 moves", |s, _| Some(latest(s)?.moving().len() == 1)),
     ("{} moves {} % of the copies; hash mod nodes would move {} %.", |s, said| {
         let is_even = latest(s)?.old.placement() == Placement::Even;
         Some(is_even == (said[0] == "Even spacing") && moves_share(s, said[1])? && modulo_share(s, said[2])?)
@@ -164,15 +181,38 @@ pub(super) const SHARES: &[Rule] = &[
     ("{} is the first replica for {} % of the keys; a fair share is {} %.{}", |s, said| {
         let ring = s.reading.now.plan.ring();
         let own = share(ring, s.node(said[0])?);
-        let is_near = |shown: &str, exact: f64, step: f64| {
-            shown.parse().is_ok_and(|shown: f64| (shown - exact).abs() <= step * 0.501)
-        };
         Some(
             ring.members().iter().all(|node| share(ring, *node) <= own + 1e-9)
-                && is_near(said[1], own * 100.0, 1.0)
-                && is_near(said[2], 100.0 / ring.members().len() as f64, 1.0)
+                && is_percent(said[1], own)
+                && is_percent(said[2], 1.0 / ring.members().len() as f64)
                 && (!said[3].contains("Copies even it out") || fullest_share(s)? < own),
         )
+    }),
+    ("The largest share of the ring is {}’s, {} %; a fair share is {} %.{}", |s, said| {
+        let ring = s.reading.now.plan.ring();
+        let own = share(ring, s.node(said[0])?);
+        Some(
+            s.reading.now.config.n == 1
+                && ring.members().iter().all(|node| share(ring, *node) <= own + 1e-9)
+                && is_percent(said[1], own)
+                && is_percent(said[2], 1.0 / ring.members().len() as f64),
+        )
+    }),
+    ("{} is the first replica for {} % of the ring, {} % before.", |s, said| {
+        let node = s.node(said[0])?;
+        Some(
+            is_percent(said[1], share(s.reading.now.plan.ring(), node))
+                && is_percent(said[2], share(&latest(s)?.old, node)),
+        )
+    }),
+    ("{} is the first replica for {} % of the ring.", |s, said| {
+        Some(is_percent(said[1], share(s.reading.now.plan.ring(), s.node(said[0])?)))
+    }),
+    ("Each node has {} {} token{}.", |s, said| {
+        let ring = s.reading.now.plan.ring();
+        let is_placed = ring.options().tokens().next().is_some();
+        let has = |node: &NodeId| Some(ring.tokens_of(*node).count()) == number(said[0]);
+        Some(ring.members().iter().all(has) && said[1] == if is_placed { "placed" } else { "hashed" })
     }),
     ("Copies even it out further.", |s, _| {
         let (ring, fullest) = (s.reading.now.plan.ring(), fullest_share(s)?);
@@ -306,8 +346,16 @@ fn are_successors(s: &Subject<'_>, n: &str) -> Option<bool> {
 /// The part of the ring, from 0 to 1, that ends at a node's tokens.
 fn share(ring: &Ring, node: NodeId) -> f64 {
     let tokens = ring.tokens();
+    if matches!(tokens, [only] if only.node == node) {
+        return 1.0;
+    }
     let ranges = tokens.iter().zip(tokens.iter().cycle().skip(1)).filter(|(_, end)| end.node == node);
     ranges.map(|(start, end)| end.position.wrapping_sub(start.position) as f64 / 2_f64.powi(64)).sum()
+}
+
+/// Whether a number is a part from 0 to 1, in whole per cent.
+fn is_percent(shown: &str, part: f64) -> bool {
+    shown.parse().is_ok_and(|shown: f64| (shown - part * 100.0).abs() <= 0.501)
 }
 
 /// The part of all copies, from 0 to 1, that the fullest member stores.

@@ -3,6 +3,7 @@
 use super::{Exchange, Replicas};
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::Mark;
+use crate::story::Presentation;
 use crate::{Size, View};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::{Key, Message, NodeId, Note, Ring};
@@ -174,7 +175,10 @@ pub fn trees(view: &View<'_>, compared: &Compared, width: f64) -> (Vec<Mark>, Si
     let draw = |root| {
         let exchange = Exchange::of(view.trace(), root, view.position);
         let replicas = Replicas::of(view.recording, &exchange);
-        Canvas::layer_of(size, |canvas| super::picture::draw(view, &exchange, &replicas, size, canvas)).marks
+        Canvas::layer_of(size, |canvas| {
+            super::draw_trees(view, &exchange, &replicas, Presentation::default(), size, canvas);
+        })
+        .marks
     };
     (root.map(draw).unwrap_or_default(), size)
 }

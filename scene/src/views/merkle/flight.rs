@@ -1,14 +1,14 @@
 //! The oldest message of an exchange that is in flight, at the tree level of its content.
 
 use super::grid::Grid;
+use super::mirror::Mirror;
 use super::picture::short;
-use super::small_trees::{MOST_LEAVES, Places};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::arrow;
-use crate::facts::exchange::Exchange;
+use crate::facts::exchange::{Exchange, Hash};
 use crate::narration::{label, text};
 use crate::views::ring::messages::Stand;
 use crate::{Size, View};
@@ -29,36 +29,63 @@ enum Way {
     Standing(Point),
 }
 
-impl Flight {
-    pub(super) fn of(view: &View<'_>, exchange: &Exchange, room: Size) -> Option<Self> {
-        let shape = view.snapshot.plan.ring().merkle();
-        let grid = Grid::new(room, shape);
+/// The oldest message in flight.
+struct Oldest {
+    words: String,
+    /// The level of its hashes; `None` if it has keys.
+    depth: Option<u32>,
+    /// The side that has sent it.
+    sender: usize,
+    /// How much of its way it has come, from 0 to 1.
+    part: f64,
+}
+
+impl Oldest {
+    fn of(view: &View<'_>, exchange: &Exchange) -> Option<Self> {
+        let width = view.snapshot.plan.ring().merkle().width() as usize;
         let message = view.trace().message(*exchange.in_flight.first()?);
         let Message::Merkle { comparison, .. } = &message.envelope.message else { return None };
-        let (at, words) = match comparison {
-            Comparison::Root(hash) => (grid.middle(0), short(*hash)),
-            Comparison::Children { level, nodes } => (
-                grid.middle(*level as usize + 1),
-                view.say_number("{n} hashes", nodes.len() * shape.width() as usize),
-            ),
-            Comparison::Keys { .. } => (grid.foot(), view.word("key list")),
-            Comparison::Versions { versions, .. } if versions.is_empty() => {
-                (grid.foot(), view.word("request"))
+        let (depth, words) = match comparison {
+            Comparison::Root(hash) => (Some(0), short(*hash)),
+            Comparison::Children { level, nodes } => {
+                (Some(level + 1), view.say_number("{n} hashes", nodes.len() * width))
             }
-            Comparison::Versions { versions, .. } => (grid.foot(), view.count(versions.len(), label::KEYS)),
+            Comparison::Keys { .. } => (None, view.word("key list")),
+            Comparison::Versions { versions, .. } if versions.is_empty() => (None, view.word("request")),
+            Comparison::Versions { versions, .. } => (None, view.count(versions.len(), label::KEYS)),
         };
-        let letters = grid.small().size;
         let sender = usize::from(message.envelope.from != exchange.between[0]);
-        let standing =
-            (shape.leaves() <= MOST_LEAVES).then(|| Places::new(grid, shape).message(sender)).flatten();
-        if let Some(at) = standing {
-            let receiver = text::clipped(view.label(exchange.between[1 - sender]), 3);
-            return Some(Self { words: format!("{words} → {receiver}"), letters, way: Way::Standing(at) });
-        }
-        let rightwards = Rect::new(at, Size::new(grid.between, 0.0)).midline();
-        let arrow = if sender == 0 { rightwards } else { rightwards.reversed() };
         let part = if let Stand::Moving(part) = Stand::of(view, message) { part } else { 0.0 };
-        Some(Self { words, letters, way: Way::Between { arrow, part } })
+        Some(Self { words, depth, sender, part })
+    }
+
+    /// Its flight along a line that leads from the first side to the second.
+    fn along(self, line: Segment, letters: f64) -> Flight {
+        let arrow = if self.sender == 0 { line } else { line.reversed() };
+        Flight { words: self.words, letters, way: Way::Between { arrow, part: self.part } }
+    }
+}
+
+impl Flight {
+    /// Between two large trees.
+    pub(super) fn on_grid(view: &View<'_>, exchange: &Exchange, grid: &Grid) -> Option<Self> {
+        let oldest = Oldest::of(view, exchange)?;
+        let at = oldest.depth.map_or_else(|| grid.foot(), |depth| grid.middle(depth as usize));
+        Some(oldest.along(Rect::new(at, Size::new(grid.between, 0.0)).midline(), grid.small().size))
+    }
+
+    /// Beside two small trees.
+    pub(super) fn in_mirror(view: &View<'_>, exchange: &Exchange, mirror: &Mirror) -> Option<Self> {
+        let oldest = Oldest::of(view, exchange)?;
+        let letters = mirror.letters - 1.0;
+        if let Some(lane) = mirror.lane(oldest.depth.unwrap_or(view.snapshot.plan.ring().merkle().depth())) {
+            return Some(oldest.along(lane, letters));
+        }
+        let receiver = text::clipped(view.label(exchange.between[1 - oldest.sender]), 3);
+        let words = format!("{} → {receiver}", oldest.words);
+        let x = mirror.ends()[1] - Chip::new(&words, letters).size.width / 2.0;
+        let at = Point::new(x, mirror.hash(Hash { side: 1, depth: 0, index: 0 }).centre.y);
+        Some(Self { words, letters, way: Way::Standing(at) })
     }
 
     fn chip(&self) -> Chip<'_> {
@@ -72,9 +99,12 @@ impl Flight {
         match self.way {
             Way::Standing(at) => Segment::new(at, at),
             Way::Between { arrow, .. } => {
-                let reach = ((arrow.length() - self.chip().size.width) / 2.0).max(LEAST);
-                let right = reach.copysign(arrow.to.x - arrow.from.x);
-                Segment::new(arrow.at(0.5).moved(-right, 0.0), arrow.at(0.5).moved(right, 0.0))
+                let size = self.chip().size;
+                let is_upright = (arrow.to.x - arrow.from.x).abs() < 1.0;
+                // On its way up or down, it leaves the arrow's head free.
+                let extent = if is_upright { size.height * 2.0 } else { size.width };
+                let part = ((arrow.length() - extent) / 2.0).max(LEAST) / arrow.length();
+                Segment::new(arrow.at(0.5 - part), arrow.at(0.5 + part))
             }
         }
     }

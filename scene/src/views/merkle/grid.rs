@@ -1,4 +1,4 @@
-//! The rows and columns of two Merkle trees side by side.
+//! The rows and columns of two large Merkle trees side by side.
 
 use crate::Size;
 use crate::draw::mark::{Lettering, Point};

@@ -1,12 +1,16 @@
 //! Two large Merkle trees side by side. Whenever hashes arrive, each tree expands one more level below the hashes that differ.
 
 use super::picture::{EMPTY, Picture, short};
+use super::values;
 use crate::Size;
 use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, bar};
+use crate::facts::difference::Difference;
+use crate::facts::exchange::Hash;
 
 /// The width that an opened path needs, and the greatest width of one hash's children.
 const PATH: f64 = 90.0;
@@ -34,14 +38,14 @@ pub(super) fn draw(picture: &Picture<'_>, canvas: &mut Canvas) {
     for side in [0, 1] {
         let tree = Tree { picture, side };
         let buckets = tree.draw_levels(canvas);
-        picture.draw_root(side, grid.root(side), grid.above(grid.root(side)), canvas);
+        picture.draw_root(side, canvas);
         for (column, bucket) in buckets.iter().enumerate() {
             let at = grid.column(side, grid.depth, column, buckets.len());
             canvas.draw(Mark::line(bucket.foot, at.moved(0.0, grid.letters * 1.7)).line_of(Ink::Text, 1.5));
             tree.draw_bucket(bucket.index, at, grid.tree / buckets.len() as f64, canvas);
         }
     }
-    picture.draw_counts(usize::MAX, canvas);
+    picture.draw_counts(canvas);
     picture.draw_sent(canvas);
     picture.draw_cost(grid.cost(), canvas);
 }
@@ -105,7 +109,7 @@ impl Tree<'_> {
         };
         canvas.draw(shape);
         if width >= LETTERED_CELL {
-            let hash = replicas.hash(self.side, depth, index);
+            let hash = replicas.hash(Hash { side: self.side, depth, index });
             let digits = if hash == 0 { EMPTY.to_owned() } else { short(hash)[..2].to_owned() };
             canvas.text(cell.centre, digits, Lettering::plain(SMALLEST_TEXT).mono(), ink);
         }
@@ -113,20 +117,29 @@ impl Tree<'_> {
 
     /// Draws what is below a bucket that differs: its hash, its key, and the value on this side.
     fn draw_bucket(&self, bucket: u32, at: Point, width: f64, canvas: &mut Canvas) {
-        let Picture { view, replicas, grid, .. } = self.picture;
-        let hash = short(replicas.hash(self.side, replicas.shape.depth(), bucket));
+        let Picture { view, exchange, replicas, grid } = self.picture;
+        let hash =
+            short(replicas.hash(Hash { side: self.side, depth: replicas.shape.depth(), index: bucket }));
         // The hash is the one that was compared, while the value below it is the repaired one.
         let is_outdated =
-            self.picture.repaired(self.side).any(|key| replicas.keys_of(bucket).any(|own| own == key));
+            exchange.repaired_on(self.side).any(|key| replicas.keys_of(bucket).any(|own| own == key));
         let was = is_outdated.then(|| view.say("was {hash}", &[&hash]));
         let lettering = grid.small().mono();
         let hash = Label::of_forms(was.into_iter().chain([hash]), lettering, Ink::Muted);
         canvas.label(&hash, at.moved(0.0, grid.letters * 2.3), width.max(lettering.width("was 0000")));
 
-        let Some(key) = replicas.keys_of(bucket).find(|key| replicas.differs(key)) else { return };
-        let name = Label::new(key.as_str(), grid.mono().bold(), Ink::Text);
+        let Some(sides) = Difference::in_leaf(view, replicas, bucket) else { return };
+        let difference = &sides[self.side];
+        let name = Label::new(difference.key.as_str(), grid.mono().bold(), Ink::Text);
         let name = canvas.label(&name, at.moved(0.0, grid.letters * 3.6), width - 6.0);
-        canvas.pin(Pinned::Key(key.clone()), name);
-        self.picture.draw_value(self.side, bucket, at.moved(0.0, grid.values), width, canvas);
+        canvas.pin(Pinned::Key(difference.key.clone()), name);
+
+        let at = at.moved(0.0, grid.values);
+        let letters = grid.mono().size;
+        if let Some(words) = values::held(view, difference, letters, width - 4.0) {
+            canvas.draw_all(Chip::new(&words, letters).marks(at, Finish::current(difference.is_current)));
+        }
+        let was = values::replaced(view, difference, grid.small(), width - 4.0);
+        canvas.draw_all(was.map(|was| was.at(at.moved(0.0, grid.letters * 1.55))));
     }
 }

@@ -4,19 +4,29 @@ pub mod exchange;
 mod flight;
 mod grid;
 mod large_trees;
+mod leaves;
+mod mirror;
 mod picture;
 mod rule;
 mod small_trees;
+mod values;
 
+use super::ring::grips::Grips;
 use super::{Experiment, Row};
-use crate::facts::exchange::{Exchange, Replicas};
+use crate::draw::canvas::Canvas;
+use crate::facts::exchange::{Exchange, Replicas, range_of};
 use crate::facts::harm::Harm;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted};
-use crate::story::{Scene, Subject};
+use crate::story::{Presentation, Scene, Subject};
 use crate::views::highlight::Highlight;
+use crate::{Size, View};
 use flight::Flight;
+use grid::Grid;
+use mirror::{Mirror, is_small};
+use picture::Picture;
 use ringside_core::Counters;
+use small_trees::Trees;
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -26,26 +36,71 @@ pub(super) const ROW: Row = Row {
     shows_requests: false,
     empty: |scene| shown(scene).is_none().then_some("no Merkle trees have been compared yet"),
     offer: |scene| narrated(scene).is_none().then_some(Experiment::Repair),
-    still: |scene, canvas| {
-        let Some(exchange) = shown(scene) else { return };
-        let replicas = replicas(scene, &exchange);
-        let room = rule::room(scene, canvas.size());
-        picture::draw(&scene.view, &exchange, &replicas, room, canvas);
-        rule::draw(&scene.view, &exchange, &replicas, room.height, canvas);
-        if let Some(flight) = Flight::of(&scene.view, &exchange, room) {
-            canvas.placer().take(flight.track());
-        }
-    },
+    still,
     moving: Some(|scene, canvas| {
-        let room = rule::room(scene, canvas.size());
-        if let Some(flight) = shown(scene).and_then(|exchange| Flight::of(&scene.view, &exchange, room)) {
+        if let Some(flight) = shown(scene).and_then(|exchange| flight(scene, &exchange, canvas.size())) {
             flight.draw(canvas);
         }
     }),
+    grips,
     caption,
     describe: |scene| shown(scene).map(|shown| describe(scene, &shown)).unwrap_or_default(),
     ..Row::BLANK
 };
+
+fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
+    let Some(exchange) = shown(scene) else { return };
+    let replicas = replicas(scene, &exchange);
+    if let Some(flight) = flight(scene, &exchange, canvas.size()) {
+        canvas.placer().take(flight.track());
+    }
+    // Small trees show their rule themselves.
+    let room = if is_small(replicas.shape) { canvas.size() } else { rule::room(scene, canvas.size()) };
+    draw_trees(&scene.view, &exchange, &replicas, scene.presentation, room, canvas);
+    rule::draw(&scene.view, &exchange, &replicas, room.height, canvas);
+}
+
+fn draw_trees(
+    view: &View<'_>,
+    exchange: &Exchange,
+    replicas: &Replicas,
+    presentation: Presentation,
+    room: Size,
+    canvas: &mut Canvas,
+) {
+    if is_small(replicas.shape) {
+        let mirror = &Mirror::new(view, replicas, room, presentation);
+        Trees { view, exchange, replicas, mirror, presentation }.draw(canvas);
+    } else {
+        large_trees::draw(
+            &Picture { view, exchange, replicas, grid: Grid::new(room, replicas.shape) },
+            canvas,
+        );
+    }
+}
+
+fn flight(scene: &Scene<'_>, exchange: &Exchange, size: Size) -> Option<Flight> {
+    let view = &scene.view;
+    let shape = view.snapshot.plan.ring().merkle();
+    exchange.in_flight.first()?;
+    if is_small(shape) {
+        Flight::in_mirror(
+            view,
+            exchange,
+            &Mirror::new(view, &replicas(scene, exchange), size, scene.presentation),
+        )
+    } else {
+        Flight::on_grid(view, exchange, &Grid::new(rule::room(scene, size), shape))
+    }
+}
+
+/// The keys that the story writes, along the leaves of small trees.
+fn grips(scene: &Scene<'_>, size: Size) -> Option<Grips> {
+    let view = &scene.view;
+    let exchange = shown(scene).filter(|_| is_small(view.snapshot.plan.ring().merkle()))?;
+    let mirror = Mirror::new(view, &replicas(scene, &exchange), size, scene.presentation);
+    mirror.has_track.then(|| Grips::on_rail(view, mirror.rail(), leaves::dots(view, &mirror)))
+}
 
 fn narrated(scene: &Scene<'_>) -> Option<ringside_sim::MessageId> {
     scene.latest(|subject| if let Subject::Exchange(root) = subject { Some(root) } else { None })
@@ -60,7 +115,7 @@ fn shown(scene: &Scene<'_>) -> Option<Exchange> {
 }
 
 fn replicas(scene: &Scene<'_>, exchange: &Exchange) -> Rc<Replicas> {
-    let key = [exchange.root.0.into(), exchange.compared_at];
+    let key = [exchange.root.0.into(), exchange.repaired_at.unwrap_or(exchange.compared_at)];
     scene.story.replicas.get(key, || Replicas::of(scene.view.recording, exchange))
 }
 
@@ -117,10 +172,17 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             )
         }
     };
-    Some(match Harm::of_exchange(view, &exchange) {
-        Some(harm) => Sentence::new(lead, harm.sentence(view).whole()),
-        None => Sentence::new(lead, rest),
-    })
+    let harm = Harm::of_exchange(view, &exchange).map(|harm| harm.sentence(view).whole());
+    Some(Sentence::new(lead, harm.or_else(|| path(view, &exchange)).unwrap_or_else(|| rest.to_owned())))
+}
+
+/// Where a finished exchange has found the one key that it sent, if that leaf is a range of positions.
+fn path(view: &View<'_>, exchange: &Exchange) -> Option<String> {
+    let ring = view.snapshot.plan.ring();
+    let is_one = exchange.sent.len() == 1 && exchange.in_flight.is_empty() && !exchange.lost;
+    let key = exchange.sent.keys().next().filter(|_| is_one)?;
+    let [first, last] = range_of(ring, ring.leaf(key).into()).filter(|[first, last]| first != last)?;
+    Some(format!("The hashes led to {}, in the leaf from {first} to {last}.", text::brief(key.as_str())))
 }
 
 fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
@@ -144,9 +206,7 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
             level.verb()
         ));
     }
-    for leaf in
-        (0..replicas.shape.leaves()).take_while(|_| replicas.shape.leaves() <= small_trees::MOST_LEAVES)
-    {
+    for leaf in (0..replicas.shape.leaves()).take_while(|_| is_small(replicas.shape)) {
         let keys: Vec<String> = replicas.keys_of(leaf).map(|key| text::brief(key.as_str())).collect();
         let keys = if (1..=8).contains(&keys.len()) { text::list(keys) } else { counted(keys.len(), "key") };
         lines.push(format!("Leaf {} has {keys}.", leaf + 1));
@@ -154,6 +214,7 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
     for (key, (side, _)) in exchange.sent.iter().take(8) {
         lines.push(format!("{} sent {}.", view.name(exchange.between[*side]), text::brief(key.as_str())));
     }
+    lines.extend(replicas.have_converged().then(|| "After the repair, the root hashes match.".to_owned()));
     lines.push(format!("{}.", picture::cost(exchange, &replicas).join(" ").trim_end()));
     lines
 }

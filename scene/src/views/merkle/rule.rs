@@ -1,11 +1,11 @@
-//! The rule of a Merkle tree, shown once below the trees: the first root, and the hashes of its children.
+//! The rule of a Merkle tree, shown once below two large ones: the first root, and the hashes of its children.
 
 use super::picture::{EMPTY, short};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{arrow, is_narrow};
-use crate::facts::exchange::{Exchange, Replicas};
+use crate::facts::exchange::{Exchange, Hash, Replicas};
 use crate::story::Scene;
 use crate::{Size, View};
 
@@ -18,9 +18,7 @@ const PITCH: f64 = 46.0;
 
 /// The room that the rule leaves for the trees.
 pub(super) fn room(scene: &Scene<'_>, size: Size) -> Size {
-    // Small trees may stand one above the other, and show the rule themselves.
-    let is_small = scene.view.snapshot.plan.ring().merkle().leaves() <= super::small_trees::MOST_LEAVES;
-    let fits = scene.explains() && size.height >= if is_small { 400.0 } else { 325.0 };
+    let fits = scene.explains() && size.height >= 325.0;
     Size { height: size.height - if fits { HEIGHT } else { 0.0 }, ..size }
 }
 
@@ -58,8 +56,9 @@ pub(super) fn draw(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, to
     canvas.draw_all(arrow(root.moved(55.0, 0.0), root.moved(25.0, 0.0), Ink::Text));
     let child = |index: u32| root.moved(80.0 + PITCH * f64::from(index), 0.0);
     for index in 0..shown {
-        let words =
-            Some(replicas.hash(0, 1, index)).filter(|hash| *hash != 0).map_or(EMPTY.to_owned(), short);
+        let words = Some(replicas.hash(Hash { side: 0, depth: 1, index }))
+            .filter(|hash| *hash != 0)
+            .map_or(EMPTY.to_owned(), short);
         canvas.draw(Rect::new(child(index), HASH).plaque().fill(Ink::Ground).line_of(Ink::Text, 1.0));
         canvas.text(child(index), words, mono, Ink::Text);
     }

@@ -1,218 +1,230 @@
-//! Two small Merkle trees, drawn whole: every hash, and the keys of each leaf.
-//!
-//! They stand side by side where their leaves have room. Otherwise the second is upside down below the first, and the keys
-//! are between them.
+//! Two small Merkle trees, drawn whole: every hash, and between them the keys of each leaf.
 
-use super::grid::Grid;
-use super::picture::{EMPTY, Picture, short};
-use crate::draw::canvas::{Canvas, Pinned};
+use super::mirror::Mirror;
+use super::picture::{EMPTY, cost, short};
+use super::{leaves, rule, values};
+use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::draw::parts::is_narrow;
-use ringside_core::Key;
-use ringside_core::merkle::Shape;
-use ringside_core::order::by_number;
+use crate::draw::parts::{SMALLEST_TEXT, left, right};
+use crate::facts::exchange::{Exchange, Hash, Replicas};
+use crate::narration::text::counted;
+use crate::story::Presentation;
+use crate::views::ring::node;
 
-/// The most leaves of a tree that is drawn whole.
-pub(super) const MOST_LEAVES: u32 = 16;
-/// The most lines of keys below a leaf.
-const LINES: usize = 3;
-/// The distance between those lines, as a multiple of the font size.
-const LINE: f64 = 1.15;
+/// The space between a hash and the words beside it.
+const GAP: f64 = 6.0;
 
-/// The positions of the hashes of both trees.
-pub(super) struct Places {
-    grid: Grid,
-    shape: Shape,
-    /// The distance between levels, if the trees are one above the other.
-    stacked: Option<f64>,
+/// An exchange in its layout. A *side* is 0 for the node that began it, and 1 for its peer.
+pub(super) struct Trees<'a> {
+    pub(super) view: &'a View<'a>,
+    pub(super) exchange: &'a Exchange,
+    pub(super) replicas: &'a Replicas,
+    pub(super) mirror: &'a Mirror,
+    pub(super) presentation: Presentation,
 }
 
-/// One hash of one side's tree.
-#[derive(Clone, Copy)]
-struct Hash {
-    side: usize,
-    depth: u32,
-    /// From the left of its level.
-    index: u32,
+/// What the exchange has found out about a hash.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Finding {
+    Differs,
+    Matches,
+    NotCompared,
 }
 
-impl Places {
-    pub(super) fn new(mut grid: Grid, shape: Shape) -> Self {
-        if is_narrow(grid.size) {
-            // On a phone the gap between the trees can shrink: its texts are near the roots, where the trees are narrow.
-            grid.between = 14.0;
-            grid.tree = grid.size.width / 2.0 - 10.0;
-        }
-        let is_cramped = grid.tree / f64::from(shape.leaves()) < grid.letters * 3.1;
-        let room = (grid.size.height - cost_height(&grid)) / 2.0 - grid.letters * 4.7;
-        Self { stacked: is_cramped.then(|| (room / f64::from(shape.depth())).min(70.0)), grid, shape }
-    }
-
-    /// The width available to each hash at this depth.
-    fn pitch(&self, depth: u32) -> f64 {
-        let tree =
-            if self.stacked.is_some() { self.grid.size.width.min(900.0) - 12.0 } else { self.grid.tree };
-        tree / f64::from(self.shape.width().pow(depth))
-    }
-
-    fn of(&self, Hash { side, depth, index }: Hash) -> Point {
-        let count = self.shape.width().pow(depth);
-        let Some(step) = self.stacked else {
-            return self.grid.column(side, depth as usize, index as usize, count as usize);
-        };
-        let away = self.grid.letters * 3.0 + step * f64::from(self.shape.depth() - depth);
-        let right = self.pitch(depth) * (f64::from(index) + 0.5 - f64::from(count) / 2.0);
-        self.between().moved(right, if side == 0 { -away } else { away })
-    }
-
-    fn root(&self, side: usize) -> Point {
-        self.of(Hash { side, depth: 0, index: 0 })
-    }
-
-    fn leaf(&self, side: usize, index: u32) -> Point {
-        self.of(Hash { side, depth: self.shape.depth(), index })
-    }
-
-    /// The middle of the keys between stacked trees.
-    fn between(&self) -> Point {
-        Point::new(self.grid.size.width / 2.0, (self.grid.size.height - cost_height(&self.grid)) / 2.0)
-    }
-
-    /// The position of a message in flight; `None` if it fits in the column between the trees.
-    pub(super) fn message(&self, sender: usize) -> Option<Point> {
-        let root = self.root(sender);
-        if self.stacked.is_some() {
-            return Some(Point::new((root.x + 216.0).min(self.grid.size.width - 58.0), root.y));
-        }
-        is_narrow(self.grid.size).then(|| self.grid.middle(0).moved(-14.0, self.grid.letters * 2.2))
-    }
-}
-
-/// The height of the cost summary below stacked trees. On a phone the summary has two lines.
-fn cost_height(grid: &Grid) -> f64 {
-    grid.letters * if is_narrow(grid.size) { 3.4 } else { 2.2 }
-}
-
-pub(super) fn draw(mut picture: Picture<'_>, canvas: &mut Canvas) {
-    let shape = picture.replicas.shape;
-    let places = Places::new(picture.grid, shape);
-    let mut lines = 1;
-    for leaf in 0..shape.leaves() {
-        // Stacked trees share one list of keys.
-        for side in if places.stacked.is_some() { &[None][..] } else { &[Some(0), Some(1)] } {
-            lines = lines.max(draw_keys(&picture, &places, leaf, *side, canvas));
-        }
-    }
-    picture.grid = places.grid;
-    picture.grid.values = places.grid.letters * (2.3 + LINE * lines as f64);
-    let grid = &picture.grid;
-    for side in [0, 1] {
-        for depth in (1..=shape.depth()).rev() {
-            for index in 0..shape.width().pow(depth) {
-                draw_hash(&picture, &places, Hash { side, depth, index }, canvas);
-            }
-        }
-        let root = places.root(side);
-        let disc =
-            if places.stacked.is_some() { root.moved(-grid.letters * 4.2, 0.0) } else { grid.above(root) };
-        picture.draw_root(side, root, disc, canvas);
-    }
-    if places.stacked.is_some() {
-        return picture.draw_cost(grid.size.height - cost_height(grid) + grid.letters, canvas);
-    }
-    for leaf in (0..shape.leaves()).filter(|leaf| picture.exchange.differs(shape.depth(), *leaf)) {
+impl Trees<'_> {
+    pub(super) fn draw(&self, canvas: &mut Canvas) {
+        self.hashes().for_each(|hash| self.draw_lines(hash, canvas));
+        self.hashes().for_each(|hash| self.draw_hash(hash, canvas));
+        leaves::draw(self, canvas);
+        values::draw_between(self, canvas);
         for side in [0, 1] {
-            let at = places.leaf(side, leaf).moved(0.0, grid.values);
-            picture.draw_value(side, leaf, at, places.pitch(shape.depth()) + 8.0, canvas);
+            self.draw_node(side, canvas);
+        }
+        self.hashes().for_each(|hash| self.draw_earlier(hash, canvas));
+        if !canvas.is_bare() {
+            self.draw_verdict(canvas);
+            self.hashes()
+                .filter(|hash| hash.side == 0 && hash.depth > 0)
+                .for_each(|hash| self.draw_match(hash, canvas));
+            self.draw_footer(canvas);
         }
     }
-    if is_narrow(grid.size) {
-        picture.draw_counts(1, canvas);
-    } else {
-        picture.draw_counts(usize::MAX, canvas);
-        picture.draw_sent(canvas);
+
+    fn hashes(&self) -> impl Iterator<Item = Hash> {
+        let shape = self.replicas.shape;
+        let level =
+            move |depth| (0..shape.width().pow(depth)).map(move |index| Hash { side: 0, depth, index });
+        (0..=shape.depth()).flat_map(level).flat_map(|hash| [hash, Hash { side: 1, ..hash }])
     }
-    picture.draw_cost(grid.cost(), canvas);
-}
 
-/// Draws one hash below the root, and the line to its parent: filled if it differs, and faint unless it was compared.
-fn draw_hash(picture: &Picture<'_>, places: &Places, hash: Hash, canvas: &mut Canvas) {
-    let Picture { exchange, replicas, grid, .. } = picture;
-    let Hash { side, depth, index } = hash;
-    let parent = Hash { side, depth: depth - 1, index: index / places.shape.width() };
-    let differs = exchange.differs(depth, index);
-    let is_compared = exchange.levels.len() > depth as usize && exchange.differs(parent.depth, parent.index);
-
-    let at = places.of(hash);
-    let half_height = grid.letters * 0.82;
-    let up = if places.of(parent).y < at.y { -half_height } else { half_height };
-    let line = Mark::line(at.moved(0.0, up), places.of(parent).moved(0.0, -up));
-    canvas.draw(if differs {
-        line.line_of(Ink::Text, 1.8)
-    } else {
-        line.line_of(Ink::Muted, 0.9).faded(0.7)
-    });
-
-    let width = (places.pitch(depth) - 3.0).min(grid.letters * 4.2);
-    let lettering = grid.small().mono();
-    let digits = (((width - 3.0) / lettering.width("0")) as usize).clamp(2, 4);
-    let words = match replicas.hash(side, depth, index) {
-        0 => EMPTY.to_owned(),
-        hash => short(hash)[..digits].to_owned(),
-    };
-    let node = exchange.between[side];
-    let plaque = Mark::plaque(at, width / 2.0, half_height);
-    canvas.draw_all(if differs {
-        [
-            plaque.fill(Ink::Answer(node)).line_of(Ink::Text, 1.0),
-            Mark::text(at, words, lettering.bold(), Ink::OnAnswer(node)),
-        ]
-    } else if is_compared {
-        [plaque.fill(Ink::Ground).line_of(Ink::Text, 1.0), Mark::text(at, words, lettering, Ink::Text)]
-    } else {
-        [plaque.fill(Ink::Ground).line_of(Ink::Hair, 1.0), Mark::text(at, words, lettering, Ink::Muted)]
-    });
-}
-
-/// Draws the keys of a leaf that one side holds, or all of them if `side` is `None`. Keys found to differ are bold, and are
-/// the last to be omitted. Returns the number of lines.
-fn draw_keys(
-    picture: &Picture<'_>,
-    places: &Places,
-    leaf: u32,
-    side: Option<usize>,
-    canvas: &mut Canvas,
-) -> usize {
-    let Picture { exchange, replicas, grid, .. } = picture;
-    let width = places.pitch(places.shape.depth());
-    let lettering = Lettering::plain(grid.letters - if width < 30.0 { 2.0 } else { 1.0 }).mono();
-    let is_held = |key: &&Key| side.is_none_or(|side| replicas.stores[side].get(key).is_some());
-    let mut keys: Vec<&Key> = replicas.keys_of(leaf).filter(is_held).collect();
-    let all = keys.len();
-    let pitch =
-        keys.iter().map(|key| lettering.width(key.as_str())).fold(lettering.width("+9"), f64::max) + 5.0;
-    let columns = ((width / pitch) as usize).clamp(1, all.max(1));
-    if all > columns * LINES {
-        by_number(&mut keys, |key| (!replicas.differs(key)).into());
-        keys.truncate(columns * LINES - 1);
+    fn parent(&self, hash: Hash) -> Option<Hash> {
+        Some(Hash {
+            depth: hash.depth.checked_sub(1)?,
+            index: hash.index / self.replicas.shape.width(),
+            ..hash
+        })
     }
-    let top = places.leaf(side.unwrap_or(0), leaf).moved(0.0, grid.letters * 1.75);
-    let cell = |number: usize| {
-        let right = pitch * ((number % columns) as f64 - (columns - 1) as f64 / 2.0);
-        top.moved(right, grid.letters * LINE * (number / columns) as f64)
-    };
-    for (number, key) in keys.iter().enumerate() {
-        let name = if exchange.differs(places.shape.depth(), leaf) && replicas.differs(key) {
-            Label::new(key.as_str(), lettering.bold(), Ink::Text)
-        } else {
-            Label::new(key.as_str(), lettering, Ink::Muted)
+
+    fn finding(&self, hash: Hash) -> Finding {
+        let Some(level) = self.exchange.levels.get(hash.depth as usize) else { return Finding::NotCompared };
+        match self.parent(hash) {
+            None if level.different > 0 => Finding::Differs,
+            Some(_) if self.exchange.differs(hash.depth, hash.index) => Finding::Differs,
+            Some(parent) if self.finding(parent) != Finding::Differs => Finding::NotCompared,
+            None | Some(_) => Finding::Matches,
+        }
+    }
+
+    /// Draws the line from a hash to its parent and, from a leaf, the one to its keys.
+    fn draw_lines(&self, hash: Hash, canvas: &mut Canvas) {
+        let edge = |rect: Rect, towards: Rect| rect.nearest(Point::new(rect.centre.x, towards.centre.y));
+        let own = self.mirror.hash(hash);
+        let parent = self.parent(hash).map(|parent| self.mirror.hash(parent));
+        let keys = (hash.depth == self.replicas.shape.depth()).then(|| self.mirror.leaf(hash.index));
+        for other in parent.into_iter().chain(keys) {
+            let line = Mark::line(edge(own, other), edge(other, own));
+            canvas.underlay([if self.finding(hash) == Finding::Differs {
+                line.line_of(Ink::Text, 2.2)
+            } else {
+                line.line_of(Ink::Muted, 0.9).faded(0.55)
+            }]);
+        }
+    }
+
+    /// Draws a hash: filled if it was found to differ, and faint unless it was compared.
+    fn draw_hash(&self, hash: Hash, canvas: &mut Canvas) {
+        let rect = self.mirror.hash(hash);
+        let lettering = Lettering::plain(self.mirror.letters - 1.0).mono();
+        let digits = (((rect.size.width - 3.0) / lettering.width("0")) as usize).clamp(2, 4);
+        let words = match self.replicas.latest(hash) {
+            0 => EMPTY.to_owned(),
+            latest => short(latest)[..digits].to_owned(),
         };
-        let rect = canvas.label(&name, cell(number), width - 2.0);
-        canvas.pin(Pinned::Key((*key).clone()), rect);
+        let node = self.exchange.between[hash.side];
+        let (plaque, lettering, ink) = match self.finding(hash) {
+            Finding::Differs => (
+                rect.plaque().fill(Ink::Answer(node)).line_of(Ink::Text, 1.0),
+                lettering.bold(),
+                Ink::OnAnswer(node),
+            ),
+            Finding::Matches => {
+                (rect.plaque().fill(Ink::Ground).line_of(Ink::Text, 1.2), lettering, Ink::Text)
+            }
+            Finding::NotCompared => {
+                (rect.plaque().fill(Ink::Ground).line_of(Ink::Hair, 1.0), lettering, Ink::Muted)
+            }
+        };
+        canvas.draw(plaque);
+        canvas.text(rect.centre, words, lettering, ink);
+        canvas.placer().take(rect);
     }
-    if all > keys.len() {
-        canvas.text(cell(keys.len()), format!("+{}", all - keys.len()), lettering, Ink::Muted);
+
+    /// Draws a side's node to the left of its root, with the number of its keys.
+    fn draw_node(&self, side: usize, canvas: &mut Canvas) {
+        let Self { view, exchange, replicas, mirror, .. } = *self;
+        let node = exchange.between[side];
+        let root = mirror.hash(Hash { side, depth: 0, index: 0 });
+        let radius = mirror.letters * 1.05;
+        let disc = Circle::new(Point::new(root.left() - GAP - radius, root.centre.y), radius);
+        node::disc(view, node, disc, canvas);
+        let lettering = right(mirror.letters - 0.5);
+        let mut end = disc.centre.moved(-radius - GAP, 0.0);
+        if node::name_inside(view, node, radius).is_none() {
+            let name = Label::new(view.name(node), lettering.bold(), Ink::Text).or(view.label(node));
+            end.x = canvas.label(&name, end, end.x - GAP).left() - GAP;
+        }
+        let gained =
+            exchange.repaired_on(side).filter(|key| replicas.stores[side].get(key).is_none()).count();
+        let forms = ["shared key", "key"].map(|noun| counted(replicas.keys[side] + gained, noun));
+        if let Some(keys) = Label::of_forms(forms, lettering, Ink::Muted).whole_within(end.x - GAP) {
+            canvas.comment(keys.at(end));
+        }
     }
-    all.div_ceil(columns).min(LINES)
+
+    /// Beside a hash that a repair has changed: what it was when it was compared.
+    fn draw_earlier(&self, hash: Hash, canvas: &mut Canvas) {
+        let compared = self.replicas.hash(hash);
+        if compared != self.replicas.latest(hash) {
+            let words = if compared == 0 { EMPTY.to_owned() } else { short(compared) };
+            let lettering = Lettering::plain((self.mirror.letters - 2.0).max(SMALLEST_TEXT));
+            self.draw_beside(
+                hash,
+                &Label::new(self.view.say("was {hash}", &[&words]), lettering, Ink::Muted),
+                canvas,
+            );
+        }
+    }
+
+    /// Beside a hash at which the descent ends: the keys that it spares.
+    fn draw_match(&self, hash: Hash, canvas: &mut Canvas) {
+        let keys = self.replicas.keys_below(hash);
+        if self.finding(hash) == Finding::Matches && keys > 0 {
+            let forms = [format!("match: {} skipped", counted(keys, "key")), "match".to_owned()];
+            self.draw_beside(
+                hash,
+                &Label::of_forms(forms, Lettering::plain(self.mirror.letters - 1.0), Ink::Muted),
+                canvas,
+            );
+        }
+    }
+
+    /// Draws a label to the right or the left of a hash, if it has room there and is nearer to no other.
+    fn draw_beside(&self, hash: Hash, label: &Label, canvas: &mut Canvas) {
+        let own = self.mirror.hash(hash);
+        // The line to its parent leaves on the inner side.
+        let is_left =
+            self.parent(hash).is_some_and(|parent| self.mirror.hash(parent).centre.x > own.centre.x);
+        let sides = if is_left { [-1.0, 1.0] } else { [1.0, -1.0] };
+        canvas.place(label, |placer, size| {
+            let at = |side: f64, gap: f64| {
+                Rect::new(own.centre.moved((own.size.width.midpoint(size.width) + gap) * side, 0.0), size)
+            };
+            let side = sides
+                .into_iter()
+                .find(|side| [GAP - 2.0, GAP * 2.0].iter().all(|gap| placer.is_free(at(*side, *gap))))?;
+            Some(at(side, GAP - 2.0))
+        });
+    }
+
+    /// Beside the first root: how the roots compare.
+    fn draw_verdict(&self, canvas: &mut Canvas) {
+        let root = Hash { side: 0, depth: 0, index: 0 };
+        let verb = match self.finding(root) {
+            Finding::NotCompared => return,
+            Finding::Matches => "match",
+            Finding::Differs if self.replicas.have_converged() => "match now",
+            Finding::Differs if self.exchange.repaired.is_empty() => "differ",
+            Finding::Differs => "differed",
+        };
+        let rect = self.mirror.hash(root);
+        let earlier = canvas.texts().into_iter().filter(|text| (text.centre.y - rect.centre.y).abs() < 1.0);
+        let start =
+            Point::new(earlier.map(Rect::right).fold(rect.right(), f64::max) + GAP * 1.5, rect.centre.y);
+        let verdict =
+            Label::new(format!("Roots {verb}"), left(self.mirror.letters + 1.0).bold(), Ink::Text).or(verb);
+        canvas.draw_all(
+            verdict.whole_within(self.mirror.size.width - GAP - start.x).map(|text| text.at(start)),
+        );
+    }
+
+    /// The cost of the exchange and, if there is room, the rule of a Merkle tree.
+    fn draw_footer(&self, canvas: &mut Canvas) {
+        let Mirror { footer, letters, .. } = *self.mirror;
+        let [spent, saved] = cost(self.exchange, self.replicas);
+        let forms =
+            [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()];
+        let summary = Label::of_forms(forms, Lettering::plain(letters + 1.0).bold(), Ink::Text)
+            .down_to(SMALLEST_TEXT + 0.5);
+        let first = Point::new(footer.centre.x, footer.top() + letters * 0.85);
+        canvas.draw_all(summary.whole_within(footer.size.width).map(|text| text.at(first)));
+        if footer.size.height > letters * 3.0 {
+            let rule = Label::new(rule::sentence(self.replicas), Lettering::plain(letters - 1.0), Ink::Muted);
+            canvas.draw_all(
+                rule.whole_within(footer.size.width).map(|text| text.at(first.moved(0.0, letters * 1.5))),
+            );
+        }
+    }
 }

@@ -1,33 +1,40 @@
 //! A bar for each node: its keys, or its share of the ring.
 
-use super::{Load, loads};
+use super::{Load, loads, shares, tunes_tokens};
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Point, Stroke};
-use crate::draw::parts::{bar, left};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::parts::{bar, left, right};
 use crate::facts::balance::percent;
 use crate::facts::movement::{Movement, Phase};
 use crate::narration::text::grouped;
-use crate::views::split::bar_label;
+use crate::story::Scene;
+use crate::views::Disc;
+use crate::views::split::{bar_disc, bar_label};
 use ringside_core::Key;
 use ringside_sim::ScenarioFile;
+use ringside_sim::tuning::Knob;
 
 /// The least and the greatest height of a row.
 const LOWEST_ROW: f64 = 12.0;
-const TALLEST_ROW: f64 = 35.0;
+const TALLEST_ROW: f64 = 38.0;
 const MOST_ROWS: usize = 16;
 /// A lower room gets smaller letters.
-const LOW: f64 = 160.0;
+const LOW: f64 = 170.0;
 
 pub(super) struct Bars {
     measure: Measure,
+    /// Its title, in a long and a short form.
+    titles: [&'static str; 2],
     /// What follows the title.
     note: String,
     loads: Vec<Load>,
     /// The least number that a full bar stands for.
     least_scale: usize,
+    /// The share that each member would have on an even ring, in per cent, if that is the aim.
+    fair: Option<f64>,
 }
 
 #[derive(Clone, Copy)]
@@ -37,36 +44,33 @@ enum Measure {
     Share,
 }
 
+/// The rows that fit a room.
+struct Rows<'a> {
+    loads: &'a [Load],
+    /// The font size of the title.
+    letters: f64,
+    title: Point,
+    /// The top left corner of the first row.
+    corner: Point,
+    height: f64,
+}
+
 impl Measure {
-    /// Its title, in a long and a short form.
-    const fn titles(self) -> [&'static str; 2] {
-        match self {
-            Self::Keys => ["Keys per node", "Keys"],
-            Self::Share => ["Share as first replica", "First replica"],
-        }
-    }
-
-    /// The number after a bar.
+    /// The number of a bar.
     fn words(self, before: usize, now: usize) -> String {
+        let numbers =
+            if before == now { grouped(now) } else { format!("{} → {}", grouped(before), grouped(now)) };
         match self {
-            Self::Keys if before == now => grouped(now),
-            Self::Keys => format!("{} → {}", grouped(before), grouped(now)),
-            Self::Share => format!("{now} %"),
-        }
-    }
-
-    /// The longest that such a number can be.
-    fn widest(self, most: usize) -> String {
-        match self {
-            Self::Keys => format!("{0} → {0}", grouped(most)),
-            Self::Share => self.words(most, most),
+            Self::Keys => numbers,
+            Self::Share => format!("{numbers} %"),
         }
     }
 }
 
 impl Bars {
     /// A bar for each node's keys, with its length before the change dashed.
-    pub(super) fn of_keys(view: &View<'_>, movement: Option<&Movement>) -> Self {
+    pub(super) fn of_keys(scene: &Scene<'_>, movement: Option<&Movement>) -> Self {
+        let view = &scene.view;
         let loads = loads(view, movement);
         let awaits_cleanup =
             |movement: &Movement| movement.phase(view) == Phase::Done && movement.awaits_cleanup(view);
@@ -75,68 +79,133 @@ impl Bars {
         } else {
             spread(view, &loads).unwrap_or_default()
         };
-        Self { measure: Measure::Keys, note, loads, least_scale: 1 }
+        // No choice of a reader gives a node more than all keys.
+        let least_scale = if scene.presentation.tune.is_empty() { 1 } else { all_keys(view).max(1) };
+        Self {
+            measure: Measure::Keys,
+            titles: ["Keys per node", "Keys"],
+            note,
+            loads,
+            least_scale,
+            fair: None,
+        }
     }
 
-    /// A bar for each node's share of the ring as first replica, which is what the curve of all rings is about.
-    pub(super) fn of_shares(view: &View<'_>) -> Self {
-        let balance = view.snapshot.plan.ring().balance();
-        let shares = balance.shares().iter();
-        let loads =
-            shares.map(|(node, share)| Load { node: *node, before: percent(*share), now: percent(*share) });
-        // Shares keep one scale, so that the largest is seen to shrink with more tokens.
-        let least_scale = (250 / loads.len().max(1)).clamp(1, 100);
-        Self { measure: Measure::Share, note: String::new(), loads: loads.collect(), least_scale }
-    }
-
-    /// With a scale that none of a reader's choices exceeds.
-    pub(super) fn on_a_fixed_scale(self, view: &View<'_>) -> Self {
-        let most = match self.measure {
-            Measure::Keys => {
-                let mut keys: Vec<&Key> = view.trace().ops.iter().map(|op| &op.key).collect();
-                keys.sort_unstable();
-                keys.dedup();
-                keys.len()
-            }
-            Measure::Share => largest_share(view.recording.file()),
+    /// A bar for each node's share of the ring as first replica. Shares keep one scale, so that the largest is seen to shrink with
+    /// more tokens.
+    pub(super) fn of_shares(scene: &Scene<'_>, movement: Option<&Movement>) -> Self {
+        let view = &scene.view;
+        let ring = view.snapshot.plan.ring();
+        let loads = shares(view, movement);
+        // The largest share that a reader's choice can lead to.
+        let chosen = if scene.presentation.tune.has(Knob::Tokens) {
+            100
+        } else if tunes_tokens(scene) {
+            largest_share(view.recording.file())
+        } else {
+            0
         };
-        Self { least_scale: self.least_scale.max(most), ..self }
+        let titles = if view.has_single_copies() {
+            ["Share of the ring", "Share"]
+        } else {
+            ["Share as first replica", "First replica"]
+        };
+        // An author who gives the nodes different numbers of tokens wants different shares.
+        let fair =
+            ring.options().vnodes().next().is_none().then(|| 100.0 / ring.members().len().max(1) as f64);
+        let least_scale = (250 / loads.len().max(1)).clamp(1, 100).max(chosen);
+        Self { measure: Measure::Share, titles, note: String::new(), loads, least_scale, fair }
+    }
+
+    fn rows(&self, room: Rect) -> Rows<'_> {
+        let letters = if room.size.height < LOW { 12.5 } else { 15.0 };
+        let head = if room.size.height < LOW { 20.0 } else { 30.0 };
+        let foot = if self.fair.is_some() { letters * 1.6 } else { 0.0 };
+        let free = room.size.height - head - foot;
+        let fitting = ((free / LOWEST_ROW) as usize).min(MOST_ROWS);
+        // If not all nodes fit, keep the newest: a membership change is about those.
+        let loads = &self.loads[self.loads.len().saturating_sub(fitting)..];
+        let height = (free / loads.len().max(1) as f64).min(TALLEST_ROW);
+        let top = room.corner().moved(0.0, (free - height * loads.len() as f64) / 2.0);
+        Rows { loads, letters, title: top.moved(0.0, 9.0), corner: top.moved(0.0, head), height }
+    }
+
+    /// The places of the nodes before their bars.
+    pub(super) fn discs(&self, room: Rect) -> Vec<Disc> {
+        let rows = self.rows(room);
+        let discs = rows.all().map(|(load, at)| (load.node, bar_disc(at, rows.height)));
+        discs.map(|(node, disc)| (node, disc.centre, disc.radius)).collect()
     }
 
     pub(super) fn draw(&self, view: &View<'_>, room: Rect, canvas: &mut Canvas) {
-        let (letters, head) = if room.size.height < LOW { (12.5, 20.0) } else { (15.0, 30.0) };
-        let height = room.size.height - head;
-        let fitting = ((height / LOWEST_ROW) as usize).min(MOST_ROWS);
-        // If not all nodes fit, keep the newest: a membership change is about those.
-        let loads = &self.loads[self.loads.len().saturating_sub(fitting)..];
-        let row = (height / loads.len().max(1) as f64).min(TALLEST_ROW);
-        let corner = room.corner().moved(0.0, (height - row * loads.len() as f64) / 2.0);
-
-        let note = if loads.len() < self.loads.len() {
-            format!(", {fitting} of {}", self.loads.len())
+        let rows = self.rows(room);
+        let note = if rows.loads.len() < self.loads.len() {
+            format!(", {} of {}", rows.loads.len(), self.loads.len())
         } else {
             self.note.clone()
         };
-        let titles = self.measure.titles().map(|title| format!("{title}{note}"));
-        let title = Label::of_forms(titles, left(letters).bold(), Ink::Text);
-        canvas.comment(title.within(room.size.width + 12.0).at(corner.moved(0.0, 9.0)));
+        let titles = self.titles.map(|title| format!("{title}{note}"));
+        let title = Label::of_forms(titles, left(rows.letters).bold(), Ink::Text);
+        canvas.comment(title.within(room.size.width + 12.0).at(rows.title));
 
-        let most =
-            loads.iter().map(|load| load.before.max(load.now)).max().unwrap_or(0).max(self.least_scale);
-        let numbers = left(letters - 1.5);
-        let right = room.right() - numbers.width(&self.measure.widest(most)) - 8.0;
-        for (index, &Load { node, before, now }) in (0..).zip(loads) {
-            let from =
-                bar_label(view, node, corner.moved(0.0, head + row * (f64::from(index) + 0.5)), row, canvas);
-            let sized =
-                |keys: usize| bar(from, (right - from.x) * keys as f64 / most as f64, (row * 0.62).min(17.0));
+        let most = rows.loads.iter().map(|load| load.before.max(load.now)).fold(self.least_scale, usize::max);
+        let numbers = right((rows.letters - 1.5).min(rows.height));
+        let has_changed = rows.loads.iter().any(|load| load.before != load.now);
+        let widest = numbers.width(&self.measure.words(if has_changed { most - 1 } else { most }, most));
+        let end = room.right() - 4.0;
+        let mut start = end;
+        for (Load { node, before, now }, at) in rows.all() {
+            // On a fixed scale, numbers after the bars would be far from most of them.
+            let number = bar_label(view, node, at, rows.height, canvas).moved(widest - 2.0, 0.0);
+            canvas.text(number, self.measure.words(before, now), numbers, Ink::Text);
+            let from = number.moved(8.0, 0.0);
+            start = from.x;
+            let sized = |load: usize| {
+                bar(from, (end - from.x) * load as f64 / most as f64, (rows.height * 0.62).min(19.0))
+            };
             if before > now {
                 canvas.draw(sized(before).stroke(Stroke::dashed(Ink::Muted, 1.0)));
             }
-            canvas.draw(sized(now).fill(Ink::Answer(node)));
-            canvas.text(Point::new(right + 8.0, from.y), self.measure.words(before, now), numbers, Ink::Text);
+            // What a node has gained is paler than what it had.
+            if (1..now).contains(&before) {
+                canvas.draw(sized(now).fill(Ink::Answer(node)).faded(0.45));
+            }
+            canvas.draw(sized(if before == 0 { now } else { before.min(now) }).fill(Ink::Answer(node)));
+        }
+        if let Some(fair) = self.fair.filter(|_| !rows.loads.is_empty()) {
+            rows.draw_fair(view, start + (end - start) * fair / most as f64, room, canvas);
         }
     }
+}
+
+impl Rows<'_> {
+    /// Each load, with the middle of its row's left end.
+    fn all(&self) -> impl Iterator<Item = (Load, Point)> {
+        (0..)
+            .zip(self.loads)
+            .map(|(index, load)| (*load, self.corner.moved(0.0, self.height * (f64::from(index) + 0.5))))
+    }
+
+    /// Marks the fair share, at `x`.
+    fn draw_fair(&self, view: &View<'_>, x: f64, room: Rect, canvas: &mut Canvas) {
+        let top = Point::new(x, self.corner.y);
+        let bottom = top.moved(0.0, self.height * self.loads.len() as f64 + 2.0);
+        canvas.draw(Mark::line(top, bottom).stroke(Stroke::dashed(Ink::Text, 1.3)));
+        let lettering = Lettering::plain(self.letters - 1.5);
+        if let Some(word) =
+            Label::new(view.word("fair share"), lettering, Ink::Muted).whole_within(room.size.width)
+        {
+            let rect = lettering.rect(bottom.moved(0.0, self.letters * 0.65), &word.words);
+            canvas.draw(word.at(rect.kept_within(room).centre));
+        }
+    }
+}
+
+fn all_keys(view: &View<'_>) -> usize {
+    let mut keys: Vec<&Key> = view.trace().ops.iter().map(|op| &op.key).collect();
+    keys.sort_unstable();
+    keys.dedup();
+    keys.len()
 }
 
 /// The largest share, in per cent, that a node has with few hashed tokens. With more, shares are far nearer to the fair one.

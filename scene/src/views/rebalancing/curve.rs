@@ -25,17 +25,22 @@ fn percent(times: f64, balance: Balance) -> u64 {
     libm::round(times * 100.0 / balance.members as f64) as u64
 }
 
-pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
-    let own = format!(
-        "{} is the first replica for {} % of the keys; a fair share is {} %.",
-        scene.view.name(balance.node),
-        balance.percent,
-        percent(1.0, balance)
-    );
-    // On the one ring that a reader tries, more tokens need not even anything out.
-    if super::tunes_tokens(scene) {
-        return Sentence::new(format!("Each node has {}.", counted(balance.tokens, "hashed token")), own);
+/// The sentence about the largest share.
+pub(super) fn largest(view: &View<'_>, balance: Balance) -> String {
+    let name = view.name(balance.node);
+    let fair = percent(1.0, balance);
+    if view.has_single_copies() {
+        format!("The largest share of the ring is {name}’s, {} %; a fair share is {fair} %.", balance.percent)
+    } else {
+        format!(
+            "{name} is the first replica for {} % of the keys; a fair share is {fair} %.",
+            balance.percent
+        )
     }
+}
+
+pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
+    let own = largest(&scene.view, balance);
     let typical = percent(curve(scene, balance).typical(balance.tokens), balance);
     if balance.is_placed {
         let tokens = counted(balance.tokens, "hashed token");

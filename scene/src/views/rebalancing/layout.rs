@@ -1,6 +1,6 @@
-//! The places of the ring, the bars and the curve.
+//! The places of the ring, the bars, the table and the curve.
 
-use super::{balance, is_loaded, movement, tunes_tokens};
+use super::{balance, has_keys, is_about_shares, is_loaded, movement, table, tunes_tokens};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::Point;
 use crate::draw::parts::is_narrow;
@@ -28,28 +28,59 @@ pub(super) struct Layout {
     /// The centre of the ring of `hash mod nodes`.
     pub(super) twin: Option<Point>,
     pub(super) curve: Option<Rect>,
-}
-
-fn has_keys(view: &View<'_>) -> bool {
-    !view.trace().ops.is_empty() || places::placed(view).next().is_some()
+    /// The room for the table of keys under both methods.
+    pub(super) table: Option<Rect>,
 }
 
 impl Layout {
     pub(super) fn new(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
-        let has_bars = places::placed(view).next().is_none() || is_loaded(view) || tunes_tokens(scene);
+        if let Some(layout) = Self::with_table(scene, size) {
+            return layout;
+        }
+        let shows_tokens = tunes_tokens(scene) || is_about_shares(scene);
+        let has_bars = places::placed(view).next().is_none() || is_loaded(view) || shows_tokens;
         let layout = match (size.height < LOW, has_bars) {
             (true, true) => Self::low_with_bars(view, size),
             (true, false) => Self::low(view, size),
             (false, true) => Self::with_bars(scene, size),
             (false, false) => Self::of(split::ring_alone(scene, size, 0.32)),
         };
-        let dial = if tunes_tokens(scene) { layout.dial.with_every_token(view) } else { layout.dial };
+        let dial = if shows_tokens { layout.dial.with_every_token(view) } else { layout.dial };
         Self { dial: dial.inset(), ..layout }
     }
 
     const fn of(dial: Dial) -> Self {
-        Self { dial, bars: None, aside: None, twin: None, curve: None }
+        Self { dial, bars: None, aside: None, twin: None, curve: None, table: None }
+    }
+
+    /// The ring, with the table beside it or, on a phone, below it. `None` if there is no table.
+    fn with_table(scene: &Scene<'_>, size: Size) -> Option<Self> {
+        /// The room for the names of keys: beside the ring, and above and below it.
+        const NAMES: Size = Size::new(68.0, 36.0);
+        const GUTTER: f64 = 10.0;
+        const LARGEST_RING: f64 = 215.0;
+        let view = &scene.view;
+        let movement = movement(scene).filter(|_| scene.explains() && size.height >= TALL)?;
+        let wanted = table::size(view, &movement, size)?;
+        let (ring, table) = if is_narrow(size) {
+            let ring =
+                Rect::from_corner(Point::default(), Size::new(size.width, size.height - wanted.height));
+            (ring, Rect::new(Point::new(ring.centre.x, size.height - wanted.height / 2.0), wanted))
+        } else {
+            let width = (size.width - wanted.width - GUTTER).min(size.height + NAMES.width * 1.5);
+            let inset = (size.width - wanted.width - GUTTER - width) / 2.0;
+            let ring = Rect::from_corner(Point::new(inset, 0.0), Size::new(width, size.height));
+            (ring, Rect::new(Point::new(ring.right() + wanted.width / 2.0, ring.centre.y), wanted))
+        };
+        let radius = (ring.size.width / 2.0 - NAMES.width)
+            .min(ring.size.height / 2.0 - NAMES.height)
+            .min(LARGEST_RING);
+        let dial = Dial::around(view, Size::new(ring.right(), ring.bottom()), ring.centre, radius);
+        // Discs of a fixed size do not shrink as a reader drags one towards another.
+        let dial =
+            if dial.is_seated() { dial.with_discs_of((radius * 0.09).max(11.0)) } else { dial.inset() };
+        Some(Self { table: Some(table), ..Self::of(dial) })
     }
 
     /// A ring in the left part of a low drawing. Returns it with the room beside it.
@@ -71,7 +102,8 @@ impl Layout {
 
     fn low_with_bars(view: &View<'_>, size: Size) -> Self {
         const HEAD: f64 = 34.0;
-        let (ring, beside) = Self::ring_on_the_left(view, size, 0.48, 0.33);
+        let (ring, beside) =
+            Self::ring_on_the_left(view, size, 0.48, if has_keys(view) { 0.33 } else { 0.4 });
         let bars = Size::new(beside.size.width - 4.0, size.height - HEAD);
         Self {
             bars: Some(Rect::from_corner(beside.corner().moved(0.0, HEAD), bars)),
@@ -87,13 +119,21 @@ impl Layout {
         let compares = |moved: &Movement| moved.shares().is_some() && moved.phase(view) != Phase::Aborted;
         // Beside a membership change, the curve is there only for the slider of hashed rings.
         let suits = |balance: Balance| moved.is_none() || !is_narrow(size) && !balance.is_placed;
-        let has_curve = explains && scene.presentation.tune.is_empty() && balance(scene).is_some_and(suits);
+        let has_curve = explains
+            && is_loaded(view)
+            && scene.presentation.tune.is_empty()
+            && balance(scene).is_some_and(suits);
         let layout = if explains && moved.as_deref().is_some_and(compares) {
             Self::two_rings(view, size)
         } else {
             // The margin is for keys, as dots or with labels.
-            let margin = if tunes_tokens(scene) && !has_keys(view) { 30.0 } else { 72.0 };
-            let Split { dial, bars } = Split::new(scene, size, margin, if has_curve { 150.0 } else { 118.0 });
+            let margin = if has_keys(view) { 72.0 } else { 42.0 };
+            let Split { dial, bars } = Split::new(
+                scene,
+                size,
+                margin,
+                if has_curve || is_about_shares(scene) { 150.0 } else { 118.0 },
+            );
             Self { bars: Some(bars), ..Self::of(dial) }
         };
         if has_curve { layout.with_curve(size) } else { layout }

@@ -4,13 +4,17 @@ mod bars;
 mod copies;
 mod curve;
 mod layout;
+mod names;
 mod picture;
+mod table;
 
+use super::ring::grips::Grips;
 use super::ring::places;
 use super::{Experiment, Row};
 use crate::View;
 use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
+use crate::facts::modulo::Reassignment;
 use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, few, grouped, labels};
@@ -29,11 +33,11 @@ pub(super) const ROW: Row = Row {
     shows_requests: false,
     has_low_layout: true,
     offer: |scene| movement(scene).is_none().then_some(Experiment::AddNode),
-    base: |scene, canvas| canvas.draw_all(Layout::new(scene, canvas.size()).dial.band(&scene.view)),
+    base: picture::base,
     still: picture::still,
     moving: Some(picture::moving),
-    discs: |scene, size| Layout::new(scene, size).dial.discs(),
-    dial: Some(|scene, size| Layout::new(scene, size).dial),
+    discs: picture::discs,
+    grips: |scene, size| Some(Grips::on_dial(&scene.view, &Layout::new(scene, size).dial, None)),
     caption,
     describe,
     ..Row::BLANK
@@ -56,16 +60,36 @@ fn tunes_tokens(scene: &Scene<'_>) -> bool {
     scene.presentation.tune.has(Knob::Vnodes)
 }
 
+/// Whether a node joins or leaves at some point of the story.
+fn changes_members(view: &View<'_>) -> bool {
+    actions(view.recording)
+        .any(|act| matches!(act, Act::Join(_) | Act::Leave(_) | Act::Remove(_) | Act::Replace { .. }))
+}
+
+fn has_keys(view: &View<'_>) -> bool {
+    !view.trace().ops.is_empty() || places::placed(view).next().is_some()
+}
+
+/// Whether the picture is about the nodes' shares of the ring. It is unless there are keys to count, or to follow as they move.
+fn is_about_shares(scene: &Scene<'_>) -> bool {
+    let view = &scene.view;
+    if let Some(movement) = movement(scene) {
+        return movement.keys == 0;
+    }
+    let has_keys_to_count = is_loaded(view) || view.recording.file().data().len() > NAMED;
+    tunes_tokens(scene) || !(has_keys_to_count || has_keys(view) && changes_members(view))
+}
+
 /// The balance of the ring, if the curve of all rings applies to it. Racks and datacenters balance replicas by other rules.
 fn balance(scene: &Scene<'_>) -> Option<Balance> {
     let view = &scene.view;
     let setup = scene.view.setup();
     let applies =
-        (is_loaded(view) || tunes_tokens(scene)) && setup.centres.is_empty() && setup.zones.is_empty();
+        (is_loaded(view) || is_about_shares(scene)) && setup.centres.is_empty() && setup.zones.is_empty();
     applies.then(|| Balance::of(view.snapshot.plan.ring()))?
 }
 
-/// The keys of a node, before a membership change and now.
+/// The keys of a node, or its share of the ring in per cent, before a membership change and now.
 #[derive(Clone, Copy)]
 struct Load {
     node: NodeId,
@@ -89,6 +113,18 @@ fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     view.snapshot.nodes.iter().filter_map(load).collect()
 }
 
+/// The share of each node that is a member, is joining, or was a member before the change.
+fn shares(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
+    let balance = view.snapshot.plan.ring().balance();
+    let share = |node: NodeId| {
+        let now = balance.shares().iter().find(|(member, _)| *member == node).map_or(0, |(_, part)| *part);
+        let before = movement.map_or(now, |movement| movement.part_before(node));
+        let counts = view.snapshot.plan.has(node) || view.state(node).is_moving() || before > 0;
+        counts.then_some(Load { node, before: percent(before), now: percent(now) })
+    };
+    view.setup().nodes().filter_map(share).collect()
+}
+
 pub(super) fn headline(scene: &Scene<'_>) -> [String; 2] {
     summary(scene, |view, nodes| if nodes.len() > 4 { few(view, nodes) } else { labels(view, nodes) })
 }
@@ -98,9 +134,7 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
     let Some(movement) = movement(scene) else {
         let ring = view.snapshot.plan.ring();
         let tokens = match balance(scene) {
-            Some(Balance { tokens, is_placed, .. }) => {
-                format!("{} each", counted(tokens, if is_placed { "placed token" } else { "hashed token" }))
-            }
+            Some(balance) => format!("{} each", tokens(balance)),
             None => counted(ring.tokens().len(), "token"),
         };
         return [counted(ring.members().len(), "node"), tokens];
@@ -120,6 +154,8 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
     let all = copies(&movement, movement.copies.len());
     match phase {
         Phase::Aborted => ["Change aborted".to_owned(), String::new()],
+        Phase::Done if movement.keys == 0 => [format!("{} {after}", names(view, &nodes)), String::new()],
+        Phase::Pending if movement.keys == 0 => [format!("{} {during}", names(view, &nodes)), String::new()],
         Phase::Done if (1..=NAMED).contains(&movement.keys) => {
             let moved = format!("{} of {} moved", movement.copies.len(), copies(&movement, movement.total));
             [format!("{} {after}", names(view, &nodes)), moved]
@@ -130,6 +166,11 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
             format!("{} of {all} moved", grouped(movement.arrived(view))),
         ],
     }
+}
+
+/// The tokens of each node, such as `4 hashed tokens`.
+fn tokens(balance: Balance) -> String {
+    counted(balance.tokens, if balance.is_placed { "placed token" } else { "hashed token" })
 }
 
 /// Formats a number of copies, or of keys if each key has only one copy.
@@ -145,7 +186,12 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let view = &scene.view;
     let Some(movement) = movement(scene) else {
         if let Some(balance) = balance(scene) {
-            return Some(curve::caption(scene, balance));
+            return Some(if is_loaded(view) && !tunes_tokens(scene) {
+                curve::caption(scene, balance)
+            } else {
+                // On one ring, more tokens need not even anything out.
+                Sentence::new(format!("Each node has {}.", tokens(balance)), curve::largest(view, balance))
+            });
         }
         let loads = loads(view, None);
         let least = loads.iter().map(|load| load.now).min()?;
@@ -166,6 +212,12 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let named = moved_keys(view, &movement);
     Some(match movement.phase(view) {
         Phase::Aborted => Sentence::new("The change was aborted.", "The ring stays as it was."),
+        Phase::Done if movement.keys == 0 => {
+            let gainers = movement.gainers(view.snapshot.plan.ring());
+            let rest = (!gainers.is_empty())
+                .then(|| format!("More of the ring now belongs to {}.", few(view, &gainers)));
+            Sentence::new(format!("{heading}."), rest.unwrap_or_default())
+        }
         Phase::Done => outcome(&movement, &heading, named),
         Phase::Pending
             if scene.beat.position == movement.begun || movement.copies.is_empty() || !movement.has_data =>
@@ -219,6 +271,13 @@ fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) 
             "Even spacing also moved tokens of other nodes; consistent hashing would not.".to_owned()
         }
         (_, Some(Shares { modulo, .. })) => format!("With hash mod nodes, {modulo} % would have."),
+        _ if !movement.listed.is_empty() => {
+            format!(
+                "With hash mod nodes, {} of {} keys would have.",
+                movement.listed_moves_by_modulo(),
+                movement.keys
+            )
+        }
         _ if (1..movement.keys).contains(&movement.moved().len()) => {
             "All other keys stay where they are.".to_owned()
         }
@@ -248,25 +307,24 @@ fn key_name(key: &Key) -> String {
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
+    /// The most nodes that get a line.
+    const DESCRIBED: usize = 24;
     let view = &scene.view;
     let movement = movement(scene);
     let [heading, below] = summary(scene, few);
     let mut lines =
         vec![if below.is_empty() { format!("{heading}.") } else { format!("{heading}: {below}.") }];
-    let shows_shares = tunes_tokens(scene) && movement.is_none();
-    let shares = shows_shares.then(|| view.snapshot.plan.ring().balance());
-    for (node, share) in shares.iter().flat_map(|balance| balance.shares()).take(24) {
-        lines.push(format!(
-            "{} is the first replica for {} % of the ring.",
-            view.name(*node),
-            percent(*share)
-        ));
-    }
-    for Load { node, before, now } in
-        loads(view, movement.as_deref()).into_iter().take(24).filter(|_| !shows_shares)
-    {
-        let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
-        lines.push(format!("{} holds {}{earlier}.", view.name(node), counted(now, "key")));
+    let shows_shares = is_about_shares(scene);
+    if shows_shares {
+        for Load { node, before, now } in shares(view, movement.as_deref()).into_iter().take(DESCRIBED) {
+            let earlier = if before == now { String::new() } else { format!(", {before} % before") };
+            lines.push(format!("{} is the first replica for {now} % of the ring{earlier}.", view.name(node)));
+        }
+    } else {
+        for Load { node, before, now } in loads(view, movement.as_deref()).into_iter().take(DESCRIBED) {
+            let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
+            lines.push(format!("{} holds {}{earlier}.", view.name(node), counted(now, "key")));
+        }
     }
     if let Some(movement) = movement.filter(|movement| movement.phase(view) != Phase::Aborted) {
         if let Some(Shares { ring, modulo }) = movement.shares() {
@@ -279,6 +337,13 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
         for (key, moves) in movement.named.iter().filter(|(_, moves)| !moves.is_empty()).take(places::MOST) {
             let to: Vec<NodeId> = moves.iter().map(|moved| moved.to).collect();
             lines.push(format!("{} moves to {}.", text::brief(key.as_str()), few(view, &to)));
+        }
+        for Reassignment { key, modulo, .. } in movement.listed.iter().filter(|key| key.moves_by_modulo()) {
+            let [from, to] = modulo.map(|node| view.name(node));
+            lines.push(format!(
+                "With hash mod nodes, {} would go from {from} to {to}.",
+                text::brief(key.as_str())
+            ));
         }
     }
     lines.extend(balance(scene).filter(|_| !shows_shares).map(|balance| curve::caption(scene, balance).rest));

@@ -2,8 +2,7 @@
 
 use super::bars::Bars;
 use super::layout::Layout;
-use super::{balance, copies, curve, movement, tunes_tokens};
-use crate::View;
+use super::{balance, copies, curve, is_about_shares, movement, names, table};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
@@ -16,13 +15,19 @@ use crate::views::ring::dial::Dial;
 use crate::views::ring::labels::Row;
 use crate::views::ring::messages::{Course, Stand};
 use crate::views::ring::places::{self, Named};
-use crate::views::split;
-use ringside_core::{Key, Move, hash};
+use crate::views::{Disc, split};
+use crate::{Size, View};
+use ringside_core::ring::Token;
+use ringside_core::{Key, Move, NodeId, hash};
 use ringside_sim::MessageRecord;
+use std::f64::consts::TAU;
+use std::rc::Rc;
 
 /// The most ranges that are tinted, and the most batches of keys that are drawn in flight.
 const MOST_RANGES: usize = 400;
 const MOST_BATCHES: usize = 12;
+/// The opacity of the ranges that a membership change leaves alone.
+const PALE: f64 = 0.3;
 
 /// The keys that get labels.
 struct Labelled<'a> {
@@ -31,17 +36,47 @@ struct Labelled<'a> {
     are_all: bool,
 }
 
+/// The ownership band. It is pale where the still layer marks the ranges that move.
+pub(super) fn base(scene: &Scene<'_>, canvas: &mut Canvas) {
+    let band = Layout::new(scene, canvas.size()).dial.band(&scene.view);
+    let is_pale = effective(scene)
+        .is_some_and(|movement| names_all_keys(&movement) && movement.ranges.len() <= MOST_RANGES);
+    canvas.draw_all(band.into_iter().map(|mark| if is_pale { mark.faded(PALE) } else { mark }));
+}
+
+/// The latest membership change, unless it was aborted.
+fn effective(scene: &Scene<'_>) -> Option<Rc<Movement>> {
+    movement(scene).filter(|movement| movement.phase(&scene.view) != Phase::Aborted)
+}
+
+const fn names_all_keys(movement: &Movement) -> bool {
+    movement.named.len() >= movement.keys
+}
+
+/// The discs that stand for the nodes.
+pub(super) fn discs(scene: &Scene<'_>, size: Size) -> Vec<Disc> {
+    let layout = Layout::new(scene, size);
+    discs_at_bars(scene, &layout).unwrap_or_else(|| layout.dial.discs())
+}
+
+/// The discs of the bars, if they alone stand for the nodes. Where tokens have no discs, others inside the ring would look like tokens.
+fn discs_at_bars(scene: &Scene<'_>, layout: &Layout) -> Option<Vec<Disc>> {
+    let room = layout.bars.filter(|_| !layout.dial.is_seated() && is_about_shares(scene))?;
+    let discs = Bars::of_shares(scene, effective(scene).as_deref()).discs(room);
+    Some(discs).filter(|discs| discs.len() == scene.view.setup().names.len())
+}
+
 pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let view = &scene.view;
     let mut layout = Layout::new(scene, canvas.size());
     layout.dial.bare = scene.presentation.bare;
     layout.dial.hidden = scene.presentation.hidden;
     let dial = &layout.dial;
-    let movement = movement(scene);
-    let movement = movement.as_deref().filter(|movement| movement.phase(view) != Phase::Aborted);
+    let movement = effective(scene);
+    let movement = movement.as_deref();
     let labelled = labelled(view, dial, movement);
     match movement {
-        Some(movement) if labelled.are_all => tint(dial, movement, canvas),
+        Some(movement) if labelled.are_all => mark_ranges(view, dial, movement, canvas),
         Some(movement) => {
             copies::on_ring(view, dial, movement, canvas);
             layout.twin.into_iter().for_each(|centre| copies::beside(view, dial, movement, centre, canvas));
@@ -49,26 +84,42 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
         None if labelled.are_all => {}
         None => dots(view, dial, canvas),
     }
-    split::discs(view, dial, canvas);
-    places::further_tokens(view, dial, canvas);
+    if discs_at_bars(scene, &layout).is_none() {
+        split::discs(view, dial, canvas);
+        places::further_tokens(view, dial, canvas);
+    } else if labelled.keys.is_empty() {
+        beads(view, dial, canvas);
+    }
     draw_headline(scene, &layout, canvas);
+    draw_charts(scene, &layout, movement, canvas);
     dial.reserve(canvas.placer());
-    places::numbers(view, dial, canvas);
-    places::keys(view, dial, &labelled.keys, canvas);
+    if let Some((room, movement)) = layout.table.zip(movement) {
+        table::draw(scene, movement, room, canvas);
+        canvas.placer().take(room);
+        names::keys(view, dial, &movement.listed, canvas);
+        places::numbers(view, dial, canvas);
+        names::ranges(view, dial, &movement.ranges, canvas);
+    } else {
+        places::numbers(view, dial, canvas);
+        places::keys(view, dial, &labelled.keys, canvas);
+    }
+    batches(view).for_each(|batch| canvas.placer().take_mark(&course(dial, batch).mark()));
+}
 
+/// Draws the bars and the curve. The labels of keys come later, and keep clear of them.
+fn draw_charts(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, canvas: &mut Canvas) {
     let curve = layout.curve.zip(balance(scene));
     if let Some(room) = layout.bars {
-        let shows_shares = (curve.is_some() || tunes_tokens(scene)) && movement.is_none();
-        let bars = if shows_shares { Bars::of_shares(view) } else { Bars::of_keys(view, movement) };
-        let bars = if scene.presentation.tune.is_empty() { bars } else { bars.on_a_fixed_scale(view) };
-        bars.draw(view, room, canvas);
+        let shows_shares = is_about_shares(scene) || curve.is_some() && movement.is_none();
+        let bars =
+            if shows_shares { Bars::of_shares(scene, movement) } else { Bars::of_keys(scene, movement) };
+        bars.draw(&scene.view, room, canvas);
     }
     if let Some((room, balance)) = curve {
         let mut part = canvas.part(room.size);
         curve::draw(scene, balance, &mut part);
         canvas.paste(part, 1.0, room.corner());
     }
-    batches(view).for_each(|batch| canvas.placer().take_mark(&course(dial, batch).mark()));
 }
 
 fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
@@ -123,18 +174,36 @@ fn labelled<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) ->
             .into();
         if moves.is_empty() { stays(key) } else { Named { key, notes, matters: true } }
     };
-    Labelled {
-        keys: movement.named.iter().map(moves).collect(),
-        are_all: movement.named.len() >= movement.keys,
+    Labelled { keys: movement.named.iter().map(moves).collect(), are_all: names_all_keys(movement) }
+}
+
+/// Tints the ranges that move in the colour of their new owners. Those whose first replica changes get the band at full strength.
+fn mark_ranges(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
+    let spread = (dial.band_outer * 0.05).max(6.0);
+    let ranges = || movement.ranges.iter().take(MOST_RANGES);
+    for range in ranges() {
+        let tint = dial.range((range.start, range.end), dial.band_inner - spread, dial.band_outer + spread);
+        canvas.draw(tint.fill(Ink::Node(range.to)).faded(0.25));
+    }
+    for range in ranges() {
+        let changes = |owner: &NodeId| *owner == range.to || view.has_single_copies();
+        let Some(owner) = view.snapshot.plan.ring().owner(range.end).filter(changes) else { continue };
+        canvas.draw(
+            dial.range((range.start, range.end), dial.band_inner, dial.band_outer).fill(Ink::Node(owner)),
+        );
     }
 }
 
-/// Tints the ranges that move, in the colour of their new owners.
-fn tint(dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
-    let inner = dial.band_inner - dial.disc * 0.5;
-    let outer = dial.band_outer + dial.disc * 0.5;
-    for range in movement.ranges.iter().take(MOST_RANGES) {
-        canvas.draw(dial.range((range.start, range.end), inner, outer).fill(Ink::Node(range.to)).faded(0.2));
+/// Draws tokens that have no room for their node's name as small discs, while those can be told apart.
+fn beads(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    /// The least length of the ring for each token.
+    const APART: f64 = 9.0;
+    let tokens = view.snapshot.plan.ring().tokens();
+    if tokens.len() as f64 * APART <= dial.band_outer * TAU {
+        let radius = (dial.band_outer - dial.band_inner) / 2.0 + 1.5;
+        let bead =
+            |token: &Token| Mark::circle(dial.on_band(token.position), radius).fill(Ink::Node(token.node));
+        canvas.draw_all(tokens.iter().map(|token| bead(token).line_of(Ink::Rim, 1.0)));
     }
 }
 

@@ -10,7 +10,8 @@ use crate::story::detail::Hidden;
 use crate::views::ring::layout::{LETTERED, Layout, clockwise, direction};
 use crate::views::ring::{band, layers};
 use crate::{Size, View};
-use ringside_core::ring::Token;
+use ringside_core::order::by_number;
+use ringside_core::ring::Placement;
 use ringside_core::{Key, NodeId, Ring, hash};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use std::ops::Deref;
@@ -114,26 +115,46 @@ impl Dial {
         Self { seats: spaced(seats, (layout.edge() * 2.0 + 3.0) / radius), ..Self::even(layout) }
     }
 
-    /// Gives every token of a hashed ring a disc with its node's name, if they fit without moving far.
+    /// Gives every token of a hashed ring a disc with its node's name, if they fit without moving far. A node that has left keeps
+    /// the places of its tokens.
     pub(crate) fn with_every_token(mut self, view: &View<'_>) -> Self {
         /// The part of the circle that the discs may take. With more, they would make the ranges look even.
         const FILLED: f64 = 0.7;
-        const LARGEST: f64 = 13.0;
-        let ring = view.snapshot.plan.next_ring().unwrap_or(view.snapshot.plan.ring());
-        let room = self.orbit * TAU * FILLED / ring.tokens().len().max(1) as f64;
-        let has_every_node = ring.members().len() == view.setup().names.len();
-        if self.is_seated() || !has_every_node || room < LETTERED * 2.0 + 1.0 {
+        const LARGEST: f64 = 17.0;
+        let plan = &view.snapshot.plan;
+        let rings = [plan.ring(), plan.next_ring().unwrap_or(plan.ring()), view.recording.ring()];
+        let room = |tokens: usize| self.orbit * TAU * FILLED / tokens.max(1) as f64;
+        let fits = |tokens: usize| room(tokens) >= LETTERED * 2.0 + 1.0;
+        let is_hashed =
+            rings[0].placement() == Placement::Random && rings[0].options().tokens().next().is_none();
+        if !is_hashed || !fits(rings[0].tokens().len()) {
             return self;
         }
-        self.layout.disc = (room / 3.0).clamp(LETTERED, LARGEST);
+        let mut seats = Vec::new();
+        for node in view.setup().nodes() {
+            let Some(ring) = rings.iter().find(|ring| ring.members().contains(&node)) else { return self };
+            seats.extend(ring.tokens_of(node).enumerate().map(|(index, token)| Seat {
+                node,
+                token: token.position,
+                angle: direction(token.position),
+                is_main: index == 0,
+            }));
+        }
+        if !fits(seats.len()) {
+            return self;
+        }
+        by_number(&mut seats, |seat| seat.token);
+        let radius = (room(seats.len()) / 4.0).clamp(LETTERED, LARGEST).min(self.disc.max(LETTERED));
+        self.seats = seats;
+        self.with_discs_of(radius)
+    }
+
+    /// Gives all tokens discs of this radius, however close they are.
+    pub(crate) fn with_discs_of(mut self, radius: f64) -> Self {
+        self.layout.disc = radius;
         self.are_alike = true;
-        let seat = |token: &Token| Seat {
-            node: token.node,
-            token: token.position,
-            angle: direction(token.position),
-            is_main: ring.tokens_of(token.node).next().is_some_and(|first| first.position == token.position),
-        };
-        self.seats = spaced(ring.tokens().iter().map(seat).collect(), (self.disc * 2.0 + 1.0) / self.orbit);
+        self.seats.iter_mut().for_each(|seat| seat.angle = direction(seat.token));
+        self.seats = spaced(self.seats, (radius * 2.0 + 1.0) / self.layout.orbit);
         self
     }
 

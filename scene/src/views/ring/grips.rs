@@ -6,10 +6,11 @@ use super::layout::{clockwise, direction};
 use super::partition::Partition;
 use super::places;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Segment;
+use crate::draw::geometry::{Circle, Segment};
 use crate::draw::mark::{Ink, Mark, Point, Stroke};
 use crate::story::{Gesture, Scene};
 use crate::views::StageView;
+use crate::views::rail::Rail;
 use crate::{Size, View};
 use ringside_core::ring::Placement;
 use ringside_core::{Key, NodeId};
@@ -18,11 +19,10 @@ use std::f64::consts::{PI, TAU};
 /// A line counts as drawn across the ring once both its ends are this far from the centre, as a share of the radius.
 const ACROSS: f64 = 0.85;
 
-/// What can be dragged and cut in the Ring view, in the pixels of its board.
+/// What can be dragged and cut in a view, in the pixels of its drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grips {
-    centre: Point,
-    radius: f64,
+    track: Track,
     /// The number of whole positions, and how many of them count as 1; `None` on a ring without positions.
     scale: Option<(u64, u64)>,
     /// The whole positions of the placed tokens.
@@ -32,7 +32,14 @@ pub struct Grips {
     walls: Vec<[Point; 2]>,
 }
 
-/// Something that can be dragged round the ring.
+/// What grips move along.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Track {
+    Round(Circle),
+    Straight(Rail),
+}
+
+/// Something that can be dragged along the ring.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Grip {
@@ -69,29 +76,41 @@ impl Grips {
             grips: if is_movable(view) { grips(view, &dial, view.key().into_iter()) } else { Vec::new() },
             nodes: dial.discs().into_iter().map(|(node, at, _)| (node, at)).collect(),
             walls: walls.into_iter().map(|wall| [wall.from, wall.to]).collect(),
-            ..Self::none(view, &dial)
+            ..Self::none(view, Track::of(&dial))
         }
     }
 
     /// The grips of a figure at this size: the keys and nodes that it draws, among those that its reader may move. It cannot be cut.
-    /// `None` if the view has no ring with positions.
+    /// `None` if the view shows no positions.
     #[must_use]
     pub fn among(scene: &Scene<'_>, shown: StageView, size: Size, movable: &[Movable]) -> Option<Self> {
-        let view = &scene.view;
-        let dial = shown.dial(scene, size)?;
-        let mut keys: Vec<&Key> = places::placed(view).take(places::MOST).collect();
-        keys.extend(view.key().filter(|key| shown == StageView::RING && !keys.contains(key)));
-        keys.sort();
-        let mut grips = grips(view, &dial, keys.into_iter());
-        grips.retain(|grip| movable.contains(&grip.of));
-        Some(Self { grips, ..Self::none(view, &dial) })
+        let mut all = shown.grips(scene, size)?;
+        all.grips.retain(|grip| movable.contains(&grip.of));
+        Some(all)
     }
 
-    fn none(view: &View<'_>, dial: &Dial) -> Self {
+    /// The nodes of a dial, the placed keys, and a `further` key.
+    pub(crate) fn on_dial(view: &View<'_>, dial: &Dial, further: Option<&Key>) -> Self {
+        let mut keys: Vec<&Key> = places::placed(view).take(places::MOST).collect();
+        keys.extend(further.filter(|key| !keys.contains(key)));
+        keys.sort();
+        Self { grips: grips(view, dial, keys.into_iter()), ..Self::none(view, Track::of(dial)) }
+    }
+
+    /// These keys on a straight track, each with its dot.
+    pub(crate) fn on_rail<'k>(
+        view: &View<'_>,
+        rail: Rail,
+        dots: impl Iterator<Item = (&'k Key, Circle)>,
+    ) -> Self {
+        let grips = dots.map(|(key, dot)| Grip::of_key(view, key, dot)).collect();
+        Self { grips, ..Self::none(view, Track::Straight(rail)) }
+    }
+
+    fn none(view: &View<'_>, track: Track) -> Self {
         let options = view.snapshot.plan.ring().options();
         Self {
-            centre: dial.centre,
-            radius: dial.orbit,
+            track,
             scale: options.size().map(|size| (size, options.unit())),
             taken: options.tokens().filter_map(|(name, at)| Some((view.setup().node(name)?, at))).collect(),
             grips: Vec::new(),
@@ -126,12 +145,18 @@ impl Grips {
         self.scale.map_or(0, |(size, _)| size - 1)
     }
 
-    /// The whole position in the direction of a point.
+    /// The whole position in the direction of a point or, on a straight track, level with it.
     #[must_use]
     pub fn position_towards(&self, at: Point) -> u64 {
         let Some((size, unit)) = self.scale else { return 0 };
-        let turn = clockwise(0.0, libm::atan2(at.x - self.centre.x, self.centre.y - at.y)) / TAU;
-        libm::round(turn * (size / unit) as f64) as u64 * unit % size
+        let count = (size / unit) as f64;
+        match self.track {
+            Track::Round(Circle { centre, .. }) => {
+                let turn = clockwise(0.0, libm::atan2(at.x - centre.x, centre.y - at.y)) / TAU;
+                libm::round(turn * count) as u64 * unit % size
+            }
+            Track::Straight(rail) => (rail.turn(at) * count).min(count - 1.0) as u64 * unit,
+        }
     }
 
     /// The position that lies `steps` hundredths of a turn from a grip, or that many positions on a smaller ring. A node passes over
@@ -160,10 +185,11 @@ impl Grips {
     /// The nodes on the smaller side of a line; `None` unless the line runs right across the ring, with nodes on both sides.
     #[must_use]
     pub fn side_of(&self, [from, to]: [Point; 2]) -> Option<Vec<NodeId>> {
-        let is_outside = |end: Point| end.distance(self.centre) >= self.radius * ACROSS;
+        let Track::Round(Circle { centre, radius }) = self.track else { return None };
+        let is_outside = |end: Point| end.distance(centre) >= radius * ACROSS;
         // The centre lies between the ends if neither of them points away from it.
         let faces = |end: Point, other: Point| {
-            (other.x - end.x) * (self.centre.x - end.x) + (other.y - end.y) * (self.centre.y - end.y) > 0.0
+            (other.x - end.x) * (centre.x - end.x) + (other.y - end.y) * (centre.y - end.y) > 0.0
         };
         let is_across = is_outside(from) && is_outside(to) && faces(from, to) && faces(to, from);
         let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
@@ -175,6 +201,24 @@ impl Grips {
     }
 }
 
+impl Track {
+    fn of(dial: &Dial) -> Self {
+        Self::Round(Circle::new(dial.centre, dial.orbit))
+    }
+}
+
+impl Grip {
+    fn of_key(view: &View<'_>, key: &Key, dot: Circle) -> Self {
+        Self {
+            of: Movable::Key(key.clone()),
+            name: key.as_str().to_owned(),
+            position: view.snapshot.plan.ring().options().to_whole(view.position_of(key)),
+            at: dot.centre,
+            radius: dot.radius,
+        }
+    }
+}
+
 /// Whether the ring has positions, and is the one that a cluster of all its nodes would begin with.
 fn is_movable(view: &View<'_>) -> bool {
     let ring = view.snapshot.plan.ring();
@@ -183,13 +227,8 @@ fn is_movable(view: &View<'_>) -> bool {
 
 fn grips<'k>(view: &View<'_>, dial: &Dial, keys: impl Iterator<Item = &'k Key>) -> Vec<Grip> {
     let ring = view.snapshot.plan.ring();
-    let keys = keys.map(|key| Grip {
-        of: Movable::Key(key.clone()),
-        name: key.as_str().to_owned(),
-        position: ring.options().to_whole(view.position_of(key)),
-        at: dial.key_dot(view, key),
-        radius: dial.small * 0.45,
-    });
+    let keys =
+        keys.map(|key| Grip::of_key(view, key, Circle::new(dial.key_dot(view, key), dial.small * 0.45)));
     let has_one_token = |node| {
         ring.placement() == Placement::Random && dial.tokens().filter(|token| token.node == node).count() == 1
     };

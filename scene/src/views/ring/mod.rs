@@ -64,7 +64,7 @@ pub(super) const ROW: Row = Row {
         messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
     }),
     discs: |scene, size| Dial::of(scene, size).discs(),
-    dial: Some(Dial::of),
+    grips: |scene, size| Some(grips::Grips::on_dial(&scene.view, &Dial::of(scene, size), scene.view.key())),
     describe,
     ..Row::BLANK
 };

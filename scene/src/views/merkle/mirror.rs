@@ -1,0 +1,177 @@
+//! The layout of two small Merkle trees: the second is upside down below the first, and their leaves share the keys between them.
+
+use crate::draw::geometry::{Rect, Segment};
+use crate::draw::mark::Point;
+use crate::draw::parts::is_narrow;
+use crate::facts::exchange::{Hash, Replicas};
+use crate::story::Presentation;
+use crate::views::rail::Rail;
+use crate::{Size, View};
+use ringside_core::Key;
+use ringside_core::merkle::Shape;
+use ringside_sim::tuning::Knob;
+
+/// The most leaves of a tree that is drawn whole.
+const MOST_LEAVES: u32 = 16;
+/// The greatest width of a leaf, and the greatest distance between levels.
+const WIDEST_LEAF: f64 = 150.0;
+const TALLEST_LEVEL: f64 = 64.0;
+/// A lower drawing gets smaller letters, and one line below the trees.
+const LOW: f64 = 440.0;
+/// The most lines of keys in a leaf.
+const MOST_LINES: usize = 5;
+/// The free space at the edges of the drawing.
+const EDGE: f64 = 6.0;
+/// The width of the lane for messages, to the right of the trees. A phone has none.
+const LANE: f64 = 92.0;
+/// Trees of this width need no more.
+const ROOMY: f64 = 700.0;
+
+/// All lengths are in pixels.
+pub(super) struct Mirror {
+    pub(super) size: Size,
+    shape: Shape,
+    /// The usual font size.
+    pub(super) letters: f64,
+    /// The keys of all leaves.
+    keys: Rect,
+    /// The lines of keys in a leaf.
+    pub(super) lines: usize,
+    /// Whether a reader may drag keys along the leaves.
+    pub(super) has_track: bool,
+    /// The distance between levels.
+    step: f64,
+    /// The room for the lines of text below the trees.
+    pub(super) footer: Rect,
+}
+
+pub(super) const fn is_small(shape: Shape) -> bool {
+    shape.leaves() <= MOST_LEAVES
+}
+
+impl Mirror {
+    pub(super) fn new(view: &View<'_>, replicas: &Replicas, size: Size, presentation: Presentation) -> Self {
+        let shape = replicas.shape;
+        let letters = if is_narrow(size) || size.height < LOW { 11.5 } else { 13.5 };
+        let lane = if is_narrow(size) { 0.0 } else { LANE };
+        // The trees stay in the middle if they can spare the room.
+        let width = (size.width - (lane + EDGE) * 2.0).max((size.width - lane - EDGE * 2.0).min(ROOMY));
+        let width = width.min(WIDEST_LEAF * f64::from(shape.leaves()).max(3.0));
+        let left = ((size.width - width) / 2.0).min(size.width - lane - width - EDGE);
+        let footer = if size.height < LOW { letters * 1.7 } else { letters * 3.4 };
+        let footer = if presentation.bare { 0.0 } else { footer };
+        let nowhere = Rect::point(Point::default());
+        let has_track = presentation.tune.has(Knob::Keys);
+        let mut mirror =
+            Self { size, shape, letters, keys: nowhere, lines: 0, has_track, step: 0.0, footer: nowhere };
+
+        let levels = f64::from(shape.depth() * 2);
+        let free = size.height - footer - (EDGE + mirror.hash_height() + mirror.value_height()) * 2.0;
+        let spare = free - mirror.keys_height() - mirror.hash_height() * 1.3 * levels;
+        mirror.lines = lines_wanted(replicas, &mirror.dragged(view))
+            .min((spare / mirror.line_height()) as usize)
+            .clamp(1, MOST_LINES);
+        let between_levels = free - mirror.keys_height();
+        mirror.step = (between_levels / levels).clamp(letters, TALLEST_LEVEL);
+        let middle = Point::new(left + width / 2.0, (size.height - footer) / 2.0);
+        mirror.keys = Rect::new(middle, Size::new(width, mirror.keys_height()));
+        let top = size.height - footer - (between_levels - mirror.step * levels).max(0.0) / 2.0;
+        let room = middle.x.min(size.width - middle.x) - EDGE;
+        mirror.footer = Rect::new(Point::new(middle.x, top + footer / 2.0), Size::new(room * 2.0, footer));
+        mirror
+    }
+
+    /// The keys on the track: those that the latest requests write, except a workload's.
+    pub(super) fn dragged<'a>(&self, view: &View<'a>) -> Vec<&'a Key> {
+        const SEARCHED: usize = 64;
+        let requests = view.trace().requests().iter().rev().take(if self.has_track { SEARCHED } else { 0 });
+        let writes = requests.filter(|op| op.kind.is_write() && !op.is_of_workload());
+        let mut keys: Vec<&Key> = writes.map(|op| &op.key).collect();
+        keys.sort_unstable();
+        keys.dedup();
+        keys
+    }
+
+    pub(super) const fn line_height(&self) -> f64 {
+        self.letters * 1.15
+    }
+
+    const fn hash_height(&self) -> f64 {
+        self.letters * 1.5
+    }
+
+    /// The height of the row of values between a tree and the keys.
+    const fn value_height(&self) -> f64 {
+        self.letters * if self.size.height < LOW { 2.3 } else { 2.9 }
+    }
+
+    /// A leaf has its range, its keys, and the track.
+    fn keys_height(&self) -> f64 {
+        self.line_height() * (self.lines + 1) as f64 + self.letters * if self.has_track { 1.6 } else { 0.8 }
+    }
+
+    /// The width available to each hash at this depth.
+    fn pitch(&self, depth: u32) -> f64 {
+        self.keys.size.width / f64::from(self.shape.width().pow(depth))
+    }
+
+    /// The y coordinate that lies this far from the keys, towards a side's root.
+    fn away(&self, side: usize, distance: f64) -> f64 {
+        if side == 0 { self.keys.top() - distance } else { self.keys.bottom() + distance }
+    }
+
+    /// The box of a hash.
+    pub(super) fn hash(&self, Hash { side, depth, index }: Hash) -> Rect {
+        let pitch = self.pitch(depth);
+        let distance = self.value_height()
+            + self.hash_height() / 2.0
+            + self.step * f64::from(self.shape.depth() - depth);
+        let centre =
+            Point::new(self.keys.left() + pitch * (f64::from(index) + 0.5), self.away(side, distance));
+        Rect::new(centre, Size::new((pitch - 3.0).min(self.letters * 3.7), self.hash_height().min(self.step)))
+    }
+
+    /// The box of a leaf's keys.
+    pub(super) fn leaf(&self, index: u32) -> Rect {
+        let pitch = self.pitch(self.shape.depth());
+        let centre = Point::new(self.keys.left() + pitch * (f64::from(index) + 0.5), self.keys.centre.y);
+        Rect::new(centre, Size::new(pitch - (pitch * 0.05).max(2.0), self.keys.size.height))
+    }
+
+    /// The y coordinate of a side's values.
+    pub(super) fn values(&self, side: usize) -> f64 {
+        self.away(side, self.value_height() / 2.0)
+    }
+
+    /// The left and the right end of the room for values.
+    pub(super) const fn ends(&self) -> [f64; 2] {
+        [
+            EDGE,
+            if self.size.width - self.keys.right() > LANE {
+                self.keys.right()
+            } else {
+                self.size.width - EDGE
+            },
+        ]
+    }
+
+    pub(super) fn rail(&self) -> Rail {
+        let from = Point::new(self.keys.left(), self.keys.bottom() - self.letters * 0.65);
+        Rail { line: Segment::new(from, from.moved(self.keys.size.width, 0.0)), parts: self.shape.leaves() }
+    }
+
+    /// The way of a message from the first tree to the second, between their hashes at a depth; `None` on a phone.
+    pub(super) fn lane(&self, depth: u32) -> Option<Segment> {
+        let x = self.keys.right() + LANE / 2.0 + EDGE / 2.0;
+        let [from, to] = [0, 1].map(|side| Point::new(x, self.hash(Hash { side, depth, index: 0 }).centre.y));
+        (!is_narrow(self.size)).then_some(Segment::new(from, to))
+    }
+}
+
+/// The lines that the fullest leaf needs, wherever a reader takes the `dragged` keys.
+fn lines_wanted(replicas: &Replicas, dragged: &[&Key]) -> usize {
+    let leaves = replicas.shared.chunk_by(|one, next| one.0 == next.0);
+    let others =
+        leaves.map(|keys| keys.iter().filter(|(_, key)| !dragged.contains(&key)).take(MOST_LINES).count());
+    others.max().unwrap_or(0) + dragged.len()
+}

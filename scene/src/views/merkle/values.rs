@@ -1,0 +1,118 @@
+//! The values of a key in which two replicas differ.
+
+use super::small_trees::Trees;
+use crate::Size;
+use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::geometry::Rect;
+use crate::draw::label::{Label, Text};
+use crate::draw::mark::{Ink, Lettering, Point};
+use crate::draw::parts::SMALLEST_TEXT;
+use crate::facts::difference::Difference;
+use crate::narration::{shorten, text};
+use ringside_core::{Content, Siblings};
+
+/// The space between a chip and the words beside it.
+const GAP: f64 = 5.0;
+/// A value that would be cut to fewer letters is left out.
+const FEWEST_LETTERS: usize = 4;
+
+/// Draws the values of each leaf with a differing key, between its keys and its hash in each tree.
+pub(super) fn draw_between(trees: &Trees<'_>, canvas: &mut Canvas) {
+    let Trees { view, replicas, mirror, .. } = *trees;
+    let of_leaf = |leaf| Some((mirror.leaf(leaf).centre.x, Difference::in_leaf(view, replicas, leaf)?));
+    let all: Vec<_> = (0..replicas.shape.leaves()).filter_map(of_leaf).collect();
+    let [left, right] = mirror.ends();
+    for (index, (x, sides)) in all.iter().enumerate() {
+        // Neighbours share the room between them.
+        let left = index.checked_sub(1).map_or(left, |before| all[before].0.midpoint(*x) + 1.0);
+        let right = all.get(index + 1).map_or(right, |(next, _)| next.midpoint(*x) - 1.0);
+        for (side, difference) in sides.iter().enumerate() {
+            let at = Point::new(*x, mirror.values(side));
+            let room = Rect::between(Point::new(left, at.y), Point::new(right, at.y));
+            draw_row(trees, difference, at, room, canvas);
+        }
+    }
+}
+
+/// Draws a chip as near to `at` as its room allows. The key goes before it, and the replaced value after it, if they fit.
+fn draw_row(trees: &Trees<'_>, difference: &Difference<'_>, at: Point, room: Rect, canvas: &mut Canvas) {
+    let letters = trees.mirror.letters - 1.0;
+    let extent = |text: &Option<Text>| text.as_ref().map_or(0.0, |text| text.width() + GAP);
+    let name = Label::new(
+        text::visible(difference.key.as_str()),
+        Lettering::plain(letters).mono().bold(),
+        Ink::Text,
+    );
+    let name = name.whole_within(room.size.width * 0.6);
+    // A name that its leaf lists gives way to the values. Without any other, they would seem to be those of another key.
+    let is_listed = extent(&name) <= trees.mirror.leaf(0).size.width;
+    let width = room.size.width - if is_listed { 0.0 } else { extent(&name) };
+    let Some(words) = held(trees.view, difference, letters, width) else { return };
+    let chip = Chip::new(&words, letters);
+    let was = replaced(trees.view, difference, Lettering::plain(letters), width - chip.size.width - GAP);
+    let name =
+        name.filter(|name| name.width() + GAP + chip.size.width + extent(&was) <= room.size.width + 1e-6);
+    let bounds = |[before, after]: &[Option<Text>; 2]| {
+        let size = Size::new(extent(before) + chip.size.width + extent(after), 0.0);
+        Rect::new(at.moved((extent(after) - extent(before)) / 2.0, 0.0), size)
+    };
+
+    // At an edge, a chip does without such a name rather than leave its leaf.
+    let whole = [name, was.clone()];
+    let shorter = [[None, was.clone()], [was, None]].into_iter().filter(|_| is_listed);
+    let stays = |texts: &[Option<Text>; 2]| {
+        bounds(texts).left() >= room.left() && bounds(texts).right() <= room.right()
+    };
+    let texts = std::iter::once(whole.clone()).chain(shorter).find(stays).unwrap_or(whole);
+
+    let row = bounds(&texts).kept_within(room);
+    let middle = Point::new(row.left() + extent(&texts[0]) + chip.size.width / 2.0, at.y);
+    canvas.draw_all(chip.marks(middle, Finish::current(difference.is_current)));
+    canvas.placer().take(Rect::new(middle, chip.size));
+    for (text, side) in texts.into_iter().zip([-1.0, 1.0]) {
+        canvas.draw_all(text.map(|text| {
+            let away = chip.size.width.midpoint(text.width()) + GAP;
+            text.at(middle.moved(away * side, 0.0))
+        }));
+    }
+}
+
+/// The words for a chip of at most this width: the side's value, and as `+2` the leaf's other differing keys.
+pub(super) fn held(view: &View<'_>, difference: &Difference<'_>, letters: f64, width: f64) -> Option<String> {
+    let more = if difference.others > 0 { format!(" +{}", difference.others) } else { String::new() };
+    let cells = (width - Chip::new(&more, letters).size.width) / Lettering::plain(letters).mono().width("0");
+    Some(value(view, &difference.held, cells as usize)? + &more)
+}
+
+/// `was milk`, if the side was repaired and that fits a width whole.
+pub(super) fn replaced(
+    view: &View<'_>,
+    difference: &Difference<'_>,
+    lettering: Lettering,
+    width: f64,
+) -> Option<Text> {
+    let before = difference.replaced.as_ref()?;
+    let words = if before.is_empty() && view.has_word_like("had none", "was {value}") {
+        view.word("had none")
+    } else {
+        view.say("was {value}", &[&value(view, before, usize::MAX)?])
+    };
+    Label::new(words, lettering, Ink::Muted).down_to(SMALLEST_TEXT).whole_within(width)
+}
+
+/// Some versions in at most this many cells. Only a value is cut.
+fn value(view: &View<'_>, versions: &Siblings, cells: usize) -> Option<String> {
+    let whole = match versions.versions() {
+        [] => view.word("missing"),
+        [one] if one.content == Content::Tombstone => view.word("deleted"),
+        [one] => shorten::value(
+            view.trace(),
+            &text::visible(text::content(&one.content)),
+            cells.max(FEWEST_LETTERS),
+        ),
+        many => view.say_number("{n} siblings", many.len()),
+    };
+    (text::cells(&whole) <= cells).then_some(whole)
+}

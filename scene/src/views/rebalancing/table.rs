@@ -1,0 +1,226 @@
+//! A few keys, one by one: where the ring moves them, and where `hash mod nodes` would.
+
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
+use crate::draw::parts::{SMALLEST_TEXT, arrow, is_narrow, left, right};
+use crate::facts::modulo::Reassignment;
+use crate::facts::movement::{Movement, Phase};
+use crate::story::Scene;
+use crate::story::detail::Detail;
+use crate::views::ring::layout::LETTERED;
+use crate::{Size, View};
+use ringside_core::NodeId;
+
+/// The heights of the headings, of the totals, and at most of a row.
+const HEAD: f64 = 40.0;
+const FOOT: f64 = 32.0;
+const TALLEST_ROW: f64 = 33.0;
+/// The widths of the columns after the names, as multiples of the font size.
+const HASH: f64 = 3.4;
+const RING: f64 = 8.2;
+const MODULO: f64 = 10.0;
+/// On a phone: the height of the table, which has a column for each key.
+const STRIP: f64 = 98.0;
+/// The opacity of the disc of a node that keeps its key.
+const PALE: f64 = 0.3;
+
+/// The size of the table in a drawing of this size; `None` if there is none.
+pub(super) fn size(view: &View<'_>, movement: &Movement, drawing: Size) -> Option<Size> {
+    let nodes = || movement.modulo.before.members().iter().chain(movement.modulo.after.members());
+    if movement.listed.is_empty()
+        || movement.phase(view) == Phase::Aborted
+        || nodes().any(|node| letters(view, *node).is_none())
+    {
+        return None;
+    }
+    if is_narrow(drawing) {
+        return Some(Size::new(drawing.width - 16.0, STRIP));
+    }
+    let font = font(drawing);
+    let names =
+        movement.listed.iter().map(|row| left(font).mono().width(row.key.as_str())).fold(0.0, f64::max);
+    let columns = font * (HASH + RING + MODULO);
+    let width = (names + columns).min(drawing.width * 0.52).max(columns + font * 3.0);
+    let height = (HEAD + TALLEST_ROW * movement.listed.len() as f64 + FOOT).min(drawing.height - 8.0);
+    Some(Size::new(width, height))
+}
+
+fn font(drawing: Size) -> f64 {
+    if drawing.width < 860.0 || drawing.height < 440.0 { 12.0 } else { 14.0 }
+}
+
+/// The label of a node, or its initials, if that fits into the smallest disc.
+fn letters<'a>(view: &View<'a>, node: NodeId) -> Option<&'a str> {
+    let fits = |words: &&str| Lettering::plain(SMALLEST_TEXT).bold().width(words) <= LETTERED * 1.8;
+    Some(view.label(node)).filter(fits).or_else(|| view.recording.labels().initials(node).filter(fits))
+}
+
+pub(super) fn draw(scene: &Scene<'_>, movement: &Movement, room: Rect, canvas: &mut Canvas) {
+    let has_hashes = !scene.presentation.hidden.has(Detail::Positions);
+    let table = Table { view: &scene.view, movement, room, has_hashes };
+    if is_narrow(canvas.size()) { table.draw_columns(canvas) } else { table.draw_rows(canvas) }
+}
+
+struct Table<'a> {
+    view: &'a View<'a>,
+    movement: &'a Movement,
+    room: Rect,
+    has_hashes: bool,
+}
+
+/// A key's node under one method, before and after the change.
+#[derive(Clone, Copy)]
+struct Cell {
+    nodes: [NodeId; 2],
+    remainders: Option<[usize; 2]>,
+}
+
+impl Table<'_> {
+    fn divisors(&self) -> String {
+        let modulo = &self.movement.modulo;
+        format!("mod {} → mod {}", modulo.before.members().len(), modulo.after.members().len())
+    }
+
+    fn total_by_modulo(&self) -> String {
+        format!("{} would move", self.movement.listed_moves_by_modulo())
+    }
+
+    /// A row for each key.
+    fn draw_rows(&self, canvas: &mut Canvas) {
+        let Self { movement, room, .. } = *self;
+        let font = font(canvas.size());
+        let bold = Lettering::plain(font).bold();
+        let row = (room.size.height - HEAD - FOOT) / movement.listed.len() as f64;
+        let radius = (row * 0.38).clamp(LETTERED, font * 0.85);
+        let modulo = room.right() - font * MODULO / 2.0;
+        let ring = room.right() - font * (MODULO + RING / 2.0);
+        let hash = room.right() - font * (MODULO + RING);
+
+        let head = |x: f64, line: f64| Point::new(x, room.top() + font * (0.7 + 1.3 * line));
+        canvas.text(head(ring, 0.0), "on the ring", bold, Ink::Text);
+        canvas.text(head(modulo, 0.0), "hash mod nodes", bold, Ink::Text);
+        canvas.text(head(modulo, 1.0), self.divisors(), Lettering::plain(font - 1.0), Ink::Muted);
+        if self.has_hashes {
+            canvas.text(head(hash, 1.0), "hash", right(font - 1.0), Ink::Muted);
+        }
+        let widest = movement
+            .listed
+            .iter()
+            .map(|row| right(font).mono().width(&row.hash.to_string()))
+            .fold(0.0, f64::max);
+        for (index, listed) in (0..).zip(&movement.listed) {
+            let at = |x: f64| Point::new(x, room.top() + HEAD + row * (f64::from(index) + 0.5));
+            let name = Label::new(listed.key.as_str(), left(font).mono(), Ink::Text).down_to(SMALLEST_TEXT);
+            canvas.label(&name, at(room.left()), hash - widest - font * 0.6 - room.left());
+            if self.has_hashes {
+                canvas.text(at(hash), listed.hash.to_string(), right(font).mono(), Ink::Muted);
+            }
+            let remainders = self.has_hashes.then_some(listed.remainders);
+            self.draw_cell(
+                Cell { nodes: listed.ring, remainders: None },
+                Circle::new(at(ring), radius),
+                canvas,
+            );
+            self.draw_cell(
+                Cell { nodes: listed.modulo, remainders },
+                Circle::new(at(modulo), radius),
+                canvas,
+            );
+        }
+
+        let rule = Point::new(room.left(), room.bottom() - FOOT + 4.0);
+        canvas.draw(Mark::line(rule, rule.moved(room.size.width, 0.0)).line_of(Ink::Hair, 1.2));
+        let foot = |x: f64| Point::new(x, room.bottom() - FOOT * 0.36);
+        let moving = movement.listed.iter().filter(|listed| listed.moves_on_the_ring()).count();
+        let total = bold.sized(font + 1.5);
+        canvas.text(
+            foot(ring),
+            format!("{moving} {}", if moving == 1 { "moves" } else { "move" }),
+            total,
+            Ink::Text,
+        );
+        canvas.text(foot(modulo), self.total_by_modulo(), total, Ink::Text);
+    }
+
+    /// Draws `C → F` or `C stays` around the middle of a circle, with discs of its size.
+    fn draw_cell(&self, cell: Cell, middle: Circle, canvas: &mut Canvas) {
+        let Circle { centre, radius } = middle;
+        let [from, to] = cell.nodes;
+        let reach = radius * 2.3;
+        let font = font(canvas.size()) - 1.0;
+        let number = |canvas: &mut Canvas, index: usize, side: f64| {
+            let Some(remainders) = cell.remainders else { return };
+            let lettering = if side < 0.0 { right(font) } else { left(font) };
+            let at = centre.moved((reach + radius + 5.0) * side, 0.0);
+            canvas.text(at, remainders[index].to_string(), lettering.mono(), Ink::Muted);
+        };
+        number(canvas, 0, -1.0);
+        self.draw_disc(from, Circle::new(centre.moved(-reach, 0.0), radius), from != to, canvas);
+        if from == to {
+            canvas.text(centre.moved(-radius * 0.6, 0.0), "stays", left(font), Ink::Muted);
+            return;
+        }
+        canvas.draw_all(arrow(
+            centre.moved(-radius * 0.85, 0.0),
+            centre.moved(radius * 0.85, 0.0),
+            Ink::Text,
+        ));
+        self.draw_disc(to, Circle::new(centre.moved(reach, 0.0), radius), true, canvas);
+        number(canvas, 1, 1.0);
+    }
+
+    /// A column for each key, under `hash mod nodes` alone: the ring above shows the other method.
+    fn draw_columns(&self, canvas: &mut Canvas) {
+        const TITLE: f64 = 12.5;
+        /// How far the middles of the lines are below the top.
+        const LINES: [f64; 5] = [9.0, 27.0, 39.5, 57.0, 84.0];
+        let Self { movement, room, .. } = *self;
+        let [title, names, hashes, before, after] = LINES.map(|down| room.top() + down);
+        canvas.text(
+            Point::new(room.left(), title),
+            format!("hash {}", self.divisors()),
+            left(TITLE).bold(),
+            Ink::Text,
+        );
+        canvas.text(Point::new(room.right(), title), self.total_by_modulo(), right(TITLE).bold(), Ink::Text);
+
+        let pitch = room.size.width / movement.listed.len() as f64;
+        let small = Lettering::plain(SMALLEST_TEXT).mono();
+        let mut line = |y: f64, words: fn(&Reassignment) -> String, ink: Ink| {
+            // A line in which one text does not fit is left out.
+            if movement.listed.iter().all(|listed| small.width(&words(listed)) <= pitch - 3.0) {
+                for (index, listed) in (0..).zip(&movement.listed) {
+                    canvas.text(
+                        Point::new(room.left() + pitch * (f64::from(index) + 0.5), y),
+                        words(listed),
+                        small,
+                        ink,
+                    );
+                }
+            }
+        };
+        line(names, |listed| listed.key.as_str().to_owned(), Ink::Text);
+        if self.has_hashes {
+            line(hashes, |listed| listed.hash.to_string(), Ink::Muted);
+        }
+        for (index, listed) in (0..).zip(&movement.listed) {
+            let at = |y: f64| Point::new(room.left() + pitch * (f64::from(index) + 0.5), y);
+            let moves = listed.moves_by_modulo();
+            self.draw_disc(listed.modulo[0], Circle::new(at(before), LETTERED), moves, canvas);
+            self.draw_disc(listed.modulo[1], Circle::new(at(after), LETTERED), moves, canvas);
+            if moves {
+                canvas.draw(arrowhead(at(before), at(after - LETTERED - 1.5), 6.0, Ink::Text));
+            }
+        }
+    }
+
+    fn draw_disc(&self, node: NodeId, disc: Circle, is_strong: bool, canvas: &mut Canvas) {
+        let filled = disc.mark().fill(Ink::Node(node));
+        canvas.draw(if is_strong { filled.line_of(Ink::Rim, 1.0) } else { filled.faded(PALE) });
+        let lettering = Lettering::plain(SMALLEST_TEXT * disc.radius / LETTERED).bold();
+        let ink = if is_strong { Ink::OnNode(node) } else { Ink::Muted };
+        canvas.text(disc.centre, letters(self.view, node).unwrap_or_default(), lettering, ink);
+    }
+}
