@@ -17,6 +17,8 @@ fn reworded(label: &str, change: fn(&str) -> String) -> String {
 }
 
 pub(super) fn with_words(file: &str, change: fn(&str) -> String) -> String {
+    // They take the place of the file's own.
+    let file: String = file.split_inclusive("\n\n").filter(|table| !table.starts_with("[words]")).collect();
     look::labels().fold(format!("{file}\n[words]\n"), |mut file, label| {
         writeln!(file, "{label:?} = {:?}", reworded(label, change)).expect("a string takes any text");
         file

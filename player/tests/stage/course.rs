@@ -3,7 +3,7 @@
 use crate::common::{described, look, open, total, watch};
 use ringside_core::NodeId;
 use ringside_player::{Answer, Answers, Session};
-use ringside_scene::{Ink, Mark, Shape as Drawn, Size, StageView};
+use ringside_scene::{Ink, Mark, Selection, Shape as Drawn, Size, StageView};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtins, format};
 use ringside_sim::vocabulary::Shape;
@@ -20,7 +20,7 @@ fn course() -> Vec<(&'static str, Session)> {
 fn picture(session: &Session) -> (StageView, String) {
     let compared = session.pair(|pair| (pair.best_view(), pair.alternative(pair.best_view())));
     compared.unwrap_or_else(|| {
-        let view = look(session, |scene| scene.best_view());
+        let view = session.staged_view(&Selection::default());
         (view, described(session, view))
     })
 }
@@ -32,7 +32,8 @@ fn all_share_the_ring_of_the_playground() {
         placed.filter(|(node, _)| *node != "F").map(|(node, at)| format!("{node}{at}")).collect::<Vec<_>>()
     };
     assert_eq!(tokens(&open(PLAYGROUND)), ["A10", "B30", "C50", "D70", "E90"]);
-    for (name, session) in course() {
+    // The tokens of that lesson are hashed, so that its reader can choose their number.
+    for (name, session) in course().into_iter().filter(|(name, _)| *name != "load-balance") {
         assert_eq!(tokens(&session), tokens(&open(PLAYGROUND)), "{name}");
     }
 }
@@ -73,14 +74,14 @@ fn each_stop_shows_what_it_asks_for_whether_or_not_tasks_are_done() {
 #[test]
 fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
     let facts: [(&str, usize, &[&str]); 16] = [
-        ("hash-ring", 3, &["1 of 6 keys moved", "news moves to F"]),
+        ("hash-ring", 3, &["2 of 12 keys moved", "news moves to F", "song moves to F"]),
+        ("load-balance", 0, &["B is the first replica for 5 % of the ring. C is the first replica for 42 %"]),
         (
             "load-balance",
-            1,
-            &["A holds 209 keys, 105 before. B holds 88 keys. C holds 109 keys. D holds 94 keys."],
+            2,
+            &["B is the first replica for 30 % of the ring, 5 % before", "for 42 % of the ring."],
         ),
-        ("load-balance", 2, &["132 before", "80 before", "95 before", "112 before", "0 keys, 81 before"]),
-        ("load-balance", 3, &["moves 21 %", "would move 77 %"]),
+        ("load-balance", 2, &["16 % before", "12 % before", "36 % of the ring, 29 % before", "15 % before"]),
         ("write-path", 2, &["put milk: ok", "C holds nothing"]),
         (
             "quorum-overlap",
@@ -89,10 +90,18 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
         ),
         ("cap", 2, &["With R = 2, the get fails; with R = 1, it returns milk, which is stale"]),
         ("sloppy-quorum", 2, &["Stale read", "Bob, get cart: milk"]),
-        ("merkle-repair", 1, &["The tree of A", "The tree of B"]),
+        (
+            "merkle-repair",
+            2,
+            &["The tree of B", "Leaf 6 has cart, bank and song.", "7 hashes compared so far"],
+        ),
         ("vector-clocks", 1, &["with a strict quorum, it times out", "Bob, put tea: ok"]),
         ("vector-clocks", 3, &["milk (A:1), by w1: current", "tea (C:1), by w2: current"]),
-        ("merkle-repair", 2, &["A sent k6. 7 hashes compared and 1 key sent"]),
+        (
+            "merkle-repair",
+            3,
+            &["A sent cart. After the repair, the root hashes match. 7 hashes compared and 1 key sent"],
+        ),
         ("gossip", 1, &["2 of 4 suspect C", "A considers C down", "B considers C down", "Threshold 8"]),
         ("gossip", 2, &["3 of 3 suspect E"]),
         ("two-replicas", 2, &["With N = 2, the put times out; with N = 3, it succeeds"]),
@@ -112,7 +121,8 @@ const PHONE: Size = Size { width: 390.0, height: 335.0 };
 fn on_a_phone(session: &Session) -> Vec<Mark> {
     let compared = session.pair(|pair| pair.marks(pair.best_view(), Size { height: 490.0, ..PHONE }));
     compared.unwrap_or_else(|| {
-        look(session, |scene| scene.best_view().marks(scene, scene.best_view().fit(PHONE).0))
+        let view = session.staged_view(&Selection::default());
+        look(session, |scene| view.marks(scene, view.fit(PHONE).0))
     })
 }
 

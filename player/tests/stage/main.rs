@@ -12,6 +12,7 @@ mod lessons;
 mod manual;
 mod mechanisms;
 mod pictures;
+mod placement;
 mod points;
 mod proposals;
 mod released;
