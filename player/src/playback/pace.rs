@@ -6,14 +6,17 @@ use crate::run::{AT_ONCE, Run};
 use ringside_core::{Span, Time};
 use ringside_scene::text;
 use ringside_scene::{Beat, Selection};
-use ringside_sim::MessageId;
 use ringside_sim::lesson::Spot;
+use ringside_sim::{MessageId, MessageRecord};
 use std::collections::VecDeque;
 
 /// How long a message is seen in flight. All durations here are real milliseconds.
 const HOP: f64 = 1_000.0;
 /// The longest that the messages of one beat take together.
 const MESSAGES: f64 = 4_000.0;
+/// In a story of nothing but gossip: how long a message with news is seen in flight, and how many are followed from beat to beat.
+const GOSSIP_HOP: f64 = 800.0;
+const GOSSIP_FOLLOWED: usize = 12;
 /// How long a skip takes: long enough to notice it.
 const SKIP: f64 = 700.0;
 /// Idle time below this many simulated µs passes without notice.
@@ -172,6 +175,8 @@ impl Playback {
             vec![fast(start, SKIP), fast(end, 0.0)]
         } else if beat.is_workload() {
             vec![fast(end, (events * 25.0).min(3_000.0))]
+        } else if let Some(gossip) = story.gossip_between(run.recording(), from.position, to.position) {
+            follow_gossip(&gossip, start, end)
         } else if beat.watches() {
             vec![fast(end, ((end - start) / 1_000.0 / WATCH.0).min(WATCH.1))]
         } else {
@@ -206,12 +211,31 @@ fn flights(run: &Run, beat: &Beat, from: Spot, to: Spot) -> Vec<(f64, f64)> {
     let sent = |position: u64| trace.messages.partition_point(|message| message.sent_at <= position) as u32;
     let ids =
         snapshot.under_way.iter().copied().chain((sent(from.position)..sent(to.position)).map(MessageId));
-    let flight = |id| {
-        let message = trace.message(id);
-        let way = message.travel?;
-        Some((micros(way.from), micros(message.fate.map_or(way.due, |fate| fate.at.min(way.due)))))
-    };
-    ids.filter(|id| beat.follows(trace, *id)).filter_map(flight).take(64).collect()
+    ids.filter(|id| beat.follows(trace, *id)).filter_map(|id| flight(trace.message(id))).take(64).collect()
+}
+
+fn flight(message: &MessageRecord) -> Option<(f64, f64)> {
+    let way = message.travel?;
+    Some((micros(way.from), micros(message.fate.map_or(way.due, |fate| fate.at.min(way.due)))))
+}
+
+/// The legs of a story of nothing but gossip: slow while one of the last messages with news is in flight, and otherwise in
+/// real time, or faster if that would take long.
+fn follow_gossip(messages: &[&MessageRecord], start: f64, end: f64) -> Vec<Leg> {
+    let followed = &messages[messages.len().saturating_sub(GOSSIP_FOLLOWED)..];
+    let flights: Vec<_> = followed.iter().filter_map(|message| flight(message)).collect();
+    let haste = ((end - start) / 1_000.0 / WATCH.1).max(1.0);
+    let mut legs = hops(&flights, start, end);
+    let mut now = start;
+    for leg in &mut legs {
+        leg.lasts = match leg.skips {
+            Some(_) => (leg.until - now) / 1_000.0 / haste,
+            None => leg.lasts * GOSSIP_HOP / HOP,
+        };
+        leg.skips = leg.skips.filter(|_| haste > 1.0);
+        now = leg.until;
+    }
+    legs
 }
 
 fn caption_at(run: &Run, spot: Spot) -> String {
@@ -220,8 +244,16 @@ fn caption_at(run: &Run, spot: Spot) -> String {
     })
 }
 
+/// The [`hops`] from `now` to `end`, within [`MESSAGES`].
+pub(super) fn follow(flights: &[(f64, f64)], now: f64, end: f64) -> Vec<Leg> {
+    let mut legs = hops(flights, now, end);
+    let excess = (legs.iter().map(|leg| leg.lasts).sum::<f64>() / MESSAGES).max(1.0);
+    legs.iter_mut().for_each(|leg| leg.lasts /= excess);
+    legs
+}
+
 /// The legs from `now` to `end`: slow enough to follow the fastest message in flight, and skipping while none is in flight.
-pub(super) fn follow(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg> {
+fn hops(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg> {
     let mut legs = Vec::new();
     while now < end {
         let until =
@@ -235,8 +267,6 @@ pub(super) fn follow(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg>
         legs.push(Leg { until, lasts, skips });
         now = until;
     }
-    let excess = (legs.iter().map(|leg| leg.lasts).sum::<f64>() / MESSAGES).max(1.0);
-    legs.iter_mut().for_each(|leg| leg.lasts /= excess);
     legs
 }
 

@@ -50,7 +50,7 @@ fn a_drag_of_the_virtual_nodes_is_one_change() {
 #[test]
 fn news_of_a_join_spreads_before_the_ring_changes() {
     let mut session = playground();
-    assert!(described(&session, StageView::GOSSIP).contains("know A’s heartbeat"));
+    assert!(described(&session, StageView::GOSSIP).contains("At B, the counter of A is"));
     session.experiment(AddNode, &cart(), false).unwrap();
     assert_drawn(&session, StageView::GOSSIP, &["0 of 5 know", "that F wants to join", "not yet"]);
     assert_eq!(watch(&mut session)[0].view, StageView::GOSSIP);

@@ -80,7 +80,8 @@ fn phi_is_that_of_each_failure_detector() {
                 described.contains(&format!("{} considers {} {belief}, phi {phi},", node.name, down.name)),
                 "{described}"
             );
-            assert!(drawn.contains(&phi), "{phi}: {drawn:?}");
+            let card = if belief == "up" { format!("phi {phi}") } else { format!("suspects {}", down.name) };
+            assert!(drawn.contains(&card), "{card}: {drawn:?}");
             values.insert(phi);
         }
     }

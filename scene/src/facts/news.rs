@@ -1,20 +1,31 @@
-//! News about one member that gossip spreads: which nodes have it, and who told whom.
+//! What gossip spreads about one member: which nodes have it, and who told whom.
 
+use super::{actions, event};
 use crate::View;
-use ringside_core::{Exchange, Message, NodeId, Pulse, Status};
-use ringside_sim::NodeSnapshot;
+use ringside_core::{Exchange, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
+use ringside_sim::{Act, NodeSnapshot, Recording, Trace};
 
 /// The most messages that are searched for who told whom. Only small clusters draw that.
 const SEARCHED: usize = 600;
 
+/// A member's request to change the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum News {
-    /// The member's request to join, made at this position.
+    /// To join, made at this position.
     Join(u64),
     /// Likewise, to leave.
     Leave(u64),
-    Heartbeat(Pulse),
+}
+
+/// A gossip message that says something about the member.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Report<'a> {
+    pub(crate) message: &'a MessageRecord,
+    /// The member's heartbeat counter in it; `None` if it is about [`News`].
+    pub(crate) counter: Option<Pulse>,
+    /// Whether its receiver lacked what it says.
+    pub(crate) is_news: bool,
 }
 
 /// How many random peers a node gossips with in a round.
@@ -43,62 +54,146 @@ impl Fanout {
 }
 
 impl News {
-    /// A recent heartbeat of a member. It stays the same for enough rounds to reach most nodes; `None` before the first.
-    pub(crate) fn heartbeat(view: &View<'_>, member: NodeId) -> Option<Self> {
-        let own = view.snapshot.nodes.get(member.index())?.mind.as_ref()?.membership.pulse(member);
-        let rounds = 4 + view.snapshot.nodes.len().ilog2();
-        Some(Self::Heartbeat(Pulse {
-            heartbeat: own.heartbeat - own.heartbeat.checked_sub(1)? % rounds,
-            ..own
-        }))
-    }
-
     pub(crate) fn is_known(self, member: NodeId, by: &NodeSnapshot) -> bool {
         match self {
             Self::Join(_) => matches!(by.members.status(member), Status::Joining | Status::Up),
             Self::Leave(_) => matches!(by.members.status(member), Status::Leaving | Status::Left),
-            Self::Heartbeat(pulse) => {
-                by.mind.as_ref().is_some_and(|mind| mind.membership.pulse(member) >= pulse)
-            }
         }
     }
 
-    /// For each node that gossip has told so far, the sender of the first such message and that node.
-    pub(crate) fn told(self, view: &View<'_>, member: NodeId) -> Vec<(NodeId, NodeId)> {
-        let messages = &view.trace().messages;
-        let sent = |position: u64| messages.partition_point(|message| message.sent_at <= position);
-        let end = sent(view.position);
-        let begin = match self {
-            Self::Join(at) | Self::Leave(at) => sent(at - 1),
-            Self::Heartbeat(_) => end.saturating_sub(SEARCHED),
-        };
-        let delivered = |message: &MessageRecord| {
-            let fate = message.fate.filter(|fate| fate.lost.is_none() && fate.position <= view.position)?;
-            self.is_in(&message.envelope.message, member).then_some((
-                fate.position,
-                message.envelope.from,
-                message.envelope.to,
-            ))
-        };
+    /// For each node that gossip has told by a position, the first such message, in the order of their arrival.
+    pub(crate) fn told(self, trace: &Trace, member: NodeId, position: u64) -> Vec<&MessageRecord> {
+        let (Self::Join(asked) | Self::Leave(asked)) = self;
+        let sent = sent_by(trace, position);
+        let since = sent.iter().skip(sent_by(trace, asked.saturating_sub(1)).len()).take(SEARCHED);
+        let delivered = since.filter(|message| has_wish(message, member));
         let mut all: Vec<_> =
-            messages[begin.min(end)..end].iter().take(SEARCHED).filter_map(delivered).collect();
-        ringside_core::order::by_number(&mut all, |(position, ..)| *position);
-        let mut told: Vec<(NodeId, NodeId)> = Vec::new();
-        for (_, from, to) in all {
-            if to != member && told.iter().all(|(_, known)| *known != to) {
-                told.push((from, to));
+            delivered.filter_map(|message| Some((arrival(message, position)?, message))).collect();
+        ringside_core::order::by_number(&mut all, |(position, _)| *position);
+        let mut told: Vec<&MessageRecord> = Vec::new();
+        for (_, message) in all {
+            let to = message.envelope.to;
+            if to != member && told.iter().all(|earlier| earlier.envelope.to != to) {
+                told.push(message);
             }
         }
         told
     }
+}
 
-    fn is_in(self, message: &Message, member: NodeId) -> bool {
-        let Message::Gossip(Exchange::Answer { facts, .. } | Exchange::Update { facts, .. }) = message else {
-            return false;
+impl<'a> Report<'a> {
+    /// The messages that have told a node the news, and then those that are on their way to a node that lacks it.
+    pub(crate) fn of_news(view: &View<'a>, member: NodeId, news: News) -> Vec<Self> {
+        let trace = view.trace();
+        let is_awaited = |message: &&MessageRecord| {
+            let receiver = &view.snapshot.nodes[message.envelope.to.index()];
+            has_wish(message, member) && receiver.id != member && !news.is_known(member, receiver)
         };
-        facts.iter().filter(|fact| fact.node == member).any(|fact| match self {
-            Self::Join(_) | Self::Leave(_) => fact.member.as_ref().is_some_and(|entry| entry.wish.is_some()),
-            Self::Heartbeat(pulse) => fact.pulse >= pulse,
-        })
+        let in_flight = view.snapshot.under_way.iter().map(|id| trace.message(*id)).filter(is_awaited);
+        let all = news.told(trace, member, view.position).into_iter().chain(in_flight);
+        all.map(|message| Self { message, counter: None, is_news: true }).collect()
     }
+
+    /// The exchanges of the last round that carried the member's counter to another node, the earliest first. Each is
+    /// represented by its last such message, which is the one from the node that was ahead.
+    pub(crate) fn of_last_round(view: &View<'a>, member: NodeId) -> Vec<Self> {
+        let Some(interval) = view.snapshot.config.gossip else { return Vec::new() };
+        let latest = sent_by(view.trace(), view.position).iter().rev().take(SEARCHED);
+        let mut pairs = Vec::new();
+        let mut reports = Vec::new();
+        for message in latest.take_while(|message| view.now.since(message.sent) < interval) {
+            let from = message.envelope.from;
+            let to = message.envelope.to;
+            let pair = [from.min(to), from.max(to)];
+            let counter = counter_in(message, member).filter(|_| to != member && !pairs.contains(&pair));
+            let Some(counter) = counter else { continue };
+            pairs.push(pair);
+            let is_news = match arrival(message, view.position) {
+                Some(_) if !is_digest(message) => raises(view.trace(), message, member),
+                _ => counter_at(&view.snapshot.nodes[to.index()], member).is_some_and(|own| own < counter),
+            };
+            reports.push(Self { message, counter: Some(counter), is_news });
+        }
+        reports.reverse();
+        reports
+    }
+}
+
+/// The highest heartbeat counter of a member that a node knows; `None` if the node has crashed.
+pub(crate) fn counter_at(node: &NodeSnapshot, member: NodeId) -> Option<Pulse> {
+    Some(node.mind.as_ref()?.membership.pulse(member))
+}
+
+/// Whether a message raises the member's counter at its receiver, as far as the run is simulated.
+pub(crate) fn raises(trace: &Trace, message: &MessageRecord, member: NodeId) -> bool {
+    let learns = |note: &Note| matches!(note, Note::Learned { advanced, .. } if advanced.contains(&member));
+    let delivery = arrival(message, u64::MAX).and_then(|position| event(trace, position));
+    delivery.is_some_and(|event| event.notes.iter().any(learns))
+}
+
+/// If gossip is all that a scenario has to show, its first action. It has no keys, and its nodes only stop, return, join or leave.
+pub(crate) fn only_gossip(recording: &Recording) -> Option<&Act> {
+    let file = recording.file();
+    let has_keys =
+        !file.data().is_empty() || file.filler() > 0 || file.ring_options().keys().next().is_some();
+    if has_keys || recording.scenario().steps.is_empty() || recording.setup().config.gossip.is_none() {
+        return None;
+    }
+    let mut acts = actions(recording).filter(|act| **act != Act::Note).peekable();
+    let first = acts.peek().copied()?;
+    acts.all(|act| member_of(act).is_some()).then_some(first)
+}
+
+/// The node that an action gives gossip something to say about.
+pub(crate) const fn member_of(act: &Act) -> Option<NodeId> {
+    if let Act::Crash(node)
+    | Act::Pause(node)
+    | Act::Resume(node)
+    | Act::Restart(node)
+    | Act::Join(node)
+    | Act::Leave(node)
+    | Act::Abort(node) = act
+    {
+        Some(*node)
+    } else {
+        None
+    }
+}
+
+/// The messages that have been sent by a position.
+pub(crate) fn sent_by(trace: &Trace, position: u64) -> &[MessageRecord] {
+    &trace.messages[..trace.messages.partition_point(|message| message.sent_at <= position)]
+}
+
+/// The member's counter in a gossip message. A digest only compares counters: its receiver does not adopt them.
+pub(crate) fn counter_in(message: &MessageRecord, member: NodeId) -> Option<Pulse> {
+    let Message::Gossip(exchange) = &message.envelope.message else { return None };
+    match exchange {
+        Exchange::Digest { lines, .. } => {
+            lines.iter().find(|line| line.node == member).map(|line| line.pulse)
+        }
+        Exchange::Answer { facts, .. } | Exchange::Update { facts, .. } => {
+            facts.iter().find(|fact| fact.node == member).map(|fact| fact.pulse)
+        }
+    }
+}
+
+pub(crate) const fn is_digest(message: &MessageRecord) -> bool {
+    matches!(message.envelope.message, Message::Gossip(Exchange::Digest { .. }))
+}
+
+/// The position at which a message was delivered, if that is no later than `position`.
+fn arrival(message: &MessageRecord, position: u64) -> Option<u64> {
+    Some(message.fate.filter(|fate| fate.lost.is_none() && fate.position <= position)?.position)
+}
+
+/// Whether a message carries a member's request to join or leave.
+fn has_wish(message: &MessageRecord, member: NodeId) -> bool {
+    let Message::Gossip(Exchange::Answer { facts, .. } | Exchange::Update { facts, .. }) =
+        &message.envelope.message
+    else {
+        return false;
+    };
+    let mut entries = facts.iter().filter(|fact| fact.node == member).filter_map(|fact| fact.member.as_ref());
+    entries.any(|entry| entry.wish.is_some())
 }

@@ -11,6 +11,7 @@ mod experiment;
 mod gesture;
 mod holdings;
 mod landmark;
+pub(crate) mod member;
 mod opening;
 pub(crate) mod path;
 mod point;

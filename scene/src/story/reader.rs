@@ -3,6 +3,7 @@
 use super::{Beat, Performed, Subject, event, message_of};
 use crate::facts::exchange::Exchange;
 use crate::facts::movement::keys_in;
+use crate::facts::news::only_gossip;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Change, Kind, Message, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
@@ -96,6 +97,7 @@ impl Reader {
                 .or_else(|| self.episode(trace, event))
                 .or(suspicion.filter(|_| free))
                 .or_else(|| self.background(trace, event))
+                .or_else(|| self.heartbeats(recording, event))
         };
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
         let spreads = subject == Subject::Cluster
@@ -309,6 +311,15 @@ impl Reader {
             Some(_) | None => return None,
         };
         (subject != self.last.subject).then_some(subject)
+    }
+
+    /// A story of nothing but gossip opens with the heartbeats of the node that is going to stop.
+    fn heartbeats(&self, recording: &Recording, event: &Event) -> Option<Subject> {
+        if self.last != Beat::START || !matches!(event.what, What::Woke(_, Wake::Gossip)) {
+            return None;
+        }
+        let (Act::Crash(node) | Act::Pause(node)) = only_gossip(recording)? else { return None };
+        Some(Subject::Suspicion(*node))
     }
 
     fn is_lull(&self, trace: &Trace, event: &Event) -> bool {

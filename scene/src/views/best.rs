@@ -2,6 +2,7 @@
 
 use crate::View;
 use crate::facts::answer::Flaw;
+use crate::facts::news::only_gossip;
 use crate::facts::versions::{Standing, Versions};
 use crate::facts::writes::{self, Fate};
 use crate::story::path::Phase;
@@ -40,6 +41,9 @@ impl Scene<'_> {
             _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,
             Subject::Cluster if lesson.is_none() && self.spreads_request() => StageView::GOSSIP,
             Subject::Cluster if self.ends_suspicion() => StageView::GOSSIP,
+            Subject::Cluster if lesson.is_some() && only_gossip(view.recording).is_some() => {
+                StageView::GOSSIP
+            }
             Subject::Exchange(_) => StageView::MERKLE,
             Subject::Suspicion(_) => StageView::GOSSIP,
             Subject::Rebalance(_) => StageView::REBALANCING,

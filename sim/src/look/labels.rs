@@ -46,14 +46,15 @@ const LABELS: &[&str] = &[
     "giver", "every {time}", "for {time}",
     // The Versions view.
     "at {nodes}", "a hint at {nodes}", "no node has it", "won, {place}", "back, {place}", "still {place}",
-    "loses, still {place}", "collected", "lost update", "overwritten unseen",
+    "loses, still {place}", "collected", "lost update", "overwritten unseen", "via {node}", "{client}, via {node}",
     // The Rebalancing view.
     "fair share",
     // The Merkle trees view.
     "now {hash}", "was {value}", "had none",
     "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",
     // The Gossip and Members views.
-    "{node} is up", "{node} is down", "knows", "threshold {phi}", "timeout {time}", "actual",
+    "{node} is down", "knows", "threshold {phi}", "timeout {time}", "actual",
+    "heartbeat {n}", "phi {phi}", "suspects {node}", "suspects",
     "{first} to {last}; rows: observers, columns: observed",
     // The Datacenters view.
     "partition", "owns {share}", "{n} nodes, {down} down", "refused", "{have} of {need} available",
@@ -69,8 +70,14 @@ const LABELS: &[&str] = &[
 ];
 
 /// Labels that no picture has, and that released files may still replace.
-pub(super) const UNUSED: [&str; 5] =
-    ["acked the {request}", "stored the {request}", "stored late", "answered the {request}", "answered late"];
+pub(super) const UNUSED: &[&str] = &[
+    "acked the {request}",
+    "stored the {request}",
+    "stored late",
+    "answered the {request}",
+    "answered late",
+    "{node} is up",
+];
 
 /// The labels of a player's controls, by the part of the player that has them.
 #[rustfmt::skip]

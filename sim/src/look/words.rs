@@ -96,7 +96,7 @@ impl Words {
 
     /// The label with this English text.
     pub(crate) fn label(english: &str) -> Result<&'static str, String> {
-        all().chain(UNUSED).find(|label| *label == english).ok_or_else(|| {
+        all().chain(UNUSED.iter().copied()).find(|label| *label == english).ok_or_else(|| {
             // An author may copy a label from the picture, with a name where the table has a placeholder.
             let is_instance = |label: &&str| {
                 next_placeholder(label)

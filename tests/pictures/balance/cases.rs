@@ -30,7 +30,7 @@ const RESURRECTED: &str = "cluster = { nodes = 3, quorum = 'strict', hinted_hand
     step = [{ partition = [['C']] }, { delete = { key = 'k', via = 'A' } }, { plus = '5s', note = true }]";
 
 /// Stories for sentences that generated ones hardly ever have.
-pub(super) const RARE: [&str; 14] = [
+pub(super) const RARE: [&str; 16] = [
     "data = { a = 1, b = 1, c = 1, d = 1, e = 1, f = 1, g = 1, h = 1 }\ncluster = { n = 1, gossip = '200ms' }
     ring.tokens = { A = 10, B = 45, C = 70, D = 90 }\nstep = [{ leave = 'B' }]",
     "cluster = { n = 1, gossip = '200ms' }\nstep = [{ join = 'D' }]
@@ -44,6 +44,9 @@ pub(super) const RARE: [&str; 14] = [
     "cluster = { nodes = 3, tombstones = '1s' }\ndata.k = 'v'\nstep = [{ delete = { key = 'k' } }, { plus = '5s', note = true }]",
     "cluster = { nodes = 3, failure_detector = 'off' }\nstep = [{ crash = 'A' }]",
     CUT_OFF,
+    "cluster = { nodes = 3, gossip = '100ms', failure_detector = 'timeout 500ms' }
+    step = [{ crash = 'A' }, { crash = 'B' }, { plus = '3s', note = true }]",
+    "cluster = { nodes = 2, n = 1 }\nstep = [{ crash = 'A' }, { crash = 'B' }]",
     "filler = 100\ncluster = { nodes = 4, gossip = '200ms' }
     step = [{ hold = { kind = 'transfer' } }, { join = 'E' }, { plus = '2s', abort = 'E' }, { plus = '2s', note = true }]",
     "filler = 60\ncluster = { nodes = 6, n = 6, gossip = '200ms' }\nstep = [{ join = 'G' }]",

@@ -50,6 +50,10 @@ pub(super) const RULES: &[Rule] = &[
         let member = s.node(said[0])?;
         Some(suspicions(s, member) == observers(s, member).count())
     }),
+    ("{} have crashed.", |s, said| {
+        let crashed = s.reading.now.nodes.iter().filter(|node| node.state == NodeState::Down);
+        s.are(said[0], &crashed.map(|node| node.id).collect::<Vec<_>>())
+    }),
     ("{} is now suspected, but not by all.", |s, said| {
         let member = s.node(said[0])?;
         Some((1..observers(s, member).count()).contains(&suspicions(s, member)))
@@ -63,6 +67,28 @@ pub(super) const RULES: &[Rule] = &[
                 && has_crashed == said[3].ends_with("has crashed."),
         )
     }),
+    ("{} of {} suspect {}", |s, said| {
+        let member = s.node(said[2].trim_end_matches('.'))?;
+        Some(number(said[0])? == suspicions(s, member) && number(said[1])? == observers(s, member).count())
+    }),
+    ("{}’s heartbeat counter", |s, said| Some(runs(s, s.node(said[0])?))),
+    ("each rise is a sign of life", |s, _| Some(s.reading.now.config.failure_detector != Detector::Off)),
+    ("{}’s counter has stopped", |s, said| Some(!runs(s, s.node(said[0])?))),
+    ("no node suspects it yet", |s, _| Some(any(s, |node| !runs(s, node) && suspicions(s, node) == 0))),
+    ("although it is running", |s, _| Some(any(s, |node| runs(s, node) && suspicions(s, node) > 0))),
+    ("each decides for itself", |s, _| Some(any(s, |node| suspicions(s, node) > 0))),
+    ("suspects {}", |s, said| {
+        Some(any(s, |observer| s.all(said[0], |member| suspects(s, observer, member)) == Some(true)))
+    }),
+    ("heartbeat {}", |s, said| Some(any(s, |node| counter(s, node, node) == number(said[0])))),
+    ("At {}, the counter of {} is {}.", |s, said| {
+        Some(counter(s, s.node(said[0])?, s.node(said[1])?)? == number(said[2])?)
+    }),
+    ("Every node is running.", |s, _| Some(!any(s, |node| !runs(s, node)))),
+    ("no other node is running", |s, _| Some(any(s, |node| observers(s, node).count() == 0))),
+    ("No node is left to watch {}’s heartbeats.", |s, said| {
+        Some(observers(s, s.node(said[0])?).count() == 0)
+    }),
     ("{} considers {} {}, {}", |s, said| {
         Some(suspects(s, s.node(said[0])?, s.node(said[1])?) == (said[2] == "down"))
     }),
@@ -74,6 +100,17 @@ pub(super) const RULES: &[Rule] = &[
 
 fn runs(s: &Subject<'_>, node: NodeId) -> bool {
     s.reading.now.nodes[node.index()].runs()
+}
+
+fn any(s: &Subject<'_>, test: impl Fn(NodeId) -> bool) -> bool {
+    s.reading.run.setup().nodes().any(test)
+}
+
+/// The heartbeat counter of a member, as a node knows it.
+fn counter(s: &Subject<'_>, node: NodeId, member: NodeId) -> Option<usize> {
+    let now = &s.reading.now;
+    let belief = now.nodes[node.index()].beliefs(now.at).find(|belief| belief.member == member)?;
+    Some(belief.pulse.heartbeat as usize)
 }
 
 /// The running nodes other than a member, without those that have left.
@@ -101,15 +138,6 @@ fn knows(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
         let informed = observers(s, member).filter(|node| has_news(node)).count();
         Some(number(said[0])? == informed && number(said[1])? == observers(s, member).count())
     };
-    if let Some(news) = parts("{}’s heartbeat {}", said[2]) {
-        let (member, heartbeat) = (s.node(news[0])?, number(news[1])?);
-        let own = now.nodes[member.index()].beliefs(now.at).find(|belief| belief.member == member)?.pulse;
-        return counts(member, &|node| {
-            let pulse =
-                node.beliefs(now.at).find(|belief| belief.member == member).map(|belief| belief.pulse);
-            pulse.is_some_and(|pulse| pulse.boot == own.boot && pulse.heartbeat as usize >= heartbeat)
-        });
-    }
     let wish = parts("that {} wants to {}", said[2]);
     let news = wish.clone().or_else(|| parts("of {}’s {}", said[2]))?;
     let (member, joins) = (s.node(news[0])?, news[1] == "join");

@@ -1,170 +1,167 @@
-//! The nodes with their beliefs and their gossip, beside a bar for each node's suspicion.
+//! The nodes, each with what it knows of the member, and the gossip between them.
 //!
-//! Phi rises between events, and beliefs follow it. So only the nodes are still.
+//! Suspicion rises between events, and beliefs follow it. So only the nodes are still.
 
-use super::Suspicion;
-use super::bars::Bars;
+use super::arrows::Arrows;
+use super::card::{Card, Form, draw_bar};
+use super::layout::Layout;
+use super::suspicion::{Observer, Suspicion};
+use super::words::threshold;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
-use crate::draw::geometry::{Circle, Rect};
-use crate::draw::mark::{Ink, Mark, Point, arrowhead, cross};
-use crate::draw::parts::{headline, is_narrow};
-use crate::draw::placer::Placer;
-use crate::narration::text;
+use crate::draw::geometry::Circle;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::parts::{SMALLEST_TEXT, headline, left};
+use crate::facts::news::{Report, counter_at, is_digest};
+use crate::narration::label;
 use crate::story::Scene;
-use crate::views::ring::dial::Dial;
-use crate::views::ring::messages::Course;
 use crate::views::ring::reach;
-use crate::views::split::{self, Split};
+use crate::views::split;
 use crate::{Size, View};
-use ringside_core::{Exchange, Message, NodeId};
+use ringside_core::NodeId;
+use ringside_sim::NodeState;
 
-/// The most nodes that get a label and a bar.
-pub(super) const FEW: usize = 12;
-/// The part of a course that an arrow's shaft takes.
-const SHAFT: f64 = 0.96;
+/// The sample of a bar in the key.
+const SAMPLE: Size = Size::new(26.0, 7.0);
+/// The length of the bar of a node without a card.
+const SPOKE: f64 = 18.0;
 
 pub(super) struct Picture<'a> {
     view: &'a View<'a>,
-    found: &'a Suspicion,
-    pub(super) dial: Dial,
-    bars: Option<Bars<'a>>,
-}
-
-/// The chip that says what one node believes.
-struct Belief {
-    rect: Rect,
-    words: String,
-    finish: Finish,
+    found: Suspicion,
+    layout: Layout,
 }
 
 impl<'a> Picture<'a> {
-    pub(super) fn new(scene: &'a Scene<'a>, found: &'a Suspicion, size: Size) -> Self {
-        let view = &scene.view;
-        if !found.has_bars() {
-            let dial = split::ring_alone(scene, size, 0.3).without_further_tokens();
-            return Self { view, found, dial, bars: None };
-        }
-        let Split { dial, bars } = Split::new(scene, size, 62.0, 112.0);
-        let bars =
-            if is_narrow(size) { Bars::below(view, found, bars) } else { Bars::beside(view, found, bars) };
-        Self { view, found, dial: dial.without_further_tokens(), bars }
+    pub(super) fn of(scene: &'a Scene<'a>, size: Size) -> Option<Self> {
+        Some(Self { view: &scene.view, found: Suspicion::of(scene)?, layout: Layout::of(scene, size) })
     }
 
     pub(super) fn still(&self, canvas: &mut Canvas) {
-        let ring = Circle::new(self.dial.centre, self.dial.orbit);
+        let dial = &self.layout.dial;
+        let ring = Circle::new(dial.centre, dial.orbit);
         canvas.underlay([ring.mark().line_of(Ink::Hair, 3.0)]);
-        reach::draw_walls(self.view, &self.dial, canvas);
-        split::discs(self.view, &self.dial, canvas);
+        reach::draw_walls(self.view, dial, canvas);
+        split::discs(self.view, dial, canvas);
+        if let Some(form) = self.layout.form {
+            let is_observer = |node: &NodeId| self.found.observers.iter().any(|other| other.node == *node);
+            let others = self.view.setup().nodes().filter(|node| !is_observer(node));
+            others.for_each(|node| self.draw_condition(node, form, canvas));
+        }
+        self.draw_key(canvas);
         let placer = canvas.placer();
-        placer.take_band(ring, 0.0);
-        self.beliefs().iter().for_each(|belief| placer.take(belief.rect));
-        self.bars.iter().for_each(|bars| placer.take(bars.block()));
+        placer.take_band(if self.layout.form.is_some() { ring } else { ring.grown(dial.disc + SPOKE) }, 0.0);
+        self.layout.slots().iter().chain([&self.layout.headline]).for_each(|rect| placer.take(*rect));
     }
 
     pub(super) fn moving(&self, canvas: &mut Canvas) {
-        headline(canvas, self.middle(), &self.found.headline(self.view));
-        for Belief { rect, words, finish } in self.beliefs() {
-            canvas.draw_all(self.chip(&words).marks(rect.centre, finish));
+        let Self { view, found, layout } = self;
+        headline(canvas, layout.headline, &found.headline(view));
+        let reports = found.reports(view);
+        for observer in found.observers.iter().filter(|observer| observer.is_aware || found.news.is_some()) {
+            match layout.form {
+                None => self.draw_spoke(observer, canvas),
+                Some(form) if found.news.is_some() => self.draw_knowledge(observer, form, canvas),
+                Some(form) => {
+                    let is_fresh = reports.last().is_some_and(|latest| self.has_raised(latest, observer));
+                    let card = Card { view, member: found.member, observer, form, is_fresh };
+                    card.draw(layout.slots()[observer.node.index()], canvas);
+                }
+            }
         }
         // The labels of links lie where the still layer keeps callouts out, so the links get a canvas of their own.
         let mut links = canvas.part(canvas.size());
-        self.dial.reserve(links.placer());
-        reach::draw_links(self.view, &self.dial, &mut links);
+        layout.dial.reserve(links.placer());
+        layout.slots().iter().chain([&layout.headline]).for_each(|rect| links.placer().take(*rect));
+        reach::draw_links(view, &layout.dial, &mut links);
         canvas.paste(links, 1.0, Point::default());
-        canvas.underlay(match self.found.news.filter(|_| self.found.observers.len() <= FEW) {
-            Some(news) => told(&self.dial, &news.told(self.view, self.found.member)),
-            None => rounds(self.view, &self.dial),
-        });
-        self.bars.iter().for_each(|bars| bars.draw(canvas));
+        Arrows { view, found, layout }.draw(&reports, canvas);
     }
 
-    /// The room for the headline.
-    fn middle(&self) -> Rect {
-        Rect::square(self.dial.centre, (self.dial.orbit - self.dial.disc) * 1.85)
+    fn has_raised(&self, report: &Report<'_>, observer: &Observer) -> bool {
+        report.is_news
+            && !is_digest(report.message)
+            && report.message.envelope.to == observer.node
+            && report
+                .message
+                .fate
+                .is_some_and(|fate| fate.lost.is_none() && fate.position <= self.view.position)
     }
 
-    fn chip<'w>(&self, words: &'w str) -> Chip<'w> {
-        Chip::new(words, self.dial.small - 0.5)
-    }
-
-    /// The words of a filled chip and of a hollow one.
-    fn belief_words(&self) -> [String; 2] {
+    /// Writes beside a node without a card its condition and, if it is the member, its own counter.
+    fn draw_condition(&self, node: NodeId, form: Form, canvas: &mut Canvas) {
         let view = self.view;
-        if self.found.news.is_some() {
-            return ["knows", "not yet"].map(|label| view.word(label));
-        }
-        let name = view.label(self.found.member);
-        // A small ring has no room to repeat a long name.
-        if Chip::new(name, self.dial.small).size.width < self.dial.orbit * 0.32 {
-            ["{node} is down", "{node} is up"].map(|label| view.say(label, &[name]))
-        } else {
-            ["down", "up"].map(|label| view.word(label))
+        let is_watched = node == self.found.member && self.found.news.is_none();
+        let counter = counter_at(&view.snapshot.nodes[node.index()], node)
+            .filter(|_| is_watched && view.state(node) != NodeState::Left)
+            .map(|pulse| pulse.heartbeat.to_string());
+        let lettering = Lettering::plain(form.small + 1.0).halo();
+        let counter = counter.map(|number| {
+            Label::new(view.say("heartbeat {n}", &[&number]), lettering.bold(), Ink::Text).or(number)
+        });
+        let condition = (view.state(node) != NodeState::Up)
+            .then(|| Label::new(view.word(view.condition(node)), lettering, Ink::Muted));
+        let width = form.size(view).width;
+        let labels = counter.into_iter().chain(condition);
+        let lines: Vec<_> =
+            labels.filter_map(|label| label.down_to(SMALLEST_TEXT).whole_within(width)).collect();
+        let pitch = lettering.size + 3.0;
+        let widest = lines.iter().map(|line| line.width()).fold(0.0, f64::max);
+        let Some(rect) = self.layout.beside(node, Size::new(widest, pitch * lines.len() as f64)) else {
+            return;
+        };
+        for (row, line) in (0..).zip(lines) {
+            canvas.draw(line.at(Point::new(rect.centre.x, rect.top() + pitch * (f64::from(row) + 0.5))));
         }
     }
 
-    /// A chip beside each observer. Each has room for the longer words, so that none moves when a belief changes.
-    fn beliefs(&self) -> Vec<Belief> {
-        let Self { found, dial, .. } = self;
-        if found.observers.len() > FEW {
-            return Vec::new();
-        }
-        let [filled, hollow] = self.belief_words();
-        let size =
-            self.chip(if text::cells(&hollow) > text::cells(&filled) { &hollow } else { &filled }).size;
-        let mut placer = Placer::new(dial.size);
-        dial.reserve(&mut placer);
-        placer.take(Rect::new(dial.centre, Size::new(self.middle().size.width, dial.small * 3.0)));
-        let mut beliefs = Vec::new();
-        for observer in found.observers.iter().filter(|observer| observer.is_aware || found.news.is_some()) {
-            let disc = Circle::new(dial.node(observer.node), dial.disc + 5.0);
-            let rect = placer.beside(disc, dial.direction(observer.node), size);
-            placer.take(rect);
-            let is_filled = if found.news.is_some() { observer.knows } else { !observer.up };
-            let words = if is_filled { filled.clone() } else { hollow.clone() };
-            beliefs.extend((!words.is_empty()).then(|| Belief {
-                rect,
-                words,
-                finish: Finish::current(is_filled),
-            }));
-        }
-        beliefs
+    /// Says beside a node whether it has the news.
+    fn draw_knowledge(&self, observer: &Observer, form: Form, canvas: &mut Canvas) {
+        let words = ["not yet", "knows"].map(|label| self.view.word(label));
+        let width = form.size(self.view).width;
+        let fits = |size: &f64| words.iter().all(|words| Chip::new(words, *size).size.width <= width);
+        let Some(size) = [form.small, SMALLEST_TEXT].into_iter().find(fits) else {
+            return self.draw_spoke(observer, canvas);
+        };
+        let chip = Chip::new(&words[usize::from(observer.knows)], size);
+        let rect = self.layout.beside(observer.node, chip.size).filter(|_| !chip.text.is_empty());
+        canvas.draw_all(
+            rect.into_iter().flat_map(|rect| chip.marks(rect.centre, Finish::current(observer.knows))),
+        );
     }
-}
 
-/// An arrow to each node that has the news, from the one that told it.
-fn told(dial: &Dial, told: &[(NodeId, NodeId)]) -> Vec<Mark> {
-    let arrow = |(from, to): &(NodeId, NodeId)| {
-        let course = Course::on(dial, *from, *to, None);
-        [
-            course.until(SHAFT).mark().line_of(Ink::Text, 1.8),
-            arrowhead(course.control, course.to, 10.0, Ink::Text),
-        ]
-    };
-    told.iter().flat_map(arrow).collect()
-}
+    /// Draws a bar that points away from the ring, where a card has no room. It is full if the node suspects, or has the news.
+    fn draw_spoke(&self, observer: &Observer, canvas: &mut Canvas) {
+        let dial = &self.layout.dial;
+        let share =
+            if self.found.news.is_some() { Some(f64::from(observer.knows)) } else { observer.share() };
+        let Some(share) = share else { return };
+        let at = |part: f64| {
+            dial.node(observer.node).polar(dial.disc + 3.0 + SPOKE * part, dial.direction(observer.node))
+        };
+        let width = dial.disc.min(SAMPLE.height);
+        canvas.draw(Mark::line(at(0.0), at(1.0)).line_of(Ink::Hair, width));
+        let ink = if share < 1.0 { Ink::Muted } else { Ink::Text };
+        canvas.draw_all((share > 0.0).then(|| Mark::line(at(0.0), at(share)).line_of(ink, width)));
+    }
 
-/// An arrow for each recent round. A message takes a thousandth of the time between rounds, so its arrow lingers and fades.
-fn rounds(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
-    /// The most messages that are searched for rounds.
-    const SEARCHED: usize = 1_000;
-    let Some(interval) = view.snapshot.config.gossip else { return Vec::new() };
-    let messages = &view.trace().messages;
-    let sent = &messages[..messages.partition_point(|message| message.sent_at <= view.position)];
-    let recent =
-        sent.iter().rev().take(SEARCHED).take_while(|message| view.now.since(message.sent) < interval);
-    let digests =
-        recent.filter(|message| matches!(message.envelope.message, Message::Gossip(Exchange::Digest { .. })));
-    let mut marks = Vec::new();
-    for message in digests.take(FEW) {
-        let opacity = 1.0 - view.now.since(message.sent).as_micros() as f64 / interval.as_micros() as f64;
-        let course = Course::on(dial, message.envelope.from, message.envelope.to, None);
-        marks.push(course.until(SHAFT).mark().line_of(Ink::Muted, 1.4).faded(opacity));
-        if message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= view.position) {
-            marks.extend(cross(course.at(SHAFT), 4.0, Ink::Muted, opacity));
-        } else {
-            marks.push(arrowhead(course.control, course.to, 8.0, Ink::Muted).faded(opacity));
+    /// Says what the bars measure.
+    fn draw_key(&self, canvas: &mut Canvas) {
+        let view = self.view;
+        let first = self.found.observers.first().filter(|_| self.found.news.is_none());
+        let Some((observer, threshold)) = first.zip(threshold(view)) else { return };
+        let title =
+            if observer.phi().is_some() { "Suspicion of {node} (phi)" } else { "Suspicion of {node}" };
+        let title = view.say(title, &[view.label(self.found.member)]);
+        let start = self.layout.key.midline().from;
+        let indent = SAMPLE.width + 7.0;
+        let label =
+            Label::new(label::joined([title.clone(), threshold], ", "), left(12.0), Ink::Muted).or(title);
+        let text = label.down_to(SMALLEST_TEXT).whole_within(self.layout.key.size.width - indent);
+        if let Some(text) = text.filter(|text| !text.words.is_empty()) {
+            draw_bar(start, SAMPLE, 0.6, canvas);
+            canvas.draw(text.at(start.moved(indent, 0.0)));
         }
     }
-    marks
 }

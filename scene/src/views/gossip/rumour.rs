@@ -1,9 +1,10 @@
 //! Tracks how gossip spreads one heartbeat of a member: which nodes have received it, and when.
 
 use crate::View;
+use crate::facts::news::{counter_in, is_digest, sent_by};
 use crate::narration::text;
 use ringside_core::order::by_number;
-use ringside_core::{Exchange, Message, NodeId, Pulse, Time};
+use ringside_core::{NodeId, Pulse, Time};
 use ringside_sim::MessageId;
 use ringside_sim::trace::MessageRecord;
 
@@ -38,7 +39,7 @@ impl Rumour {
     #[must_use]
     pub fn newest(view: &View<'_>, of: NodeId) -> Option<Self> {
         let mut wording = sent(view).iter().enumerate().rev().filter_map(|(number, message)| {
-            let own = (message.envelope.from == of).then(|| pulse(message, of, true));
+            let own = (message.envelope.from == of).then(|| counter_in(message, of));
             Some((own??, MessageId(u32::try_from(number).ok()?)))
         });
         let (pulse, last) = wording.next()?;
@@ -57,7 +58,10 @@ impl Rumour {
             let node = message.envelope.to;
             let position = fate.position;
             let news = |pulse| pulse >= self.pulse;
-            if position > view.position || !pulse(message, self.of, false).is_some_and(news) {
+            if position > view.position
+                || is_digest(message)
+                || !counter_in(message, self.of).is_some_and(news)
+            {
                 continue;
             }
             let first = Heard { node, at: view.trace().time_of(position), position };
@@ -82,7 +86,7 @@ impl Rumour {
     /// When the member first sent it; `None` if it has not done so at this position, or in this run.
     fn began(&self, view: &View<'_>) -> Option<Time> {
         let message = sent(view).get(usize::try_from(self.first.0).ok()?)?;
-        let first = message.envelope.from == self.of && pulse(message, self.of, true) == Some(self.pulse);
+        let first = message.envelope.from == self.of && counter_in(message, self.of) == Some(self.pulse);
         first.then(|| view.trace().time_of(message.sent_at))
     }
 
@@ -114,21 +118,7 @@ impl Rumour {
 
 /// The messages sent up to the view's position.
 fn sent<'a>(view: &View<'a>) -> &'a [MessageRecord] {
-    let messages = &view.trace().messages;
-    &messages[..messages.partition_point(|message| message.sent_at <= view.position)]
-}
-
-/// The latest heartbeat of a member that a gossip message reports. Digests count only if `digests` is set, which is right for finding what
-/// the sender has sent: the receiver of a digest learns how much the sender knows, but does not receive the heartbeat itself.
-fn pulse(message: &MessageRecord, of: NodeId, digests: bool) -> Option<Pulse> {
-    let Message::Gossip(exchange) = &message.envelope.message else { return None };
-    let facts = match exchange {
-        Exchange::Digest { lines, .. } => {
-            return lines.iter().find(|line| digests && line.node == of).map(|line| line.pulse);
-        }
-        Exchange::Answer { facts, .. } | Exchange::Update { facts, .. } => facts,
-    };
-    facts.iter().find(|fact| fact.node == of).map(|fact| fact.pulse)
+    sent_by(view.trace(), view.position)
 }
 
 #[cfg(test)]

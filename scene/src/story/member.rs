@@ -1,0 +1,82 @@
+//! The member that a story's gossip is about.
+
+use super::{Beat, Story, Subject};
+use crate::facts::news::{self, News};
+use crate::facts::{actions, event};
+use ringside_core::{NodeId, Note};
+use ringside_sim::{Act, MessageRecord, Recording, Trace, What};
+
+/// How many of the latest messages are searched for those in flight.
+const IN_FLIGHT: usize = 64;
+
+/// A member, with its request to join or leave if the story is about that rather than about its heartbeats.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Member {
+    pub(crate) node: NodeId,
+    pub(crate) news: Option<News>,
+}
+
+impl Member {
+    /// The member that the latest of these beats speaks of. With `only`, other members are passed over.
+    pub(crate) fn latest<'a>(
+        trace: &Trace,
+        beats: impl DoubleEndedIterator<Item = &'a Beat>,
+        only: Option<NodeId>,
+    ) -> Option<Self> {
+        let mut members = beats.rev().filter_map(|beat| Self::of(trace, beat));
+        members.find(|member| only.is_none_or(|only| only == member.node))
+    }
+
+    /// The member to watch before the story speaks of any: the first that will stop, or the one whose request opens the story.
+    pub(crate) fn first(recording: &Recording) -> Option<Self> {
+        if let Some(Act::Join(node)) = news::only_gossip(recording) {
+            return Some(Self { node: *node, news: Some(News::Join(u64::MAX)) });
+        }
+        let stops = actions(recording).find(|act| matches!(act, Act::Crash(_) | Act::Pause(_)))?;
+        Some(Self { node: news::member_of(stops)?, news: None })
+    }
+
+    fn of(trace: &Trace, beat: &Beat) -> Option<Self> {
+        let event = event(trace, beat.position)?;
+        let noted = |wanted: fn(&Note) -> bool| event.notes.iter().any(wanted);
+        let act = if let What::Act { act, .. } = &event.what { Some(act) } else { None };
+        if let Subject::Suspicion(node) = beat.subject {
+            // That a suspicion rises is no news until a node suspects.
+            let is_news =
+                !beat.watches || act.is_some() || noted(|note| matches!(note, Note::Suspects { .. }));
+            return is_news.then_some(Self { node, news: None });
+        }
+        let act = act.filter(|_| !noted(|note| matches!(note, Note::Refused { .. })))?;
+        let joins = matches!(act, Act::Join(_)).then_some(News::Join(beat.position));
+        let leaves = matches!(act, Act::Leave(_)).then_some(News::Leave(beat.position));
+        Some(Self { node: news::member_of(act)?, news: joins.or(leaves) })
+    }
+}
+
+impl Story {
+    /// The messages between two positions that tell a node something new about the member that the story speaks of. `None`
+    /// unless gossip is all that the run has to show, and once its request to join or leave has spread.
+    #[must_use]
+    pub fn gossip_between<'a>(
+        &self,
+        recording: &'a Recording,
+        from: u64,
+        to: u64,
+    ) -> Option<Vec<&'a MessageRecord>> {
+        news::only_gossip(recording)?;
+        let trace = recording.trace();
+        let member =
+            Member::latest(trace, self.around(from).0.iter(), None).or_else(|| Member::first(recording))?;
+        let is_ahead = |message: &&MessageRecord| message.fate.is_some_and(|fate| fate.position > from);
+        let Some(news) = member.news else {
+            let sent = news::sent_by(trace, to);
+            let recent = &sent[news::sent_by(trace, from).len().saturating_sub(IN_FLIGHT).min(sent.len())..];
+            let raises = |message: &&MessageRecord| news::raises(trace, message, member.node);
+            return Some(recent.iter().filter(is_ahead).filter(raises).collect());
+        };
+        let mut to_come =
+            news.told(trace, member.node, recording.len()).into_iter().filter(is_ahead).peekable();
+        to_come.peek()?;
+        Some(to_come.filter(|message| message.sent_at <= to).collect())
+    }
+}

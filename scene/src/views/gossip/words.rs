@@ -1,0 +1,166 @@
+//! The headline, the caption and the text alternative of the Gossip view.
+
+use super::FEW;
+use super::suspicion::{Observer, Suspicion};
+use crate::View;
+use crate::facts::news::{Fanout, News};
+use crate::narration::narrate::Sentence;
+use crate::narration::text;
+use crate::story::Scene;
+use ringside_core::{Actor, Detector, NodeId, Pulse};
+use ringside_sim::NodeState;
+
+impl Suspicion {
+    /// How many observers have the news, and the news as the object of "know". `None` before the member has asked.
+    fn spread(&self, view: &View<'_>, name: &str) -> Option<(usize, String)> {
+        let is_member = view.snapshot.plan.has(self.member);
+        let news = match self.news.filter(|_| !view.has_not_joined(self.member))? {
+            News::Join(_) if is_member => format!("of {name}’s join"),
+            News::Join(_) => format!("that {name} wants to join"),
+            News::Leave(_) if is_member => format!("that {name} wants to leave"),
+            News::Leave(_) => format!("of {name}’s leave"),
+        };
+        Some((self.observers.iter().filter(|observer| observer.knows).count(), news))
+    }
+
+    /// The state of affairs, for a reader who does not see the counters.
+    fn summary(&self, view: &View<'_>) -> [String; 2] {
+        let name = view.label(self.member);
+        if let Some((know, news)) = self.spread(view, name) {
+            return [format!("{know} of {} know", self.observers.len()), news];
+        }
+        let truth = if view.state(self.member) == NodeState::Down {
+            "has crashed".to_owned()
+        } else {
+            text::condition(view, self.member)
+        };
+        if view.state(self.member) == NodeState::Left {
+            return [format!("{name} {truth}"), "It owns no part of the ring".to_owned()];
+        }
+        [format!("{} of {} suspect {name}", self.suspects, self.observers.len()), format!("{name} {truth}")]
+    }
+
+    /// What stands among the counters. An open question leaves out the line that explains them.
+    pub(super) fn headline(&self, view: &View<'_>) -> [String; 2] {
+        let name = view.label(self.member);
+        let [count, truth] = self.summary(view);
+        if self.news.is_some() || view.state(self.member) == NodeState::Left {
+            return [count, truth];
+        }
+        let (heading, below) = match (self.suspects, view.runs(self.member)) {
+            _ if self.observers.is_empty() => (truth, "no other node is running"),
+            (0, true) => (format!("{name}’s heartbeat counter"), "each rise is a sign of life"),
+            (0, false) => (format!("{name}’s counter has stopped"), "no node suspects it yet"),
+            (_, true) => (count, "although it is running"),
+            (_, false) => (count, "each decides for itself"),
+        };
+        let is_off = view.snapshot.config.failure_detector == Detector::Off;
+        [heading, if view.selection.quiz || is_off { String::new() } else { below.to_owned() }]
+    }
+}
+
+/// A heartbeat counter, such as `C: 43`. After a restart it counts from 0 again, and the name has a prime.
+pub(super) fn counter(view: &View<'_>, member: NodeId, pulse: Pulse) -> String {
+    format!("{}: {}", text::actor_label(view, Actor { node: member, boot: pulse.boot }), pulse.heartbeat)
+}
+
+pub(crate) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
+    Some(Suspicion::of(scene)?.summary(&scene.view))
+}
+
+pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
+    let view = &scene.view;
+    let found = Suspicion::of(scene)?;
+    let name = view.name(found.member);
+    if let Some((know, news)) = found.spread(view, name) {
+        let lead = format!("Gossip: {know} of {} know {news}.", text::counted(found.observers.len(), "node"));
+        let peers = match Fanout::of(view) {
+            Fanout::Exactly(1) => "a random peer".to_owned(),
+            Fanout::Exactly(peers) => format!("{peers} random peers"),
+            Fanout::UpTo(peers) => format!("up to {peers} random peers"),
+        };
+        let arrows =
+            if found.observers.len() <= FEW { "An arrow shows where a node got the news." } else { "" };
+        return Some(
+            Sentence::new(lead, format!("In each round, a node swaps news with {peers}.")).and(arrows),
+        );
+    }
+    let is_cut_off =
+        found.observers.iter().all(|observer| !view.snapshot.passes(found.member, observer.node));
+    let all_run = view.setup().nodes().all(|node| view.runs(node));
+    let (lead, rest) = match (found.suspects, view.runs(found.member)) {
+        _ if view.snapshot.config.failure_detector == Detector::Off => {
+            ("The failure detector is off.".to_owned(), "Every node counts as up.")
+        }
+        _ if view.state(found.member) == NodeState::Left => {
+            (format!("{name} {}.", text::condition(view, found.member)), "")
+        }
+        _ if found.observers.is_empty() => (format!("No node is left to watch {name}’s heartbeats."), ""),
+        (0, true) if is_cut_off => {
+            (format!("No node suspects {name}."), "But its heartbeats cannot get through.")
+        }
+        (0, true) => (
+            format!("{}No node suspects {name}.", if all_run { "Every node is running. " } else { "" }),
+            "Gossip spreads its heartbeats, and each new one resets the suspicion.",
+        ),
+        (0, false) => (format!("{name}’s heartbeats have stopped."), "Suspicion rises with the silence."),
+        (_, true) => (
+            format!("{name} is suspected, although it is running."),
+            "Its heartbeats have not arrived in time.",
+        ),
+        (all, false) if all == found.observers.len() => {
+            let crashed: Vec<NodeId> =
+                view.setup().nodes().filter(|node| view.state(*node) == NodeState::Down).collect();
+            let several = (crashed.len() > 1).then(|| format!("{} have crashed.", text::few(view, &crashed)));
+            let lead = format!("All running nodes now consider {name} down.");
+            return Some(Sentence::new(lead, several.unwrap_or_default()));
+        }
+        (_, false) => (format!("{name} is now suspected, but not by all."), "Each decides for itself."),
+    };
+    Some(Sentence::new(lead, rest))
+}
+
+pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
+    let view = &scene.view;
+    let Some(found) = Suspicion::of(scene) else { return Vec::new() };
+    let member = view.name(found.member);
+    let separator = if found.spread(view, member).is_some() { " " } else { ". " };
+    let mut lines = vec![format!("{}.", found.summary(view).join(separator))];
+    if let Some(news) = found.news {
+        let told = news.told(view.trace(), found.member, view.position).into_iter().take(FEW);
+        let ends = told.map(|message| [message.envelope.from, message.envelope.to].map(|end| view.name(end)));
+        lines.extend(ends.map(|[from, to]| format!("{from} told {to}.")));
+        return lines;
+    }
+    let observers = || found.observers.iter().take(FEW);
+    lines.extend(observers().map(|observer| belief(view, observer, member)));
+    let counter = |observer: &Observer| {
+        format!("At {}, the counter of {member} is {}.", view.name(observer.node), observer.counter.heartbeat)
+    };
+    lines.extend(observers().filter(|observer| observer.is_aware).map(counter));
+    lines.extend(threshold(view).map(|threshold| format!("{}.", text::capital(&threshold))));
+    lines
+}
+
+fn belief(view: &View<'_>, observer: &Observer, member: &str) -> String {
+    let name = view.name(observer.node);
+    if !observer.is_aware {
+        return format!("{name} has not heard of {member}.");
+    }
+    let belief = format!("{name} considers {member} {}", if observer.up { "up" } else { "down" });
+    let tenths = observer.silence.map(|(silent, _)| silent.as_micros() / 100_000);
+    let heard = tenths.map(|tenths| format!("last heartbeat {}.{} s ago", tenths / 10, tenths % 10));
+    let facts = [Some(belief), observer.phi().map(|phi| format!("phi {phi}")), heard];
+    format!("{}.", facts.into_iter().flatten().collect::<Vec<_>>().join(", "))
+}
+
+/// Where a node begins to suspect; `None` without a failure detector.
+pub(super) fn threshold(view: &View<'_>) -> Option<String> {
+    match view.snapshot.config.failure_detector {
+        Detector::Phi { thousandths } => {
+            Some(view.say("threshold {phi}", &[&text::thousandths(thousandths)]))
+        }
+        Detector::Timeout(limit) => Some(view.say("timeout {time}", &[&limit.to_string()])),
+        Detector::Off => None,
+    }
+}
