@@ -66,18 +66,32 @@ impl Versions {
     #[must_use]
     pub fn of(view: &View<'_>, key: &Key) -> Self {
         let (writes, earlier) = writes::of_key(view, key, MOST_VERSIONS);
-        Self::of_writes(view, &writes, earlier)
+        let order = view.recording.write_order();
+        Self::ordered(view, &writes, earlier, &|later, earlier| order.supersedes(later, earlier))
     }
 
-    /// One version for each write.
-    pub(crate) fn of_writes(view: &View<'_>, writes: &[Write<'_>], earlier: usize) -> Self {
+    /// One version for each write, whose parents are versions that its writer had seen. Under last-write-wins, a write also
+    /// supersedes those that ended before it began, but it does not descend from them.
+    pub(crate) fn by_descent(view: &View<'_>, writes: &[Write<'_>], earlier: usize) -> Self {
         let order = view.recording.write_order();
+        let descends = |later: &Op, earlier: &Op| {
+            order.supersedes(later, earlier) && earlier.write.is_some_and(|id| later.saw.contains(id))
+        };
+        Self::ordered(view, writes, earlier, &descends)
+    }
+
+    fn ordered(
+        view: &View<'_>,
+        writes: &[Write<'_>],
+        earlier: usize,
+        is_after: &dyn Fn(&Op, &Op) -> bool,
+    ) -> Self {
         let mut shown: Vec<Version> = Vec::with_capacity(writes.len());
         // A timed-out write may get its version long after its client gave up. It must not become the parent of a version made earlier.
         let made = |at: usize| writes[at].op.dot.map(|(_, position)| (position, at));
         for (at, write) in writes.iter().enumerate() {
-            let (op, follows) =
-                (write.op, |later: usize, one: usize| order.supersedes(writes[later].op, writes[one].op));
+            let op = write.op;
+            let follows = |later: usize, one: usize| is_after(writes[later].op, writes[one].op);
             let seen: Vec<usize> =
                 (0..at).filter(|before| follows(at, *before) && made(*before) < made(at)).collect();
             let direct = |one: &usize| !seen.iter().any(|other| other != one && follows(*other, *one));

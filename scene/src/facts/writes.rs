@@ -50,6 +50,14 @@ pub(crate) enum Defeat {
     Covered,
 }
 
+impl Write<'_> {
+    /// How far its coordinator's clock was ahead when it took the timestamp, in µs; negative if it was behind.
+    pub(crate) fn clock_offset(&self, trace: &Trace) -> Option<i128> {
+        let (_, position) = self.op.dot?;
+        Some(i128::from(self.timestamp?.as_micros()) - i128::from(trace.time_of(position).as_micros()))
+    }
+}
+
 impl Fate {
     pub(crate) const fn is_current(self) -> bool {
         matches!(self, Self::Current | Self::Won(_) | Self::FalseSibling | Self::Resurrected)
@@ -90,6 +98,27 @@ pub(crate) fn made<'a>(trace: &'a Trace, versions: &Siblings) -> impl Iterator<I
 pub(crate) fn includes(recording: &Recording, versions: &Siblings, write: &Op) -> bool {
     let order = recording.write_order();
     has(versions, write) || made(recording.trace(), versions).any(|found| order.supersedes(found, write))
+}
+
+/// The writes of a key that are still to come, as far as the run is simulated; none if there are more than `most`.
+pub(crate) fn to_come<'a>(view: &View<'a>, key: &Key, most: usize) -> Vec<Write<'a>> {
+    let ops = &view.trace().ops;
+    // A write that has begun may still be on its way to its coordinator.
+    let first = ops.partition_point(|op| op.start_at <= view.position).saturating_sub(most);
+    let is_ahead = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, since)| since > view.position);
+    let order = view.recording.write_order();
+    let write = |op: &'a Op| Write {
+        op,
+        fate: Fate::Current,
+        timestamp: order.timestamp(op),
+        is_lost: false,
+        held_by: Vec::new(),
+        hinted_by: Vec::new(),
+    };
+    let later = ops[first..].iter().take(super::SEARCHED).filter(is_ahead);
+    Some(later.take(most + 1).map(write).collect::<Vec<_>>())
+        .filter(|all| all.len() <= most)
+        .unwrap_or_default()
 }
 
 /// The latest writes of a key, at most `most`, in the order of invocation; and the number of earlier ones.

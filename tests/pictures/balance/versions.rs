@@ -40,11 +40,17 @@ pub(super) const RULES: &[Rule] = &[
         Some(kept(s)?.is_empty() && value(s.reading.writes(s.key?).last()?).is_none())
     }),
     ("{} is behind nowhere: it supersedes {}.", |s, said| {
-        // Values that are long or equal go by other names.
-        let (Some(later), Some(earlier)) = (named(s, said[0]), named(s, said[1])) else {
-            return Some(said == ["second", "first"] || said.contains(&"deleted"));
-        };
-        Some(s.reading.supersedes(later, earlier))
+        let writes = s.reading.writes(s.key?);
+        let named = |name| writes.iter().filter(move |write| goes_by(s, write, name));
+        Some(named(said[0]).any(|later| named(said[1]).any(|earlier| s.reading.supersedes(later, earlier))))
+    }),
+    ("{}, via {}", |s, said| {
+        let node = s.node(said[1])?;
+        Some(s.reading.writes(s.key?).iter().any(|write| write.client == said[0] && is_via(write, node)))
+    }),
+    ("via {}", |s, said| {
+        let node = s.node(said[0].split(',').next()?)?;
+        Some(s.reading.writes(s.key?).iter().any(|write| is_via(write, node)))
     }),
     ("Each is ahead somewhere: keep both.", |s, _| {
         let [.., earlier, later] = current(s).map(sorted)?[..] else { return None };
@@ -125,8 +131,15 @@ fn is_any_current_superseded(s: &Subject<'_>) -> Option<bool> {
     Some(deletes.any(|delete| current.iter().any(|write| s.reading.supersedes(delete, write))))
 }
 
-fn named<'a>(s: &Subject<'a>, shown: &str) -> Option<&'a Op> {
-    s.reading.writes(s.key?).into_iter().find(|write| value(write) == Some(shown))
+/// Whether a name is a write's value, its writer or its dot.
+fn goes_by(s: &Subject<'_>, write: &Op, name: &str) -> bool {
+    value(write).unwrap_or("deleted") == name
+        || name.strip_suffix("’s") == Some(&write.client)
+        || dot_named(s, write, name).is_some()
+}
+
+fn is_via(write: &Op, node: NodeId) -> bool {
+    write.coordinator.map_or(write.via, |(coordinator, _)| coordinator) == node
 }
 
 /// The dot of a write, if it has this name.

@@ -6,6 +6,8 @@ use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
+use crate::facts::client::Client;
+use crate::facts::writes::Write;
 use crate::narration::text;
 use crate::{Size, View};
 use ringside_core::Actor;
@@ -25,7 +27,7 @@ const MOST: usize = 4;
 const LETTERS: usize = 11;
 
 pub(super) struct Comparison {
-    /// The names of the earlier and the later version: their values, if those are short and differ.
+    /// The names of the earlier and the later version.
     values: [String; 2],
     /// Each actor's name, with its counter in both vectors.
     entries: Vec<(String, [u64; 2])>,
@@ -38,7 +40,12 @@ impl Comparison {
 
     /// The latest two current versions, or else the current one and the latest that it superseded. `None` unless comparing
     /// entries gives the true relation, which it may not with a dot after a gap, a truncated vector or timestamps.
-    pub(super) fn of(view: &View<'_>, versions: &Versions, cards: &[Card]) -> Option<Self> {
+    pub(super) fn of(
+        view: &View<'_>,
+        versions: &Versions,
+        writes: &[Write<'_>],
+        cards: &[Card],
+    ) -> Option<Self> {
         let mut current = (0..cards.len()).rev().filter(|at| cards[*at].fate.is_current());
         let later = current.next()?;
         let sibling = current.next();
@@ -55,9 +62,19 @@ impl Comparison {
         let value = |at: usize| {
             versions.shown[at].value.as_deref().map_or_else(|| "deleted".to_owned(), text::visible)
         };
-        let values = [earlier, later].map(value);
-        let are_names = values[0] != values[1] && values.iter().all(|value| text::cells(value) <= LETTERS);
-        let values = if are_names { values } else { ["first", "second"].map(str::to_owned) };
+        let writer = |at: usize| {
+            let op = writes[at].op;
+            (Client::of(&op.client) == Client::Named && !op.is_preloaded())
+                .then(|| format!("{}’s", op.client))
+        };
+        let are_names = |names: &[String; 2]| {
+            names[0] != names[1] && names.iter().all(|name| text::cells(name) <= LETTERS)
+        };
+        // Concurrent writes have no first and second, so a version goes by its value, its writer or its dot.
+        let values = Some([earlier, later].map(value))
+            .filter(are_names)
+            .or_else(|| Some([writer(earlier)?, writer(later)?]).filter(are_names))
+            .unwrap_or_else(|| [earlier, later].map(|at| text::dot_label(view, versions.shown[at].dot)));
         let is_true = is_ahead(1) && is_ahead(0) == sibling.is_some();
         (is_true && entries.len() <= MOST).then_some(Self {
             values,

@@ -1,22 +1,24 @@
 //! The versions of a key as a graph: which write had seen which, which nodes hold each version, and which versions are lost.
 //!
-//! A line leads from a version down to each version that directly superseded it. A version that nothing has superseded is a
+//! An arrow leads from a version down to each write whose writer had seen it. A version that nothing has superseded is a
 //! tip; several tips are siblings. The graph uses the simulator's causal history, so it is right even where the nodes' clocks
 //! are not (last-write-wins, truncated clocks).
 
 pub(super) mod card;
 pub(super) mod graph;
+pub(super) mod tree;
 mod vector;
 
 pub use crate::facts::versions::{MOST_VERSIONS, Standing, Version, Versions};
 pub use graph::graph;
 
 use crate::View;
+use crate::facts::client::Client;
 use crate::facts::versions::writes;
 use crate::facts::writes as fates;
 use crate::facts::writes::{Defeat, Fate, Write};
 use crate::narration::{label, text};
-use ringside_core::NodeId;
+use ringside_core::{NodeId, Span};
 use ringside_sim::Op;
 
 impl Versions {
@@ -63,6 +65,27 @@ impl Version {
 }
 
 impl Write<'_> {
+    /// Its client and its coordinator, such as `Alice, via A`.
+    fn writer(&self, view: &View<'_>) -> String {
+        let node = self.op.dot.map_or("", |(dot, _)| view.label(dot.actor.node));
+        match Client::of(&self.op.client) {
+            Client::Named if !self.op.is_preloaded() => {
+                view.say("{client}, via {node}", &[&self.op.client, node])
+            }
+            Client::Named | Client::Usual | Client::OfWorkload => view.say("via {node}", &[node]),
+        }
+    }
+
+    /// How far its coordinator's clock was off, such as `clock +5 min`; `None` if it was right.
+    fn clock(&self, view: &View<'_>) -> Option<String> {
+        /// A smaller offset, in µs, is not worth a line.
+        const LEAST: u64 = 1_000;
+        let offset = self.clock_offset(view.trace())?;
+        let amount = u64::try_from(offset.unsigned_abs()).ok().filter(|amount| *amount >= LEAST)?;
+        let sign = if offset > 0 { '+' } else { '−' };
+        Some(view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(Span::from_micros(amount)))]))
+    }
+
     fn fate_in_words(&self) -> String {
         let words = match self.fate {
             Fate::Current => "current",
@@ -94,7 +117,7 @@ impl Write<'_> {
     }
 
     /// The caption at this write's box in the graph: its fate, and the nodes that hold it.
-    fn below(&self, view: &View<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> Option<String> {
+    pub(super) fn below(&self, view: &View<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> Option<String> {
         let place = self.where_it_is(view, names);
         let is_held = self.held_by.len() + self.hinted_by.len() > 0;
         Some(match self.fate {
@@ -155,8 +178,9 @@ mod tests {
             assert_eq!(versions.shown[2].held_by.len(), 3);
             assert_eq!(versions.shown[0].standing, Standing::Overtaken);
             let (marks, _) = graph(view, &versions, 320.0);
-            let lines = marks.iter().filter(|mark| matches!(mark.shape, Shape::Path { closed: false, .. }));
-            assert_eq!(lines.count(), 2);
+            // A line of two points underlines a counter.
+            let is_arrow = |mark: &&Mark| matches!(&mark.shape, Shape::Path { points, closed: false } if points.len() > 2);
+            assert_eq!(marks.iter().filter(is_arrow).count(), 2);
             let sentences: Vec<_> = versions.sentences(view).collect();
             assert!(sentences[2].contains("both") && sentences[2].contains("after"), "{sentences:?}");
         });

@@ -37,7 +37,13 @@ fn marks(run: &Run, position: u64, room: Size) -> Option<Vec<Mark>> {
 /// Each value with the text after it, which is its vector.
 fn vectors(marks: &[Mark]) -> Vec<String> {
     let texts: Vec<&str> = marks.iter().filter_map(extent).map(|(text, _)| text).collect();
-    texts.windows(2).filter(|two| two[1].starts_with('[')).map(|two| two.join(" ")).collect()
+    // The ring, which is drawn first, repeats versions of the history.
+    let mut all: Vec<String> = Vec::new();
+    for version in texts.windows(2).filter(|two| two[1].starts_with('[')).map(|two| two.join(" ")) {
+        all.retain(|earlier| *earlier != version);
+        all.push(version);
+    }
+    all
 }
 
 fn collision(marks: &[Mark], room: Size) -> Option<String> {
@@ -120,4 +126,51 @@ fn no_text_is_covered_or_crossed() {
             assert_eq!(found, None, "{name}, seed {} at {position}, {room:?}", run.recording.setup().seed);
         }
     }
+}
+
+/// The lesson, in which tea and jam both follow eggs, with this rule for conflicts.
+fn fork(versions: &str) -> Run {
+    let file = ringside_sim::scenario::builtin("vector-clocks").expect("it is built in");
+    Run::of_file(&file.replace("vnodes = 1", &format!("vnodes = 1\nversions = '{versions}'")))
+}
+
+/// Where a text is drawn last.
+fn place(marks: &[Mark], wanted: &str) -> Option<[f64; 4]> {
+    marks.iter().filter_map(extent).rfind(|(text, _)| *text == wanted).map(|(_, area)| area)
+}
+
+#[test]
+fn the_history_grows_without_moving_and_has_a_ring_where_there_is_room() {
+    let run = fork("dotted");
+    for (room, has_ring) in [(Size::new(390.0, 400.0), false), (Size::new(720.0, 450.0), true)] {
+        let mut places: Vec<_> =
+            (0..=run.end()).filter_map(|at| place(&marks(&run, at, room)?, "Bob, via B")).collect();
+        places.dedup();
+        assert_eq!(places.len(), 1, "{room:?}");
+        assert_eq!(place(&marks(&run, run.end(), room).unwrap(), "E").is_some(), has_ring);
+    }
+}
+
+#[test]
+fn an_unseen_overwrite_stands_beside_its_victim_rather_than_below_it() {
+    let run = fork("last-write-wins");
+    let before_the_merge = run.recording.trace().op_named("r1").unwrap().start_at;
+    let marks = marks(&run, before_the_merge, Size::new(360.0, 420.0)).unwrap();
+    let top = |text| place(&marks, text).expect(text)[2];
+    assert!(top("eggs") < top("tea") && top("tea") == top("jam") && top("jam") < top("overwritten unseen"));
+}
+
+#[test]
+fn a_wrong_clock_is_named_with_its_coordinator() {
+    let run = Run::of_file(
+        "ringside = 1\ncluster = { nodes = 2, n = 2, versions = 'lww', gossip = 'off', anti_entropy = 'off' }
+        step = [{ skew = { node = 'A', by = '5m' } }, { put = { key = 'k', value = 'old', client = 'Ann', via = 'A' } },
+                { put = { key = 'k', value = 'new', client = 'Ann', via = 'B' } }]",
+    );
+    let marks = marks(&run, run.end(), FENCES[0]).unwrap();
+    let texts = marks.iter().filter_map(extent).map(|(text, _)| text).collect::<Vec<_>>().join("|");
+    assert!(
+        texts.contains("Ann, via A|clock +5 min|old") && texts.contains("Ann, via B|clock ±0|new"),
+        "{texts}"
+    );
 }

@@ -1,6 +1,6 @@
-//! The box of one version in the graph.
+//! What is written of one version, and its box in the compact graph.
 
-use super::vector::{self, Vector};
+use super::vector::Vector;
 use super::{Version, Versions};
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
@@ -9,7 +9,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::left;
 use crate::facts::writes::{Fate, Write};
 use crate::narration::{label, shorten, text};
-use crate::story::detail::Hidden;
+use crate::story::detail::{Detail, Hidden};
 use ringside_core::{NodeId, RequestId};
 
 const VALUE: Lettering = left(13.0).mono().bold();
@@ -29,17 +29,17 @@ const BETWEEN: f64 = 8.0;
 
 /// The content of a version's box and its caption.
 pub(crate) struct Card {
-    value: String,
+    pub(crate) value: String,
     pub(crate) vector: Vector,
     pub(super) holders: Option<String>,
     pub(crate) fate: Fate,
-    is_lost: bool,
-    request: RequestId,
+    pub(super) is_lost: bool,
+    pub(super) request: RequestId,
     coordinator: NodeId,
     // A graph is laid out many times to find what fits, so the widths are kept.
     value_width: f64,
     vector_width: f64,
-    pub(super) holders_width: f64,
+    pub(crate) holders_width: f64,
 }
 
 /// Where a box has its vector.
@@ -70,7 +70,7 @@ impl Card {
         hidden: Hidden,
     ) -> Vec<Self> {
         let mut vectors = Vector::all(view, &versions.shown, text::dot);
-        let shortened = vectors.iter().any(|vector| vector::LETTERING.width(&vector.text()) > width * 0.45);
+        let shortened = vectors.iter().any(|vector| vector.width() > width * 0.45);
         if shortened {
             vectors = Vector::all(view, &versions.shown, text::dot_label);
         }
@@ -85,13 +85,21 @@ impl Card {
                 Some(value) => text::visible(&shorten::value(view.trace(), value, letters)),
                 None => view.word("deleted"),
             };
-            let holders = write.below(view, names).map(|words| {
-                let counted = |view: &View<'_>, nodes: &[NodeId]| view.count(nodes.len(), label::NODES);
-                write.below(view, counted).filter(|_| HOLDERS.width(&words) > width * 0.9).unwrap_or(words)
-            });
+            // A box has no room for its writer, but a wrong clock is the reason for its fate.
+            let clock = write.clock(view).filter(|_| !hidden.has(Detail::Timestamps));
+            let coordinator = view.label(version.dot.actor.node);
+            let clock =
+                clock.map(|clock| label::joined([view.say("via {node}", &[coordinator]), clock], ", "));
+            let counted = |view: &View<'_>, nodes: &[NodeId]| view.count(nodes.len(), label::NODES);
+            let with_clock =
+                |fate: Option<String>| label::joined(clock.clone().into_iter().chain(fate), "; ");
+            let shortest = write.below(view, counted);
+            let forms = [with_clock(write.below(view, names)), with_clock(shortest.clone())];
+            let fitting = forms.into_iter().find(|words| HOLDERS.width(words) <= width * 0.9);
+            let holders = fitting.or(shortest).filter(|words| !words.is_empty());
             Self {
                 value_width: VALUE.width(&value),
-                vector_width: vector::LETTERING.width(&vector.text()),
+                vector_width: vector.width(),
                 holders_width: holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders)),
                 value,
                 vector,
@@ -129,8 +137,9 @@ impl Card {
             Fate::Current | Fate::Won(_) | Fate::FalseSibling | Fate::Resurrected => {
                 Stroke::solid(Ink::Text, 1.8)
             }
-            Fate::Superseded | Fate::Overwritten => Stroke::solid(Ink::Hair, 1.3),
-            Fate::Discarded(_) | Fate::Collected | Fate::Gone => Stroke::dashed(Ink::Muted, 1.3),
+            Fate::Superseded | Fate::Overwritten | Fate::Discarded(_) | Fate::Collected | Fate::Gone => {
+                Stroke::dashed(Ink::Muted, 1.3)
+            }
         }
     }
 

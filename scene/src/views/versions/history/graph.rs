@@ -1,5 +1,4 @@
-//! The graph as a drawing: a row or more for each generation, a box for each version, and arrows down to the versions
-//! that superseded it.
+//! The compact graph, for a history that is too large for a tree: a row or more for each generation, and a box for each version.
 
 use super::card::{Card, Form, GAP, HOLDERS, LINE};
 use super::{Version, Versions};
@@ -54,7 +53,9 @@ struct Place {
 /// The graph, `width` pixels wide and as high as it needs to be.
 #[must_use]
 pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Size) {
-    let cards = Card::all(view, versions, &versions.writes(view), width, Hidden::NONE);
+    let writes = versions.writes(view);
+    let versions = &Versions::by_descent(view, &writes, versions.earlier);
+    let cards = Card::all(view, versions, &writes, width, Hidden::NONE);
     let graph = Graph::new(&versions.shown, &cards, width);
     let size = Size::new(width, graph.height(USUAL_SPACING));
     (Canvas::layer_of(size, |canvas| graph.draw(USUAL_SPACING, canvas)).marks, size)
@@ -205,7 +206,7 @@ impl<'a> Graph<'a> {
 }
 
 /// Ends routes with arrows at the top of a box: side by side, without crossing.
-fn arrows(mut routes: Vec<Vec<Point>>, rect: Rect, canvas: &mut Canvas) {
+pub(super) fn arrows(mut routes: Vec<Vec<Point>>, rect: Rect, canvas: &mut Canvas) {
     by_number(&mut routes, |route| route[route.len() - 1].x as u64);
     let apart = rect.size.width / (routes.len() + 1) as f64;
     for (nth, mut route) in (1..).zip(routes) {

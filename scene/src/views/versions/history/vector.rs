@@ -24,6 +24,8 @@ pub(crate) struct Vector {
     /// neither is shown.
     timestamp: Option<String>,
     counters: VersionVector,
+    /// The entry that the write has raised.
+    raised: String,
 }
 
 impl Vector {
@@ -38,8 +40,7 @@ impl Vector {
             let dot = version.dot;
             let own = writes.iter().rev().find(|op| version.is_of(op));
             if let Some(stamp) = own.and_then(|op| text::timestamp(view.recording, op)) {
-                let timestamp = Some(format!("@ {stamp}"));
-                return Self { entries: Vec::new(), dot: None, timestamp, counters: VersionVector::new() };
+                return Self::of_timestamp(format!("@ {stamp}"));
             }
             let mut seen = own
                 .and_then(|op| op.carried.as_ref())
@@ -56,7 +57,8 @@ impl Vector {
             let forgotten =
                 |entry: Dot| entry != dot && version.forgotten.contains(&(entry.actor.node, entry.counter));
             let entries = seen.iter().map(|entry| (name(view, entry), forgotten(entry))).collect();
-            Self { entries, dot: apart.then(|| name(view, dot)), timestamp: None, counters: seen }
+            let raised = name(view, dot);
+            Self { entries, dot: apart.then(|| raised.clone()), timestamp: None, counters: seen, raised }
         };
         versions.iter().map(vector).collect()
     }
@@ -64,15 +66,21 @@ impl Vector {
     /// Without what an author hides.
     pub(super) fn without(self, hidden: Hidden) -> Self {
         let detail = if self.timestamp.is_some() { Detail::Timestamps } else { Detail::Vectors };
-        if !hidden.has(detail) {
-            return self;
-        }
+        if hidden.has(detail) { Self::of_timestamp(String::new()) } else { self }
+    }
+
+    fn of_timestamp(timestamp: String) -> Self {
         Self {
             entries: Vec::new(),
             dot: None,
-            timestamp: Some(String::new()),
+            timestamp: Some(timestamp),
             counters: VersionVector::new(),
+            raised: String::new(),
         }
+    }
+
+    pub(crate) fn width(&self) -> f64 {
+        LETTERING.width(&self.text())
     }
 
     pub(crate) fn text(&self) -> String {
@@ -111,16 +119,29 @@ impl Vector {
         pieces
     }
 
-    /// Draws as many entries as fit a width. Forgotten ones are struck out.
-    pub(super) fn draw(&self, mut at: Point, ink: Ink, width: f64, canvas: &mut Canvas) {
+    /// Draws as many entries as fit a width. Forgotten ones are struck out, and the raised one is underlined.
+    pub(crate) fn draw(&self, mut at: Point, ink: Ink, width: f64, canvas: &mut Canvas) {
         let fits = |shown: &usize| {
             self.pieces(*shown).iter().map(|(piece, _)| LETTERING.width(piece)).sum::<f64>() <= width + 0.5
         };
         for (piece, forgotten) in self.pieces((0..=self.entries.len()).rev().find(fits).unwrap_or(0)) {
             let end = at.moved(LETTERING.width(&piece), 0.0);
+            canvas.draw_all(self.underline(&piece, at).map(|line| line.line_of(ink, 1.6)));
             canvas.text(at, piece, LETTERING, ink);
             canvas.draw_all(forgotten.then(|| Mark::line(at, end).line_of(Ink::Text, 1.4)));
             at = end;
         }
+    }
+
+    /// The line below the raised entry, if that is in this piece of its text.
+    fn underline(&self, piece: &str, at: Point) -> Option<Mark> {
+        let is_whole = |start: &usize| {
+            piece[..*start].ends_with(['[', ' '])
+                && !piece[start + self.raised.len()..].starts_with(|letter: char| letter.is_ascii_digit())
+        };
+        let mut starts = piece.rmatch_indices(self.raised.as_str()).map(|(start, _)| start);
+        let start = starts.find(is_whole).filter(|_| !self.raised.is_empty())?;
+        let from = at.moved(LETTERING.width(&piece[..start]), LETTERING.size * 0.66);
+        Some(Mark::line(from, from.moved(LETTERING.width(&self.raised), 0.0)))
     }
 }
