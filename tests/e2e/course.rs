@@ -10,7 +10,7 @@ const TITLES: [&str; 9] = [
     "Quorum overlap",
     "The read path and read repair",
     "Sloppy quorums and hinted handoff",
-    "CAP and vector clocks",
+    "Vector clocks",
     "Anti-entropy with Merkle trees",
     "Gossip and failure detection",
 ];

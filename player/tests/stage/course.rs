@@ -95,15 +95,19 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
             2,
             &["The tree of B", "Leaf 6 has cart, bank and song.", "7 hashes compared so far"],
         ),
-        ("vector-clocks", 1, &["with a strict quorum, it times out", "Bob, put tea: ok"]),
-        ("vector-clocks", 3, &["milk (A:1), by w1: current", "tea (C:1), by w2: current"]),
         (
             "merkle-repair",
             3,
             &["A sent cart. After the repair, the root hashes match. 7 hashes compared and 1 key sent"],
         ),
-        ("gossip", 1, &["2 of 4 suspect C", "A considers C down", "B considers C down", "Threshold 8"]),
-        ("gossip", 2, &["3 of 3 suspect E"]),
+        (
+            "vector-clocks",
+            2,
+            &["tea (A:2), by w2, after A:1: current", "jam (B:1), by w3, after A:1: current"],
+        ),
+        ("vector-clocks", 3, &["tea+jam (A:3), by w4, after A:2 and B:1: current"]),
+        ("gossip", 1, &["At A, the counter of C is 2", "At E, the counter of C is 2"]),
+        ("gossip", 3, &["2 of 4 suspect C", "A considers C down", "B considers C down", "Threshold 3"]),
         ("two-replicas", 2, &["With N = 2, the put times out; with N = 3, it succeeds"]),
         ("compare-and-set", 4, &["timestamp 30 ms), by w1: superseded, overwritten unseen"]),
     ];
@@ -216,11 +220,13 @@ fn a_node_that_has_left_is_drawn_as_no_member() {
 }
 
 #[test]
-fn the_gossip_lesson_shows_that_the_resumed_node_is_up_again() {
-    let mut session = open("gossip");
-    session.do_task(2, true);
+fn a_lesson_shows_that_the_resumed_node_is_up_again() {
+    let file = "ringside = 2\ndata.k = 'v'\nstep = [{ pause = 'E' }, { at = '50s', note = true }]
+        lesson.stop = [{ at = '40s', name = 'Paused', say = 'E is suspected.', act = 'Resume it.', do = [{ resume = 'E' }] }]";
+    let mut session = Session::open(ScenarioFile::parse(file).unwrap(), Vec::new());
+    session.do_task(0, true);
     let (view, shown) = picture(&session);
-    assert!(view == StageView::GOSSIP && shown.starts_with("0 of 3 suspect E"), "{shown}");
+    assert!(view == StageView::GOSSIP && shown.starts_with("0 of 4 suspect E"), "{shown}");
 }
 
 #[test]

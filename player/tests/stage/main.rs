@@ -7,6 +7,7 @@ mod course;
 mod drags;
 mod examples;
 mod experiments;
+mod gossip;
 mod guide;
 mod lessons;
 mod manual;
