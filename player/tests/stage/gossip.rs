@@ -10,8 +10,8 @@ use ringside_sim::tuning::Pick;
 
 /// The caption of a lesson's last stop after a choice.
 fn chosen(session: &mut Session, view: StageView, pick: Pick) -> String {
-    session.go_to_stop(session.lesson().unwrap().stops.len() - 1);
-    session.handle(Intent::Choose(vec![pick])).unwrap();
+    session.go_to_stop(session.lesson().expect("it is a lesson").stops.len() - 1);
+    session.handle(Intent::Choose(vec![pick])).expect("the lesson offers it");
     look(session, |scene| view.caption(scene).whole())
 }
 
