@@ -87,7 +87,7 @@ fn each_invitation_leads_to_what_its_topic_is_about() {
         ("sloppy-quorum", &[(Tunable::Quorum, "strict")], "The put timed out."),
         ("cap", &[(Tunable::R, "1")], "Stale read: the get returned milk."),
         ("cap", &[(Tunable::R, "3")], "The get failed."),
-        ("vector-clocks", &[(Tunable::Versions, "lww")], "Last-write-wins discards"),
+        ("vector-clocks", &[(Tunable::Versions, "last-write-wins")], "Last-write-wins discards"),
     ];
     for (name, picks, wanted) in cases {
         let mut session = topic(name, 9);
