@@ -13,7 +13,7 @@ use ringside_core::{Key, NodeId, Span, Time};
 pub struct Lesson {
     /// Its place in the list of lessons, 1 to [`Lesson::MAX_NUMBER`].
     pub number: u32,
-    /// Where playback pauses, in chronological order; 1 to [`Lesson::MAX_STOPS`].
+    /// Where playback pauses, in chronological order, except that a last stop with `tune` may look back; 1 to [`Lesson::MAX_STOPS`].
     pub stops: Vec<Stop>,
 }
 

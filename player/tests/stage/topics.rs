@@ -81,7 +81,8 @@ fn the_visitors_cluster_is_kept_with_its_undo() {
 
 #[test]
 fn each_invitation_leads_to_what_its_topic_is_about() {
-    let cases: [(&str, &[(Tunable, &str)], &str); 6] = [
+    type Picks<'a> = &'a [(Tunable, &'a str)];
+    let cases: [(&str, Picks<'_>, &str); 6] = [
         ("quorum-overlap", &[(Tunable::R, "2")], "Bob reads Alice’s put from B."),
         ("read-path", &[(Tunable::ReadRepair, "off")], "Read repair is off, which leaves C stale."),
         ("sloppy-quorum", &[(Tunable::Quorum, "strict")], "The put timed out."),

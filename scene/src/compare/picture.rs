@@ -101,7 +101,7 @@ impl<'a> Pair<'a> {
         let bold = left(14.5).bold();
         let setting = text::setting(view);
         // Omit the default N, R and W if the request has its own level: they would seem to apply to it.
-        let applies = view.op().is_none_or(|op| op.level.is_none());
+        let applies = view.op().is_none_or(|op| op.level.is_none()) && !view.has_single_copies();
         if applies && bold.width(&title) + SMALL.width(&setting) + INSET < width {
             canvas.comment(Mark::text(start.moved(width, 0.0), setting, right(SMALL.size), Ink::Muted));
         }

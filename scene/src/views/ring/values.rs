@@ -28,10 +28,11 @@ pub struct Holding {
 }
 
 impl Values {
-    /// The values of the view's key; `None` where no node holds anything of it.
+    /// The values of the view's key; `None` where no node holds anything of it, or where the reader is asked where a preloaded key is.
     #[must_use]
     pub fn of_key(view: &View<'_>) -> Option<Self> {
-        let key = view.key()?.clone();
+        let gives_away = view.selection.asked && view.op().is_none();
+        let key = view.key().filter(|_| !gives_away)?.clone();
         let newest = newest(view.snapshot, &key);
         (!newest.is_empty()).then(|| Self { owners: view.snapshot.owners(&key), key, newest })
     }
