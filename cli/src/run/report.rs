@@ -1,4 +1,4 @@
-//! The text report of `ringside run`: the verdict first, then what went wrong, then the details.
+//! The text report of `ringside run`: the verdict, the requests with their answers, each violation, and then the details.
 
 use super::Checked;
 use crate::text::{BAD, GOOD, NOTICE, beside, cut, escaped, line, section, sentences, table};
@@ -20,6 +20,7 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     let limit = if verbose { usize::MAX } else { MAX_ROWS };
     let mut out = headline(checked, prefix);
     failures(&mut out, checked);
+    operations(&mut out, checked, limit);
     for Property { checked: property, guarantee, .. } in &report.properties {
         if property.verdict == Verdict::Broken.name() && !property.owed {
             let cause = if guarantee.is_given() { "by an exception" } else { "not guaranteed" };
@@ -32,14 +33,7 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
         sentences(out, refused.sentence);
     });
     list(&mut out, "Warnings", &report.warnings, limit, |out, warning| sentences(out, warning));
-    list(&mut out, "Properties", &report.properties, usize::MAX, |out, property| {
-        let Property { checked: Claimed { claim, verdict, why, .. }, guarantee, .. } = property;
-        let verdict = if *verdict == Verdict::Broken.name() { "violated" } else { verdict };
-        beside(out, &format!("  {claim:<18} {verdict:<15}"), &guarantee.to_string());
-        if verbose {
-            sentences(out, why);
-        }
-    });
+    properties(&mut out, report, verbose);
     list(&mut out, "Expectations", &report.expect, limit, |out, expected| {
         let mark = if expected.holds { "holds " } else { "FAILED" };
         line(out, &format!("  {mark}  {}", escaped(&expected.what)));
@@ -51,7 +45,6 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     list(&mut out, "Settings that solve the challenge", solutions, limit, |out, settings| {
         line(out, &format!("  {settings}"));
     });
-    operations(&mut out, checked, limit);
     nodes(&mut out, report, limit);
     let Report { seed, events, digest, .. } = report;
     let events = plural::count(*events, "event");
@@ -156,6 +149,24 @@ fn verdict(report: &Report) -> String {
         (all, 0) => format!("All {all} expectations hold."),
         (1, _) => "The expectation failed.".to_owned(),
         (all, failed) => format!("{failed} of {all} expectations failed."),
+    }
+}
+
+/// Each property with its verdict and its guarantee. Unless `verbose`, those with nothing to check share one line.
+fn properties(out: &mut String, report: &Report, verbose: bool) {
+    let has_row = |property: &&Property| verbose || property.checked.verdict != Verdict::NotApplicable.name();
+    let (rows, others): (Vec<_>, Vec<_>) = report.properties.iter().partition(has_row);
+    section(out, "Properties");
+    for Property { checked: Claimed { claim, verdict, why, .. }, guarantee, .. } in rows {
+        let verdict = if *verdict == Verdict::Broken.name() { "violated" } else { verdict };
+        beside(out, &format!("  {claim:<18} {verdict:<15}"), &guarantee.to_string());
+        if verbose {
+            sentences(out, why);
+        }
+    }
+    if !others.is_empty() {
+        let names: Vec<&str> = others.iter().map(|property| property.checked.claim).collect();
+        beside(out, "  Nothing to check:", &names.join(", "));
     }
 }
 

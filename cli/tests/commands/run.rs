@@ -213,9 +213,22 @@ fn the_tables_show_operations_properties_and_nodes() {
     }
     assert!(
         text.starts_with("PASSED  ")
-            && text.contains("All 7 expectations hold.\nAll 4 stops of the lesson passed.\n\nViolated: "),
+            && text.contains("All 7 expectations hold.\nAll 4 stops of the lesson passed.\n\nOperations\n"),
         "{text}"
     );
+}
+
+#[test]
+fn the_story_comes_first_and_a_preloaded_value_has_no_writer() {
+    let text = String::from_utf8(ringside(&["run", "quorum-overlap"]).stdout).unwrap();
+    let places = ["\nOperations\n", "\nViolated: ", "\nProperties\n", "\n  Nothing to check: "];
+    assert!(places.map(|part| text.find(part).expect(part)).is_sorted(), "{text}");
+    assert!(
+        text.contains("the preloaded") && !text.contains("data's") && !text.contains("not-applicable"),
+        "{text}"
+    );
+    let verbose = String::from_utf8(ringside(&["run", "-v", "quorum-overlap"]).stdout).unwrap();
+    assert!(verbose.contains("no-resurrection    not-applicable"), "{verbose}");
 }
 
 #[test]

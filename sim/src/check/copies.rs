@@ -15,7 +15,7 @@ use super::history::{History, grouped};
 use super::no_lost_writes::{Lost, is_abandoned};
 use super::reached::{Record, carried};
 use super::settings::configs;
-use super::words::{list, quoted};
+use super::words::{self, list, quoted};
 use crate::act::Act;
 use crate::snapshot::NodeState;
 use crate::trace::{Event, HintFact, Op, OpOutcome, What};
@@ -124,7 +124,7 @@ impl<'a> Copies<'a> {
             (0..taken.len()).filter(|at| !taken[at + 1..].iter().any(|later| later.covers(&taken[*at])));
         Some(format!(
             "{} had reached {}",
-            op.id,
+            words::name(op),
             list(&distinct.map(|at| taken[at].clause()).collect::<Vec<_>>())
         ))
     }

@@ -2,7 +2,7 @@
 //! or one that superseded it.
 
 use super::history::{Due, History, Missed, grouped};
-use super::words::{content, quoted, returned_instead, who};
+use super::words::{content, preloaded, quoted, returned_instead, who};
 use super::{Claim, Finding, reason};
 use crate::plural::count;
 
@@ -41,11 +41,16 @@ pub(super) fn check(history: &History<'_>) -> Finding {
 fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
     let Missed { get, due } = *missed;
     let acknowledged = history.end(due.write).map_or(due.write.start, |end| end.at);
+    let wrote = preloaded(due.write).unwrap_or_else(|| {
+        format!(
+            "{} wrote {} to {}, acknowledged at {acknowledged}",
+            who(history.setup, due.write),
+            content(due.write),
+            quoted(due.write.key.as_str()),
+        )
+    });
     let why = format!(
-        "{} wrote {} to {}, acknowledged at {acknowledged}. {} began at {}, after that, and {}.",
-        who(history.setup, due.write),
-        content(due.write),
-        quoted(due.write.key.as_str()),
+        "{wrote}. {} began at {}, after that, and {}.",
         who(history.setup, get.op),
         get.op.start,
         returned_instead(history, get, due.write),

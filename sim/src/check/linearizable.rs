@@ -217,6 +217,9 @@ impl<'a> Register<'a> {
         };
         let gave = match older {
             None => "nothing, as if the key had never been written".to_owned(),
+            Some(older) if self.ops[older].is_preloaded() => {
+                format!("{}, which is older", self.found(d, self.ops[older]))
+            }
             Some(older) => {
                 let old = self.ops[older];
                 let ended = self.ended(older);

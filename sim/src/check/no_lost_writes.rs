@@ -4,7 +4,7 @@
 
 use super::copies::Copies;
 use super::history::{History, grouped};
-use super::words::{content, dot, nodes, quoted, were, who};
+use super::words::{content, dot, nodes, preloaded, quoted, were, who};
 use super::{Claim, Evidence, Finding};
 use crate::plural::count;
 use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_evicted};
@@ -169,15 +169,18 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>) -> Findin
     } else {
         format!("At {} no disk in the cluster holds it", snapshot.at)
     };
-    let why = format!(
-        "{} wrote {} to {}{}, acknowledged at {} by {}. {when}, or a write that supersedes it.",
-        who(history.setup, op),
-        content(op),
-        quoted(op.key.as_str()),
-        op.dot.map_or_else(String::new, |(name, _)| format!(" as {}", dot(history.setup, name))),
-        end.at,
-        nodes(history.setup, &end.replies),
-    );
+    let wrote = preloaded(op).unwrap_or_else(|| {
+        format!(
+            "{} wrote {} to {}{}, acknowledged at {} by {}",
+            who(history.setup, op),
+            content(op),
+            quoted(op.key.as_str()),
+            op.dot.map_or_else(String::new, |(name, _)| format!(" as {}", dot(history.setup, name))),
+            end.at,
+            nodes(history.setup, &end.replies),
+        )
+    });
+    let why = format!("{wrote}. {when}, or a write that supersedes it.");
     Finding::broken(Claim::NoLostWrites, &[op], end.replies.clone(), why)
 }
 

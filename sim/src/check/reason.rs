@@ -8,7 +8,7 @@ mod find;
 pub(super) use find::{apart, missed, rule, side_by_side};
 
 use super::history::History;
-use super::words::{list, quoted, were};
+use super::words::{self, list, quoted, were};
 use crate::act::Act;
 use crate::trace::{MessageId, Op, What};
 use ringside_core::{Change, Key, NodeId, RequestId, Time};
@@ -157,7 +157,7 @@ fn local<'a>(history: &History<'a>, op: &Op) -> Option<&'a str> {
 fn written_apart(history: &History<'_>, one: &Op, other: &Op) -> String {
     let after = history.end(one).is_some_and(|end| end.position < other.start_at);
     if after {
-        return format!("{} was written without having seen {}", other.id, one.id);
+        return format!("{} was written without having seen {}", other.id, words::name(one));
     }
     let by = |op: &Op| format!("{} by {}", op.id, op.client);
     format!("{} and {} were written concurrently", by(one), by(other))

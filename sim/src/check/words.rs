@@ -91,10 +91,22 @@ pub(super) const fn were(number: usize) -> &'static str {
     if number == 1 { "was" } else { "were" }
 }
 
+/// `w1`. A preloaded write has no name that its author chose.
+pub(super) fn name(op: &Op) -> &str {
+    if op.is_preloaded() { "the preloaded write" } else { &op.id }
+}
+
+/// How a sentence about a preloaded write begins: `"cart" was preloaded with "milk"`. `None` for a client's write.
+pub(super) fn preloaded(write: &Op) -> Option<String> {
+    write
+        .is_preloaded()
+        .then(|| format!("{} was preloaded with {}", quoted(write.key.as_str()), content(write)))
+}
+
 /// `w1 (alice, through B)`.
 pub(super) fn who(setup: &Setup, op: &Op) -> String {
     if op.is_preloaded() {
-        return format!("{} (preloaded)", op.id);
+        return name(op).to_owned();
     }
     format!("{} ({}, through {})", op.id, op.client, setup.name(op.via))
 }
@@ -107,9 +119,10 @@ pub(super) fn quoted(text: &str) -> String {
     }
 }
 
-/// What an operation wrote: `w1's "milk"`, `d1's tombstone`.
+/// What an operation wrote: `w1's "milk"`, `d1's tombstone`, `the preloaded "milk"`.
 pub(super) fn written(write: &Op) -> String {
     match &write.kind {
+        OpKind::Put(value) if write.is_preloaded() => format!("the preloaded {}", quoted(value.as_str())),
         OpKind::Put(value) => format!("{}'s {}", write.id, quoted(value.as_str())),
         OpKind::Delete => format!("{}'s tombstone", write.id),
         OpKind::Get => write.id.clone(),
