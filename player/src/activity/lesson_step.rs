@@ -162,9 +162,10 @@ impl Session {
     pub fn complete_selection(&self, mut selection: Selection, answers: &Answers, typed: &str) -> Selection {
         let begun =
             self.recording().trace().requests().first().is_some_and(|op| op.start_at <= self.position());
+        let is_left_to_stops = selection.key.is_none() && !begun && self.stops_name_keys();
         if selection.key.is_none() && begun {
             selection.key = self.key_ahead();
-        } else if selection.key.is_none() {
+        } else if selection.key.is_none() && !is_left_to_stops {
             let fits = !typed.is_empty() && typed.len() <= Key::MAX_BYTES;
             selection.key = fits.then(|| Key::new(typed));
         }
@@ -183,10 +184,17 @@ impl Session {
             // A request for the key has shown its replicas already.
             let mut begun =
                 self.recording().trace().requests().iter().take_while(|op| op.start_at <= self.position());
-            selection.asked =
-                asks && selection.key.as_ref().is_some_and(|key| begun.all(|op| op.key != *key));
+            let is_unknown = selection.key.as_ref().is_some_and(|key| begun.all(|op| op.key != *key));
+            selection.asked = asks && (is_unknown || is_left_to_stops);
         }
         selection
+    }
+
+    /// Whether the lesson's stops quote the preloaded keys that they are about. The picture then follows each stop's key.
+    fn stops_name_keys(&self) -> bool {
+        let preloaded = self.recording().file().data();
+        let mut stops = self.lesson().into_iter().flat_map(|lesson| &lesson.stops);
+        stops.any(|stop| preloaded.iter().any(|(key, _)| stop.quotes(key)))
     }
 
     fn task_state<'a>(&'a self, number: usize, task: &'a Task, answers: &Answers) -> TaskState<'a> {

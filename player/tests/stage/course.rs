@@ -102,10 +102,10 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
         ),
         (
             "vector-clocks",
-            2,
+            3,
             &["tea (A:2), by w2, after A:1: current", "jam (B:1), by w3, after A:1: current"],
         ),
-        ("vector-clocks", 3, &["tea+jam (A:3), by w4, after A:2 and B:1: current"]),
+        ("vector-clocks", 4, &["tea+jam (A:3), by w4, after A:2 and B:1: current"]),
         ("gossip", 1, &["At A, the counter of C is 2", "At E, the counter of C is 2"]),
         ("gossip", 3, &["2 of 4 suspect C", "A considers C down", "B considers C down", "Threshold 3"]),
         ("two-replicas", 2, &["With N = 2, the put times out; with N = 3, it succeeds"]),

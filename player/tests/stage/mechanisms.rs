@@ -83,7 +83,7 @@ fn read_repair_goes_from_the_coordinator_to_another_replica() {
 fn vectors_are_compared_entry_by_entry() {
     let mut session = playground();
     jump(&mut session, Put);
-    assert_drawn(&session, StageView::VERSIONS, &["[A:3]", "tea is behind nowhere: it supersedes eggs."]);
+    assert_drawn(&session, StageView::VERSIONS, &["[A:3]", "No counter is lower: tea supersedes eggs."]);
     [Split, Heal].into_iter().for_each(|experiment| jump(&mut session, experiment));
     assert_drawn(
         &session,

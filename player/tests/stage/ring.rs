@@ -44,11 +44,12 @@ fn faults(scene: &Scene<'_>, size: Size) -> Vec<String> {
         let within = |other: Point, wide: f64, high: f64| {
             half > 0.0 && (at.x - other.x).abs() < half + wide && (at.y - other.y).abs() < tall + high
         };
-        // A disc, a badge or the chip of a write in flight hides the lines below it.
+        // A disc, a badge or a chip that rides on a line hides the lines below it.
+        let rides = index > standing || text == "repair";
         let hides = |mark: &Mark| match &mark.shape {
             Shape::Circle { centre, .. } => *centre == at,
             Shape::Path { points, closed: true } => {
-                index > standing && points[0].towards(points[points.len() / 2], 0.5).distance(at) < 0.1
+                rides && points[0].towards(points[points.len() / 2], 0.5).distance(at) < 0.1
             }
             Shape::Path { .. } | Shape::Arc { .. } | Shape::Curve { .. } | Shape::Text { .. } => false,
         };

@@ -36,6 +36,41 @@ fn said(session: &Session) -> Option<&str> {
     session.current_step(session.answers())?.say
 }
 
+/// The texts of the picture, as the page draws it at this width.
+fn written(session: &Session, width: f64) -> Vec<String> {
+    let view = session.staged_view(&Selection::default());
+    let presentation = session.presentation(ringside_scene::Presentation::default());
+    let marks = session.scene(&session.selection(&Selection::default()), |scene| {
+        view.marks(&scene.presented(presentation), Size { width, height: 450.0 })
+    });
+    let text = |shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None };
+    marks.into_iter().filter_map(|mark| text(mark.shape)).collect()
+}
+
+#[test]
+fn the_pictures_have_the_words_that_their_topics_turn_on() {
+    for (name, stop, wanted) in [
+        ("hash-ring", 0, "hash(team) = 56"),
+        ("hash-ring", 1, "hash(cart) = 99"),
+        ("read-path", 2, "repair"),
+        ("read-path", 3, "repair"),
+    ] {
+        for width in [390.0, 1040.0] {
+            let texts = written(&topic(name, stop), width);
+            assert!(texts.iter().any(|text| text == wanted), "{name}, stop {stop}, {width}: {texts:?}");
+        }
+    }
+}
+
+#[test]
+fn a_question_about_a_preloaded_key_does_not_show_where_its_value_is() {
+    let has_value = |session: &Session| written(session, 1040.0).iter().any(|text| text == "red");
+    assert!(has_value(&topic("hash-ring", 0)));
+    let mut lesson = open("hash-ring");
+    lesson.handle(Seek::Stop(0)).unwrap();
+    assert!(!has_value(&lesson));
+}
+
 #[test]
 fn next_alone_reaches_something_to_try_and_each_stop_has_a_short_caption() {
     for name in names() {
@@ -108,15 +143,8 @@ fn each_invitation_leads_to_what_its_topic_is_about() {
 
 #[test]
 fn the_embedded_figure_is_the_picture_of_the_last_stop() {
-    let texts = |session: &Session| {
-        let view = session.staged_view(&Selection::default());
-        let presentation = session.presentation(ringside_scene::Presentation::default());
-        let marks = session.scene(&Selection::default(), |scene| {
-            view.marks(&scene.presented(presentation), Size { width: 720.0, height: 450.0 })
-        });
-        let text = |shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None };
-        (view.name(), marks.into_iter().filter_map(|mark| text(mark.shape)).collect::<Vec<_>>())
-    };
+    let texts =
+        |session: &Session| (session.staged_view(&Selection::default()).name(), written(session, 720.0));
     for name in names() {
         let figure = topic(name, 0).figure_of_topic().expect(name);
         assert_eq!(figure.tuning().map(ringside_player::Tuning::tune), Some(file(name).lesson_tune()));

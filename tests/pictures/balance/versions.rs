@@ -39,7 +39,7 @@ pub(super) const RULES: &[Rule] = &[
     ("its tombstone was collected", |s, _| {
         Some(kept(s)?.is_empty() && value(s.reading.writes(s.key?).last()?).is_none())
     }),
-    ("{} is behind nowhere: it supersedes {}.", |s, said| {
+    ("No counter is lower: {} supersedes {}.", |s, said| {
         let writes = s.reading.writes(s.key?);
         let named = |name| writes.iter().filter(move |write| goes_by(s, write, name));
         Some(named(said[0]).any(|later| named(said[1]).any(|earlier| s.reading.supersedes(later, earlier))))

@@ -2,6 +2,7 @@
 
 use super::chips::Chips;
 use super::dial::Dial;
+use super::labels::Row;
 use super::messages::{Course, part};
 use super::partition::Partition;
 use super::routes::{Lane, Link, Routes};
@@ -127,6 +128,11 @@ fn draw_cargo(view: &View<'_>, dial: &Dial, message: &MessageRecord, course: Cou
     let Some(versions) = delivery::carried(content, key) else { return };
     let size = dial.small - 0.5;
     let chip = Chips::of(view, versions, &writes::newest(view.snapshot, key)).row(view, size, size * 11.0);
+    draw_on_line(chip, course, canvas);
+}
+
+/// Draws a chip near the middle of a line, unless it would cover something there.
+fn draw_on_line(chip: Row, course: Course, canvas: &mut Canvas) {
     let is_free = |at: &Point| {
         canvas.placer().heaviest(Rect::new(*at, Size::new(chip.width, chip.height)).grown(2.0))
             < Some(Weight::Solid)
@@ -136,20 +142,25 @@ fn draw_cargo(view: &View<'_>, dial: &Dial, message: &MessageRecord, course: Cou
     }
 }
 
-/// Writes "repair" beside the line of a read repair, which would otherwise look like that of a write.
+/// Writes "repair" beside or on the line of a read repair, which would otherwise look like that of a write.
 fn name_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas) {
-    let label = Label::new(view.word("repair"), Lettering::plain(dial.small - 0.5).bold(), Ink::Text);
-    canvas.place(&label, |placer, size| {
+    let word = view.word("repair");
+    let size = dial.small - 0.5;
+    let label = Label::new(word.clone(), Lettering::plain(size).bold(), Ink::Text);
+    let placed = canvas.place(&label, |placer, size| {
         let beside = |(gap, part)| placer.around(Circle::new(course.at(part), gap), 0.0, size);
         let places = [6.0, 12.0, 18.0].into_iter().flat_map(|gap| [0.5, 0.65, 0.35].map(|part| (gap, part)));
         placer.first_free(places.flat_map(beside))
     });
+    if placed.is_none() && !word.is_empty() {
+        draw_on_line(Row::word(&word, size), course, canvas);
+    }
 }
 
-/// Whether the partition stops a message.
+/// Whether the partition stops a message. It is taken to last where the run is not simulated that far.
 pub(super) fn is_blocked(view: &View<'_>, message: &MessageRecord) -> bool {
     view.snapshot.side(message.envelope.from) != view.snapshot.side(message.envelope.to)
-        && message.fate.is_some_and(|fate| fate.lost == Some(Loss::Cut))
+        && message.fate.is_none_or(|fate| fate.lost == Some(Loss::Cut))
 }
 
 /// The course of a message. One that the partition stops ends at the wall.

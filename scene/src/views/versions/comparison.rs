@@ -87,7 +87,7 @@ impl Comparison {
         if self.are_concurrent {
             return "Each is ahead somewhere: keep both.".to_owned();
         }
-        format!("{} is behind nowhere: it supersedes {}.", self.values[1], self.values[0])
+        format!("No counter is lower: {} supersedes {}.", self.values[1], self.values[0])
     }
 
     pub(super) fn draw(&self, canvas: &mut Canvas) {

@@ -104,10 +104,8 @@ fn of_message(page: &Page, id: MessageId) -> Option<Html> {
 }
 
 fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
-    // The card stays, with the action that undoes this one.
-    let changes = |verb: &str, act: fn(NodeId) -> Act| {
-        let onclick = page.on(Action::Act(act(node)));
-        html! { <button type="button" {onclick}>{ format!("{verb} {name}") }</button> }
+    let returns = |verb: &str, act: fn(NodeId) -> Act| {
+        closing(page, format!("{verb} {name}"), move |page| page.send(Action::Act(act(node))))
     };
     let asks = |verb: &str, writes: bool| {
         closing(page, format!("{verb} {name}"), move |page| {
@@ -122,16 +120,19 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
         })
     };
     match page.with_view(|view| view.state(node)) {
-        NodeState::Down => changes("Restart", Act::Restart),
-        NodeState::Paused => changes("Resume", Act::Resume),
-        NodeState::Left => changes("Join", Act::Join),
+        NodeState::Down => returns("Restart", Act::Restart),
+        NodeState::Paused => returns("Resume", Act::Resume),
+        NodeState::Left => returns("Join", Act::Join),
         NodeState::Up | NodeState::Joining | NodeState::Leaving => {
             let side = cut_off_with(&page.session().snapshot(), node);
             let repairs = closing(page, format!("Repair {name}"), move |page| {
                 page.send(Action::Act(Act::Repair(node)))
             });
+            // A crash starts nothing to watch, so the card stays, with the action that undoes it.
+            let onclick = page.on(Action::Act(Act::Crash(node)));
+            let crashes = html! { <button type="button" {onclick}>{ format!("Crash {name}") }</button> };
             html! {
-                <>{ asks("Put via", true) }{ asks("Get via", false) }{ changes("Crash", Act::Crash) }{ for side.map(cuts) }{ repairs }</>
+                <>{ asks("Put via", true) }{ asks("Get via", false) }{ crashes }{ for side.map(cuts) }{ repairs }</>
             }
         }
     }

@@ -83,8 +83,9 @@ impl Flight<'_> {
         let chips = Chips { is_hint: message.kind() == Kind::Hint, ..Chips::of(view, versions, newest) };
         let values = WIDTHS.map(|letters| chips.row(view, size, letters * size));
         // Without its word, a repair would look like a write.
-        let named = word.filter(|_| message.kind() == Kind::Repair).map(|word| word.above(values[0].clone()));
-        named.into_iter().chain(values).collect()
+        let word = word.filter(|_| message.kind() == Kind::Repair);
+        let named = word.clone().map(|word| word.above(values[0].clone()));
+        named.into_iter().chain(word).chain(values).collect()
     }
 
     /// Its chip, and the part of its line along which that covers nothing. `None` if the line has no room for a chip.
