@@ -1,4 +1,4 @@
-//! The tests that span crates and need no browser. `docs/testing.md` says what each layer shows.
+//! The tests that span crates and need no browser. `docs/contributing/testing.md` says what each layer shows.
 
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -27,7 +27,7 @@ jobs:
         run: grep --fixed-strings --line-regexp "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - uses: ./.github/actions/prepare
       - run: cargo xtask package
-      - name: The binary needs no newer glibc than docs/hosting.md states
+      - name: The binary needs no newer glibc than docs/guides/hosting.md states
         run: |
           needed=$(objdump -T target/release/ringside | grep -o 'GLIBC_[0-9.]*' | cut -d_ -f2 | sort -V | tail -n 1)
           echo "needs glibc $needed"

@@ -169,7 +169,7 @@ fn predict(options: &Options) -> Prediction {
     trials.prediction()
 }
 
-/// The names of the fields are public: see `docs/predict.md`.
+/// The names of the fields are public: see `docs/guides/predict.md`.
 #[derive(Debug, Serialize)]
 struct Report<'a> {
     n: u32,

@@ -1,4 +1,4 @@
-//! Presets: the settings that come closest to Dynamo, Riak and Cassandra. `docs/comparison.md` has their sources.
+//! Presets: the settings that come closest to Dynamo, Riak and Cassandra. `docs/reference/comparison.md` has their sources.
 
 use crate::scenario::ScenarioFile;
 use crate::setup::Setup;

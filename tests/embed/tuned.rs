@@ -1,4 +1,4 @@
-//! The figures of `docs/tuning.md`, with a mouse, a finger and the keyboard. `player/tests/stage/tuned.rs` has their rules.
+//! The figures of `docs/guides/tuning.md`, with a mouse, a finger and the keyboard. `player/tests/stage/tuned.rs` has their rules.
 
 use super::Host;
 use ringside_tests::browser::hand::{Hand, middle};
@@ -7,7 +7,7 @@ use serde_json::json;
 
 /// The manual's fence with this in its first line.
 fn fence(option: &str) -> String {
-    let page = std::fs::read_to_string(root().join("docs/tuning.md"))
+    let page = std::fs::read_to_string(root().join("docs/guides/tuning.md"))
         .expect("the manual has this page")
         .replace('\r', "");
     let mut fences = page.split("```ringside\n").skip(1).filter_map(|part| Some(part.split_once("```")?.0));

@@ -21,7 +21,7 @@ const DOCUMENT: &str = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"
     <ringside-player scenario=\"stale-read\"></ringside-player>";
 
 #[test]
-#[ignore = "needs dist/, Firefox and geckodriver: see docs/testing.md"]
+#[ignore = "needs dist/, Firefox and geckodriver: see docs/contributing/testing.md"]
 fn firefox() {
     let firefox = Engine::firefox();
     a_put_is_played(&firefox);
@@ -30,7 +30,7 @@ fn firefox() {
 }
 
 #[test]
-#[ignore = "needs dist/, WebKitGTK's driver and Xvfb: see docs/testing.md"]
+#[ignore = "needs dist/, WebKitGTK's driver and Xvfb: see docs/contributing/testing.md"]
 fn webkit() {
     let webkit = Engine::webkit();
     a_put_is_played(&webkit);

@@ -9,13 +9,13 @@ use super::tools;
 const VITE: &str = "vite@8.4.5";
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn react() {
     check_app("react", "React", &[VITE, "react@19.3.1", "react-dom@19.3.1"]);
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn vue() {
     check_app("vue", "Vue", &[VITE, "vue@3.5.48", "@vitejs/plugin-vue@6.1.2"]);
 }

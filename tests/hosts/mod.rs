@@ -1,7 +1,7 @@
 //! The player inside documentation tools, as their users embed it.
 //!
-//! Each test builds a small handbook with the snippets of `docs/embedding.md`, by a tool that it installs from its
-//! registry, and uses it in Chromium. See `docs/testing.md` for how to run one.
+//! Each test builds a small handbook with the snippets of `docs/guides/embedding.md`, by a tool that it installs from its
+//! registry, and uses it in Chromium. See `docs/contributing/testing.md` for how to run one.
 
 mod frameworks;
 mod package;
@@ -19,7 +19,7 @@ use reader::Reader;
 use ringside_tests::browser::keys;
 
 #[test]
-#[ignore = "needs dist/, Chromium, npm and Python: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium, npm and Python: see docs/contributing/testing.md"]
 fn mkdocs() {
     let bin = tools::python("mkdocs", &["mkdocs==1.6.1", "mkdocs-material==9.8.2"]);
     let book = Project::new("mkdocs", "MkDocs with Material").with_fence("docs/page.md").with_package();
@@ -28,7 +28,7 @@ fn mkdocs() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium, npm and Python: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium, npm and Python: see docs/contributing/testing.md"]
 fn sphinx() {
     let bin = tools::python("sphinx", &["sphinx==9.0.4", "furo==2025.12.19"]);
     let book = Project::new("sphinx", "Sphinx").with_package();
@@ -37,7 +37,7 @@ fn sphinx() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn vitepress() {
     let program = tools::npm_program(&tools::npm("vitepress", &["vitepress@1.6.4"]), "vitepress");
     for heading in ["VitePress", "VitePress with a hosted site"] {
@@ -48,7 +48,7 @@ fn vitepress() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn docusaurus() {
     let packages =
         ["@docusaurus/core@3.10.2", "@docusaurus/preset-classic@3.10.2", "react@19.3.1", "react-dom@19.3.1"];
@@ -63,7 +63,7 @@ fn docusaurus() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn starlight() {
     let packages = ["astro@5.14.1", "@astrojs/starlight@0.36.0"];
     let program = tools::npm_program(&tools::npm("starlight", &packages), "astro");
@@ -81,7 +81,7 @@ fn starlight() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn mdbook() {
     let program = tools::cargo("mdbook", "0.5.4");
     let book = Project::new("mdbook", "mdBook").with_fence("src/page.md").with_package();
@@ -90,7 +90,7 @@ fn mdbook() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn reveal() {
     let library = tools::npm("reveal", &["reveal.js@6.0.2"]).join("node_modules/reveal.js/dist");
     let deck = Project::new("reveal", "reveal.js").with_fence("slides.md").with_package();

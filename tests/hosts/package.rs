@@ -23,7 +23,7 @@ impl Consumer {
             let entry = entry.expect("an entry");
             fs::copy(entry.path(), project.0.join(entry.file_name())).expect("a file");
         }
-        for (file, text) in snippets(&manual("package.md"), "A cluster in JavaScript") {
+        for (file, text) in snippets(&manual("reference/package.md"), "A cluster in JavaScript") {
             project.write(&file, &text);
         }
         project
@@ -51,7 +51,7 @@ impl Drop for Consumer {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/testing.md"]
+#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn the_tarball_works_in_node_typescript_and_vite() {
     let project = Consumer::new();
     let executable = install_player(&project.0);

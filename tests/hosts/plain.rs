@@ -7,7 +7,7 @@ use super::project::Project;
 use super::reader::{PLAYERS, Reader};
 
 #[test]
-#[ignore = "needs dist/ and Chromium: see docs/testing.md"]
+#[ignore = "needs dist/ and Chromium: see docs/contributing/testing.md"]
 fn page() {
     let book = Project::new("page", "Any page");
     book.as_it_is();
@@ -18,7 +18,7 @@ fn page() {
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: see docs/testing.md"]
+#[ignore = "needs dist/ and Chromium: see docs/contributing/testing.md"]
 fn frame() {
     let book = Project::new("frame", "Where scripts are not allowed");
     book.as_it_is();
@@ -29,7 +29,7 @@ fn frame() {
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: see docs/testing.md"]
+#[ignore = "needs dist/ and Chromium: see docs/contributing/testing.md"]
 fn a_player_follows_its_block() {
     let html = "<!doctype html><script type=module src=ringside.js></script>\
                 <main><pre id=block><code id=code class=language-ringside>ringside = 1<br>cluster.nodes = 4</code></pre></main>";

@@ -1,4 +1,4 @@
-//! A small handbook in the source form of a documentation tool, with the snippets of `docs/embedding.md` in it.
+//! A small handbook in the source form of a documentation tool, with the snippets of `docs/guides/embedding.md` in it.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ pub(crate) struct Project {
 }
 
 impl Project {
-    /// Writes the project of `tests/hosts/NAME/`, with the snippets that `docs/embedding.md` has under `heading`.
+    /// Writes the project of `tests/hosts/NAME/`, with the snippets that `docs/guides/embedding.md` has under `heading`.
     pub(crate) fn new(name: &str, heading: &'static str) -> Self {
         // Below the tool, where Node.js looks for packages.
         let folder = root().join("target").join("hosts").join(name).join("handbook");
@@ -38,8 +38,8 @@ impl Project {
         let (site, player) = (Site::start(&out, &[]), Site::start(&dist(), &[]));
         let project = Self { source, out, site, player, heading };
         project.copy(&root().join("tests").join("hosts").join(name), Path::new(""));
-        let snippets = snippets(&manual("embedding.md"), heading);
-        assert!(!snippets.is_empty(), "docs/embedding.md has files under {heading:?}");
+        let snippets = snippets(&manual("guides/embedding.md"), heading);
+        assert!(!snippets.is_empty(), "docs/guides/embedding.md has files under {heading:?}");
         for (file, text) in snippets {
             project.add(Path::new(&file), &text);
         }
@@ -48,7 +48,7 @@ impl Project {
 
     /// Appends the manual's example of a fence to a Markdown file.
     pub(crate) fn with_fence(self, file: &str) -> Self {
-        let (_, fence) = snippets(&manual("embedding.md"), "Write a fence").remove(0);
+        let (_, fence) = snippets(&manual("guides/embedding.md"), "Write a fence").remove(0);
         self.add(Path::new(file), &fence);
         self
     }
@@ -56,7 +56,7 @@ impl Project {
     /// Installs the npm package, runs the manual's commands for this tool, and checks the documents.
     pub(crate) fn with_package(self) -> Self {
         let executable = install_player(&self.source);
-        for line in section(&manual("embedding.md"), self.heading) {
+        for line in section(&manual("guides/embedding.md"), self.heading) {
             if let Some(arguments) = line.strip_prefix("npx ringside-player ") {
                 self.run(Command::new(&executable).args(arguments.split(' ')));
             }

@@ -1,5 +1,5 @@
 //! Generated stories test the pictures, as the swarm tests the protocol: what each view states must agree with a separate
-//! reading of the trace, and its texts must be legible. `docs/testing.md` says how to run other seeds.
+//! reading of the trace, and its texts must be legible. `docs/contributing/testing.md` says how to run other seeds.
 
 #![expect(
     clippy::wildcard_enum_match_arm,

@@ -1,4 +1,4 @@
-//! Generates `static/preview.png`, the link preview: the project's name beside the figure of the first visit. `docs/testing.md`
+//! Generates `static/preview.png`, the link preview: the project's name beside the figure of the first visit. `docs/contributing/testing.md`
 //! says when to regenerate it.
 
 use ringside_tests::browser::{Browser, Site, dist, root};

@@ -18,6 +18,6 @@ pub fn own_cluster() -> String {
 /// The Rust examples of the README and the manual compile and run.
 #[cfg(doctest)]
 #[doc = include_str!("../../README.md")]
-#[doc = include_str!("../../docs/library.md")]
+#[doc = include_str!("../../docs/guides/library.md")]
 #[derive(Debug)]
 pub struct Pages;

@@ -39,8 +39,8 @@ fn scenario_files_types_and_the_manual_know_every_view() {
         "VIEWS in sim/src/scenario/format.rs"
     );
     assert_eq!(quoted(&between("web/package/types/index.d.ts", "type View =", ";"), '"'), views);
-    let attribute = between("docs/player.md", "| `view` |", "\n");
-    assert!(views.is_subset(&quoted(&attribute, '`')), "docs/player.md: {attribute}");
+    let attribute = between("docs/reference/player.md", "| `view` |", "\n");
+    assert!(views.is_subset(&quoted(&attribute, '`')), "docs/reference/player.md: {attribute}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: runs benchmarks, and writes their tables into `docs/performance.md`.
+//! `cargo xtask bench`: runs benchmarks, and writes their tables into `docs/contributing/performance.md`.
 
 use std::fs;
 use std::process::Command;
@@ -32,7 +32,7 @@ pub(crate) fn measure(tools: &mut Toolbox, names: &[String]) -> Result<(), Failu
         page::build(tools)?;
         tools.for_browser()?;
     }
-    let document = tools.root().join("docs").join("performance.md");
+    let document = tools.root().join("docs/contributing/performance.md");
     for name in all {
         let table = table(tools, name)?;
         print!("{table}");
@@ -78,7 +78,7 @@ fn machine() -> String {
 /// The document with a new table of this benchmark.
 fn with_table(document: &str, name: &str, table: &str) -> Result<String, Failure> {
     let begin = format!("<!-- bench {name} -->");
-    let missing = || Failure::failed(format!("docs/performance.md needs the lines {begin} and {END}"));
+    let missing = || Failure::failed(format!("docs/contributing/performance.md needs the lines {begin} and {END}"));
     let (before, rest) = document.split_once(&begin).ok_or_else(missing)?;
     let (_, after) = rest.split_once(END).ok_or_else(missing)?;
     Ok(format!("{before}{begin}\n{table}\n{END}{after}"))
@@ -98,7 +98,7 @@ mod tests {
     #[test]
     fn the_document_has_a_place_for_every_benchmark() {
         for name in WITHOUT_PAGE.iter().chain(&WITH_PAGE) {
-            assert!(with_table(include_str!("../../docs/performance.md"), name, "").is_ok(), "{name}");
+            assert!(with_table(include_str!("../../docs/contributing/performance.md"), name, "").is_ok(), "{name}");
         }
     }
 }

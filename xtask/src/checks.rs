@@ -34,7 +34,7 @@ struct Step {
     /// Its name for `--only`.
     name: &'static str,
     what: &'static str,
-    /// Its rough time on 2 cores: in a fresh clone, as `docs/testing.md` measures it, and when everything is compiled.
+    /// Its rough time on 2 cores: in a fresh clone, as `docs/contributing/testing.md` measures it, and when everything is compiled.
     minutes: [u32; 2],
     /// Whether `--quick` runs it.
     quick: bool,
@@ -227,7 +227,7 @@ fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failur
             tests.choose("engines", &[engine])?;
         } else {
             skipped
-                .push(format!("{engine}: the browser or its driver is not installed; see docs/testing.md"));
+                .push(format!("{engine}: the browser or its driver is not installed; see docs/contributing/testing.md"));
         }
     }
     // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.

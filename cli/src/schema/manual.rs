@@ -1,4 +1,4 @@
-//! The tables of `docs/scenario-format.md`, made from the keys of the format.
+//! The tables of `docs/reference/scenario-format.md`, made from the keys of the format.
 //!
 //! `RINGSIDE_WRITE=1 cargo test -p ringside manual` regenerates them.
 
@@ -6,7 +6,7 @@ use ringside_sim::Setup;
 use ringside_sim::scenario::format;
 use ringside_sim::vocabulary::{Key, Shape, aliases};
 
-const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/scenario-format.md");
+const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/scenario-format.md");
 
 /// The table between `<!-- NAME -->` and `<!-- end -->`.
 fn table(name: &str) -> String {

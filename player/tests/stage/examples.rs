@@ -1,4 +1,4 @@
-//! The figures of `docs/examples.md`, drawn from that page's own fences, and other placed rings and small trees.
+//! The figures of `docs/guides/examples.md`, drawn from that page's own fences, and other placed rings and small trees.
 //!
 //! `RINGSIDE_WRITE=1 cargo test -p ringside-player examples` writes the pictures of that page.
 
@@ -47,7 +47,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 16] = [
 
 /// Each fence, with the name of the picture that follows it.
 fn fences() -> Vec<(String, String)> {
-    let page = fs::read_to_string(format!("{DOCS}/examples.md"))
+    let page = fs::read_to_string(format!("{DOCS}/guides/examples.md"))
         .expect("the manual has this page")
         .replace('\r', "");
     let named = |part: &str| {

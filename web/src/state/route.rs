@@ -1,4 +1,4 @@
-//! The contents of a link's fragment: `#s=<name>` or a share link, `#v1.…`, and parts such as `&at=120ms`. docs/page.md lists them.
+//! The contents of a link's fragment: `#s=<name>` or a share link, `#v1.…`, and parts such as `&at=120ms`. docs/guides/page.md lists them.
 
 use super::Depth;
 use crate::scenarios;

@@ -12,7 +12,7 @@ use crate::tools::{Toolbox, copy, works};
 pub(super) fn write(tools: &Toolbox, profile: Profile, folder: &Path) -> Result<(), Failure> {
     let folder = folder.join("editor");
     // A site generator that hosts the page would turn a Markdown file into a page of its own.
-    copy(&tools.root().join("docs/examples.md"), &folder.join("examples.txt"))?;
+    copy(&tools.root().join("docs/guides/examples.md"), &folder.join("examples.txt"))?;
     if profile == Profile::Debug && !(works(Path::new("node")) && tools.for_editor().is_ok()) {
         println!("the Editor is a plain text area: CodeMirror needs Node.js and the packages of web/editor");
         return Ok(());

@@ -31,7 +31,7 @@ const SOURCES: [&str; 15] = [
     "web/src",
     "web/editor/codemirror.js",
     "web/editor/package-lock.json",
-    "docs/examples.md",
+    "docs/guides/examples.md",
 ];
 /// The time between two looks at the sources.
 const POLL: Duration = Duration::from_secs(1);

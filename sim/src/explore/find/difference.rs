@@ -1,4 +1,4 @@
-//! Detects when a counterexample depends on a rule that the store of its preset does not share. `docs/comparison.md` lists
+//! Detects when a counterexample depends on a rule that the store of its preset does not share. `docs/reference/comparison.md` lists
 //! these rules.
 //!
 //! A counterexample has no needless step, so a fault that is in it is a part of its cause.

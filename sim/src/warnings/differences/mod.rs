@@ -1,4 +1,4 @@
-//! Warnings about rules in which Cassandra or Riak differs, once such a rule has taken effect. `docs/comparison.md` lists them.
+//! Warnings about rules in which Cassandra or Riak differs, once such a rule has taken effect. `docs/reference/comparison.md` lists them.
 
 mod hint_window;
 mod ranges;
