@@ -9,4 +9,5 @@ mod embed;
 mod engines;
 mod gallery;
 mod hosts;
+mod manual;
 mod preview;

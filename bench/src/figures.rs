@@ -39,7 +39,8 @@ const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelecto
 
 /// Uses each figure with `tune` in the manual.
 pub(crate) fn controls(table: &mut Table) {
-    let manual = std::fs::read_to_string(root().join("docs/guides/tuning.md")).expect("the manual has this page");
+    let manual =
+        std::fs::read_to_string(root().join("docs/guides/tuning.md")).expect("the manual has this page");
     let fences = manual.split("```ringside\n").skip(1).filter_map(|part| Some(part.split_once("```")?.0));
     let fences: Vec<&str> = fences.filter(|fence| fence.starts_with("#:player tune=")).collect();
     let blocks: String = fences.iter().map(|fence| format!("<pre class='ringside'>{fence}</pre>")).collect();

@@ -13,6 +13,9 @@ const VISITS: usize = 5;
 /// The factor by which the CPU is throttled.
 const SLOWER: u32 = 4;
 
+/// A slow line: bits per second, and the round trip in milliseconds.
+pub(crate) const SLOW_LINE: (f64, f64) = (1_600_000.0, 150.0);
+
 /// A first visit with one click.
 struct Click {
     /// The row of the table, and its budget in milliseconds.
@@ -33,12 +36,8 @@ const GET: Click = Click {
     button: "#first .request button:last-child",
     answer: ["#app .sentence", "gets cart"],
 };
-const SLOW_GET: Click = Click {
-    row: "on a slow line: answer to *Get*, median",
-    budget: 9_000.0,
-    network: (1_600_000.0, 150.0),
-    ..GET
-};
+const SLOW_GET: Click =
+    Click { row: "on a slow line: answer to *Get*, median", budget: 9_000.0, network: SLOW_LINE, ..GET };
 const SLOW_NEXT: Click = Click {
     row: "on a slow line: answer to *Next*, median",
     budget: 2_250.0,
@@ -70,16 +69,21 @@ pub(crate) fn visits(table: &mut Table) {
     fs::remove_dir_all(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
 }
 
-/// The milliseconds until the figure appears, and until the click is answered.
-fn visit(site: &Site, click: &Click) -> (f64, f64) {
+/// A new browser with a slow CPU, on this network.
+pub(crate) fn throttled((speed, latency): (f64, f64)) -> Browser {
     let page = Browser::in_real_time();
-    let (speed, latency) = click.network;
     page.cdp("Network.enable", &json!({}));
     let conditions = json!({ "offline": false, "latency": latency, "downloadThroughput": speed / 8.0, "uploadThroughput": speed / 8.0 });
     page.cdp("Network.emulateNetworkConditions", &conditions);
+    page.throttle_cpu(SLOWER);
+    page
+}
+
+/// The milliseconds until the figure appears, and until the click is answered.
+fn visit(site: &Site, click: &Click) -> (f64, f64) {
+    let page = throttled(click.network);
     let source = format!("({HOOK})({}, {})", json!(click.button), json!(click.answer));
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }));
-    page.throttle_cpu(SLOWER);
     page.open_raw(&site.url(""));
     let painted = "performance.getEntriesByName('first-contentful-paint')[0]?.startTime";
     page.wait_until("answered", &format!("window.answered && {painted}"));
@@ -88,17 +92,23 @@ fn visit(site: &Site, click: &Click) -> (f64, f64) {
 }
 
 /// A copy of the page with a compressed file beside each one, which the server sends in its place.
-fn compressed(page: &Path) -> PathBuf {
+pub(crate) fn compressed(page: &Path) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("ringside-load-{}", std::process::id()));
-    let made = fs::create_dir_all(&folder).and_then(|()| fs::read_dir(page)).and_then(|entries| {
-        for entry in entries {
-            let path = entry?.path();
-            let Some(name) = path.file_name().filter(|_| path.is_file()) else { continue };
-            fs::copy(&path, folder.join(name))?;
-            fs::write(folder.join(format!("{}.gz", name.to_string_lossy())), gzip(&path))?;
-        }
-        Ok(())
-    });
-    made.unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
+    compress(page, &folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
     folder
+}
+
+fn compress(from: &Path, to: &Path) -> std::io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        let copy = to.join(entry.file_name());
+        if entry.path().is_dir() {
+            compress(&entry.path(), &copy)?;
+        } else {
+            fs::copy(entry.path(), &copy)?;
+            fs::write(format!("{}.gz", copy.display()), gzip(&copy))?;
+        }
+    }
+    Ok(())
 }

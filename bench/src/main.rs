@@ -7,6 +7,7 @@
 mod figures;
 mod growth;
 mod load;
+mod manual;
 mod native;
 mod page;
 mod runs;
@@ -74,6 +75,9 @@ fn main() -> ExitCode {
     }
     if wanted("topics") {
         topics::measure(&mut table);
+    }
+    if wanted("manual") {
+        manual::article(&mut table);
     }
     if wanted("editor") {
         page::keystrokes(&mut table);

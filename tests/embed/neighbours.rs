@@ -76,7 +76,8 @@ fn print_is_light_whole_and_without_controls() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_manuals_call_to_a_frame_is_answered() {
-    let example = include_str!("../../docs/reference/player.md").rsplit("```").nth(1).expect("the page ends with it");
+    let example =
+        include_str!("../../docs/reference/player.md").rsplit("```").nth(1).expect("the page ends with it");
     let host = Host::open(&example.replace("https://example.org/ringside/", "RINGSIDE/"));
     host.page.wait_until("the answer comes", "unasked.id === 7 && unasked.value === 'op1'");
     host.page.assert_no_errors();

@@ -159,6 +159,12 @@ test("copy replaces an earlier release and keeps the author's files", () => {
   assert.deepEqual([old, own, "static/ringside/embed.html"].map(existsSync), [false, true, true]);
 });
 
+test("a copy has no manual, and links to none", () => {
+  assert.equal(run("copy", "plain/ringside").status, 0);
+  assert.equal(existsSync("plain/ringside/manual"), false);
+  assert.doesNotMatch(readFileSync("plain/ringside/index.html", "utf8"), /manual\//);
+});
+
 test("bad usage is one line and status 2", () => {
   const file = write("usage.toml", SCENARIO);
   for (const [args, message] of [

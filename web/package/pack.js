@@ -2,7 +2,7 @@
 // Run `npm ci` here first.
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, relative } from "node:path";
 
 const SOURCES = [
   "README.md", "index.js", "node.js", "element.js", "cli", "types",
@@ -34,7 +34,9 @@ const lock = JSON.parse(readFileSync(new URL("package-lock.json", import.meta.ur
 for (const [path, { inBundle }] of Object.entries(lock.packages)) {
   if (inBundle) cpSync(new URL(path, import.meta.url), join(folder, path), { recursive: true });
 }
-cpSync(dist, join(folder, "site"), { recursive: true });
+// The package is for other people's documentation, so it has no manual, and its page links to none.
+cpSync(dist, join(folder, "site"), { recursive: true, filter: (source) => relative(dist, source) !== "manual" });
+writeFileSync(join(folder, "site", "index.html"), replaced(join(dist, "index.html"), '<link rel="help" href="manual/">', ""));
 
 /** @type {{ glue: string, wasm: string }} */
 const release = JSON.parse(readFileSync(join(dist, "release.json"), "utf8"));

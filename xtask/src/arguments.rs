@@ -14,10 +14,11 @@ usage: cargo xtask COMMAND
   serve [--release] [--port N]  build the page and serve it at http://127.0.0.1:8080/
   test [--quick]                everything CI runs; --quick leaves out the browser
   test --only STEP [TEST]...    one of its steps; of native and browser, also single tests or modules
-  build                         the page to host, into dist/
+  build                         the page to host and its manual, into dist/
+  manual                        only the manual again, into dist/manual/
   package                       the npm package, the site as a zip and the command line, into target/package/
   bench [NAME]...               what the page and the simulator cost: load, native, growth, search, guarantees,
-                                small, large, editor, seeks, topics, wasm, peers; all by default
+                                small, large, editor, seeks, topics, manual, wasm, peers; all by default
   hosts [NAME]...               the player inside docusaurus, mdbook, mkdocs, reveal, sphinx, starlight, vitepress, react, vue; all by default
   figures                       the pictures of README and docs, into docs/
   gallery                       every view of the page in both themes and two sizes, into target/gallery
@@ -39,6 +40,8 @@ pub(crate) enum Command {
     Test(Scope),
     /// The page to host.
     Build,
+    /// The manual of the page that is built.
+    Manual,
     /// The files of a release.
     Package,
     /// The benchmarks.
@@ -113,6 +116,7 @@ fn named(word: &str) -> Result<Command, Failure> {
         "help" => Command::Help,
         "test" => Command::Test(Scope::All),
         "build" => Command::Build,
+        "manual" => Command::Manual,
         "package" => Command::Package,
         "bench" => Command::Bench { names: Vec::new() },
         "hosts" => Command::Hosts { names: Vec::new() },

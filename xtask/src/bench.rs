@@ -11,7 +11,8 @@ use crate::tools::Toolbox;
 /// The benchmarks that measure the simulator alone.
 const WITHOUT_PAGE: [&str; 4] = ["peers", "growth", "native", "search"];
 /// Those that need the page and a browser.
-const WITH_PAGE: [&str; 8] = ["editor", "guarantees", "load", "small", "large", "seeks", "topics", "wasm"];
+const WITH_PAGE: [&str; 9] =
+    ["editor", "guarantees", "load", "manual", "small", "large", "seeks", "topics", "wasm"];
 /// The end of a table in the document. `<!-- bench NAME -->` is its beginning.
 const END: &str = "<!-- end -->";
 
@@ -78,7 +79,8 @@ fn machine() -> String {
 /// The document with a new table of this benchmark.
 fn with_table(document: &str, name: &str, table: &str) -> Result<String, Failure> {
     let begin = format!("<!-- bench {name} -->");
-    let missing = || Failure::failed(format!("docs/contributing/performance.md needs the lines {begin} and {END}"));
+    let missing =
+        || Failure::failed(format!("docs/contributing/performance.md needs the lines {begin} and {END}"));
     let (before, rest) = document.split_once(&begin).ok_or_else(missing)?;
     let (_, after) = rest.split_once(END).ok_or_else(missing)?;
     Ok(format!("{before}{begin}\n{table}\n{END}{after}"))
@@ -98,7 +100,10 @@ mod tests {
     #[test]
     fn the_document_has_a_place_for_every_benchmark() {
         for name in WITHOUT_PAGE.iter().chain(&WITH_PAGE) {
-            assert!(with_table(include_str!("../../docs/contributing/performance.md"), name, "").is_ok(), "{name}");
+            assert!(
+                with_table(include_str!("../../docs/contributing/performance.md"), name, "").is_ok(),
+                "{name}"
+            );
         }
     }
 }

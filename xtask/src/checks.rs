@@ -219,15 +219,16 @@ fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failur
         scope.tests().iter().try_for_each(|path| tests.choose_path(path))?;
         return tests.run(tools);
     }
-    for suite in ["budget", "e2e", "embed"] {
+    for suite in ["budget", "e2e", "embed", "manual"] {
         tests.choose(suite, &[])?;
     }
     for engine in ["firefox", "webkit"] {
         if engines.contains(&engine) {
             tests.choose("engines", &[engine])?;
         } else {
-            skipped
-                .push(format!("{engine}: the browser or its driver is not installed; see docs/contributing/testing.md"));
+            skipped.push(format!(
+                "{engine}: the browser or its driver is not installed; see docs/contributing/testing.md"
+            ));
         }
     }
     // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.

@@ -48,6 +48,7 @@ fn run() -> Result<(), Failure> {
         }
         Command::Test(scope) => checks::test(&mut tools, &scope),
         Command::Build => page::build(&mut tools),
+        Command::Manual => page::build_manual(&mut tools),
         Command::Package => package::build(&mut tools),
         Command::Bench { names } => bench::measure(&mut tools, &names),
         Command::Hosts { names } => steps::hosts(&mut tools, &names),
@@ -57,6 +58,7 @@ fn run() -> Result<(), Failure> {
         Command::Gallery => steps::gallery(&mut tools),
         Command::Tools => {
             tools.for_release()?;
+            tools.for_manual()?;
             tools.for_browser()
         }
     }

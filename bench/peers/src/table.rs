@@ -66,7 +66,7 @@ impl Row {
 
 /// Prints the listed rows as a Markdown table, and the others to stderr.
 pub(crate) fn print(rows: &[Row]) {
-    println!("| work | Ringside | peer | | baseline | relative speed |");
+    println!("| work | Ringside | peer | which peer | baseline | relative speed |");
     println!("|---|---|---|---|---|---|");
     for row in rows {
         if row.is_listed() {

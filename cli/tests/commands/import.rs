@@ -57,7 +57,10 @@ fn results_name_an_assumed_factor_and_the_nodes_that_are_down() {
 fn the_manual_shows_the_availability_of_the_example() {
     let text = piped(&["ring", "-"], &piped(&["import", STATUS], b"").stdout).stdout;
     let text = String::from_utf8(text).unwrap();
-    assert!(text.contains("down") && include_str!("../../../docs/guides/availability.md").contains(&text), "{text}");
+    assert!(
+        text.contains("down") && include_str!("../../../docs/guides/availability.md").contains(&text),
+        "{text}"
+    );
 }
 
 #[test]

@@ -23,7 +23,9 @@ fn file(name: &str) -> String {
 fn every_built_in_scenario_goes_there_and_back() {
     for (name, text) in builtins() {
         let link = printed(&["link", &crate::builtin_file(name)]);
-        assert!(link.starts_with("#v1.") && link.ends_with('\n') && link.len() < 220, "{link}");
+        // A link refers to the built-in steps, but carries the preloaded data itself.
+        let data = ScenarioFile::parse(text).unwrap().data().len();
+        assert!(link.starts_with("#v1.") && link.ends_with('\n') && link.len() < 220 + 8 * data, "{link}");
         let back = printed(&["unlink", link.trim()]);
         assert_eq!(ScenarioFile::parse(&back), ScenarioFile::parse(text), "{name}:\n{back}");
         assert_eq!(printed(&["unlink", &format!("https://x.org/#s={name}&at=5ms")]), back);

@@ -13,6 +13,7 @@ mod render;
 mod ring;
 mod run;
 mod swarm;
+mod tutorial;
 
 use std::io::Write;
 use std::process::{Command, Output, Stdio};

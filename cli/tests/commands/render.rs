@@ -220,7 +220,7 @@ fn a_bare_figure_has_no_generated_sentence() {
         ("stale-read", "--versus=r=2 w=2", "Fresh read", "R = 2, W = 2<"),
         ("siblings", "--view=versions", "concurrent", "bread<"),
         ("anti-entropy", "--view=merkle", "compared", "basket<"),
-        ("who-says-it-is-down", "--view=gossip", "heartbeat", "threshold"),
+        ("who-says-it-is-down", "--view=gossip", "although it is running", "threshold"),
         ("a-node-joins", "--view=rebalancing", "has joined", "F<"),
     ] {
         let [full, bare] = ["--bare=false", "--bare"].map(|bare| {

@@ -1,12 +1,13 @@
-//! The figures of `docs/guides/examples.md`, drawn from that page's own fences, and other placed rings and small trees.
+//! The figures of the manual, drawn from its own fences and players, and other placed rings and small trees.
 //!
-//! `RINGSIDE_WRITE=1 cargo test -p ringside-player examples` writes the pictures of that page.
+//! `RINGSIDE_WRITE=1 cargo test -p ringside-player examples` writes their pictures.
 
 use crate::common::{described, look, texts};
 use crate::pictures::collisions;
 use ringside_player::Session;
 use ringside_scene::figure::Request;
 use ringside_scene::{Size, StageView};
+use ringside_sim::scenario::builtin;
 use ringside_sim::{Recording, ScenarioFile};
 use std::fs;
 
@@ -73,6 +74,15 @@ fn rendered(fence: &str, room: Size) -> String {
         .expect("it has a figure")
 }
 
+fn assert_is_stored(name: &str, svg: &str) {
+    let path = format!("{DOCS}/{name}");
+    if std::env::var_os("RINGSIDE_WRITE").is_some() {
+        fs::write(&path, svg).expect("the manual can be written");
+    }
+    let stored = fs::read_to_string(&path).expect("the manual has this picture");
+    assert!(stored.replace('\r', "") == svg, "{path} is outdated; set RINGSIDE_WRITE=1");
+}
+
 fn svg_texts(svg: &str) -> Vec<&str> {
     svg.split("</text>").filter_map(|part| Some(part.rsplit_once('>')?.1)).collect()
 }
@@ -115,14 +125,33 @@ fn the_examples_of_incidents_leave_nothing_out_and_do_not_differ_from_cassandra(
 #[test]
 fn the_pictures_of_the_page_are_those_of_its_fences() {
     for (name, fence) in fences() {
-        let (path, svg) = (format!("{DOCS}/figures/example-{name}.svg"), rendered(&fence, ROOMS[0]));
-        if std::env::var_os("RINGSIDE_WRITE").is_some() {
-            fs::write(&path, &svg).unwrap();
+        assert_is_stored(&format!("figures/example-{name}.svg"), &rendered(&fence, ROOMS[0]));
+    }
+}
+
+#[test]
+fn the_picture_of_the_readme_is_that_of_its_fence() {
+    let readme = include_str!("../../../README.md").replace('\r', "");
+    let (fence, _) = readme.split_once("```ringside\n").unwrap().1.split_once("```").unwrap();
+    assert_is_stored("figures/readme.svg", &rendered(fence, Size { width: 440.0, height: 340.0 }));
+}
+
+#[test]
+fn each_player_of_the_article_has_one_control_and_its_own_picture() {
+    let article = fs::read_to_string(format!("{DOCS}/how-it-works.md")).unwrap();
+    let players: Vec<&str> = article.split("<ringside-player").skip(1).collect();
+    assert_eq!(players.len(), 10);
+    for player in players {
+        let (tag, inside) = player.split_once('>').unwrap();
+        let value = |name| tag.split_once(&format!(" {name}=\"")).expect(name).1.split_once('"').unwrap().0;
+        let file = ScenarioFile::parse(builtin(value("scenario")).expect(tag)).unwrap();
+        assert!(!file.lesson_tune().is_empty() && !value("tune").contains(','), "{tag}");
+        assert!(inside.trim_start().starts_with(&format!("<img src=\"{}\"", value("figure"))), "{tag}");
+        let mut request = Request::default();
+        for name in ["at", "view", "tune"] {
+            request.set(name, value(name)).unwrap();
         }
-        assert!(
-            fs::read_to_string(&path).unwrap().replace('\r', "") == svg,
-            "{path} is outdated; set RINGSIDE_WRITE=1"
-        );
+        assert_is_stored(value("figure"), &request.svg(&mut Recording::open(file, Vec::new())).unwrap());
     }
 }
 

@@ -3,6 +3,7 @@
 //! xtask does not call trunk: where trunk cannot be downloaded, compiling it takes longer than all the rest.
 
 mod editor;
+mod manual;
 mod serve;
 mod template;
 mod wasm;
@@ -40,15 +41,25 @@ impl Profile {
     }
 }
 
-/// Builds the page to host into `dist/`; its URLs are relative, so it works under any path.
+/// Builds the page to host into `dist/`, with the manual; its URLs are relative, so it works under any path.
 ///
 /// # Errors
 /// When a tool is missing or the page does not build.
 pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
     let (profile, dist) = (Profile::ready(tools, true)?, tools.root().join("dist"));
     assemble(tools, profile, &dist)?;
+    manual::write(tools, &dist)?;
     println!("the page is in {}", dist.display());
     Ok(())
+}
+
+/// Builds only the manual again, beside the page in `dist/`.
+///
+/// # Errors
+/// When there is no page, or the manual does not build.
+pub(crate) fn build_manual(tools: &mut Toolbox) -> Result<(), Failure> {
+    let dist = tools.root().join("dist");
+    manual::write(tools, &dist)
 }
 
 /// Builds the page where trunk expects it; see `Trunk.toml`.

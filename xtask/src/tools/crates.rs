@@ -1,4 +1,4 @@
-//! The tools that are Rust programs: the wasm-bindgen command line and geckodriver.
+//! The tools that are Rust programs: the wasm-bindgen command line, mdBook and geckodriver.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -45,6 +45,19 @@ pub(super) fn geckodriver() -> Crate {
         why: "drives Firefox",
         archive: None,
         options: &["--locked"],
+    }
+}
+
+/// mdBook, with search and without its server. Its releases publish no checksum, so it is built from source.
+pub(super) fn mdbook() -> Crate {
+    Crate {
+        name: "mdbook",
+        folder: "mdbook",
+        version: "0.5.4".to_owned(),
+        programs: &["mdbook"],
+        why: "builds the manual",
+        archive: None,
+        options: &["--locked", "--no-default-features", "--features=search"],
     }
 }
 

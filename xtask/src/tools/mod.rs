@@ -124,6 +124,14 @@ impl Toolbox {
         Ok(())
     }
 
+    /// Makes mdBook ready.
+    ///
+    /// # Errors
+    /// As [`Toolbox::for_page`].
+    pub(crate) fn for_manual(&mut self) -> Result<(), Failure> {
+        crates::mdbook().ready(self)
+    }
+
     /// A call of wasm-opt, which [`Toolbox::for_release`] has made ready.
     pub(crate) fn wasm_opt(&self) -> Command {
         Command::new(self.ready.wasm_opt.as_ref().expect("the tools of a release are ready"))
@@ -322,7 +330,8 @@ pub(crate) fn output(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<S
 
 /// Whether `program --version` has `version` as one of its words.
 fn is_version(program: &Path, version: &str) -> bool {
-    output(program, &["--version"]).is_some_and(|text| text.split_whitespace().any(|word| word == version))
+    let names_it = |word: &str| word.trim_start_matches('v') == version;
+    output(program, &["--version"]).is_some_and(|text| text.split_whitespace().any(names_it))
 }
 
 #[cfg(test)]

@@ -121,13 +121,24 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
             }
             <button type="button" onclick={shows(UiAction::Glossary(true))}>{ "Glossary" }</button>
             <button type="button" onclick={shows(UiAction::Help(true))}>{ "Keys and terms" }</button>
-            if let Some(source) = SOURCE.filter(|url| !url.is_empty()).map(|url| url.trim_end_matches('/')) {
-                <p class="menu-links">
-                    <a href={format!("{source}/tree/HEAD/docs")} target="_blank" rel="noopener">{ "Manual" }</a>
-                    <a href={source} target="_blank" rel="noopener">{ "Source" }</a>
-                </p>
-            }
+            { links() }
         </>
+    }
+}
+
+/// The links to the manual and to the source, where the build has them.
+fn links() -> Html {
+    let help =
+        web_sys::window().and_then(|window| window.document()?.query_selector("link[rel=help]").ok()?);
+    let manual = help.and_then(|link| link.get_attribute("href"));
+    let source = SOURCE.filter(|url| !url.is_empty());
+    html! {
+        if manual.is_some() || source.is_some() {
+            <p class="menu-links">
+                if let Some(href) = manual { <a {href} target="_blank" rel="noopener">{ "Manual" }</a> }
+                if let Some(href) = source { <a {href} target="_blank" rel="noopener">{ "Source" }</a> }
+            </p>
+        }
     }
 }
 

@@ -1,0 +1,45 @@
+//! Every link and picture of the built manual leads to a file of the site, and to an element of it.
+
+use super::{files, read};
+use ringside_tests::browser::dist;
+use std::path::Path;
+
+/// The values of the attributes that name a file. Code is no markup: its angle brackets are escaped.
+fn targets(html: &str) -> Vec<&str> {
+    let tags = html.split('<').filter_map(|part| Some(part.split_once('>')?.0));
+    let values = tags.flat_map(|tag| {
+        [" href=\"", " src=\"", " figure=\""].map(|name| Some(tag.split_once(name)?.1.split_once('"')?.0))
+    });
+    values
+        .flatten()
+        .filter(|target| !target.starts_with("https://") && !target.starts_with("http://"))
+        .collect()
+}
+
+fn leads_somewhere(page: &Path, target: &str) -> bool {
+    let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
+    let file = if path.is_empty() { page.to_owned() } else { page.with_file_name(path) };
+    file.is_file() && (fragment.is_empty() || read(&file).contains(&format!(" id=\"{fragment}\"")))
+}
+
+#[test]
+#[ignore = "needs dist/: cargo xtask test"]
+fn none_is_broken() {
+    let mut broken = Vec::new();
+    let mut all = 0;
+    for page in files(&dist().join("manual"), "html") {
+        let html = read(&page);
+        let targets = targets(&html);
+        all += targets.len();
+        let dead = targets.into_iter().filter(|target| !leads_somewhere(&page, target));
+        broken.extend(dead.map(|target| format!("{}: {target}", page.display())));
+    }
+    assert!(broken.is_empty() && all > 500, "of {all}: {broken:#?}");
+}
+
+#[test]
+fn only_markup_counts_as_a_link() {
+    let html =
+        r#"<a href="a.html#b">c</a><code>&lt;img src="d.svg"&gt;</code><a href="https://example.org/">"#;
+    assert_eq!(targets(html), ["a.html#b"]);
+}

@@ -1,0 +1,135 @@
+//! The built manual: its links, its figures and its search, under a path prefix.
+
+mod links;
+
+use ringside_sim::ScenarioFile;
+use ringside_tests::browser::{Browser, Site, dist, keys, root};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The files below a folder that have this extension.
+fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
+    let entries =
+        fs::read_dir(folder).expect("the manual is built").map(|entry| entry.expect("it is listed").path());
+    let inside = |path: PathBuf| if path.is_dir() { files(&path, extension) } else { vec![path] };
+    entries.flat_map(inside).filter(|path| path.extension().is_some_and(|end| end == extension)).collect()
+}
+
+fn read(file: &Path) -> String {
+    fs::read_to_string(file).expect("it is text").replace('\r', "")
+}
+
+fn open(site: &Site, path: &str) -> Browser {
+    let page = Browser::start();
+    page.open_raw(&site.url(path));
+    page
+}
+
+/// Scrolls to each player in turn, and waits until the simulator has drawn it.
+fn visit_players(page: &Browser, count: usize) {
+    page.wait_until(
+        "it has its players",
+        &format!("document.querySelectorAll('ringside-player').length === {count}"),
+    );
+    for number in 0..count {
+        let player = format!("document.querySelectorAll('ringside-player')[{number}]");
+        let script = format!(
+            "const done = arguments[0]; {player}.scrollIntoView();
+             customElements.whenDefined('ringside-player').then(() => {player}.state()).then(() => done(null), ({{ message }}) => done(message));"
+        );
+        assert!(page.execute_async(&script, &[]).is_null(), "player {number} of {}", page.url());
+        let problem =
+            page.execute(&format!("return {player}.shadowRoot.querySelector('.problem').textContent"), &[]);
+        assert_eq!(problem, "", "player {number} of {}", page.url());
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_article_works_at_both_widths_and_in_both_themes() {
+    let site = Site::start(&dist(), &[]);
+    for (width, height, scheme) in [(1366, 768, "light"), (390, 844, "dark")] {
+        let page = Browser::start();
+        page.resize(width, height);
+        page.emulate_media(&[("prefers-color-scheme", scheme)]);
+        page.open_raw(&site.url("manual/how-it-works.html"));
+        visit_players(&page, 10);
+        let quorums = "document.querySelector('[scenario=quorum-overlap]')";
+        page.execute(&format!("{quorums}.scrollIntoView()"), &[]);
+        let slider = format!("{quorums}.shadowRoot.querySelector('.knobs input')");
+        page.wait_until("it has its slider", &slider);
+        page.execute(&format!("{slider}.focus()"), &[]);
+        page.press(keys::RIGHT);
+        page.wait_until("R is 2", &format!("{slider}.value === '2'"));
+        assert!(page.url().ends_with("how-it-works.html"), "the arrow key has turned the page");
+        assert_eq!(page.execute("return document.documentElement.scrollWidth <= innerWidth", &[]), true);
+        assert_eq!(page.accessibility_violations(), [""; 0], "{width} pixels");
+        page.assert_no_errors();
+    }
+    assert!(!site.asked().iter().any(|path| path.starts_with("missing")), "{:?}", site.asked());
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn every_fence_becomes_a_figure() {
+    let site = Site::start(&dist(), &[]);
+    let mut all = 0;
+    for file in files(&dist().join("manual"), "html") {
+        let fences = read(&file).matches("<code class=\"language-ringside\"").count();
+        if fences > 0 {
+            let page = open(&site, &file.strip_prefix(dist()).unwrap().to_string_lossy());
+            visit_players(&page, fences);
+            page.assert_no_errors();
+        }
+        all += fences;
+    }
+    assert!(all > 16, "{all}");
+}
+
+#[test]
+fn every_scenario_that_is_shown_as_code_is_valid() {
+    let mut all = 0;
+    for file in files(&root().join("docs"), "md") {
+        let page = read(&file);
+        let blocks = page.split("```toml\n").skip(1).filter_map(|part| Some(part.split_once("```")?.0));
+        for block in blocks.filter(|block| block.lines().any(|line| line.starts_with("ringside = "))) {
+            assert_eq!(ScenarioFile::parse(block).err(), None, "{}", file.display());
+            all += 1;
+        }
+    }
+    assert!(all > 1, "{all}");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_web_page_of_the_tutorial_has_a_slider_that_makes_the_read_fresh() {
+    let tutorial = read(&root().join("docs/start/tutorial.md"));
+    let (html, _) = tutorial.split_once("```html\n").unwrap().1.split_once("```").unwrap();
+    let site = Site::start(&dist(), &[]);
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("cart.html");
+    fs::write(&file, html.replace("http://127.0.0.1:8080/", &site.url(""))).unwrap();
+    let page = Browser::start();
+    page.open_raw(&format!("file://{}", file.display()));
+    let says = |text| {
+        format!("document.querySelector('ringside-player')?.shadowRoot?.textContent.includes('{text}')")
+    };
+    page.wait_until("the read is stale", &says("Stale read"));
+    page.slider("R").press(keys::RIGHT);
+    page.wait_until("the read is fresh", &says("Fresh read"));
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_page_links_to_the_manual_and_its_search_finds_a_setting() {
+    let site = Site::start(&dist(), &[]);
+    let page = Browser::start();
+    page.open(&site.url(""));
+    page.button("More").click();
+    page.get("link", "Manual").wait();
+    assert_eq!(page.execute("return document.querySelector('.menu-links a').href", &[]), site.url("manual/"));
+    page.open_raw(&site.url("manual/index.html?search=hint_holder"));
+    page.wait_until(
+        "it is found",
+        "document.querySelector('#mdbook-searchresults a[href*=scenario-format]')",
+    );
+}
