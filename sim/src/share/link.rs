@@ -191,12 +191,19 @@ impl FileLink {
             What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
             What::Changed(changed) => {
                 let is_its = |file: &ScenarioFile| changed::version_of(file.scenario()) == changed.version;
+                // Editions that differ only in their extras have the same version, but other texts.
+                let has_its_extras = |file: &ScenarioFile| {
+                    Extras { lesson: LessonExtras::default(), challenge: None, ..file.extras.clone() }
+                        == extras
+                };
                 let base = known(&changed.name).map(|current| {
-                    if is_its(&current) {
-                        current
-                    } else {
-                        earlier(&changed.name).find(is_its).unwrap_or(current)
+                    if is_its(&current) && has_its_extras(&current) {
+                        return current;
                     }
+                    let mut editions = earlier(&changed.name).filter(is_its);
+                    let edition =
+                        if is_its(&current) { editions.find(has_its_extras) } else { editions.next() };
+                    edition.unwrap_or(current)
                 });
                 extras.lesson = base.as_ref().map(|file| file.extras.lesson.clone()).unwrap_or_default();
                 extras.challenge = base.as_ref().and_then(|file| file.challenge().cloned());

@@ -66,13 +66,18 @@ fn refused(text: &str) -> String {
     error
 }
 
+/// The most characters that a scenario's preloaded keys add to its link.
+fn bytes_of_data(name: &str) -> usize {
+    8 * built_in(name).expect("it is built in").data().len()
+}
+
 #[test]
 fn a_lesson_s_state_fits_in_600_characters() {
     for (name, _) in builtins() {
         let bare = file_comes_back(&FileLink::to(built_in(name).unwrap()));
         // The placed tokens and the data of a file are always spelt out.
         let extras = built_in(name).unwrap().into_scenario().is_err();
-        assert!(bare.len() < if extras { 220 } else { 80 }, "{name}: {bare}");
+        assert!(bare.len() < if extras { 220 + bytes_of_data(name) } else { 80 }, "{name}: {bare}");
         let visited = file_comes_back(&visited_file(name));
         assert!(visited.len() <= 600, "{name}: {} characters", visited.len());
         assert!(
@@ -96,7 +101,7 @@ fn changes_of_a_lesson_are_carried_without_the_lesson() {
         // A step that waits for the removed one makes the scenario invalid.
         if limits::check(link.file.scenario()).is_ok() {
             // Each kept step is stored as a number.
-            let most = 300 + link.file.scenario().steps.len() * 2;
+            let most = 300 + link.file.scenario().steps.len() * 2 + bytes_of_data(name);
             assert!(file_comes_back(&link).len() < most, "{name}");
         }
     }
