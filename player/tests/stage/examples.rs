@@ -148,7 +148,9 @@ fn each_player_of_the_article_has_one_control_and_its_own_picture() {
         assert!(!file.lesson_tune().is_empty() && !value("tune").contains(','), "{tag}");
         assert!(inside.trim_start().starts_with(&format!("<img src=\"{}\"", value("figure"))), "{tag}");
         let mut request = Request::default();
-        for name in ["at", "view", "tune"] {
+        for name in
+            ["at", "view", "tune", "hide"].into_iter().filter(|name| tag.contains(&format!(" {name}=")))
+        {
             request.set(name, value(name)).unwrap();
         }
         assert_is_stored(value("figure"), &request.svg(&mut Recording::open(file, Vec::new())).unwrap());
