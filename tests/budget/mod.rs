@@ -21,6 +21,7 @@ fn a_visit_is_within_the_budget() {
     let page = Browser::start();
     page.open(&site.url(""));
     // The playground starts no worker; a lesson does.
+    page.get("link", "Quorums").click();
     page.get("link", "Take the lesson").click();
     page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
     let asked = site.asked();

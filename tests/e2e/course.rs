@@ -3,13 +3,14 @@
 use super::visit::Visit;
 use ringside_tests::browser::keys;
 
-const TITLES: [&str; 9] = [
+const TITLES: [&str; 10] = [
     "Consistent hashing",
     "Virtual nodes",
     "Replication and the write path",
     "Quorum overlap",
     "The read path and read repair",
     "Sloppy quorums and hinted handoff",
+    "The CAP theorem",
     "Vector clocks",
     "Anti-entropy with Merkle trees",
     "Gossip and failure detection",
@@ -38,7 +39,7 @@ fn one_key_leads_through_all_essentials_on_a_phone() {
     page.wait_until("Next has the focus", "document.activeElement.textContent === 'Next'");
     for (number, title) in (1..).zip(TITLES) {
         let panel = page.region("Lesson");
-        panel.wait_text(&format!("Lesson {number} of 9"));
+        panel.wait_text(&format!("Lesson {number} of 10"));
         panel.get("heading", title).wait();
         for step in 1.. {
             page.press(keys::PAGE_DOWN);
@@ -48,7 +49,7 @@ fn one_key_leads_through_all_essentials_on_a_phone() {
             }
         }
         panel.get("heading", "To remember").wait();
-        page.button(if number < 9 { "Next lesson" } else { "Design challenges" }).press(keys::ENTER);
+        page.button(if number < 10 { "Next lesson" } else { "Design challenges" }).press(keys::ENTER);
     }
     page.region("Challenge").get("heading", "A shopping cart").wait();
     page.button("Lessons").click();
@@ -61,6 +62,7 @@ fn one_key_leads_through_all_essentials_on_a_phone() {
 fn progress_outlasts_the_page_until_it_is_reset() {
     let visit = Visit::to("");
     let page = &visit.page;
+    page.get("link", "Quorums").click();
     page.get("link", "Take the lesson").click();
     page.region("Lesson").get("heading", TITLES[3]).wait();
     (1..=2).for_each(|step| next(&visit, step));
@@ -68,13 +70,12 @@ fn progress_outlasts_the_page_until_it_is_reset() {
     assert_eq!(cards(&visit)[3], "Quorum overlap step 2 of 5");
     page.get("link", "Continue: Quorum overlap").click();
     page.region("Lesson").wait_text("step 2 of 5");
-    next(&visit, 3);
+    (3..=4).for_each(|step| next(&visit, step));
+    page.region("Comparison").wait();
+    next(&visit, 5);
     page.region("Quorum").wait_text("A read can be stale");
     page.slider("R").press(keys::RIGHT);
     page.region("Quorum").wait_text("The read is fresh");
-    next(&visit, 4);
-    page.region("Comparison").wait();
-    next(&visit, 5);
     page.button("Lessons").click();
     page.get("link", "Continue: The read path and read repair").wait();
     page.button("Reset progress").click();

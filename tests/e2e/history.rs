@@ -61,7 +61,7 @@ fn a_lesson_and_the_playground_both_keep_their_place() {
     page.get("list", "Steps").wait();
     assert_eq!(visit.moment().event, taught.event);
     page.button("Playground").click();
-    page.button("Restart").wait();
+    page.button("Node C, down").wait();
     assert_eq!(visit.moment().event, crashed.event);
     page.assert_no_errors();
 }

@@ -112,7 +112,7 @@ fn the_table_for_five_replicas_is_whole() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn history_restores_no_values_into_the_sliders() {
-    let visit = Visit::to("#s=five-nodes");
+    let visit = Visit::to(&ringside_tests::own_cluster());
     let page = &visit.page;
     page.slider("N").wait_value("3");
     // A browser restores the state of controls by their order, unless they opt out.
