@@ -64,6 +64,10 @@ fn the_article_works_at_both_widths_and_in_both_themes() {
         assert!(page.url().ends_with("how-it-works.html"), "the arrow key has turned the page");
         assert_eq!(page.execute("return document.documentElement.scrollWidth <= innerWidth", &[]), true);
         assert_eq!(page.accessibility_violations(), [""; 0], "{width} pixels");
+        page.execute("scrollTo(0, 0)", &[]);
+        page.button("Toggle Table of Contents").press(keys::ENTER);
+        let is_open = "document.documentElement.classList.contains('sidebar-visible')";
+        page.wait_until("the sidebar has toggled", &format!("{is_open} === {}", width < 1_000));
         page.assert_no_errors();
     }
     assert!(!site.asked().iter().any(|path| path.starts_with("missing")), "{:?}", site.asked());

@@ -29,7 +29,13 @@ pub(crate) fn write(tools: &mut Toolbox, site: &Path) -> Result<(), Failure> {
     tools.for_manual()?;
     let book = tools.root().join("target").join("manual");
     stage(tools.root(), &book)?;
-    run(tools.command("mdbook").arg("build").arg(&book).arg("--dest-dir").arg(site.join("manual")))?;
+    let manual = site.join("manual");
+    run(tools.command("mdbook").arg("build").arg(&book).arg("--dest-dir").arg(&manual))?;
+    for file in
+        folders::files(&manual)?.iter().filter(|file| file.extension().is_some_and(|end| end == "html"))
+    {
+        rewrite(&manual.join(file), with_accessible_bar)?;
+    }
     rewrite(&page, |html| html.replace(LINK, "").replacen("</head>", &format!("{LINK}</head>"), 1))
 }
 
@@ -84,6 +90,20 @@ fn with_live_figures(page: &str) -> String {
         lines.next_if(|next| next.starts_with("!["));
     }
     out
+}
+
+/// Makes mdBook's menu bar a landmark, and its sidebar's toggle a button. As a label, a keyboard cannot reach it.
+/// mdBook's own listener has to run before the checkbox changes, as it does with a label.
+fn with_accessible_bar(html: &str) -> String {
+    const LABEL: &str =
+        r#"<label id="mdbook-sidebar-toggle" class="icon-button" for="mdbook-sidebar-toggle-anchor""#;
+    const BUTTON: &str = concat!(
+        r#"<button id="mdbook-sidebar-toggle" class="icon-button" type="button" "#,
+        r#"onclick="setTimeout(() => document.getElementById('mdbook-sidebar-toggle-anchor').click())""#
+    );
+    let Some((before, after)) = html.split_once(LABEL) else { return html.to_owned() };
+    let before = before.replace(r#"<div id="mdbook-menu-bar""#, r#"<div role="banner" id="mdbook-menu-bar""#);
+    [&before, BUTTON, &after.replacen("</label>", "</button>", 1)].concat()
 }
 
 #[cfg(test)]
