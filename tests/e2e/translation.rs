@@ -30,6 +30,10 @@ const ACTIONS: [&str; 10] = [
     "press('.places button:nth-child(1)')",
 ];
 
+/// Likewise in a topic, up to its slider and back to the playground.
+const IN_A_TOPIC: [&str; 4] =
+    ["press('.next-step')", "slide('R', 2)", "press('.transport .minor')", "press('.home')"];
+
 const HANDS: &str = "const press = (selector) => document.querySelector(selector).click();
     const slide = (name, value) => {
       const slider = Object.assign(document.querySelector(`input[aria-label=${name}]`), { value });
@@ -43,9 +47,13 @@ const TEXTS: &str = "return [...document.querySelectorAll('.header, .sentence, .
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_translated_page_says_what_the_original_says() {
-    for manner in ["replace", "insert", "rebuild", "inPlace"] {
-        let (original, translated) = (Visit::to(""), Visit::to(""));
-        for action in ACTIONS {
+    let own = ringside_tests::own_cluster();
+    let manners = ["replace", "insert", "rebuild", "inPlace"].map(|manner| (manner, &*own, &ACTIONS[..]));
+    for (manner, start, actions) in
+        manners.into_iter().chain([("replace", "#topic=cap&stop=3", &IN_A_TOPIC[..])])
+    {
+        let (original, translated) = (Visit::to(start), Visit::to(start));
+        for action in actions {
             translate(&translated.page, manner);
             for Visit { page, .. } in [&original, &translated] {
                 page.execute(&format!("{HANDS} {action}"), &[]);

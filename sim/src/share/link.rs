@@ -193,7 +193,7 @@ impl FileLink {
                 let is_its = |file: &ScenarioFile| changed::version_of(file.scenario()) == changed.version;
                 // Editions that differ only in their extras have the same version, but other texts.
                 let has_its_extras = |file: &ScenarioFile| {
-                    Extras { lesson: LessonExtras::default(), challenge: None, ..file.extras.clone() }
+                    Extras { lesson: LessonExtras::default(), challenge: None, ..Extras::clone(&file.extras) }
                         == extras
                 };
                 let base = known(&changed.name).map(|current| {
