@@ -90,6 +90,8 @@ const EARLIER: &[(&str, &str)] = scenarios![
     "vector-clocks" in "earlier/5725c8a2",
     "merkle-repair" in "earlier/5725c8a2",
     "gossip" in "earlier/5725c8a2",
+    "read-path" in "earlier/5725c8a2",
+    "sloppy-quorum" in "earlier/5725c8a2",
 ];
 
 /// The earlier editions of the built-in scenario of that name.
@@ -128,6 +130,8 @@ mod tests {
             "#v1.p.AQ12ZWN0b3ItY2xvY2tzpfCB1AIAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGOprlIr",
             "#v1.d.Lco9DoJAGIThHRYaExtbExtbLVx-LfGvtrYxGrYgQCB7CA7HASg4CDVD8hXzPs1g21hX1fbsbPcr3TD1Y6CUAqcKIN8AtwNwN8DjBTw_2qsuPmN2THhkohMTX5kkZ9I3k319Twe86rYuqBFDMRJjMRFTMVvFf94v",
             "#v1.p.AQZnb3NzaXDunuriAQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0Ywl8e4U",
+            "#v1.p.AQlyZWFkLXBhdGimqLGfBwAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0YwUEY2FydARtaWxrUIMESw",
+            "#v1.p.AQ1zbG9wcHktcXVvcnVtvv7JiwkAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsaxSIevs",
         ];
         assert_eq!(links.len(), super::EARLIER.len());
         for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {

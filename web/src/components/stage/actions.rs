@@ -126,7 +126,7 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
         NodeState::Up | NodeState::Joining | NodeState::Leaving => {
             let side = cut_off_with(&page.session().snapshot(), node);
             let repairs = closing(page, format!("Repair {name}"), move |page| {
-                page.send(Action::Act(Act::Repair(node)))
+                page.send(Action::Act(Act::Repair(node)));
             });
             // A crash starts nothing to watch, so the card stays, with the action that undoes it.
             let onclick = page.on(Action::Act(Act::Crash(node)));
