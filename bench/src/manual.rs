@@ -54,7 +54,7 @@ pub(crate) fn article(table: &mut Table) {
     table.add_in(
         "thousandths",
         "its layout shift until the wasm has arrived, worst",
-        worst(shift.into_iter()) * 1_000.0,
+        worst(shift) * 1_000.0,
         Some(10.0),
     );
 
