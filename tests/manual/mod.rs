@@ -79,7 +79,7 @@ fn every_fence_becomes_a_figure() {
     let site = Site::start(&dist(), &[]);
     let mut all = 0;
     for file in files(&dist().join("manual"), "html") {
-        let fences = read(&file).matches("<code class=\"language-ringside\"").count();
+        let fences = read(&file).matches("<pre class=\"ringside\"").count();
         if fences > 0 {
             let page = open(&site, &file.strip_prefix(dist()).unwrap().to_string_lossy());
             visit_players(&page, fences);

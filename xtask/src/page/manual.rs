@@ -68,7 +68,7 @@ fn with_top_level_inside(page: &str) -> String {
     TOP_LEVEL.iter().fold(page.to_owned(), |page, name| page.replace(&format!("../{name}"), name))
 }
 
-/// Shows the source of each `ringside` fence above the fence, which becomes a player. A picture directly below a fence stands in
+/// Replaces each `ringside` fence by its source and a block that becomes a player. A picture directly below a fence stands in
 /// for that player, and is left out.
 fn with_live_figures(page: &str) -> String {
     let mut lines = page.lines().peekable();
@@ -80,12 +80,14 @@ fn with_live_figures(page: &str) -> String {
             continue;
         }
         let inside = lines.by_ref().take_while(|inner| inner.trim_end() != ticks);
-        let rest: String = inside.chain([ticks]).flat_map(|inner| [inner, "\n"]).collect();
+        let code: String = inside.flat_map(|inner| [inner, "\n"]).collect();
         if line.strip_prefix(ticks) != Some("ringside") {
-            out.extend([line, "\n", &rest]);
+            out.extend([line, "\n", &code, ticks, "\n"]);
             continue;
         }
-        out.extend([ticks, "toml\n", &rest, "\n", line, "\n", &rest, "\n"]);
+        // As a fence, the figure would make mdBook's highlighter warn of an unknown language.
+        let escaped = code.replace('&', "&amp;").replace('<', "&lt;");
+        out.extend([ticks, "toml\n", &code, ticks, "\n\n<pre class=\"ringside\">", &escaped, "</pre>\n\n"]);
         lines.next_if(|next| next.is_empty());
         lines.next_if(|next| next.starts_with("!["));
     }
@@ -112,8 +114,8 @@ mod tests {
 
     #[test]
     fn a_fence_gets_its_source_and_loses_its_picture() {
-        let page = "Before\r\n```ringside\r\nringside = 2\r\n```\r\n\r\n![A ring](ring.svg)\r\nAfter\r\n";
-        let book = "Before\n```toml\nringside = 2\n```\n\n```ringside\nringside = 2\n```\n\nAfter\n";
+        let page = "Before\r\n```ringside\r\n# R < N\r\n```\r\n\r\n![A ring](ring.svg)\r\nAfter\r\n";
+        let book = "Before\n```toml\n# R < N\n```\n\n<pre class=\"ringside\"># R &lt; N\n</pre>\n\nAfter\n";
         assert_eq!(with_live_figures(page), book);
     }
 
