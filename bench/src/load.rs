@@ -33,7 +33,7 @@ const GET: Click = Click {
     row: "first visit: answer to *Get*, median",
     budget: 1_900.0,
     network: (9_000_000.0, 85.0),
-    button: "#first .request button:last-child",
+    button: "#first .request button + button",
     answer: ["#app .sentence", "gets cart"],
 };
 const SLOW_GET: Click =

@@ -6,7 +6,7 @@ use ringside_tests::browser::{Browser, Site, dist};
 use serde_json::json;
 use std::fs;
 
-const VISITS: usize = 5;
+const VISITS: usize = 3;
 
 /// Notes when the first figure is there, how far the layout shifts, each wasm memory, and the requests for frames.
 const HOOK: &str = "window.shift = 0; window.memories = []; window.askedFrames = 0;

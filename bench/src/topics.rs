@@ -36,7 +36,7 @@ const CHOOSE: &str = "const all = (selector) => [...document.querySelectorAll(se
             slider.value = slider.value === slider.max ? slider.min : Number(slider.value) + 1;
             return slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
         }
-        if (grip) return grip.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageUp', bubbles: true, cancelable: true }));
+        if (grip) return grip.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true, cancelable: true }));
         const own = all('.knobs :is([aria-pressed=false], input)'), buttons = own.length ? own : all('[data-node]');
         buttons[move % buttons.length].dispatchEvent(new MouseEvent('click', { bubbles: true }));
     };
