@@ -169,7 +169,7 @@ fn predict(options: &Options) -> Prediction {
     trials.prediction()
 }
 
-/// The names of the fields are public: see `docs/guides/predict.md`.
+/// The names of the fields are public: see `docs/reference/json.md`.
 #[derive(Debug, Serialize)]
 struct Report<'a> {
     n: u32,

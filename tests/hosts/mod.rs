@@ -81,11 +81,11 @@ fn starlight() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
+#[ignore = "needs dist/, Chromium, npm and mdBook: cargo xtask hosts mdbook"]
 fn mdbook() {
-    let program = tools::cargo("mdbook", "0.5.4");
     let book = Project::new("mdbook", "mdBook").with_fence("src/page.md").with_package();
-    book.run(Command::new(program).args(["build", "--dest-dir"]).arg(&book.out));
+    // xtask puts the mdBook that builds the manual on the search path.
+    book.run(Command::new("mdbook").args(["build", "--dest-dir"]).arg(&book.out));
     Reader::at(&book.site.url("page.html")).reads(&book, &["#mdbook-theme-toggle", "#mdbook-theme-navy"]);
 }
 

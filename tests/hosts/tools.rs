@@ -38,32 +38,6 @@ fn script(name: &str) -> String {
     if cfg!(windows) { format!("{name}.cmd") } else { name.to_owned() }
 }
 
-/// A program of crates.io. It is taken from the search path if its minor version is right, and else built cheaply.
-pub(crate) fn cargo(name: &str, version: &str) -> PathBuf {
-    let series = version.trim_end_matches(|c: char| c.is_ascii_digit());
-    let installed_version = Command::new(name).arg("--version").output();
-    if installed_version.is_ok_and(|output| String::from_utf8_lossy(&output.stdout).contains(series)) {
-        return name.into();
-    }
-    installed(name, &[version], |place| {
-        let mut cargo = Command::new("cargo");
-        cargo.args([
-            "install",
-            name,
-            "--version",
-            version,
-            "--locked",
-            "--no-default-features",
-            "--debug",
-            "--root",
-        ]);
-        cargo.arg(place).env("CARGO_PROFILE_DEV_DEBUG", "0").env("CARGO_PROFILE_DEV_OPT_LEVEL", "0");
-        run(cargo.current_dir(place));
-    })
-    .join("bin")
-    .join(name)
-}
-
 /// Installs the npm package into a project, from a tarball that is packed once from `dist/`. Returns its executable.
 pub(crate) fn install_player(project: &Path) -> PathBuf {
     static TARBALL: LazyLock<PathBuf> = LazyLock::new(|| {

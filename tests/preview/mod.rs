@@ -1,5 +1,5 @@
-//! Generates `static/preview.png`, the link preview: the project's name beside the figure of the first visit. `docs/contributing/testing.md`
-//! says when to regenerate it.
+//! Generates `static/preview.png`, the link preview: the project's name beside the figure of the first visit. `CONTRIBUTING.md` has the
+//! command, which is needed whenever that figure changes.
 
 use ringside_tests::browser::{Browser, Site, dist, root};
 

@@ -23,7 +23,7 @@ pub(super) fn check(others: [(&str, bool); 3], trials: u32) -> Result<(), Failur
     Ok(())
 }
 
-/// The names of the fields are public: see `docs/guides/predict.md`.
+/// The names of the fields are public: see `docs/reference/json.md`.
 #[derive(Debug, Serialize)]
 struct Report<'a> {
     n: u32,

@@ -153,7 +153,10 @@ fn each_player_of_the_article_has_one_control_and_its_own_picture() {
         {
             request.set(name, value(name)).unwrap();
         }
-        assert_is_stored(value("figure"), &request.svg(&mut Recording::open(file, Vec::new())).unwrap());
+        let svg = request.svg(&mut Recording::open(file, Vec::new())).unwrap();
+        assert_is_stored(value("figure"), &svg);
+        let size = &inside[inside.find(" width=").expect(tag)..inside.find(" loading=").expect(tag)];
+        assert!(svg.split_once('>').unwrap().0.contains(size), "{tag} has another size than{size}");
     }
 }
 
