@@ -1,9 +1,9 @@
 //! Writes the figures of the built-in scenarios: for the hosted page, and for the documents.
 //!
 //! `cargo run -p ringside-scene --example figures -- page FOLDER` puts `figures/NAME.svg` beside a page, and the figure of the
-//! first visit into its `index.html`; `-- docs FOLDER` writes the pictures of README and manual. `cargo xtask` calls both.
+//! first visit into its `index.html`; `-- docs FOLDER` writes the manual's chart of a prediction. `cargo xtask` calls both.
 
-use ringside_core::{Span, Time};
+use ringside_core::Span;
 use ringside_scene::staleness::{Curve, Panel};
 use ringside_scene::{
     Board, Opening, Point, Presentation, Selection, Size, StageView, Story, View, Waypoint, figure, narrate,
@@ -13,7 +13,7 @@ use ringside_sim::delay::Preset;
 use ringside_sim::lesson::Spot;
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction};
 use ringside_sim::scenario::{PLAYGROUND, builtin, builtins};
-use ringside_sim::{Delay, Recording, Scenario, ScenarioFile};
+use ringside_sim::{Delay, Recording, ScenarioFile};
 use std::cmp::Ordering;
 use std::error::Error;
 use std::fs;
@@ -34,7 +34,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let (what, folder) = (arguments.next(), arguments.next().map(PathBuf::from));
     match (what.as_deref(), folder) {
         (Some("page"), Some(folder)) => page(&folder),
-        (Some("docs"), Some(folder)) => docs(&folder),
+        (Some("docs"), Some(folder)) => Ok(fs::write(folder.join("predict.svg"), prediction())?),
         _ => Err("usage: figures page|docs FOLDER".into()),
     }
 }
@@ -115,23 +115,6 @@ fn first_visit(html: &str) -> Result<String, Box<dyn Error>> {
         .into());
     }
     Ok(filled)
-}
-
-/// Pictures of the moment at which a get misses a put, and of a prediction.
-fn docs(folder: &Path) -> Result<(), Box<dyn Error>> {
-    let mut recording = Recording::new(Scenario::parse(builtin("stale-read").ok_or("it is built in")?)?);
-    recording.run_to_end();
-    let now = Time::ZERO + Span::from_micros(24_800);
-    let position = recording.position_at(now);
-    let (snapshot, selection) = (recording.snapshot(position), Selection::default());
-    let view = View { recording: &recording, snapshot: &snapshot, position, now, selection: &selection };
-    let story = Story::of(&recording);
-    for shown in [StageView::RING, StageView::SEQUENCE] {
-        let (marks, size) = story.show(&view, false, |scene| shown.draw(scene, shown.size()))?;
-        let svg = svg::for_both_themes(&marks, size, &narrate::lately(&view).whole());
-        fs::write(folder.join(format!("{}.svg", shown.name())), svg)?;
-    }
-    Ok(fs::write(folder.join("predict.svg"), prediction())?)
 }
 
 /// R = 2, W = 1 against R = 1, W = 2: which is fresher depends on who coordinates.

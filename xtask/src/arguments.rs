@@ -20,7 +20,7 @@ usage: cargo xtask COMMAND
   bench [NAME]...               what the page and the simulator cost: load, native, growth, search, guarantees,
                                 small, large, editor, seeks, topics, manual, wasm, peers; all by default
   hosts [NAME]...               the player inside docusaurus, mdbook, mkdocs, reveal, sphinx, starlight, vitepress, react, vue; all by default
-  figures                       the pictures of README and docs, into docs/
+  figures                       the manual's chart of a prediction, into docs/
   gallery                       every view of the page in both themes and two sizes, into target/gallery
   tools                         install the tools and say where they are
 
