@@ -1,4 +1,5 @@
-//! Lessons: each can be walked by keyboard alone, and what the page then says is done is what `ringside run` says is.
+//! Lessons can be walked by keyboard alone, and what the page then says is done is what `ringside run` says is. `player` walks every
+//! lesson natively, and `tasks` does so with a mouse.
 
 use super::visit::{Visit, native};
 use ringside_scene::markdown::plain;
@@ -7,6 +8,8 @@ use ringside_sim::check::lesson::walk_file;
 use ringside_sim::lesson::{Lesson, Stop};
 use ringside_sim::scenario::builtins;
 use ringside_tests::browser::keys;
+use std::collections::BTreeSet;
+use std::mem::discriminant;
 
 /// More tab stops than a story has.
 const MOST_STOPS: usize = 80;
@@ -19,6 +22,21 @@ pub(crate) fn lessons() -> Vec<(&'static str, ScenarioFile, Lesson)> {
         Some((name, scenario, lesson))
     };
     builtins().filter_map(read).collect()
+}
+
+/// Enough lessons to have every kind of stop: by its view, its question, its task, its comparison, and the controls of a last one.
+fn lessons_of_every_kind() -> impl Iterator<Item = (&'static str, ScenarioFile, Lesson)> {
+    let mut seen = BTreeSet::new();
+    lessons().into_iter().filter(move |(_, file, lesson)| {
+        let before = seen.len();
+        for (number, stop) in lesson.stops.iter().enumerate() {
+            let way = stop.task.as_ref().map(|task| discriminant(&task.way));
+            seen.insert(format!("view {:?}", file.view_at(number)));
+            seen.insert(format!("{:?}", (stop.question.is_some(), way, file.versus_at(number).is_some())));
+        }
+        seen.insert(format!("tune {:?}", file.lesson_tune()));
+        seen.len() > before
+    })
 }
 
 /// Moves the focus with Tab, or with Shift and Tab, until a button of that name has it.
@@ -48,10 +66,10 @@ fn step_name(lesson: &Lesson, number: usize, stop: &Stop, done: bool) -> String 
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn every_lesson_can_be_walked_by_keyboard_alone() {
+fn every_kind_of_stop_can_be_walked_by_keyboard_alone() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
-    for (name, scenario, lesson) in lessons() {
+    for (name, scenario, lesson) in lessons_of_every_kind() {
         visit.reload_at(&format!("#s={name}&stage=story"));
         let panel = page.region("Lesson");
         let count = lesson.stops.len();

@@ -14,7 +14,7 @@ fn every_scenario_opens_by_its_link_and_is_the_run_of_the_command_line() {
         let is_playground = [PLAYGROUND, "playground"].contains(&name);
         let more =
             if is_playground || native(name).file().challenge().is_some() { "&stage=explore" } else { "" };
-        visit.reload_at(&format!("#s={name}{more}"));
+        page.open(&visit.site.url(&format!("#s={name}{more}")));
         let recording = native(name);
         page.combobox("Scenario").wait_value(name);
         let start = visit.wait_moment(name, |now| now.of == recording.len());

@@ -33,7 +33,7 @@ mod tuned;
 mod unchecked;
 mod verdicts;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use ringside_scene::compare::{Comparison, Progress};
@@ -73,6 +73,26 @@ const TOO_SOON: &str = "ringside = 2
 /// Changes what a figure says before it is checked.
 type Forgery = fn(&str) -> String;
 
+/// Wrong facts, each of which a rule must notice in some story.
+const FORGERIES: [(&str, Forgery); 9] = [
+    ("a stale read as fresh", |said| said.replace("Stale read: the get", "The get")),
+    ("a winner as superseded", |said| said.replace(": current, won by its timestamp", ": superseded")),
+    ("an overwrite as lost", |said| said.replace(": superseded;", ": lost;")),
+    ("another cause", |said| said.replace("the quorums did not overlap", "a fallback took the write")),
+    ("another mechanism", |said| said.replace("Hinted handoff discarded", "Anti-entropy discarded")),
+    ("a collection as a replica's fault", |said| {
+        said.replace(
+            "Deleted data came back: the tombstone was collected",
+            "Stale read: the quorums did not overlap",
+        )
+    }),
+    ("a concurrent write as newer", |said| {
+        said.replace("tea was acknowledged at", "tea, a newer write, was acknowledged at")
+    }),
+    ("another receiver", |said| said.replace("sends it to B", "sends it to A")),
+    ("different answers as the same", |said| said.replace("The answers differ", "No difference for clients")),
+];
+
 /// What was found in some stories.
 #[derive(Default)]
 struct Findings {
@@ -86,11 +106,12 @@ struct Findings {
     unchecked: BTreeMap<String, usize>,
     /// The story and the moment that are being examined.
     place: String,
-    forgery: Option<Forgery>,
+    /// The [`FORGERIES`] that a rule has noticed.
+    noticed: BTreeSet<&'static str>,
 }
 
 impl Findings {
-    fn examine(&mut self, name: &str, file: &str, versus: &str, lays_out: bool) {
+    fn examine(&mut self, name: &str, file: &str, versus: &str) {
         let parsed = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
         let mut run = Recording::open(parsed, Vec::new());
         run.run_story(4_000);
@@ -105,9 +126,8 @@ impl Findings {
             let view = View { recording: &run, snapshot: &reading.now, position, now, selection };
             story.show(&view, false, |scene| {
                 self.statements(scene, &reading);
-                for shown in StageView::ALL
-                    .iter()
-                    .filter(|shown| lays_out && number % every == 0 && shown.empty(scene).is_none())
+                for shown in
+                    StageView::ALL.iter().filter(|shown| number % every == 0 && shown.empty(scene).is_none())
                 {
                     self.layouts(&run, &format!("{name}, event {position}, {}", shown.name()), |room| {
                         shown.draw(scene, room).expect("it is not empty").0
@@ -117,7 +137,7 @@ impl Findings {
         }
         // A story that never comes to rest is too long to compare.
         if run.finished() {
-            self.comparison(name, &mut run, &story, versus, lays_out);
+            self.comparison(name, &mut run, &story, versus);
         }
     }
 
@@ -151,7 +171,7 @@ impl Findings {
         }
     }
 
-    fn comparison(&mut self, name: &str, run: &mut Recording, story: &Story, versus: &str, lays_out: bool) {
+    fn comparison(&mut self, name: &str, run: &mut Recording, story: &Story, versus: &str) {
         // With N = 1, R = 2 is no valid setting.
         if ringside_sim::Versus::parse_for(versus, run.file(), &run.setup().config).is_err() {
             return;
@@ -170,7 +190,7 @@ impl Findings {
             let right = Reading::at(other.recording, other.position);
             let subject = Subject { reading: &left, op: one.op(), key: one.key(), other: Some(&right) };
             self.sentences(&pair.caption(StageView::RING).whole(), &subject);
-            for shown in StageView::ALL.iter().filter(|_| lays_out) {
+            for shown in StageView::ALL {
                 self.layouts(run, &format!("{name}, compared, {}", shown.name()), |room| {
                     pair.marks(*shown, room)
                 });
@@ -182,21 +202,25 @@ impl Findings {
         text.split_inclusive(". ").for_each(|sentence| self.check(sentence.trim_end(), subject));
     }
 
-    /// Checks a sentence by the first rule for its kind.
+    /// Checks a sentence, and those of its forgeries that have not been noticed yet.
     fn check(&mut self, sentence: &str, subject: &Subject<'_>) {
-        let sentence = self.forgery.map_or_else(|| sentence.to_owned(), |forge| forge(sentence));
-        let Some((pattern, is_true, said)) = all_rules()
-            .chain(balance::RULES.into_iter().flatten())
-            .chain(topics::RULES)
-            .find_map(|(pattern, rule)| Some((pattern, rule, parts(pattern, &sentence)?)))
-        else {
-            for kind in unchecked::kinds(&sentence, subject.reading.run) {
+        for (what, forge) in FORGERIES {
+            if self.noticed.contains(what) {
+                continue;
+            }
+            let forged = forge(sentence);
+            if forged != sentence && verdict(&forged, subject).is_some_and(|(_, is_true)| !is_true) {
+                self.noticed.insert(what);
+            }
+        }
+        let Some((pattern, is_true)) = verdict(sentence, subject) else {
+            for kind in unchecked::kinds(sentence, subject.reading.run) {
                 *self.unchecked.entry(kind).or_default() += 1;
             }
             return;
         };
         *self.checked.entry(pattern).or_default() += 1;
-        if is_true(subject, &said) != Some(true) {
+        if !is_true {
             self.untrue.push(format!("{sentence:?} ({pattern}) {}", self.place));
         }
     }
@@ -215,6 +239,13 @@ impl Findings {
     }
 }
 
+/// The pattern of the first rule for a sentence, and whether the sentence is true by that rule.
+fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)> {
+    let mut rules = all_rules().chain(balance::RULES.into_iter().flatten()).chain(topics::RULES);
+    rules
+        .find_map(|(pattern, rule)| Some((*pattern, rule(subject, &parts(pattern, sentence)?) == Some(true))))
+}
+
 /// The first rule that fits a sentence checks it, so specific patterns come before general ones.
 fn all_rules() -> impl Iterator<Item = &'static Rule> {
     let specific =
@@ -222,14 +253,14 @@ fn all_rules() -> impl Iterator<Item = &'static Rule> {
     specific.chain(rules::RULES).chain([verdicts::COMPARISONS, outlooks::RULES]).flatten()
 }
 
-fn examine(seeds: Range<u64>, lays_out: bool, forgery: Option<Forgery>) -> Findings {
-    let mut findings = Findings { forgery, ..Findings::default() };
+fn examine(seeds: Range<u64>) -> Findings {
+    let mut findings = Findings::default();
     let stories = seeds.clone().map(|seed| (format!("seed {seed}"), story::Story::of(seed)));
     let incidents =
         seeds.clone().step_by(8).map(|seed| (format!("incident {seed}"), story::Story::of_incident(seed)));
     let repairs = seeds.step_by(2).map(|seed| (format!("repairs {seed}"), story::Story::of_repairs(seed)));
     for (name, story) in stories.chain(repairs).chain(incidents) {
-        findings.examine(&name, &story.file, story.versus, lays_out);
+        findings.examine(&name, &story.file, story.versus);
     }
     findings
 }
@@ -241,14 +272,14 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         let bounds = seeds.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
         bounds.expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000")
     });
-    let mut findings = examine(seeds, true, None);
+    let mut findings = examine(seeds);
     for (index, file) in RARE.iter().chain([&TOO_SOON, &trees::ONE_KEY]).enumerate() {
-        findings.examine(&format!("rare {index}"), file, "w=1", true);
+        findings.examine(&format!("rare {index}"), file, "w=1");
     }
     for (index, file) in merges::files().iter().enumerate() {
-        findings.examine(&format!("merge {index}"), file, "r=2 w=2", true);
+        findings.examine(&format!("merge {index}"), file, "r=2 w=2");
     }
-    let Findings { untrue, illegible, figures, checked, unchecked, .. } = findings;
+    let Findings { untrue, illegible, figures, checked, unchecked, noticed, .. } = findings;
     for (kind, count) in &unchecked {
         println!("unchecked: {count:6} × {kind}");
     }
@@ -266,6 +297,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         assert!(illegible.len() * 100 <= figures);
     } else {
         known::assert_listed("stories", &illegible);
+        assert_eq!(noticed, FORGERIES.map(|(what, _)| what).into(), "a wrong fact has passed the rules");
     }
     let unused: Vec<_> =
         all_rules().map(|rule| rule.0).filter(|pattern| !checked.contains_key(pattern)).collect();
@@ -274,32 +306,4 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         chosen.is_ok() || unused.is_empty(),
         "no figure has these sentences; has their wording changed? {unused:?}"
     );
-}
-
-#[test]
-fn wrong_facts_are_noticed() {
-    let forgeries: [(&str, Forgery); 9] = [
-        ("a stale read as fresh", |said| said.replace("Stale read: the get", "The get")),
-        ("a winner as superseded", |said| said.replace(": current, won by its timestamp", ": superseded")),
-        ("an overwrite as lost", |said| said.replace(": superseded;", ": lost;")),
-        ("another cause", |said| said.replace("the quorums did not overlap", "a fallback took the write")),
-        ("another mechanism", |said| said.replace("Hinted handoff discarded", "Anti-entropy discarded")),
-        ("a collection as a replica's fault", |said| {
-            said.replace(
-                "Deleted data came back: the tombstone was collected",
-                "Stale read: the quorums did not overlap",
-            )
-        }),
-        ("a concurrent write as newer", |said| {
-            said.replace("tea was acknowledged at", "tea, a newer write, was acknowledged at")
-        }),
-        ("another receiver", |said| said.replace("sends it to B", "sends it to A")),
-        ("different answers as the same", |said| {
-            said.replace("The answers differ", "No difference for clients")
-        }),
-    ];
-    for (what, forgery) in forgeries {
-        let is_noticed = |seed| !examine(seed..seed + 1, false, Some(forgery)).untrue.is_empty();
-        assert!(SEEDS.into_iter().any(is_noticed), "{what}");
-    }
 }

@@ -21,6 +21,10 @@ pub(crate) type Rule = (&'static str, fn(&Subject<'_>, &[&str]) -> Option<bool>)
 
 /// The variable parts of a sentence, each as short as possible; `None` if it is of another kind.
 pub(crate) fn parts<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
+    // Nearly every pattern fails here, before the costly split.
+    if !pattern.starts_with('{') && pattern.as_bytes().first() != sentence.as_bytes().first() {
+        return None;
+    }
     let pieces: Vec<&str> = pattern.split("{}").collect();
     let [first, between @ .., last] = &pieces[..] else { return (pattern == sentence).then(Vec::new) };
     let (mut rest, mut parts) = (sentence.strip_prefix(first)?.strip_suffix(last)?, Vec::new());

@@ -6,7 +6,7 @@
 pub mod browser;
 
 /// The fragment of a visitor's own file, which has the experiments: the playground's cluster with 1,000 keys, after its put.
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(all(feature = "own-cluster", not(target_arch = "wasm32")))]
 #[must_use]
 pub fn own_cluster() -> String {
     use ringside_sim::scenario::{PLAYGROUND, builtin};

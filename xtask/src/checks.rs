@@ -153,7 +153,8 @@ fn setup(state: &mut Run<'_>) -> Result<(), Failure> {
     tools.for_npm()?;
     python::ready()?;
     tools.browsers()?;
-    let probe = ["run", "--quiet", "--locked", "--package=ringside-tests", "--bin=probe"];
+    let probe =
+        ["run", "--quiet", "--locked", "--package=ringside-tests", "--no-default-features", "--bin=probe"];
     run(tools.cargo(probe)).map_err(|_| {
         Failure::unusable(
             "the tests cannot drive this Chromium; set CHROME and CHROMEDRIVER to a browser and a driver of the \

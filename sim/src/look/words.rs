@@ -6,6 +6,9 @@ use crate::spelling::text::{meant, quoted};
 use crate::spelling::write;
 use std::sync::{Arc, Mutex, PoisonError};
 
+/// Whether a wrong use of a label panics. Test builds of this crate have no debug assertions: see the workspace's `Cargo.toml`.
+const CHECKS_LABELS: bool = cfg!(any(test, feature = "checked-labels"));
+
 /// An author's replacements for the built-in [`labels`](super::labels()).
 ///
 /// ```
@@ -30,7 +33,9 @@ impl Words {
     /// The text of a label. Its placeholders, if it has any, are left as they are.
     #[must_use]
     pub fn word(&self, label: &'static str) -> &str {
-        debug_assert!(all().any(|known| known == label), "{label:?} is missing from the table of labels");
+        if CHECKS_LABELS {
+            assert!(all().any(|known| known == label), "{label:?} is missing from the table of labels");
+        }
         if let Some(noted) = &self.noted {
             let mut noted = noted.lock().unwrap_or_else(PoisonError::into_inner);
             if !noted.contains(&label) {
@@ -43,7 +48,9 @@ impl Words {
     /// The text of a label, with `values` for its placeholders in the order of the English text.
     #[must_use]
     pub fn say(&self, label: &'static str, values: &[&str]) -> String {
-        debug_assert_eq!(placeholders(label).count(), values.len(), "{label}");
+        if CHECKS_LABELS {
+            assert_eq!(placeholders(label).count(), values.len(), "{label}");
+        }
         let (mut said, mut rest) = (String::new(), self.word(label));
         let is_reversed =
             !values.is_empty() && !rest.is_ascii() && is_right_to_left(&without_placeholders(rest));
