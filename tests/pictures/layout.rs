@@ -2,8 +2,11 @@
 
 use ringside_scene::mark::{Anchor, Lettering};
 use ringside_scene::{Ink, Mark, Point, Shape, Size};
+use skrifa::charmap::Charmap;
 use skrifa::instance::{LocationRef, Size as FontSize};
+use skrifa::metrics::GlyphMetrics;
 use skrifa::{FontRef, MetadataProvider};
+use std::sync::LazyLock;
 
 /// The sizes of figures, each with the least font size: a phone, a document and a slide.
 pub(crate) const ROOMS: [(Size, f64); 3] = [
@@ -11,6 +14,13 @@ pub(crate) const ROOMS: [(Size, f64); 3] = [
     (Size { width: 720.0, height: 450.0 }, 9.0),
     (Size { width: 1920.0, height: 1080.0 }, 20.0),
 ];
+
+static FONTS: LazyLock<[(Charmap<'static>, GlyphMetrics<'static>); 3]> = LazyLock::new(|| {
+    [dejavu::sans_mono::regular(), dejavu::sans::bold(), dejavu::sans::regular()].map(|data| {
+        let font = FontRef::new(data).expect("it is a font");
+        (font.charmap(), font.glyph_metrics(FontSize::new(1.0), LocationRef::default()))
+    })
+});
 
 /// The box of a text's letters.
 #[derive(Clone, Copy)]
@@ -22,14 +32,12 @@ struct Letters {
 impl Letters {
     /// In DejaVu, the font of PNG figures. It is wider than the usual fonts of browsers.
     fn of(at: Point, text: &str, lettering: Lettering) -> Self {
-        let data = match (lettering.mono, lettering.bold) {
-            (true, _) => dejavu::sans_mono::regular(),
-            (false, true) => dejavu::sans::bold(),
-            (false, false) => dejavu::sans::regular(),
+        let [mono, bold, regular] = &*FONTS;
+        let (glyphs, metrics) = match (lettering.mono, lettering.bold) {
+            (true, _) => mono,
+            (false, true) => bold,
+            (false, false) => regular,
         };
-        let font = FontRef::new(data).expect("it is a font");
-        let (glyphs, metrics) =
-            (font.charmap(), font.glyph_metrics(FontSize::new(1.0), LocationRef::default()));
         let advance =
             |letter| glyphs.map(letter).and_then(|glyph| metrics.advance_width(glyph)).unwrap_or(1.0);
         let half = f64::from(text.chars().map(advance).sum::<f32>()) * lettering.size / 2.0;

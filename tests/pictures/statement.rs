@@ -22,7 +22,10 @@ pub(crate) type Rule = (&'static str, fn(&Subject<'_>, &[&str]) -> Option<bool>)
 /// The variable parts of a sentence, each as short as possible; `None` if it is of another kind.
 pub(crate) fn parts<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
     // Nearly every pattern fails here, before the costly split.
-    if !pattern.starts_with('{') && pattern.as_bytes().first() != sentence.as_bytes().first() {
+    let fits = |own: Option<char>, other: Option<char>| matches!(own, Some('{' | '}')) || own == other;
+    if !fits(pattern.chars().next(), sentence.chars().next())
+        || !fits(pattern.chars().last(), sentence.chars().last())
+    {
         return None;
     }
     let pieces: Vec<&str> = pattern.split("{}").collect();
