@@ -125,7 +125,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 /* Neither the picture nor the controls below it move, whatever the sentence about a choice says. */
 .player.tuned .stage { --tallest: 420px; height: auto; }
 .player.tuned .drawing { flex: 1 1 auto; height: min(66cqw, var(--tallest)); cursor: auto; }
-.tuned .words { text-align: center; text-wrap: balance; }
+.tuned :is(.words, .caption) { text-align: center; text-wrap: balance; }
 .player.tuned:not(.bare) .words { min-height: max(60px, var(--longest, 0px)); max-height: none; }
 .knobs { flex: none; display: flex; flex-wrap: wrap; justify-content: center; gap: 0 24px; }
 .knob { flex: 1 1 140px; display: flex; justify-content: center; max-width: 320px; min-height: var(--control); }

@@ -162,13 +162,14 @@ fn player_lines_are_the_defaults_of_the_options() {
     let file = std::fs::read_to_string(FILE).expect("it is there");
     let lined =
         |line: &str, arguments: &[&str]| render_text("lined", &format!("#:player {line}\n{file}"), arguments);
-    let cases: [(&str, &[&str], &[&str]); 6] = [
+    let cases: [(&str, &[&str], &[&str]); 7] = [
         ("at=end view=spacetime bare height=300 autoplay", &[], &["--at=end", "--view=spacetime", "--bare"]),
         ("versus='r=2 w=2' theme=dark", &[], &["--versus=r=2 w=2", "--theme=dark"]),
         ("at=end view=versions bare", &["--at=2ms", "--view=ring", "--bare=false"], &["--at=2ms"]),
         ("controls=sliders theme=auto", &[], &["--view=quorum"]),
         ("view=spacetime from=1ms", &["--from=20ms"], &["--view=spacetime", "--from=20ms"]),
         ("view=both", &[], &["--view=ring"]),
+        ("tune=r", &["--versus=r=2"], &["--versus=r=2"]),
     ];
     for (line, given, same) in cases {
         let output = lined(line, given);

@@ -73,7 +73,7 @@ impl Request {
     }
 
     /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, `node`, `duration`, `tune`,
-    /// or one of a [`Presentation`].
+    /// or one of a [`Presentation`]. `versus` replaces an earlier `tune`, so that a still can show two values of a figure's control.
     ///
     /// # Errors
     /// What is wrong with the value. The message begins with the name.
@@ -85,7 +85,10 @@ impl Request {
                 let unknown = || wrong(&format!("is not a view; the views are: {}", StageView::names()));
                 self.view = Some(StageView::named(value).ok_or_else(unknown)?);
             }
-            "versus" => self.versus = Some(value.to_owned()),
+            "versus" => {
+                self.versus = Some(value.to_owned());
+                self.presentation.tune = Tune::default();
+            }
             "caption" => value.clone_into(&mut self.caption),
             "node" => value.clone_into(&mut self.node),
             "duration" => {
@@ -123,6 +126,7 @@ impl Request {
             ("autoplay" | "loop", _) | ("theme", "auto") | ("palette", "wong") => {}
             (_, "") => return Err(format!("\"{name}\" needs a value; write {name}=VALUE")),
             ("scenario" | "figure" | "height", _) => {}
+            ("versus", _) => self.versus = Some(value.to_owned()),
             ("speed", _) => self.speed = Some(value.to_owned()),
             ("view", "both") => self.view = Some(StageView::RING),
             ("palette", _) => {
