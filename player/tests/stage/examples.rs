@@ -9,6 +9,7 @@ use ringside_scene::figure::Request;
 use ringside_scene::{Size, StageView};
 use ringside_sim::scenario::builtin;
 use ringside_sim::{Recording, ScenarioFile};
+use std::collections::BTreeSet;
 use std::fs;
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
@@ -254,6 +255,21 @@ fn small_trees_are_drawn_whole_and_more_hashes_than_keys_are_no_saving() {
             );
         }
     }
+}
+
+#[test]
+fn fallbacks_that_do_not_count_are_labelled_alike_at_any_size() {
+    let fence = "#:player view=ring versus=quorum=strict hide=positions
+        ringside = 2
+        data.cart = 'milk'
+        ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { cart = 99 } }
+        step = [{ crash = 'B' }, { crash = 'C' }, { put = { key = 'cart', value = 'eggs', via = 'A' } }]";
+    let labels = |width| {
+        let svg = rendered(fence, Size { width: f64::from(width), height: 540.0 });
+        svg_texts(&svg).into_iter().filter(|text| *text == "does not count").count()
+    };
+    let counts: BTreeSet<usize> = (600..=1600).step_by(40).map(labels).collect();
+    assert_eq!(counts, [0, 2].into());
 }
 
 #[test]

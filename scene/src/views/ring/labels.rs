@@ -35,6 +35,7 @@ pub(crate) struct NodeLabel {
     pub(super) radius: f64,
     /// Its chips, and its name if that does not fit into its disc. The first form has a dot in place of the chips.
     pub(super) values: Vec<Form>,
+    /// The last form adds the node's role in the request.
     pub(super) notes: Vec<Form>,
 }
 
@@ -201,26 +202,19 @@ pub(crate) fn usual_places(dial: &Dial, placer: &Placer, nodes: &[NodeId], width
 
 /// Places and draws the labels: all values first, so that no note moves a chip.
 pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
-    let values = arrange(
-        canvas.placer(),
-        labels,
-        |label| &label.values,
-        |index, round, size, placer| labels[index].value_place(dial, placer, size, round),
-    );
+    let forms: Vec<&[Form]> = labels.iter().map(|label| &label.values[..]).collect();
+    let values = arrange(canvas.placer(), &forms, |index, round, size, placer| {
+        labels[index].value_place(dial, placer, size, round)
+    });
     for (label, Placed { form, rect }) in
         labels.iter().zip(&values).filter_map(|(label, it)| Some((label, (*it)?)))
     {
         // The rows stack away from the node, so that its chips stay next to it.
         form.draw(rect.centre, Alignment::facing(dial.node(label.node), rect), canvas);
     }
-    let notes = arrange(
-        canvas.placer(),
-        labels,
-        |label| &label.notes,
-        |index, _, size, placer| {
-            labels[index].notes_place(dial, placer, size, values[index].map(|value| value.rect))
-        },
-    );
+    let notes = arrange_notes(canvas.placer(), labels, |index, _, size, placer| {
+        labels[index].notes_place(dial, placer, size, values[index].map(|value| value.rect))
+    });
     for (label, Placed { form, rect }) in
         labels.iter().zip(notes).filter_map(|(label, it)| Some((label, it?)))
     {
@@ -232,20 +226,46 @@ pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
     }
 }
 
-/// Places a form of each label. All get their terse form before any gets a fuller one. `find` gets the index of a label, that of
-/// its form, and the form's size.
-fn arrange<'a>(
+/// Places the notes. A role that several nodes share is named at all of them or at none: a fallback without `does not count`,
+/// beside one with it, would seem to count.
+fn arrange_notes<'a>(
     placer: &mut Placer,
     labels: &'a [NodeLabel],
-    forms: fn(&NodeLabel) -> &Vec<Form>,
     find: impl Fn(usize, usize, Size, &Placer) -> Option<Rect>,
 ) -> Vec<Option<Placed<'a>>> {
-    let mut placed: Vec<Option<Placed<'a>>> = vec![None; labels.len()];
-    for round in 0..labels.iter().map(|label| forms(label).len()).max().unwrap_or(0) {
-        for (index, label) in labels.iter().enumerate() {
+    let mut forms: Vec<&[Form]> = labels.iter().map(|label| &label.notes[..]).collect();
+    let role = |forms: &'a [Form]| match forms {
+        [.., without, with] => &with.rows[without.rows.len()..],
+        _ => &[],
+    };
+    loop {
+        let placed = arrange(placer, &forms, &find);
+        let is_whole = |index: usize| placed[index].map(|placed| placed.form) == labels[index].notes.last();
+        let unnamed: Vec<&Row> = (0..labels.len())
+            .filter(|index| !is_whole(*index))
+            .flat_map(|index| role(&labels[index].notes))
+            .collect();
+        let stands_out = |index: &usize| {
+            is_whole(*index) && role(&labels[*index].notes).iter().any(|row| unnamed.contains(&row))
+        };
+        let Some(index) = (0..labels.len()).find(stands_out) else { return placed };
+        forms[index] = &forms[index][..forms[index].len() - 1];
+    }
+}
+
+/// Places one of the `forms` of each label. All get their terse form before any gets a fuller one. `find` gets the index of a
+/// label, that of its form, and the form's size.
+fn arrange<'a>(
+    placer: &mut Placer,
+    forms: &[&'a [Form]],
+    find: impl Fn(usize, usize, Size, &Placer) -> Option<Rect>,
+) -> Vec<Option<Placed<'a>>> {
+    let mut placed: Vec<Option<Placed<'a>>> = vec![None; forms.len()];
+    for round in 0..forms.iter().map(|forms| forms.len()).max().unwrap_or(0) {
+        for (index, forms) in forms.iter().enumerate() {
             let is_new =
                 |form: &&Form| !form.rows.is_empty() && placed[index].is_none_or(|old| old.form != *form);
-            let Some(form) = forms(label).get(round).filter(is_new) else { continue };
+            let Some(form) = forms.get(round).filter(is_new) else { continue };
             let found = placer.trying(|placer| {
                 let others = placed.iter().enumerate().filter(|(other, _)| *other != index);
                 // Labels side by side need more room than one above the other.
