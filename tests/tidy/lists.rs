@@ -97,3 +97,9 @@ fn every_label_of_the_table_is_used() {
     let unused = ringside_sim::look::labels().filter(|label| !sources.contains(&format!("\"{label}\"")));
     assert_eq!(unused.collect::<Vec<_>>(), [""; 0]);
 }
+
+#[test]
+#[should_panic(expected = "missing from the table of labels")]
+fn tests_notice_a_label_that_is_not_in_the_table() {
+    let _ = ringside_sim::look::Words::default().word("no such label");
+}
