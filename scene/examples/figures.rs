@@ -180,7 +180,7 @@ fn step_at(recording: &Recording, step: Waypoint) -> Step {
     Story::of(recording).show_step(&view, step, |scene| Step {
         figure: figure::inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]),
         small_figure: figure::inline_scene(scene, title, &two_boards),
-        sentence: sentence(&scene.caption()),
+        sentence: sentence(&Opening::introduction(scene).unwrap_or_else(|| scene.caption())),
         path: scene.path().map(|path| path_list(&path)).unwrap_or_default(),
     })
 }

@@ -5,6 +5,7 @@
 
 mod admit;
 mod branch;
+mod ends;
 mod periodic;
 mod picks;
 mod placing;
@@ -14,6 +15,7 @@ mod stops;
 mod twin;
 
 pub use admit::{check_key, check_value};
+pub use ends::Effect;
 pub(crate) use twin::Recasting;
 pub use twin::{Telling, Twin, TwinError};
 
@@ -26,7 +28,7 @@ use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::Trace;
 use crate::world::{SnapshotCache, Standstill, World};
-use ringside_core::{Ring, Span, Time};
+use ringside_core::{NodeId, Ring, Span, Time};
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
@@ -80,6 +82,8 @@ pub struct Recording {
     acts: Vec<Placed>,
     /// See [`Recording::picked`].
     picked: Vec<usize>,
+    /// See [`Recording::passed_over`]: the name of each such request, and the node.
+    passed_over: Vec<(String, NodeId)>,
     /// How many of `acts`, counted from the first, repeat the steps of a scenario.
     scripted: usize,
     /// How many of `acts` have been done, counted from the first.
@@ -124,6 +128,7 @@ impl Recording {
             labels: Arc::default(),
             acts,
             picked: Vec::new(),
+            passed_over: Vec::new(),
             scripted: 0,
             done: 0,
             trace,

@@ -5,6 +5,8 @@ use crate::run::Run;
 use crate::session::Inputs;
 use crate::stage::Stage;
 use crate::{Answer, Branch, Refusal, Session};
+use ringside_sim::ScenarioFile;
+use ringside_sim::scenario::builtin;
 
 impl Session {
     /// The branch on the page.
@@ -43,9 +45,13 @@ impl Session {
         self.say("Started over: nothing has happened yet.");
     }
 
-    /// As [`Session::start_over`], and also resets the activity, the stage and the controls.
+    /// As [`Session::start_over`], and also resets the activity, the stage and the controls. The playground returns to its opening.
     pub(super) fn reset(&mut self) -> Result<(), Refusal> {
         self.end_comparison();
+        // A link to the playground has its sender's ring and added nodes in its file.
+        if let Some(original) = self.name().filter(|_| self.is_preloaded()).and_then(builtin) {
+            self.run.set_file(ScenarioFile::parse(original).expect("built-in files are valid"));
+        }
         self.start_over();
         self.set_stage(Stage::Run);
         // The workbench keeps its whole form for the next request.
@@ -55,7 +61,9 @@ impl Session {
         if let Some(trying) = self.activity.challenge_mut() {
             trying.start_over().map_err(Refusal::failed)?;
         }
-        if self.is_preloaded() {
+        if self.is_preloaded() && self.is_playground() {
+            self.begin_opening(true);
+        } else if self.is_preloaded() {
             self.play_last_step(true);
         } else if !self.is_workbench() {
             self.show_attempt();

@@ -13,12 +13,14 @@ pub(crate) mod sender;
 pub(crate) mod settings;
 pub mod sites;
 mod tuning;
+pub(crate) mod turn;
 
 use crate::{Refusal, Request, Restart, RingChange, Session, Setting, Until};
 use ringside_core::NodeId;
 use ringside_scene::{Experiment, StageView};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::{Act, Deed, MessageId};
+use turn::Turn;
 
 /// Something that a visitor does, and that one [`Intent::Undo`](crate::Intent::Undo) takes back.
 #[derive(Clone, Debug)]
@@ -74,18 +76,23 @@ impl Session {
     /// `continues` says that the last action was a move of the same control.
     pub(crate) fn carry_out(&mut self, action: Action, continues: bool) -> Result<(), Refusal> {
         match action {
-            Action::Ask(request) => self.add_to_story(|session| session.send(request))?,
-            Action::Act(act) => self.add_to_story(|session| session.try_act(act))?,
-            Action::ActAll(acts, label) => self.add_to_story(|session| session.try_acts(acts, &label))?,
+            Action::Ask(request) => {
+                self.add_to_story(&Turn::of_request(&request), |session| session.send(request))?
+            }
+            Action::Act(act) => self.add_to_story(&Turn::of_act(&act), |session| session.try_act(act))?,
+            Action::ActAll(acts, label) => {
+                let turn = acts.first().map_or(Turn::Next, Turn::of_act);
+                self.add_to_story(&turn, |session| session.try_acts(acts, &label))?;
+            }
             Action::OnMessage(message, deed) => {
                 // The message might arrive on the way to an earlier action's outcome.
                 self.pause();
                 self.playing_to_outcome(|session| session.try_act(Act::ToMessage { message, deed }))?;
             }
-            Action::Cut => self.add_to_story(Self::cut_chosen_side)?,
+            Action::Cut => self.add_to_story(&Turn::Fault, Self::cut_chosen_side)?,
             Action::Join(name, dead) => {
                 self.adopt_right_side()?;
-                self.finish();
+                self.await_turn(&Turn::Next);
                 self.welcome(&name, dead).map_err(Refusal::new)?;
             }
             Action::Set(setting) => self.change_setting(&setting, continues)?,
@@ -109,7 +116,9 @@ impl Session {
             }
             Action::RenameBranch(id, name) => self.rename_branch(id, &name),
             Action::RemoveBranch(id) => self.remove_branch(id),
-            Action::ForTask(act) => self.add_to_story(|session| session.try_act(session.for_task(act)))?,
+            Action::ForTask(act) => {
+                self.add_to_story(&Turn::of_act(&act), |session| session.try_act(session.for_task(act)))?
+            }
             Action::SolveTask(number) => self.solve_task(number),
             Action::Tune(tunable, value) => self.tune(tunable, &value).map_err(Refusal::failed)?,
             Action::TuneAll(settings) => self.tune_all(&settings).map_err(Refusal::failed)?,
@@ -119,13 +128,21 @@ impl Session {
     }
 
     /// Lets the last action play out, performs another one, and plays to its outcome.
-    fn add_to_story(&mut self, act: impl FnOnce(&mut Self) -> Result<(), Refusal>) -> Result<(), Refusal> {
+    fn add_to_story(
+        &mut self,
+        turn: &Turn,
+        act: impl FnOnce(&mut Self) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
         if self.run.is_scripted() && self.comparison().is_some() {
             return self.on_both_sides(act);
         }
         self.adopt_right_side()?;
-        self.finish();
+        let has_returned = self.leave_balance();
+        self.await_turn(turn);
         self.playing_to_outcome(act)?;
+        if has_returned {
+            self.say_tokens_are_back();
+        }
         if self.run.is_scripted() {
             // The reader of an embed needs the nodes to act again.
             self.inputs.view = Some(StageView::home(self.recording().setup()));
@@ -158,8 +175,8 @@ impl Session {
         Ok(())
     }
 
-    /// Whether an action plays until its late replies and repairs have arrived. The workbench and lessons pause at the answer.
-    const fn plays_out(&self) -> bool {
+    /// Whether an action plays to its end. The workbench and lessons pause at the answer.
+    pub(crate) const fn plays_out(&self) -> bool {
         self.is_playground() || self.run.is_scripted()
     }
 }

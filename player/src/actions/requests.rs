@@ -2,6 +2,7 @@
 
 use crate::{Refusal, Session, Via};
 use ringside_core::{Key, NodeId, Value};
+use ringside_scene::text;
 use ringside_sim::recording::{check_key, check_value};
 use ringside_sim::{Act, Carried, Operation, OperationKind};
 
@@ -42,6 +43,19 @@ impl Request {
         self.kind.value().map_or(Ok(()), |value| check_value(value.as_str())).map_err(Refusal::new)
     }
 
+    /// In the visitor's words: `put jam`, `get cart`.
+    pub(crate) fn label(&self) -> String {
+        /// The most letters of its value or key.
+        const LETTERS: usize = 24;
+        let object = self.kind.value().map_or(&*self.key, Value::as_str);
+        format!("{} {}", self.kind.name(), text::clipped(object, LETTERS))
+    }
+
+    /// Its key, if it is a get of a valid one.
+    pub(super) fn read_key(&self) -> Option<Key> {
+        checked_key(&self.key).ok().filter(|_| !self.kind.is_write())
+    }
+
     /// The same, from a client that is local to these nodes.
     #[must_use]
     pub fn near(self, client: String, nodes: Vec<NodeId>) -> Self {
@@ -71,6 +85,13 @@ impl Asked {
     pub const CONTEXT: Carried = Carried::Session;
 }
 
+/// A request that is ready to be sent.
+struct Addressed {
+    operation: Operation,
+    /// Whether the session has picked its coordinator.
+    is_picked: bool,
+}
+
 /// A typed key, unless no store would take it.
 pub(super) fn checked_key(text: &str) -> Result<Key, Refusal> {
     check_key(text).map(|()| Key::new(text)).map_err(Refusal::new)
@@ -79,7 +100,29 @@ pub(super) fn checked_key(text: &str) -> Result<Key, Refusal> {
 impl Session {
     pub(super) fn send(&mut self, request: Request) -> Result<(), Refusal> {
         request.check()?;
-        let Request { key, mut kind, from } = request;
+        let mut addressed = self.address(&request)?;
+        // A second write of a client that is still waiting would be concurrent with its own first.
+        while self.is_playground()
+            && let Some(answer) = self.answer_awaited_by(&addressed.operation.client)
+        {
+            self.go_to(answer);
+            addressed = self.address(&request)?;
+        }
+        self.try_act(Act::Operation(addressed.operation))?;
+        if addressed.is_picked {
+            self.mark_last_picked();
+        }
+        if self.shows_guarantees()
+            || self.is_playground() && self.inputs.view.is_some_and(|view| !view.shows_requests())
+        {
+            self.pick_view(None);
+        }
+        Ok(())
+    }
+
+    /// Adds the coordinator, client, context and level that a request has where the clock stands.
+    fn address(&self, request: &Request) -> Result<Addressed, Refusal> {
+        let Request { key, mut kind, from } = request.clone();
         let key = Key::new(&key);
         let sender = self.sender();
         if let Some(context) = kind.context_mut().filter(|_| sender.is_blind) {
@@ -99,16 +142,10 @@ impl Session {
         let client = from.map_or(sender.client, |(client, _)| {
             Some(client).filter(|client| *client != self.client_at(via))
         });
-        self.try_act(self.operation(client.as_deref(), via, key, kind))?;
-        if sender.via == Via::Replica && !is_named {
-            self.mark_last_picked();
-        }
-        if self.shows_guarantees()
-            || self.is_playground() && self.inputs.view.is_some_and(|view| !view.shows_requests())
-        {
-            self.pick_view(None);
-        }
-        Ok(())
+        Ok(Addressed {
+            operation: self.operation(client.as_deref(), via, key, kind),
+            is_picked: sender.via == Via::Replica && !is_named,
+        })
     }
 
     /// Sends a request of the visitor's own client where the clock stands.
@@ -120,7 +157,7 @@ impl Session {
     /// Sends a request at the clock's position, from the `chosen` client or else from the client of the coordinator's group.
     pub fn ask_as(&mut self, chosen: Option<&str>, asked: Asked) {
         if let Some(via) = asked.via.or_else(|| self.offered(&asked.key)) {
-            self.act(self.operation(chosen, via, asked.key, asked.kind));
+            self.act(Act::Operation(self.operation(chosen, via, asked.key, asked.kind)));
         }
     }
 
@@ -130,7 +167,7 @@ impl Session {
         self.run.simulation().mark_picked(last);
     }
 
-    fn operation(&self, chosen: Option<&str>, via: NodeId, key: Key, mut kind: OperationKind) -> Act {
+    fn operation(&self, chosen: Option<&str>, via: NodeId, key: Key, mut kind: OperationKind) -> Operation {
         let client = chosen.map_or_else(|| self.client_at(via), str::to_owned);
         if let Some(context) = kind.context_mut()
             && chosen.is_none()
@@ -138,6 +175,6 @@ impl Session {
         {
             *context = self.carried(&client, &key);
         }
-        Act::Operation(Operation { id: self.recording().next_op_id(), client, via, key, kind })
+        Operation { id: self.recording().next_op_id(), client, via, key, kind }
     }
 }

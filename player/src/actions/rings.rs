@@ -37,6 +37,10 @@ impl Session {
             self.rewind()?;
         }
         self.finish();
+        // The actions after the clock are repeated too, and those of a link may not have happened yet.
+        self.run.run_until(|run| {
+            run.recording().acts().last().is_none_or(|last| last.after < run.recording().len())
+        });
         // An experiment chose its faults for the key's replicas. Without the notes that mark it, no caption makes its point.
         let ends_experiments = matches!(change, RingChange::Move(..));
         let ended = self.running_experiment().filter(|_| ends_experiments);
@@ -47,7 +51,7 @@ impl Session {
                     && Performed::race_until(self.recording(), position).is_some()
         };
         let keeps = |position, act: &Act| !(ends_experiments && is_staged(position, act));
-        let repeated = self.recording().repeated_on(file, self.position(), &keeps);
+        let repeated = self.recording().repeated_on(file, u64::MAX, &keeps);
         let repeated = repeated
             .map_err(|why| Refusal::because("The ring stays as it is", format!("on the other one, {why}")))?;
         self.switch_ring(name, repeated);

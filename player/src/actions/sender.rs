@@ -6,7 +6,7 @@
 use crate::actions::client_groups::ClientGroups;
 use crate::{Asked, Session};
 use ringside_core::{Key, NodeId};
-use ringside_scene::text;
+use ringside_scene::{Scene, text};
 use ringside_sim::race::Race;
 use ringside_sim::{Act, Carried, NodeState, Op, OpOutcome, Placed, Snapshot, What};
 
@@ -125,6 +125,25 @@ impl Session {
                 format!("{told} To ask {there}, choose the coordinator {}.", setup.name(other))
             }
             None => told,
+        })
+    }
+
+    /// Says who sends the scene's request, if that is the first of a client that a partition has brought.
+    pub(crate) fn new_client(&self, scene: &Scene<'_>) -> Option<String> {
+        let view = scene.view();
+        let op = view.op().filter(|op| op.client != Self::CLIENT && self.running_experiment().is_none())?;
+        let acts = self.recording().acts();
+        let before = &acts[..acts.iter().position(|placed| placed.after + 1 == op.start_at)?];
+        let split = before.iter().rposition(|placed| matches!(placed.act, Act::Partition(_)))?;
+        let is_its =
+            |placed: &Placed| matches!(&placed.act, Act::Operation(earlier) if earlier.client == op.client);
+        let is_new = view.snapshot.is_split() && !before[split..].iter().any(is_its);
+        (is_new && scene.path_of_subject().is_some()).then(|| {
+            format!(
+                "{} is a client on {}’s side of the partition.",
+                text::client_first(&op.client),
+                view.name(op.via)
+            )
         })
     }
 

@@ -1,6 +1,7 @@
 //! The playground's *Next*. It leads through the opening and through the stops of an experiment, and elsewhere steps through the story.
 
 use super::Activity;
+use crate::actions::turn::Turn;
 use crate::playback::outcome::{Outcome, settled};
 use crate::playback::reading;
 use crate::run::Run;
@@ -11,11 +12,13 @@ use ringside_scene::narrate::Sentence;
 use ringside_scene::{Experiment, Opening, Performed, Selection, Timeline, Waypoint};
 use ringside_sim::race::Race;
 use ringside_sim::{Recording, plural};
+use std::ops::RangeInclusive;
 
 /// The tokens per node at the stops of [`Experiment::Balance`].
 const TOKENS: [u32; 3] = [1, 8, 64];
 /// The least time for which a step stays while the guide goes on by itself, in milliseconds.
 const LEAST_REST: f64 = 2_600.0;
+const TOKENS_ARE_BACK: &str = "First, the nodes got their earlier tokens back.";
 
 /// What is being shown step by step.
 #[derive(Clone, Debug, Default)]
@@ -23,8 +26,8 @@ pub(crate) struct Guide {
     course: Option<Course>,
     /// While it goes on by itself: the step that it rests at, and the milliseconds that are left there.
     rest: Option<(Waypoint, f64)>,
-    /// What an experiment did first, with the last position at which that is said.
-    prelude: Option<(u64, &'static str)>,
+    /// What an action did first, with the positions at which that is said.
+    prelude: Option<(RangeInclusive<u64>, &'static str)>,
 }
 
 #[derive(Clone, Debug)]
@@ -60,12 +63,8 @@ impl Session {
         still: bool,
     ) -> Result<(), String> {
         // A node that joins shows what the tokens are good for, so they stay for that.
-        let had_tokens =
-            matches!(self.course(), Some(Course::Tokens(_))) && experiment != Experiment::AddNode;
-        self.finish();
-        if had_tokens {
-            self.change_run(Run::undo);
-        }
+        let had_tokens = experiment != Experiment::AddNode && self.leave_balance();
+        self.await_turn(&Turn::Next);
         if let Some(running) = self.running_experiment() {
             self.go_to(running.ends());
         }
@@ -80,13 +79,30 @@ impl Session {
         let prelude = match remedy {
             Some(Experiment::Heal) => Some("First, the network was healed."),
             Some(_) => Some("First, the crashed node was restarted."),
-            None => had_tokens.then_some("First, the nodes got their earlier tokens back."),
+            None => had_tokens.then_some(TOKENS_ARE_BACK),
         };
-        if let Some(guide) = self.activity.guide_mut() {
-            guide.prelude = prelude.map(|words| (first, words));
+        if let Some(words) = prelude {
+            self.set_prelude(self.position()..=first, words);
         }
         self.play_or_jump(if until == Until::FirstStop { first } else { outcome }, still);
         Ok(())
+    }
+
+    /// Returns to the visitor's own run, if [`Experiment::Balance`] stands in for it. Returns whether it did.
+    pub(crate) fn leave_balance(&mut self) -> bool {
+        matches!(self.course(), Some(Course::Tokens(_))) && self.change_run(Run::undo).is_some()
+    }
+
+    /// Says that the last manual action has left [`Experiment::Balance`].
+    pub(crate) fn say_tokens_are_back(&mut self) {
+        let begins = self.recording().acts().last().map_or(0, |last| last.after + 1);
+        self.set_prelude(begins..=u64::MAX, TOKENS_ARE_BACK);
+    }
+
+    fn set_prelude(&mut self, positions: RangeInclusive<u64>, words: &'static str) {
+        if let Some(guide) = self.activity.guide_mut() {
+            guide.prelude = Some((positions, words));
+        }
     }
 
     /// Goes on: to the next step of the opening, to the next stop of an experiment, or else one step through the story from `origin` on.
@@ -134,11 +150,10 @@ impl Session {
         (steps.last() == Some(&self.waypoint()) && matches!(self.stage, Stage::Run)).then(Opening::invitation)
     }
 
-    /// What the running experiment did before it began, up to its first stop.
+    /// What the last action did before it began. An experiment says so up to its first stop.
     pub fn prelude(&self) -> Option<&'static str> {
-        let (until, words) = self.activity.guide()?.prelude?;
-        (matches!(self.stage, Stage::Run) && self.position() <= until && self.running_experiment().is_some())
-            .then_some(words)
+        let (positions, words) = self.activity.guide()?.prelude.as_ref()?;
+        (matches!(self.stage, Stage::Run) && positions.contains(&self.position())).then_some(words)
     }
 
     /// Lets the guide go on by itself. Returns whether it had a further step.

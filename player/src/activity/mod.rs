@@ -8,6 +8,7 @@ mod lesson;
 pub(crate) mod lesson_step;
 mod task;
 pub(crate) mod topic;
+mod transition;
 pub(crate) mod tuned;
 pub(crate) mod workbench;
 
@@ -17,6 +18,7 @@ use answers::Answers;
 use challenge::Trying;
 use guide::Guide;
 use ringside_sim::challenge::Design;
+use ringside_sim::tuning::Choices;
 use tuned::Tuning;
 use workbench::Workbench;
 
@@ -37,6 +39,8 @@ pub(crate) enum Activity {
     /// A lesson without its questions and tasks, in place of the visitor's `own` session.
     Topic {
         own: Box<Session>,
+        /// Those of its last stop. They are kept while the visitor is at another one.
+        choices: Choices,
     },
     /// Every control, over one of the others but a topic.
     Workbench(Box<Workbench>),

@@ -236,7 +236,12 @@ impl Session {
     fn retell(&mut self, choices: Choices) -> Result<(), Refusal> {
         let Some(tuning) = self.tuning().filter(|tuning| tuning.choices != choices) else { return Ok(()) };
         if let Some(tried) = self.tried() {
-            let tried = tried.with(choices)?;
+            // A drag is no choice until it is released, and the page writes each choice into its URL.
+            let is_dragged = tried.tuning.before_drag.is_some();
+            let tried = tried.with(choices.clone())?;
+            if !is_dragged {
+                self.keep_choices(choices);
+            }
             self.set_stage(Stage::Tried(Box::new(tried)));
             return Ok(());
         }

@@ -1,8 +1,10 @@
 //! The choices that only the workbench shows. They end with it, so they cannot act unseen elsewhere.
 
 use super::Activity;
+use crate::stage::Stage;
 use crate::{Refusal, Session, Via};
 use ringside_core::{Level, NodeId};
+use ringside_sim::lesson::Spot;
 
 #[derive(Debug)]
 pub(crate) struct Workbench {
@@ -11,6 +13,8 @@ pub(crate) struct Workbench {
     pub(crate) sender: Sender,
     /// The nodes chosen for one side of a new partition; `None` while none is being made.
     pub(crate) side: Option<Vec<NodeId>>,
+    /// The generation of the run and the clock's place in it, if the worst case was on the stage.
+    worst_case: Option<(u64, Spot)>,
 }
 
 /// How the next request is sent.
@@ -51,14 +55,25 @@ impl Session {
         if is_open == self.is_workbench() {
             return;
         }
-        self.leave_worst_case();
         self.history.end_move();
-        let over = self.activity.base_mut().take();
-        self.activity = if is_open {
-            Activity::Workbench(Box::new(Workbench { over, sender: Sender::default(), side: None }))
+        let here = (self.generation(), self.run.spot());
+        if let Activity::Workbench(workbench) = &mut self.activity {
+            let has_worst_case = workbench.worst_case == Some(here);
+            self.activity = workbench.over.take();
+            if has_worst_case && matches!(self.stage, Stage::Run) {
+                self.show_worst_case();
+            }
         } else {
-            over
-        };
+            let worst_case = matches!(self.stage, Stage::WorstCase).then_some(here);
+            self.leave_worst_case();
+            let over = self.activity.take();
+            self.activity = Activity::Workbench(Box::new(Workbench {
+                over,
+                sender: Sender::default(),
+                side: None,
+                worst_case,
+            }));
+        }
     }
 
     pub(crate) fn workbench_mut(&mut self) -> Result<&mut Workbench, Refusal> {

@@ -4,6 +4,7 @@ use super::undo::Entry;
 use crate::run::Run;
 use crate::{Answers, Refusal, Session};
 use ringside_scene::StageView;
+use ringside_scene::compare::story_end;
 use ringside_sim::lesson::Spot;
 use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Act, Placed, Recording, ScenarioFile};
@@ -205,5 +206,16 @@ impl Session {
         self.compare_story(Some(versus))?;
         self.go_to_bookmark(bookmark);
         Ok(())
+    }
+
+    /// Goes past the latest story and all manual actions. Returns false, and stays, if the story is too long to compare.
+    fn go_past_story(&mut self) -> bool {
+        let origin = self.origin();
+        let Ok(end) = story_end(self.run.simulation(), origin) else { return false };
+        let end = self.recording().acts().last().map_or(end, |last| end.max(last.after + 1));
+        if end > self.position() {
+            self.go_to(end);
+        }
+        true
     }
 }

@@ -35,7 +35,8 @@ pub enum Intent {
     Counterexample(ScenarioFile, Option<String>),
     /// Sets the visitor's run aside for a topic, or returns to it.
     Topic(Option<Topic>),
-    /// Touches the stage, or a node on it. The worst case gives way to the run. A node counts for the side of a partition that is being
+    /// Touches the stage, or a node on it. The worst case gives way to the run, and so does the playground's comparison.
+    /// A node counts for the side of a partition that is being
     /// chosen, for a task that asks for nodes, or for the reader's choice of those that crash.
     Touch(Option<NodeId>),
     /// Shows what the release of a gesture would do, or the run again.
@@ -124,6 +125,9 @@ impl Session {
                 if let Some(pick) = self.tuning().and_then(|tuning| tuning.toggled(node)) =>
             {
                 self.choose(vec![pick])?;
+            }
+            Intent::Touch(_) if self.is_playground() && self.comparison().is_some() => {
+                self.undoably(Action::EndComparison)?;
             }
             Intent::Touch(node) => self.touch(node),
             Intent::Drag(drag) if self.tuning().is_some() => self.drag_in_figure(drag)?,

@@ -3,8 +3,10 @@
 use crate::activity::Progress;
 use crate::run::{Mark, Run};
 use crate::stage::Stage;
+use crate::stage::status::{Status, StatusKind};
 use crate::{Action, Bookmark, Quorum, Refusal, Restart, RingChange, Session, Setting, label};
 use ringside_scene::{Movable, StageView, Waypoint};
+use ringside_sim::Recording;
 use ringside_sim::challenge::Tunable;
 use ringside_sim::lesson::Spot;
 use std::mem::{Discriminant, discriminant};
@@ -111,11 +113,15 @@ impl Session {
             if let Action::RenameBranch(id, _) | Action::RemoveBranch(id) = action { Some(id) } else { None };
         // Undo should not return to the middle of the action before.
         if other.is_none() && !matches!(action, Action::OnMessage(..) | Action::CopyBranch) {
+            let is_watching = self.playing() && self.is_playground() && self.comparison().is_none();
             self.skip_to_outcome();
+            if is_watching {
+                self.go_to_end_of_action();
+            }
         }
         let bookmark = self.bookmark();
         let checkpoint = self.checkpoint(other);
-        let fixed_label = fixed_label(&action);
+        let fixed_label = fixed_label(self.recording(), &action);
         let branch = self.branch().id;
         let before = self.standing(other);
         self.carry_out(action, continues)?;
@@ -167,7 +173,7 @@ impl Session {
             self.reopen(&bookmark)?;
         }
         self.history.entries.pop();
-        self.say(format!("Undone: {label}."));
+        self.status = Status::new(StatusKind::Undone, format!("Undone: {label}."));
         Ok(())
     }
 
@@ -175,14 +181,14 @@ impl Session {
     fn take_back_unnoted(&mut self) -> Result<(), Refusal> {
         if self.comparison().is_some() {
             self.end_comparison();
-            self.say("Undone: Compare.");
+            self.status = Status::new(StatusKind::Undone, "Undone: Compare.");
             return Ok(());
         }
         self.playback.halt();
         // The manual actions of the opening and of a challenge are not the visitor's.
         let said =
             (!self.is_opening() && !self.stages_attempt()).then(|| self.change_run(Run::undo)).flatten();
-        self.say(said.ok_or_else(|| Refusal::new(NOTHING_TO_UNDO))?);
+        self.status = Status::new(StatusKind::Undone, said.ok_or_else(|| Refusal::new(NOTHING_TO_UNDO))?);
         Ok(())
     }
 
@@ -204,9 +210,11 @@ impl Session {
         Ok(())
     }
 
-    /// Shows what the stage showed before the action. A key that was typed since stays, and so does a tab.
+    /// Shows what the stage showed before the action. A tab that was picked since stays. So does a typed key, except in the
+    /// playground, whose field names the key of the picture.
     fn restage(&mut self, before: &Bookmark) -> Result<(), Refusal> {
-        self.inputs.key = self.inputs.key.take().or_else(|| before.typed_key());
+        self.inputs.key =
+            self.inputs.key.take().filter(|_| !self.is_playground()).or_else(|| before.typed_key());
         if let Some(versus) = &before.versus {
             let spot = self.run.spot();
             self.compare_story(Some(versus))?;
@@ -224,10 +232,13 @@ impl Session {
     }
 }
 
-/// The label of an action that leaves no branch or manual action to be named after.
-#[expect(clippy::wildcard_enum_match_arm, reason = "the other actions do")]
-fn fixed_label(action: &Action) -> Option<String> {
+/// The label of an action in the visitor's words; `None` if it is named after its branch, or after the manual action that it adds.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other actions are named after their result")]
+fn fixed_label(recording: &Recording, action: &Action) -> Option<String> {
     Some(match action {
+        Action::Ask(request) => request.label(),
+        Action::Act(act) => label(recording, act),
+        Action::Experiment(experiment, ..) => experiment.label().to_owned(),
         Action::Set(Setting::Quorum(which, to)) => format!("{} = {to}", which.name()),
         Action::Set(Setting::ReadAndWrite(r, w)) => format!("R = {r}, W = {w}"),
         Action::Set(Setting::Named(name, word, _)) => format!("{name} = {word}"),

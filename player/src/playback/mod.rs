@@ -36,6 +36,8 @@ pub(crate) struct Playback {
     skips: Option<Span>,
     /// Factor on the automatic pace, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
     hurry: Option<f64>,
+    /// If one caption stays up to the next stop: the milliseconds that it takes to read. The beats on the way then do not wait.
+    one_caption: Option<f64>,
     /// The outcome to pause at. Without one, playback continues until something else stops it.
     aim: Option<Aim>,
     /// The position to seek to once the run is simulated that far.
@@ -72,6 +74,7 @@ impl Playback {
             pace: Pace::default(),
             skips: None,
             hurry: Some(1.0),
+            one_caption: None,
             aim: None,
             destination: None,
             to_words: false,
@@ -96,7 +99,7 @@ impl Playback {
     }
 
     pub(crate) fn skipping(&self) -> Option<Span> {
-        self.skips.filter(|_| self.playing)
+        self.skips.filter(|_| self.playing && self.one_caption.is_none())
     }
 
     /// Plays from here, and with `beyond` past the end of the run. An experiment that was paused goes on to its outcome.
@@ -166,6 +169,11 @@ impl Playback {
         self.beyond = false;
         self.stepped = None;
         self.waypoint = None;
+    }
+
+    /// Plays every way between two stops under one caption. The next one takes this many milliseconds to read.
+    pub(crate) const fn keep_one_caption(&mut self, reading_ms: f64) {
+        self.one_caption = Some(reading_ms);
     }
 
     /// Sets whether the pace may rise, so that the goal is reached soon.

@@ -1,6 +1,7 @@
 //! The outcome of a manual action. Playback runs until the outcome is visible, and pauses there.
 
 use crate::Session;
+use crate::actions::turn::recovers;
 use crate::playback::Aim;
 use crate::run::{AT_ONCE, FARTHEST};
 use crate::stage::status::Status;
@@ -8,6 +9,7 @@ use ringside_core::{Kind, Note, RequestId, Span, Time};
 use ringside_scene::absence::Backlog;
 use ringside_scene::{Performed, text};
 use ringside_sim::lesson::Deed;
+use ringside_sim::recording::Effect;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
 /// A workload is played until this many of its requests have ended, or all of them if it has fewer.
@@ -20,6 +22,10 @@ pub(crate) enum Outcome {
     Answered(RequestId),
     /// The request is answered, and its late replies and repairs have arrived. In a lesson they are part of the story.
     Settled(RequestId),
+    /// The request has finished at position `to`: also its hints are stored.
+    Finished { request: RequestId, to: u64 },
+    /// At this position, the hints that a recovery set free are delivered and deleted.
+    HandedOff(u64),
     /// The messages that the action sent or released have arrived or are lost. With no messages, the outcome is immediate.
     Arrived(Vec<MessageId>),
     /// Since position `from`, this many requests of workloads have ended.
@@ -85,7 +91,11 @@ impl Outcome {
                 let (count, last) = ended.fold((0, 0), |(count, last), end| (count + 1, last.max(end)));
                 (count == *requests).then_some(last)
             }
-            Self::CaughtUp { to, .. } | Self::Rebalanced(to) | Self::Reached(to) => Some(*to),
+            Self::Finished { to, .. }
+            | Self::HandedOff(to)
+            | Self::CaughtUp { to, .. }
+            | Self::Rebalanced(to)
+            | Self::Reached(to) => Some(*to),
             Self::Due(at) => (recording.ended() >= *at).then(|| recording.position_at(*at)),
         };
         shows.or_else(|| recording.story_is_over().then(|| recording.len()))
@@ -99,9 +109,12 @@ impl Outcome {
     /// The status line during playback to this outcome.
     const fn awaited(&self) -> &'static str {
         match self {
-            Self::Answered(_) | Self::Settled(_) => "Playing until the client has its answer.",
+            Self::Answered(_) | Self::Settled(_) | Self::Finished { .. } => {
+                "Playing until the client has its answer."
+            }
             Self::Arrived(_) => "Playing until the messages have arrived.",
             Self::Served { .. } => "Playing: the workload begins.",
+            Self::HandedOff(_) => "Playing until the hints are delivered.",
             Self::CaughtUp { .. } => "Playing until the replicas have caught up.",
             Self::Rebalanced(_) => "Playing until the keys have moved.",
             Self::Due(_) | Self::Reached(_) => "Playing.",
@@ -153,7 +166,7 @@ impl Session {
         }
     }
 
-    /// As [`Session::by_hand`], but also plays until late replies and repairs have arrived, and skips to where a new N is in effect.
+    /// As [`Session::by_hand`], but also plays to the end of a request, and skips to where a new N is in effect.
     pub fn play_out(&mut self, still: bool, act: impl FnOnce(&mut Self)) {
         self.run.take_acted();
         self.playback.halt();
@@ -186,6 +199,8 @@ impl Session {
             && matches!(act, Some(Act::Join(_) | Act::Leave(_) | Act::Replace { .. } | Act::Remove(_)));
         let awaited = if moves {
             self.rebalanced(position).map(Outcome::Rebalanced)
+        } else if settles {
+            self.recovering(position)
         } else {
             self.catching_up(position)
         };
@@ -195,7 +210,7 @@ impl Session {
             // Read repair would hide the cause of a stale answer.
             && self.recording().trace().op(request).is_some_and(|op| self.recording().missed_write(op).is_none())
         {
-            outcome = Outcome::Settled(request);
+            outcome = self.finishing(request, position).unwrap_or(Outcome::Settled(request));
         }
         self.play_to(outcome, Vec::new());
         if still {
@@ -203,6 +218,31 @@ impl Session {
         }
         // The story does not cover actions on single messages, so narrate the event itself.
         self.playback.narrate_event(&self.run, single);
+    }
+
+    /// The end of the request that begins at position `from`. `None` in a lesson, whose next stop may come before that.
+    fn finishing(&mut self, request: RequestId, from: u64) -> Option<Outcome> {
+        let end = self.plays_out().then(|| self.run.end_of(Effect::Request(request), from))??;
+        // A holder tries a new hint at once. If that attempt were still in flight, a restart would make it appear halfway.
+        let trace = self.recording().trace();
+        let sent = |position| trace.messages.partition_point(|message| message.sent_at <= position);
+        let messages = trace.messages[sent(from)..sent(end)].iter();
+        let attempts = messages.filter(|message| message.envelope.message.kind() == Kind::Hint);
+        let losses = attempts.filter_map(|attempt| attempt.fate.filter(|fate| fate.lost.is_some()));
+        Some(Outcome::Finished { request, to: losses.map(|loss| loss.position).fold(end, u64::max) })
+    }
+
+    /// The outcome of an action that brings nodes back: their hints are delivered, or they have caught up in another way, if that is later.
+    fn recovering(&mut self, from: u64) -> Option<Outcome> {
+        let caught_up = self.catching_up(from);
+        if !self.plays_out() || !self.run.action_at(from).is_some_and(recovers) {
+            return caught_up;
+        }
+        let handed_off = self.run.end_of(Effect::Handoffs, from).filter(|end| *end > from);
+        let is_last = |end: &u64| {
+            caught_up.as_ref().and_then(|outcome| outcome.position(self.recording())) <= Some(*end)
+        };
+        handed_off.filter(is_last).map(Outcome::HandedOff).or(caught_up)
     }
 
     /// The position of the last ring switch or range drop between the action at `from` and the next action; `None` if there is none.
@@ -303,7 +343,9 @@ impl Session {
     fn ended_as(&self, outcome: &Outcome, to: u64) -> Option<String> {
         let trace = self.recording().trace();
         match outcome {
-            Outcome::Answered(request) | Outcome::Settled(request) => how_it_ended(trace.op(*request)?),
+            Outcome::Answered(request) | Outcome::Settled(request) | Outcome::Finished { request, .. } => {
+                how_it_ended(trace.op(*request)?)
+            }
             Outcome::Served { from, .. } => {
                 let asked = trace.ops.iter().filter(|op| op.start_at > *from && op.is_of_workload());
                 let ended = asked.filter(|op| op.end_by(to).is_some()).count();
@@ -313,7 +355,11 @@ impl Session {
                 "Catching up took {}.",
                 text::rounded(trace.time_of(to).since(trace.time_of(*from)))
             )),
-            Outcome::Arrived(_) | Outcome::Due(_) | Outcome::Rebalanced(_) | Outcome::Reached(_) => None,
+            Outcome::Arrived(_)
+            | Outcome::HandedOff(_)
+            | Outcome::Due(_)
+            | Outcome::Rebalanced(_)
+            | Outcome::Reached(_) => None,
         }
     }
 }

@@ -33,6 +33,8 @@ const REST: f64 = 3_000.0;
 const LONGEST: f64 = 18_500.0;
 /// The longest that a lesson takes to its next stop. The stop's own text does the explaining.
 const TO_STOP: f64 = 7_000.0;
+/// The least factor on the pace while one caption is read. Any slower, a message would seem to stand.
+const SLOWEST: f64 = 0.4;
 /// The most events that are planned at a time.
 const HORIZON: u64 = 6_000;
 /// The least time per event on a small cluster, so that replaying them fits into the frames.
@@ -121,7 +123,7 @@ impl Playback {
         (position, now)
     }
 
-    /// The factor on the pace at which the goal is reached within [`LONGEST`] or [`TO_STOP`].
+    /// The factor on the pace at which the goal is reached within [`LONGEST`] or [`TO_STOP`], and not before its one caption is read.
     fn hurry(&mut self, run: &Run) -> f64 {
         /// The most beats that are planned; the duration of the rest is extrapolated.
         const PLANNED: usize = 40;
@@ -143,7 +145,9 @@ impl Playback {
         let longest = if run.stop_on_the_way(f64::INFINITY).is_some() { TO_STOP } else { LONGEST };
         let left = (longest - self.pace.spent).max(longest / 4.0);
         let rest = run.story().around(from.position).1.partition_point(|beat| beat.position() <= goal);
-        *self.hurry.insert((total * (1.0 + rest as f64 / PLANNED as f64) / left).max(1.0))
+        let total = total * (1.0 + rest as f64 / PLANNED as f64);
+        let slowest = self.one_caption.map_or(1.0, |reading| (total / reading.max(1.0)).clamp(SLOWEST, 1.0));
+        *self.hurry.insert((total / left).max(slowest))
     }
 
     /// Where playback will pause: at the outcome of an action, or at the next stop of a lesson.
@@ -187,7 +191,8 @@ impl Playback {
         }
         let is_key = from == Spot { position: beat.position(), at: trace.time_of(beat.position()) }
             && story.is_key_moment(run.recording(), &beat);
-        if is_key && from.position < to.position && before.read != caption_at(run, from) {
+        let has_own_captions = self.one_caption.is_none();
+        if has_own_captions && is_key && from.position < to.position && before.read != caption_at(run, from) {
             legs.insert(0, Leg { until: start, lasts: REST, skips: None });
         }
         let (mut read, mut shown) =
@@ -197,7 +202,8 @@ impl Playback {
                 Some(caption_at(run, from)).filter(|caption| *caption != caption_at(run, to))
         {
             let looking = if beat.compares_hashes(trace) { LEVEL } else { 0.0 };
-            let least = reading(&caption, &read).max(looking) - before.shown;
+            let reading = if has_own_captions { reading(&caption, &read) } else { 0.0 };
+            let least = reading.max(looking) - before.shown;
             stretch(&mut legs, start, least, |leg| leg.skips.is_none() || beat.watches());
             (read, shown) = (caption, 0.0);
         }

@@ -70,11 +70,15 @@ impl Session {
         if seek == Seek::Play && matches!(self.stage, Stage::Still(Still::Point)) {
             self.go_to(0);
         }
+        // The worst case is a step of its own. Going further back at once would take back the setting that it shows.
+        let only_returns = matches!((seek, &self.stage), (Seek::Back(None), Stage::WorstCase));
         if seek != Seek::Pause && self.comparison().is_none() {
             self.return_to_run();
             self.history.end_move();
         }
-        self.move_clock(seek);
+        if !only_returns {
+            self.move_clock(seek);
+        }
     }
 
     fn move_clock(&mut self, seek: Seek) {
@@ -103,6 +107,7 @@ impl Session {
             Seek::Phase(phase) => self.go_to_phase(phase),
             Seek::Timeline(reached) => self.scrub(origin, reached),
             Seek::Stop(number) => self.go_to_stop(number),
+            Seek::NextStop if self.is_topic() => self.begin_transition(),
             Seek::NextStop if self.lesson().is_some() => self.next_stop(self.jumps),
             Seek::NextStop => self.next_words(self.jumps),
             Seek::PreviousStop => self.previous_words(),

@@ -3,7 +3,7 @@
 use super::branch::{Branch, Parent, label};
 use super::{AT_ONCE, Run};
 use ringside_scene::Performed;
-use ringside_sim::{Recording, Scenario, Setup};
+use ringside_sim::{Recording, Scenario, ScenarioFile, Setup};
 
 /// The name of a new run of the scenario as it was opened.
 const OVER: &str = "started over";
@@ -26,8 +26,12 @@ impl Run {
 
     /// Replays the run up to here with `setup`, which adds a machine that has done nothing yet.
     pub(crate) fn with_setup(&self, setup: Setup) -> Recording {
-        let (position, file) =
-            (self.position(), self.recording().file().edited(|scenario| scenario.setup = setup));
+        self.with_file(self.recording().file().edited(|scenario| scenario.setup = setup))
+    }
+
+    /// As [`Run::with_setup`], for a file that may also place the new machine's token.
+    pub(crate) fn with_file(&self, file: ScenarioFile) -> Recording {
+        let position = self.position();
         let acts = self.recording().acts().iter().filter(|placed| placed.after < position).cloned().collect();
         let mut recording = Recording::open(file, acts);
         recording.mark_picked(self.recording().picked().iter().copied());

@@ -12,6 +12,7 @@ pub(crate) use mark::Mark;
 
 use ringside_core::Time;
 use ringside_sim::lesson::Spot;
+use ringside_sim::recording::Effect;
 use ringside_sim::{Act, Placed, Recording, Scenario, ScenarioFile, What};
 use scenes::Cache;
 use stops::SpotCache;
@@ -219,6 +220,15 @@ impl Run {
     /// Simulates until `known` is true, the story is over, or the run has [`FARTHEST`] events.
     pub(crate) fn run_until(&mut self, known: impl Fn(&Self) -> bool) {
         while !known(self) && self.recording().len() < FARTHEST && self.run_on(AT_ONCE) {}
+    }
+
+    /// The first position from `from` on at which an effect is over; `None` unless that is soon.
+    pub(crate) fn end_of(&mut self, effect: Effect, from: u64) -> Option<u64> {
+        self.recording().end_of(effect, from).or_else(|| {
+            let known = self.recording().len();
+            self.run_on(self.at_once());
+            self.recording().end_of(effect, known)
+        })
     }
 
     /// Simulates past the end of the run, where nodes do only their routine work. Returns whether anything happened.

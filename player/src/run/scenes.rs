@@ -1,7 +1,8 @@
 //! Snapshots and the story of a run, cached so that a frame replays only what is new.
 
 use super::Run;
-use ringside_scene::{Selection, Story, View};
+use ringside_scene::narrate::Sentence;
+use ringside_scene::{Selection, Story, View, compare};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Cursor, Snapshot};
 use std::cell::{Ref, RefCell};
@@ -19,6 +20,8 @@ pub(super) struct Cache {
     snapshots: RefCell<VecDeque<(u64, u64, Rc<Snapshot>)>>,
     /// Replays the world along with the clock.
     cursor: RefCell<(u64, Cursor)>,
+    /// The last [`Run::hindsight`], as (generation, position, caption).
+    hindsight: RefCell<Option<(u64, u64, Option<Sentence>)>>,
 }
 
 impl Run {
@@ -57,6 +60,14 @@ impl Run {
             }
         }
         Ref::map(cached.borrow(), |known| &known.as_ref().expect("it was just read").1)
+    }
+
+    /// [`compare::hindsight`], which repeats a request and is too slow for every frame.
+    pub(crate) fn hindsight(&self, position: u64) -> Option<Sentence> {
+        let mut known = self.cache.hindsight.borrow_mut();
+        known.take_if(|(generation, at, _)| (*generation, *at) != (self.generation, position));
+        let find = || (self.generation, position, compare::hindsight(self.recording(), position));
+        known.get_or_insert_with(find).2.clone()
     }
 
     pub(crate) fn view<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&View<'_>) -> T) -> T {

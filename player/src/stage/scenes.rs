@@ -4,7 +4,7 @@ use super::Stage;
 use crate::Session;
 use ringside_core::Key;
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{Scene, Selection, StageView, View};
+use ringside_scene::{Opening, Scene, Selection, StageView, View};
 use ringside_sim::lesson::Spot;
 
 impl Session {
@@ -36,6 +36,7 @@ impl Session {
                 self.looks_up() && self.inputs.view.is_none_or(is_ring) && selection.request.is_none();
             let look = |scene: &Scene<'_>| {
                 let scene = if is_about_key { scene.about_key() } else { *scene }.with_keys(keys);
+                let scene = if self.playing() { scene.in_motion() } else { scene };
                 look(&if self.is_workbench() { scene.with_every_message() } else { scene })
             };
             match self
@@ -81,10 +82,26 @@ impl Session {
     /// The caption of [`Session::staged_view`].
     pub fn caption(&self, selection: &Selection) -> Sentence {
         let view = self.staged_view(selection);
-        let invitation = || self.invitation().filter(|_| self.is_playground() && view == StageView::RING);
-        self.pair(|pair| pair.caption(view))
-            .or_else(invitation)
-            .unwrap_or_else(|| self.scene(selection, |scene| view.caption(scene)))
+        if let Some(compared) = self.pair(|pair| pair.caption(view)) {
+            return compared;
+        }
+        let is_home = self.is_playground()
+            && matches!(self.stage, Stage::Run)
+            && view == StageView::home(self.recording().setup());
+        self.scene(selection, |scene| {
+            if is_home { self.playground_caption(scene, view) } else { view.caption(scene) }
+        })
+    }
+
+    /// The caption of the ring, with what only the playground says: its opening, the effect of a setting, and who a new client is.
+    fn playground_caption(&self, scene: &Scene<'_>, view: StageView) -> Sentence {
+        let introduction = || self.is_preloaded().then(|| Opening::introduction(scene)).flatten();
+        let hindsight =
+            || scene.step().is_none().then(|| self.run.hindsight(scene.beat().position())).flatten();
+        self.invitation().or_else(introduction).or_else(hindsight).unwrap_or_else(|| {
+            let Sentence { lead, rest } = view.caption(scene);
+            Sentence { lead, rest: self.new_client(scene).unwrap_or_default() }.and(&rest)
+        })
     }
 
     /// Calls `look` with the view at the clock's position, independent of the story.

@@ -13,6 +13,8 @@ pub enum StatusKind {
     Violation,
     /// The number and name of a lesson's stop.
     Stop,
+    /// What Undo has taken back.
+    Undone,
 }
 
 /// What the last control did, or the last notable event while playing.

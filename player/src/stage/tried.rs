@@ -1,5 +1,5 @@
 //! The last stop of a lesson with a `tune`: a still of the lesson's story under the reader's choices. The run stays as it is, and
-//! the choices end when the clock moves.
+//! the choices end when the clock moves, unless a topic keeps them.
 
 use super::Stage;
 use crate::{Refusal, Session, Tuning};
@@ -70,6 +70,17 @@ impl Session {
         if let Stage::Tried(tried) = &self.stage { Some(tried) } else { None }
     }
 
+    /// The error is a clause.
+    fn tried_as_kept(&self) -> Result<Tried, String> {
+        let tried = Tried::of(self.opened_file())?;
+        let choices = self.kept_choices();
+        if choices.is_empty() {
+            Ok(tried)
+        } else {
+            tried.with(choices).map_err(|refusal| refusal.reason().to_owned())
+        }
+    }
+
     /// Shows the lesson's figure if the clock stands at its last stop, and the run again if it has left. The workbench has controls of its own.
     pub(crate) fn offer_tune(&mut self) {
         let last = self.lesson().map(|lesson| lesson.stops.len() - 1);
@@ -80,7 +91,7 @@ impl Session {
             && !self.is_workbench();
         match self.stage {
             Stage::Tried(_) if !is_offered => self.set_stage(Stage::Run),
-            Stage::Run if is_offered => match Tried::of(self.opened_file()) {
+            Stage::Run if is_offered => match self.tried_as_kept() {
                 Ok(tried) => self.set_stage(Stage::Tried(Box::new(tried))),
                 Err(why) => self.warn(&format!("This step has nothing to try: {why}.")),
             },

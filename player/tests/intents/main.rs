@@ -1,5 +1,7 @@
 //! The rules of the state machine, on random sequences of intents and on those that visitors are likely to try.
 
+mod ends;
+mod experiments;
 mod moves;
 mod rules;
 mod sequences;

@@ -11,6 +11,10 @@ use ringside_sim::{Act, ConfigChange, ScenarioFile};
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Move {
     Get,
+    /// Sends a get to this node.
+    GetVia(u32),
+    PutVia(u32, &'static str),
+    Repair(u32),
     Put(&'static str),
     Type(&'static str),
     Crash(u32),
@@ -58,12 +62,23 @@ pub(crate) fn any(file: &ScenarioFile) -> impl Strategy<Value = Move> {
     } else if file.challenge().is_some() {
         (1..5).map(Move::Tune).collect()
     } else {
-        [Seek::Next, Seek::Next, Seek::Back(None), Seek::Start, Seek::Timeline(1.5)].map(Move::Go).to_vec()
+        [
+            Seek::Next,
+            Seek::Next,
+            Seek::Back(None),
+            Seek::Back(None),
+            Seek::Start,
+            Seek::Timeline(0.3),
+            Seek::Timeline(1.5),
+        ]
+        .map(Move::Go)
+        .to_vec()
     };
     let node = || 0..5_u32;
     let position = || (0..20_u64).prop_map(|step| step * 5);
     prop_oneof![
         6 => select(vec![Move::Get, Move::Put("tea"), Move::Put("jam")]),
+        1 => prop_oneof![node().prop_map(Move::GetVia), node().prop_map(|node| Move::PutVia(node, "oats")), node().prop_map(Move::Repair)],
         2 => select(vec!["dog", "cart", "hat", ""]).prop_map(Move::Type),
         4 => prop_oneof![3 => node().prop_map(Move::Crash), 1 => node().prop_map(Move::Restart), 2 => (0..3_u32).prop_map(Move::Cut), 1 => Just(Move::Heal)],
         5 => (select(vec![Quorum::R, Quorum::R, Quorum::W, Quorum::N]), 1..5_u32).prop_map(|(which, to)| Move::Slide(which, to)),
@@ -88,6 +103,8 @@ impl Move {
     /// The intents that the page sends for it; none where the page has no such control.
     pub(crate) fn intents(self, session: &Session) -> Vec<Intent> {
         let one = |action: Action| vec![action.into()];
+        let via =
+            |request: Request, node| one(Action::Ask(request.near(session.client_at(node), vec![node])));
         let has_ring =
             session.is_playground() && session.comparison().is_none() && !session.shows_guarantees();
         let gesture = |drag: Drag, release: Option<Action>| {
@@ -99,6 +116,9 @@ impl Move {
         };
         match self {
             Self::Get => one(Action::Ask(Request::get(session.key()))),
+            Self::GetVia(node) => via(Request::get(session.key()), NodeId(node)),
+            Self::PutVia(node, value) => via(Request::put(session.key(), value), NodeId(node)),
+            Self::Repair(node) => one(Action::Act(Act::Repair(NodeId(node)))),
             Self::Put(value) => one(Action::Ask(Request::put(session.key(), value))),
             Self::Type(key) => vec![Intent::TypeKey(key.to_owned())],
             Self::Crash(node) => one(Action::Act(Act::Crash(NodeId(node)))),

@@ -1,12 +1,14 @@
 //! The rules, checked after each intent against a model that knows only what a visitor has seen.
 
+use crate::ends::{self, Before};
 use crate::moves::{Move, caption, shown_key};
-use crate::open;
+use crate::{built_in, open};
 use proptest::prelude::*;
 use proptest::test_runner::TestCaseResult;
 use ringside_core::{Config, Key};
 use ringside_player::{Action, Bookmark, Intent, Past, RingChange, Seek, Sender, Session, Setting};
 use ringside_scene::{Selection, StageView};
+use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, Carried, Placed, ScenarioFile};
 
 pub(crate) struct Visitor {
@@ -64,7 +66,14 @@ impl Visitor {
     pub(crate) fn new(start: &Bookmark, jumps: bool) -> Self {
         Self {
             session: open(start, Past::default()),
-            opened: start.link.file.clone(),
+            // The playground starts over with the built-in file, whatever a link has changed in it.
+            opened: if start.link.name.as_deref() == Some(PLAYGROUND) {
+                built_in(PLAYGROUND)
+            } else {
+                start.clone()
+            }
+            .link
+            .file,
             jumps,
             done: Vec::new(),
             moving: None,
@@ -98,6 +107,9 @@ impl Visitor {
         let made = Made::of(&self.session);
         let before = rest(&self.session);
         let generation = self.session.generation();
+        let earlier = Before::of(&self.session);
+        let ends_comparison =
+            matches!(intent, Intent::Touch(_)) && self.session.is_playground() && made.versus.is_some();
         if let Err(refusal) = self.session.handle(intent.clone()) {
             prop_assert_eq!(Seen::of(&self.session), seen, "a refusal changes nothing: {}", refusal);
             prop_assert!(rest(&self.session) == before, "a refusal changes nothing: {refusal}");
@@ -110,9 +122,13 @@ impl Visitor {
         let now = Made::of(&self.session);
         if let Intent::Do(action) = intent {
             self.check_action(action, &seen)?;
+            ends::check_action(&self.session, action, &earlier)?;
             if now != made || generation != self.session.generation() {
                 self.note(action, made);
             }
+        } else if ends_comparison {
+            prop_assert_eq!(now.versus, None, "a touch returns to the run");
+            self.note(&Action::EndComparison, made);
         } else if matches!(intent, Intent::Undo) {
             let wanted = self.done.pop();
             prop_assert!(
@@ -144,6 +160,7 @@ impl Visitor {
             );
         }
         prop_assert!(self.session.is_workbench() || self.session.sender() == Sender::default());
+        ends::check_no_specks(&self.session)?;
         self.check_subject()
     }
 
@@ -192,9 +209,6 @@ impl Visitor {
             Action::Set(Setting::Quorum(which, to)) => {
                 let [value, most] = which.slider(&session.shown_config(), run.setup());
                 prop_assert_eq!(value, (*to).min(most), "a slider stays where it was released");
-            }
-            Action::Ring(_) => {
-                prop_assert_eq!(&session.tuned_config(), &before.controls, "a drag changes no setting");
             }
             Action::StartOver if session.challenge().is_some() => prop_assert!(session.design().is_none()),
             Action::StartOver => {

@@ -2,14 +2,14 @@
 
 use crate::built_in;
 use crate::moves::Move::{
-    self, Compare, Crash, Cut, DragKey, Get, Go, Override, Put, Reload, Select, Slide, Sloppy, StartOver,
-    Try, Type, Undo, Workbench,
+    self, Compare, Crash, Cut, DragKey, Get, GetVia, Go, Override, Put, PutVia, Reload, Repair, Restart,
+    Select, Slide, Sloppy, StartOver, Try, Type, Undo, Workbench,
 };
 use crate::moves::caption;
 use crate::rules::Visitor;
 use ringside_core::NodeId;
 use ringside_player::Quorum::{N, R, W};
-use ringside_player::{Action, Intent, Request, RingChange, Seek, Session};
+use ringside_player::{Action, Intent, Request, RingChange, Seek, Session, StatusKind, Until};
 use ringside_scene::{Experiment, Movable, StageView};
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, OpOutcome};
@@ -72,9 +72,9 @@ fn a_typed_key_is_the_subject_until_something_else_happens() {
 }
 
 #[test]
-fn after_a_fault_a_setting_applies_and_is_compared_with_the_old_one() {
+fn after_a_fault_a_setting_applies_and_the_caption_says_what_it_would_have_changed() {
     let tuned = [Try(Experiment::Crash), FINISH, Slide(W, 3), Sloppy(false)];
-    assert_says(&tuned, "with W = 3 and a strict quorum, it");
+    assert_says(&tuned, "The last put would instead have failed.");
     for between in [&[][..], &[Compare], &[Reload], &[Reload, Compare]] {
         let session = after(&[&tuned[..], between, &[Put("jam")]].concat());
         let put = session.recording().trace().ops.last().unwrap();
@@ -91,7 +91,10 @@ fn moving_a_slider_back_leaves_neither_a_comparison_nor_a_chapter() {
 
 #[test]
 fn a_lower_w_is_not_blamed_for_a_failed_get() {
-    assert_says(&[Try(Experiment::Split), FINISH, Slide(W, 1)], "earlier, before A gives up on B and C");
+    assert_says(
+        &[Try(Experiment::Split), FINISH, Slide(W, 1), Compare],
+        "earlier, before A gives up on B and C",
+    );
 }
 
 #[test]
@@ -207,4 +210,141 @@ fn a_lower_n_lowers_r_and_w_in_the_same_action_and_says_so() {
 fn a_drag_leaves_the_requests_of_a_race_without_its_slow_links() {
     let chapters = chapters(&after(&[Slide(R, 1), Try(Experiment::Race), FINISH, DragKey(40)]));
     assert_eq!(chapters[2..], ["put tea", "get"]);
+}
+
+const BACK: Move = Go(Seek::Back(None));
+
+#[test]
+fn a_slider_after_a_fault_tells_of_the_last_request_under_it() {
+    assert_says(
+        &[Crash(1), Put("jam"), Restart(1), Slide(R, 1)],
+        "R = 1. No get has been made since B crashed.",
+    );
+    assert_says(&[Crash(1), Put("jam"), Slide(W, 3)], "The last put would still have succeeded.");
+    assert_says(
+        &[Crash(1), Crash(2), Put("jam"), Sloppy(false)],
+        "The last put would instead have timed out.",
+    );
+    assert_says(
+        &[Cut(1), PutVia(0, "jam"), GetVia(2), Sloppy(false)],
+        "The last get would still have failed.",
+    );
+    assert_says(&[Crash(1), Put("jam"), Slide(N, 2)], "The last put would still have succeeded.");
+    assert_says(&[Cut(1), Slide(W, 1), Reload], "No put has been made since the network split.");
+    let untried = [Put("tea"), Crash(1), Crash(0), Sloppy(false)];
+    for moves in [&untried[..], &[&untried[..], &[Compare]].concat()] {
+        assert_says(moves, "No request has been made since A crashed.");
+    }
+    assert_eq!(chapters(&after(&[Put("tea"), Crash(1), Cut(2), Compare])), ["put tea", "crash B", "split"]);
+    assert!(
+        after(&[Crash(1), Put("jam"), Restart(1), Get, Slide(R, 1)]).shows_worst_case(),
+        "the fault is history"
+    );
+}
+
+#[test]
+fn a_put_after_a_rewind_follows_the_put_on_show() {
+    for steps in 1..5 {
+        let moves = [&[Put("tea")][..], &vec![BACK; steps], &[Put("jam"), Get]].concat();
+        assert_says(&moves, "The get returned jam.");
+        assert_eq!(chapters(&after(&moves)), ["put eggs", "put tea", "put jam", "get"], "{steps}");
+    }
+    let scrubbed = [StartOver, Go(Seek::Timeline(0.3))];
+    assert_eq!(chapters(&after(&[&scrubbed[..], &[Put("jam")]].concat())), ["put eggs", "put jam"]);
+    assert_eq!(chapters(&after(&[&scrubbed[..], &[Slide(R, 1)]].concat())), ["put eggs", "R = 1"]);
+}
+
+#[test]
+fn a_visitor_who_has_paused_can_inject_a_fault_or_get_from_a_stale_replica() {
+    let is_midway = |moves: &[Move]| {
+        let session = after(moves);
+        let run = session.recording();
+        let put = run.trace().op_named("op2").unwrap();
+        assert!(put.kind.is_write());
+        !crate::ends::has_finished(run, put, run.acts().last().unwrap().after)
+    };
+    assert!(is_midway(&[Put("tea"), BACK, BACK, Crash(1)]));
+    assert!(is_midway(&[Put("tea"), Go(Seek::Timeline(1.01)), Crash(1)]), "the put on show is not lost");
+    assert!(is_midway(&[Slide(W, 1), Put("tea"), BACK, BACK, GetVia(2)]));
+    assert!(!is_midway(&[Put("tea"), BACK, BACK, Repair(2)]));
+}
+
+#[test]
+fn a_repair_after_a_rewind_has_its_own_caption() {
+    let said = caption(&after(&[Put("tea"), Go(Seek::Timeline(0.5)), Crash(1), Repair(2)]));
+    assert!(said.contains("hash") && !said.contains("The put"), "{said}");
+}
+
+#[test]
+fn a_drag_repeats_what_lies_after_the_clock_and_keeps_each_action_after_the_last() {
+    let session = after(&[Put("tea"), Get, Put("jam"), Go(Seek::Timeline(1.01)), DragKey(40)]);
+    assert_eq!(chapters(&session), ["put eggs", "put tea", "get", "put jam"]);
+    let session = after(&[Crash(3), Put("tea"), Restart(3), Get, DragKey(40)]);
+    assert_eq!(chapters(&session), ["put eggs", "crash D", "put tea", "restart D", "handoff", "get"]);
+}
+
+#[test]
+fn captions_explain_a_forward_a_new_client_and_the_circles() {
+    assert_says(&[PutVia(3, "jam")], "A replica gives a write its version, so D forwards it to ");
+    assert_says(&[Cut(1), PutVia(0, "jam")], "Bob is a client on A’s side of the partition.");
+    assert!(!caption(&after(&[Cut(1), PutVia(0, "jam"), GetVia(0)])).contains("is a client"));
+    assert_eq!(after(&[PutVia(2, "jam")]).recording().trace().ops.last().unwrap().client, Session::CLIENT);
+    for moves in [&[][..], &[Put("jam"), StartOver], &[Put("jam"), StartOver, Reload]] {
+        assert_says(moves, "The client puts cart = eggs. The circles are servers");
+        assert!(after(moves).has_next());
+    }
+}
+
+#[test]
+fn an_added_node_has_a_whole_position_and_the_caption_says_why_the_key_stays() {
+    let add = [Try(Experiment::AddNode), Go(Seek::Play), Move::Wait(400)];
+    for before in [&[][..], &[Put("tea"), Crash(1)]] {
+        let session = after(&[before, &add].concat());
+        let mut tokens = session.recording().file().ring_options().tokens();
+        assert_eq!(tokens.find(|(name, _)| *name == "F"), Some(("F", 60)));
+        assert!(caption(&session).contains("cart stays on A, B and C"), "{}", caption(&session));
+        assert!(!chapters(&session).contains(&"gossip".to_owned()), "{:?}", chapters(&session));
+    }
+}
+
+#[test]
+fn start_over_on_a_link_to_the_playground_gives_the_original_five_nodes() {
+    let link = after(&[DragKey(40), Try(Experiment::AddNode)]).bookmark();
+    let mut session = crate::open(&link, Default::default());
+    session.handle(Action::StartOver).unwrap();
+    assert_eq!(*session.recording().file(), built_in(PLAYGROUND).link.file);
+}
+
+#[test]
+fn a_request_after_evening_out_the_load_returns_to_the_visitors_run() {
+    let mut session = after(&[Put("mine")]);
+    for intent in [
+        Action::Experiment(Experiment::Balance, "cart".into(), Until::FirstStop).into(),
+        Intent::from(Seek::Next),
+    ] {
+        session.handle(intent).unwrap();
+    }
+    session.handle(Action::Ask(Request::get("cart"))).unwrap();
+    assert!(caption(&session).starts_with("The get returned mine."), "{}", caption(&session));
+    assert_eq!(session.prelude(), Some("First, the nodes got their earlier tokens back."));
+}
+
+#[test]
+fn undo_says_what_is_gone_and_the_field_follows_the_picture() {
+    let session = after(&[Put("tea"), Type("dog"), Undo]);
+    assert_eq!(
+        (session.status(), session.status_kind(), session.key()),
+        ("Undone: put tea.", StatusKind::Undone, "cart")
+    );
+    assert_eq!(after(&[Try(Experiment::AddNode), Undo]).status(), "Undone: Add a node.");
+}
+
+#[test]
+fn the_ways_out_of_the_worst_case_and_a_comparison_keep_the_visitors_settings() {
+    let session = after(&[Slide(R, 1), BACK]);
+    assert_eq!((session.shows_worst_case(), session.tuned_config().r), (false, 1));
+    assert!(after(&[Slide(R, 1), Workbench(true), Workbench(false)]).shows_worst_case());
+    assert!(!after(&[Slide(R, 1), Workbench(true), Get, Workbench(false)]).shows_worst_case());
+    assert!(after(&[Put("tea"), Compare, Select(1)]).comparison().is_none());
+    assert!(chapters(&after(&[Put("tea"), Compare, Put("jam")])).contains(&"R = 1, W = 1".to_owned()));
 }

@@ -89,7 +89,7 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
             &["With R = 1, the get returns milk, which is stale; with R = 2, it returns eggs"],
         ),
         ("cap", 2, &["With R = 2, the get fails; with R = 1, it returns milk, which is stale"]),
-        ("sloppy-quorum", 2, &["Stale read", "Bob, get cart: milk"]),
+        ("sloppy-quorum", 5, &["Stale read", "Bob, get cart: eggs"]),
         (
             "merkle-repair",
             2,

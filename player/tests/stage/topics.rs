@@ -201,3 +201,86 @@ fn a_tune_that_does_not_work_says_why() {
         session.status()
     );
 }
+
+#[test]
+fn a_transition_has_one_caption_and_belongs_to_the_stop_that_it_leads_to() {
+    for name in names() {
+        let mut session = topic(name, 0);
+        for stop in 2..=session.lesson().unwrap().stops.len() {
+            let left_comparison = session.pair(|_| ()).is_some();
+            session.handle(Seek::Next).unwrap();
+            assert!(!(left_comparison && session.playing()), "{name}, stop {stop}: only one side would play");
+            let mut captions = Vec::new();
+            while session.frame(16.0) && session.playing() {
+                assert_eq!((session.topic_step(), session.skipping()), (stop, None), "{name}");
+                captions.push(session.topic_caption().unwrap());
+            }
+            let frames = captions.len();
+            captions.dedup();
+            assert!(
+                captions.len() <= 1 && captions.iter().all(|said| said.len() <= 160),
+                "{name}: {captions:?}"
+            );
+            let stays = captions.first().is_none_or(|caption| Some(&**caption) == said(&session));
+            assert!(stays || frames * 16 > 1_400, "{name}: {captions:?} flashes");
+            assert_eq!(
+                (session.topic_step(), session.topic_caption().as_deref()),
+                (stop, said(&session)),
+                "{name}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_topic_keeps_its_choices_at_its_other_stops_until_it_is_reset() {
+    let mut session = topic("quorum-overlap", 9);
+    session.reduce_motion(true);
+    choose(&mut session, &[(Tunable::R, "2")]);
+    let chosen = caption(&session);
+    session.handle(Seek::PreviousStop).unwrap();
+    assert_eq!(session.topic_choices(), "r=2");
+    session.handle(Seek::Next).unwrap();
+    assert_eq!(caption(&session), chosen);
+
+    let opened = |choices| {
+        let mut session = playground();
+        session
+            .handle(Intent::Topic(Some(
+                Topic::new("quorum-overlap", file("quorum-overlap"), 9).with_choices(choices),
+            )))
+            .unwrap();
+        session
+    };
+    assert_eq!(caption(&opened("r=2")), chosen);
+    for (choices, why) in [
+        ("n=2", "“n=2” is not a choice of this topic, which has: r,w."),
+        ("r=9", "cannot be used"),
+        ("r", "“r”"),
+    ] {
+        let session = opened(choices);
+        assert!(session.warns() && session.status().contains(why), "{}", session.status());
+        assert_eq!(session.topic_choices(), "");
+    }
+    session.handle(Seek::Start).unwrap();
+    assert_eq!(session.topic_choices(), "");
+}
+
+#[test]
+fn a_client_whose_node_the_reader_has_crashed_asks_another() {
+    let with_down = |nodes: &[u32]| {
+        let mut session = topic("write-path", 9);
+        session
+            .handle(Intent::Choose(vec![Pick::Down(nodes.iter().copied().map(NodeId).collect())]))
+            .unwrap();
+        caption(&session)
+    };
+    assert!(
+        with_down(&[0]).starts_with("The put succeeded. A is down, so Alice asks B."),
+        "{}",
+        with_down(&[0])
+    );
+    assert!(with_down(&[0, 1, 2]).contains("A is down, so Alice asks D."), "{}", with_down(&[0, 1, 2]));
+    assert!(with_down(&[0, 1, 2, 3, 4]).contains("sent only to A, which is down"));
+    assert!(!with_down(&[1]).contains("asks"));
+}

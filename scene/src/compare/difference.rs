@@ -1,6 +1,7 @@
 //! The sentence that states how the two sides of a comparison differ. It describes only these two runs, and does not
 //! generalise.
 
+use super::hindsight::untried_fault;
 use super::sides::Side;
 use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
@@ -47,6 +48,7 @@ impl Point {
             if extent.is_counterexample { runs[side].len() } else { stops[last].spots[side].position }
         });
         let alarm = || requests().find(|(_, ops)| flaws(*ops)[0].is_some());
+        let untried = extent.is_manual.then(|| untried_fault(runs[0], extent.ends)).flatten();
         let (stop, mut sentence, differs) = if extent.is_counterexample {
             let (sentence, differs) = remedy(runs, checked, &names);
             (alarm().filter(|(at, _)| at + 1 >= last).map_or(last, |(at, _)| at), sentence, differs)
@@ -61,6 +63,8 @@ impl Point {
             workload(runs, checked, extent, &names).or_else(|| property(runs, checked, &names))
         {
             (last, sentence, true)
+        } else if let Some(untried) = &untried {
+            (last, Sentence::new(untried, "No answer differs so far."), false)
         } else if let Some((at, ops)) = alarm() {
             (at, Sentence::new("No difference for clients.", on_both_sides(runs[0], ops[0])), false)
         } else {
@@ -68,6 +72,9 @@ impl Point {
                 .max_by_key(|(_, ops)| latency(ops[0]).as_micros().abs_diff(latency(ops[1]).as_micros()));
             (slowest.map_or(last, |(at, _)| at), same(slowest.map(|(_, ops)| ops), &names), false)
         };
+        if let Some(untried) = untried.filter(|_| differs) {
+            sentence = sentence.and(&untried);
+        }
         if requests().any(|(_, ops)| keeps_its_level(ops[1], versus)) {
             sentence = sentence.and("Requests with a level of their own keep it.");
         }
@@ -97,7 +104,7 @@ pub(super) fn of_request(runs: Runs<'_>, ops: [&Op; 2], names: &[Side; 2]) -> Se
 }
 
 /// Whether the two sides give a request different answers, or the same answer is flawed on one side only.
-fn differs(runs: Runs<'_>, ops: [&Op; 2]) -> bool {
+pub(super) fn differs(runs: Runs<'_>, ops: [&Op; 2]) -> bool {
     Flaw::of(runs[0], ops[0]) != Flaw::of(runs[1], ops[1])
         || Reply::of(ops[0]).zip(Reply::of(ops[1])).is_some_and(|(left, right)| left.differs(&right))
 }
@@ -194,14 +201,19 @@ fn too_soon(runs: Runs<'_>, gets: [&Op; 2], first: &Stop, names: &[Side; 2]) -> 
     })
 }
 
-/// `succeeds`, `returns milk, which is stale`.
-fn outcome(run: &Recording, op: &Op) -> String {
-    let remark = match Flaw::of(run, op) {
+/// What is wrong with the answer to a get, as a clause with its comma; empty if nothing is.
+pub(super) fn remark(run: &Recording, op: &Op) -> &'static str {
+    match Flaw::of(run, op) {
         Some(Flaw::Stale) => ", which is stale",
         Some(Flaw::Older) => ", which is older than the last read",
         Some(Flaw::MissedTombstone) => ", but misses the tombstone",
         Some(Flaw::Failed | Flaw::TimedOut) | None => "",
-    };
+    }
+}
+
+/// `succeeds`, `returns milk, which is stale`.
+fn outcome(run: &Recording, op: &Op) -> String {
+    let remark = remark(run, op);
     match Reply::of(op) {
         Some(Reply::Found(values)) => format!("returns {}{remark}", wording::values(run.trace(), &values)),
         Some(Reply::Written(_)) => "succeeds".to_owned(),

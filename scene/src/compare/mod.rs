@@ -5,12 +5,14 @@
 
 mod difference;
 mod extent;
+mod hindsight;
 mod picture;
 mod sides;
 mod so_far;
 mod suggestions;
 
 pub use extent::{follows_fault, story_end};
+pub use hindsight::{hindsight, is_after_fault};
 pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
@@ -226,7 +228,7 @@ impl Comparison {
         Timeline::new(self.last(), reached, |at| {
             let stop = &self.stops[at + 1];
             let Some(ops) = stop.ops(runs) else {
-                let label = action(left, stop.spots[0].position).filter(|_| at + 1 < self.last());
+                let label = action(left, stop.spots[0].position).filter(|act| is_fault_or_recovery(act));
                 return Chapter {
                     label: label.map_or("end".to_owned(), |act| chapters::label(left, act)),
                     alarm: false,
@@ -337,6 +339,14 @@ fn action(run: &Recording, position: u64) -> Option<&Act> {
     }
 }
 
+fn is_fault_or_recovery(act: &Act) -> bool {
+    act.stops().or(act.starts()).is_some()
+        || matches!(
+            act,
+            Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
+        )
+}
+
 /// The stops of a comparison: the start, each fault, each request's answer, and the end.
 fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
     let right = twin.run();
@@ -349,12 +359,8 @@ fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
             let ends = [ops[0].end_by(extent.ends)?.position, ops[1].end.as_ref()?.position];
             return Some((ends, Some(ops.map(|op| op.request))));
         }
-        let is_fault = act.stops().or(act.starts()).is_some()
-            || matches!(
-                act,
-                Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
-            );
-        let is_shown = is_fault && crate::story::Performed::race_until(left, position).is_none();
+        let is_shown =
+            is_fault_or_recovery(act) && crate::story::Performed::race_until(left, position).is_none();
         is_shown.then_some(([position, twin.action(position)?], None))
     };
     let mut outcomes: Vec<([u64; 2], Option<[RequestId; 2]>)> = acts().filter_map(outcome).collect();

@@ -1,8 +1,9 @@
 //! How far each message has come on its way.
 
+use super::movement::keys_in;
 use crate::View;
-use ringside_core::Time;
 use ringside_core::order::by_number;
+use ringside_core::{Kind, Time};
 use ringside_sim::{MessageId, MessageRecord};
 
 /// Where a message is.
@@ -39,6 +40,18 @@ impl Stand {
                 if gone < 1.0 { Self::Lost(place.clamp(0.1, 0.9), 1.0 - gone) } else { Self::Absent }
             }
             Some(_) => Self::Absent,
+        }
+    }
+}
+
+/// Whether a message would be a speck in a picture at rest: it is fading after its loss, or neither a client nor a key waits for it.
+pub(crate) fn is_speck(message: &MessageRecord, stand: Stand) -> bool {
+    let content = &message.envelope.message;
+    match stand {
+        Stand::Held => false,
+        Stand::Lost(..) | Stand::Absent => true,
+        Stand::Moving(_) => {
+            content.request().is_none() && keys_in(content) == 0 && content.kind() != Kind::Hint
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::facts::answer::Flaw;
 use crate::facts::delivery;
 use crate::narration::text;
 use ringside_sim::lesson::Spot;
-use ringside_sim::vocabulary::SETTINGS;
+use ringside_sim::vocabulary::{SETTINGS, Setting};
 use ringside_sim::{Act, Op, Recording, Trace, What};
 use std::mem::discriminant;
 use std::ops::Range;
@@ -246,8 +246,16 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
         Act::Partition(_) => "split".to_owned(),
         Act::Link(_) => "links".to_owned(),
         Act::Set(change) => {
-            let named = SETTINGS.iter().find_map(|setting| Some((setting.label, setting.value(change)?)));
-            named.map_or_else(String::new, |(name, value)| text::clipped(&format!("{name} = {value}"), 24))
+            /// The longest label of a change, in letters.
+            const LETTERS: usize = 24;
+            let named = |setting: &Setting| Some(format!("{} = {}", setting.label, setting.value(change)?));
+            let all: Vec<String> = SETTINGS.iter().filter_map(named).collect();
+            let label = all.join(", ");
+            if all.len() > 1 && label.len() > LETTERS {
+                "settings".to_owned()
+            } else {
+                text::clipped(&label, LETTERS)
+            }
         }
         _ => act.name().to_owned(),
     }

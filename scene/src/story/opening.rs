@@ -1,10 +1,12 @@
 //! What a first visit shows: the scenario's last put, a get, and an invitation. The page plays it, and its build draws it in advance.
 
-use super::Waypoint;
+use super::path::Phase;
+use super::{Scene, Waypoint, requests};
+use crate::facts::event;
 use crate::narration::narrate::Sentence;
 use ringside_core::{Span, Time};
 use ringside_sim::race::Race;
-use ringside_sim::{Act, Operation, OperationKind, Recording};
+use ringside_sim::{Act, Operation, OperationKind, Recording, What};
 
 /// The time from the answer to the put until the get.
 const PAUSE: Span = Span::from_millis(30);
@@ -52,6 +54,26 @@ impl Opening {
     #[must_use]
     pub const fn get(&self) -> &Act {
         &self.get
+    }
+
+    /// The caption of the first step, which says what the picture is. `None` unless the scene shows that step of the scenario's last request.
+    #[must_use]
+    pub fn introduction(scene: &Scene<'_>) -> Option<Sentence> {
+        let view = &scene.view;
+        let (request, _) = scene.phase.filter(|(_, phase)| *phase == Phase::Asks)?;
+        let op = view.trace().op(request)?;
+        let is_last_step = matches!(
+            event(view.trace(), op.start_at)?.what,
+            What::Act { step: Some(step), .. } if step as usize + 1 == view.recording.scenario().steps.len()
+        );
+        let (coordinator, _) = op.coordinator.filter(|_| is_last_step)?;
+        Some(Sentence::new(
+            format!("{}.", requests::asked(view.trace(), op)),
+            format!(
+                "The circles are servers, called nodes. {} coordinates this request.",
+                view.name(coordinator)
+            ),
+        ))
     }
 
     /// The caption of the last step.

@@ -1,6 +1,6 @@
 //! Finds the beats of a run, one event at a time.
 
-use super::{Beat, Performed, Subject, event, message_of};
+use super::{Beat, Experiment, Performed, Subject, event, message_of};
 use crate::facts::exchange::Exchange;
 use crate::facts::movement::keys_in;
 use crate::facts::news::only_gossip;
@@ -98,6 +98,7 @@ impl Reader {
                 .or(suspicion.filter(|_| free))
                 .or_else(|| self.background(trace, event))
                 .or_else(|| self.heartbeats(recording, event))
+                .filter(|subject| !self.distracts(recording, *subject))
         };
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
         let spreads = subject == Subject::Cluster
@@ -320,6 +321,13 @@ impl Reader {
         }
         let (Act::Crash(node) | Act::Pause(node)) = only_gossip(recording)? else { return None };
         Some(Subject::Suspicion(*node))
+    }
+
+    /// Whether a subject is the silence of a node during the experiment that adds another, which is about what moves.
+    fn distracts(&self, recording: &Recording, subject: Subject) -> bool {
+        let adds = |latest: Performed| latest.kind == Experiment::AddNode && self.position <= latest.ends;
+        matches!(subject, Subject::Suspicion(_))
+            && Performed::latest(recording, self.position).is_some_and(adds)
     }
 
     fn is_lull(&self, trace: &Trace, event: &Event) -> bool {

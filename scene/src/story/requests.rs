@@ -11,12 +11,20 @@ use crate::facts::versions::Conflict;
 use crate::facts::writes::{self, Defeat};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
-use ringside_core::{Kind, Level, Message, NodeId, ReadRepair, Value};
+use ringside_core::{Kind, Level, Message, NodeId, ReadRepair, Value, Versions};
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
 
 pub(crate) fn caption(view: &View<'_>, op: &Op) -> Sentence {
+    let Sentence { lead, rest } = progress(view, op);
+    let detour = view.recording.passed_over(op).map(|down| {
+        format!("{} is down, so {} asks {}.", view.name(down), text::client(&op.client), view.name(op.via))
+    });
+    Sentence::new(lead, detour.unwrap_or_default()).and(&rest)
+}
+
+fn progress(view: &View<'_>, op: &Op) -> Sentence {
     let Some((end, reply)) = op.end_by(view.position).zip(Reply::of(op)) else { return pending(view, op) };
     let kind = op.kind.name();
     let why = Failure::of(view.trace(), op).map(|failure| {
@@ -53,15 +61,13 @@ pub(crate) fn asked(trace: &Trace, op: &Op) -> String {
 fn pending(view: &View<'_>, op: &Op) -> Sentence {
     let lead = format!("{}.", asked(view.trace(), op));
     let Some(progress) = Progress::outline(view, op) else {
-        let probed = probed(view, op);
-        let does =
-            match delivery::sent(view, op, Kind::Forward).next().map(|sent| view.name(sent.envelope.to)) {
-                Some(to) if probed.len() > 1 => format!("forwards it to {to}, which replied first"),
-                Some(to) => format!("forwards it to {to}"),
-                None if probed.is_empty() => "does not respond".to_owned(),
-                None => "is not a replica, and looks for one that is up".to_owned(),
-            };
-        return Sentence::new(lead, format!("{} {does}.", view.name(op.via)));
+        let does = if probed(view, op).is_empty() {
+            "does not respond"
+        } else {
+            "is not a replica, and looks for one that is up"
+        };
+        let rest = forwarding(view, op).unwrap_or_else(|| format!("{} {does}.", view.name(op.via)));
+        return Sentence::new(lead, rest);
     };
     let (others, kept) =
         (delivery::fan_out(view, op), discarded(view, op).unwrap_or_else(|| hints(view, op)));
@@ -89,6 +95,28 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
         None => format!("{coordinator} asks {}.", text::few(view, &others)),
     };
     Sentence::new(lead, rest)
+}
+
+/// Where a request was forwarded to, and why; `None` unless it has been.
+fn forwarding(view: &View<'_>, op: &Op) -> Option<String> {
+    let to = delivery::sent(view, op, Kind::Forward).next()?.envelope.to;
+    let forwards = format!("{} forwards it to {}", view.name(op.via), view.name(to));
+    Some(if needs_a_replica(view, op, to) {
+        format!("A replica gives a write its version, so {forwards}.")
+    } else if probed(view, op).len() > 1 {
+        format!("{forwards}, which replied first.")
+    } else {
+        format!("{forwards}.")
+    })
+}
+
+/// Whether a write went from a node that is not a replica to one that is, for its version vector.
+fn needs_a_replica(view: &View<'_>, op: &Op, to: NodeId) -> bool {
+    let replicas = view.snapshot.owners(&op.key);
+    op.kind.is_write()
+        && view.snapshot.config.versions != Versions::LastWriteWins
+        && replicas.contains(&to)
+        && !replicas.contains(&op.via)
 }
 
 /// The nodes that have discarded a write so far.
@@ -162,6 +190,14 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value]) -> Sentence
         );
     }
     let flying = receivers(view, op, Kind::Write, |fate| fate.is_none());
+    // The picture has the line of a forwarded write to the end, so the last caption still explains it.
+    if let Some((coordinator, _)) = op.coordinator
+        && flying.is_empty()
+        && needs_a_replica(view, op, coordinator)
+        && let Some(forwarding) = forwarding(view, op)
+    {
+        return Sentence::new(lead, forwarding).and(&met(view, op, end));
+    }
     let mut late = receivers(view, op, Kind::Write, |fate| fate.is_some_and(|fate| fate.lost.is_none()));
     late.retain(|node| !end.replies.contains(node));
     let others = match (&flying[..], &late[..]) {

@@ -32,6 +32,8 @@ pub struct Scene<'a> {
     pub(crate) keys: &'a [Key],
     /// See [`Scene::with_every_message`].
     pub(crate) has_every_message: bool,
+    /// See [`Scene::in_motion`].
+    pub(crate) is_in_motion: bool,
 }
 
 impl Story {
@@ -52,6 +54,7 @@ impl Story {
             gesture: None,
             keys: &[],
             has_every_message: false,
+            is_in_motion: false,
         })
     }
 
@@ -107,6 +110,7 @@ impl Story {
             gesture: None,
             keys: &[],
             has_every_message: false,
+            is_in_motion: false,
         })
     }
 
@@ -142,6 +146,17 @@ impl<'a> Scene<'a> {
     #[must_use]
     pub const fn with_every_message(&self) -> Self {
         Self { has_every_message: true, ..*self }
+    }
+
+    /// The same moment as a frame of playback, in which gossip moves. At rest it would only be specks.
+    #[must_use]
+    pub const fn in_motion(&self) -> Self {
+        Self { is_in_motion: true, ..*self }
+    }
+
+    /// Whether the picture has the gossip, and the fading losses, that its caption does not mention.
+    pub(crate) const fn has_specks(&self) -> bool {
+        self.is_in_motion || self.exact || self.has_every_message
     }
 
     /// The beat that is being narrated.

@@ -31,6 +31,12 @@ impl Waypoint {
         self.spot
     }
 
+    /// The position at which what it shows has begun. The first steps of a request are shown before its first event.
+    #[must_use]
+    pub fn begun(&self) -> u64 {
+        self.order().0
+    }
+
     /// A waypoint for each phase of a request, as far as that is simulated.
     #[must_use]
     pub fn of_path(recording: &Recording, op: &Op) -> Vec<Self> {

@@ -54,6 +54,12 @@ impl Recording {
         let mut recording =
             self.resume_from_checkpoint(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
         recording.mark_picked(self.picked.iter().copied().filter(|index| self.acts[*index].after < same));
+        recording.passed_over = self
+            .passed_over
+            .iter()
+            .filter(|(id, _)| self.trace.op_named(id).is_some_and(|op| op.start_at <= same))
+            .cloned()
+            .collect();
         recording.scripted = self.acts[..self.scripted].partition_point(|placed| placed.after < same);
         recording.run_on(position.saturating_sub(recording.len()));
         recording
@@ -74,6 +80,7 @@ impl Recording {
             file: self.file.clone(),
             acts: acts.to_vec(),
             picked: Vec::new(),
+            passed_over: Vec::new(),
             scripted: 0,
             done: acts.partition_point(|placed| placed.after < head.position()),
             trace: self.trace.until(head.position())?,

@@ -1,9 +1,11 @@
 //! Requests whose coordinator was picked from the key's preference list, and not named by the user. On another ring it is picked again.
+//! A client also picks one if a reader has crashed the node that it was to ask.
 
 use super::Recording;
 use crate::act::{Act, Operation};
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
+use crate::trace::Op;
 use ringside_core::NodeId;
 
 impl Recording {
@@ -25,6 +27,12 @@ impl Recording {
         }
     }
 
+    /// The node that a request's client would have asked, if a reader's choice had not crashed it.
+    #[must_use]
+    pub fn passed_over(&self, op: &Op) -> Option<NodeId> {
+        self.passed_over.iter().find(|(id, _)| *id == op.id).map(|(_, node)| *node)
+    }
+
     /// Whether the action that leads to this position is among [`Recording::picked`].
     pub(super) fn is_picked(&self, position: u64) -> bool {
         self.picked.iter().any(|index| self.acts[*index].after + 1 == position)
@@ -40,6 +48,11 @@ pub(super) fn again(
 ) -> Option<NodeId> {
     let place = candidates(setup, request, original).iter().position(|node| *node == request.via)?;
     candidates(setup, request, other).get(place).copied()
+}
+
+/// The node that a client asks in place of one that is down; `None` if it reaches none.
+pub(super) fn instead(setup: &Setup, request: &Operation, now: &Snapshot) -> Option<NodeId> {
+    candidates(setup, request, now).first().copied()
 }
 
 /// The running nodes in the order of the key's preference list. The client stays in its datacenter, and on its side of a partition.

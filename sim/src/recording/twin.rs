@@ -6,11 +6,13 @@ mod retell;
 pub(crate) use retell::Recasting;
 pub use retell::Telling;
 
-use super::{Placed, Recording, picks};
+use super::{Effect, Placed, Recording, picks};
 use crate::act::{Act, Operation};
 use crate::scenario::{Scenario, ScenarioFile, Versus};
 use crate::setup::Setup;
+use crate::snapshot::Snapshot;
 use crate::trace::{Event, MessageId, MessageRecord, Op, What};
+use crate::world::World;
 use ringside_core::{Change, Note, Time};
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -19,6 +21,8 @@ use std::ops::RangeInclusive;
 const RECENT: usize = 512;
 /// The most events that new replicas get to fetch their copies.
 const COPYING: u64 = 4_000;
+/// The most events that an action waits for an effect. On a link that loses every message, a handoff never ends.
+const PATIENCE: u64 = 4_000;
 
 /// A run that repeats the steps of another one. See [`Recording::twin`].
 #[derive(Clone, Debug)]
@@ -100,8 +104,8 @@ impl Recording {
     }
 
     /// A run of `file`, which has the same steps as this run's, with the manual actions up to `position` that `keeps` accepts
-    /// by their positions. They are repeated as in [`Recording::try_twin`], and each also still follows the steps that it followed. The run is
-    /// simulated as far as the last of them.
+    /// by their positions. They are repeated as in [`Recording::try_twin`], and each also still follows the steps and
+    /// [effects](Effect) that it followed. The run is simulated as far as the last of them.
     ///
     /// # Errors
     /// That takes too much memory, or a request does not end.
@@ -115,12 +119,14 @@ impl Recording {
             self.acts.iter().rfind(|placed| placed.after < position && keeps(placed.after + 1, &placed.act));
         let end = last.map_or(0, |last| last.after + 1);
         let mut twin = Twin::opened(self, file, u64::MAX);
+        let mut then = None;
         let mut pending = Vec::new();
         for (position, event) in self.trace.acts().take_while(|(position, _)| *position <= end) {
             let What::Act { act, step, .. } = &event.what else { continue };
             let has_happened = match step {
                 Some(step) => twin.await_step(*step, event.at)?,
                 None if keeps(position, act) => {
+                    twin.await_effects(self.go(&mut then, position - 1))?;
                     twin.repeat(self, position, act.clone(), &mut pending).map(|()| true)?
                 }
                 None => false,
@@ -287,11 +293,24 @@ impl Twin {
         {
             return Ok(());
         }
+        let [then, now] = self.before(original, position)?;
+        request.via = picks::again(original.setup(), request, &then, &now).unwrap_or(request.via);
+        Ok(())
+    }
+
+    /// Runs up to the action at this position of the original. Returns what that action meets there, and here.
+    fn before(&mut self, original: &Recording, position: u64) -> Result<[Snapshot; 2], TwinError> {
         let at = self.time(original.trace.time_of(position));
         self.run_while(|run| run.head.next_at().is_some_and(|next| next < at))?;
-        let then = original.snapshot(position - 1);
-        let now = self.run.snapshot(self.run.len());
-        request.via = picks::again(original.setup(), request, &then, &now).unwrap_or(request.via);
+        Ok([original.snapshot(position - 1), self.run.snapshot(self.run.len())])
+    }
+
+    /// Waits for each effect that was over in the original's world `then`. On another ring, a put may have a hint to store.
+    fn await_effects(&mut self, then: &World) -> Result<(), TwinError> {
+        for effect in [Effect::Requests, Effect::Handoffs].into_iter().filter(|effect| effect.is_over(then)) {
+            let limit = self.run.len() + PATIENCE;
+            self.run_while(|run| !effect.is_over(&run.head) && run.len() < limit)?;
+        }
         Ok(())
     }
 

@@ -80,6 +80,8 @@ pub(crate) const OLDER: &[(&str, &str)] = scenarios![
 
 /// Earlier editions of built-in scenarios, with other settings or steps. Only links that were made from them read them.
 const EARLIER: &[(&str, &str)] = scenarios![
+    "write-path" in "earlier/1a4e93e2",
+    "sloppy-quorum" in "earlier/1a4e93e2",
     "five-nodes" in "earlier",
     "load-balance" in "earlier",
     "sloppy-quorum" in "earlier",
@@ -120,6 +122,8 @@ mod tests {
     fn a_link_to_an_earlier_edition_opens_the_run_that_it_stored() {
         // Made by `ringside link` of the release that had these editions.
         let links = [
+            "#v1.p.AQp3cml0ZS1wYXRo-aKPrg4AAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMPvWWgzA",
+            "#v1.p.AQ1zbG9wcHktcXVvcnVt_vCGigIAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsaw8YPPTW",
             "#v1.p.AQpmaXZlLW5vZGVz6-Wh1AQAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGOzcy-w",
             "#v1.p.AQxsb2FkLWJhbGFuY2Wmk-ayBQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVateDuBw",
             "#v1.p.AQ1zbG9wcHktcXVvcnVt9NvxuwsAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawwSD3s",

@@ -47,6 +47,7 @@ impl Outage {
         Recasting {
             added: crashes.chain(restarts).collect(),
             dropped: spared.map(|(position, _)| *position).collect(),
+            crashed: further().collect(),
         }
     }
 

@@ -121,6 +121,11 @@ impl Clients {
         self.waiting.contains_key(&request)
     }
 
+    /// The requests that are waited for.
+    pub(crate) fn awaited(&self) -> impl Iterator<Item = RequestId> {
+        self.waiting.keys().copied()
+    }
+
     /// How many requests are waited for.
     pub(crate) fn waiting(&self) -> usize {
         self.waiting.len()

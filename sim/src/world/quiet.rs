@@ -223,7 +223,8 @@ impl World {
         self.up().any(|(_, node)| node.coordinator().pending().next().is_some())
     }
 
-    fn hints_wait(&self) -> bool {
+    /// Whether a node holds a hint for an owner that it can reach.
+    pub(crate) fn hints_wait(&self) -> bool {
         self.up().any(|(holder, node)| node.disk().hints.owners().any(|owner| self.reachable(holder, owner)))
     }
 

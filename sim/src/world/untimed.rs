@@ -58,21 +58,31 @@ impl World {
         }
     }
 
+    /// Whether the `wanted` requests have finished: they have their answers, their messages have arrived, and their hints are stored.
+    /// A request with a held message has finished when nothing else of it is in flight.
+    pub(crate) fn has_finished(&self, wanted: &dyn Fn(RequestId) -> bool) -> bool {
+        let is_theirs = |message: &Message| message.request().is_some_and(wanted);
+        let is_held = || self.held.iter().any(|held| is_theirs(&held.envelope.message));
+        // Its writes to fallbacks and its hints are a part of a put, although they come after the answer.
+        let will_hint = |(_, node): (NodeId, &Node)| {
+            node.coordinator().pending().any(|(id, pending)| wanted(id) && pending.keeps_hints())
+        };
+        !self.in_flight().any(is_theirs)
+            && (is_held() || self.has_answered(wanted) && !self.up().any(will_hint))
+    }
+
+    /// Whether no client waits for one of the `wanted` requests.
+    pub(crate) fn has_answered(&self, wanted: &dyn Fn(RequestId) -> bool) -> bool {
+        !self.clients.awaited().any(wanted)
+    }
+
     fn has_played_out(&self, rest: Rest) -> bool {
         let mut held = self.held.iter().map(|held| &held.envelope.message);
         // A resumed node takes its messages and requests one event at a time.
         let is_resuming = || self.queue.iter().any(|due| matches!(due, Due::Waited(..)));
         match rest {
             Rest::Nothing => true,
-            Rest::Request(request) => {
-                let is_its = |message: &Message| message.request() == Some(request);
-                // Its writes to fallbacks and its hints are a part of a put, although they come after the answer.
-                let will_hint = |(_, node): (NodeId, &Node)| {
-                    node.coordinator().pending().any(|(id, pending)| id == request && pending.keeps_hints())
-                };
-                !self.in_flight().any(is_its)
-                    && (held.any(is_its) || !self.clients.waits_for(request) && !self.up().any(will_hint))
-            }
+            Rest::Request(request) => self.has_finished(&|other| other == request),
             Rest::Repair => {
                 self.in_flight().all(|message| message.kind() != Kind::Merkle || background(message))
             }

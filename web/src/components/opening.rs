@@ -141,12 +141,12 @@ pub(super) fn show_playground(page: &Page) {
 /// Enters or leaves the workbench, with the same run.
 fn show_depth(handle: &Handle, ui: &UseReducerDispatcher<Ui>, depth: Depth) {
     let leaves = depth == Depth::Story && handle.read().is_workbench();
-    handle.send(Intent::Workbench(depth == Depth::Explore));
     if leaves {
         // Only the workbench has the controls to clear its selection and, in a lesson, its picked view.
         ui.dispatch(UiAction::NewRun);
         handle.send(Intent::View(None));
     }
+    handle.send(Intent::Workbench(depth == Depth::Explore));
 }
 
 /// Copies the current history entry, so that Back returns to it after the layout has changed.

@@ -49,7 +49,7 @@ pub(super) fn TopicPanel() -> Html {
     let (Some(lesson), Some(at)) = (session.lesson(), topic::index(&session)) else { return Html::default() };
     let (name, label) = TOPICS[at];
     let stops = lesson.stops.iter().enumerate().map(|(number, stop)| {
-        let current = (number + 1 == session.lesson_step()).then_some("step");
+        let current = (number + 1 == session.topic_step()).then_some("step");
         html! {
             <li><button type="button" aria-current={current} onclick={page.on(Seek::Stop(number))}>{ authored(&page, &stop.name) }</button></li>
         }
@@ -110,7 +110,7 @@ pub(super) fn TopicBar() -> Html {
         });
     }
     let session = page.session();
-    let step = session.lesson_step();
+    let step = session.topic_step();
     let stops = session.lesson().map_or(0, |lesson| lesson.stops.len());
     let has_chosen = session.tuning().is_some_and(|tuning| !tuning.choices().is_empty());
     let reset = page.on(if has_chosen { Intent::ResetChoices } else { Seek::Start.into() });

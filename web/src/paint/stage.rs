@@ -76,6 +76,8 @@ struct Drawn {
     len: u64,
     position: u64,
     now: u64,
+    /// A picture at rest leaves out the gossip in flight.
+    is_playing: bool,
     selected: u64,
     appearance: u64,
     previewed: Option<(ringside_player::Quorum, u32)>,
@@ -97,6 +99,7 @@ impl Drawn {
                     len: 0,
                     position: 0,
                     now: 0,
+                    is_playing: false,
                     selected: 0,
                     previewed,
                     compared,
@@ -105,6 +108,7 @@ impl Drawn {
             }
             Layer::Position => Self {
                 now: 0,
+                is_playing: false,
                 compared: right.map(|[revision, shape, position, _]| [revision, shape, position, 0]),
                 ..self
             },
@@ -224,6 +228,7 @@ impl Stage {
                 len: session.recording().len(),
                 position,
                 now: now.to_bits(),
+                is_playing: session.playing(),
                 // Include the key: a lesson may switch keys at a moment without an event.
                 selected: self.selected.get().wrapping_add(scene.view().key().map_or(0, hash::position)),
                 appearance: self.appearance.get(),

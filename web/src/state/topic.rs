@@ -1,4 +1,4 @@
-//! The fragment of a topic: `#topic=hash-ring`, perhaps with `&stop=2`.
+//! The fragment of a topic: `#topic=hash-ring`, perhaps with `&stop=2` and the visitor's choices, such as `&tune=r=2`.
 
 use super::route::clipped;
 use crate::scenarios::{self, ESSENTIALS, TOPICS};
@@ -22,7 +22,8 @@ pub(crate) fn asked(fragment: &str) -> Option<Result<Topic, String>> {
     };
     let index = stop.parse::<usize>().ok().and_then(|stop| stop.checked_sub(1));
     let wrong = || format!("“{}” is not a stop of a topic; write it like stop=2.", clipped(stop));
-    Some(index.map(|index| Topic::new(name, file, index)).ok_or_else(wrong))
+    let choices = copied::value(fragment, "tune").unwrap_or_default().replace('+', " ");
+    Some(index.map(|index| Topic::new(name, file, index).with_choices(&choices)).ok_or_else(wrong))
 }
 
 /// The fragment that opens a topic at its first stop.
@@ -30,13 +31,13 @@ pub(crate) fn link(name: &str) -> String {
     format!("#topic={name}")
 }
 
-/// The fragment of a session's topic and stop; `None` outside a topic.
+/// The fragment of a session's topic, stop and choices; `None` outside a topic.
 pub(crate) fn shown(session: &Session) -> Option<String> {
-    let first = link(session.name().filter(|_| session.is_topic())?);
-    Some(match session.lesson_step() {
-        ..=1 => first,
-        stop => format!("{first}&stop={stop}"),
-    })
+    let mut fragment = link(session.name().filter(|_| session.is_topic())?);
+    let choices = session.topic_choices().replace(' ', "+");
+    fragment.extend((!choices.is_empty()).then(|| format!("&tune={choices}")));
+    fragment.extend((session.topic_step() > 1).then(|| format!("&stop={}", session.topic_step())));
+    Some(fragment)
 }
 
 /// The place of a session's topic among [`TOPICS`].
@@ -64,6 +65,19 @@ mod tests {
         }
         assert_eq!(opened("#topic=cap&amp;stop=99&utm_source=chat").as_deref(), Some("#topic=cap&stop=4"));
         assert_eq!(opened("#s=cap"), None);
+    }
+
+    #[test]
+    fn a_fragment_has_the_choices_at_any_stop() {
+        for fragment in [
+            "#topic=quorum-overlap&tune=r=2+w=1&stop=5",
+            "#topic=write-path&tune=down=A,D&stop=2",
+            "#topic=write-path&tune=down=",
+            "#topic=hash-ring&tune=token.F=60&stop=4",
+            "#topic=load-balance&tune=vnodes=8",
+        ] {
+            assert_eq!(opened(fragment).as_deref(), Some(fragment));
+        }
     }
 
     #[test]

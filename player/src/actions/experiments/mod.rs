@@ -9,9 +9,9 @@ mod trial;
 
 use super::requests::checked_key;
 use crate::{Refusal, Session};
-use ringside_core::{Key, NodeId, Span};
+use ringside_core::{Key, NodeId, Span, hash};
 use ringside_scene::{Experiment, Performed, StageView};
-use ringside_sim::Act;
+use ringside_sim::{Act, ScenarioFile};
 use trial::Trial;
 
 /// How far an experiment plays by itself.
@@ -103,10 +103,12 @@ impl Session {
         } else {
             None
         };
-        let recording = if setup == *self.recording().setup() {
-            self.recording().clone()
-        } else {
-            self.run.with_setup(setup)
+        let recording = match joiner.filter(|_| setup != *self.recording().setup()) {
+            Some(joiner) => {
+                let file = self.recording().file().edited(|scenario| scenario.setup = setup);
+                self.run.with_file(with_placed_token(file, joiner))
+            }
+            None => self.recording().clone(),
         };
         let mut trial =
             Trial::new(recording, self.run.spot(), self.run.at_once() * 20, self.client_of_group(1));
@@ -121,6 +123,24 @@ impl Session {
         self.take(recording, experiment.label(), begun - position);
         Ok(stale.unwrap_or(end))
     }
+}
+
+/// On a ring of placed tokens, gives a new node a whole position too: the middle of the range into which its name hashes.
+fn with_placed_token(file: ScenarioFile, node: NodeId) -> ScenarioFile {
+    let options = file.ring_options();
+    let name = file.setup().name(node);
+    let place = || {
+        let size = options.size().filter(|_| file.setup().vnodes == 1)?;
+        let hashed = options.to_whole(hash::token(name, 0, options.salt().unwrap_or(0)));
+        let positions = || options.tokens().map(|(_, position)| position);
+        let start = positions().filter(|at| *at < hashed).max().or_else(|| positions().max())?;
+        let end = positions().find(|at| *at >= hashed).or_else(|| positions().next())?;
+        let length = (end + size - start - 1) % size + 1;
+        let middle = (start + length / 2) % size;
+        options.clone().with_token(name, middle - middle % options.unit()).ok()
+    };
+    // Where the range has no free position, the token stays hashed.
+    place().map_or_else(|| file.clone(), |placed| file.with_ring_options(placed))
 }
 
 /// Carries out an experiment between its two notes. `joiner` is the node that it adds.

@@ -6,6 +6,7 @@ pub mod sites;
 use super::{Boards, Row, callouts};
 use crate::Size;
 use crate::draw::board::Board;
+use crate::facts::transit::is_speck;
 use crate::story::Scene;
 use ringside_core::NodeId;
 use ringside_sim::availability::{Availability, Share};
@@ -28,7 +29,8 @@ pub(super) const ROW: Row = Row {
         }
     },
     moving: Some(|scene, canvas| {
-        sites::draw_moving(&scene.view, &Floor::new(&scene.view, canvas.size()), canvas);
+        let has_dot = |message: &_, stand| scene.has_specks() || !is_speck(message, stand);
+        sites::draw_moving(&scene.view, &Floor::new(&scene.view, canvas.size()), &has_dot, canvas);
     }),
     discs: |scene, size| {
         let floor = Floor::new(&scene.view, size);

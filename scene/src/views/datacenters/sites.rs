@@ -37,7 +37,7 @@ pub fn still(view: &View<'_>, floor: &Floor<'_>) -> Layer {
 #[must_use]
 pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
     let still = |canvas: &mut Canvas| draw_still(view, floor, &[], canvas);
-    Canvas::layer_over(floor.size, still, |canvas| draw_moving(view, floor, canvas))
+    Canvas::layer_over(floor.size, still, |canvas| draw_moving(view, floor, &|_, _| true, canvas))
 }
 
 /// Draws the [`still`] layer, with these ownership shares beside their nodes.

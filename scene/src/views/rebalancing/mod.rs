@@ -16,6 +16,7 @@ use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
 use crate::facts::modulo::Reassignment;
 use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
+use crate::facts::walk::Strategy;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, few, grouped, labels};
 use crate::story::{Scene, Subject};
@@ -218,6 +219,9 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
                 .then(|| format!("More of the ring now belongs to {}.", few(view, &gainers)));
             Sentence::new(format!("{heading}."), rest.unwrap_or_default())
         }
+        Phase::Done if let Some(why) = why_nothing_moved(view, &movement) => {
+            Sentence::new(format!("{heading}, and no key moved."), why)
+        }
         Phase::Done => outcome(&movement, &heading, named),
         Phase::Pending
             if scene.beat.position == movement.begun || movement.copies.is_empty() || !movement.has_data =>
@@ -247,6 +251,20 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             "A previous or new owner is unreachable.",
         ),
     })
+}
+
+/// Why a node that has joined got no copy of the view's key; `None` if any copy moved.
+fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
+    let Some(Change::Join(new)) = &movement.change else { return None };
+    let is_clockwise = matches!(movement.strategy, Strategy::NextNodes | Strategy::DistinctNodes);
+    let key = view.key().filter(|_| is_clockwise && movement.copies.is_empty())?;
+    let replicas = Some(view.snapshot.owners(key)).filter(|replicas| !replicas.contains(&new.node))?;
+    Some(format!(
+        "{} stays on {}: clockwise from it, {} comes later.",
+        key_name(key),
+        few(view, &replicas),
+        view.name(new.node)
+    ))
 }
 
 /// The caption of a change that has taken effect.

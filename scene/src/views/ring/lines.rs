@@ -1,6 +1,5 @@
 //! The lines of a scene's subject: one for each link that it uses, which points the way that its latest message goes.
 
-use super::chips::Chips;
 use super::dial::Dial;
 use super::labels::Row;
 use super::messages::{Course, part};
@@ -13,7 +12,6 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead, cross};
 use crate::draw::placer::Weight;
 use crate::facts::probe;
-use crate::facts::{delivery, writes};
 use crate::{Size, View};
 use ringside_core::Kind;
 use ringside_sim::{Loss, MessageId, MessageRecord};
@@ -104,7 +102,6 @@ impl<'a> Lines<'a> {
                     canvas.underlay([course.mark().line_of(ink, width)]);
                 } else if fate.is_some() {
                     canvas.underlay(arrow(course));
-                    draw_cargo(view, dial, message, course, canvas);
                     if message.envelope.message.kind() == Kind::Repair && !view.selection.quiz && !dial.bare {
                         name_repair(view, dial, course, canvas);
                     }
@@ -117,18 +114,6 @@ impl<'a> Lines<'a> {
             canvas.underlay(cross(course.at(end), 6.0, ink, 1.0));
         }
     }
-}
-
-/// Puts on the line of a handoff or an exchange what it has brought. No client's card says that.
-fn draw_cargo(view: &View<'_>, dial: &Dial, message: &MessageRecord, course: Course, canvas: &mut Canvas) {
-    let content = &message.envelope.message;
-    let Some(key) = view.key().filter(|_| content.request().is_none() && !view.selection.quiz) else {
-        return;
-    };
-    let Some(versions) = delivery::carried(content, key) else { return };
-    let size = dial.small - 0.5;
-    let chip = Chips::of(view, versions, &writes::newest(view.snapshot, key)).row(view, size, size * 11.0);
-    draw_on_line(chip, course, canvas);
 }
 
 /// Draws a chip near the middle of a line, unless it would cover something there.

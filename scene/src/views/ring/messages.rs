@@ -18,6 +18,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::{Ink, Mark, Point, Shape, Thing, cross};
 use crate::draw::placer::Weight;
+use crate::facts::transit::is_speck;
 use crate::facts::{delivery, probe, writes};
 use bundle::bundle;
 use ringside_core::{Kind, NodeId};
@@ -159,7 +160,10 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
             let lane = if has_line { Lane::First } else { lines.other_lane(lines::link(message)) };
             let course = lines::course(view, routes, &partition, message, lane);
             flights.push(Flight { id, message, course, stand, is_blocked: lines::is_blocked(view, message) });
-        } else if !is_crowded && (stand == Stand::Held || !staging.is_stray(view, id)) {
+        } else if !is_crowded
+            && (stand == Stand::Held || !staging.is_stray(view, id))
+            && (staging.has_specks || !is_speck(message, stand))
+        {
             let whole = Course::on(dial, message.envelope.from, message.envelope.to, None);
             dots.push((
                 id,

@@ -31,6 +31,8 @@ pub(super) struct Staging<'a> {
     pub(super) keys: &'a [Key],
     /// The subject whose acks and repairs in flight are the only ones shown; `None` if all are.
     only_of: Option<Subject>,
+    /// See [`Scene::has_specks`].
+    pub(super) has_specks: bool,
 }
 
 impl<'a> Staging<'a> {
@@ -49,6 +51,7 @@ impl<'a> Staging<'a> {
             keys: scene.keys,
             only_of: Some(scene.beat.subject)
                 .filter(|subject| *subject != Subject::Workload && !scene.exact && !scene.has_every_message),
+            has_specks: scene.has_specks(),
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
@@ -73,6 +76,7 @@ impl<'a> Staging<'a> {
             tune: Tune::default(),
             keys: &[],
             only_of: None,
+            has_specks: true,
         }
     }
 

@@ -1,11 +1,13 @@
 //! Repeats a whole story whenever a control moves, for challenges and for figures with something to try.
 
 use super::{Twin, TwinError};
-use crate::act::Act;
-use crate::recording::Recording;
+use crate::act::{Act, Operation};
+use crate::recording::{Recording, picks};
 use crate::scenario::{ScenarioFile, Versus};
+use crate::snapshot::{NodeState, Snapshot};
 use crate::spelling::read::grouped;
 use crate::trace::What;
+use ringside_core::NodeId;
 
 /// The most events of such a story, and the most events × nodes.
 const MAX_EVENTS: u64 = 20_000;
@@ -25,6 +27,8 @@ pub(crate) struct Recasting {
     /// Each comes just before the action at its position; for position 0, at the very beginning.
     pub(crate) added: Vec<(u64, Act)>,
     pub(crate) dropped: Vec<u64>,
+    /// The nodes that only the reader has crashed. Their clients ask other nodes.
+    pub(crate) crashed: Vec<NodeId>,
 }
 
 impl Telling {
@@ -122,12 +126,38 @@ impl Twin {
                 let at = self.time(event.at);
                 self.run_while(|run| run.head.next_at().is_some_and(|next| next < at))?;
             } else {
-                self.repeat(original, position, versus.overriding(act), &mut pending)?;
+                let mut act = versus.overriding(act);
+                if let Act::Operation(request) = &mut act
+                    && recasting.crashed.contains(&request.via)
+                {
+                    self.await_ended(&mut pending, position - 1)?;
+                    self.ask_another(original, position, request)?;
+                }
+                self.repeat(original, position, act, &mut pending)?;
                 pending.extend(original.begun_by(event));
             }
             actions.push(self.run.len());
         }
         self.run_as_far_as(original, original.len(), &mut pending)?;
         Ok((actions, scripted.unwrap_or(self.run.acts.len())))
+    }
+
+    /// Sends the request at this position of the original to another node, if its own is down here and was not down there.
+    fn ask_another(
+        &mut self,
+        original: &Recording,
+        position: u64,
+        request: &mut Operation,
+    ) -> Result<(), TwinError> {
+        let [then, now] = self.before(original, position)?;
+        let is_down = |snapshot: &Snapshot| snapshot.nodes[request.via.index()].state == NodeState::Down;
+        if is_down(&now)
+            && !is_down(&then)
+            && let Some(other) = picks::instead(original.setup(), request, &now)
+        {
+            self.run.passed_over.push((request.id.clone(), request.via));
+            request.via = other;
+        }
+        Ok(())
     }
 }

@@ -86,6 +86,8 @@ pub(crate) fn Embed() -> Html {
     });
     let about = if is_challenge {
         "Readers get the challenge unsolved, whatever settings you have tried."
+    } else if source.figure.is_some() {
+        "Readers get the figure on which this topic ends, without your choices."
     } else if tuned.is_some() {
         "Readers see this moment, and the same story under their own choices."
     } else {

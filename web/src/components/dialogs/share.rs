@@ -63,7 +63,7 @@ pub(crate) fn Share() -> Html {
         <Dialog class="share" name="Share" title="A link to this run" {closed}>
             <p class="quiet">
                 if page.session().is_topic() {
-                    { "It opens this topic at this stop, without your choices." }
+                    { "It opens this topic at this stop, with your choices." }
                 } else {
                     { "It opens what you see: the scenario, your manual actions and the current time. All of that is in the link itself; nothing is sent anywhere." }
                 }

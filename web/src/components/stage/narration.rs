@@ -48,8 +48,8 @@ pub(crate) fn Narration() -> Html {
     let sentence = html! { <>{ for prelude }<b {class}>{ lead }</b>{ " " }{ rest }</> };
     let step = session.current_step(session.answers());
     // A topic has no panel for the text of its stop.
-    let of_topic = step.as_ref().and_then(|step| step.say).filter(|_| mode == Mode::Topic && at_stop);
-    let (sentence, long) = of_topic.map_or((sentence, long), |say| (markdown::authored(&page, say), None));
+    let of_topic = session.topic_caption().filter(|_| mode == Mode::Topic);
+    let (sentence, long) = of_topic.map_or((sentence, long), |say| (markdown::authored(&page, &say), None));
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
@@ -61,6 +61,8 @@ pub(crate) fn Narration() -> Html {
     let repeats = plain || at_stop && session.status_kind() == StatusKind::Stop;
     let said = match (session.warns(), repeats) {
         (true, _) => "said warning",
+        // After Undo, the caption is that of an earlier action, and does not say what is gone.
+        (false, _) if session.status_kind() == StatusKind::Undone => "said",
         (false, true) => "said off-screen",
         (false, false) => "said",
     };

@@ -36,12 +36,21 @@ fn requests<'a>(view: &View<'a>) -> Vec<&'a Op> {
     requests
 }
 
-pub(in crate::views::datacenters) fn draw(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
+/// Draws the messages that stand out, and as dots those of the others that `has_dot` accepts.
+pub(in crate::views::datacenters) fn draw(
+    view: &View<'_>,
+    floor: &Floor<'_>,
+    has_dot: &dyn Fn(&MessageRecord, Stand) -> bool,
+    canvas: &mut Canvas,
+) {
     let requests = requests(view);
     let mut carried = Vec::new();
     let mut dots = Vec::new();
     for (id, stand) in messages::visible(view) {
         let Some(flight) = Flight::new(view, floor, &requests, id) else { continue };
+        if !flight.is_strong && !has_dot(view.trace().message(id), stand) {
+            continue;
+        }
         let at = match stand {
             Stand::Absent => continue,
             Stand::Held => flight.course.at(0.1),

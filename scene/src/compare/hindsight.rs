@@ -1,0 +1,142 @@
+//! What a setting that is changed after a fault would have done to the last request under that fault.
+
+use super::difference::{differs, remark};
+use super::extent::most_events;
+use crate::facts::answer::Reply;
+use crate::facts::spells;
+use crate::narration::narrate::Sentence;
+use crate::narration::{text, wording};
+use crate::story::Performed;
+use ringside_sim::vocabulary::SETTINGS;
+use ringside_sim::{Act, ConfigChange, Op, Recording, Versus, What};
+
+/// The requests that a change of settings is for.
+#[derive(Clone, Copy)]
+enum Governed {
+    Gets,
+    Writes,
+    All,
+}
+
+impl Governed {
+    fn by(change: &ConfigChange) -> Self {
+        let for_gets = ConfigChange { r: change.r, read_level: change.read_level, ..ConfigChange::default() };
+        let for_writes =
+            ConfigChange { w: change.w, write_level: change.write_level, ..ConfigChange::default() };
+        if *change == for_gets {
+            Self::Gets
+        } else if *change == for_writes {
+            Self::Writes
+        } else {
+            Self::All
+        }
+    }
+
+    const fn includes(self, op: &Op) -> bool {
+        match self {
+            Self::Gets => !op.kind.is_write(),
+            Self::Writes => op.kind.is_write(),
+            Self::All => true,
+        }
+    }
+
+    const fn noun(self) -> &'static str {
+        match self {
+            Self::Gets => "get",
+            Self::Writes => "put",
+            Self::All => "request",
+        }
+    }
+}
+
+/// Whether a fault is in force at a position, or was during the last request before it. A fault is a node that is down or paused,
+/// a partition or a changed link, except for the links that time a race.
+#[must_use]
+pub fn is_after_fault(run: &Recording, position: u64) -> bool {
+    let last = last_request(run, position, Governed::All);
+    let mut faults = spells::of_all(run.trace()).into_iter();
+    faults.any(|(from, to)| {
+        let lasted = to.is_none_or(|to| to > position || last.is_some_and(|op| is_during(op, from, to)));
+        from <= position && lasted && Performed::race_until(run, from).is_none()
+    })
+}
+
+/// The caption of the change of settings that leads to `position`: whether the last request under the latest fault would have ended
+/// otherwise, or that none has been made since. `None` for any other event, and unless it [follows a fault](is_after_fault).
+#[must_use]
+pub fn hindsight(run: &Recording, position: u64) -> Option<Sentence> {
+    let Some(Act::Set(change)) = super::action(run, position).filter(|_| is_after_fault(run, position))
+    else {
+        return None;
+    };
+    let news = SETTINGS.iter().filter_map(|setting| setting.said(change)).collect();
+    let lead = format!("The settings change: {}.", text::list(news));
+    let governed = Governed::by(change);
+    let (begun, fault) = latest_fault(run, position)?;
+    let rest = match last_request(run, position, governed).filter(|op| op.end_by(begun).is_none()) {
+        Some(op) => repeated(run, op, position)?,
+        None => format!("No {} has been made since {fault}.", governed.noun()),
+    };
+    Some(Sentence::new(lead, rest))
+}
+
+/// The sentence for a run without a request between its latest fault and a position; `None` for any other run.
+pub(super) fn untried_fault(run: &Recording, position: u64) -> Option<String> {
+    let (begun, fault) = latest_fault(run, position)?;
+    let is_untried = last_request(run, position, Governed::All).is_none_or(|op| op.end_by(begun).is_some());
+    is_untried.then(|| format!("No request has been made since {fault}."))
+}
+
+fn is_during(op: &Op, from: u64, to: u64) -> bool {
+    op.start_at < to && op.end_by(from).is_none()
+}
+
+fn last_request(run: &Recording, position: u64, governed: Governed) -> Option<&Op> {
+    let requests = run.trace().requests();
+    let begun = &requests[..requests.partition_point(|op| op.start_at <= position)];
+    begun.iter().rfind(|op| governed.includes(op))
+}
+
+/// The position of the last action up to `position` that began a fault, and that action as a clause.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other actions begin no fault")]
+fn latest_fault(run: &Recording, position: u64) -> Option<(u64, String)> {
+    let name = |node: &_| text::brief(run.setup().name(*node));
+    let acts = run.trace().acts().take_while(|(at, _)| *at <= position);
+    let faults = acts.filter_map(|(at, event)| {
+        let What::Act { act, .. } = &event.what else { return None };
+        let clause = match act {
+            Act::Crash(node) => format!("{} crashed", name(node)),
+            Act::Pause(node) => format!("{} was paused", name(node)),
+            Act::Partition(_) => "the network split".to_owned(),
+            Act::Link(_) if Performed::race_until(run, at).is_none() => "a link changed".to_owned(),
+            _ => return None,
+        };
+        Some((at, clause))
+    });
+    faults.last()
+}
+
+/// How a request ends when it is repeated under the settings at a position. `None` if it is pending there, or cannot be repeated.
+fn repeated(run: &Recording, op: &Op, position: u64) -> Option<String> {
+    let end = op.end_by(position).filter(|_| !op.is_of_workload())?;
+    let then = run.snapshot(op.start_at).config;
+    let now = run.snapshot(position).config;
+    let versus = Versus::of(&ConfigChange::between(&then, &now), run.setup(), &then);
+    let twin = run.twin(op.start_at..=end.position, &versus, most_events(run))?;
+    let again = twin.run().trace().op_named(&op.id)?;
+    let kind = op.kind.name();
+    let still = if differs([run, twin.run()], [op, again]) { "instead" } else { "still" };
+    Some(format!("The last {kind} would {still} have {}.", outcome(twin.run(), again)))
+}
+
+/// `succeeded`, `returned milk, which is stale`.
+fn outcome(run: &Recording, op: &Op) -> String {
+    match Reply::of(op) {
+        Some(Reply::Found(values)) => {
+            format!("returned {}{}", wording::values(run.trace(), &values), remark(run, op))
+        }
+        Some(Reply::Written(_)) => "succeeded".to_owned(),
+        Some(Reply::Failed) => "failed".to_owned(),
+        Some(Reply::TimedOut) | None => "timed out".to_owned(),
+    }
+}
