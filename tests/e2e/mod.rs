@@ -12,6 +12,7 @@ pub(crate) mod export;
 mod failures;
 mod faults;
 mod files;
+mod first_example;
 mod first_screen;
 mod gestures;
 mod guarantees;

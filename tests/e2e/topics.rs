@@ -74,6 +74,12 @@ fn each_kind_of_control_changes_the_picture_and_reset_takes_it_back() {
     };
     page.slider("R").set_value("1");
     page.status().wait_text("Stale read: the get returned milk.");
+    page.reload();
+    page.slider("R").wait_value("1");
+    page.button("Next topic").click();
+    wait_open(page, "Vector clocks");
+    page.back();
+    page.status().wait_text("Stale read: the get returned milk.");
     page.button("Reset").click();
     page.slider("R").wait_value("2");
 
@@ -109,6 +115,7 @@ fn embed_gives_the_figure_of_the_last_stop_and_a_wrong_name_a_notice() {
     assert!(visit.link().ends_with("#topic=cap"));
     page.button("Embed").click();
     let dialog = page.get("dialog", "Embed");
+    dialog.wait_text("without your choices");
     let element = dialog.get("textbox", "Element").value();
     assert!(element.contains(r#"scenario="cap" at="300ms" view="ring" tune="r">"#), "{element}");
     page.poll(|| {

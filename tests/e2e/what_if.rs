@@ -92,7 +92,7 @@ fn a_fallback_breaks_an_overlap_and_a_strict_quorum_refuses_instead() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn after_a_fault_a_setting_applies_and_opens_the_comparison_of_that_story() {
+fn after_a_fault_a_setting_applies_and_the_ring_stays_until_compare_is_pressed() {
     let visit = Visit::to(&own_cluster());
     let page = &visit.page;
     let sloppy = page.get("checkbox", "Sloppy quorum");
@@ -102,12 +102,13 @@ fn after_a_fault_a_setting_applies_and_opens_the_comparison_of_that_story() {
     page.next_frame();
     visit.picture("Ring").wait_text("Stale read");
     page.slider("W").eval("this.dispatchEvent(new Event('change', {bubbles: true}))");
-    visit.picture("Comparison").wait_text("W = 3");
+    page.status().wait_text("The settings change: W = 3. The last put would ");
+    visit.picture("Ring");
     page.slider("W").set_value("2");
     visit.picture("Ring").wait_text("Stale read");
 
     sloppy.click();
-    page.status().wait_text("CAP: the same partition, two choices.");
+    page.status().wait_text("The last get would instead have failed.");
     assert_eq!(sloppy.eval("return this.checked"), false);
     page.button("Undo").click();
     visit.picture("Ring").wait_text("Stale read");
@@ -115,9 +116,10 @@ fn after_a_fault_a_setting_applies_and_opens_the_comparison_of_that_story() {
 
     page.resize(390, 844);
     sloppy.click();
-    visit.picture("Comparison");
-    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     visit.pop_up("More controls");
+    page.button("Compare").click();
+    page.status().wait_text("CAP: the same partition, two choices.");
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     page.button("Compare").click();
     visit.picture("Ring");
     assert_eq!(sloppy.eval("return this.checked"), false);

@@ -33,6 +33,28 @@ pub(crate) const RULES: &[Rule] = &[
     ("{} forwards it to {}, which replied first.", |s, said| {
         Some(first_reply(s.reading, s.op?)?.1 == s.node(said[1])?)
     }),
+    ("A replica gives a write its version, so {} it to {}.", |s, said| {
+        let write = s.op?;
+        let (from, _verb) = said[0].rsplit_once(' ')?;
+        let to = s.node(said[1])?;
+        let forward = *s.reading.messages(write, Kind::Forward).first()?;
+        Some(
+            write.kind.is_write()
+                && !s.reading.last_write_wins()
+                && is_asked_outsider(s, from)?
+                && forward.envelope.to == to
+                && s.reading.replicas(&write.key).contains(&to),
+        )
+    }),
+    ("{} is down, so {} asks {}.", |s, said| {
+        let op = s.op?;
+        let then = s.reading.run.snapshot(op.start_at - 1);
+        Some(
+            !then.nodes[s.node(said[0])?.index()].runs()
+                && op.via == s.node(said[2])?
+                && then.nodes[op.via.index()].runs(),
+        )
+    }),
     ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
     ("{} asked no fallback for {}, which it did not suspect.", |s, said| {
         let get = s.op?;

@@ -220,7 +220,10 @@ fn a_slider_after_a_fault_tells_of_the_last_request_under_it() {
         &[Crash(1), Put("jam"), Restart(1), Slide(R, 1)],
         "R = 1. No get has been made since B crashed.",
     );
-    assert_says(&[Crash(1), Put("jam"), Slide(W, 3)], "The last put would still have succeeded.");
+    assert_says(
+        &[Crash(1), Put("jam"), Slide(W, 3)],
+        "The last put would still have succeeded, counting the fallback D.",
+    );
     assert_says(
         &[Crash(1), Crash(2), Put("jam"), Sloppy(false)],
         "The last put would instead have timed out.",
@@ -285,7 +288,7 @@ fn a_drag_repeats_what_lies_after_the_clock_and_keeps_each_action_after_the_last
 
 #[test]
 fn captions_explain_a_forward_a_new_client_and_the_circles() {
-    assert_says(&[PutVia(3, "jam")], "A replica gives a write its version, so D forwards it to ");
+    assert_says(&[PutVia(3, "jam")], "A replica gives a write its version, so D forwarded it to ");
     assert_says(&[Cut(1), PutVia(0, "jam")], "Bob is a client on A’s side of the partition.");
     assert!(!caption(&after(&[Cut(1), PutVia(0, "jam"), GetVia(0)])).contains("is a client"));
     assert_eq!(after(&[PutVia(2, "jam")]).recording().trace().ops.last().unwrap().client, Session::CLIENT);
@@ -302,7 +305,11 @@ fn an_added_node_has_a_whole_position_and_the_caption_says_why_the_key_stays() {
         let session = after(&[before, &add].concat());
         let mut tokens = session.recording().file().ring_options().tokens();
         assert_eq!(tokens.find(|(name, _)| *name == "F"), Some(("F", 60)));
-        assert!(caption(&session).contains("cart stays on A, B and C"), "{}", caption(&session));
+        assert!(
+            caption(&session).contains("cart lies outside F’s ranges, and stays on A, B and C"),
+            "{}",
+            caption(&session)
+        );
         assert!(!chapters(&session).contains(&"gossip".to_owned()), "{:?}", chapters(&session));
     }
 }

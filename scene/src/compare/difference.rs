@@ -129,7 +129,11 @@ fn topic(runs: Runs<'_>, ops: [&Op; 2], flaws: [Option<Flaw>; 2]) -> &'static st
 }
 
 /// Calls `look` with the view of the run at the end of `op`. `None` if the request has not ended.
-fn at_the_end<T>(run: &Recording, op: &Op, look: impl FnOnce(&View<'_>) -> Option<T>) -> Option<T> {
+pub(super) fn at_the_end<T>(
+    run: &Recording,
+    op: &Op,
+    look: impl FnOnce(&View<'_>) -> Option<T>,
+) -> Option<T> {
     let (end, selection) = (op.end.as_ref()?, &Selection::default());
     look(&View {
         recording: run,

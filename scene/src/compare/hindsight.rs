@@ -1,14 +1,14 @@
 //! What a setting that is changed after a fault would have done to the last request under that fault.
 
-use super::difference::{differs, remark};
+use super::difference::{at_the_end, differs, remark};
 use super::extent::most_events;
 use crate::facts::answer::Reply;
-use crate::facts::spells;
+use crate::facts::{cause, spells};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use crate::story::Performed;
 use ringside_sim::vocabulary::SETTINGS;
-use ringside_sim::{Act, ConfigChange, Op, Recording, Versus, What};
+use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus, What};
 
 /// The requests that a change of settings is for.
 #[derive(Clone, Copy)]
@@ -126,7 +126,18 @@ fn repeated(run: &Recording, op: &Op, position: u64) -> Option<String> {
     let again = twin.run().trace().op_named(&op.id)?;
     let kind = op.kind.name();
     let still = if differs([run, twin.run()], [op, again]) { "instead" } else { "still" };
-    Some(format!("The last {kind} would {still} have {}.", outcome(twin.run(), again)))
+    let counting = counted_fallbacks(twin.run(), again).unwrap_or_default();
+    Some(format!("The last {kind} would {still} have {}{counting}.", outcome(twin.run(), again)))
+}
+
+/// `, counting the fallback D`. Without it, a success would seem to show that the replicas were enough.
+fn counted_fallbacks(run: &Recording, op: &Op) -> Option<String> {
+    op.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok)?;
+    at_the_end(run, op, |view| match &cause::fallbacks(view, op)[..] {
+        [] => None,
+        [only] => Some(format!(", counting the fallback {}", view.name(*only))),
+        several => Some(format!(", counting the fallbacks {}", text::few(view, several))),
+    })
 }
 
 /// `succeeded`, `returned milk, which is stale`.

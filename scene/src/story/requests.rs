@@ -100,7 +100,8 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
 /// Where a request was forwarded to, and why; `None` unless it has been.
 fn forwarding(view: &View<'_>, op: &Op) -> Option<String> {
     let to = delivery::sent(view, op, Kind::Forward).next()?.envelope.to;
-    let forwards = format!("{} forwards it to {}", view.name(op.via), view.name(to));
+    let verb = if op.end_by(view.position).is_some() { "forwarded" } else { "forwards" };
+    let forwards = format!("{} {verb} it to {}", view.name(op.via), view.name(to));
     Some(if needs_a_replica(view, op, to) {
         format!("A replica gives a write its version, so {forwards}.")
     } else if probed(view, op).len() > 1 {
@@ -196,7 +197,7 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value]) -> Sentence
         && needs_a_replica(view, op, coordinator)
         && let Some(forwarding) = forwarding(view, op)
     {
-        return Sentence::new(lead, forwarding).and(&met(view, op, end));
+        return Sentence::new(lead, forwarding);
     }
     let mut late = receivers(view, op, Kind::Write, |fate| fate.is_some_and(|fate| fate.lost.is_none()));
     late.retain(|node| !end.replies.contains(node));

@@ -46,6 +46,14 @@ pub(super) const CHANGES: &[Rule] = &[
             change.boundaries().filter(|at| !change.planned.iter().any(|moved| moved.contains(*at)));
         Some(others.all(|position| matches!(change.replicas(position), [old, new] if new.is_subset(&old))))
     }),
+    ("{} lies outside {}’s ranges, and stays on {}.", |s, said| {
+        let replicas = s.reading.replicas(s.key?);
+        Some(
+            latest(s)?.moving().is_empty()
+                && !replicas.contains(&s.node(said[1])?)
+                && s.are(said[2], &replicas)?,
+        )
+    }),
     ("All other keys stay where they are.", |s, _| {
         let change = latest(s)?;
         let moved: BTreeSet<&Key> = change.moving().into_iter().map(|(key, _)| key).collect();

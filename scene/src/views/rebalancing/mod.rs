@@ -16,7 +16,6 @@ use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
 use crate::facts::modulo::Reassignment;
 use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
-use crate::facts::walk::Strategy;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, few, grouped, labels};
 use crate::story::{Scene, Subject};
@@ -256,15 +255,11 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
 /// Why a node that has joined got no copy of the view's key; `None` if any copy moved.
 fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
     let Some(Change::Join(new)) = &movement.change else { return None };
-    let is_clockwise = matches!(movement.strategy, Strategy::NextNodes | Strategy::DistinctNodes);
-    let key = view.key().filter(|_| is_clockwise && movement.copies.is_empty())?;
+    let key = view.key().filter(|_| movement.copies.is_empty() && !movement.respaces)?;
     let replicas = Some(view.snapshot.owners(key)).filter(|replicas| !replicas.contains(&new.node))?;
-    Some(format!(
-        "{} stays on {}: clockwise from it, {} comes later.",
-        key_name(key),
-        few(view, &replicas),
-        view.name(new.node)
-    ))
+    let key = key_name(key);
+    let joiner = view.name(new.node);
+    Some(format!("{key} lies outside {joiner}’s ranges, and stays on {}.", few(view, &replicas)))
 }
 
 /// The caption of a change that has taken effect.

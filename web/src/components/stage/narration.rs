@@ -38,13 +38,18 @@ pub(crate) fn Narration() -> Html {
         if *skips { String::new() } else { page.with_view(absence::news) }
     });
     let sentence = sentence.and(&missed);
-    let long = (sentence.lead.len() + sentence.rest.len() > LONG).then_some("long");
     let class = is_alarm.then_some("alarm");
     let has_lang = !session.recording().file().look().lang.is_empty();
     let (parts, quoted) =
         page.with_scene(|scene| (scene.styled(&sentence), has_lang.then(|| scene.said()).flatten()));
     let [lead, rest] = markdown::caption(&page, &parts, &quoted.unwrap_or_default(), help::explained);
-    let prelude = session.prelude().map(|words| html! { <span class="prelude">{ words }{ " " }</span> });
+    // After Undo, the caption is that of an earlier action, and does not say what is gone. The workbench shows its status anyway.
+    let undone = Some(session.status())
+        .filter(|_| session.status_kind() == StatusKind::Undone && mode == Mode::Playground);
+    let prelude = undone.or(session.prelude());
+    let length = prelude.map_or(0, str::len) + sentence.lead.len() + sentence.rest.len();
+    let long = (length > LONG).then_some("long");
+    let prelude = prelude.map(|words| html! { <span class="prelude">{ words }{ " " }</span> });
     let sentence = html! { <>{ for prelude }<b {class}>{ lead }</b>{ " " }{ rest }</> };
     let step = session.current_step(session.answers());
     // A topic has no panel for the text of its stop.
@@ -61,8 +66,6 @@ pub(crate) fn Narration() -> Html {
     let repeats = plain || at_stop && session.status_kind() == StatusKind::Stop;
     let said = match (session.warns(), repeats) {
         (true, _) => "said warning",
-        // After Undo, the caption is that of an earlier action, and does not say what is gone.
-        (false, _) if session.status_kind() == StatusKind::Undone => "said",
         (false, true) => "said off-screen",
         (false, false) => "said",
     };
@@ -84,7 +87,7 @@ pub(crate) fn Narration() -> Html {
             if playing { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
             <p class="status" role="status">
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
-                <span class={classes!(said, alarm)}>{ session.status() }</span>
+                <span class={classes!(said, alarm)}>{ if undone.is_some() { "" } else { session.status() } }</span>
                 if !playing && !page.session().is_preloaded() {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }

@@ -1,0 +1,31 @@
+//! The first example of `docs/guides/page.md`, read from the picture. `player/tests/intents/` has its rules.
+
+use super::visit::Visit;
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_put_leaves_a_hint_for_a_crashed_replica_and_its_restart_delivers_it() {
+    let visit = Visit::moving("");
+    let page = &visit.page;
+    visit.select_node("C", "up");
+    page.button("Crash C").click();
+
+    visit.type_request("cart", "jam");
+    page.button("Put").click();
+    page.status().wait_text("The put succeeded. D stores it as a hint for C.");
+    let ring = visit.picture("Ring").text();
+    assert!(ring.contains("hint for C") && ring.contains("C holds eggs"), "{ring}");
+
+    visit.select_node("C", "down");
+    page.button("Restart C").click();
+    page.status().wait_text("D replayed its hint to C. C now has the write it missed.");
+    let ring = visit.picture("Ring").text();
+    assert!(ring.contains("C holds jam") && !ring.contains("hint for"), "{ring}");
+
+    page.slider("R").set_value("1");
+    page.status().wait_text("No get has been made since C crashed.");
+    visit.picture("Ring").wait_text("C holds jam");
+    page.button("Undo").click();
+    page.status().wait_text("Undone: R = 1. D replayed its hint");
+    page.assert_no_errors();
+}
