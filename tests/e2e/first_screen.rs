@@ -157,3 +157,27 @@ fn the_static_picture_has_the_live_controls_in_their_places() {
     let changed: Vec<_> = before.iter().zip(&after).filter(|(before, after)| before != after).collect();
     assert!(changed.is_empty() && before.len() == after.len(), "{changed:#?}");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_header_links_to_the_article_before_and_after_the_wasm_also_on_a_phone() {
+    let visit = loading("reduce");
+    let page = &visit.page;
+    let link = page.get("link", "How it works");
+    let assert_linked = || {
+        for (width, height) in [(1366, 768), (390, 844), (320, 640)] {
+            page.resize(width, height);
+            page.next_frame();
+            assert_in_sight(&link);
+            assert_in_sight(&page.button("More"));
+            assert_eq!(link.eval("return this.href"), visit.site.url("manual/how-it-works.html"));
+        }
+    };
+    assert_linked();
+    load(page);
+    assert_linked();
+    let value = page.textbox("Value").value();
+    assert!(!["milk", "eggs"].contains(&&*value), "a put of {value} could be taken for the opening's");
+    link.click();
+    page.wait_until("the article is open", "document.title.startsWith('How the store works')");
+}

@@ -24,10 +24,10 @@ const ACTIONS: [&str; 10] = [
     "press('.experiments button:nth-child(5)')",
     "press('.next-step')",
     "press('.next-step')",
-    "press('.places button:nth-child(3)')",
+    "press('.places button:nth-of-type(3)')",
     "press('[aria-label=\"Step back\"]')",
     "slide('N', 2)",
-    "press('.places button:nth-child(1)')",
+    "press('.places button:nth-of-type(1)')",
 ];
 
 /// Likewise in a topic, up to its slider and back to the playground.

@@ -36,7 +36,8 @@ for (const [path, { inBundle }] of Object.entries(lock.packages)) {
 }
 // The package is for other people's documentation, so it has no manual, and its page links to none.
 cpSync(dist, join(folder, "site"), { recursive: true, filter: (source) => relative(dist, source) !== "manual" });
-writeFileSync(join(folder, "site", "index.html"), replaced(join(dist, "index.html"), '<link rel="help" href="manual/">', ""));
+const page = readFileSync(join(dist, "index.html"), "utf8").split("\n");
+writeFileSync(join(folder, "site", "index.html"), page.filter((line) => !line.includes('href="manual/')).join("\n"));
 
 /** @type {{ glue: string, wasm: string }} */
 const release = JSON.parse(readFileSync(join(dist, "release.json"), "utf8"));

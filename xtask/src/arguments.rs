@@ -11,7 +11,7 @@ Builds, serves and tests Ringside. Installs the tools it lacks into a cache of i
 
 usage: cargo xtask COMMAND
 
-  serve [--release] [--port N]  build the page and serve it at http://127.0.0.1:8080/
+  serve [--release] [--port N]  build the page and serve it at http://127.0.0.1:8080/; its manual follows
   test [--quick]                everything CI runs; --quick leaves out the browser
   test --only STEP [TEST]...    one of its steps; of native and browser, also single tests or modules
   build                         the page to host and its manual, into dist/

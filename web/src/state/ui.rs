@@ -157,7 +157,7 @@ impl Default for Ui {
             theme: ThemeChoice::default(),
             hues: Hues::default(),
             unit: Unit::default(),
-            value: "milk".to_owned(),
+            value: "honey".to_owned(),
             letters: true,
         }
     }

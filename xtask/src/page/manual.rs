@@ -3,7 +3,7 @@
 //! The pages are written for a repository's browser. mdBook gets a copy of them, with links and figures that suit a book.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::failure::Failure;
 use crate::folders;
@@ -14,29 +14,39 @@ use crate::tools::{Toolbox, copy};
 const TOP_LEVEL: [&str; 3] = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"];
 /// The folder of `docs/` with mdBook's settings and theme.
 const SETTINGS: &str = "book";
-/// Tells the page that it has a manual. `web/package/pack.js` takes it out again, together with the manual.
-const LINK: &str = "<link rel=\"help\" href=\"manual/\">";
+/// Marks the lines of `index.html` that link to the manual. `web/package/pack.js` removes the same lines.
+const LINK: &str = "href=\"manual/";
 
-/// Builds the manual of the page in `site`, and links the page to it.
+/// The files and folders that the manual is built from.
+pub(super) fn sources(root: &Path) -> Vec<PathBuf> {
+    TOP_LEVEL.into_iter().chain(["docs"]).map(|name| root.join(name)).collect()
+}
+
+/// Builds the manual into `folder`. It works as the folder `manual/` of a page, whose player draws its figures.
 ///
 /// # Errors
-/// When the page is not built, mdBook is missing, or a page of the manual is.
-pub(crate) fn write(tools: &mut Toolbox, site: &Path) -> Result<(), Failure> {
-    let page = site.join("index.html");
-    if !page.is_file() {
-        return Err(Failure::unusable("the manual needs the page; first run: cargo xtask build"));
-    }
+/// When mdBook is missing, or a page of the manual is.
+pub(super) fn write(tools: &mut Toolbox, folder: &Path) -> Result<(), Failure> {
     tools.for_manual()?;
-    let book = tools.root().join("target").join("manual");
+    // A server and `cargo xtask build` may run at the same time, so each has a copy of its own.
+    let book = tools.root().join("target").join("books").join(folder.file_name().unwrap_or_default());
     stage(tools.root(), &book)?;
-    let manual = site.join("manual");
-    run(tools.command("mdbook").arg("build").arg(&book).arg("--dest-dir").arg(&manual))?;
+    run(tools.command("mdbook").arg("build").arg(&book).arg("--dest-dir").arg(folder))?;
     for file in
-        folders::files(&manual)?.iter().filter(|file| file.extension().is_some_and(|end| end == "html"))
+        folders::files(folder)?.iter().filter(|file| file.extension().is_some_and(|end| end == "html"))
     {
-        rewrite(&manual.join(file), with_accessible_bar)?;
+        rewrite(&folder.join(file), with_accessible_bar)?;
     }
-    rewrite(&page, |html| html.replace(LINK, "").replacen("</head>", &format!("{LINK}</head>"), 1))
+    Ok(())
+}
+
+/// Removes the links to the manual from the page in `site`, which gets no manual.
+pub(super) fn unlink(site: &Path) -> Result<(), Failure> {
+    rewrite(&site.join("index.html"), without_links)
+}
+
+fn without_links(page: &str) -> String {
+    page.split_inclusive('\n').filter(|line| !line.contains(LINK)).collect()
 }
 
 /// Replaces the content of `book` by what mdBook reads.
@@ -117,6 +127,17 @@ mod tests {
         let page = "Before\r\n```ringside\r\n# R < N\r\n```\r\n\r\n![A ring](ring.svg)\r\nAfter\r\n";
         let book = "Before\n```toml\n# R < N\n```\n\n<pre class=\"ringside\"># R &lt; N\n</pre>\n\nAfter\n";
         assert_eq!(with_live_figures(page), book);
+    }
+
+    #[test]
+    fn a_page_without_a_manual_loses_its_links_to_it_and_nothing_else() {
+        let page = include_str!("../../../index.html");
+        let kept = without_links(page);
+        let lost: Vec<&str> = page.lines().filter(|line| !kept.contains(line)).map(str::trim).collect();
+        let links =
+            [r#"<link rel="help" href="manual/">"#, r#"<a href="manual/how-it-works.html">How it works</a>"#];
+        assert_eq!(lost, links);
+        assert!(!kept.contains("manual/"));
     }
 
     #[test]

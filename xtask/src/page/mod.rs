@@ -48,7 +48,7 @@ impl Profile {
 pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
     let (profile, dist) = (Profile::ready(tools, true)?, tools.root().join("dist"));
     assemble(tools, profile, &dist)?;
-    manual::write(tools, &dist)?;
+    manual::write(tools, &dist.join("manual"))?;
     println!("the page is in {}", dist.display());
     Ok(())
 }
@@ -59,10 +59,13 @@ pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
 /// When there is no page, or the manual does not build.
 pub(crate) fn build_manual(tools: &mut Toolbox) -> Result<(), Failure> {
     let dist = tools.root().join("dist");
-    manual::write(tools, &dist)
+    if !dist.join("index.html").is_file() {
+        return Err(Failure::unusable("the manual needs the page; first run: cargo xtask build"));
+    }
+    manual::write(tools, &dist.join("manual"))
 }
 
-/// Builds the page where trunk expects it; see `Trunk.toml`.
+/// Builds the page where trunk expects it, without the manual; see `Trunk.toml`.
 ///
 /// # Errors
 /// As [`build`], and when the caller is not trunk.
@@ -71,7 +74,9 @@ pub(crate) fn stage(tools: &mut Toolbox) -> Result<(), Failure> {
         Failure::unusable("trunk calls `xtask stage`; to build the page: cargo xtask build")
     })?;
     let profile = Profile::ready(tools, env::var_os("TRUNK_PROFILE").is_some_and(|name| name == "release"))?;
-    assemble(tools, profile, Path::new(&folder))
+    let folder = Path::new(&folder);
+    assemble(tools, profile, folder)?;
+    manual::unlink(folder)
 }
 
 /// Replaces the content of `folder` by the page. A compiler error leaves the folder as it was.

@@ -1,15 +1,15 @@
-//! `cargo xtask serve`: the page on the loopback interface, rebuilt when a source changes.
+//! `cargo xtask serve`: the page and its manual on the loopback interface, each rebuilt when one of its sources changes.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
-use super::{Profile, assemble};
+use super::{Profile, assemble, manual};
 use crate::failure::Failure;
 use crate::folders;
 use crate::report::seconds;
@@ -37,13 +37,28 @@ const SOURCES: [&str; 15] = [
 const POLL: Duration = Duration::from_secs(1);
 /// The most bytes of a request that are read.
 const MAX_REQUEST: u64 = 64 * 1024;
+/// The URL path of the manual's folder.
+const MANUAL: &str = "/manual";
+const TEXT: &str = "text/plain; charset=utf-8";
+/// Stands in for each page of the manual until that is built, and then gives way to it.
+const MANUAL_PENDING: &str = r#"<!doctype html>
+<html lang="en">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta http-equiv="refresh" content="2">
+<title>Ringside manual</title>
+<body style="max-width: 32rem; margin: 20vh auto 0; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif">
+<h1>The manual is being built</h1>
+<p>It appears here as soon as it is ready. The first build also installs mdBook, which takes a few minutes.</p>
+<p><a href="/">Back to the playground</a></p>
+"#;
 
 /// The content of each file by its URL path. Requests are answered from this alone, so they reach no other file.
 type Files = BTreeMap<String, Vec<u8>>;
 /// The outcome of a build.
 type Built = Arc<Result<Files, Failure>>;
 
-/// Serves the page until interrupted.
+/// Serves the page until interrupted. The manual is built after it, so that the page need not wait for mdBook.
 ///
 /// # Errors
 /// When the port is taken or a tool is missing.
@@ -60,7 +75,7 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
     let (profile, tools) = (Profile::ready(tools, release)?, &*tools);
     // A folder of its own: a server that rebuilds must not change the page that is about to be uploaded.
     let folder = tools.root().join("target").join("serve");
-    let site = Site::new(SOURCES.map(|source| tools.root().join(source)).into(), || {
+    let page = Part::new(SOURCES.map(|source| tools.root().join(source)).into(), || {
         let begun = Instant::now();
         let files = assemble(tools, profile, &folder).and_then(|()| load(&folder));
         match &files {
@@ -69,13 +84,12 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
         }
         files
     });
-    site.current();
+    let site = Site::new(page);
     thread::scope(|scope| {
+        scope.spawn(|| site.page.watch());
         scope.spawn(|| {
-            loop {
-                thread::sleep(POLL);
-                site.current();
-            }
+            println!("building the manual; the page works meanwhile");
+            site.add_manual(Part::new(manual::sources(tools.root()), || build_manual(&url))).watch();
         });
         for stream in listener.incoming() {
             let site = &site;
@@ -86,10 +100,35 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
     Ok(())
 }
 
-/// The page as it is built from the current sources.
-struct Site<B> {
+/// Builds the manual of the page at `url`, and reports the outcome in the terminal.
+fn build_manual(url: &str) -> Result<Files, Failure> {
+    // Installing mdBook changes a toolbox, and that of the page is in use by another thread.
+    let files = Toolbox::open().and_then(|mut tools| {
+        let folder = tools.root().join("target").join("serve-manual");
+        manual::write(&mut tools, &folder)?;
+        load(&folder)
+    });
+    match &files {
+        Ok(_) => println!("the manual is at {url}manual/"),
+        Err(failure) => eprintln!(
+            "error: the manual does not build: {}\nthe page is still served; a change in docs/ tries again",
+            failure.message
+        ),
+    }
+    files
+}
+
+/// What is served. The page and the manual are built apart, so neither waits for the other or fails with it.
+struct Site<'a> {
+    page: Part<'a>,
+    /// Empty until the first build of the manual has ended.
+    manual: OnceLock<Part<'a>>,
+}
+
+/// The page or the manual, as it is built from the current sources.
+struct Part<'a> {
     sources: Vec<PathBuf>,
-    build: B,
+    build: Box<dyn Fn() -> Result<Files, Failure> + Send + Sync + 'a>,
     /// The last build, and the sources as they were before it.
     last: Mutex<Option<(Modified, Built)>>,
 }
@@ -97,9 +136,23 @@ struct Site<B> {
 /// When each source file was last changed. `None` for one that vanished while it was listed.
 type Modified = BTreeMap<PathBuf, Option<SystemTime>>;
 
-impl<B: Fn() -> Result<Files, Failure>> Site<B> {
-    fn new(sources: Vec<PathBuf>, build: B) -> Self {
-        Self { sources, build, last: Mutex::default() }
+struct Response {
+    status: &'static str,
+    media_type: &'static str,
+    body: Vec<u8>,
+}
+
+impl<'a> Part<'a> {
+    fn new(sources: Vec<PathBuf>, build: impl Fn() -> Result<Files, Failure> + Send + Sync + 'a) -> Self {
+        Self { sources, build: Box::new(build), last: Mutex::default() }
+    }
+
+    /// Rebuilds whenever a source changes.
+    fn watch(&self) {
+        loop {
+            thread::sleep(POLL);
+            self.current();
+        }
     }
 
     /// Rebuilds if a source has changed. Callers wait for that, so a reload never shows an old page.
@@ -121,6 +174,55 @@ impl<B: Fn() -> Result<Files, Failure>> Site<B> {
         files.map(|file| (file.clone(), fs::metadata(file).and_then(|about| about.modified()).ok())).collect()
     }
 
+    /// The file at a path within this part. `name` is what a failure calls the part.
+    fn file(&self, name: &str, path: &str) -> Response {
+        let path = if path == "/" { "/index.html" } else { path };
+        match self.current().as_ref().as_ref().map(|files| files.get(path)) {
+            Ok(Some(body)) => Response {
+                status: "200 OK",
+                media_type: mime_guess::from_path(path).first_raw().unwrap_or(TEXT),
+                body: body.clone(),
+            },
+            Ok(None) => Response {
+                status: "404 Not Found",
+                media_type: TEXT,
+                body: "There is no such file.\n".into(),
+            },
+            Err(Failure { message, .. }) => Response {
+                status: "500 Internal Server Error",
+                media_type: TEXT,
+                body: format!("The {name} does not build. The terminal has the details.\n{message}\n").into(),
+            },
+        }
+    }
+}
+
+impl<'a> Site<'a> {
+    /// Builds the page.
+    fn new(page: Part<'a>) -> Self {
+        page.current();
+        Self { page, manual: OnceLock::new() }
+    }
+
+    /// Builds the manual, and serves it from then on.
+    fn add_manual(&self, manual: Part<'a>) -> &Part<'a> {
+        manual.current();
+        self.manual.get_or_init(|| manual)
+    }
+
+    fn file(&self, path: &str) -> Response {
+        let in_manual = path.strip_prefix(MANUAL).filter(|rest| rest.starts_with('/'));
+        match (in_manual, self.manual.get()) {
+            (None, _) => self.page.file("page", path),
+            (Some(path), Some(manual)) => manual.file("manual", path),
+            (Some(_), None) => Response {
+                status: "503 Service Unavailable",
+                media_type: "text/html; charset=utf-8",
+                body: MANUAL_PENDING.into(),
+            },
+        }
+    }
+
     /// Answers one HTTP request.
     fn answer(&self, request: impl Read, mut response: impl Write) -> io::Result<()> {
         let lines = BufReader::new(request.take(MAX_REQUEST)).lines();
@@ -129,18 +231,8 @@ impl<B: Fn() -> Result<Files, Failure>> Site<B> {
         let Some((method, target)) = head.first().and_then(|line| line.split_once(' ')) else {
             return Ok(());
         };
-        let path = target.split([' ', '?']).next().filter(|path| *path != "/").unwrap_or("/index.html");
-        let (built, text) = (self.current(), "text/plain; charset=utf-8");
-        let (status, media_type, body) = match built.as_ref().as_ref().map(|files| files.get(path)) {
-            Ok(Some(body)) => {
-                ("200 OK", mime_guess::from_path(path).first_raw().unwrap_or(text), body.clone())
-            }
-            Ok(None) => ("404 Not Found", text, b"There is no such file.\n".to_vec()),
-            Err(Failure { message, .. }) => {
-                let body = format!("The page does not build. The terminal has the details.\n{message}\n");
-                ("500 Internal Server Error", text, body.into_bytes())
-            }
-        };
+        let Response { status, media_type, body } =
+            self.file(target.split([' ', '?']).next().unwrap_or_default());
         // Any origin may fetch, so that a document on another port can embed this build.
         let head = format!(
             "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\n\
@@ -163,9 +255,9 @@ fn load(folder: &Path) -> Result<Files, Failure> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::cell::Cell;
+    use std::sync::atomic::{AtomicU32, Ordering};
 
-    fn ask(site: &Site<impl Fn() -> Result<Files, Failure>>, line: &str) -> String {
+    fn ask(site: &Site<'_>, line: &str) -> String {
         let mut response = Vec::new();
         site.answer(format!("{line} HTTP/1.1\r\nHost: localhost\r\n\r\n").as_bytes(), &mut response).unwrap();
         String::from_utf8(response).unwrap()
@@ -185,7 +277,7 @@ mod tests {
         let files =
             [("site/index.html", "page"), ("site/embed/a.js", "js"), ("site/a.wasm", "wasm"), ("other", "")];
         let folder = folder("served", &files);
-        let site = Site::new(Vec::new(), || load(&folder.join("site")));
+        let site = Site::new(Part::new(Vec::new(), || load(&folder.join("site"))));
         for (line, media_type, body) in [
             ("GET /", "text/html", "page"),
             ("GET /?a=b", "text/html", "page"),
@@ -208,15 +300,16 @@ mod tests {
 
     #[test]
     fn each_change_of_a_source_is_built_once_and_a_failure_is_shown() {
-        let (folder, builds) = (folder("rebuilt", &[("index.html", "one")]), Cell::new(0));
+        let folder = folder("rebuilt", &[("index.html", "one")]);
+        let builds = AtomicU32::new(0);
         let (page, mistake) = (folder.join("index.html"), folder.join("site/embed/mistake.rs"));
-        let site = Site::new(vec![page.clone(), folder.join("site")], || {
-            builds.set(builds.get() + 1);
+        let site = Site::new(Part::new(vec![page.clone(), folder.join("site")], || {
+            builds.fetch_add(1, Ordering::Relaxed);
             if mistake.exists() { Err(Failure::failed("a mistake")) } else { load(&folder) }
-        });
+        }));
         let shows = |text: &str, count| {
             assert!(ask(&site, "GET /").ends_with(text) && ask(&site, "GET /").ends_with(text), "{text}");
-            assert_eq!(builds.get(), count);
+            assert_eq!(builds.load(Ordering::Relaxed), count);
         };
         shows("one", 1);
         fs::write(&page, "two").unwrap();
@@ -227,6 +320,48 @@ mod tests {
         assert!(ask(&site, "GET /").starts_with("HTTP/1.1 500 "));
         fs::remove_file(&mistake).unwrap();
         shows("two", 4);
+        fs::remove_dir_all(&folder).unwrap();
+    }
+
+    fn only(path: &str, text: &str) -> Files {
+        Files::from([(path.to_owned(), text.into())])
+    }
+
+    #[test]
+    fn while_the_manual_is_built_the_page_is_served_and_its_link_leads_to_a_note_that_reloads() {
+        let site = Arc::new(Site::new(Part::new(Vec::new(), || Ok(only("/index.html", "page")))));
+        let meanwhile = Arc::clone(&site);
+        site.add_manual(Part::new(Vec::new(), move || {
+            assert!(ask(&meanwhile, "GET /").ends_with("page"));
+            let note = ask(&meanwhile, "GET /manual/how-it-works.html");
+            assert!(note.starts_with("HTTP/1.1 503 ") && note.contains("http-equiv=\"refresh\""), "{note}");
+            Ok(only("/how-it-works.html", "article"))
+        }));
+        assert!(ask(&site, "GET /manual/how-it-works.html").ends_with("article"));
+        assert!(ask(&site, "GET /manual/other.html").starts_with("HTTP/1.1 404 "));
+    }
+
+    #[test]
+    fn a_manual_that_does_not_build_says_why_and_leaves_the_page_served() {
+        let site = Site::new(Part::new(Vec::new(), || Ok(only("/index.html", "page"))));
+        site.add_manual(Part::new(Vec::new(), || Err(Failure::unusable("mdbook is missing"))));
+        let note = ask(&site, "GET /manual/how-it-works.html");
+        assert!(
+            note.contains("The manual does not build.") && note.ends_with("mdbook is missing\n"),
+            "{note}"
+        );
+        assert!(ask(&site, "GET /").ends_with("page"));
+    }
+
+    #[test]
+    fn the_manual_outlasts_a_rebuild_of_the_page() {
+        let folder = folder("outlasts", &[("site/index.html", "page")]);
+        let page = folder.join("site");
+        let site = Site::new(Part::new(vec![page.clone()], || load(&page)));
+        site.add_manual(Part::new(Vec::new(), || Ok(only("/index.html", "manual"))));
+        fs::write(page.join("new.js"), "new").unwrap();
+        assert!(ask(&site, "GET /new.js").ends_with("new"));
+        assert!(ask(&site, "GET /manual/?search=hint").ends_with("manual"));
         fs::remove_dir_all(&folder).unwrap();
     }
 }

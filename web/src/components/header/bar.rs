@@ -1,6 +1,6 @@
 //! The header: the tagline, navigation and the menu.
 
-use super::menu::Menu;
+use super::menu::{Menu, manual};
 use super::open_file::{file_input, open_file};
 use crate::components::dialogs::embed::embed_button;
 use crate::components::dialogs::share::share_button;
@@ -14,6 +14,8 @@ use yew::prelude::*;
 
 /// The value of the list's entry for a file of the visitor's own.
 const OWN: &str = "";
+/// The page of the manual that explains the store.
+const ARTICLE: &str = "how-it-works.html";
 
 #[function_component]
 pub(crate) fn Header() -> Html {
@@ -22,11 +24,13 @@ pub(crate) fn Header() -> Html {
     let is_lessons =
         matches!(mode, Mode::Lesson | Mode::Challenge | Mode::Screen(Screen::Lessons | Screen::Recap));
     let [playground, workbench, editor, fewer] = places(&page, &Callback::noop());
+    let article = use_memo((), |()| manual().map(|folder| folder + ARTICLE));
     html! {
         <header class="header">
             <h1 translate="no">{ "Ringside" }</h1>
             <nav class="places" aria-label="Places">
                 { playground }
+                if let Some(href) = (*article).clone() { <a {href}>{ "How it works" }</a> }
                 <button type="button" aria-current={is_lessons.then_some("page")}
                     onclick={|_| opening::show(Screen::Lessons)}>{ "Lessons" }</button>
                 { workbench }
@@ -61,7 +65,8 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
                 None => opening::show_playground(&page),
             }
         });
-        html! { <button type="button" class="spread" aria-current={current.then_some("page")} {onclick}>{ name }</button> }
+        let class = classes!("spread", (depth == Some(Depth::Explore)).then_some("tool"));
+        html! { <button type="button" {class} aria-current={current.then_some("page")} {onclick}>{ name }</button> }
     };
     let (mode, home) = (page.mode(), page.session().is_preloaded());
     let edit = pressed.reform(|_: MouseEvent| opening::show(Screen::Editor));
@@ -69,7 +74,7 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
         button("Playground", matches!(mode, Mode::Playground | Mode::Topic), None),
         button("Workbench", mode == Mode::Workbench, Some(Depth::Explore)),
         html! {
-            <button type="button" class="spread" aria-current={(mode == Mode::Screen(Screen::Editor)).then_some("page")} onclick={edit}>{ "Editor" }</button>
+            <button type="button" class="spread tool" aria-current={(mode == Mode::Screen(Screen::Editor)).then_some("page")} onclick={edit}>{ "Editor" }</button>
         },
         if mode == Mode::Workbench && !home {
             button("Fewer controls", false, Some(Depth::Story))

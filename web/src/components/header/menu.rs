@@ -126,11 +126,14 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
     }
 }
 
+/// The URL of the manual's folder, if the site has one.
+pub(super) fn manual() -> Option<String> {
+    web_sys::window()?.document()?.query_selector("link[rel=help]").ok()??.get_attribute("href")
+}
+
 /// The links to the manual and to the source, where the build has them.
 fn links() -> Html {
-    let help =
-        web_sys::window().and_then(|window| window.document()?.query_selector("link[rel=help]").ok()?);
-    let manual = help.and_then(|link| link.get_attribute("href"));
+    let manual = manual();
     let source = SOURCE.filter(|url| !url.is_empty());
     html! {
         if manual.is_some() || source.is_some() {
