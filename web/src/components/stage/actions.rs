@@ -2,6 +2,7 @@
 
 use super::handles::message_areas;
 use super::holdings::holdings;
+use super::placing::{Bounds, Obstacle, beside, obstacles};
 use crate::components::workbench::request::ask_near;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
@@ -9,12 +10,9 @@ use ringside_core::NodeId;
 use ringside_player::Action;
 use ringside_scene::{Point, Size, StageView};
 use ringside_sim::{Act, Deed, MessageId, NodeState, Snapshot};
+use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
-
-/// The space between the card and its subject, and between the card and the stage's edge, in pixels.
-const GAP: f64 = 10.0;
-const EDGE: f64 = 4.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ActionsProps {
@@ -36,12 +34,25 @@ struct Subject {
 pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     let (page, card) = (use_page(), use_node_ref());
     let subject = subject(&page, room).filter(|_| page.mode() == Mode::Playground);
+    // The obstacles of a picture that plays would chase the card around, so they are kept until it rests.
+    let seen = use_mut_ref(|| None::<(String, Rc<[Obstacle]>)>);
+    let is_playing = page.session().playing();
+    let kept =
+        seen.take().filter(|(name, _)| is_playing && subject.as_ref().is_some_and(|it| it.name == *name));
+    seen.replace(kept.or_else(|| {
+        let name = subject.as_ref()?.name.clone();
+        let view = page.view();
+        Some((name, page.with_staged_scene(|scene| obstacles(scene, view, room)).into()))
+    }));
     {
-        let (card, place) = (card.clone(), subject.as_ref().map(|subject| (subject.at, subject.radius)));
+        let card = card.clone();
+        let place = subject.as_ref().map(|subject| Bounds::around(subject.at, subject.radius));
         use_effect(move || {
-            if let Some((card, (at, radius))) = card.cast::<HtmlElement>().zip(place) {
+            if let (Some(card), Some(place), Some((_, obstacles))) =
+                (card.cast::<HtmlElement>(), place, &*seen.borrow())
+            {
                 let size = Size { width: card.offset_width().into(), height: card.offset_height().into() };
-                let corner = beside(at, radius, size, Size { width: room.width + panel, ..room });
+                let corner = beside(place, size, Size { width: room.width + panel, ..room }, obstacles);
                 // The page's policy allows no style attribute. Setting a valid property never fails.
                 let _ = card.style().set_property("translate", &format!("{}px {}px", corner.x, corner.y));
             }
@@ -49,16 +60,6 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     }
     let Some(Subject { name, buttons, .. }) = subject else { return Html::default() };
     html! { <div class="actions" ref={card} role="group" aria-label={format!("Actions of {name}")}>{ buttons }</div> }
-}
-
-/// The top left corner of a card beside a disc: within the room, and on its outer side if it fits there.
-fn beside(at: Point, radius: f64, card: Size, room: Size) -> Point {
-    let (left, right) = (at.x - radius - GAP - card.width, at.x + radius + GAP);
-    let fits_right = right + card.width + EDGE <= room.width;
-    let prefers_right = at.x >= room.width / 2.0;
-    let x = if fits_right && (prefers_right || left < EDGE) { right } else { left };
-    let y = (at.y - card.height / 2.0).min(room.height - card.height - EDGE);
-    Point::new(x.max(EDGE), y.max(EDGE))
 }
 
 fn subject(page: &Page, room: Size) -> Option<Subject> {
@@ -146,23 +147,4 @@ fn cut_off_with(snapshot: &Snapshot, node: NodeId) -> Option<Vec<NodeId>> {
     let is_largest = all().all(|other| members(snapshot.side(other)) <= members(own));
     (is_largest && members(own) > 1)
         .then(|| all().filter(|other| *other == node || snapshot.side(*other) != own).collect())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_card_stays_on_the_stage_and_off_its_subject() {
-        let (card, room) = (Size { width: 110.0, height: 180.0 }, Size { width: 390.0, height: 340.0 });
-        for x in (20..380).step_by(30) {
-            for y in [20.0, 170.0, 320.0] {
-                let at = Point::new(f64::from(x), y);
-                let corner = beside(at, 16.0, card, room);
-                assert!(corner.x >= 0.0 && corner.x + card.width <= room.width, "{at:?}");
-                assert!(corner.y >= 0.0 && corner.y + card.height <= room.height, "{at:?}");
-                assert!(corner.x >= at.x + 16.0 || corner.x + card.width <= at.x - 16.0, "{at:?}");
-            }
-        }
-    }
 }

@@ -11,6 +11,7 @@ mod knobs;
 pub(super) mod legend;
 pub(super) mod narration;
 pub(super) mod nodes;
+mod placing;
 pub(super) mod pointer;
 pub(super) mod request_path;
 pub(super) mod views;
