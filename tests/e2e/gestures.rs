@@ -173,7 +173,7 @@ fn right_after_a_replica_has_crashed_a_node_that_is_no_replica_serves_a_put_and_
     for (node, action, result) in [
         ("A", "Crash A", "A crashes."),
         ("D", "Put via D", "The put succeeded."),
-        ("D", "Get via D", "The get returned milk."),
+        ("D", "Get via D", "The get returned honey."),
     ] {
         Hand::Mouse.tap(page, &grip(page, node));
         page.button(action).click();
@@ -210,4 +210,48 @@ fn a_pinch_on_a_node_zooms_and_a_swipe_then_pans_and_neither_changes_the_run() {
     wait_position(page, "B", "30");
     assert!(!page.button("Heal the partition").exists());
     page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_card_of_a_node_is_whole_and_after_a_crash_leaves_the_key_free_to_drag() {
+    const IS_WHOLE: &str = "const { left, right, top, bottom } = this.getBoundingClientRect();
+        return [left + 2, right - 2].every((x) => this.contains(document.elementFromPoint(x, (top + bottom) / 2)));";
+    for hand in Hand::BOTH {
+        let visit = playground(hand);
+        let page = &visit.page;
+        for node in ["B", "C", "D", "E", "A"] {
+            page.button(&format!("Node {node}, up")).press(keys::ENTER);
+            page.button(&format!("Crash {node}")).wait();
+            page.next_frame();
+            assert_eq!(
+                page.get("group", &format!("Actions of {node}")).eval(IS_WHOLE),
+                true,
+                "{node}, {hand:?}"
+            );
+        }
+        hand.tap(page, &page.button("Crash A"));
+        page.button("Restart A").wait();
+        visit.at_rest();
+        let to = between(place(page, "B"), place(page, "C"), 0.5);
+        hand.pull(page, place(page, "cart"), to);
+        hand.release(page, to);
+        wait_position(page, "cart", "40");
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_press_on_a_comparison_returns_to_the_run() {
+    for hand in Hand::BOTH {
+        let visit = Visit::to("");
+        let page = &visit.page;
+        visit.ask("Put");
+        page.button("Compare").click();
+        hand.prepare(page);
+        hand.tap(page, &page.region("Comparison"));
+        page.region("Ring").wait();
+        page.assert_no_errors();
+    }
 }

@@ -1,6 +1,7 @@
 //! Lecture mode: ring and narration alone, driven by a presenter's remote control.
 
 use super::visit::Visit;
+use ringside_tests::browser::hand::{Hand, between, middle};
 use ringside_tests::browser::keys;
 use serde_json::json;
 
@@ -64,5 +65,40 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
         json!("16px")
     );
     assert_eq!(visit.moment().event, 0);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_drag_and_a_click_hit_their_places_on_the_enlarged_stage() {
+    let visit = Visit::to("#topic=hash-ring&stop=9");
+    let page = &visit.page;
+    let lecture = || {
+        page.button("More").click();
+        page.button("Lecture mode").click();
+        page.button("Leave lecture mode").wait();
+        page.next_frame();
+        page.next_frame();
+    };
+    lecture();
+    let grip = |node: &str| page.slider(&format!("Position of {node}"));
+    let to = between(middle(&grip("A")), middle(&grip("B")), 0.5);
+    Hand::Mouse.pull(page, middle(&grip("F")), to);
+    Hand::Mouse.release(page, to);
+    page.poll(|| match grip("F").attribute("aria-valuenow") {
+        Some(position) if position == "20" => Ok(()),
+        position => Err(format!("F is at {position:?}, not halfway between A and B")),
+    });
+
+    // Without the nodes' buttons, the canvas finds what is under the pointer.
+    visit.reload_at("#s=five-nodes");
+    lecture();
+    let [x, y] = middle(&page.button("Node B, up"));
+    page.execute(
+        "document.querySelectorAll('.nodes .hit').forEach((hit) => hit.style.pointerEvents = 'none')",
+        &[],
+    );
+    page.click_at(x, y);
+    visit.wait_selected("B", "up");
     page.assert_no_errors();
 }

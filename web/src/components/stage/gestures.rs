@@ -1,5 +1,6 @@
 //! Pointer gestures on the stage: dragging a key or a node, and drawing a line across the playground's ring.
 
+use super::pointer::place_on;
 use crate::hooks::{Page, use_zoomed};
 use crate::state::{Mode, UiAction};
 use ringside_player::{Intent, Press};
@@ -43,13 +44,7 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
     let is_zoomed = use_zoomed();
     let place = {
         let stage = stage.clone();
-        move |event: &PointerEvent| {
-            let bounds = stage.cast::<Element>()?.get_bounding_client_rect();
-            Some(Point::new(
-                f64::from(event.client_x()) - bounds.left(),
-                f64::from(event.client_y()) - bounds.top(),
-            ))
-        }
+        move |event: &PointerEvent| Some(place_on(&stage.cast()?, event))
     };
     let onpointerdown = {
         let (page, press, place) = (page.clone(), press.clone(), place.clone());

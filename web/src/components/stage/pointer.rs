@@ -4,6 +4,7 @@ use crate::hooks::Page;
 use crate::state::{Mode, UiAction};
 use ringside_player::{Intent, Seek};
 use ringside_scene::{Area, Fit, Point, Size, StageView, Thing, hit};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// How far a finger may miss, in pixels.
@@ -77,6 +78,17 @@ impl Pointer {
     }
 }
 
+/// Where a pointer is on an element, in the pixels of the element's layout. Those of an event are the window's, which differ under
+/// the CSS `zoom` or `transform` of lecture mode.
+pub(super) fn place_on(element: &HtmlElement, event: &MouseEvent) -> Point {
+    let bounds = element.get_bounding_client_rect();
+    let scale = bounds.width().max(1.0) / f64::from(element.offset_width().max(1));
+    let right = f64::from(event.client_x()) - bounds.left();
+    let down = f64::from(event.client_y()) - bounds.top();
+    Point::new(right / scale, down / scale)
+}
+
+/// Where a pointer is on the canvas that it points at.
 fn place(event: &MouseEvent) -> Point {
-    Point::new(f64::from(event.offset_x()), f64::from(event.offset_y()))
+    place_on(&event.target_unchecked_into(), event)
 }

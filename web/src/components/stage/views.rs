@@ -153,7 +153,7 @@ fn has_request_path_in(page: &Page, view: StageView) -> bool {
     page.mode() == Mode::Playground && !page.compares() && !page.session().shows_guarantees() && view == home
 }
 
-/// Both sides of a comparison. Nothing in them can be selected.
+/// Both sides of a comparison. Nothing in them can be selected, so in the playground a press returns to the run, where it can.
 #[function_component]
 fn Compared() -> Html {
     let page = use_page();
@@ -164,9 +164,19 @@ fn Compared() -> Html {
     ];
     let view = page.view();
     let lines = page.session().pair(|pair| pair.describe(view)).filter(|_| !page.session().playing());
+    let touch = if page.mode() == Mode::Playground { page.on(Intent::Touch(None)) } else { Callback::noop() };
+    let onclick = touch.reform(|_: MouseEvent| ());
+    // A finger may be about to scroll or to pinch, so only its tap counts.
+    let onpointerdown = Callback::from(move |event: PointerEvent| {
+        if event.button() == 0 && event.pointer_type() != "touch" {
+            touch.emit(());
+        }
+    });
     html! {
         <section class="ring compared" aria-label="Comparison" tabindex="0" onkeydown={keys::listener(&page)}>
-            <div class="stage">{ for layers.map(|layer| html! { <canvas ref={layer} aria-hidden="true"/> }) }</div>
+            <div class="stage" {onclick} {onpointerdown}>
+                { for layers.map(|layer| html! { <canvas ref={layer} aria-hidden="true"/> }) }
+            </div>
             // This slot stays in the tree even when empty. Otherwise Yew would replace the canvases, and the new ones are not painted.
             if let Some(lines) = lines { { alternative(lines) } }
         </section>
