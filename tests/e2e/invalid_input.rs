@@ -88,3 +88,19 @@ fn any_text_is_shown_as_it_was_typed() {
     request.wait_text("\nok");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_experiment_replaces_an_empty_key_by_that_of_the_picture() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    let key = page.textbox("Key");
+    key.eval("this.value = ''; this.dispatchEvent(new Event('input', { bubbles: true }))");
+    page.button("Put").click();
+    page.wait_until("the key has its error", "document.querySelector('#key-error')");
+    page.button("Add a node").click();
+    page.button("Node F, up").wait();
+    key.wait_value("cart");
+    assert_eq!(key.attribute("aria-invalid"), None);
+    page.assert_no_errors();
+}

@@ -3,8 +3,9 @@
 use crate::components::stage;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
-use ringside_player::{Action, Until};
-use ringside_scene::Experiment;
+use ringside_player::{Action, Intent, Session, Until};
+use ringside_scene::{Experiment, Selection};
+use ringside_sim::recording::check_key;
 use yew::prelude::*;
 
 #[function_component]
@@ -50,7 +51,39 @@ fn start(page: &Page, until: Until, experiment: Experiment) -> Callback<MouseEve
     let page = page.clone();
     Callback::from(move |_| {
         page.dispatch(UiAction::Clear);
+        let replacement = replacement_key(&page.session());
+        if let Some(key) = replacement {
+            page.send(Intent::TypeKey(key));
+        }
         page.send(Action::Experiment(experiment, page.key(), until));
         stage::bring_into_view();
     })
+}
+
+/// The key that the picture is about, if the typed one is invalid. An experiment's button is far from that field, and acts on the picture.
+fn replacement_key(session: &Session) -> Option<String> {
+    check_key(session.key()).err()?;
+    let selection = session.selection(&Selection::default());
+    let shown = session.scene(&selection, |scene| scene.view().key().map(|key| key.as_str().to_owned()));
+    Some(shown.unwrap_or_else(|| session.first_key().to_owned()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::route::Route;
+    use ringside_player::{Past, Request};
+
+    #[test]
+    fn an_invalid_key_gives_way_to_that_of_the_picture() {
+        let (bookmark, _) = Route::parse("").bookmark();
+        let mut session = Session::of_bookmark(&bookmark, Past::default());
+        session.reduce_motion(true);
+        session.handle(Intent::Resume(Box::new(bookmark))).unwrap();
+        session.handle(Action::Ask(Request::put("dog", "bone"))).unwrap();
+        for (typed, replacement) in [("", Some("dog")), (&"k".repeat(5_000), Some("dog")), ("cat", None)] {
+            session.handle(Intent::TypeKey(typed.to_owned())).unwrap();
+            assert_eq!(replacement_key(&session).as_deref(), replacement);
+        }
+    }
 }
