@@ -168,3 +168,25 @@ fn node_buttons_and_tabs_cover_nothing_of_the_picture() {
     is_free("the sides of a partition");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_long_value_breaks_no_answer_and_many_chapters_keep_three_labels_apart() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.resize(1366, 768);
+    visit.type_request("cart", r#"{"items":["milk","eggs"],"total":123456}"#);
+    for _ in 0..10 {
+        visit.ask("Put");
+    }
+    let lines_of_answer = "const range = document.createRange();
+        range.selectNodeContents(this.querySelector('li:last-child > :last-child'));
+        return [range.toString(), range.getClientRects().length];";
+    assert_eq!(page.get("list", "What clients saw").eval(lines_of_answer), json!(["ok", 1]));
+    let labels_are_apart = "const room = document.querySelector('.chapters').getBoundingClientRect();
+        const labels = [...document.querySelectorAll('.chapters span')].map((it) => it.getBoundingClientRect());
+        return labels.map(({ left, right, width }, at) =>
+            width > 60 && left > (labels[at - 1]?.right ?? room.left) - 1 && right < room.right + 1);";
+    assert_eq!(page.execute(labels_are_apart, &[]), json!([true, true, true]));
+    page.assert_no_errors();
+}

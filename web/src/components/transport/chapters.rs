@@ -3,13 +3,16 @@
 use crate::hooks::use_page;
 use ringside_player::Seek;
 use ringside_scene::Timeline;
+use std::ops::Range;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The slider's values in one chapter.
 const PARTS: f64 = 60.0;
-/// The most chapters whose labels all fit. With more, only the current chapter shows its label.
-const LABELLED: usize = 7;
+/// The most chapters whose labels all fit. With more, only the current chapter and its neighbours show theirs.
+const ALL_LABELLED: usize = 7;
+/// The current chapter and its two neighbours.
+const NEAR: usize = 3;
 
 #[function_component]
 pub(crate) fn Chapters() -> Html {
@@ -47,30 +50,57 @@ pub(crate) fn Chapters() -> Html {
         None => format!("chapter {} of {count}", (current + 1).min(count)),
     };
     html! {
-        <div class={classes!("chapters", (count > LABELLED).then_some("many"))}>
-            <ol aria-hidden="true">{ bars(&timeline, &words) }</ol>
+        <div class={classes!("chapters", (count > ALL_LABELLED).then_some("many"))}>
+            <ol class="bars" aria-hidden="true">{ bars(&timeline) }</ol>
+            <ol class="labels" aria-hidden="true">{ labels(&timeline, &words) }</ol>
             <input ref={input} type="range" autocomplete="off" aria-label="Timeline" aria-valuetext={format!("{words}; {moment}")}
                 min="0" max={(count as f64 * PARTS).to_string()} step="1" {value} {oninput} {onkeydown}/>
         </div>
     }
 }
 
-fn bars(timeline: &Timeline, words: &str) -> Html {
-    let bar = |class: Classes, filled: f64, label: &str| {
+fn bars(timeline: &Timeline) -> Html {
+    let bar = |class: Option<&'static str>, filled: f64| {
         let width = format!("{:.1}%", filled.clamp(0.0, 1.0) * 100.0);
-        html! { <li {class}><svg><rect {width} height="100%"/></svg><span>{ label }</span></li> }
+        html! { <li {class}><svg><rect {width} height="100%"/></svg></li> }
     };
     if timeline.chapters.is_empty() {
-        let label = if timeline.count == 0 { "" } else { words };
-        return bar(classes!("current"), timeline.reached / timeline.count.max(1) as f64, label);
+        return bar(None, timeline.reached / timeline.count.max(1) as f64);
     }
-    let chapters = timeline.chapters.iter().enumerate().map(|(at, chapter)| {
-        let class = classes!(
-            (at == timeline.current()).then_some("current"),
-            chapter.alarm.then_some("alarm"),
-            (at > 0 && at * 2 >= timeline.count).then_some("late")
-        );
-        bar(class, timeline.reached - at as f64, &chapter.label)
+    let chapters = timeline.chapters.iter().enumerate();
+    html! { { for chapters.map(|(at, chapter)| bar(chapter.alarm.then_some("alarm"), timeline.reached - at as f64)) } }
+}
+
+/// A row of its own, so that a label can be wider than its bar. Each chapter has an item, which keeps the labels below their bars.
+fn labels(timeline: &Timeline, words: &str) -> Html {
+    if timeline.chapters.is_empty() {
+        return html! { if timeline.count > 0 { <li class="current"><span>{ words }</span></li> } };
+    }
+    let labelled = labelled(timeline.current(), timeline.count);
+    let labels = timeline.chapters.iter().enumerate().map(|(at, chapter)| {
+        let class =
+            classes!((at == timeline.current()).then_some("current"), chapter.alarm.then_some("alarm"));
+        html! { <li {class}>if labelled.contains(&at) { <span>{ &chapter.label }</span> }</li> }
     });
-    html! { { for chapters } }
+    html! { { for labels } }
+}
+
+/// The indices of the chapters that show their labels.
+fn labelled(current: usize, count: usize) -> Range<usize> {
+    if count <= ALL_LABELLED {
+        return 0..count;
+    }
+    let first = current.saturating_sub(NEAR / 2).min(count - NEAR);
+    first..first + NEAR
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn among_many_chapters_the_current_one_and_its_neighbours_keep_their_labels() {
+        assert_eq!(labelled(6, 7), 0..7);
+        assert_eq!([0, 1, 5, 8, 9].map(|current| labelled(current, 10)), [0..3, 0..3, 4..7, 7..10, 7..10]);
+    }
 }
