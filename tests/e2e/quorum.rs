@@ -137,3 +137,12 @@ fn the_placed_ring_can_be_hashed_and_brought_back() {
     page.button("Placed ring").click();
     picture.wait_text("1 placed token each");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_playground_s_own_ring_has_no_controls_that_call_it_placed() {
+    let visit = Visit::to("#s=five-nodes&view=rebalancing");
+    let page = &visit.page;
+    assert_eq!(page.slider("Virtual nodes").attribute("aria-valuetext").as_deref(), Some("off"));
+    assert!(!page.button("Placed ring").exists());
+}

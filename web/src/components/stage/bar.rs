@@ -105,8 +105,10 @@ fn vnodes(page: &Page) -> Html {
     };
     // Each step doubles the tokens. A placed ring has a step of its own, to the left of one hashed token.
     let step = if is_placed { -1 } else { value.max(1).ilog2() as i32 };
+    // The playground's visitor has placed nothing, and sees one token for each node. The author of a file knows its tokens as placed.
+    let placed = if page.session().is_preloaded() { "off" } else { "placed" };
     let words = Callback::from(move |to: i32| match to {
-        ..0 => "placed".to_owned(),
+        ..0 => placed.to_owned(),
         _ if to == step => value.to_string(),
         _ => (1 << to).to_string(),
     });
