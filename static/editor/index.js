@@ -114,7 +114,7 @@ class Editor {
     const [area, { field, view }] = [this.#parts.field.querySelector("textarea"), this.#parts];
     if (!enhanced || !area?.isConnected) return;
     const typing = document.activeElement === area && { from: area.selectionStart, to: area.selectionEnd };
-    const suggest = suggester(JSON.parse(this.#page.code.schema()), [...view.all.slice(1).map(({ value }) => value), "both"]);
+    const suggest = suggester(JSON.parse(this.#page.code.schema()), [...view.all.slice(1).map(({ value }) => value), "both", "what-if"]);
     this.#field.close();
     this.#field = enhanced(field, area.value, this.#events, suggest);
     this.#field.mark(rangeOf(area.value, this.#parts.mistake.dataset.message ?? ""));

@@ -101,3 +101,24 @@ fn the_view_on_the_stage_is_the_one_that_is_saved() {
     }
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_worst_case_on_the_ring_is_saved_and_embedded_as_that_picture() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.slider("R").set_value("1");
+    visit.picture("What if").wait_text("can be stale");
+    page.button("More").click();
+    page.button("Save picture").click();
+    page.get("dialog", "Save picture").get("combobox", "View").wait_chosen("What if");
+    page.button("Close").click();
+
+    page.button("Embed").click();
+    page.get("dialog", "Embed").get("combobox", "View").wait_chosen("What if");
+    let element = page.textbox("Element").value().replace(&visit.site.url(""), "./");
+    let site = Site::start(&dist(), &[("own.html", &format!("<!doctype html>{element}"))]);
+    page.open_raw(&site.url("own.html"));
+    let shown = "document.querySelector('ringside-player').shadowRoot?.textContent.includes('What if: the worst order')";
+    page.wait_until("the worst case is on the ring", shown);
+}

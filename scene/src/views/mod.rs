@@ -174,12 +174,13 @@ impl StageView {
         Self::OVERLAP,
     ];
 
-    /// The view with this name or this title, in any case.
+    /// The view with this name or this title, in any case. That may also be [`StageView::WHAT_IF`].
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL
             .iter()
             .copied()
+            .chain([Self::WHAT_IF])
             .find(|view| [view.name(), view.title()].iter().any(|known| known.eq_ignore_ascii_case(name)))
     }
 
@@ -201,7 +202,7 @@ impl StageView {
         if setup.centres.is_empty() { Self::WHAT_IF } else { Self::QUORUM }
     }
 
-    /// The view that stands for it in links, embeds and files: itself, if it is among [`StageView::ALL`].
+    /// The view that stands for it in links and in scenario files: itself, if it is among [`StageView::ALL`].
     #[must_use]
     pub fn shared(self) -> Self {
         if self == Self::WHAT_IF { Self::QUORUM } else { self }

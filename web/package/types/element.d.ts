@@ -11,7 +11,7 @@ export interface RingsidePlayerAttributes {
   /** The marker to start at, from 1. */
   step?: number | string;
   seed?: number | string;
-  view?: View | "both";
+  view?: View | "both" | "what-if";
   /** Where a sequence diagram begins, such as `20ms`. By default it shows the whole story, or the latest requests that fit. */
   from?: string;
   /** Beside the run, the same steps with these keys of `[cluster]` changed, such as `r=2 w=2`. */

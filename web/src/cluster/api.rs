@@ -290,7 +290,7 @@ impl Class {
     /// There is no such view.
     #[wasm_bindgen(js_name = viewName)]
     pub fn view_name(&self, asked: JsValue) -> Thrown<String> {
-        self.0.shown(word(&asked)?.as_deref()).map(|view| view.shared().name().to_owned()).map_err(thrown)
+        self.0.shown(word(&asked)?.as_deref()).map(|view| view.name().to_owned()).map_err(thrown)
     }
 
     /// Does one slice of the search behind `violations`. Returns whether the search is complete.

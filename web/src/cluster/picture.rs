@@ -106,7 +106,9 @@ impl Cluster {
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
         let compared = self.pair(|pair| pair.caption(self.shown(view).unwrap_or(StageView::RING)));
         let skips = self.session.skipping().map(|span| format!(" · skipping {}", text::rounded(span)));
-        let has_setting = !self.presentation.bare && compared.is_none();
+        // The worst case on the ring states R and W itself, and its frame would cross the line of settings.
+        let is_framed = self.shown(view) == Ok(StageView::WHAT_IF);
+        let has_setting = !self.presentation.bare && compared.is_none() && !is_framed;
         let is_skipping = has_setting && skips.is_some();
         let setting =
             if has_setting { self.view(figure::setting) + &skips.unwrap_or_default() } else { String::new() };

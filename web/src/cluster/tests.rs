@@ -2,7 +2,7 @@ mod controls;
 mod tuned;
 
 use super::*;
-use ringside_scene::{Hues, Palette, Size};
+use ringside_scene::{Hues, Palette, Size, StageView};
 use ringside_sim::Recording;
 
 fn open(given: &str) -> Cluster {
@@ -343,4 +343,15 @@ fn a_step_of_the_text_has_the_moment_of_its_outcome() {
     while !cluster.head_on() {}
     let words = cluster.words(None);
     assert!(format!("{} {}", words["lead"], words["rest"]).contains("A is back."), "{words}");
+}
+
+#[test]
+fn the_worst_case_on_the_ring_can_be_asked_for_by_name() {
+    let cluster = open(r#"{"nodes": 5, "n": 3, "r": 1, "w": 2}"#);
+    assert_eq!(cluster.shown(Some("what-if")), Ok(StageView::WHAT_IF));
+    let picture = cluster.picture(Size { width: 640.0, height: 400.0 }, Some("what-if"), Palette::default());
+    assert!(picture.unwrap().contains("can be stale"));
+    let words = cluster.words(Some("what-if"));
+    assert!(words["lead"].as_str().unwrap().starts_with("What if:"), "{words}");
+    assert_eq!(words["setting"], "");
 }

@@ -52,9 +52,7 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 pub(crate) fn Embed() -> Html {
     let page = use_page();
     let source = use_memo((), |()| Source { figure: page.session().figure_of_topic(), page: page.clone() });
-    let view = use_state_eq(|| {
-        source.read(|session| session.chosen_view().map(StageView::shared).map_or(AUTO, StageView::name))
-    });
+    let view = use_state_eq(|| source.read(|session| session.chosen_view().map_or(AUTO, StageView::name)));
     let tune = use_state_eq(|| source.tune());
     let tunes = use_memo((), |()| source.read(tunes));
     // `None` until the author chooses, since the default depends on `tune`.
@@ -96,7 +94,7 @@ pub(crate) fn Embed() -> Html {
             <p class="quiet">{ about }</p>
             <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} allowfullscreen=true></iframe>
             <div class="embed-choices">
-                { choice("View", views(), *view, view.setter().to_callback()) }
+                { choice("View", views(&page), *view, view.setter().to_callback()) }
                 { choice("Controls", offered(&page.session()), controls, picked.setter().to_callback().reform(Some)) }
                 if takes_tune && tunes.len() > 1 { { choice("Reader changes", (*tunes).clone(), *tune, tune.setter().to_callback()) } }
             </div>
@@ -259,8 +257,8 @@ fn Snippet(props: &SnippetProps) -> Html {
 }
 
 /// The views of an embed, each with its title.
-fn views() -> Vec<(&'static str, &'static str)> {
-    let named = StageView::ALL.iter().map(|view| (view.name(), view.title()));
+fn views(page: &Page) -> Vec<(&'static str, &'static str)> {
+    let named = super::views(page).map(|view| (view.name(), view.title()));
     [(AUTO, AUTO)].into_iter().chain(named).chain([("both", "both")]).collect()
 }
 

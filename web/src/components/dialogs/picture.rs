@@ -18,7 +18,7 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn SavePicture() -> Html {
     let page = use_page();
-    let picture = use_state_eq(|| page.view().shared());
+    let picture = use_state_eq(|| page.view());
     let failed = use_state_eq(|| false);
     {
         // Pause, so that the picture shows the moment at which the dialog opened.
@@ -38,7 +38,7 @@ pub(crate) fn SavePicture() -> Html {
         })
     };
     let options: Vec<_> =
-        StageView::ALL.iter().map(|view| (view.name().to_owned(), view.title().to_owned())).collect();
+        super::views(&page).map(|view| (view.name().to_owned(), view.title().to_owned())).collect();
     let compared = page
         .session()
         .pair(|pair| Ok((pair.marks(*picture, Pair::SIZE), Pair::SIZE, pair.alternative(*picture))));
