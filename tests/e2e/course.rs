@@ -116,7 +116,7 @@ fn an_open_index_shows_progress_from_another_tab() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn choices_keep_their_size_after_an_answer() {
-    let visit = Visit::to("#s=merkle-repair&stage=story&stop=2");
+    let visit = Visit::to("#s=merkle-repair&stage=story&stop=3");
     visit.page.resize(390, 844);
     let choice = visit.page.button("7");
     choice.wait();

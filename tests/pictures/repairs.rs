@@ -88,6 +88,16 @@ pub(crate) const RULES: &[Rule] = &[
             was_sent && options.number(own.next()?) == said[1] && options.number(own.next_back()?) == said[2],
         )
     }),
+    ("The write changed {} of {} hashes at {}.", |s, said| {
+        let write = s.op?;
+        let shape = s.reading.now.plan.ring().merkle();
+        let levels = (0..=shape.depth()).map(|depth| shape.width().pow(depth));
+        let counts = [levels.clone().count().to_string(), levels.sum::<u32>().to_string()];
+        Some(
+            counts == said[..2]
+                && s.all(said[2], |node| s.reading.stored(node, &write.key).contains(&write))?,
+        )
+    }),
     ("After the repair, the root hashes match.", |s, _| {
         let agree = |arrival: Arrival<'_>| {
             let What::Delivered(id) = s.reading.events().find(|(at, _)| *at == arrival.position)?.1.what

@@ -1,7 +1,8 @@
 //! Merkle trees that are drawn whole: in every shape they are legible, and show the hashes, ranges and counts of the run.
 
-use ringside_core::{Key, NodeId};
-use ringside_scene::{Mark, Presentation, Scene, Selection, Size, StageView, Story, View};
+use ringside_core::node::anti_entropy::Comparison;
+use ringside_core::{Key, Message, NodeId};
+use ringside_scene::{Ink, Mark, Presentation, Scene, Selection, Size, StageView, Story, View};
 use ringside_sim::tuning::Tune;
 use ringside_sim::{Recording, ScenarioFile};
 
@@ -148,4 +149,34 @@ fn the_roots_and_the_skipped_keys_are_those_of_the_run() {
         assert!(!are_equal || skipped.first() == beside_the_path.first());
     });
     assert!(verdicts.contains(&true) && verdicts.contains(&false));
+}
+
+#[test]
+fn a_write_changes_the_hashes_from_its_leaf_to_the_root_before_they_are_compared() {
+    for shape in SHAPES {
+        let mut pictures = 0;
+        throughout(&story(shape, ["A", "B"], "filler = 40", &[("cart", "eggs")]), |scene| {
+            let marks = draw(scene, DESKTOP);
+            if !texts(&marks).any(|(text, _)| text.starts_with("The write changed")) {
+                return;
+            }
+            pictures += 1;
+            let filled =
+                |node| marks.iter().filter(|mark| mark.fill == Some(Ink::Answer(NodeId(node)))).count();
+            assert_eq!([filled(0), filled(1)], [shape.1 as usize + 1, 0], "{shape:?}");
+
+            // A will send its new root. B has missed the write, so it still has the hashes that A had.
+            let has = |wanted: &str| texts(&marks).any(|(text, _)| text == wanted);
+            let sent = scene.view().trace().messages.iter().find_map(|sent| match sent.envelope.message {
+                Message::Merkle { comparison: Comparison::Root(root), .. } => Some(root),
+                _ => None,
+            });
+            assert!(has(&format!("{:032x}", sent.unwrap())[..4]), "{shape:?}");
+            let earlier: Vec<&str> =
+                texts(&marks).filter_map(|(text, _)| text.strip_prefix("was ")).collect();
+            assert!(!earlier.is_empty() && earlier.into_iter().all(has), "{shape:?}");
+            assert!(!texts(&marks).any(|(text, _)| text.contains("compared") || text.starts_with("Roots")));
+        });
+        assert!(pictures > 0, "{shape:?}");
+    }
 }

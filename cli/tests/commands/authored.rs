@@ -200,13 +200,17 @@ fn hide_leaves_out_each_detail_in_the_views_that_have_it() {
             "{detail}, {options:?}: {with}, {without}"
         );
     }
-    // The ring has vectors only where a get repairs a replica.
-    let has_vector = |more: &[&str]| {
-        let output =
-            piped(&[&["render", "read-path", "--view", "ring", "--size", "700x400"], more].concat(), b"");
+    // The ring has vectors only where a get repairs a replica with siblings.
+    let siblings = b"ringside = 1\ncluster = { nodes = 3, gossip = 'off', quorum = 'strict', hinted_handoff = false }
+        step = [{ put = { key = 'k', value = 'v' } }, { drop = { kind = 'write', to = 'C' } },
+                { put = { key = 'k', value = 'w', via = 'A', context = 'none' } }, { get = { key = 'k', via = 'A' } }]";
+    let has_vector = |file: &str, more: &[&str]| {
+        let options = ["render", file, "--view", "ring", "--at", "end", "--size", "700x400"];
+        let output = piped(&[&options, more].concat(), if file == "-" { siblings } else { b"" });
         texts(&String::from_utf8_lossy(&output.stdout)).iter().any(|text| text.contains("[A:"))
     };
-    assert!(has_vector(&[]) && !has_vector(&["--hide", "vectors"]));
+    assert!(has_vector("-", &[]) && !has_vector("-", &["--hide", "vectors"]));
+    assert!(!has_vector("read-path", &[]));
 }
 
 #[test]

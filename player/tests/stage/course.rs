@@ -73,7 +73,7 @@ fn each_stop_shows_what_it_asks_for_whether_or_not_tasks_are_done() {
 
 #[test]
 fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
-    let facts: [(&str, usize, &[&str]); 16] = [
+    let facts: [(&str, usize, &[&str]); 19] = [
         ("hash-ring", 3, &["2 of 12 keys moved", "news moves to F", "song moves to F"]),
         ("load-balance", 0, &["B is the first replica for 5 % of the ring. C is the first replica for 42 %"]),
         (
@@ -92,12 +92,12 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
         ("sloppy-quorum", 2, &["Stale read", "Bob, get cart: milk"]),
         (
             "merkle-repair",
-            2,
-            &["The tree of B", "Leaf 6 has cart, bank and song.", "7 hashes compared so far"],
+            3,
+            &["The tree of B", "Leaf 8 has game, page and cart.", "7 hashes compared so far"],
         ),
         (
             "merkle-repair",
-            3,
+            4,
             &["A sent cart. After the repair, the root hashes match. 7 hashes compared and 1 key sent"],
         ),
         (
@@ -106,6 +106,9 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
             &["tea (A:2), by w2, after A:1: current", "jam (B:1), by w3, after A:1: current"],
         ),
         ("vector-clocks", 4, &["tea+jam (A:3), by w4, after A:2 and B:1: current"]),
+        ("merkle-repair", 1, &["covers 24 shared keys", "The write changed 4 of 15 hashes at A."]),
+        ("vector-clocks", 2, &["Bob has seen [A:1]."]),
+        ("gossip", 0, &["B and D swap tables.", "At B, the counter of C rose from 1 to 2."]),
         ("gossip", 1, &["At A, the counter of C is 2", "At E, the counter of C is 2"]),
         ("gossip", 3, &["2 of 4 suspect C", "A considers C down", "B considers C down", "Threshold 3"]),
         ("two-replicas", 2, &["With N = 2, the put times out; with N = 3, it succeeds"]),

@@ -138,6 +138,19 @@ fn the_picture_of_the_readme_is_that_of_its_fence() {
 }
 
 #[test]
+fn the_views_that_have_pictures_of_their_own_show_their_fences() {
+    let page = fs::read_to_string(format!("{DOCS}/reference/views.md")).unwrap().replace('\r', "");
+    for name in ["merkle-write", "gossip-swap"] {
+        let path = format!("figures/{name}.svg");
+        let (before, _) = page.split_once(&path).expect(name);
+        let (_, line) = before.rsplit_once("#:player scenario=").expect(name);
+        let (scenario, options) = line.lines().next().and_then(|line| line.split_once(' ')).expect(name);
+        let fence = format!("#:player {options}\n{}", builtin(scenario).expect(name));
+        assert_is_stored(&path, &rendered(&fence, Size { width: 720.0, height: 450.0 }));
+    }
+}
+
+#[test]
 fn each_player_of_the_article_has_one_control_and_its_own_picture() {
     let article = fs::read_to_string(format!("{DOCS}/how-it-works.md")).unwrap();
     let players: Vec<&str> = article.split("<ringside-player").skip(1).collect();

@@ -35,6 +35,19 @@ fn whoever_crashes_is_suspected_by_all_others_and_can_be_selected_again() {
 }
 
 #[test]
+fn the_lesson_opens_with_two_tables_and_slows_down_for_their_swap() {
+    let mut session = open("gossip");
+    session.next_stop(false);
+    let mut frames = vec![described(&session, StageView::GOSSIP)];
+    while session.frame(FRAME.into()) {
+        frames.push(described(&session, StageView::GOSSIP));
+    }
+    assert!(frames.iter().all(|frame| frame.contains(" table") && !frame.contains("phi")), "{frames:?}");
+    let swapping = frames.iter().filter(|frame| frame.contains("B and D swap tables")).count();
+    assert!(swapping as u32 * FRAME > 2_000, "{swapping} frames");
+}
+
+#[test]
 fn last_write_wins_drops_a_sibling_at_the_get_before_the_merge() {
     let mut session = open("vector-clocks");
     let pick = Pick::Setting(Tunable::Versions, "last-write-wins".to_owned());

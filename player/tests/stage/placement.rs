@@ -103,7 +103,7 @@ fn the_written_key_alone_is_dragged_along_the_leaves() {
         let mut session = at_last_stop("merkle-repair");
         let fit = view.fit(room).1;
         let opened = texts(&session, view, room);
-        for range in ["0–12", "88–99", "13–24", "25–37", "38–49", "50–62", "75–87", "63–74"] {
+        for range in ["0–12", "63–74", "13–24", "25–37", "38–49", "50–62", "75–87", "88–99"] {
             let grips = grips(&session, view, room);
             let [grip] = grips.all() else { panic!("{grips:?}") };
             assert_eq!(grip.of, Movable::Key(Key::new("cart")));
@@ -116,7 +116,7 @@ fn the_written_key_alone_is_dragged_along_the_leaves() {
             let leaf = format!("led to cart, in the leaf from {}.", range.replace('–', " to "));
             assert!(caption(&session).ends_with(&leaf), "{}", caption(&session));
             let now = texts(&session, view, room);
-            for words in ["Roots match now", "city", "song", "shop", range] {
+            for words in ["Roots match now", "city", "gift", "page", range] {
                 assert!(
                     places_of(&now, words).len() == 1 && places_of(&now, words) == places_of(&opened, words),
                     "{words}"

@@ -1,13 +1,13 @@
 //! One anti-entropy exchange: the messages of its two nodes, and the data that they held.
 
-use super::event;
+use super::{event, writes};
 use crate::View;
 use ringside_core::merkle::{self, Shape, Tree};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::node::store::Store;
 use ringside_core::order::by_number;
 use ringside_core::{Envelope, Key, Message, NodeId, Note, Ring, Siblings};
-use ringside_sim::{Event, MessageId, Recording, Trace};
+use ringside_sim::{Event, MessageId, Op, Recording, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An exchange up to a position, found by following its messages.
@@ -42,7 +42,7 @@ pub(crate) struct Level {
     pub(crate) places: BTreeSet<u32>,
 }
 
-/// The two replicas when their roots were compared.
+/// The two replicas when their roots were compared, or just before a write.
 #[derive(Debug)]
 pub(crate) struct Replicas {
     pub(crate) shape: Shape,
@@ -53,8 +53,10 @@ pub(crate) struct Replicas {
     pub(crate) keys: [usize; 2],
     /// The keys that both nodes own and at least one holds, each with its leaf, in ring order.
     pub(crate) shared: Vec<(u32, Key)>,
-    /// The two just after the exchange's latest repair. Other exchanges may have changed them too.
-    repaired: Option<Box<Self>>,
+    /// The two just after the exchange's latest repair, or since the write. Other exchanges may have changed them too.
+    later: Option<Box<Self>>,
+    /// The key of that write; `None` for an exchange.
+    pub(crate) written: Option<Key>,
 }
 
 /// One hash of one side's tree.
@@ -230,8 +232,27 @@ impl Level {
 
 impl Replicas {
     pub(crate) fn of(recording: &Recording, exchange: &Exchange) -> Self {
-        let repaired = exchange.repaired_at.map(|position| Box::new(Self::at(recording, exchange, position)));
-        Self { repaired, ..Self::at(recording, exchange, exchange.compared_at) }
+        let later = exchange.repaired_at.map(|position| Box::new(Self::at(recording, exchange, position)));
+        let mut replicas = Self { later, ..Self::at(recording, exchange, exchange.compared_at) };
+        if let Message::Merkle { comparison: Comparison::Root(sent), .. } =
+            recording.trace().message(exchange.root).envelope.message
+        {
+            replicas.roots[0] = sent;
+        }
+        replicas
+    }
+
+    /// The two nodes of an exchange that has not begun, before a write and at the view's position.
+    pub(crate) fn around(view: &View<'_>, exchange: &Exchange, write: &Op) -> Self {
+        let now = Self::at(view.recording, exchange, view.position);
+        Self {
+            // The write may have added its key.
+            keys: now.keys,
+            shared: now.shared.clone(),
+            later: Some(Box::new(now)),
+            written: Some(write.key.clone()),
+            ..Self::at(view.recording, exchange, write.start_at.saturating_sub(1))
+        }
     }
 
     fn at(recording: &Recording, exchange: &Exchange, position: u64) -> Self {
@@ -258,34 +279,49 @@ impl Replicas {
                     .map(|(key, versions)| (shape.bucket(ring.leaf(key)), merkle::entry(key, versions))),
             ),
         });
-        let mut roots = trees.each_ref().map(Tree::root);
-        if let Message::Merkle { comparison: Comparison::Root(sent), .. } =
-            recording.trace().message(exchange.root).envelope.message
-        {
-            roots[0] = sent;
-        }
+        let roots = trees.each_ref().map(Tree::root);
         let keys = [0, 1].map(|side| held(side).count());
-        Self { shape, roots, trees, stores, keys, shared, repaired: None }
+        Self { shape, roots, trees, stores, keys, shared, later: None, written: None }
     }
 
-    /// A hash as it was compared.
+    /// A hash as it was compared, or before the write.
     pub(crate) fn hash(&self, hash: Hash) -> u128 {
         if hash.depth == 0 { self.roots[hash.side] } else { self.in_tree(hash) }
     }
 
-    /// A hash once the exchange has made its repairs so far.
+    /// A hash once the exchange has made its repairs so far, or since the write.
     pub(crate) fn latest(&self, hash: Hash) -> u128 {
-        self.repaired.as_ref().map_or_else(|| self.hash(hash), |repaired| repaired.in_tree(hash))
+        self.later.as_ref().map_or_else(|| self.hash(hash), |later| later.in_tree(hash))
+    }
+
+    pub(crate) fn has_changed(&self, hash: Hash) -> bool {
+        self.hash(hash) != self.latest(hash)
+    }
+
+    /// The sides whose root has changed.
+    pub(crate) fn changed_sides(&self) -> impl Iterator<Item = usize> {
+        (0..2).filter(|side| self.has_changed(Hash { side: *side, depth: 0, index: 0 }))
+    }
+
+    /// Whether a write has changed at least one tree, and nothing else has changed either.
+    pub(crate) fn are_changed_only_by(&self, write: &Op, ring: &Ring) -> bool {
+        let own = u32::from(ring.leaf(&write.key));
+        let is_explained = |side: usize| {
+            let leaf = |index| Hash { side, depth: self.shape.depth(), index };
+            (0..self.shape.leaves()).filter(|index| self.has_changed(leaf(*index))).eq([own])
+                && writes::has(&self.latest_versions(side, &write.key), write)
+        };
+        self.changed_sides().next().is_some() && self.changed_sides().all(is_explained)
     }
 
     /// A side's versions of a key at that moment.
     pub(crate) fn latest_versions(&self, side: usize, key: &Key) -> Siblings {
-        self.repaired.as_deref().unwrap_or(self).stores[side].get(key).cloned().unwrap_or_default()
+        self.later.as_deref().unwrap_or(self).stores[side].get(key).cloned().unwrap_or_default()
     }
 
     /// Whether the repairs have made the roots equal.
     pub(crate) fn have_converged(&self) -> bool {
-        self.repaired.as_ref().is_some_and(|repaired| repaired.trees[0].root() == repaired.trees[1].root())
+        self.later.as_ref().is_some_and(|later| later.trees[0].root() == later.trees[1].root())
     }
 
     fn in_tree(&self, Hash { side, depth, index }: Hash) -> u128 {
@@ -306,8 +342,9 @@ impl Replicas {
         self.shared.iter().filter(move |(of, _)| *of == leaf).map(|(_, key)| key)
     }
 
+    /// Whether the two sides differed in a key, or it is the written one.
     pub(crate) fn differs(&self, key: &Key) -> bool {
-        self.stores[0].get(key) != self.stores[1].get(key)
+        self.written.as_ref() == Some(key) || self.stores[0].get(key) != self.stores[1].get(key)
     }
 
     /// How many keys lie below the hashes of a level that were found equal. The root is level 0.

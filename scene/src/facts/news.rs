@@ -4,7 +4,7 @@ use super::{actions, event};
 use crate::View;
 use ringside_core::{Exchange, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
-use ringside_sim::{Act, NodeSnapshot, Recording, Trace};
+use ringside_sim::{Act, NodeSnapshot, Recording, Trace, What};
 
 /// The most messages that are searched for who told whom. Only small clusters draw that.
 const SEARCHED: usize = 600;
@@ -144,6 +144,17 @@ pub(crate) fn only_gossip(recording: &Recording) -> Option<&Act> {
     acts.all(|act| member_of(act).is_some()).then_some(first)
 }
 
+/// In a story of nothing but gossip that opens with a crash or a pause: the position of that fault. Until then the story is about how
+/// heartbeats spread, and not yet about suspicion.
+pub(crate) fn first_fault(recording: &Recording) -> Option<u64> {
+    only_gossip(recording).filter(|act| matches!(act, Act::Crash(_) | Act::Pause(_)))?;
+    let trace = recording.trace();
+    let is_fault = |position: &u64| {
+        event(trace, *position).is_some_and(|event| !matches!(event.what, What::Act { act: Act::Note, .. }))
+    };
+    Some(trace.acts.iter().copied().find(is_fault).unwrap_or(u64::MAX))
+}
+
 /// The node that an action gives gossip something to say about.
 pub(crate) const fn member_of(act: &Act) -> Option<NodeId> {
     if let Act::Crash(node)
@@ -183,7 +194,7 @@ pub(crate) const fn is_digest(message: &MessageRecord) -> bool {
 }
 
 /// The position at which a message was delivered, if that is no later than `position`.
-fn arrival(message: &MessageRecord, position: u64) -> Option<u64> {
+pub(super) fn arrival(message: &MessageRecord, position: u64) -> Option<u64> {
     Some(message.fate.filter(|fate| fate.lost.is_none() && fate.position <= position)?.position)
 }
 

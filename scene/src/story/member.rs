@@ -2,6 +2,7 @@
 
 use super::{Beat, Story, Subject};
 use crate::facts::news::{self, News};
+use crate::facts::swap::Swap;
 use crate::facts::{actions, event};
 use ringside_core::{NodeId, Note};
 use ringside_sim::{Act, MessageRecord, Recording, Trace, What};
@@ -55,7 +56,8 @@ impl Member {
 
 impl Story {
     /// The messages between two positions that tell a node something new about the member that the story speaks of. `None`
-    /// unless gossip is all that the run has to show, and once its request to join or leave has spread.
+    /// unless gossip is all that the run has to show, and once its request to join or leave has spread. While the Gossip view opens
+    /// with the tables of two nodes, they are the messages of that exchange.
     #[must_use]
     pub fn gossip_between<'a>(
         &self,
@@ -71,8 +73,12 @@ impl Story {
         let Some(news) = member.news else {
             let sent = news::sent_by(trace, to);
             let recent = &sent[news::sent_by(trace, from).len().saturating_sub(IN_FLIGHT).min(sent.len())..];
-            let raises = |message: &&MessageRecord| news::raises(trace, message, member.node);
-            return Some(recent.iter().filter(is_ahead).filter(raises).collect());
+            let swap = Swap::opening(recording);
+            let is_shown = |message: &&MessageRecord| match &swap {
+                Some(swap) if message.sent_at < swap.until => swap.has(message),
+                Some(_) | None => news::raises(trace, message, member.node),
+            };
+            return Some(recent.iter().filter(is_ahead).filter(is_shown).collect());
         };
         let mut to_come =
             news.told(trace, member.node, recording.len()).into_iter().filter(is_ahead).peekable();

@@ -65,6 +65,7 @@ pub struct Story {
     /// The violation that a counterexample shows. It is known once the run is over.
     pub(crate) violation: Option<Violation>,
     pub(crate) replicas: Memo<Replicas>,
+    pub(crate) rehashed: Memo<Replicas, [u64; 3]>,
     pub(crate) movement: Memo<Movement>,
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
     pub(crate) curve: Memo<Curve, usize>,
@@ -122,6 +123,7 @@ impl Story {
             resume: (Reader::new(recording.setup(), scripted), 1),
             violation: None,
             replicas: Memo(RefCell::new(None)),
+            rehashed: Memo(RefCell::new(None)),
             ownership: Memo(RefCell::new(None)),
             movement: Memo(RefCell::new(None)),
             curve: Memo(RefCell::new(None)),

@@ -47,6 +47,7 @@ const LABELS: &[&str] = &[
     // The Versions view.
     "at {nodes}", "a hint at {nodes}", "no node has it", "won, {place}", "back, {place}", "still {place}",
     "loses, still {place}", "collected", "lost update", "overwritten unseen", "via {node}", "{client}, via {node}",
+    "has seen {clock}", "with {clock}",
     // The Rebalancing view.
     "fair share",
     // The Merkle trees view.
@@ -54,7 +55,7 @@ const LABELS: &[&str] = &[
     "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",
     // The Gossip and Members views.
     "{node} is down", "knows", "threshold {phi}", "timeout {time}", "actual",
-    "heartbeat {n}", "phi {phi}", "suspects {node}", "suspects",
+    "heartbeat {n}", "phi {phi}", "suspects {node}", "suspects", "{node}’s table",
     "{first} to {last}; rows: observers, columns: observed",
     // The Datacenters view.
     "partition", "owns {share}", "{n} nodes, {down} down", "refused", "{have} of {need} available",

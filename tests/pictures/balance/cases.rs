@@ -29,8 +29,20 @@ const RESURRECTED: &str = "cluster = { nodes = 3, quorum = 'strict', hinted_hand
     data.k = 'v'
     step = [{ partition = [['C']] }, { delete = { key = 'k', via = 'A' } }, { plus = '5s', note = true }]";
 
+/// The note falls just after B and D have swapped their tables.
+const SWAP: &str =
+    "seed = 1\ncluster = { vnodes = 1, anti_entropy = 'off' }\nnetwork.delay = 'uniform 2ms 3ms'
+    step = [{ at = '2100ms', note = true, say = 'Look.' }, { at = '3s', crash = 'C' }]";
+
+/// Bob puts jam with the clock of eggs.
+const FORK: &str = "cluster.gossip = 'off'
+    step = [{ put = { key = 'k', value = 'eggs', client = 'Ann' } }, { get = { key = 'k', client = 'Bob' } },
+            { put = { key = 'k', value = 'tea', client = 'Ann' } }, { put = { key = 'k', value = 'jam', client = 'Bob' } }]";
+
 /// Stories for sentences that generated ones hardly ever have.
-pub(super) const RARE: [&str; 16] = [
+pub(super) const RARE: [&str; 18] = [
+    SWAP,
+    FORK,
     "data = { a = 1, b = 1, c = 1, d = 1, e = 1, f = 1, g = 1, h = 1 }\ncluster = { n = 1, gossip = '200ms' }
     ring.tokens = { A = 10, B = 45, C = 70, D = 90 }\nstep = [{ leave = 'B' }]",
     "cluster = { n = 1, gossip = '200ms' }\nstep = [{ join = 'D' }]

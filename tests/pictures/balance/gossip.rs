@@ -1,9 +1,10 @@
 //! The sentences of the Gossip view, and what makes each true.
 
-use ringside_core::{Detector, NodeId, Note, Status};
-use ringside_sim::{NodeSnapshot, NodeState};
+use ringside_core::{Detector, Exchange, Message, NodeId, Note, Status};
+use ringside_sim::{MessageRecord, NodeSnapshot, NodeState, What};
 
 use super::number;
+use crate::pictures::reading::Reading;
 use crate::pictures::statement::{Rule, Subject, parts};
 
 pub(super) const RULES: &[Rule] = &[
@@ -84,6 +85,29 @@ pub(super) const RULES: &[Rule] = &[
     ("At {}, the counter of {} is {}.", |s, said| {
         Some(counter(s, s.node(said[0])?, s.node(said[1])?)? == number(said[2])?)
     }),
+    ("At {}, the counter of {} rose from {} to {}.", |s, said| {
+        let node = s.node(said[0])?;
+        let member = s.node(said[1])?;
+        let earlier = Reading::at(s.reading.run, last_digest(s, node)?.sent_at);
+        let before = counter(&Subject { reading: &earlier, ..*s }, node, member)?;
+        Some(before == number(said[2])? && counter(s, node, member)? == number(said[3])?)
+    }),
+    ("{} and {} swap tables{}", |s, said| {
+        let pair = [s.node(said[0])?, s.node(said[1])?];
+        let digest = &last_digest(s, pair[0])?.envelope;
+        Some([digest.from, digest.to] == pair)
+    }),
+    ("each keeps the higher counters", |s, _| {
+        let digest = digests(s).next_back()?;
+        let pair = [digest.envelope.from, digest.envelope.to];
+        let events = &s.reading.run.trace().events;
+        let next_round =
+            events[digest.sent_at as usize..].iter().take_while(|it| !matches!(it.what, What::Woke(..)));
+        let positions = [digest.sent_at, digest.sent_at + next_round.count() as u64];
+        let [before, after] = positions.map(|position| Reading::at(s.reading.run, position));
+        let both = |reading, member| pair.map(|node| counter(&Subject { reading, ..*s }, node, member));
+        Some(!any(s, |member| both(&after, member) != [both(&before, member).into_iter().max().flatten(); 2]))
+    }),
     ("Every node is running.", |s, _| Some(!any(s, |node| !runs(s, node)))),
     ("no other node is running", |s, _| Some(any(s, |node| observers(s, node).count() == 0))),
     ("No node is left to watch {}’s heartbeats.", |s, said| {
@@ -97,6 +121,19 @@ pub(super) const RULES: &[Rule] = &[
     }),
     ("The failure detector is off.", |s, _| Some(s.reading.now.config.failure_detector == Detector::Off)),
 ];
+
+/// The messages that have begun an exchange so far.
+fn digests<'a>(s: &Subject<'a>) -> impl DoubleEndedIterator<Item = &'a MessageRecord> {
+    let position = s.reading.now.position;
+    s.reading.run.trace().messages.iter().filter(move |message| {
+        message.sent_at <= position
+            && matches!(message.envelope.message, Message::Gossip(Exchange::Digest { .. }))
+    })
+}
+
+fn last_digest<'a>(s: &Subject<'a>, node: NodeId) -> Option<&'a MessageRecord> {
+    digests(s).rfind(|digest| [digest.envelope.from, digest.envelope.to].contains(&node))
+}
 
 fn runs(s: &Subject<'_>, node: NodeId) -> bool {
     s.reading.now.nodes[node.index()].runs()

@@ -1,14 +1,26 @@
 //! The sentences of the Versions view, and what makes each true.
 
-use ringside_core::{Dot, NodeId};
+use ringside_core::{Dot, NodeId, VersionVector};
+use ringside_scene::text::client_first;
 use ringside_sim::Op;
 use ringside_sim::check::words;
 
 use super::number;
+use crate::pictures::layout::shows;
 use crate::pictures::reading::{succeeded, value};
 use crate::pictures::statement::{Rule, Subject};
 
 pub(super) const RULES: &[Rule] = &[
+    ("{} has seen [{}].", |s, said| {
+        Some(waiting(s, said[1])?.iter().any(|write| client_first(&write.client) == said[0]))
+    }),
+    ("has seen [{}]", |s, said| Some(!waiting(s, said[0])?.is_empty())),
+    ("with [{}]", |s, said| Some(is_clock(s, s.op?.carried.as_ref()?.vector(), said[0]))),
+    ("{} has not seen {}, so {} will not replace {}.", |s, said| {
+        Some(forks(s)?.iter().any(|fork| misses(s, fork, &said[..2]) && has_values(fork, &said[2..])))
+    }),
+    ("{} has not seen {}", |s, said| Some(forks(s)?.iter().any(|fork| misses(s, fork, said)))),
+    ("so {} will not replace {}", |s, said| Some(forks(s)?.iter().any(|fork| has_values(fork, said)))),
     ("{} has {} concurrent versions{}", |s, said| Some(are_current(s, said[1])? && !has_false_sibling(s)?)),
     ("{} has {} siblings{}", |s, said| Some(are_current(s, said[1])? && has_false_sibling(s)?)),
     ("{} has {} current version{}", |s, said| are_current(s, said[1])),
@@ -86,6 +98,53 @@ pub(super) const RULES: &[Rule] = &[
     }),
 ];
 
+/// The writes of the key that have made no version yet.
+fn to_come<'a>(s: &Subject<'a>) -> Option<Vec<&'a Op>> {
+    let key = s.key?;
+    let is_ahead = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, made)| made > s.reading.now.position);
+    Some(s.reading.run.trace().ops.iter().filter(is_ahead).collect())
+}
+
+/// The writes to come that will carry these entries, and whose clients have received them already.
+fn waiting<'a>(s: &Subject<'a>, entries: &str) -> Option<Vec<&'a Op>> {
+    let has_received = |write: &Op| {
+        let own =
+            s.reading.run.trace().ops.iter().filter(|op| op.client == write.client && op.key == write.key);
+        let mut answers = own.filter_map(|op| op.end_by(s.reading.now.position)?.returned.as_ref());
+        answers.any(|answer| is_clock(s, answer.clock(), entries))
+    };
+    let mut writes = to_come(s)?;
+    writes.retain(|write| {
+        has_received(write) && write.carried.as_ref().is_some_and(|it| is_clock(s, it.vector(), entries))
+    });
+    Some(writes)
+}
+
+fn is_clock(s: &Subject<'_>, clock: &VersionVector, entries: &str) -> bool {
+    clock.iter().map(|dot| short_name(s, dot)).eq(entries.split(", "))
+}
+
+/// Each write to come, with each current version that it does not cover and that its answer will still have.
+fn forks<'a>(s: &Subject<'a>) -> Option<Vec<[&'a Op; 2]>> {
+    let current = current(s)?;
+    let pairs = to_come(s)?.into_iter().flat_map(|write| current.iter().map(move |other| [write, *other]));
+    let stays = |[write, other]: &[&Op; 2]| {
+        other.dot.is_some_and(|(dot, _)| !covers(write, dot)) && s.reading.returned(write).contains(other)
+    };
+    Some(pairs.filter(stays).collect())
+}
+
+/// Whether a fork is that of the client and the dot in `said`.
+fn misses(s: &Subject<'_>, [write, other]: &[&Op; 2], said: &[&str]) -> bool {
+    client_first(&write.client) == said[0] && dot_named(s, other, said[1]).is_some()
+}
+
+fn has_values(fork: &[&Op; 2], said: &[&str]) -> bool {
+    let is_named =
+        |(write, name): (&&Op, &&str)| value(write).map_or(*name == "the delete", |it| shows(name, it));
+    said == ["its write", "that version"] || fork.iter().zip(said).all(is_named)
+}
+
 /// The writes of the key that some node has, each once.
 fn kept<'a>(s: &Subject<'a>) -> Option<Vec<&'a Op>> {
     let (reading, key) = (s.reading, s.key?);
@@ -145,11 +204,13 @@ fn is_via(write: &Op, node: NodeId) -> bool {
 /// The dot of a write, if it has this name.
 fn dot_named(s: &Subject<'_>, write: &Op, name: &str) -> Option<Dot> {
     let (dot, _) = write.dot?;
+    (short_name(s, dot) == name).then_some(dot)
+}
+
+fn short_name(s: &Subject<'_>, dot: Dot) -> String {
     let recording = s.reading.run;
     let full = words::dot(recording.setup(), dot);
-    let short =
-        full.replacen(recording.setup().name(dot.actor.node), recording.labels().get(dot.actor.node), 1);
-    (short == name).then_some(dot)
+    full.replacen(recording.setup().name(dot.actor.node), recording.labels().get(dot.actor.node), 1)
 }
 
 fn covers(write: &Op, dot: Dot) -> bool {

@@ -1,4 +1,4 @@
-//! An arrow for each message about the member, and on the latest a chip with what it says.
+//! An arrow for each message about the member, and on the latest what it says: a chip in flight, and a label once it has arrived.
 //!
 //! A message takes a thousandth of the time between rounds, so its arrow stays after it has arrived.
 
@@ -9,10 +9,12 @@ use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Point, Stroke, arrowhead, cross};
-use crate::facts::news::{News, Report};
+use crate::facts::news::{News, Report, is_digest, sent_by};
+use crate::facts::swap::Swap;
 use crate::facts::transit::Stand;
 use crate::views::ring::messages::Course;
 use crate::{Size, View};
+use ringside_sim::MessageRecord;
 
 /// The parts of its course at which a chip sets out and comes to rest.
 const CHIP_PATH: [f64; 2] = [0.2, 0.66];
@@ -21,63 +23,99 @@ const EARLIER: usize = 3;
 /// How much paler than the latest an earlier arrow is at once, and the opacity at which it disappears.
 const FADED: f64 = 0.3;
 const FAINTEST: f64 = 0.15;
+/// The lines of an arrow that matters now, and of any other.
+const STRONG: Stroke = Stroke::solid(Ink::Text, 2.0);
+const PALE: Stroke = Stroke::solid(Ink::Muted, 1.5);
 /// The length of an arrow's head.
 const HEAD: f64 = 10.0;
 /// The room that a chip keeps from the headline and from the discs.
 const CLEAR: f64 = 4.0;
+/// How far each of two opposite arrows lies from the line between their nodes.
+const LANE: f64 = 7.0;
+/// The part of a round for which an exchange before the swap stays visible.
+const GLIMPSE: f64 = 0.4;
 
 pub(super) struct Arrows<'a> {
     pub(super) view: &'a View<'a>,
-    pub(super) found: &'a Suspicion,
     pub(super) layout: &'a Layout,
 }
 
 impl Arrows<'_> {
-    pub(super) fn draw(&self, reports: &[Report<'_>], canvas: &mut Canvas) {
+    pub(super) fn draw(&self, found: &Suspicion, reports: &[Report<'_>], canvas: &mut Canvas) {
         let Some((latest, earlier)) = reports.split_last() else { return };
         let most = if latest.counter.is_some() { EARLIER } else { FEW };
         for report in earlier.iter().rev().take(most) {
             // The arrows of a request stay, and show the way that it has come.
-            let opacity = if report.counter.is_some() { self.freshness(report) - FADED } else { 1.0 };
-            if opacity > FAINTEST {
-                self.draw_arrow(report, Stroke::solid(Ink::Muted, 1.5), opacity, canvas);
-            }
+            let opacity = if report.counter.is_some() { self.freshness(report.message) - FADED } else { 1.0 };
+            self.draw_pale(report.message, opacity, canvas);
         }
-        let is_over = self.freshness(latest) == 0.0;
-        let stroke = if is_over { Stroke::solid(Ink::Muted, 1.5) } else { Stroke::solid(Ink::Text, 2.0) };
-        self.draw_arrow(latest, stroke, 1.0, canvas);
-        if !is_over && !self.is_lost(latest) {
-            self.draw_chip(latest, canvas);
+        let message = latest.message;
+        let is_over = self.freshness(message) == 0.0;
+        self.draw_arrow(message, self.course(message), if is_over { PALE } else { STRONG }, 1.0, canvas);
+        if !is_over && !self.is_lost(message) {
+            self.draw_chip(found, latest, canvas);
+        }
+    }
+
+    /// Draws the latest message of a swap in each direction, side by side.
+    pub(super) fn draw_swap(&self, swap: &Swap<'_>, canvas: &mut Canvas) {
+        let sent = swap.messages.iter().filter(|message| message.sent_at <= self.view.position);
+        for message in sent.rev().take(2) {
+            let Course { from, control, to } = self.course(message);
+            let scale = LANE / from.distance(to).max(1.0);
+            let aside = |at: Point| at.moved((from.y - to.y) * scale, (to.x - from.x) * scale);
+            let course = Course { from: aside(from), control: aside(control), to: aside(to) };
+            self.draw_arrow(message, course, STRONG, 1.0, canvas);
+        }
+    }
+
+    /// Draws a fading arrow for each exchange that has just begun, so that no counter changes without a visible cause.
+    pub(super) fn draw_recent_exchanges(&self, canvas: &mut Canvas) {
+        let latest = sent_by(self.view.trace(), self.view.position).iter().rev();
+        for digest in latest.filter(|message| is_digest(message)).take(EARLIER) {
+            self.draw_pale(digest, 1.0 - (1.0 - self.freshness(digest)) / GLIMPSE, canvas);
         }
     }
 
     /// 1 for a message that has just been sent, and 0 after a round.
-    fn freshness(&self, report: &Report<'_>) -> f64 {
+    fn freshness(&self, message: &MessageRecord) -> f64 {
         let round = self.view.snapshot.config.gossip.map_or(1, |round| round.as_micros().max(1));
-        (1.0 - self.view.now.since(report.message.sent).as_micros() as f64 / round as f64).max(0.0)
+        (1.0 - self.view.now.since(message.sent).as_micros() as f64 / round as f64).max(0.0)
     }
 
-    fn is_lost(&self, report: &Report<'_>) -> bool {
-        report.message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= self.view.position)
+    fn is_lost(&self, message: &MessageRecord) -> bool {
+        message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= self.view.position)
     }
 
     /// How far the chip of a message has come on its course, and whether the message is still on its way.
-    fn progress(&self, report: &Report<'_>) -> (f64, bool) {
+    fn progress(&self, message: &MessageRecord) -> (f64, bool) {
         let [start, rest] = CHIP_PATH;
-        match Stand::of(self.view, report.message) {
+        match Stand::of(self.view, message) {
             Stand::Moving(part) => (start + (rest - start) * part, true),
             Stand::Held => (start, true),
             Stand::Lost(..) | Stand::Absent => (rest, false),
         }
     }
 
-    fn draw_arrow(&self, report: &Report<'_>, stroke: Stroke, opacity: f64, canvas: &mut Canvas) {
-        let course = self.course(report);
-        let (part, is_in_flight) = self.progress(report);
+    fn draw_pale(&self, message: &MessageRecord, opacity: f64, canvas: &mut Canvas) {
+        if opacity > FAINTEST {
+            self.draw_arrow(message, self.course(message), PALE, opacity, canvas);
+        }
+    }
+
+    fn draw_arrow(
+        &self,
+        message: &MessageRecord,
+        course: Course,
+        stroke: Stroke,
+        opacity: f64,
+        canvas: &mut Canvas,
+    ) {
+        let (part, is_in_flight) = self.progress(message);
         let shaft = course.until((1.0 - HEAD * 0.6 / course.from.distance(course.to)).max(0.0));
         let head = |ink| arrowhead(course.control, course.to, HEAD, ink).faded(opacity);
-        if self.is_lost(report) {
-            canvas.underlay([course.until(part).mark().line_of(Ink::Muted, 1.5).faded(opacity)]);
+        if self.is_lost(message) {
+            canvas.underlay([course.until(part).mark().stroke(PALE).faded(opacity)]);
             canvas.underlay(cross(course.at(part), 4.0, Ink::Muted, opacity));
         } else if is_in_flight {
             let ahead = shaft.mark().stroke(Stroke::dashed(Ink::Muted, 1.3));
@@ -88,24 +126,31 @@ impl Arrows<'_> {
         }
     }
 
-    fn draw_chip(&self, report: &Report<'_>, canvas: &mut Canvas) {
-        let words = match (report.counter, self.found.news) {
-            (Some(counter), _) => words::counter(self.view, self.found.member, counter),
+    fn draw_chip(&self, found: &Suspicion, report: &Report<'_>, canvas: &mut Canvas) {
+        let words = match (report.counter, found.news) {
+            (Some(counter), _) => words::counter(self.view, found.member, counter),
             (None, Some(News::Leave(_))) => self.view.word("leave"),
             (None, _) => self.view.word("join"),
         };
         let Some(form) = self.layout.form.filter(|_| !words.is_empty()) else { return };
         let chip = Chip::new(&words, form.counter - 1.0);
-        let at = self.clear_of_the_ring(self.course(report).at(self.progress(report).0), chip.size);
-        if !canvas.hides_a_text(Rect::new(at, chip.size)) {
+        let (part, is_in_flight) = self.progress(report.message);
+        let at = self.clear_of_the_ring(self.course(report.message).at(part), chip.size);
+        if canvas.hides_a_text(Rect::new(at, chip.size)) {
+            return;
+        }
+        if is_in_flight {
             canvas.draw_all(chip.marks(at, if report.is_news { Finish::Filled } else { Finish::Outlined }));
+        } else {
+            // A chip would seem to be still on its way.
+            canvas.text(at, &words, chip.lettering, if report.is_news { Ink::Text } else { Ink::Muted });
         }
     }
 
     /// A curve from the sender to the receiver, which bends around the headline.
-    fn course(&self, report: &Report<'_>) -> Course {
+    fn course(&self, message: &MessageRecord) -> Course {
         let dial = &self.layout.dial;
-        let envelope = &report.message.envelope;
+        let envelope = &message.envelope;
         let start = dial.node(envelope.from);
         let end = dial.node(envelope.to);
         let length = start.distance(end).max(1.0);

@@ -1,6 +1,6 @@
 //! The card beside a node: the member's counter as that node knows it, how long it has stood still, and the verdict.
 
-use super::suspicion::Observer;
+use super::suspicion::{Observer, Suspicion};
 use super::words;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -9,12 +9,15 @@ use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{SMALLEST_TEXT, bar, left, right};
 use crate::narration::label;
 use crate::{Size, View};
-use ringside_core::{NodeId, Span};
+use ringside_core::Span;
 
 /// A card has room for a counter of this many characters after the name, as in `C: 100`.
 const DIGITS: usize = 5;
 /// The least room between two things on a line.
 const GAP: f64 = 5.0;
+/// The middles of the counter's line and of the suspicion's, as parts of a card's height.
+const COUNTER_LINE: f64 = 0.32;
+const SUSPICION_LINE: f64 = 0.72;
 
 /// The measures of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -54,7 +57,7 @@ impl Form {
 
 pub(super) struct Card<'a> {
     pub(super) view: &'a View<'a>,
-    pub(super) member: NodeId,
+    pub(super) found: &'a Suspicion,
     pub(super) observer: &'a Observer,
     pub(super) form: Form,
     /// Whether the latest arrow has just raised its counter.
@@ -64,21 +67,27 @@ pub(super) struct Card<'a> {
 impl Card<'_> {
     pub(super) fn draw(&self, rect: Rect, canvas: &mut Canvas) {
         let (rim, width) = if self.observer.up { (Ink::Hair, 1.3) } else { (Ink::Text, 1.8) };
-        canvas.draw(rect.plaque().fill(Ink::Ground).line_of(rim, width));
         let inner = rect.padded(-self.form.padding, 0.0);
         let line = |part: f64| Point::new(inner.left(), rect.top() + rect.size.height * part);
-        let has_detector = self.observer.silence.is_some();
-        self.draw_counter(line(if has_detector { 0.32 } else { 0.5 }), inner.size.width, canvas);
+        let counter = if self.observer.silence.is_some() { COUNTER_LINE } else { 0.5 };
+        // Without its second line the card ends below the counter, which so keeps its place.
+        let height = rect.size.height * if self.found.is_topical { 1.0 } else { counter * 2.0 };
+        let card = Rect::from_corner(rect.corner(), Size { height, ..rect.size });
+        canvas.draw(card.plaque().fill(Ink::Ground).line_of(rim, width));
+        self.draw_counter(line(counter), inner.size.width, canvas);
+        if !self.found.is_topical {
+            return;
+        }
         let verdict = (!self.observer.up).then(|| self.verdict().whole_within(inner.size.width)).flatten();
         match verdict.filter(|verdict| !verdict.words.is_empty()) {
-            Some(verdict) => canvas.draw(verdict.at(line(0.72))),
-            None => self.draw_bar(line(0.72), inner.size.width, canvas),
+            Some(verdict) => canvas.draw(verdict.at(line(SUSPICION_LINE))),
+            None => self.draw_bar(line(SUSPICION_LINE), inner.size.width, canvas),
         }
     }
 
     fn draw_counter(&self, at: Point, width: f64, canvas: &mut Canvas) {
         let pulse = self.observer.counter;
-        let named = self.form.has_name().then(|| words::counter(self.view, self.member, pulse));
+        let named = self.form.has_name().then(|| words::counter(self.view, self.found.member, pulse));
         let forms = named.into_iter().chain([pulse.heartbeat.to_string()]);
         let Some(counter) = Label::of_forms(forms, self.form.lettering(), Ink::Text).whole_within(width)
         else {
@@ -113,9 +122,9 @@ impl Card<'_> {
     /// Whom the node suspects: every such member if there is room, or else the one that the card is about.
     fn verdict(&self) -> Label {
         let view = self.view;
-        let name = view.label(self.member);
+        let name = view.label(self.found.member);
         let forms = if view.has_word_like("suspects {node}", "{node} is down") {
-            let all = Some(self.observer.suspected(view)).filter(|all| all.contains(&self.member));
+            let all = Some(self.observer.suspected(view)).filter(|all| all.contains(&self.found.member));
             let lists = all.map(|all| label::nodes(view, &all)).into_iter().chain([name.to_owned()]);
             lists.map(|list| view.say("suspects {node}", &[&list])).chain([view.word("suspects")]).collect()
         } else {

@@ -1,4 +1,4 @@
-//! The places of the ring, of a card beside each node, and of the headline. None depends on the moment, so nothing jumps.
+//! The places of the ring, of a card beside each node or the tables of two, and of the headline. None depends on the moment, so nothing jumps.
 
 use super::card::Form;
 use crate::Size;
@@ -35,7 +35,7 @@ pub(super) struct Layout {
     pub(super) dial: Dial,
     /// The form of the cards; `None` if there is no room for them.
     pub(super) form: Option<Form>,
-    /// The room beside each node.
+    /// The room beside each node, or that of each table.
     slots: Vec<Rect>,
     pub(super) headline: Rect,
     /// The line that says what the bars mean.
@@ -48,6 +48,7 @@ impl Layout {
         let view = &scene.view;
         let forms = if view.setup().names.len() <= MOST_CARDS { &Form::ALL[..] } else { &[] };
         let in_place = (!is_narrow(size)).then(|| split::ring_alone(scene, size, 0.3));
+        let nodes: Vec<NodeId> = view.setup().nodes().collect();
         let with_cards = |form: &Form| {
             let card = form.size(view);
             let tried = SHRINKING.into_iter().skip(usize::from(is_narrow(size)));
@@ -55,11 +56,40 @@ impl Layout {
             let rings = in_place.clone().into_iter().chain(fitted);
             let mut layouts =
                 rings.filter(|dial| dial.orbit >= SMALLEST).map(|dial| Self::around(scene, dial));
-            layouts.find_map(|layout| layout.with_cards(*form, card))
+            let layout = layouts.find_map(|layout| layout.with_slots(&nodes, card))?;
+            Some(Self { form: Some(*form), ..layout })
         };
         let without_cards =
             || Self::around(scene, Self::fitted(scene, size, HEAD, Size::new(DISC, DISC * 1.5), 1.5));
         forms.iter().find_map(with_cards).unwrap_or_else(without_cards)
+    }
+
+    /// The layout for a table of each of two nodes. They stand beside their nodes if there is room, preferably on the ring that the
+    /// cards will have. Otherwise they share a row below the ring.
+    pub(super) fn for_tables(scene: &Scene<'_>, size: Size, nodes: [NodeId; 2], table: Size) -> Self {
+        let fitted = [0.0, HEAD].map(|head| Self::fitted(scene, size, head, table, 1.0));
+        let rings =
+            [Self::of(scene, size).dial].into_iter().chain(fitted).filter(|dial| dial.orbit >= SMALLEST);
+        let mut layouts =
+            rings.map(|dial| Self { key: Rect::point(Point::default()), ..Self::around(scene, dial) });
+        layouts
+            .find_map(|layout| layout.with_slots(&nodes, table))
+            .unwrap_or_else(|| Self::stacked(scene, size, nodes, table))
+    }
+
+    fn stacked(scene: &Scene<'_>, size: Size, nodes: [NodeId; 2], table: Size) -> Self {
+        let head = if scene.presentation.bare { 0.0 } else { HEAD };
+        let height = size.height - head - table.height - GAP * 2.0;
+        // A larger ring would take the headline into its middle.
+        let radius = (height.min(size.width) / 2.0 - DISC).clamp(GAP, ROOMY - 1.0);
+        let dial = Dial::around(&scene.view, size, Point::new(size.width / 2.0, head + height / 2.0), radius);
+        let layout = Self::around(scene, dial);
+        let table = Size { width: table.width.min((size.width - GAP * 3.0) / 2.0), ..table };
+        let [first, second] = nodes.map(|node| layout.dial.node(node).x);
+        let sides = if first <= second { [-1.0, 1.0] } else { [1.0, -1.0] };
+        let middle = Point::new(size.width / 2.0, size.height - GAP - table.height / 2.0);
+        let slots = sides.map(|side| Rect::new(middle.moved(side * size.width / 4.0, 0.0), table));
+        Self { slots: slots.into(), ..layout }
     }
 
     /// The largest ring below a headline of this height that leaves a `part` of a card's width free on either side.
@@ -86,8 +116,8 @@ impl Layout {
         Self { dial: dial.without_further_tokens(), form: None, slots: Vec::new(), headline, key }
     }
 
-    /// `None` unless every node has room for a card of this size.
-    fn with_cards(self, form: Form, card: Size) -> Option<Self> {
+    /// `None` unless each of these nodes has room for a card of this size.
+    fn with_slots(self, nodes: &[NodeId], card: Size) -> Option<Self> {
         let dial = &self.dial;
         let discs = dial.discs();
         let is_above = self.headline.area() > 0.0 && self.middle().width == 0.0;
@@ -98,12 +128,13 @@ impl Layout {
         placer.take_disc(Circle::new(dial.centre, dial.orbit - dial.disc * 0.8));
         discs.iter().for_each(|(_, at, radius)| placer.take_disc(Circle::new(*at, *radius)));
         [self.headline, self.key].into_iter().for_each(|rect| placer.take(rect));
-        let mut place = |(node, at, radius): &(NodeId, Point, f64)| {
+        let place = |node: &NodeId| {
+            let (_, at, radius) = discs.get(node.index())?;
             let places = placer.around(Circle::new(*at, radius + GAP), dial.label_direction(*node), card);
             placer.first_free(places.take(TURNS)).inspect(|slot| placer.take(*slot))
         };
-        let slots = discs.iter().map(&mut place).collect::<Option<Vec<Rect>>>()?;
-        Some(Self { form: Some(form), slots, ..self })
+        let slots = nodes.iter().map(place).collect::<Option<Vec<Rect>>>()?;
+        Some(Self { slots, ..self })
     }
 
     pub(super) fn slots(&self) -> &[Rect] {

@@ -1,12 +1,15 @@
-//! The Gossip view: what each node knows of one member, and the messages that carry it.
+//! The Gossip view: what each node knows of one member, and the messages that carry it. A story of nothing but gossip opens with
+//! the whole tables of two nodes.
 
 pub mod rumour;
 
 mod arrows;
 mod card;
 mod layout;
+mod opening;
 mod picture;
 mod suspicion;
+mod table;
 #[cfg(test)]
 mod tests;
 mod words;
@@ -14,6 +17,7 @@ mod words;
 use super::{Experiment, Row};
 use crate::views::highlight::Highlight;
 use layout::Layout;
+use opening::Opening;
 use picture::Picture;
 use suspicion::Suspicion;
 pub(super) use words::{caption, headline};
@@ -40,11 +44,20 @@ pub(super) const ROW: Row = Row {
             })
             .map(|_| Experiment::Crash)
     },
-    still: |scene, canvas| Picture::of(scene, canvas.size()).iter().for_each(|picture| picture.still(canvas)),
-    moving: Some(|scene, canvas| {
-        Picture::of(scene, canvas.size()).iter().for_each(|picture| picture.moving(canvas));
+    still: |scene, canvas| match Opening::of(scene) {
+        Some(opening) => opening.still(canvas),
+        None => Picture::of(scene, canvas.size()).iter().for_each(|picture| picture.still(canvas)),
+    },
+    moving: Some(|scene, canvas| match Opening::of(scene) {
+        Some(opening) => opening.moving(canvas),
+        None => Picture::of(scene, canvas.size()).iter().for_each(|picture| picture.moving(canvas)),
     }),
-    discs: |scene, size| Layout::of(scene, size).dial.discs(),
+    discs: |scene, size| {
+        Opening::of(scene)
+            .map_or_else(|| Layout::of(scene, size), |opening| opening.layout(size))
+            .dial
+            .discs()
+    },
     caption,
     describe: words::describe,
     ..Row::BLANK

@@ -65,7 +65,7 @@ impl<'a> Picture<'a> {
                 Some(form) if found.news.is_some() => self.draw_knowledge(observer, form, canvas),
                 Some(form) => {
                     let is_fresh = reports.last().is_some_and(|latest| self.has_raised(latest, observer));
-                    let card = Card { view, member: found.member, observer, form, is_fresh };
+                    let card = Card { view, found, observer, form, is_fresh };
                     card.draw(layout.slots()[observer.node.index()], canvas);
                 }
             }
@@ -76,7 +76,7 @@ impl<'a> Picture<'a> {
         layout.slots().iter().chain([&layout.headline]).for_each(|rect| links.placer().take(*rect));
         reach::draw_links(view, &layout.dial, &mut links);
         canvas.paste(links, 1.0, Point::default());
-        Arrows { view, found, layout }.draw(&reports, canvas);
+        Arrows { view, layout }.draw(found, &reports, canvas);
     }
 
     fn has_raised(&self, report: &Report<'_>, observer: &Observer) -> bool {
@@ -149,7 +149,8 @@ impl<'a> Picture<'a> {
     /// Says what the bars measure.
     fn draw_key(&self, canvas: &mut Canvas) {
         let view = self.view;
-        let first = self.found.observers.first().filter(|_| self.found.news.is_none());
+        let first =
+            self.found.observers.first().filter(|_| self.found.news.is_none() && self.found.is_topical);
         let Some((observer, threshold)) = first.zip(threshold(view)) else { return };
         let title =
             if observer.phi().is_some() { "Suspicion of {node} (phi)" } else { "Suspicion of {node}" };

@@ -1,7 +1,7 @@
 //! What the running nodes know and believe about one member.
 
 use crate::View;
-use crate::facts::news::{News, Report, counter_at};
+use crate::facts::news::{News, Report, counter_at, first_fault};
 use crate::story::member::Member;
 use crate::story::{Scene, Subject};
 use ringside_core::{Detector, NodeId, Pulse, Span};
@@ -14,6 +14,8 @@ pub(super) struct Suspicion {
     pub(super) suspects: usize,
     /// Its request to join or leave, if the story is about that rather than about its heartbeats.
     pub(super) news: Option<News>,
+    /// Whether the story has come to failure detection. A story of nothing but gossip shows only counters until its first fault.
+    pub(super) is_topical: bool,
 }
 
 /// The state of one node's failure detector.
@@ -67,7 +69,9 @@ impl Suspicion {
         };
         let observers: Vec<Observer> = snapshot.nodes.iter().filter_map(observe).collect();
         let suspects = observers.iter().filter(|observer| !observer.up).count();
-        Some(Self { member, observers, suspects, news })
+        let is_topical =
+            suspects > 0 || first_fault(view.recording).is_none_or(|fault| fault <= view.position);
+        Some(Self { member, observers, suspects, news, is_topical })
     }
 
     /// The messages about the member that are worth an arrow, the latest last.

@@ -1,6 +1,7 @@
 //! The headline, the caption and the text alternative of the Gossip view.
 
 use super::FEW;
+use super::opening::Opening;
 use super::suspicion::{Observer, Suspicion};
 use crate::View;
 use crate::facts::news::{Fanout, News};
@@ -74,16 +75,12 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let name = view.name(found.member);
     if let Some((know, news)) = found.spread(view, name) {
         let lead = format!("Gossip: {know} of {} know {news}.", text::counted(found.observers.len(), "node"));
-        let peers = match Fanout::of(view) {
-            Fanout::Exactly(1) => "a random peer".to_owned(),
-            Fanout::Exactly(peers) => format!("{peers} random peers"),
-            Fanout::UpTo(peers) => format!("up to {peers} random peers"),
-        };
         let arrows =
             if found.observers.len() <= FEW { "An arrow shows where a node got the news." } else { "" };
-        return Some(
-            Sentence::new(lead, format!("In each round, a node swaps news with {peers}.")).and(arrows),
-        );
+        return Some(Sentence::new(lead, rounds(view)).and(arrows));
+    }
+    if !found.is_topical {
+        return Some(Sentence::new("Gossip spreads the heartbeat counters.", rounds(view)));
     }
     let is_cut_off =
         found.observers.iter().all(|observer| !view.snapshot.passes(found.member, observer.node));
@@ -120,7 +117,20 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     Some(Sentence::new(lead, rest))
 }
 
+/// What a node does in each round, as a sentence.
+fn rounds(view: &View<'_>) -> String {
+    let peers = match Fanout::of(view) {
+        Fanout::Exactly(1) => "a random peer".to_owned(),
+        Fanout::Exactly(peers) => format!("{peers} random peers"),
+        Fanout::UpTo(peers) => format!("up to {peers} random peers"),
+    };
+    format!("In each round, a node swaps news with {peers}.")
+}
+
 pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
+    if let Some(opening) = Opening::of(scene) {
+        return opening.describe();
+    }
     let view = &scene.view;
     let Some(found) = Suspicion::of(scene) else { return Vec::new() };
     let member = view.name(found.member);
@@ -133,12 +143,13 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
         return lines;
     }
     let observers = || found.observers.iter().take(FEW);
-    lines.extend(observers().map(|observer| belief(view, observer, member)));
+    lines.extend(observers().filter(|_| found.is_topical).map(|observer| belief(view, observer, member)));
     let counter = |observer: &Observer| {
         format!("At {}, the counter of {member} is {}.", view.name(observer.node), observer.counter.heartbeat)
     };
     lines.extend(observers().filter(|observer| observer.is_aware).map(counter));
-    lines.extend(threshold(view).map(|threshold| format!("{}.", text::capital(&threshold))));
+    let threshold = threshold(view).filter(|_| found.is_topical);
+    lines.extend(threshold.map(|threshold| format!("{}.", text::capital(&threshold))));
     lines
 }
 

@@ -8,7 +8,7 @@ use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::SMALLEST_TEXT;
-use crate::facts::exchange::range_of;
+use crate::facts::exchange::{Hash, range_of};
 use crate::narration::{label, text};
 use crate::story::detail::Detail;
 use crate::views::ring::places;
@@ -16,17 +16,14 @@ use ringside_core::Key;
 use ringside_core::order::by_number;
 
 pub(super) fn draw(trees: &Trees<'_>, canvas: &mut Canvas) {
-    let Trees { view, exchange, replicas, mirror, presentation } = *trees;
+    let Trees { view, replicas, mirror, presentation, .. } = *trees;
     let dragged = mirror.dragged(view);
     let ranges = ranges(trees).filter(|_| !presentation.hidden.has(Detail::Positions));
     for leaf in 0..replicas.shape.leaves() {
         let rect = mirror.leaf(leaf);
         let plaque = rect.plaque().fill(Ink::Shade);
-        canvas.draw(if exchange.differs(replicas.shape.depth(), leaf) {
-            plaque.line_of(Ink::Text, 1.6)
-        } else {
-            plaque
-        });
+        let is_on_path = |side| trees.is_on_path(Hash { side, depth: replicas.shape.depth(), index: leaf });
+        canvas.draw(if is_on_path(0) || is_on_path(1) { plaque.line_of(Ink::Text, 1.6) } else { plaque });
         let top = Point::new(rect.centre.x, rect.top() + mirror.letters * 0.85);
         if let Some(ranges) = &ranges {
             canvas.text(top, &ranges[leaf as usize], range_lettering(mirror), Ink::Muted);

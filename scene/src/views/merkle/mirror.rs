@@ -143,7 +143,12 @@ impl Mirror {
         self.away(side, self.value_height() / 2.0)
     }
 
-    /// The left and the right end of the room for values.
+    /// The left and the right end of the drawing, within its margins.
+    pub(super) const fn edges(&self) -> [f64; 2] {
+        [EDGE, self.size.width - EDGE]
+    }
+
+    /// The left and the right end of the room beside the lane for messages.
     pub(super) const fn ends(&self) -> [f64; 2] {
         [
             EDGE,

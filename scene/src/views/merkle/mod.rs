@@ -1,4 +1,4 @@
-//! The Merkle trees view: one anti-entropy exchange, level by level.
+//! The Merkle trees view: one anti-entropy exchange, level by level, and the write that it repairs.
 
 pub mod exchange;
 mod flight;
@@ -10,11 +10,12 @@ mod picture;
 mod rule;
 mod small_trees;
 mod values;
+mod write;
 
 use super::ring::grips::Grips;
 use super::{Experiment, Row};
 use crate::draw::canvas::Canvas;
-use crate::facts::exchange::{Exchange, Replicas, range_of};
+use crate::facts::exchange::{Exchange, Hash, Replicas, range_of};
 use crate::facts::harm::Harm;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted};
@@ -34,23 +35,27 @@ pub(super) const ROW: Row = Row {
     title: "Merkle trees",
     highlight: Highlight::Exchange,
     shows_requests: false,
-    empty: |scene| shown(scene).is_none().then_some("no Merkle trees have been compared yet"),
+    empty: |scene| {
+        let is_empty = latest(scene).is_none() && write::before_exchange(scene).is_none();
+        is_empty.then_some("no Merkle trees have been compared yet")
+    },
     offer: |scene| narrated(scene).is_none().then_some(Experiment::Repair),
     still,
     moving: Some(|scene, canvas| {
-        if let Some(flight) = shown(scene).and_then(|exchange| flight(scene, &exchange, canvas.size())) {
+        if let Some(flight) = latest(scene).and_then(|exchange| flight(scene, &exchange, canvas.size())) {
             flight.draw(canvas);
         }
     }),
     grips,
     caption,
-    describe: |scene| shown(scene).map(|shown| describe(scene, &shown)).unwrap_or_default(),
+    describe: |scene| {
+        shown(scene).map(|(exchange, replicas)| describe(scene, &exchange, &replicas)).unwrap_or_default()
+    },
     ..Row::BLANK
 };
 
 fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
-    let Some(exchange) = shown(scene) else { return };
-    let replicas = replicas(scene, &exchange);
+    let Some((exchange, replicas)) = shown(scene) else { return };
     if let Some(flight) = flight(scene, &exchange, canvas.size()) {
         canvas.placer().take(flight.track());
     }
@@ -82,7 +87,7 @@ fn draw_trees(
 fn flight(scene: &Scene<'_>, exchange: &Exchange, size: Size) -> Option<Flight> {
     let view = &scene.view;
     let shape = view.snapshot.plan.ring().merkle();
-    exchange.in_flight.first()?;
+    exchange.in_flight.first().filter(|_| write::before_exchange(scene).is_none())?;
     if is_small(shape) {
         Flight::in_mirror(
             view,
@@ -97,8 +102,8 @@ fn flight(scene: &Scene<'_>, exchange: &Exchange, size: Size) -> Option<Flight> 
 /// The keys that the story writes, along the leaves of small trees.
 fn grips(scene: &Scene<'_>, size: Size) -> Option<Grips> {
     let view = &scene.view;
-    let exchange = shown(scene).filter(|_| is_small(view.snapshot.plan.ring().merkle()))?;
-    let mirror = Mirror::new(view, &replicas(scene, &exchange), size, scene.presentation);
+    let (_, replicas) = is_small(view.snapshot.plan.ring().merkle()).then(|| shown(scene))??;
+    let mirror = Mirror::new(view, &replicas, size, scene.presentation);
     mirror.has_track.then(|| Grips::on_rail(view, mirror.rail(), leaves::dots(view, &mirror)))
 }
 
@@ -106,8 +111,17 @@ fn narrated(scene: &Scene<'_>) -> Option<ringside_sim::MessageId> {
     scene.latest(|subject| if let Subject::Exchange(root) = subject { Some(root) } else { None })
 }
 
+/// The exchange that is drawn, with its replicas.
+fn shown(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
+    write::before_exchange(scene).or_else(|| {
+        let exchange = latest(scene)?;
+        let replicas = replicas(scene, &exchange);
+        Some((exchange, replicas))
+    })
+}
+
 /// The exchange that was last narrated or, if none was, a recent routine one.
-fn shown(scene: &Scene<'_>) -> Option<Exchange> {
+fn latest(scene: &Scene<'_>) -> Option<Exchange> {
     /// How many messages are searched for a routine exchange.
     const RECENT: usize = 5_000;
     let root = narrated(scene).or_else(|| Exchange::last_root(&scene.view, RECENT, |_| true))?;
@@ -121,7 +135,11 @@ fn replicas(scene: &Scene<'_>, exchange: &Exchange) -> Rc<Replicas> {
 
 pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let view = &scene.view;
-    let exchange = shown(scene)?;
+    if let Some((exchange, replicas)) = write::before_exchange(scene) {
+        let effect = write::effect(&exchange, &replicas, |node| view.name(node));
+        return Some(Sentence::new(format!("{effect}."), rule::sentence(&replicas)));
+    }
+    let exchange = latest(scene)?;
     let [one, other] = exchange.between.map(|node| view.name(node));
     let sent = counted(exchange.sent.len(), "key");
     let over = exchange.in_flight.is_empty();
@@ -185,18 +203,16 @@ fn path(view: &View<'_>, exchange: &Exchange) -> Option<String> {
     Some(format!("The hashes led to {}, in the leaf from {first} to {last}.", text::brief(key.as_str())))
 }
 
-fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
+fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<String> {
     let view = &scene.view;
-    let replicas = replicas(scene, exchange);
     let tree = |side: usize| {
         let name = view.name(exchange.between[side]);
         let keys = counted(replicas.keys[side], "shared key");
-        format!(
-            "The tree of {name} covers {keys} and has the root hash {}.",
-            picture::short(replicas.roots[side])
-        )
+        let root = Hash { side, depth: 0, index: 0 };
+        let root = if replicas.written.is_some() { replicas.latest(root) } else { replicas.hash(root) };
+        format!("The tree of {name} covers {keys} and has the root hash {}.", picture::short(root))
     };
-    let mut lines = vec![tree(0), tree(1), rule::sentence(&replicas)];
+    let mut lines = vec![tree(0), tree(1), rule::sentence(replicas)];
     for (depth, level) in exchange.levels.iter().enumerate().skip(1) {
         let skipped = counted(replicas.skipped(exchange, depth), "key");
         lines.push(format!(
@@ -211,10 +227,14 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange) -> Vec<String> {
         let keys = if (1..=8).contains(&keys.len()) { text::list(keys) } else { counted(keys.len(), "key") };
         lines.push(format!("Leaf {} has {keys}.", leaf + 1));
     }
+    if replicas.written.is_some() {
+        lines.push(format!("{}.", write::effect(exchange, replicas, |node| view.name(node))));
+        return lines;
+    }
     for (key, (side, _)) in exchange.sent.iter().take(8) {
         lines.push(format!("{} sent {}.", view.name(exchange.between[*side]), text::brief(key.as_str())));
     }
     lines.extend(replicas.have_converged().then(|| "After the repair, the root hashes match.".to_owned()));
-    lines.push(format!("{}.", picture::cost(exchange, &replicas).join(" ").trim_end()));
+    lines.push(format!("{}.", picture::cost(exchange, replicas).join(" ").trim_end()));
     lines
 }

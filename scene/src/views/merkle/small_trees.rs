@@ -2,7 +2,7 @@
 
 use super::mirror::Mirror;
 use super::picture::{EMPTY, cost, short};
-use super::{leaves, rule, values};
+use super::{leaves, rule, values, write};
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
@@ -26,9 +26,10 @@ pub(super) struct Trees<'a> {
     pub(super) presentation: Presentation,
 }
 
-/// What the exchange has found out about a hash.
+/// What the exchange has found out about a hash, or what the write before the exchange has done to it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Finding {
+    Changed,
     Differs,
     Matches,
     NotCompared,
@@ -69,6 +70,9 @@ impl Trees<'_> {
     }
 
     fn finding(&self, hash: Hash) -> Finding {
+        if self.replicas.written.is_some() && self.replicas.has_changed(hash) {
+            return Finding::Changed;
+        }
         let Some(level) = self.exchange.levels.get(hash.depth as usize) else { return Finding::NotCompared };
         match self.parent(hash) {
             None if level.different > 0 => Finding::Differs,
@@ -76,6 +80,11 @@ impl Trees<'_> {
             Some(parent) if self.finding(parent) != Finding::Differs => Finding::NotCompared,
             None | Some(_) => Finding::Matches,
         }
+    }
+
+    /// Whether a hash lies on a path from the root to a key that differs or has changed.
+    pub(super) fn is_on_path(&self, hash: Hash) -> bool {
+        matches!(self.finding(hash), Finding::Differs | Finding::Changed)
     }
 
     /// Draws the line from a hash to its parent and, from a leaf, the one to its keys.
@@ -86,7 +95,7 @@ impl Trees<'_> {
         let keys = (hash.depth == self.replicas.shape.depth()).then(|| self.mirror.leaf(hash.index));
         for other in parent.into_iter().chain(keys) {
             let line = Mark::line(edge(own, other), edge(other, own));
-            canvas.underlay([if self.finding(hash) == Finding::Differs {
+            canvas.underlay([if self.is_on_path(hash) {
                 line.line_of(Ink::Text, 2.2)
             } else {
                 line.line_of(Ink::Muted, 0.9).faded(0.55)
@@ -94,7 +103,7 @@ impl Trees<'_> {
         }
     }
 
-    /// Draws a hash: filled if it was found to differ, and faint unless it was compared.
+    /// Draws a hash: filled if it has changed or was found to differ, and faint unless it was compared.
     fn draw_hash(&self, hash: Hash, canvas: &mut Canvas) {
         let rect = self.mirror.hash(hash);
         let lettering = Lettering::plain(self.mirror.letters - 1.0).mono();
@@ -105,7 +114,7 @@ impl Trees<'_> {
         };
         let node = self.exchange.between[hash.side];
         let (plaque, lettering, ink) = match self.finding(hash) {
-            Finding::Differs => (
+            Finding::Changed | Finding::Differs => (
                 rect.plaque().fill(Ink::Answer(node)).line_of(Ink::Text, 1.0),
                 lettering.bold(),
                 Ink::OnAnswer(node),
@@ -144,11 +153,11 @@ impl Trees<'_> {
         }
     }
 
-    /// Beside a hash that a repair has changed: what it was when it was compared.
+    /// Beside a hash that a repair or a write has changed: what it was before.
     fn draw_earlier(&self, hash: Hash, canvas: &mut Canvas) {
-        let compared = self.replicas.hash(hash);
-        if compared != self.replicas.latest(hash) {
-            let words = if compared == 0 { EMPTY.to_owned() } else { short(compared) };
+        if self.replicas.has_changed(hash) {
+            let earlier = self.replicas.hash(hash);
+            let words = if earlier == 0 { EMPTY.to_owned() } else { short(earlier) };
             let lettering = Lettering::plain((self.mirror.letters - 2.0).max(SMALLEST_TEXT));
             self.draw_beside(
                 hash,
@@ -193,7 +202,7 @@ impl Trees<'_> {
     fn draw_verdict(&self, canvas: &mut Canvas) {
         let root = Hash { side: 0, depth: 0, index: 0 };
         let verb = match self.finding(root) {
-            Finding::NotCompared => return,
+            Finding::Changed | Finding::NotCompared => return,
             Finding::Matches => "match",
             Finding::Differs if self.replicas.have_converged() => "match now",
             Finding::Differs if self.exchange.repaired.is_empty() => "differ",
@@ -210,12 +219,16 @@ impl Trees<'_> {
         );
     }
 
-    /// The cost of the exchange and, if there is room, the rule of a Merkle tree.
+    /// The cost of the exchange or the effect of the write and, if there is room, the rule of a Merkle tree.
     fn draw_footer(&self, canvas: &mut Canvas) {
         let Mirror { footer, letters, .. } = *self.mirror;
-        let [spent, saved] = cost(self.exchange, self.replicas);
-        let forms =
-            [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()];
+        let forms = if self.replicas.written.is_some() {
+            let effect = write::effect(self.exchange, self.replicas, |node| self.view.label(node));
+            [effect, format!("{} changed", write::changed_hashes(self.replicas))]
+        } else {
+            let [spent, saved] = cost(self.exchange, self.replicas);
+            [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()]
+        };
         let summary = Label::of_forms(forms, Lettering::plain(letters + 1.0).bold(), Ink::Text)
             .down_to(SMALLEST_TEXT + 0.5);
         let first = Point::new(footer.centre.x, footer.top() + letters * 0.85);

@@ -20,10 +20,12 @@ const FEWEST_LETTERS: usize = 4;
 
 /// Draws the values of each leaf with a differing key, between its keys and its hash in each tree.
 pub(super) fn draw_between(trees: &Trees<'_>, canvas: &mut Canvas) {
-    let Trees { view, replicas, mirror, .. } = *trees;
+    let Trees { view, exchange, replicas, mirror, .. } = *trees;
     let of_leaf = |leaf| Some((mirror.leaf(leaf).centre.x, Difference::in_leaf(view, replicas, leaf)?));
     let all: Vec<_> = (0..replicas.shape.leaves()).filter_map(of_leaf).collect();
-    let [left, right] = mirror.ends();
+    // The values may use the lane of the messages while that is empty.
+    let is_quiet = replicas.written.is_some() || exchange.in_flight.is_empty();
+    let [left, right] = if is_quiet { mirror.edges() } else { mirror.ends() };
     for (index, (x, sides)) in all.iter().enumerate() {
         // Neighbours share the room between them.
         let left = index.checked_sub(1).map_or(left, |before| all[before].0.midpoint(*x) + 1.0);

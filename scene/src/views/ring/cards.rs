@@ -135,7 +135,7 @@ fn person_height(dial: &Dial) -> f64 {
 }
 
 /// A head above shoulders, in a square.
-pub(super) fn person(square: Rect, ink: Ink) -> [Mark; 2] {
+pub(crate) fn person(square: Rect, ink: Ink) -> [Mark; 2] {
     let side = square.size.height;
     let feet = Point::new(square.centre.x, square.bottom());
     let shoulders: Vec<Point> =

@@ -70,7 +70,7 @@ pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, canva
 }
 
 /// Draws a disc that stands for a node in a table: as if it were up, and without a pin. If no letters fit, a replica has its number.
-pub(super) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
     canvas.draw(circle.mark().fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
     if let Some((words, lettering)) = letters_inside(view, node, circle.radius) {
         canvas.text(circle.centre, words, lettering, Ink::OnNode(node));

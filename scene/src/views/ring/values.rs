@@ -3,6 +3,7 @@
 use super::chips::{Chips, content_text};
 use crate::View;
 use crate::draw::chip::Finish;
+use crate::facts::delivery::carried;
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::{label, text, wording};
 use ringside_core::{Key, Kind, NodeId, Siblings};
@@ -95,12 +96,15 @@ impl Values {
         Some(format!("@ {}", text::timestamp(view.recording, self.write_at(view, node)?)?))
     }
 
-    /// What decides between the replies of a get that repairs a replica: a node's version vector, such as `[A:2]`.
+    /// A node's version vector, such as `[A:2]`, during a get that repairs a replica with siblings. Only the vectors explain why
+    /// none of those versions wins. A single version needs none, since the middle of the ring says what it supersedes.
     pub(super) fn vector(&self, view: &View<'_>, node: NodeId) -> Option<String> {
         /// The most entries that fit beside a node.
         const MOST: usize = 3;
         let get = view.op().filter(|op| !op.kind.is_write() && op.key == self.key && !view.selection.quiz)?;
-        get.sent.iter().find(|id| view.trace().message(**id).envelope.message.kind() == Kind::Repair)?;
+        let messages = get.sent.iter().map(|id| &view.trace().message(*id).envelope.message);
+        let repairs = messages.filter(|message| message.kind() == Kind::Repair);
+        repairs.filter_map(|repair| carried(repair, &self.key)).find(|sent| sent.versions().len() > 1)?;
         let clock = view.snapshot.nodes.get(node.index())?.store.get(&self.key)?.clock();
         (clock.iter().count() <= MOST).then(|| wording::vector(view, clock))
     }

@@ -6,6 +6,7 @@ mod picture;
 mod replicas;
 #[cfg(test)]
 mod tests;
+mod waiting;
 
 use super::{Experiment, Row};
 use crate::facts::versions::{Conflict, Loss, Summary};
@@ -17,6 +18,7 @@ use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
 use comparison::Comparison;
 use history::card::Card;
+use history::tree::Tree;
 use history::{MOST_VERSIONS, Versions};
 
 pub(super) const ROW: Row = Row {
@@ -43,7 +45,11 @@ pub(super) const ROW: Row = Row {
             let cards = Card::all(&scene.view, &versions, &writes, ROW.size.width, scene.presentation.hidden);
             let compared =
                 Comparison::of(&scene.view, &versions, &writes, &cards).map(|compared| compared.conclusion());
-            versions.sentences(&scene.view).chain(counter(scene, &versions)).chain(compared).collect()
+            let tree = Tree::of(&scene.view, &writes, ROW.size.width, scene.presentation.hidden);
+            let forks = tree.iter().flat_map(Tree::forks);
+            let clients = forks.flat_map(|fork| waiting::describe(&scene.view, fork, &writes));
+            let sentences = versions.sentences(&scene.view).chain(counter(scene, &versions));
+            sentences.chain(compared).chain(clients).collect()
         };
         history(scene).map(wording).unwrap_or_default()
     },

@@ -6,7 +6,7 @@ use super::history::card::{Card, Form};
 use super::history::graph::{Graph, LEAST_SPACING, USUAL_SPACING};
 use super::history::tree::{Fit, Tree};
 use super::replicas::Replicas;
-use super::{counter, history, summary};
+use super::{counter, history, summary, waiting};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -67,7 +67,7 @@ impl Picture<'_> {
         let ring = Size { width: size.width * RING_PART, ..size };
         let beside = Rect::between(Point::new(ring.width, 0.0), Point::new(size.width, size.height));
         let with_ring = (scene.explains() && size.width >= RING_FROM)
-            .then(|| Replicas::of(&scene.view, &self.writes[0].op.key, &tree, ring))
+            .then(|| Replicas::of(scene, &self.writes[0].op.key, &tree, ring))
             .flatten()
             .and_then(|replicas| Some((Some(replicas), beside, self.fit(&tree, beside, &notes)?)));
         let (replicas, column, fit) =
@@ -75,12 +75,14 @@ impl Picture<'_> {
 
         let shows_holders = replicas.is_some_and(|replicas| replicas.draw(&self.writes, &tree.cards, canvas));
         tree.draw(fit, shows_holders, canvas);
-        self.draw_headline(column, canvas);
+        let missed = tree.forks().find_map(|fork| waiting::headline(&scene.view, fork, &self.writes));
+        self.draw_headline(&missed.unwrap_or_else(|| summary(scene, &self.writes)), column, canvas);
         let end = column.bottom() - MARGIN - NOTE * notes.len() as f64;
         draw_notes(&notes, column, end, canvas);
         let free = end + MARGIN - tree.bottom(fit) - Comparison::SIZE.height;
-        // A table of two vectors would tell only half of a merge.
-        if free >= 0.0 && !(tree.ends_in_merge() && tree.written == tree.cards.len()) {
+        // A table of two vectors would tell only half of a merge, and would distract from a client that has missed a write.
+        let has_merged = tree.ends_in_merge() && tree.written == tree.cards.len();
+        if free >= 0.0 && !has_merged && tree.forks().all(|fork| fork.unseen.is_none()) {
             self.draw_table(column, tree.bottom(fit) + free.min(NOTE * 2.0), canvas);
         }
         Some(())
@@ -144,7 +146,7 @@ impl Picture<'_> {
         let mut part = canvas.part(Size::new(size.width / scale, graph.height(spacing)));
         graph.draw(spacing, &mut part);
         canvas.paste(part, scale, Point::new(0.0, head + (room - graph.height(spacing) * scale) / 2.0));
-        self.draw_headline(whole, canvas);
+        self.draw_headline(&summary(self.scene, &self.writes), whole, canvas);
         draw_notes(&self.notes(&versions, &cards), whole, head + room, canvas);
         if has_table {
             self.draw_table(whole, end, canvas);
@@ -161,9 +163,9 @@ impl Picture<'_> {
         }
     }
 
-    fn draw_headline(&self, column: Rect, canvas: &mut Canvas) {
+    fn draw_headline(&self, words: &[String; 2], column: Rect, canvas: &mut Canvas) {
         let top = Rect::from_corner(column.corner(), Size::new(column.size.width, self.head(column)));
-        headline(canvas, top.padded(-10.0, 0.0), &summary(self.scene, &self.writes));
+        headline(canvas, top.padded(-10.0, 0.0), words);
     }
 
     fn draw_table(&self, column: Rect, top: f64, canvas: &mut Canvas) {

@@ -10,14 +10,16 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
 use crate::draw::parts::{SMALLEST_TEXT, arrow};
 use crate::facts::transit;
 use crate::facts::writes::Write;
-use crate::narration::{label, text};
+use crate::narration::{label, text, wording};
+use crate::story::Scene;
+use crate::story::detail::{Detail, Hidden};
 use crate::views::ring::chips::content_text;
 use crate::views::ring::clients::{self, Answered};
 use crate::views::ring::dial::Dial;
 use crate::views::ring::messages::Course;
 use crate::views::ring::{node, reach};
 use crate::{Size, View};
-use ringside_core::{Key, NodeId, Time};
+use ringside_core::{Key, NodeId, Time, Versions};
 use ringside_sim::Op;
 use std::rc::Rc;
 
@@ -35,6 +37,7 @@ const ENDS: f64 = 76.0;
 pub(super) struct Replicas<'a> {
     view: &'a View<'a>,
     dial: Dial,
+    hidden: Hidden,
 }
 
 /// The messages of the request that are in flight, each with the times at which it leaves and arrives.
@@ -43,7 +46,8 @@ struct Flights(Vec<(Course, Time, Time)>);
 
 impl<'a> Replicas<'a> {
     /// The ring for a room at the left of the canvas; `None` if the nodes or their values would not fit.
-    pub(super) fn of(view: &'a View<'a>, key: &Key, tree: &Tree<'_>, room: Size) -> Option<Self> {
+    pub(super) fn of(scene: &'a Scene<'a>, key: &Key, tree: &Tree<'_>, room: Size) -> Option<Self> {
+        let view = &scene.view;
         let words = tree.cards.iter().map(|card| card.value.as_str()).chain([key.as_str()]);
         let is_brief = words.map(text::cells).all(|letters| letters <= LETTERS);
         let widest =
@@ -51,12 +55,12 @@ impl<'a> Replicas<'a> {
         let radius = (room.width / 2.0 - widest - 26.0).min(room.height / 2.0 - ENDS);
         let fits = is_brief && view.setup().names.len() <= MOST_NODES && radius >= SMALLEST;
         let dial = || Dial::around(view, room, room.centre(), radius).without_further_tokens();
-        fits.then(|| Self { view, dial: dial() })
+        fits.then(|| Self { view, dial: dial(), hidden: scene.presentation.hidden })
     }
 
     /// Draws it, and returns whether every copy of the key has found a place.
     pub(super) fn draw(&self, writes: &[Write<'_>], cards: &[Card], canvas: &mut Canvas) -> bool {
-        let Self { view, dial } = self;
+        let Self { view, dial, .. } = self;
         let key = &writes[0].op.key;
         let ring = Circle::new(dial.centre, dial.orbit);
         let mut part = canvas.part(dial.size);
@@ -120,7 +124,7 @@ impl<'a> Replicas<'a> {
 
     /// Draws in the middle the client, its request and the answer, with an arrow between it and the node that it asked.
     fn draw_request(&self, op: &Op, canvas: &mut Canvas) {
-        let Self { view, dial } = self;
+        let Self { view, dial, .. } = self;
         let width = dial.orbit * 1.2;
         let line = |row: f64| dial.centre.moved(0.0, row * 20.0);
         let mut write = |words: String, lettering: Lettering, ink, at| {
@@ -145,6 +149,7 @@ impl<'a> Replicas<'a> {
             Some(answer) if answer.flaw.is_some() || !op.kind.is_write() && !has_chips => {
                 write(answer.whole(view), Lettering::plain(VALUE).bold(), answer.ink(), line(1.1));
             }
+            _ if let Some(context) = self.context(op) => write(context, NOTE.bold(), Ink::Text, line(0.95)),
             _ => {
                 let mut left = line(1.1).moved(-whole / 2.0, 0.0);
                 for chip in chips {
@@ -157,6 +162,16 @@ impl<'a> Replicas<'a> {
         let ends = [way.along(dial.orbit * 0.48), way.along(dial.orbit - dial.disc - 5.0)];
         let [from, to] = if found.is_some() { [ends[1], ends[0]] } else { ends };
         canvas.underlay(arrow(from, to, Ink::Text));
+    }
+
+    /// The clock that a write carries, such as `with [A:1]`; `None` if it has none, or if timestamps decide.
+    fn context(&self, write: &Op) -> Option<String> {
+        let view = self.view;
+        let has_clocks = view.snapshot.config.versions != Versions::LastWriteWins;
+        let is_shown = !self.hidden.has(Detail::Vectors) && view.has_word_like("with {clock}", "put {value}");
+        let clock = write.carried.as_ref()?.vector();
+        (has_clocks && is_shown && !clock.is_empty())
+            .then(|| view.say("with {clock}", &[&wording::vector(view, clock)]))
     }
 
     fn flights(&self, op: Option<&Op>) -> Flights {

@@ -3,7 +3,7 @@
 use crate::draw::mark::{Mark, Shape};
 use crate::figure::moment_for;
 use crate::story::Story;
-use crate::testing::{Run, builtin, extent, overlap, random};
+use crate::testing::{Run, builtin, extent, ms, overlap, random};
 use crate::views::StageView;
 use crate::{Selection, Size};
 use ringside_sim::{Recording, Scenario, ScenarioFile};
@@ -173,4 +173,39 @@ fn a_wrong_clock_is_named_with_its_coordinator() {
         texts.contains("Ann, via A|clock +5 min|old") && texts.contains("Ann, via B|clock ±0|new"),
         "{texts}"
     );
+}
+
+#[test]
+fn a_client_holds_its_clock_from_its_get_until_its_put_forks_the_history() {
+    let run = fork("dotted");
+    let trace = run.recording.trace();
+    let end = trace.op_named("r0").unwrap().end.as_ref().unwrap().position;
+    let [tea, jam] = ["w2", "w3"].map(|id| trace.op_named(id).unwrap().start_at);
+    for (position, room) in (1..=run.end()).flat_map(|position| FENCES.map(|room| (position, room))) {
+        let marks = marks(&run, position, Size { height: 420.0, ..room }).unwrap();
+        let has = |text| place(&marks, text).is_some();
+        assert_eq!(has("has seen [A:1]"), (end..jam).contains(&position), "at {position}");
+        for line in ["Bob has not seen A:2", "so jam will not replace tea"] {
+            assert_eq!(has(line), (tea..jam).contains(&position), "at {position}");
+        }
+    }
+    let marks = marks(&run, jam, Size::new(720.0, 450.0)).unwrap();
+    assert!(place(&marks, "with [A:1]").is_some());
+}
+
+#[test]
+fn no_fork_is_foretold_during_a_question_or_if_the_write_will_replace_the_other() {
+    let has = |run: &Run, text| {
+        place(&marks(run, run.recording.position_at(ms(40)), Size::new(720.0, 450.0)).unwrap(), text)
+            .is_some()
+    };
+    let mut asked = fork("dotted");
+    asked.selection.quiz = true;
+    assert!(has(&asked, "has seen [A:1]") && !has(&asked, "Bob has not seen A:2"));
+
+    let file = ringside_sim::scenario::builtin("vector-clocks").expect("it is built in");
+    let informed = Run::of_file(&file.replace(r#"value = "jam","#, r#"value = "jam", context = "w2","#));
+    for run in [informed, fork("last-write-wins")] {
+        assert!(has(&run, "cart has 1 current version") && !has(&run, "Bob"));
+    }
 }

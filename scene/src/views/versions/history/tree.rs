@@ -1,6 +1,7 @@
 //! A short history in full: each version as a chip below its writer and above its vector, with a row for each generation.
 //!
-//! Versions that are still to come have their places too, so the tree grows without anything moving.
+//! Versions that are still to come have their places too, so the tree grows without anything moving. A client whose write will
+//! fork the history waits at that place, with the clock that it holds.
 
 use super::card::{Card, GAP, HOLDERS, LINE};
 use super::graph::arrows;
@@ -11,9 +12,11 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::SMALLEST_TEXT;
+use crate::facts::fork::Fork;
 use crate::facts::writes::{self, Fate, Write};
 use crate::narration::label;
 use crate::story::detail::{Detail, Hidden};
+use crate::views::versions::waiting;
 use crate::{Size, View};
 use ringside_core::NodeId;
 
@@ -40,6 +43,8 @@ pub(crate) struct Tree<'a> {
     heads: Vec<Vec<String>>,
     /// How many of the versions have been written.
     pub(crate) written: usize,
+    /// The clients that wait, each with the index of its version.
+    waiting: Vec<(usize, Fork<'a>)>,
 }
 
 /// The measures of a tree in a room.
@@ -66,7 +71,15 @@ impl<'a> Tree<'a> {
             lines.filter(|line| !line.is_empty()).collect()
         };
         let heads = writes.iter().map(head).collect();
-        Some(Self { view, versions: versions.shown, writes, cards, heads, written: so_far.len() })
+        let written = so_far.len();
+        let ahead = (written..writes.len()).filter(|_| !hidden.has(Detail::Vectors));
+        let waiting = ahead.filter_map(|at| Some((at, Fork::of(view, writes[at].op)?))).collect();
+        Some(Self { view, versions: versions.shown, writes, cards, heads, written, waiting })
+    }
+
+    /// The writes of the clients that wait, the earliest first.
+    pub(crate) fn forks(&self) -> impl Iterator<Item = &Fork<'a>> {
+        self.waiting.iter().map(|(_, fork)| fork)
     }
 
     /// Its largest size in a room; `None` if it does not fit.
@@ -86,25 +99,36 @@ impl<'a> Tree<'a> {
         })
     }
 
-    /// Where the versions that have been written end, on the canvas.
+    /// Where the versions that have been written and the waiting clients end, on the canvas.
     pub(crate) fn bottom(&self, fit: Fit) -> f64 {
-        let lowest = (0..self.written).map(|at| self.place(at, fit).bottom()).fold(0.0, f64::max);
+        let drawn = (0..self.written).chain(self.waiting.iter().map(|(at, _)| *at));
+        let lowest = drawn.map(|at| self.place(at, fit).bottom()).fold(0.0, f64::max);
         fit.room.top() + (lowest + LINE) * fit.scale
     }
 
     /// Draws it. If a ring `shows_holders`, a note says only what has become of a version.
     pub(crate) fn draw(&self, fit: Fit, shows_holders: bool, canvas: &mut Canvas) {
         let mut part = canvas.part(fit.room.size.before_scaling(fit.scale));
-        for at in 0..self.written {
+        let draw_arrows = |at: usize, part: &mut Canvas| {
             let place = self.place(at, fit);
             let route = |parent: &usize| self.route(*parent, at, fit, shows_holders);
             let top =
                 Rect::new(place.centre, Size { width: self.chip(at).size.width.min(60.0), ..place.size });
-            arrows(self.versions[at].parents.iter().map(route).collect(), top.padded(0.0, 1.0), &mut part);
+            arrows(self.versions[at].parents.iter().map(route).collect(), top.padded(0.0, 1.0), part);
+        };
+        for at in 0..self.written {
+            let place = self.place(at, fit);
+            draw_arrows(at, &mut part);
             self.draw_version(at, place, &mut part);
             let note =
                 self.note(at, shows_holders).and_then(|note| note.whole_within(self.column(at, fit) - GAP));
             part.draw_all(note.map(|note| note.at(Point::new(place.centre.x, place.bottom() + LINE / 2.0))));
+        }
+        for (at, fork) in &self.waiting {
+            let place = self.place(*at, fit);
+            draw_arrows(*at, &mut part);
+            let top = Point::new(place.centre.x, place.top() + 2.0);
+            waiting::draw(self.view, fork, top, self.column(*at, fit) - GAP, &mut part);
         }
         canvas.paste(part, fit.scale, fit.room.corner());
     }

@@ -1,0 +1,107 @@
+//! A node's table of heartbeat counters: a column for each member, with its counter before an exchange and after it.
+
+use crate::draw::canvas::Canvas;
+use crate::draw::chip::{Chip, Finish};
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
+use crate::draw::parts::SMALLEST_TEXT;
+use crate::facts::news::counter_at;
+use crate::facts::swap::Swap;
+use crate::views::ring::node;
+use crate::{Size, View};
+use ringside_core::NodeId;
+
+const TITLE: Lettering = Lettering::plain(12.5).bold();
+/// The font size of a counter.
+const COUNTER: f64 = 13.5;
+/// The widest column, the space at each side of the columns, and the largest disc above one.
+const COLUMN: f64 = 25.0;
+const PADDING: f64 = 5.0;
+pub(super) const DISC: f64 = 10.0;
+/// The distances from the top to the title, the discs, the counters, and the counters after the exchange.
+const TITLE_LINE: f64 = 13.0;
+const DISC_LINE: f64 = 35.0;
+const FIRST_LINE: f64 = 57.0;
+const SECOND_LINE: f64 = 88.0;
+/// The distance from the last line to the bottom.
+const FOOT: f64 = 15.0;
+/// The length of the arrow from a counter to the higher one that replaces it.
+const ARROW: f64 = 10.0;
+
+pub(super) struct Table {
+    pub(super) node: NodeId,
+    pub(super) columns: Vec<Column>,
+}
+
+pub(super) struct Column {
+    pub(super) member: NodeId,
+    pub(super) counter: u32,
+    /// The counter before the exchange; `None` until the node has adopted the higher ones.
+    pub(super) before: Option<u32>,
+}
+
+impl Table {
+    /// The table of one side of an exchange, at the view's position.
+    pub(super) fn of(view: &View<'_>, swap: &Swap<'_>, side: usize) -> Self {
+        let node = swap.between[side];
+        let has_merged = swap.merged_at[side] <= view.position;
+        let column = |(member, both): &(NodeId, [u32; 2])| Column {
+            member: *member,
+            counter: counter_at(&view.snapshot.nodes[node.index()], *member)
+                .map_or(0, |pulse| pulse.heartbeat),
+            before: has_merged.then_some(both[side]),
+        };
+        Self { node, columns: swap.counters.iter().map(column).collect() }
+    }
+
+    /// The room that a table needs once it has both lines.
+    pub(super) fn size(columns: usize) -> Size {
+        Size::new(COLUMN * columns as f64 + PADDING * 2.0, SECOND_LINE + FOOT)
+    }
+
+    /// Draws it from the top of its room. The columns shrink to the room's width.
+    pub(super) fn draw(&self, view: &View<'_>, room: Rect, canvas: &mut Canvas) {
+        let has_merged = self.columns.iter().any(|column| column.before.is_some());
+        let height = if has_merged { SECOND_LINE } else { FIRST_LINE } + FOOT;
+        let card = Rect::from_corner(room.corner(), Size { height, ..room.size });
+        canvas.draw(card.plaque().fill(Ink::Ground).line_of(Ink::Hair, 1.3));
+
+        let width = room.size.width - PADDING * 2.0;
+        let names = [view.name(self.node), view.label(self.node)];
+        let forms = names.map(|name| view.say("{node}’s table", &[name]));
+        let title = Label::of_forms(forms, TITLE, Ink::Text).down_to(SMALLEST_TEXT + 1.0).whole_within(width);
+        canvas.draw_all(title.map(|title| title.at(Point::new(room.centre.x, room.top() + TITLE_LINE))));
+
+        let pitch = width / self.columns.len() as f64;
+        for (index, column) in (0..).zip(&self.columns) {
+            let top = room.corner().moved(PADDING + pitch * (f64::from(index) + 0.5), 0.0);
+            let disc = Circle::new(top.moved(0.0, DISC_LINE), DISC.min(pitch / 2.0 - 0.5));
+            node::small_disc(view, column.member, disc, canvas);
+            column.draw(top, canvas);
+        }
+    }
+}
+
+impl Column {
+    /// Draws its counters below the middle of its top. One that the exchange has raised is filled.
+    fn draw(&self, top: Point, canvas: &mut Canvas) {
+        let lettering = Lettering::plain(COUNTER).mono();
+        let first = top.moved(0.0, FIRST_LINE);
+        let second = top.moved(0.0, SECOND_LINE);
+        let counter = self.counter.to_string();
+        let Some(before) = self.before else {
+            return canvas.draw(Mark::text(first, counter, lettering, Ink::Text));
+        };
+        canvas.text(first, before.to_string(), lettering, Ink::Muted);
+        if before == self.counter {
+            return canvas.draw(Mark::text(second, counter, lettering, Ink::Text));
+        }
+        let chip = Chip::new(&counter, COUNTER);
+        let tip = second.moved(0.0, -chip.size.height / 2.0 - 1.5);
+        let tail = tip.moved(0.0, -ARROW);
+        canvas.draw(Mark::line(tail, tail.towards(tip, 0.6)).line_of(Ink::Text, 1.3));
+        canvas.draw(arrowhead(tail, tip, ARROW * 0.6, Ink::Text));
+        canvas.draw_all(chip.marks(second, Finish::Filled));
+    }
+}

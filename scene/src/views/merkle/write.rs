@@ -1,0 +1,48 @@
+//! The write before an exchange. Small trees show the hashes that it changes, which are those that the exchange will follow.
+
+use super::mirror::is_small;
+use crate::facts::exchange::{Exchange, Replicas};
+use crate::narration::text;
+use crate::story::{Scene, Subject};
+use ringside_core::NodeId;
+use std::rc::Rc;
+
+/// How many beats are searched for the next exchange.
+const AHEAD: usize = 32;
+
+/// If the story is about a write whose key the next exchange will send: that exchange, and its replicas around the write.
+pub(super) fn before_exchange(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
+    let view = &scene.view;
+    let trace = view.trace();
+    let ring = view.snapshot.plan.ring();
+    let Subject::Request(request) = scene.beat.subject else { return None };
+    let write = trace.op(request).filter(|op| op.kind.is_write() && is_small(ring.merkle()))?;
+    let mut ahead = scene.story.around(view.position).1.iter().take(AHEAD);
+    let root =
+        ahead.find_map(|beat| if let Subject::Exchange(root) = beat.subject { Some(root) } else { None })?;
+    let has_begun = trace.message(root).sent_at <= view.position;
+    if has_begun || !Exchange::of(trace, root, u64::MAX).sent.contains_key(&write.key) {
+        return None;
+    }
+    let exchange = Exchange::of(trace, root, view.position);
+    let key = [root.0.into(), write.start_at, view.position];
+    let replicas = scene.story.rehashed.get(key, || Replicas::around(view, &exchange, write));
+    replicas.are_changed_only_by(write, ring).then_some((exchange, replicas))
+}
+
+/// How many hashes of a tree one key changes: `4 of 15 hashes`.
+pub(super) fn changed_hashes(replicas: &Replicas) -> String {
+    let shape = replicas.shape;
+    let all: u32 = (0..=shape.depth()).map(|depth| shape.width().pow(depth)).sum();
+    format!("{} of {all} hashes", shape.depth() + 1)
+}
+
+/// `The write changed 4 of 15 hashes at A`, without a full stop.
+pub(super) fn effect<'a>(
+    exchange: &Exchange,
+    replicas: &Replicas,
+    name: impl Fn(NodeId) -> &'a str,
+) -> String {
+    let nodes = replicas.changed_sides().map(|side| name(exchange.between[side]).to_owned());
+    format!("The write changed {} at {}", changed_hashes(replicas), text::list(nodes.collect()))
+}
