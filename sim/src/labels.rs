@@ -35,7 +35,13 @@ impl Labels {
             .find_map(|parts| accept(long.iter().map(|name| ending(name, parts).to_owned()).collect(), SHORT))
             .or_else(|| accept(differing_parts(&long, words), SHORT))
             .or_else(|| accept(long.iter().map(beginning).collect(), SHORT))
-            .or_else(|| accept(differing_parts(&long, letters_and_numbers), usize::MAX))
+            .or_else(|| {
+                // A name that is too short for the differing columns would be left with `…` in their place.
+                let parts = differing_parts(&long, letters_and_numbers);
+                let lacks_a_part = parts.iter().any(|label| label.contains('…'));
+                let abbreviations = lacks_a_part.then(|| long.iter().copied().map(abbreviation).collect());
+                abbreviations.and_then(|labels| accept(labels, SHORT)).or_else(|| accept(parts, usize::MAX))
+            })
             .unwrap_or_else(|| names.to_vec());
         let longest = |texts: &[String]| texts.iter().map(|text| text.chars().count()).max().unwrap_or(0);
         Self {
@@ -139,6 +145,13 @@ fn ending(name: &str, parts: usize) -> &str {
     }
 }
 
+/// The first letter of each word of a name, and its numbers: `f1` for `frankfurt-1`.
+fn abbreviation(name: &str) -> String {
+    let is_number = |part: &str| part.starts_with(|letter: char| letter.is_ascii_digit());
+    let parts = name.split(SEPARATORS).flat_map(|word| letters_and_numbers(word).into_iter().enumerate());
+    parts.filter(|(at, part)| *at == 0 || is_number(part)).map(|(_, part)| part).collect()
+}
+
 /// Splits the names into columns, and greedily keeps those that distinguish the most names.
 fn differing_parts(names: &[&str], split: fn(&str) -> Vec<&str>) -> Vec<String> {
     let rows: Vec<Vec<&str>> = names.iter().map(|name| split(name)).collect();
@@ -186,6 +199,7 @@ mod tests {
             ),
             ("frankfurt singapore", "frankf… singap…"),
             ("eastcassandra1 eastcassandra2 westcassandra1", "e1 e2 w1"),
+            ("frankfurt-1 frankfurt-2 virginia-1", "f1 f2 v1"),
             ("cassandra101 cassandra102 cassandra201", "101 102 201"),
         ] {
             let names: Vec<String> = names.split(' ').map(str::to_owned).collect();

@@ -217,7 +217,8 @@ fn no_choice_moves_the_ring_or_the_client() {
                 tuned.show(run, spot, |scene| {
                     // Clients give way to nodes, which have their large discs at the tokens that the key's walk meets.
                     let discs = tuned.view().discs(scene, room);
-                    let op = scene.view().op().map(|op| (op.id.clone(), op.client.clone(), discs));
+                    // A client stands at the node that it asks, which is another if the reader has crashed its own.
+                    let op = scene.view().op().map(|op| ((op.id.clone(), op.via), op.client.clone(), discs));
                     (tuned.draw(scene, room), op)
                 })
             };

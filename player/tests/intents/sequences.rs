@@ -232,7 +232,10 @@ fn a_slider_after_a_fault_tells_of_the_last_request_under_it() {
         &[Cut(1), PutVia(0, "jam"), GetVia(2), Sloppy(false)],
         "The last get would still have failed.",
     );
-    assert_says(&[Crash(1), Put("jam"), Slide(N, 2)], "The last put would still have succeeded.");
+    assert_says(
+        &[Crash(1), Put("jam"), Slide(N, 2)],
+        "The last put would still have succeeded, counting the fallback C.",
+    );
     assert_says(&[Cut(1), Slide(W, 1), Reload], "No put has been made since the network split.");
     let untried = [Put("tea"), Crash(1), Crash(0), Sloppy(false)];
     for moves in [&untried[..], &[&untried[..], &[Compare]].concat()] {
@@ -310,7 +313,9 @@ fn an_added_node_has_a_whole_position_and_the_caption_says_why_the_key_stays() {
             "{}",
             caption(&session)
         );
-        assert!(!chapters(&session).contains(&"gossip".to_owned()), "{:?}", chapters(&session));
+        let timeline = session.timeline(session.origin());
+        let passed = &chapters(&session)[..=timeline.current()];
+        assert!(!passed.contains(&"gossip".to_owned()), "{passed:?}");
     }
 }
 

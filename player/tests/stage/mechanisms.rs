@@ -74,7 +74,7 @@ fn read_repair_goes_from_the_coordinator_to_another_replica() {
         let seen = watch(&mut session);
         assert!(seen.iter().any(|seen| seen.caption.contains("A sends the newest version")), "{seen:#?}");
         let said = caption(&session);
-        assert!(said.ends_with("replied with eggs [A:2], and tea [A:3] is newer."), "{quorum:?}: {said}");
+        assert!(said.ends_with("replied with eggs, and tea is newer."), "{quorum:?}: {said}");
     }
     assert!(tuned([1, 1, 1]).experiment(ReadRepair, &cart(), true).unwrap_err().contains("Raise N"));
 }

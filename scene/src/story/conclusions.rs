@@ -289,12 +289,9 @@ fn read_repair(view: &View<'_>, get: &Op) -> Option<Sentence> {
         };
         let [only] = held.versions() else { return None };
         let write = view.trace().op(only.request)?;
-        let rank = text::timestamp(view.recording, write).map(|stamp| format!("@ {stamp}"));
-        Some(format!(
-            "{} {}",
-            text::written(view.trace(), write),
-            rank.unwrap_or_else(|| wording::vector(view, held.clock()))
-        ))
+        // Timestamps are on the ring. Version vectors are not, unless there are siblings.
+        let stamp = text::timestamp(view.recording, write).map(|stamp| format!(" @ {stamp}"));
+        Some(text::written(view.trace(), write) + &stamp.unwrap_or_default())
     };
     let (from, to) = (view.name(sent.envelope.from), view.name(sent.envelope.to));
     let why = match (version(&reply.envelope.message), version(&sent.envelope.message)) {

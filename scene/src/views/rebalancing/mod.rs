@@ -255,7 +255,9 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
 /// Why a node that has joined got no copy of the view's key; `None` if any copy moved.
 fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
     let Some(Change::Join(new)) = &movement.change else { return None };
-    let key = view.key().filter(|_| movement.copies.is_empty() && !movement.respaces)?;
+    // With enough keys, the caption compares the change with `hash mod nodes` instead.
+    let is_about_one_key = movement.listed.is_empty() && movement.shares().is_none();
+    let key = view.key().filter(|_| is_about_one_key && movement.copies.is_empty() && !movement.respaces)?;
     let replicas = Some(view.snapshot.owners(key)).filter(|replicas| !replicas.contains(&new.node))?;
     let key = key_name(key);
     let joiner = view.name(new.node);

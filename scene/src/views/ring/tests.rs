@@ -72,7 +72,7 @@ fn a_write_and_a_reply_carry_their_value_all_the_way() {
                 let marks = run.between(run.recording.position_at(now), now, |view| {
                     story.show(view, false, |scene| StageView::RING.moving(scene, SIZES[0]).marks)
                 });
-                let values = places(&marks, |text| ["milk", "eggs", "tea", "nothing"].contains(&text));
+                let values = places(&marks, |text| ["milk", "eggs", "tea", "jam", "nothing"].contains(&text));
                 assert!(!values.is_empty(), "{name}: {:?} at {now}", message.envelope);
             }
         }
