@@ -1,6 +1,7 @@
 //! Repeats the run on another ring, manual actions included, and keeps the old run.
 
-use crate::{Refusal, Session};
+use crate::stage::status::Status;
+use crate::{Refusal, Session, StatusKind};
 use ringside_core::ring::Placement;
 use ringside_scene::{Experiment, Movable, Performed, instructive_salt};
 use ringside_sim::plural;
@@ -8,6 +9,9 @@ use ringside_sim::{Act, Recording, ScenarioFile, Setup};
 
 /// Enough keys for their numbers to follow the shares of the ring.
 const KEYS_TO_BALANCE: u32 = 1_000;
+
+/// Without this, a drag looks as if data had moved at once.
+pub(crate) const REPEATED: &str = "Replayed on the changed ring.";
 
 /// Another ring for the same steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,6 +61,8 @@ impl Session {
         self.switch_ring(name, repeated);
         if let Some(experiment) = ended {
             self.warn(&format!("“{}” has ended, since the ring has changed.", experiment.kind().label()));
+        } else if ends_experiments {
+            self.status = Status::new(StatusKind::Repeated, REPEATED).followed_by(self.status.take());
         }
         Ok(())
     }

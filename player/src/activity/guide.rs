@@ -1,12 +1,13 @@
 //! The playground's *Next*. It leads through the opening and through the stops of an experiment, and elsewhere steps through the story.
 
 use super::Activity;
+use crate::actions::rings::REPEATED;
 use crate::actions::turn::Turn;
 use crate::playback::outcome::{Outcome, settled};
 use crate::playback::reading;
 use crate::run::Run;
 use crate::stage::Stage;
-use crate::{Session, Until};
+use crate::{Session, StatusKind, Until};
 use ringside_core::Key;
 use ringside_scene::narrate::Sentence;
 use ringside_scene::{Experiment, Opening, Performed, Selection, Timeline, Waypoint};
@@ -152,6 +153,9 @@ impl Session {
 
     /// What the last action did before it began. An experiment says so up to its first stop.
     pub fn prelude(&self) -> Option<&'static str> {
+        if self.status_kind() == StatusKind::Repeated {
+            return matches!(self.stage, Stage::Run).then_some(REPEATED);
+        }
         let (positions, words) = self.activity.guide()?.prelude.as_ref()?;
         (matches!(self.stage, Stage::Run) && positions.contains(&self.position())).then_some(words)
     }

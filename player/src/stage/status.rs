@@ -15,6 +15,8 @@ pub enum StatusKind {
     Stop,
     /// What Undo has taken back.
     Undone,
+    /// That the run has been repeated, because a key or a node was moved.
+    Repeated,
 }
 
 /// What the last control did, or the last notable event while playing.

@@ -10,7 +10,8 @@ use crate::rules::Visitor;
 use ringside_core::NodeId;
 use ringside_player::Quorum::{N, R, W};
 use ringside_player::{Action, Intent, Request, RingChange, Seek, Session, StatusKind, Until};
-use ringside_scene::{Experiment, Movable, StageView};
+use ringside_scene::{Experiment, Movable, StageView, explain};
+use ringside_sim::guarantee::Settings;
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, OpOutcome};
 
@@ -359,4 +360,27 @@ fn the_ways_out_of_the_worst_case_and_a_comparison_keep_the_visitors_settings() 
     assert!(!after(&[Slide(R, 1), Workbench(true), Get, Workbench(false)]).shows_worst_case());
     assert!(after(&[Put("tea"), Compare, Select(1)]).comparison().is_none());
     assert!(chapters(&after(&[Put("tea"), Compare, Put("jam")])).contains(&"R = 1, W = 1".to_owned()));
+}
+
+#[test]
+fn a_drag_says_that_the_run_was_replayed_until_the_next_action() {
+    assert_eq!(after(&[Put("tea"), DragKey(57)]).prelude(), Some("Replayed on the changed ring."));
+    assert_eq!(after(&[Put("tea"), DragKey(57), Get]).prelude(), None);
+}
+
+#[test]
+fn a_restart_goes_on_to_its_handoff_without_a_chapter_about_gossip() {
+    let failures = [Crash(1), Crash(2), Put("jam"), Get, Sloppy(false), Put("tea"), Get];
+    let session = after(&[&failures[..], &[Restart(1), FINISH]].concat());
+    let chapters = chapters(&session);
+    let restart = chapters.iter().position(|chapter| chapter == "restart B").unwrap();
+    assert_eq!(chapters[restart + 1], "handoff", "{chapters:?}");
+}
+
+#[test]
+fn a_guarantee_that_is_switched_on_does_not_cover_earlier_puts() {
+    let session = after(&[Crash(1), Crash(2), Put("jam"), Sloppy(false)]);
+    let (run, now) = (session.recording(), session.snapshot());
+    let said = explain::freshness_in(run, &now, &Settings::at(run.setup(), &now, &now.config));
+    assert!(said.ends_with("or the ring changes. Puts under earlier settings are not covered."), "{said}");
 }

@@ -4,7 +4,7 @@
 use ringside_core::{Config, Detector, Level, Quorum, ReadRepair, Ring};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::plural::count;
-use ringside_sim::{Claim, Setup};
+use ringside_sim::{Claim, Recording, Setup, Snapshot};
 
 /// What N, R and W mean for this many members: [`failures`], and then [`freshness`] if every write is synced.
 #[must_use]
@@ -92,6 +92,17 @@ pub fn freshness(settings: &Settings<'_>) -> String {
         Some(obstacles) => format!("A read can still be stale if {obstacles}."),
         None => format!("Fresh reads are {guarantee}."),
     }
+}
+
+/// As [`freshness`], beside a run. A guarantee that was switched on during the run does not cover the puts before that.
+#[must_use]
+pub fn freshness_in(run: &Recording, snapshot: &Snapshot, settings: &Settings<'_>) -> String {
+    let gives = |settings: &Settings<'_>| settings.guarantee(Claim::FreshReads).is_given();
+    let has_changed = *settings.config() != run.setup().config;
+    if has_changed && gives(settings) && !gives(&run.settings(snapshot)) {
+        return format!("{} Puts under earlier settings are not covered.", freshness(settings));
+    }
+    freshness(settings)
 }
 
 /// Whether other nodes can stand in for a key's replicas. If every node is a replica, none is left to do so.

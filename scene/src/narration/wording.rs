@@ -209,7 +209,7 @@ pub(crate) fn vector(view: &View<'_>, vector: &ringside_core::VersionVector) -> 
 pub(crate) fn no_fallback(view: &View<'_>, get: &Op) -> Option<String> {
     let silent = text::few(view, &ringside_sim::warnings::unsuspected(view.recording, get)?);
     Some(format!(
-        "{} asked no fallback for {silent}, which it did not suspect.",
+        "{} still believed {silent} to be up, and so asked no fallback.",
         view.name(get.coordinator?.0)
     ))
 }

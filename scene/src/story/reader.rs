@@ -6,6 +6,7 @@ use crate::facts::movement::keys_in;
 use crate::facts::news::only_gossip;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Change, Kind, Message, NodeId, Note, RequestId, Span, Time, Wake};
+use ringside_sim::trace::HintFact;
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
 use std::collections::BTreeSet;
 
@@ -33,6 +34,8 @@ pub(super) struct Reader {
     silent: Option<(NodeId, BTreeSet<NodeId>)>,
     /// Whether a suspicion has been narrated since the last fault.
     suspected: bool,
+    /// Whether the visitor's last action was a recovery with hints still to be handed off.
+    awaits_handoff: bool,
     /// The membership change in progress, with the epoch that it leads to.
     change: Option<(Subject, u32)>,
     /// When a workload last sent a request.
@@ -53,6 +56,7 @@ impl Reader {
             running: setup.founding().collect(),
             silent: None,
             suspected: false,
+            awaits_handoff: false,
             change: None,
             loaded: None,
             violation: None,
@@ -86,6 +90,8 @@ impl Reader {
             say = step.filter(|step| {
                 self.scripted && steps.get(*step as usize).is_some_and(|step| step.say.is_some())
             });
+            let recovers = step.is_none() && matches!(act, Act::Restart(_) | Act::Heal);
+            self.awaits_handoff = recovers && holds_hints(trace, self.position);
             let times_race = matches!(act, Act::Link(_) | Act::Heal)
                 && Performed::race_until(recording, self.position).is_some();
             let subject = if times_race { None } else { self.action(trace, event, act, *request) };
@@ -101,6 +107,7 @@ impl Reader {
                 .filter(|subject| !self.distracts(recording, *subject))
         };
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
+        self.awaits_handoff &= !matches!(subject, Subject::Handoff(_));
         let spreads = subject == Subject::Cluster
             && matches!(event.what, What::Act { act: Act::Join(_), step: None, .. });
         let watches =
@@ -323,11 +330,12 @@ impl Reader {
         Some(Subject::Suspicion(*node))
     }
 
-    /// Whether a subject is the silence of a node during the experiment that adds another, which is about what moves.
+    /// Whether a subject is the silence of a node while the visitor waits for something else: a handoff, or what moves to a
+    /// node that was added.
     fn distracts(&self, recording: &Recording, subject: Subject) -> bool {
         let adds = |latest: Performed| latest.kind == Experiment::AddNode && self.position <= latest.ends;
         matches!(subject, Subject::Suspicion(_))
-            && Performed::latest(recording, self.position).is_some_and(adds)
+            && (self.awaits_handoff || Performed::latest(recording, self.position).is_some_and(adds))
     }
 
     fn is_lull(&self, trace: &Trace, event: &Event) -> bool {
@@ -337,6 +345,20 @@ impl Reader {
 
 fn sent(trace: &Trace, event: &Event, kind: Kind) -> impl Iterator<Item = MessageId> {
     event.sent.iter().copied().filter(move |id| trace.message(*id).envelope.message.kind() == kind)
+}
+
+/// Whether any node holds a hint at a position.
+fn holds_hints(trace: &Trace, position: u64) -> bool {
+    let mut held = BTreeSet::new();
+    for record in trace.hints.iter().take_while(|record| record.position <= position) {
+        let hint = (record.holder, record.owner, &record.key);
+        if matches!(record.fact, HintFact::Stored { .. } | HintFact::Returned) {
+            held.insert(hint);
+        } else {
+            held.remove(&hint);
+        }
+    }
+    !held.is_empty()
 }
 
 /// Whether an event answers the key lists of an exchange without sending any version. A beat there would repeat the lowest level.

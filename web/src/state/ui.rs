@@ -131,11 +131,16 @@ pub(crate) enum UiAction {
     Key(String),
     /// A value was typed.
     Value(String),
+    /// The value has been put. Unless the visitor typed it, the form suggests another.
+    SuggestValue,
     /// A scenario was opened. Selections of the old one are void.
     Opened,
     /// The run has other nodes or requests now, so selections of the old ones are void.
     NewRun,
 }
+
+/// The values that the form suggests, one put after another. If two puts had the same value, it would be both stale and current.
+const SUGGESTED_VALUES: [&str; 6] = ["honey", "rice", "salt", "oats", "figs", "nuts"];
 
 impl Default for Ui {
     fn default() -> Self {
@@ -157,7 +162,7 @@ impl Default for Ui {
             theme: ThemeChoice::default(),
             hues: Hues::default(),
             unit: Unit::default(),
-            value: "honey".to_owned(),
+            value: SUGGESTED_VALUES[0].to_owned(),
             letters: true,
         }
     }
@@ -229,6 +234,11 @@ impl Reducible for Ui {
                 next.selection.key = fits.then(|| Key::new(meant));
             }
             UiAction::Value(value) => next.value = value,
+            UiAction::SuggestValue => {
+                if let Some(at) = SUGGESTED_VALUES.iter().position(|value| *value == next.value) {
+                    SUGGESTED_VALUES[(at + 1) % SUGGESTED_VALUES.len()].clone_into(&mut next.value);
+                }
+            }
             UiAction::Opened => {
                 next.selection = Selection::default();
                 next.panel = None;
@@ -251,6 +261,12 @@ mod tests {
 
     fn after(actions: impl IntoIterator<Item = UiAction>) -> Rc<Ui> {
         actions.into_iter().fold(Rc::new(Ui::default()), Reducible::reduce)
+    }
+
+    #[test]
+    fn a_suggested_value_changes_after_its_put_and_a_typed_one_stays() {
+        assert_eq!(after([UiAction::SuggestValue]).value, "rice");
+        assert_eq!(after([UiAction::Value("jam".to_owned()), UiAction::SuggestValue]).value, "jam");
     }
 
     #[test]

@@ -96,9 +96,14 @@ pub(super) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<Node
     let mut roles = BTreeMap::<NodeId, Role>::new();
     let Some(request) = staging.request else { return roles };
     // The request's own fallbacks come last, and so replace those of the write before it.
-    for tally in staging.requests(view).filter_map(|op| Tally::of(view, op)) {
-        for fallback in tally.fallbacks {
-            roles.entry(fallback.node).or_default().fallback = Some(fallback);
+    for op in staging.requests(view) {
+        let has_hint =
+            |node: NodeId| view.snapshot.nodes[node.index()].hints.of_key(&op.key).next().is_some();
+        for fallback in Tally::of(view, op).into_iter().flat_map(|tally| tally.fallbacks) {
+            // A fallback of the earlier write that did not count, and has handed its hint on, has no part in the get.
+            if op.request == request.request || fallback.counts || has_hint(fallback.node) {
+                roles.entry(fallback.node).or_default().fallback = Some(fallback);
+            }
         }
     }
     // The node that a client asks is known to coordinate from the first step on.

@@ -206,7 +206,6 @@ mod tests {
             assert_data_is_free(&session, node);
             session.handle(Action::Ask(Request::put("cart", "honey"))).unwrap();
             assert_data_is_free(&session, node);
-            // Hints are stored only after the put has its answer.
             for _ in 0..4 {
                 session.handle(Seek::Forward(None)).unwrap();
                 assert_data_is_free(&session, node);

@@ -76,8 +76,13 @@ pub(crate) fn sentence(why: &str) -> String {
     format!("{}.", ringside_scene::text::capital(why))
 }
 
+/// The put that is about to be sent. In the playground, this uses up a suggested value.
 fn put(page: &Page) -> Request {
-    Request::put(&page.key(), &page.ui.value)
+    let request = Request::put(&page.key(), &page.ui.value);
+    if page.mode() == Mode::Playground && request.check().is_ok() {
+        page.dispatch(UiAction::SuggestValue);
+    }
+    request
 }
 
 fn get(page: &Page) -> Request {
