@@ -14,13 +14,13 @@ fn a_put_leaves_a_hint_for_a_crashed_replica_and_its_restart_delivers_it() {
     page.button("Put").click();
     page.status().wait_text("The put succeeded. D stores it as a hint for C.");
     let ring = visit.picture("Ring").text();
-    assert!(ring.contains("hint for C") && ring.contains("C holds eggs"), "{ring}");
+    assert!(ring.contains("D keeps jam for C") && ring.contains("C holds eggs"), "{ring}");
 
     visit.select_node("C", "down");
     page.button("Restart C").click();
     page.status().wait_text("D replayed its hint to C. C now has the write it missed.");
     let ring = visit.picture("Ring").text();
-    assert!(ring.contains("C holds jam") && !ring.contains("hint for"), "{ring}");
+    assert!(ring.contains("C holds jam") && !ring.contains("keeps jam"), "{ring}");
 
     page.slider("R").set_value("1");
     page.status().wait_text("No get has been made since C crashed.");

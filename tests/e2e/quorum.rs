@@ -69,7 +69,7 @@ fn every_way_back_leads_from_the_worst_case_to_the_run() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_link_has_the_worst_case_and_embeds_and_pictures_name_the_quorum_view() {
+fn a_link_an_embed_and_a_picture_have_the_worst_case() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.slider("R").set_value("1");
@@ -77,13 +77,13 @@ fn a_link_has_the_worst_case_and_embeds_and_pictures_name_the_quorum_view() {
     visit.picture("What if");
     page.button("Embed").click();
     let embed = page.get("dialog", "Embed");
-    embed.get("combobox", "View").wait_chosen("Quorum");
+    embed.get("combobox", "View").wait_chosen("What if");
     page.press(keys::ESCAPE);
     embed.wait_gone();
     page.button("More").click();
     page.button("Save picture").click();
     let picture = page.get("dialog", "Save picture");
-    picture.get("combobox", "View").wait_chosen("Quorum");
+    picture.get("combobox", "View").wait_chosen("What if");
     page.press(keys::ESCAPE);
     picture.wait_gone();
 

@@ -18,8 +18,9 @@ fn a_reader_crashes_a_node_raises_w_and_sees_the_put_fail() {
     page.button("Node B, up").click();
     page.button("Node B, down").wait();
     page.slider("W").set_value("3");
-    host.wait_text(0, "setting", "W 3");
+    host.wait_text(0, "words", "What if");
     page.button("Put").click();
+    host.wait_text(0, "setting", "W 3");
     host.wait_pause(0);
     assert_eq!(host.value("players[0].ops()")[0]["error"], "timed out: 2 of 3 acks");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());

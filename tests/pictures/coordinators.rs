@@ -56,7 +56,7 @@ pub(crate) const RULES: &[Rule] = &[
         )
     }),
     ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
-    ("{} still believed {} to be up, and so asked no fallback.", |s, said| {
+    ("{} still believed {} to be up, and only a put turns to fallbacks while it waits.", |s, said| {
         let get = s.op?;
         let (coordinator, since) = get.coordinator?;
         let then = s.reading.run.snapshot(since);

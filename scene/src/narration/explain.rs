@@ -94,7 +94,7 @@ pub fn freshness(settings: &Settings<'_>) -> String {
     }
 }
 
-/// As [`freshness`], beside a run. A guarantee that was switched on during the run does not cover the puts before that.
+/// As [`freshness`], for quorums that overlap, beside a run. A guarantee that was switched on during the run does not cover the puts before that.
 #[must_use]
 pub fn freshness_in(run: &Recording, snapshot: &Snapshot, settings: &Settings<'_>) -> String {
     let gives = |settings: &Settings<'_>| settings.guarantee(Claim::FreshReads).is_given();
@@ -102,7 +102,7 @@ pub fn freshness_in(run: &Recording, snapshot: &Snapshot, settings: &Settings<'_
     if has_changed && gives(settings) && !gives(&run.settings(snapshot)) {
         return format!("{} Puts under earlier settings are not covered.", freshness(settings));
     }
-    freshness(settings)
+    format!("The quorums overlap. {}", freshness(settings))
 }
 
 /// Whether other nodes can stand in for a key's replicas. If every node is a replica, none is left to do so.

@@ -209,7 +209,7 @@ pub(crate) fn vector(view: &View<'_>, vector: &ringside_core::VersionVector) -> 
 pub(crate) fn no_fallback(view: &View<'_>, get: &Op) -> Option<String> {
     let silent = text::few(view, &ringside_sim::warnings::unsuspected(view.recording, get)?);
     Some(format!(
-        "{} still believed {silent} to be up, and so asked no fallback.",
+        "{} still believed {silent} to be up, and only a put turns to fallbacks while it waits.",
         view.name(get.coordinator?.0)
     ))
 }

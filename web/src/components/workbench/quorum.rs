@@ -39,12 +39,7 @@ pub(crate) fn QuorumControls() -> Html {
         let rule = explain::sum_rule(&settings).unwrap_or_else(|| "W is any".to_owned());
         let meaning = match explain::overlap(&settings) {
             Some(overlap) if shows_worst_case => overlap,
-            Some(_) if !page.compares() => {
-                format!(
-                    "The quorums overlap. {}",
-                    explain::freshness_in(session.recording(), &snapshot, &settings)
-                )
-            }
+            Some(_) if !page.compares() => explain::freshness_in(session.recording(), &snapshot, &settings),
             Some(_) | None => explain::freshness(&settings),
         };
         html! { <><b>{ rule }{ "." }</b>{ " " }{ meaning }</> }
