@@ -46,15 +46,6 @@ pub(crate) const RULES: &[Rule] = &[
                 && s.reading.replicas(&write.key).contains(&to),
         )
     }),
-    ("{} is down, so {} asks {}.", |s, said| {
-        let op = s.op?;
-        let then = s.reading.run.snapshot(op.start_at - 1);
-        Some(
-            !then.nodes[s.node(said[0])?.index()].runs()
-                && op.via == s.node(said[2])?
-                && then.nodes[op.via.index()].runs(),
-        )
-    }),
     ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
     ("{} still believed {} to be up, and only a put turns to fallbacks while it waits.", |s, said| {
         let get = s.op?;

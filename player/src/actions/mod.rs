@@ -77,7 +77,7 @@ impl Session {
     pub(crate) fn carry_out(&mut self, action: Action, continues: bool) -> Result<(), Refusal> {
         match action {
             Action::Ask(request) => {
-                self.add_to_story(&Turn::of_request(&request), |session| session.send(request))?
+                self.add_to_story(&Turn::of_request(&request), |session| session.send(&request))?;
             }
             Action::Act(act) => self.add_to_story(&Turn::of_act(&act), |session| session.try_act(act))?,
             Action::ActAll(acts, label) => {
@@ -117,7 +117,7 @@ impl Session {
             Action::RenameBranch(id, name) => self.rename_branch(id, &name),
             Action::RemoveBranch(id) => self.remove_branch(id),
             Action::ForTask(act) => {
-                self.add_to_story(&Turn::of_act(&act), |session| session.try_act(session.for_task(act)))?
+                self.add_to_story(&Turn::of_act(&act), |session| session.try_act(session.for_task(act)))?;
             }
             Action::SolveTask(number) => self.solve_task(number),
             Action::Tune(tunable, value) => self.tune(tunable, &value).map_err(Refusal::failed)?,

@@ -98,15 +98,15 @@ pub(super) fn checked_key(text: &str) -> Result<Key, Refusal> {
 }
 
 impl Session {
-    pub(super) fn send(&mut self, request: Request) -> Result<(), Refusal> {
+    pub(super) fn send(&mut self, request: &Request) -> Result<(), Refusal> {
         request.check()?;
-        let mut addressed = self.address(&request)?;
+        let mut addressed = self.address(request)?;
         // A second write of a client that is still waiting would be concurrent with its own first.
         while self.is_playground()
             && let Some(answer) = self.answer_awaited_by(&addressed.operation.client)
         {
             self.go_to(answer);
-            addressed = self.address(&request)?;
+            addressed = self.address(request)?;
         }
         self.try_act(Act::Operation(addressed.operation))?;
         if addressed.is_picked {

@@ -79,10 +79,8 @@ fn check_beginning(session: &Session, before: &Before) -> TestCaseResult {
             "a client sends no request while its last is pending"
         );
     }
-    let may_interrupt = match &placed.act {
-        Act::Operation(request) => !request.kind.is_write(),
-        act => matches!(act, Act::Crash(_) | Act::Partition(_)),
-    };
+    let is_get = matches!(&placed.act, Act::Operation(request) if !request.kind.is_write());
+    let may_interrupt = is_get || matches!(placed.act, Act::Crash(_) | Act::Partition(_));
     if before.is_watching || !may_interrupt {
         // The action may change what becomes of a request, so the run before it decides.
         let begun = before.run.trace().requests().iter().filter(|op| op.start_at <= placed.after);

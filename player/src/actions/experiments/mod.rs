@@ -106,7 +106,7 @@ impl Session {
         let recording = match joiner.filter(|_| setup != *self.recording().setup()) {
             Some(joiner) => {
                 let file = self.recording().file().edited(|scenario| scenario.setup = setup);
-                self.run.with_file(with_placed_token(file, joiner))
+                self.run.with_file(with_placed_token(&file, joiner))
             }
             None => self.recording().clone(),
         };
@@ -126,7 +126,7 @@ impl Session {
 }
 
 /// On a ring of placed tokens, gives a new node a whole position too: the middle of the range into which its name hashes.
-fn with_placed_token(file: ScenarioFile, node: NodeId) -> ScenarioFile {
+fn with_placed_token(file: &ScenarioFile, node: NodeId) -> ScenarioFile {
     let options = file.ring_options();
     let name = file.setup().name(node);
     let place = || {
