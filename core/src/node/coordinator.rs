@@ -6,6 +6,7 @@
 
 mod further_reads;
 mod gets;
+mod new_owners;
 mod puts;
 
 use super::disk::Disk;
@@ -174,6 +175,7 @@ impl Coordinator {
             match due {
                 Due::HalfTime => {
                     self.retry_on_fallbacks(turn, disk, request);
+                    self.stand_in_elsewhere(turn, disk, request);
                     self.replace_silent(turn, request);
                 }
                 Due::Timeout => self.on_timeout(turn, disk, request),

@@ -60,7 +60,7 @@ pub enum Admin {
 pub enum Wake {
     /// Half the timeout of a put or delete that this node coordinates or must forward. Fallbacks are then tried for silent replicas.
     /// Under [`ReadFanout::Needed`](crate::ReadFanout::Needed), also half of the time that a get had left; it then asks further
-    /// replicas.
+    /// replicas. It also comes at once when a ring change lets this node coordinate a write that it was about to forward.
     HalfTime(RequestId),
     /// The timeout of a request that this node coordinates or must forward.
     TimeLimit(RequestId),

@@ -9,6 +9,7 @@ pub mod batch;
 pub mod claimant;
 pub mod cluster;
 pub mod coordinator;
+mod declines;
 pub mod disk;
 pub mod failure_detector;
 pub mod forwarded;
@@ -44,6 +45,7 @@ use crate::time::{Now, Time};
 use alloc::sync::Arc;
 use anti_entropy::{AntiEntropy, Ownership};
 use coordinator::Coordinator;
+use declines::Declines;
 use disk::Disk;
 use failure_detector::FailureDetector;
 use gossip::{Exchange, Gossip, View};
@@ -77,6 +79,7 @@ pub struct Node {
     detector: FailureDetector,
     coordinator: Coordinator,
     probes: Probes,
+    declines: Declines,
     handoff: HintedHandoff,
     anti_entropy: AntiEntropy,
     collection: Collection,
@@ -136,6 +139,7 @@ impl Node {
             detector,
             coordinator,
             probes: Probes::default(),
+            declines: Declines::default(),
             handoff,
             anti_entropy,
             collection,
@@ -152,8 +156,10 @@ impl Node {
     /// delivering them, and call [`Node::next_wake`] again.
     pub fn handle(&mut self, now: Now, input: Input, out: &mut Outbox) {
         self.detector.settle(now.mono, out);
-        if let Input::Delivered(Envelope { from, .. }) = &input {
+        let mut gossiper = None;
+        if let Input::Delivered(Envelope { from, message, .. }) = &input {
             self.detector.on_message(now.mono, *from, out);
+            gossiper = matches!(message, Message::Gossip(_)).then_some(*from);
         }
         let before = out.items().len();
         // An admin action on all nodes is a single trace event, which could not attribute a collected key to a node. So skip
@@ -176,6 +182,9 @@ impl Node {
         let turn = &mut Turn { me: actor.node, now, config, ring: membership.ring(), detector, out };
         handoff.settle(turn, disk, *actor);
         self.settle_members(now, out);
+        if !self.declines.is_empty() {
+            self.follow_declines(now, gossiper, out);
+        }
         if alone && self.collection.is_due(now.mono) {
             self.collect(now, out, Collection::settle);
             self.propagate_store_changes(now, out);
@@ -313,10 +322,9 @@ impl Node {
         if epoch > self.membership.plan().epoch() && message.kind() != Kind::Gossip {
             self.request_plan(now, from, epoch, out);
         }
+        let Some(message) = self.on_response(now, (from, epoch), message, out) else { return };
         let Some(message) = self.on_other(now, from, message, out) else { return };
-        let Self {
-            actor, minted, config, disk, membership, detector, coordinator, handoff, transfers, ..
-        } = self;
+        let Self { actor, minted, config, disk, membership, detector, handoff, transfers, .. } = self;
         let me = (*actor, *minted);
         let mut turn = Turn { me: actor.node, now, config, ring: membership.ring(), detector, out };
         // Nothing below changes the member map.
@@ -351,13 +359,6 @@ impl Node {
                 let reply = rebalancing::unless_unserved(Message::ReadReply { request, versions }, why);
                 turn.out.send(actor.node, from, reply);
             }
-            Message::WriteAck { request } => coordinator.on_write_ack(turn, from, request),
-            Message::ReadReply { request, versions } => {
-                if !self.probes.on_reply(&mut turn, from, request) {
-                    coordinator.on_read_reply(turn, disk, me, from, request, versions);
-                }
-            }
-            Message::RepairAck { request } => coordinator.on_repair_ack(turn, disk, from, request),
             Message::Hint { batch, hints } => {
                 let given = hinted_handoff::on_hint(&mut turn, disk, me, from, (batch, hints));
                 Transfers::on_handed_over(&turn, disk, roles.plan, given.iter());
@@ -365,13 +366,12 @@ impl Node {
             Message::HintAck { batch, refused } => {
                 handoff.on_hint_ack(&mut turn, disk, from, batch, &refused);
             }
-            Message::NotServed { request, read, why } => {
-                let kind = if read { Kind::ReadReply } else { Kind::WriteAck };
-                turn.ignore(kind, from, request, rebalancing::as_ignored(why));
-                coordinator.on_declined(&mut turn, from, request);
-            }
             Message::TransferAck { batch } => transfers.on_ack(&mut turn, disk, from, batch),
             Message::Forward { .. }
+            | Message::WriteAck { .. }
+            | Message::ReadReply { .. }
+            | Message::RepairAck { .. }
+            | Message::NotServed { .. }
             | Message::Gossip(_)
             | Message::Merkle { .. }
             | Message::Collect { .. }

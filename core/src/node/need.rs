@@ -19,13 +19,20 @@ pub(super) struct Need {
     parts: SmallVec<[Tally; 2]>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Tally {
     quota: Quota,
-    /// The number of slots that can satisfy the quota.
-    slots: u32,
+    /// The owners of the slots that can satisfy the quota, as the request began.
+    owners: SmallVec<[NodeId; 4]>,
     /// How many answers have counted.
     have: u32,
+}
+
+impl Tally {
+    /// An owner that has left since the request began is in no datacenter of the ring, but its response still counts.
+    fn accepts(&self, ring: &Ring, node: NodeId) -> bool {
+        self.quota.accepts(ring, node) || self.owners.contains(&node)
+    }
 }
 
 impl Need {
@@ -33,8 +40,8 @@ impl Need {
     pub(super) fn new(turn: &Turn<'_>, level: Level, home: Option<u32>, slots: &Slots) -> Self {
         let quotas = level.quotas(turn.ring, turn.config.n, home);
         let part = |quota: Quota| {
-            let slots = slots.owners().filter(|owner| quota.accepts(turn.ring, *owner)).count();
-            Tally { quota, slots: u32::try_from(slots).unwrap_or(u32::MAX), have: 0 }
+            let owners = slots.owners().filter(|owner| quota.accepts(turn.ring, *owner)).collect();
+            Tally { quota, owners, have: 0 }
         };
         Self { parts: quotas.into_iter().map(part).collect() }
     }
@@ -58,12 +65,21 @@ impl Need {
         self.parts.iter().all(|part| part.have >= part.quota.count)
     }
 
+    /// Whether a response of this node would count.
+    pub(super) fn lacks(&self, ring: &Ring, node: NodeId) -> bool {
+        self.parts.iter().any(|part| part.have < part.quota.count && part.accepts(ring, node))
+    }
+
+    /// Whether the responses of two nodes count towards the same quota, or both towards none.
+    pub(super) fn counts_alike(&self, ring: &Ring, one: NodeId, other: NodeId) -> bool {
+        self.parts.iter().all(|part| part.accepts(ring, one) == part.accepts(ring, other))
+    }
+
     /// Records a response. Returns whether it counts, which it does not if no more are needed from its datacenter.
     pub(super) fn take(&mut self, turn: &Turn<'_>, from: NodeId) -> bool {
         let anywhere = turn.config.health.is(Mutant::CountsRemoteAcks);
-        let open = |part: &&mut Tally| {
-            part.have < part.quota.count && (anywhere || part.quota.accepts(turn.ring, from))
-        };
+        let open =
+            |part: &&mut Tally| part.have < part.quota.count && (anywhere || part.accepts(turn.ring, from));
         let part = self.parts.iter_mut().find(open);
         part.map(|part| part.have += 1).is_some()
     }
@@ -87,9 +103,10 @@ impl Need {
         ring: &Ring,
         holders: impl Fn(&dyn Fn(NodeId) -> bool) -> u32,
     ) -> (u32, u32) {
-        let parts = self.parts.iter().map(|Tally { quota, slots, .. }| {
+        let parts = self.parts.iter().map(|part| {
+            let (quota, slots) = (part.quota, u32::try_from(part.owners.len()).unwrap_or(u32::MAX));
             let need = if ring.reads_only_needed() { quota.count } else { slots + 1 - quota.count };
-            (need.min(holders(&|node| quota.accepts(ring, node))), need)
+            (need.min(holders(&|node| part.accepts(ring, node))), need)
         });
         parts.fold((0, 0), |sum, part| (sum.0 + part.0, sum.1 + part.1))
     }

@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 /// host knows both.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// This node starts coordinating a request.
+    /// This node starts coordinating a request. The note is repeated if a new owner takes the place of one that has declined.
     Coordinates {
         /// The request.
         request: RequestId,

@@ -111,15 +111,20 @@ impl Pending {
             Credit::Counts if self.answered || self.counted_enough() => {
                 turn.out.note(Note::CountedLate { request, from });
             }
-            Credit::Counts if self.need.take(turn, from) => {
-                self.counted.push(from);
-                turn.out.note(Note::Counted { request, from, have: self.need.have(), need: self.need() });
-            }
-            // The level needs no more responses from its datacenter.
-            Credit::Counts => turn.out.note(Note::NotCounted { request, from, owner: from }),
+            Credit::Counts => self.credit(turn, request, from),
         }
         self.heard.push(from);
         true
+    }
+
+    /// Counts the response that has filled a slot, unless the level needs no more from its datacenter.
+    pub(super) fn credit(&mut self, turn: &mut Turn<'_>, request: RequestId, from: NodeId) {
+        if self.need.take(turn, from) {
+            self.counted.push(from);
+            turn.out.note(Note::Counted { request, from, have: self.need.have(), need: self.need() });
+        } else {
+            turn.out.note(Note::NotCounted { request, from, owner: from });
+        }
     }
 
     pub(super) fn counted_enough(&self) -> bool {

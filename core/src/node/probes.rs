@@ -2,7 +2,8 @@
 //!
 //! A forward cannot be retried: if the first had arrived, the write would get two dots. So the node that was asked first sends
 //! the replicas a *probe*, an ordinary read whose result it ignores, and forwards the write to the first that replies. After
-//! half the timeout it turns to the fallbacks that would count. At the timeout the write fails, and is stored nowhere.
+//! half the timeout it turns to the fallbacks that would count. At the timeout the write fails, and is stored nowhere. If a
+//! replica [declines](super::declines), the replicas of the new ring are probed.
 //!
 //! Invariant: a write leaves here once.
 
@@ -48,6 +49,11 @@ impl Probes {
         self.waiting.values().map(|waiting| &waiting.request)
     }
 
+    /// The write of this id, if it is waiting here.
+    pub(super) fn request(&self, request: RequestId) -> Option<&Request> {
+        self.waiting.get(&request).map(|waiting| &waiting.request)
+    }
+
     pub(super) fn next_wake(&self) -> Option<(Time, Wake)> {
         let &(at, request) = self.wakes.first()?;
         let is_last = self.waiting.get(&request)?.fallbacks.is_empty();
@@ -66,10 +72,25 @@ impl Probes {
         });
     }
 
+    /// Probes the candidates of another ring. The write keeps its timeout.
+    pub(super) fn probe_again(&mut self, turn: &mut Turn<'_>, request: RequestId, candidates: Candidates) {
+        let Some(mut waiting) = self.take(request) else { return };
+        probe(turn, &waiting.request, &candidates.first);
+        // If half the timeout has passed, these are due at once.
+        waiting.half_time = waiting.half_time.max(turn.now.mono);
+        waiting.fallbacks = candidates.fallbacks;
+        self.wait(waiting);
+    }
+
+    /// Sets the timer of a write that this node can now coordinate itself to the present, so that [`Self::on_woke`] returns it.
+    pub(super) fn coordinate_next(&mut self, turn: &Turn<'_>, request: RequestId) {
+        let Some(waiting) = self.take(request) else { return };
+        self.wait(Waiting { fallbacks: Vec::from([turn.me]), half_time: turn.now.mono, ..waiting });
+    }
+
     /// Forwards a write to a node that has replied. Returns false if no such write waits here.
     pub(super) fn on_reply(&mut self, turn: &mut Turn<'_>, from: NodeId, request: RequestId) -> bool {
-        let Some(waiting) = self.waiting.remove(&request) else { return false };
-        self.wakes.remove(&(waiting.due(), request));
+        let Some(waiting) = self.take(request) else { return false };
         forward(turn, waiting.request, from);
         true
     }
@@ -93,6 +114,12 @@ impl Probes {
             }
         }
         None
+    }
+
+    fn take(&mut self, request: RequestId) -> Option<Waiting> {
+        let waiting = self.waiting.remove(&request)?;
+        self.wakes.remove(&(waiting.due(), request));
+        Some(waiting)
     }
 
     fn wait(&mut self, waiting: Waiting) {

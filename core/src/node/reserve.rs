@@ -7,7 +7,7 @@
 
 use super::Turn;
 use super::need::Need;
-use super::sloppy_quorum::{Candidate, Slots};
+use super::sloppy_quorum::{Candidate, Refill, Slots};
 use crate::id::NodeId;
 use crate::ring::Ring;
 use alloc::vec::Vec;
@@ -41,6 +41,24 @@ impl Reserve {
     /// Whether no further node can be asked.
     pub(super) const fn is_empty(&self) -> bool {
         self.unasked.is_empty()
+    }
+
+    /// Whether a node that was asked may still reply in time.
+    pub(super) const fn is_waiting(&self) -> bool {
+        !self.relied_on.is_empty()
+    }
+
+    /// Adapts the unasked nodes to a slot that has been refilled.
+    pub(super) fn follow(&mut self, refill: &Refill) {
+        self.unasked.retain(|other| ![refill.candidate.node, refill.previous_owner].contains(&other.node));
+        for fallback in self.unasked.iter_mut().filter(|other| other.owner == refill.previous_owner) {
+            fallback.owner = refill.candidate.owner;
+        }
+    }
+
+    /// Makes this the next node to ask.
+    pub(super) fn put_first(&mut self, candidate: Candidate) {
+        self.unasked.insert(0, candidate);
     }
 
     /// Stops relying on the nodes asked so far. Their replies still count if they arrive.

@@ -6,17 +6,24 @@
 //! - Under [`Quorum::Strict`], only responses from the preference list count. With hinted handoff, a fallback still stores the
 //!   write for an owner that is believed down, but its acknowledgement counts only at [`Level::Any`].
 //! - A fallback is in its owner's datacenter. If none is available there, a node elsewhere stores the hint. If there is no
-//!   spare node at all, the coordinator stores it. Neither counts as an acknowledgement.
+//!   spare node at all, the coordinator stores it. Neither counts as an acknowledgement. Until half the timeout has passed,
+//!   such a hint takes no spare node that the level may still need as a fallback in that node's own datacenter.
 //! - Under [`HintHolder::Coordinator`](crate::HintHolder::Coordinator), a strict quorum asks no fallback. At [`Level::Any`], the
 //!   coordinator itself stands in for an owner, in whichever datacenter.
 //! - An owner that is avoided but believed up is asked only if the request would otherwise be refused, or is a strict write
 //!   whose coordinator holds the hints.
 //!
-//! Invariants: a node is asked for at most one slot, and a slot counts once, whether its owner or a fallback responds first.
+//! Invariants: a node is asked for at most one slot at a time, and a slot counts once, whether its owner or a fallback responds
+//! first.
+
+mod reassigning;
+
+pub(super) use reassigning::Refill;
 
 use super::Turn;
 use super::note::Note;
 use super::outbox::Ask;
+use crate::config::level::Quota;
 use crate::config::{Level, PendingAcks, Quorum};
 use crate::id::{Key, NodeId, RequestId};
 use crate::mutant::Mutant;
@@ -78,17 +85,18 @@ pub(super) enum Credit {
 }
 
 impl Slots {
-    /// The slots of a request for `key`, according to the failure detector's current state.
-    pub(super) fn new(turn: &Turn<'_>, key: &Key, ask: &Ask) -> Self {
+    /// The slots of a request for `key`, according to the failure detector's current state. Its coordinator is in the datacenter
+    /// `home`.
+    pub(super) fn new(turn: &Turn<'_>, key: &Key, ask: &Ask, home: Option<u32>) -> Self {
+        let level = ask.level_in(turn.config);
         let hinted = ask.is_write() && turn.config.hinted_handoff;
-        let any = hinted && ask.level_in(turn.config) == Level::Any;
+        let any = hinted && level == Level::Any;
         let sloppy = turn.config.quorum == Quorum::Sloppy || any;
         let slot = |owner| {
             let asked = if turn.answers(owner) { Vec::from([owner]) } else { Vec::new() };
             Slot { owner, asked, heard: Vec::new(), counted: None }
         };
-        let walk = turn.ring.walk(turn.ring.position(key)).map(|token| token.node);
-        let slots: Vec<Slot> = walk.take(turn.ring.replicas(turn.config.n) as usize).map(slot).collect();
+        let slots: Vec<Slot> = preference_list(turn, key).map(slot).collect();
         let broken = turn.config.health.is(Mutant::CountsPendingOwners);
         let extra_counts = broken || turn.config.pending_acks == PendingAcks::Count;
         let own_hint_counts = any && turn.ring.coordinator_holds_hints();
@@ -102,7 +110,14 @@ impl Slots {
             extra_counts,
         };
         if (sloppy || hinted) && turn.asks_fallbacks() {
-            slots.fill(turn, key, hinted, |slot| slot.asked.is_empty());
+            let may_be_needed = |node| {
+                let counts = |quota: &Quota| quota.accepts(turn.ring, node);
+                sloppy
+                    && !own_hint_counts
+                    && turn.ring.has_copies(turn.ring.centre(node))
+                    && level.quotas(turn.ring, turn.config.n, home).iter().any(counts)
+            };
+            slots.fill(turn, key, |node| hinted && !may_be_needed(node), |slot| slot.asked.is_empty());
         }
         if own_hint_counts
             && !slots.is_asked(turn.me)
@@ -125,25 +140,24 @@ impl Slots {
         all
     }
 
-    /// Assigns each selected slot the next free fallback in its owner's datacenter. If hints are stored, a second pass gives
-    /// the remaining slots a node elsewhere; that way a failed datacenter cannot take fallbacks that another one needs. Returns
-    /// pairs of fallback and owner.
+    /// Assigns each selected slot the next free fallback in its owner's datacenter. A second pass gives the remaining slots a
+    /// node elsewhere, among those that `may_be_far`; that way a failed datacenter cannot take fallbacks that another one needs.
+    /// Returns pairs of fallback and owner.
     fn fill(
         &mut self,
         turn: &Turn<'_>,
         key: &Key,
-        hinted: bool,
+        may_be_far: impl Fn(NodeId) -> bool,
         which: impl Fn(&Slot) -> bool,
     ) -> Vec<(NodeId, NodeId)> {
         let mut filled = Vec::new();
         let mut empty: Vec<usize> = (0..self.slots.len()).filter(|at| which(&self.slots[*at])).collect();
         for anywhere in [false, true] {
-            if anywhere && !hinted {
-                break;
-            }
             empty.retain(|at| {
                 let owner = self.slots[*at].owner;
-                let Some(fallback) = self.free_fallback(turn, key, owner, anywhere) else { return true };
+                let is_near = |node| turn.ring.centre(node) == turn.ring.centre(owner);
+                let suits = |node: &NodeId| if anywhere { may_be_far(*node) } else { is_near(*node) };
+                let Some(fallback) = self.spare_nodes(turn, key).find(suits) else { return true };
                 if anywhere && !(self.own_hint_counts && fallback == turn.me) {
                     self.far.push(fallback);
                 }
@@ -155,11 +169,10 @@ impl Slots {
         filled
     }
 
-    /// The first responsive node beyond the preference list that is not yet involved in this request.
-    fn free_fallback(&self, turn: &Turn<'_>, key: &Key, owner: NodeId, anywhere: bool) -> Option<NodeId> {
-        let near = |node: &NodeId| anywhere || turn.ring.centre(*node) == turn.ring.centre(owner);
+    /// The responsive nodes beyond the preference list that are not yet involved in this request, in walk order.
+    fn spare_nodes(&self, turn: &Turn<'_>, key: &Key) -> impl Iterator<Item = NodeId> {
         let beyond = turn.ring.walk(turn.ring.position(key)).map(|token| token.node).skip(self.slots.len());
-        beyond.filter(near).find(|node| turn.answers(*node) && !self.involves(*node))
+        beyond.filter(|node| turn.answers(*node) && !self.involves(*node))
     }
 
     /// Adds the key's pending owners. They also get the write, if they are believed up and have no slot.
@@ -174,9 +187,10 @@ impl Slots {
     }
 
     /// Makes this node the fallback of an owner that is believed up but silent, if its response would then count. Returns that
-    /// owner.
+    /// owner. A node that is off the ring is no fallback.
     pub(super) fn stand_in(&mut self, turn: &Turn<'_>) -> Option<NodeId> {
-        if !self.sloppy || self.is_asked(turn.me) {
+        let would_count = self.own_hint_counts || (self.sloppy && turn.ring.members().contains(&turn.me));
+        if !would_count || self.is_asked(turn.me) {
             return None;
         }
         let is_near = |slot: &&mut Slot| {
@@ -198,7 +212,7 @@ impl Slots {
         if self.own_hint_counts {
             return Vec::from([turn.me]);
         }
-        self.fill(turn, key, false, |slot| slot.asked.iter().all(|node| *node == slot.owner));
+        self.fill(turn, key, |_| false, |slot| slot.asked.iter().all(|node| *node == slot.owner));
         self.coordinators().filter(|node| !self.owns(*node)).collect()
     }
 
@@ -361,7 +375,7 @@ impl Slots {
     ) -> Vec<(NodeId, NodeId)> {
         let hinted = self.hinted_here.clone();
         let handed =
-            self.fill(turn, key, true, |slot| slot.heard.is_empty() && !hinted.contains(&slot.owner));
+            self.fill(turn, key, |_| true, |slot| slot.heard.is_empty() && !hinted.contains(&slot.owner));
         for (fallback, owner) in &handed {
             self.note_fallback(turn, request, *fallback, *owner);
         }
@@ -381,7 +395,7 @@ impl Slots {
         let left_to_fallbacks = |slot: &Slot| {
             turn.config.quorum == Quorum::Sloppy
                 && slot.asked.iter().any(|node| *node != slot.owner)
-                && self.free_fallback(turn, key, slot.owner, true).is_some()
+                && self.spare_nodes(turn, key).next().is_some()
         };
         let silent = self.slots.iter().filter(|slot| slot.heard.is_empty() && !left_to_fallbacks(slot));
         silent.map(|slot| slot.owner).filter(|owner| !self.hinted_here.contains(owner)).collect()
@@ -402,4 +416,10 @@ impl Slots {
     fn would_count(&self, slot: &Slot, node: NodeId) -> bool {
         node == slot.owner || (self.sloppy && !self.far.contains(&node))
     }
+}
+
+/// The owners of a key on the ring that this node knows.
+fn preference_list(turn: &Turn<'_>, key: &Key) -> impl Iterator<Item = NodeId> {
+    let walk = turn.ring.walk(turn.ring.position(key)).map(|token| token.node);
+    walk.take(turn.ring.replicas(turn.config.n) as usize)
 }

@@ -25,7 +25,7 @@ impl Coordinator {
             pending.slots.ask(turn, request, *candidate);
             turn.out.send(turn.me, candidate.node, Message::Read { request, key: pending.key.clone() });
         }
-        if pending.half_time.is_none() && !drawn.is_empty() && !reserve.is_empty() {
+        if pending.half_time.is_none() && reserve.is_waiting() && !reserve.is_empty() {
             let half_time = turn.now.mono + Span::from_micros(time_left.as_micros() / 2);
             pending.half_time = Some(half_time);
             self.wakes.insert((half_time, request, Due::HalfTime));

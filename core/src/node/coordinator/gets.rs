@@ -60,7 +60,7 @@ impl Coordinator {
         }
     }
 
-    fn get_answer(
+    pub(super) fn get_answer(
         &mut self,
         turn: &mut Turn<'_>,
         disk: &mut Disk,

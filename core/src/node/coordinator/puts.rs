@@ -87,21 +87,36 @@ impl Coordinator {
         versions
     }
 
-    pub(in crate::node) fn on_write_ack(&mut self, mut turn: Turn<'_>, from: NodeId, request: RequestId) {
+    pub(in crate::node) fn on_write_ack(
+        &mut self,
+        mut turn: Turn<'_>,
+        disk: &mut Disk,
+        from: NodeId,
+        request: RequestId,
+    ) {
         match self.pending.get(&request).map(Arc::as_ref) {
             None => turn.ignore(Kind::WriteAck, from, request, Ignored::NoSuchRequest),
-            Some(Pending { work: Work::Put(_), .. }) => self.put_answer(&mut turn, request, from),
+            Some(Pending { work: Work::Put(_), .. }) => {
+                self.put_answer(&mut turn, request, from);
+                self.stand_in_elsewhere(&mut turn, disk, request);
+            }
             Some(Pending { work: Work::Get(_), .. }) => {
                 turn.ignore(Kind::WriteAck, from, request, Ignored::NotAwaited);
             }
         }
     }
 
-    fn put_answer(&mut self, turn: &mut Turn<'_>, request: RequestId, from: NodeId) {
+    pub(super) fn put_answer(&mut self, turn: &mut Turn<'_>, request: RequestId, from: NodeId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         if !pending.count(turn, request, from) {
             return turn.ignore(Kind::WriteAck, from, request, Ignored::NotAwaited);
         }
+        self.settle_put(turn, request);
+    }
+
+    /// Responds to a put once enough acks have counted, and closes it once no further ack is needed.
+    fn settle_put(&mut self, turn: &mut Turn<'_>, request: RequestId) {
+        let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
         if let Work::Put(versions) = &pending.work
             && !pending.answered
             && pending.counted_enough()
@@ -132,6 +147,27 @@ impl Coordinator {
         }
         if has_stored {
             self.put_answer(turn, request, turn.me);
+        }
+    }
+
+    /// If this node stands in for an owner that has acknowledged after all, the two share a slot, and count once. So from half the
+    /// timeout on, it stores a hint for an owner that is still silent, and counts there.
+    pub(super) fn stand_in_elsewhere(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
+        let is_overdue = |pending: &&mut Arc<Pending>| {
+            !pending.answered && pending.half_time.is_some_and(|at| at <= turn.now.mono)
+        };
+        let Some(pending) = self.pending.get_mut(&request).filter(is_overdue).map(Arc::make_mut) else {
+            return;
+        };
+        if let Work::Put(versions) = &pending.work
+            && let Some(relief) = pending.slots.relief(turn.me)
+            && pending.need.lacks(turn.ring, relief)
+            && let Some(owner) = pending.slots.move_stand_in(turn, relief)
+        {
+            pending.slots.note_fallback(turn, request, turn.me, owner);
+            disk.hints.keep(turn, Some(request), owner, &pending.key, versions);
+            pending.credit(turn, request, relief);
+            self.settle_put(turn, request);
         }
     }
 

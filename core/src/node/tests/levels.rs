@@ -126,9 +126,9 @@ fn a_request_stays_in_its_datacenter_if_it_can_and_at_a_local_level_always() {
 #[test]
 fn a_fallback_counts_only_in_the_datacenter_of_its_owner() {
     let mut bench = bench(&Config { quorum: Quorum::Sloppy, hinted_handoff: true, ..watchful() });
-    let (east, west, spare) = (bench.owners(EAST), bench.owners(WEST), bench.other(WEST));
-    bench.silence(east[0], &[west[0], west[1]]);
-    bench.ask(east[0], 1, put("milk", None).at(Level::EachQuorum));
+    let (west, spare) = (bench.owners(WEST), bench.other(WEST));
+    bench.silence(west[2], &[west[0], west[1]]);
+    bench.ask(west[2], 1, put("milk", None).at(Level::LocalQuorum));
     let hinted = |envelope: &Envelope| {
         if let Message::Write { hint_for, .. } = envelope.message {
             Some((envelope.to, hint_for?))
@@ -149,6 +149,11 @@ fn a_fallback_counts_only_in_the_datacenter_of_its_owner() {
         )
     };
     assert_eq!((counts(near), counts(far)), (1, 0), "a hint elsewhere is no answer from the west");
+
+    bench.wire.clear();
+    bench.ask(west[2], 2, put("eggs", None).at(Level::EachQuorum));
+    let hints: Vec<(NodeId, NodeId)> = bench.wire.iter().filter_map(hinted).collect();
+    assert_eq!(hints, [(near, bench.list[west[0]])], "this level may still need the spare node of the east");
 }
 
 #[test]
