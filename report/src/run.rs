@@ -289,9 +289,16 @@ impl Report {
         self.expect.iter().all(|expected| expected.holds)
     }
 
-    /// The properties that are violated although neither the settings nor a fault explain that, whatever the scenario expects.
+    /// The properties that are violated although neither the settings nor a fault explain that, or although they are guaranteed
+    /// and none of their exceptions has occurred. What the scenario expects does not matter.
     pub fn violated_guarantees(&self) -> impl Iterator<Item = &Claimed> {
-        self.claims.iter().filter(|property| property.owed && property.verdict == Verdict::Broken.name())
+        let is_intact = |claim: &str| {
+            self.properties
+                .iter()
+                .any(|property| property.checked.claim == claim && property.guarantee.is_intact())
+        };
+        let violated = self.claims.iter().filter(|property| property.verdict == Verdict::Broken.name());
+        violated.filter(move |property| property.owed || is_intact(property.claim))
     }
 
     /// The JSON text, on several lines.

@@ -21,6 +21,7 @@ pub use twin::{Telling, Twin, TwinError};
 
 use self::room::Room;
 use crate::act::{Act, Operation};
+use crate::check::Diagnoses;
 use crate::labels::Labels;
 use crate::lesson::Lesson;
 use crate::scenario::{Scenario, ScenarioFile};
@@ -97,9 +98,14 @@ pub struct Recording {
     /// The world after the last event of `trace`.
     head: World,
     finished: bool,
+    diagnoses: Diagnoses,
 }
 
 impl Recording {
+    pub(crate) const fn diagnoses(&self) -> &Diagnoses {
+        &self.diagnoses
+    }
+
     /// A run in which nothing has happened yet.
     #[must_use]
     pub fn new(scenario: Scenario) -> Self {
@@ -137,6 +143,7 @@ impl Recording {
             room: Room::default(),
             head,
             finished: false,
+            diagnoses: Diagnoses::default(),
         }
     }
 

@@ -294,6 +294,11 @@ pub(crate) fn is_evicted(plan: &Plan, node: NodeId) -> bool {
     last.is_some_and(|change| change.dead().contains(&node))
 }
 
+/// Whether the node has left, or was removed or replaced, and has not been a member since.
+pub(crate) fn is_former_member(plan: &Plan, node: NodeId) -> bool {
+    !plan.has(node) && plan.log().iter().any(|change| change.concerns(node) || change.dead().contains(&node))
+}
+
 /// A request that a node coordinates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coordinating {

@@ -16,8 +16,9 @@ pub use op::{Op, OpEnd, OpKind, OpOutcome};
 use crate::act::{Act, Operation};
 use crate::causality::WriteId;
 use crate::setup::Setup;
+use ringside_core::node::message::Unserved;
 use ringside_core::node::outbox::Answer;
-use ringside_core::{Dot, Level, NodeId, Note, RequestId, Time, Version, Wake};
+use ringside_core::{Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
 use std::collections::BTreeMap;
 
 /// One event. The position that it leads to is its index in [`Trace::events`] plus one.
@@ -61,6 +62,20 @@ pub enum What {
     Woke(NodeId, Wake),
     /// A client stopped waiting, after twice the coordinator's timeout.
     GaveUp(RequestId),
+}
+
+/// A node's answer that it does not serve a key, because its ring differs from that of the node that asked.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Decline {
+    pub(crate) from: NodeId,
+    pub(crate) to: NodeId,
+    /// The epoch of the node that declined.
+    pub(crate) epoch: u32,
+    /// Whether it declined a read or a probe, rather than a write.
+    pub(crate) read: bool,
+    pub(crate) why: Unserved,
+    /// The position at which the answer arrived.
+    pub(crate) position: u64,
 }
 
 /// A run so far.
@@ -151,6 +166,41 @@ impl Trace {
             self.events.get(at).map(|event| (*position, event))
         };
         self.acts.iter().filter_map(event)
+    }
+
+    /// The event that leads to a position.
+    pub(crate) fn event(&self, position: u64) -> Option<&Event> {
+        self.events.get(usize::try_from(position.checked_sub(1)?).ok()?)
+    }
+
+    /// The preference list that the coordinator of a request used at a position, or was going to use. It changes if a new owner
+    /// takes the place of one that has declined.
+    #[must_use]
+    pub fn preference(&self, op: &Op, position: u64) -> Option<&[NodeId]> {
+        let listed = |position| {
+            self.event(position)?.notes.iter().rev().find_map(|note| {
+                let Note::Coordinates { request, preference, .. } = note else { return None };
+                (*request == op.request).then_some(preference.as_slice())
+            })
+        };
+        let (_, began) = op.coordinator?;
+        let first_decline = self.declines(op).map(|decline| decline.position).min();
+        let answered = op.end.as_ref().map_or(position, |end| end.position.min(position));
+        let changed = first_decline.and_then(|since| (since.max(began)..=answered).rev().find_map(listed));
+        changed.or_else(|| listed(began))
+    }
+
+    /// The `NotServed` answers to a request that have arrived, in the order of sending.
+    pub(crate) fn declines<'a>(&'a self, op: &'a Op) -> impl Iterator<Item = Decline> + 'a {
+        op.sent.iter().filter_map(|id| {
+            let record = self.message(*id);
+            let Envelope { from, to, epoch, message: Message::NotServed { read, why, .. } } = record.envelope
+            else {
+                return None;
+            };
+            let position = record.fate.filter(|fate| fate.lost.is_none())?.position;
+            Some(Decline { from, to, epoch, read, why, position })
+        })
     }
 
     /// The time of the event that leads to `position`; the start of the run for position 0.

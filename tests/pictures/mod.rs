@@ -50,8 +50,9 @@ const SEEDS: Range<u64> = 0..160;
 /// The moments of a story at which every view is laid out. Its statements are checked at every beat.
 const LAID_OUT: usize = 2;
 
-/// Stories for sentences that generated ones hardly ever have: a datacenter without a quorum, and an ack before a sync.
-const RARE: [&str; 3] = [
+/// Stories for sentences that generated ones hardly ever have: a datacenter without a quorum, an ack before a sync, a forward to
+/// a fallback, and stale reads by a hint, a pending owner and a lower N.
+const RARE: [&str; 7] = [
     "ringside = 1
     cluster = { preset = 'cassandra', datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = 3 }
     step = [{ partition = [['east'], ['west']] }, { put = { key = 'cart', value = 'tea', w = 'each-quorum', via = 'A' } }]",
@@ -62,6 +63,26 @@ const RARE: [&str; 3] = [
     cluster = { nodes = 3, versions = 'lww' }
     step = [{ skew = { node = 'C', by = '10ms' } }, { at = '10ms', put = { key = 'cart', value = 'tea', via = 'C' } },
             { at = '20ms', put = { key = 'cart', value = 'jam', via = 'A' } }]",
+    "ringside = 2
+    cluster = { n = 2, r = 1, w = 1 }
+    ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { cart = 2 } }
+    step = [{ crash = 'A' }, { crash = 'B' }, { put = { key = 'cart', value = 'tea', via = 'E' } }]",
+    "ringside = 2
+    cluster = { preset = 'cassandra', w = 'any', r = 'all' }
+    ring = { tokens = { A = 10, B = 30, C = 50, D = 70 }, keys = { cart = 2 } }
+    step = [{ partition = [['D']] }, { put = { id = 'p', key = 'cart', value = 'tea', via = 'D' } },
+            { after = 'p', get = { key = 'cart', via = 'A' } }]",
+    "ringside = 2
+    cluster = { n = 1, r = 1, w = 1, quorum = 'strict', versions = 'lww', pending_acks = 'count', hinted_handoff = false, gossip = '100ms' }
+    ring = { tokens = { A = 10, B = 50, C = 90 }, keys = { cart = 5 } }
+    step = [{ at = '1ms', hold = { kind = 'transfer' } }, { at = '2ms', leave = 'A' }, { at = '2s', drop = { kind = 'write', to = 'A' } },
+            { at = '2s', put = { key = 'cart', value = 'tea', via = 'C' } }, { at = '2100ms', get = { key = 'cart', via = 'C' } },
+            { at = '3s', release = {} }]",
+    "ringside = 2
+    cluster = { quorum = 'strict', hinted_handoff = false }
+    ring = { tokens = { A = 10, B = 50, C = 90 }, keys = { cart = 5 } }
+    step = [{ drop = { kind = 'write', to = 'A' } }, { put = { key = 'cart', value = 'tea', via = 'B' } },
+            { hold = { kind = 'transfer' } }, { set = { n = 1, r = 1, w = 1 } }, { get = { key = 'cart', via = 'A' } }, { release = {} }]",
 ];
 
 /// With W = 1, its put does not wait for the replicas that are cut off, so its get begins before A avoids them.

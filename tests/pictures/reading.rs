@@ -180,10 +180,10 @@ impl<'a> Reading<'a> {
         self.walk(key).into_iter().map(|(_, node)| node).collect()
     }
 
-    /// The preference list that a request's coordinator used. Preloaded data went to its replicas.
+    /// The preference list that a request's coordinator used last. Preloaded data went to its replicas.
     pub(crate) fn preference(&self, op: &Op) -> Vec<NodeId> {
         let listed =
-            self.run.trace().events.iter().flat_map(|event| &event.notes).find_map(|note| match note {
+            self.run.trace().events.iter().flat_map(|event| &event.notes).rev().find_map(|note| match note {
                 Note::Coordinates { request, preference, .. } if *request == op.request => {
                     Some(preference.clone())
                 }

@@ -138,6 +138,13 @@ const CAUSES: &[Rule] = &[
     ("Stale read: a fallback took the write.", |s, _| {
         stale(s, |write, _| !s.reading.fallbacks(write).is_empty())
     }),
+    ("Stale read: only a hint acked the write.", |s, _| {
+        stale(s, |write, _| s.reading.fallbacks(write) == replies(write))
+    }),
+    ("Stale read: {} acked before it had its range.", |s, said| {
+        let node = s.node(said[0])?;
+        stale(s, |write, _| replies(write).contains(&node) && !s.reading.preference(write).contains(&node))
+    }),
     ("Stale read: a fallback answered the get.", |s, _| {
         stale(s, |_, get| !s.reading.fallbacks(get).is_empty())
     }),

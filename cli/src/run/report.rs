@@ -22,7 +22,7 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     failures(&mut out, checked);
     operations(&mut out, checked, limit);
     for Property { checked: property, guarantee, .. } in &report.properties {
-        if property.verdict == Verdict::Broken.name() && !property.owed {
+        if property.verdict == Verdict::Broken.name() && !property.owed && !guarantee.is_intact() {
             let cause = if guarantee.is_given() { "by an exception" } else { "not guaranteed" };
             line(&mut out, &format!("\n{NOTICE}Violated: {}{NOTICE:#} ({cause})", property.claim));
             sentences(&mut out, &property.why);
@@ -303,6 +303,21 @@ mod tests {
         for guaranteed in [false, true] {
             checked.report.claims[0].owed = guaranteed;
             assert_eq!(reports(&checked).map(|text| text.contains(alarm)), [guaranteed; 2]);
+        }
+    }
+
+    #[test]
+    fn no_exception_is_claimed_unless_one_has_occurred() {
+        let mut checked = passing();
+        checked.report.expect.clear();
+        let at =
+            checked.report.properties.iter().position(|property| property.guarantee.is_intact()).unwrap();
+        for property in [&mut checked.report.claims[at], &mut checked.report.properties[at].checked] {
+            (property.verdict, property.owed) = ("broken", false);
+        }
+        for text in reports(&checked) {
+            assert!(text.starts_with("FAILED") && text.contains("GUARANTEE VIOLATED"), "{text}");
+            assert!(!text.contains("exception"), "{text}");
         }
     }
 

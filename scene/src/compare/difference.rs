@@ -5,7 +5,7 @@ use super::hindsight::untried_fault;
 use super::sides::Side;
 use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
-use crate::facts::cause::{self, Reach, Staleness};
+use crate::facts::cause::{self, Reach};
 use crate::facts::event;
 use crate::facts::timing::TooSoon;
 use crate::narration::narrate::Sentence;
@@ -13,6 +13,7 @@ use crate::narration::{text, wording};
 use crate::story::violation;
 use crate::{Selection, View};
 use ringside_core::{Quorum, Span};
+use ringside_sim::check::Staleness;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Op, OpOutcome, Recording, Versus, What};
@@ -148,8 +149,7 @@ pub(super) fn at_the_end<T>(
 fn overlap_decides(runs: Runs<'_>, gets: [&Op; 2], stale: usize) -> bool {
     let (run, get, fresh) = (runs[stale], gets[stale], 1 - stale);
     let Some(write) = answer::missed(run, get).first().copied() else { return false };
-    let is_disjoint =
-        at_the_end(run, get, |view| Some(matches!(Staleness::of(view, write, get)?, Staleness::NoOverlap)));
+    let is_disjoint = matches!(run.staleness(write, get), Some(Staleness::NoOverlap { .. }));
     let overlaps = at_the_end(runs[fresh], gets[fresh], |view| {
         let (write, get) = (view.trace().op_named(&write.id)?, gets[fresh]);
         let (r, w) = (cause::counted(get).len() as u32, cause::counted(write).len() as u32);
@@ -158,7 +158,7 @@ fn overlap_decides(runs: Runs<'_>, gets: [&Op; 2], stale: usize) -> bool {
                 && !cause::intact_overlap(view, write, get).is_empty(),
         )
     });
-    is_disjoint == Some(true) && overlaps == Some(true)
+    is_disjoint && overlaps == Some(true)
 }
 
 /// Why a strict quorum lacked replicas on side `failed`. `None` unless the other side succeeded through a fallback.

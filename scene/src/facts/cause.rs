@@ -1,95 +1,14 @@
-//! The causes of an answer. Each is given only if the run shows it.
+//! The causes of an answer. Each is given only if the run shows it. That of a stale read is
+//! [`Recording::staleness`](ringside_sim::Recording::staleness), which reports use too.
 
 use super::answer::{reflect, reflects, writers};
-use super::delivery::discards;
 use super::progress::{Answered, Progress, Slot};
 use super::writes::{Defeat, has};
-use super::{before, event, succeeded};
+use super::{before, succeeded};
 use crate::View;
-use ringside_core::{Level, NodeId, Note};
+use ringside_core::{Level, NodeId};
 use ringside_sim::check::lost_disks;
-use ringside_sim::trace::OpKind;
-use ringside_sim::{Act, Event, Op, Snapshot, What};
-
-/// Why a get missed a write.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Staleness<'a> {
-    /// Under last-write-wins, the write lost to this one.
-    Outranked(&'a Op, Defeat),
-    /// A reply had the write, and merging the replies dropped it.
-    Merged,
-    /// The write is a delete. A replica that replied had collected its tombstone, and the get returned the deleted data.
-    Collected,
-    /// This replica acked the write, and its disk was wiped afterwards.
-    Wiped(NodeId),
-    /// This replica acked the write, and replied without it.
-    NotKept(NodeId),
-    /// One slot of the preference list counted for both requests, but this fallback filled it for the write.
-    FallbackWrote(NodeId),
-    /// One slot of the preference list counted for both requests, but this fallback filled it for the get.
-    FallbackRead(NodeId),
-    /// The same replicas were asked, and none counted for both.
-    NoOverlap,
-    /// The get asked a node that was no replica when the write was made.
-    ReplicasChanged,
-}
-
-impl<'a> Staleness<'a> {
-    /// `None` if none of the causes holds.
-    pub(crate) fn of(view: &View<'a>, write: &'a Op, get: &'a Op) -> Option<Self> {
-        let (order, end) = (view.recording.write_order(), get.end.as_ref()?);
-        let kept = discards(view.recording, write).first().and_then(|discard| discard.kept);
-        let mut winners = writers(view.trace(), end).chain(kept);
-        if let Some((winner, defeat)) =
-            winners.find_map(|winner| Some((winner, Defeat::of(&order, write, winner)?)))
-        {
-            return Some(Self::Outranked(winner, defeat));
-        }
-        let read = Progress::of(view, get)?;
-        let replies = || read.slots.iter().filter(|slot| counts(slot));
-        if replies().any(|slot| slot.versions.as_ref().is_some_and(|versions| has(versions, write))) {
-            return Some(Self::Merged);
-        }
-        let is_deleted = |found: &Op| found.kind != OpKind::Delete && order.supersedes(write, found);
-        if write.kind == OpKind::Delete
-            && writers(view.trace(), end).any(is_deleted)
-            && collectors(view, write, end.position).any(|node| counted(get).contains(&node))
-        {
-            return Some(Self::Collected);
-        }
-        let acked = acked_before(view, write, get);
-        let written = Progress::outline(view, write).filter(|_| !write.is_preloaded());
-        let slots = written.as_ref().map_or(&[][..], |written| &written.slots);
-        let is_replica = |node| {
-            if write.is_preloaded() {
-                acked.contains(&node)
-            } else {
-                slots.iter().any(|slot| slot.node == node)
-            }
-        };
-        if let Some(both) =
-            replies().map(Slot::answerer).find(|node| acked.contains(node) && is_replica(*node))
-        {
-            let wipes = |(position, event): (u64, &Event)| {
-                let acked_at = write.end.as_ref().map_or(0, |end| end.position);
-                (acked_at..get.start_at).contains(&position)
-                    && matches!(event.what, What::Act { act: Act::Wipe(node), .. } if node == both)
-            };
-            let is_wiped = counted(write).contains(&both) && view.trace().acts().any(wipes);
-            return Some(if is_wiped { Self::Wiped(both) } else { Self::NotKept(both) });
-        }
-        let fallback = replies().find_map(|reply| {
-            let ack = slots.iter().find(|slot| slot.node == reply.node && counts(slot));
-            let is_shared = ack.is_some() || write.is_preloaded() && is_replica(reply.node);
-            ack.and_then(|ack| ack.fallback)
-                .map(Self::FallbackWrote)
-                .or(reply.fallback.filter(|_| is_shared).map(Self::FallbackRead))
-        });
-        let is_disjoint = replies().all(|reply| !acked.contains(&reply.answerer()));
-        let same = replies().all(|reply| is_replica(reply.node));
-        fallback.or(is_disjoint.then_some(if same { Self::NoOverlap } else { Self::ReplicasChanged }))
-    }
-}
+use ringside_sim::{Op, Snapshot};
 
 /// How a get that is not stale relates to the write that it is compared with.
 #[derive(Clone, Debug)]
@@ -130,18 +49,6 @@ impl<'a> Freshness<'a> {
         let both = intact_overlap(view, write, get);
         (!both.is_empty()).then_some(Self::Overlap(both))
     }
-}
-
-/// The nodes that had collected the tombstone of a delete at a position.
-fn collectors<'v>(view: &'v View<'_>, delete: &'v Op, until: u64) -> impl Iterator<Item = NodeId> + 'v {
-    let collects = |note: &Note| matches!(note, Note::Collected { versions, .. } if has(versions, delete));
-    let events = (delete.start_at..=until).filter_map(|position| event(view.trace(), position));
-    events.filter(move |event| event.notes.iter().any(collects)).filter_map(|event| {
-        if let What::Delivered(id) = event.what {
-            return Some(view.trace().message(id).envelope.to);
-        }
-        if let What::Woke(node, _) = event.what { Some(node) } else { None }
-    })
 }
 
 const fn counts(slot: &Slot) -> bool {

@@ -133,6 +133,15 @@ impl Progress {
         self.slots.iter_mut().find(|slot| slot.node == node || slot.fallbacks.contains(&node))
     }
 
+    /// Takes a fallback out of its slot, since it stands in for another owner now. Returns its answer, if that has counted.
+    fn release(&mut self, fallback: NodeId) -> Option<Answered> {
+        let slot = self.slots.iter_mut().find(|slot| slot.fallbacks.contains(&fallback))?;
+        slot.fallbacks.retain(|other| *other != fallback);
+        slot.fallback.take_if(|answerer| *answerer == fallback)?;
+        matches!(slot.answer, Answered::Counted(..))
+            .then(|| std::mem::replace(&mut slot.answer, Answered::Waiting))
+    }
+
     fn take(&mut self, view: &View<'_>, op: &Op, event: &Event) {
         if let What::Act { act, .. } = &event.what {
             self.crashed |= act.stops() == Some(self.coordinator);
@@ -171,7 +180,11 @@ impl Progress {
                     answer: Answered::Waiting,
                     versions: None,
                 };
-                self.slots = preference.iter().map(slot).collect();
+                // The note is repeated when a new owner takes a slot. The slot keeps its fallbacks, and the others stay as they are.
+                for (slot, owner) in self.slots.iter_mut().zip(preference) {
+                    slot.node = *owner;
+                }
+                self.slots.extend(preference.iter().skip(self.slots.len()).map(slot));
             }
             Note::Counted { request, from, have, .. } if *request == op.request => {
                 if let Some(slot) = self.slot(*from) {
@@ -186,7 +199,9 @@ impl Progress {
                 }
             }
             Note::StandsIn { request, fallback, owner, counts, .. } if *request == op.request => {
+                let moved = self.release(*fallback);
                 if let Some(slot) = self.slot(*owner) {
+                    slot.answer = moved.unwrap_or(slot.answer);
                     slot.fallbacks.push(*fallback);
                     slot.fallback = counts.then_some(*fallback);
                 }

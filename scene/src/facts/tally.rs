@@ -54,10 +54,7 @@ impl Tally {
     /// awaited. `None` for a request that asks no replica.
     pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
         let (coordinator, since) = op.coordinator?;
-        let replicas = event(view.trace(), since)?.notes.iter().find_map(|note| {
-            let Note::Coordinates { request, preference, .. } = note else { return None };
-            (*request == op.request).then(|| preference.to_vec())
-        })?;
+        let replicas = view.trace().preference(op, view.position)?.to_vec();
         // A refused get asks nobody, because replicas are missing and not because it needs none.
         let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
         let has_reserve = asks_only_needed(view, op) && !is_refused;
@@ -125,6 +122,7 @@ impl Notes {
                 self.uncounted.push(from);
             }
             Note::StandsIn { request, fallback, owner, counts, .. } if request == op.request => {
+                self.fallbacks.retain(|earlier| earlier.node != fallback);
                 self.fallbacks.push(Fallback { node: fallback, owner, counts });
             }
             Note::Finished { request, .. } if request == op.request => self.is_over = true,

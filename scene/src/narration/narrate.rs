@@ -154,6 +154,8 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
                 Some(harm) => harm,
                 None => usual,
             };
+            let is_gossip = record.envelope.message.kind() == Kind::Gossip;
+            let words = if is_gossip { words.and(&requests::sent_on(view, event)) } else { words };
             let to = record.envelope.to;
             words.and(&handoff::more(view, event, to)).and(&beliefs::changed(view, event, to))
         }

@@ -2,7 +2,7 @@
 
 use crate::View;
 use crate::facts::answer::{Failure, Flaw};
-use crate::facts::cause::{Freshness, Staleness};
+use crate::facts::cause::Freshness;
 use crate::facts::harm::{Effect, Harm, Mechanism};
 use crate::facts::progress::Progress;
 use crate::facts::writes::Defeat;
@@ -10,6 +10,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Level, RequestId, Value};
+use ringside_sim::check::{Removal, Staleness};
 use ringside_sim::{Op, Trace};
 
 impl Flaw {
@@ -106,21 +107,33 @@ impl Defeat {
     }
 }
 
-impl Staleness<'_> {
-    /// The cause of a stale read as a clause, such as `the quorums did not overlap`.
-    pub(crate) fn clause(self, view: &View<'_>) -> String {
-        match self {
-            Self::Outranked(winner, defeat) => defeat.clause(&text::written(view.trace(), winner)),
-            Self::Merged => "the merge discarded the write".to_owned(),
-            Self::Collected => "the tombstone was collected".to_owned(),
-            Self::Wiped(node) => format!("{} acked the write, then lost its disk", view.label(node)),
-            Self::NotKept(node) => format!("{} acked the write, but did not keep it", view.label(node)),
-            Self::FallbackWrote(_) => "a fallback took the write".to_owned(),
-            Self::FallbackRead(_) => "a fallback answered the get".to_owned(),
-            Self::NoOverlap => "the quorums did not overlap".to_owned(),
-            Self::ReplicasChanged => "the replicas had changed".to_owned(),
+/// Why a get missed `write`, as a clause such as `the quorums did not overlap`. `None` for a cause without words.
+pub(crate) fn stale_cause(view: &View<'_>, write: &Op, cause: Staleness) -> Option<String> {
+    let fixed = match cause {
+        Staleness::Outranked { winner, .. } => {
+            let winner = view.trace().op(winner)?;
+            let defeat = Defeat::of(&view.recording.write_order(), write, winner)?;
+            return Some(defeat.clause(&text::written(view.trace(), winner)));
         }
-    }
+        Staleness::NotKept { node, loss, .. } => {
+            let ends = write.end.as_ref()?.position;
+            let is_wiped = matches!(loss, Some(Removal::Wiped(position)) if position > ends);
+            let sequel = if is_wiped { "then lost its disk" } else { "but did not keep it" };
+            return Some(format!("{} acked the write, {sequel}", view.label(node)));
+        }
+        Staleness::PendingOwner { node, .. } => {
+            return Some(format!("{} acked before it had its range", view.label(node)));
+        }
+        Staleness::Merged => "the merge discarded the write",
+        Staleness::Resurrected { .. } => "the tombstone was collected",
+        Staleness::HintAck { .. } => "only a hint acked the write",
+        Staleness::Fallback { request, .. } if request == write.request => "a fallback took the write",
+        Staleness::Fallback { .. } => "a fallback answered the get",
+        Staleness::NoOverlap { .. } => "the quorums did not overlap",
+        Staleness::ChangedN { .. } | Staleness::ChangedMembers { .. } => "the replicas had changed",
+        _ => return None,
+    };
+    Some(fixed.to_owned())
 }
 
 impl Freshness<'_> {

@@ -4,7 +4,7 @@ use super::experiment::{Experiment, Performed};
 use super::{Scene, Subject, event, requests};
 use crate::View;
 use crate::facts::answer::{self, Flaw, Reply, writers};
-use crate::facts::cause::{self, Reach, Staleness, fallbacks};
+use crate::facts::cause::{self, Reach, fallbacks};
 use crate::facts::delivery;
 use crate::facts::harm::Harm;
 use crate::narration::narrate::Sentence;
@@ -12,6 +12,7 @@ use crate::narration::text::{self, few};
 use crate::narration::wording;
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Kind, Level, Message, NodeId, Note, Quorum, Versions};
+use ringside_sim::check::Staleness;
 use ringside_sim::guarantee::{Settings, quorums_overlap};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
@@ -87,8 +88,8 @@ fn overlaps(view: &View<'_>) -> Option<bool> {
 fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
     let (writer, reader) = (text::client(&put.client), text::client(&get.client));
     let found = if Reply::of(get) == Some(Reply::Found(Vec::new())) { "nothing" } else { "an old value" };
-    let rest = match Staleness::of(view, put, get) {
-        Some(Staleness::FallbackWrote(fallback) | Staleness::FallbackRead(fallback)) => {
+    let rest = match view.recording.staleness(put, get) {
+        Some(Staleness::Fallback { fallback, .. }) => {
             let although = if overlaps(view) == Some(true) { ", although R + W > N" } else { "" };
             return Sentence::new(
                 format!("Sloppy quorum: {reader} read {found}{although}."),
@@ -98,10 +99,13 @@ fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
                 ),
             );
         }
-        Some(Staleness::NoOverlap) if overlaps(view) == Some(false) => {
+        Some(Staleness::NoOverlap { .. }) if overlaps(view) == Some(false) => {
             "R + W ≤ N. Compare it with quorums that overlap.".to_owned()
         }
-        cause => cause.map(|cause| format!("The cause: {}.", cause.clause(view))).unwrap_or_default(),
+        cause => {
+            let clause = cause.and_then(|cause| wording::stale_cause(view, put, cause));
+            clause.map(|clause| format!("The cause: {clause}.")).unwrap_or_default()
+        }
     };
     Sentence::new(
         format!("Eventual consistency: {reader} read {found} after {writer}’s put had succeeded."),

@@ -2,7 +2,6 @@
 
 use crate::View;
 use crate::facts::answer::{self, Failure, Flaw, Reply};
-use crate::facts::cause::Staleness;
 use crate::facts::delivery::{self, Discard};
 use crate::facts::harm::Harm;
 use crate::facts::probe::probed;
@@ -12,6 +11,7 @@ use crate::facts::writes::{self, Defeat};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use ringside_core::{Kind, Level, Message, NodeId, ReadRepair, Value, Versions};
+use ringside_sim::check::Staleness;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
@@ -217,9 +217,9 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
     let found =
         if (2..=3).contains(&values.len()) { format!("{} siblings: {found}", values.len()) } else { found };
     let missed = answer::missed(view.recording, op).first().copied();
-    let cause = missed.and_then(|write| Staleness::of(view, write, op));
+    let cause = missed.and_then(|write| view.recording.staleness(write, op));
     let lead = match flaw {
-        Some(Flaw::Stale) if matches!(cause, Some(Staleness::Collected)) => {
+        Some(Flaw::Stale) if matches!(cause, Some(Staleness::Resurrected { .. })) => {
             format!("Deleted data came back: the get returned {found}.")
         }
         Some(Flaw::Stale) => format!("Stale read: the get returned {found}."),
@@ -240,11 +240,12 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
         return Sentence::new(lead, why).and("Put a merged value to resolve them.");
     }
     if let Some(write) = missed
-        && let Some(cause @ (Staleness::Outranked(..) | Staleness::Collected)) = cause
+        && let Some(cause @ (Staleness::Outranked { .. } | Staleness::Resurrected { .. })) = cause
+        && let Some(cause) = wording::stale_cause(view, write, cause)
     {
         return Sentence::new(
             lead,
-            format!("It missed {}, since {}.", text::written(view.trace(), write), cause.clause(view)),
+            format!("It missed {}, since {cause}.", text::written(view.trace(), write)),
         );
     }
     let repairing = receivers(view, op, Kind::Repair, |fate| fate.is_none());

@@ -2,7 +2,6 @@
 
 use super::violation::Violation;
 use crate::facts::answer::{self, Failure, Flaw, Reply};
-use crate::facts::cause::Staleness;
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::{text, wording};
 use crate::{Selection, View};
@@ -166,21 +165,23 @@ fn of_violation(view: &View<'_>, Violation { judgement, position }: &Violation) 
         let kept = newest(view.snapshot, &lost.key);
         let winner = kept.versions().first().and_then(|version| trace.op(version.request));
         let cause = winner.and_then(|winner| {
-            Some(Staleness::Outranked(winner, Defeat::undeserved(&run.write_order(), lost, winner)?))
+            Some(Defeat::undeserved(&run.write_order(), lost, winner)?.clause(&text::written(trace, winner)))
         });
-        return Some(format!("{} was acknowledged, and then lost{}.", whose(lost), because(view, cause)));
+        return Some(format!("{} was acknowledged, and then lost{}.", whose(lost), because(cause)));
     }
     let get = ending_at(run, *position).filter(|op| judgement.ops.contains(&op.id))?;
     let (Reply::Found(found), Flaw::Stale) = (Reply::of(get)?, Flaw::of(run, get)?) else { return None };
-    let cause = answer::missed(run, get).first().and_then(|write| Staleness::of(view, write, get));
+    let cause = answer::missed(run, get)
+        .first()
+        .and_then(|write| wording::stale_cause(view, write, run.staleness(write, get)?));
     Some(format!(
         "{} returned {}, which is stale{}.",
         whose(get),
         wording::values(trace, &found),
-        because(view, cause)
+        because(cause)
     ))
 }
 
-fn because(view: &View<'_>, cause: Option<Staleness<'_>>) -> String {
-    cause.map(|cause| format!(": {}", cause.clause(view))).unwrap_or_default()
+fn because(cause: Option<String>) -> String {
+    cause.map(|cause| format!(": {cause}")).unwrap_or_default()
 }

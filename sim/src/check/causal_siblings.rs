@@ -45,7 +45,7 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
             ) {
                 // A collected tombstone excuses violations of its own key only.
                 let forgotten = record.collected.contains_key(key);
-                if !forgotten || Run::new(history, evidence).excuse(Claim::NoResurrection).is_none() {
+                if !forgotten || Run::new(history, evidence).excuse(Claim::NoResurrection, None).is_none() {
                     return broken;
                 }
                 let key = quoted(key.as_str());

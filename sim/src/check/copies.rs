@@ -4,6 +4,7 @@
 //! it on the receiver's disk. Merges show where the write must still be (see `reached`). A loss is excused if
 //! * a disk that may have held the write was wiped, replaced by an older one, not synced before a crash, or on a node
 //!   that was replaced or removed,
+//! * a node that has left is down, and has not passed the write on,
 //! * a hint that may have held the write expired, or
 //! * a node that had lost such a disk took the write, not knowing that it was no longer an owner.
 //!
@@ -12,7 +13,7 @@
 
 use super::Evidence;
 use super::history::{History, grouped};
-use super::no_lost_writes::{Lost, is_abandoned};
+use super::no_lost_writes::{Lost, is_abandoned, serves};
 use super::reached::{Record, carried};
 use super::settings::configs;
 use super::words::{self, list, quoted};
@@ -43,6 +44,8 @@ pub(super) struct Copies<'a> {
     dropped: BTreeSet<(NodeId, &'a Key)>,
     /// Dead nodes that were replaced or removed, each with a clause that says when that began.
     replaced: BTreeMap<NodeId, String>,
+    /// Nodes that have left, each with the epoch that this led to, and its time.
+    departed: BTreeMap<NodeId, (u32, Time)>,
 }
 
 /// A fault that may have destroyed a copy.
@@ -82,6 +85,7 @@ impl<'a> Copies<'a> {
             forgetful: BTreeMap::new(),
             dropped: BTreeSet::new(),
             replaced: BTreeMap::new(),
+            departed: BTreeMap::new(),
         };
         for (op, node) in
             evidence.trace.preloaded_copies().filter(|(op, _)| copies.lost.contains_key(&op.request))
@@ -105,6 +109,7 @@ impl<'a> Copies<'a> {
         // What follows is about the whole run.
         copies.position = 0;
         copies.abandoned_earlier(lost);
+        copies.stays_on_departed();
         // A replacement streams from enough other nodes to find every write that two of them had.
         if configs(evidence.setup, evidence.trace, evidence.position).iter().any(|config| config.w < 2) {
             copies.replaces();
@@ -182,6 +187,11 @@ impl<'a> Copies<'a> {
                 && self.forgetful.contains_key(&node)
             {
                 self.dropped.extend(keys.iter().map(|key| (node, key)));
+            } else if let Note::Switched { epoch, change: Change::Leave(gone) } = note {
+                // Every node notes a departure. The first to do so gives its time.
+                if self.departed.get(gone).is_none_or(|(earlier, _)| earlier < epoch) {
+                    self.departed.insert(*gone, (*epoch, event.at));
+                }
             } else if let Note::ChangeBegun { change, .. } = note {
                 let what = if let Change::Replace { .. } = change { "replacement" } else { "removal" };
                 for dead in change.dead() {
@@ -264,10 +274,39 @@ impl<'a> Copies<'a> {
     /// The same for a write that was found missing during the run, whatever became of these nodes afterwards.
     fn abandoned_earlier(&mut self, lost: &[Lost<'_>]) {
         for lost in lost.iter().filter_map(|lost| lost.earlier) {
-            let nodes = lost.abandoned.iter().filter_map(|node| Some((*node, self.replaced.get(node)?)));
-            let clauses = nodes.map(|(node, began)| format!("{}, {began}", self.evidence.setup.name(node)));
-            clauses.for_each(|clause| self.taken.entry(lost.request).or_default().push(Excuse::of(clause)));
+            for node in &lost.abandoned {
+                let name = self.evidence.setup.name(*node);
+                let replaced = self.replaced.get(node).map(|began| Excuse::of(format!("{name}, {began}")));
+                let excuse = replaced.or_else(|| self.departure(*node));
+                self.taken.entry(lost.request).or_default().extend(excuse);
+            }
         }
+        self.taken.retain(|_, excuses| !excuses.is_empty());
+    }
+
+    /// A node that leaves keeps its hints, and hands over keys that reach it late. Both are lost once it is down.
+    fn stays_on_departed(&mut self) {
+        let snapshot = self.evidence.snapshot;
+        for node in snapshot.nodes.iter().filter(|node| is_abandoned(snapshot, node)) {
+            let Some(excuse) = self.departure(node.id) else { continue };
+            let hinted = node.hints.iter().map(|(_, _, hint)| &hint.versions);
+            let owed = node.store.iter().filter(|(key, _)| serves(node, key)).map(|(_, kept)| kept);
+            let held = hinted.chain(owed).flat_map(Siblings::versions);
+            let lost = held.filter_map(|version| self.stands_for.get(&version.request)).flatten();
+            for request in inserted::<_, BTreeSet<_>>(lost.copied()) {
+                self.taken.entry(request).or_default().push(excuse.clone());
+            }
+        }
+    }
+
+    fn departure(&self, node: NodeId) -> Option<Excuse> {
+        let (name, (_, at)) = (self.evidence.setup.name(node), self.departed.get(&node)?);
+        Some(Excuse {
+            fault: format!(
+                "{name}, which left the ring at {at} and went down before it had passed the write on"
+            ),
+            consequence: Some(": that is a lost disk"),
+        })
     }
 
     /// A node that forgot that it is no longer an owner may take a write and then drop the key. It relies on the owners
@@ -307,8 +346,11 @@ impl<'a> Copies<'a> {
         for Lost { op, position, earlier, .. } in lost {
             let Some(write) = op.write.filter(|_| self.taken.contains_key(&op.request)) else { continue };
             record.follow_until(*position);
-            let is_gone =
-                |node: &NodeId| self.left(*node) || earlier.is_some_and(|lost| lost.abandoned.contains(node));
+            let is_gone = |node: &NodeId| {
+                self.left(*node)
+                    || earlier
+                        .is_some_and(|lost| lost.abandoned.contains(node) || lost.outsiders.contains(node))
+            };
             let disks = record.disks.iter().filter(|(node, disk)| !disk.unsure && !is_gone(node));
             let mut copies = disks.filter_map(|(_, disk)| disk.keys.get(&op.key));
             if copies.any(|reached| !reached.unsure && reached.writes.contains(write)) {

@@ -5,15 +5,17 @@
 //! have affected these requests.
 
 use super::history::{History, grouped};
+use super::no_lost_writes::{is_abandoned, serves};
 use super::repeated::repeated_write;
 use super::settings::{configs, loses_disk, quiet};
 use super::{Claim, Evidence, convergence, levels, no_resurrection, timestamps};
 use crate::act::Act;
 use crate::guarantee::{Guarantee, Risk, Settings, Threat};
 use crate::recording::Recording;
-use crate::snapshot::Snapshot;
+use crate::snapshot::{NodeSnapshot, Snapshot};
 use crate::trace::{HintFact, Op, OpOutcome, What};
-use ringside_core::{Change, Config, NodeId, Note, PendingAcks, StreamFrom};
+use ringside_core::order::inserted;
+use ringside_core::{Change, Config, Key, NodeId, Note, PendingAcks, StreamFrom};
 use std::collections::BTreeSet;
 
 impl Recording {
@@ -57,13 +59,14 @@ impl<'a> Run<'a> {
     }
 
     /// What may explain a violation in this run, as a clause. `None` if nothing does, except for the faults that the property's
-    /// own checker traces to the data that they affected.
-    pub(super) fn excuse(&self, property: Claim) -> Option<String> {
-        self.settings.guarantee(property).risks.iter().find_map(|risk| self.excuse_for(property, risk))
+    /// own checker traces to the data that they affected. For a violation at one `key`, only the writes of that key count.
+    pub(super) fn excuse(&self, property: Claim, key: Option<&Key>) -> Option<String> {
+        self.settings.guarantee(property).risks.iter().find_map(|risk| self.excuse_for(property, risk, key))
     }
 
-    fn excuse_for(&self, property: Claim, risk: &Risk) -> Option<String> {
+    fn excuse_for(&self, property: Claim, risk: &Risk, key: Option<&Key>) -> Option<String> {
         let (evidence, settings) = (self.evidence, &self.settings);
+        let suspects = timestamps::Suspects { key, position: evidence.position };
         let when = |applies: bool, clause: &str| applies.then(|| clause.to_owned());
         match risk.threat {
             Threat::Fallback
@@ -93,11 +96,11 @@ impl<'a> Run<'a> {
                 !self.has_one_writer_per_key(),
                 "the writes of a key did not come from one client, each acknowledged before the next",
             ),
-            Threat::LateWrite => timestamps::late_write(self.history, evidence.position),
+            Threat::LateWrite => timestamps::late_write(self.history, suspects),
             // With vector clocks it displaces nothing, and the checkers excuse only the version that it made.
-            Threat::RepeatedWrite => repeated_write(evidence).filter(|_| self.history.latest_wins()),
-            Threat::WrongClock => timestamps::wrong_clock(self.history, evidence.position),
-            Threat::EqualTimestamps => timestamps::tie(self.history, evidence.position),
+            Threat::RepeatedWrite => repeated_write(evidence, key).filter(|_| self.history.latest_wins()),
+            Threat::WrongClock => timestamps::wrong_clock(self.history, suspects),
+            Threat::EqualTimestamps => timestamps::tie(self.history, suspects),
             Threat::LostDisks(_) | Threat::UnsyncedCrashes(_) => {
                 lost_data(evidence).filter(|_| property.is_about_reads())
             }
@@ -147,19 +150,29 @@ impl<'a> Run<'a> {
             }
             Threat::ForgottenRing => lost_data(self.evidence).is_some() && ring_has_changed(),
             Threat::RingChange => ring_has_changed(),
-            Threat::RepeatedWrite => repeated_write(self.evidence).is_some(),
+            Threat::RepeatedWrite => repeated_write(self.evidence, None).is_some(),
             Threat::CollectedTombstone => collected(self.evidence),
             Threat::ExpiredHint => {
                 trace.hints.iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
             }
             Threat::StuckHint => snapshot.over && snapshot.nodes.iter().any(|node| !node.hints.is_empty()),
-            _ => self.excuse_for(property, risk).is_some(),
+            _ => self.excuse_for(property, risk, None).is_some(),
         }
     }
 
-    /// The nodes whose disks were wiped, restored from a snapshot, or given up with the node.
+    /// The nodes whose disks were wiped, restored from a snapshot, or given up with the node. So is the disk of a node that has
+    /// left, if it is down with writes that it has not passed on.
     fn lost_disks(&self) -> BTreeSet<NodeId> {
-        let mut nodes = BTreeSet::new();
+        let snapshot = self.evidence.snapshot;
+        let strands_writes = |node: &&NodeSnapshot| {
+            is_abandoned(snapshot, node)
+                && (!node.hints.is_empty() || node.store.iter().any(|(key, _)| serves(node, key)))
+        };
+        let mut nodes: BTreeSet<NodeId> =
+            inserted(snapshot.nodes.iter().filter(strands_writes).map(|node| node.id));
+        for lost in snapshot.lost_writes.latest() {
+            nodes.extend(&lost.abandoned);
+        }
         for (_, act) in actions(self.evidence) {
             if let Act::Wipe(node) | Act::RestartOld(node) = act {
                 nodes.insert(*node);

@@ -26,6 +26,7 @@ mod remembered;
 mod repeated;
 mod ring_agreement;
 mod settings;
+mod staleness;
 #[cfg(test)]
 mod story;
 mod timestamps;
@@ -38,7 +39,10 @@ pub use breaches::{Breach, BreachSearch, Judged, breaches};
 pub use lineage::{Lineage, WriteOrder};
 pub(crate) use settings::loses_disk;
 pub use settings::lost_disks;
+pub(crate) use staleness::Diagnoses;
+pub use staleness::{Removal, Staleness};
 pub(crate) use timestamps::Clocks;
+pub use timestamps::Misorder;
 pub(crate) use verdict::{Cause, cause, is_violated, last_get_shows, needs_messages};
 
 use crate::guarantee::Guarantee;
@@ -49,8 +53,8 @@ use crate::trace::{Op, Trace};
 use guarantees::Run;
 use history::History;
 use reason::Reason;
-use ringside_core::NodeId;
 use ringside_core::order::by_number;
+use ringside_core::{Key, NodeId};
 
 /// A verdict with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,6 +95,8 @@ struct Finding {
     ops: Vec<String>,
     nodes: Vec<NodeId>,
     why: String,
+    /// The key of the violation, if all its operations have the same.
+    key: Option<Key>,
     /// The cause of the violation, if it voids a guarantee that otherwise applies: a clause without its full stop.
     excuse: Option<String>,
     /// The position of the violation, if known, and the fact that made it possible.
@@ -103,14 +109,14 @@ pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     let history = History::new(evidence);
     let run = Run::new(&history, evidence);
     let check = |claim| {
-        let Finding { claim, verdict, ops, nodes, mut why, excuse, shown } =
+        let Finding { claim, verdict, ops, nodes, mut why, key, excuse, shown } =
             finding(claim, &history, evidence);
         let excuse = match shown {
             // Settings and faults after the violation had no part in it.
             Some((position, reason)) => Run::new(&history, Evidence { position, ..evidence })
-                .excuse(claim)
-                .map(|general| reason.map_or(general, |reason| reason.clause(&history))),
-            None => excuse.or_else(|| run.excuse(claim)),
+                .excuse(claim, key.as_ref())
+                .map(|general| reason.and_then(|reason| reason.clause(&history)).unwrap_or(general)),
+            None => excuse.or_else(|| run.excuse(claim, key.as_ref())),
         };
         if verdict == Verdict::Broken {
             why = format!("{why} {}", standing(&run.settings.guarantee(claim), excuse.as_deref()));
@@ -163,6 +169,7 @@ impl Finding {
             ops: Vec::new(),
             nodes: Vec::new(),
             why: why.to_owned(),
+            key: None,
             excuse: None,
             shown: None,
         }
@@ -177,8 +184,9 @@ impl Finding {
         let mut ops: Vec<&Op> = ops.to_vec();
         by_number(&mut ops, |op| op.request.0);
         ops.dedup_by_key(|op| op.request);
+        let key = ops.first().map(|op| op.key.clone()).filter(|key| ops.iter().all(|op| op.key == *key));
         let ops = ops.into_iter().map(|op| op.id.clone()).collect();
-        Self { claim, verdict: Verdict::Broken, ops, nodes, why, excuse: None, shown: None }
+        Self { claim, verdict: Verdict::Broken, ops, nodes, why, key, excuse: None, shown: None }
     }
 
     /// Adds the cause that excuses the violation, if there is one.

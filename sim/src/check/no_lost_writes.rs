@@ -1,13 +1,13 @@
 //! `no-lost-writes`: some disk holds every acknowledged write, or a write that supersedes it. This is checked before each
 //! write of the key, and at the end. Any disk counts, even that of a node that is down, and so does a hint. The disk of a
-//! node that was removed or replaced counts only while it runs again.
+//! former member counts only while that node runs.
 
 use super::copies::Copies;
 use super::history::{History, grouped};
 use super::words::{content, dot, nodes, preloaded, quoted, were, who};
-use super::{Claim, Evidence, Finding};
+use super::{Claim, Evidence, Finding, timestamps};
 use crate::plural::count;
-use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_evicted};
+use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_former_member};
 use crate::trace::{Op, OpEnd, OpOutcome};
 use crate::world::LostWrite;
 use ringside_core::order::by_number;
@@ -65,7 +65,8 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
         let copies = Copies::of(history, evidence, &lost);
         // Report a loss that no fault excuses, if there is one.
         let lost = lost.iter().find(|lost| copies.excuse(lost.op).is_none()).unwrap_or(first);
-        return broken(history, evidence.snapshot, lost).excused(copies.excuse(lost.op));
+        let outranked = || timestamps::lost_to(history, lost.op, &lost.remains(evidence.snapshot));
+        return broken(history, evidence.snapshot, lost).excused(copies.excuse(lost.op).or_else(outranked));
     }
     let (collected, kept): (Vec<_>, Vec<_>) =
         standing(history).into_iter().partition(|op| history.is_collected(op));
@@ -134,13 +135,13 @@ pub(super) fn lost_of<'a>(
     all
 }
 
-/// Whether the cluster has given up this node's disk, by removing or replacing the node.
+/// Whether this node's disk is lost to the cluster: the node is down, and has left, or was removed or replaced.
 pub(super) fn is_abandoned(snapshot: &Snapshot, node: &NodeSnapshot) -> bool {
-    node.mind.is_none() && is_evicted(&snapshot.plan, node.id)
+    node.mind.is_none() && is_former_member(&snapshot.plan, node.id)
 }
 
 /// The data of a node that has left counts only while the node still has to hand it over.
-fn serves(node: &NodeSnapshot, key: &Key) -> bool {
+pub(super) fn serves(node: &NodeSnapshot, key: &Key) -> bool {
     node.state != NodeState::Left || node.owed.has(key)
 }
 

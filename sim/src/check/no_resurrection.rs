@@ -1,5 +1,5 @@
 //! `no-resurrection`: once some owner has collected the tombstone of an acknowledged delete, no owner gains a put that
-//! the delete had seen. Nor does such a put outlive the last copy of the tombstone, and reach a client or a replica. Nor is it
+//! the delete supersedes. Nor does such a put outlive the last copy of the tombstone, and reach a client or a replica. Nor is it
 //! written a second time, as a version that the tombstone does not cover.
 //!
 //! The tombstone itself may come back, from a node that wrote it and missed the end of its collection. That brings no
@@ -17,6 +17,7 @@ use super::reached::{Gain, Record};
 use super::reason::Reason;
 use super::repeated::{Repeated, repeated_write};
 use super::settings::{configs, loses_disk};
+use super::timestamps::Misorder;
 use super::words::{quoted, were, who, written};
 use super::{Claim, Evidence, Finding};
 use crate::act::Act;
@@ -41,7 +42,7 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
     if collections > 0 {
         let record = Record::of(evidence);
         let mut puts = record.gains.iter().filter(|gain| gain.op.kind != OpKind::Delete);
-        let back = puts.find_map(|gain| Some((gain, back(&collected, gain)?)));
+        let back = puts.find_map(|gain| Some((gain, back(history, &collected, gain)?)));
         if let Some((gain, (at, delete))) = back {
             let reason = reason(evidence, gain, at);
             return broken(history, evidence, gain, delete).shown(gain.position, reason);
@@ -60,6 +61,14 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
         ),
     };
     let why = format!("{} {} acknowledged; {why}", count(deleted, "delete"), were(deleted));
+    let has_timed_out = |op: &Op| {
+        op.kind != OpKind::Delete && history.end(op).is_some_and(|end| end.outcome == OpOutcome::Unknown)
+    };
+    if collections > 0 && history.latest_wins() && history.writes().any(has_timed_out) {
+        let limit =
+            "A put that timed out is concurrent with a delete that had not seen it, and may have come back.";
+        return Finding::holds(Claim::NoResurrection, format!("{why} {limit}"));
+    }
     Finding::holds(Claim::NoResurrection, why)
 }
 
@@ -99,9 +108,11 @@ fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Opt
         written(put),
     );
     let configs = configs(evidence.setup, evidence.trace, evidence.position);
-    let rule = || super::reason::rule(history, evidence.position).map(|reason| reason.clause(history));
+    let rule = || super::reason::rule(history, &delete.key, evidence.position)?.clause(history);
     let excuse = Copies::of(history, evidence, &lost).excuse(delete);
-    let excuse = excuse.or_else(|| repeated_write(evidence).filter(|_| history.latest_wins()));
+    let excuse =
+        excuse.or_else(|| repeated_write(evidence, Some(&delete.key)).filter(|_| history.latest_wins()));
+    let excuse = excuse.or_else(|| Some(Misorder::of(history, delete, put)?.clause(history, delete, put)));
     let excuse = excuse.or_else(rule).or_else(|| unsafe_move(evidence, &configs));
     let ops: Vec<&Op> = [put, delete].into_iter().chain(get).collect();
     Some(Finding::broken(Claim::NoResurrection, &ops, vec![node], why).excused(excuse))
@@ -139,15 +150,24 @@ fn collected(evidence: Evidence<'_>) -> Collected<'_> {
     collected
 }
 
-/// The delete that had seen a gained write, and the position at which its tombstone was collected.
-fn back<'a>(collected: &Collected<'a>, gain: &Gain<'_>) -> Option<(u64, &'a Op)> {
+/// The delete that supersedes a gained write, and the position at which its tombstone was collected.
+fn back<'a>(history: &History<'_>, collected: &Collected<'a>, gain: &Gain<'_>) -> Option<(u64, &'a Op)> {
     let acknowledged = |op: &Op| {
         let end = op.end_by(gain.position);
         op.kind == OpKind::Delete && end.is_some_and(|end| end.outcome == OpOutcome::Ok)
     };
     let deletes = collected.get(gain.key)?.iter();
     let mut before = deletes.filter(|(position, _)| *position < gain.position);
-    before.find(|(_, op)| acknowledged(op) && op.saw.contains(gain.write)).copied()
+    let supersedes = |delete: &Op| {
+        // A repeated write is another version than the one that the delete superseded; `written_again` covers it.
+        let is_original = gain.op.write == Some(gain.write);
+        // A replica that still has the tombstone, or a later write, discards it.
+        let takes_effect = is_original && !gain.is_outdated;
+        delete.saw.contains(gain.write)
+            || (takes_effect
+                && history.is_superseded(gain.op, &history.superseded_by(std::iter::once(delete))))
+    };
+    before.find(|(_, op)| acknowledged(op) && supersedes(op)).copied()
 }
 
 /// The reason why a replica could gain a write whose tombstone had been collected at a position.
@@ -192,8 +212,9 @@ fn relayed(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) -> Option<Re
 
 fn broken(history: &History<'_>, evidence: Evidence<'_>, gain: &Gain<'_>, delete: &Op) -> Finding {
     let name = history.setup.name(gain.node);
+    let relation = if delete.saw.contains(gain.write) { " and had seen" } else { ", which superseded" };
     let why = format!(
-        "{} deleted {} and had seen {}. Its tombstone was collected, and at {} {name} got {} again: deleted data came back.",
+        "{} deleted {}{relation} {}. Its tombstone was collected, and at {} {name} got {} again: deleted data came back.",
         who(history.setup, delete),
         quoted(gain.key.as_str()),
         written(gain.op),

@@ -16,6 +16,8 @@ pub(super) struct Reached {
     pub(super) writes: Writes,
     /// The writes that these had seen.
     pub(super) seen: Writes,
+    /// The position at which the last of `writes` began.
+    began: u64,
     /// Whether the node may have merged a hint of its own into its data, so that `writes` may be incomplete.
     pub(super) unsure: bool,
 }
@@ -38,6 +40,8 @@ pub(super) struct Gain<'a> {
     pub(super) write: WriteId,
     /// The put or delete that made it.
     pub(super) op: &'a Op,
+    /// Whether a write that had reached the replica began after this one was acknowledged. Under last-write-wins, that supersedes it.
+    pub(super) is_outdated: bool,
 }
 
 /// The disks of all nodes, followed from event to event.
@@ -180,7 +184,8 @@ impl<'a> Record<'a> {
             } else if let Note::Finished { request, .. } = note {
                 self.replies.remove(&(node, *request));
             } else if let Note::Stored { request, key, changed: true } = note {
-                match message.and_then(|message| of_key(message, key)) {
+                match message.and_then(|message| of_key(message, key)).or_else(|| self.sent_earlier(*request))
+                {
                     Some(versions) => self.merges(node, key, versions),
                     // A coordinator whose own copy is stale merges the replies that have come.
                     None => {
@@ -199,6 +204,18 @@ impl<'a> Record<'a> {
                 self.merges(node, key, versions);
             }
         }
+    }
+
+    /// The versions that a put has sent before this event. Its coordinator stores them if it has become an owner meanwhile.
+    fn sent_earlier(&self, request: RequestId) -> Option<&'a Siblings> {
+        let trace = self.evidence.trace;
+        let op = trace.op(request).filter(|op| op.kind.is_write())?;
+        let minted_now = |note: &Note| matches!(note, Note::Minted { .. });
+        if trace.event(self.position)?.notes.iter().any(minted_now) {
+            return None;
+        }
+        let earlier = op.sent.iter().map(|id| trace.message(*id)).filter(|sent| sent.sent_at < self.position);
+        earlier.filter_map(|sent| of_key(&sent.envelope.message, &op.key)).next_back()
     }
 
     fn stores_hint(&mut self, node: NodeId, key: &'a Key, request: Option<RequestId>) {
@@ -226,7 +243,15 @@ impl<'a> Record<'a> {
             let (write, key) = (op.write?, &op.key);
             let reached = disk.keys.get(key).filter(|reached| !reached.unsure)?;
             let holds = reached.writes.contains(write) && !reached.seen.contains(write);
-            (holds && self.collected.contains_key(key)).then_some(Gain { position, node, key, write, op })
+            let gain = Gain {
+                position,
+                node,
+                key,
+                write,
+                op,
+                is_outdated: op.was_acknowledged_before(reached.began),
+            };
+            (holds && self.collected.contains_key(key)).then_some(gain)
         });
         self.gains.extend(held.collect::<Vec<_>>());
     }
@@ -270,7 +295,17 @@ impl<'a> Record<'a> {
         let news = versions.versions().iter().filter_map(|version| reached.add(evidence, version));
         let news: Vec<(WriteId, &Op)> = news.collect();
         if !unsure && !reached.unsure {
-            self.gains.extend(news.into_iter().map(|(write, op)| Gain { position, node, key, write, op }));
+            let began = reached.began;
+            for (write, op) in news {
+                self.gains.push(Gain {
+                    position,
+                    node,
+                    key,
+                    write,
+                    op,
+                    is_outdated: op.was_acknowledged_before(began),
+                });
+            }
         }
     }
 
@@ -293,6 +328,7 @@ impl Reached {
         if !self.writes.contains(write) {
             self.writes.insert(write);
             self.seen.join(&op.saw);
+            self.began = self.began.max(op.start_at);
         }
     }
 }

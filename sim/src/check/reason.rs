@@ -8,28 +8,18 @@ mod find;
 pub(super) use find::{apart, missed, rule, side_by_side};
 
 use super::history::History;
-use super::words::{self, list, quoted, were};
-use crate::act::Act;
-use crate::trace::{MessageId, Op, What};
-use ringside_core::{Change, Key, NodeId, RequestId, Time};
+use super::staleness::{Staleness, disk_clause, only_datacenter};
+use super::words;
+use crate::trace::{MessageId, Op};
+use ringside_core::{NodeId, RequestId};
 
 /// A fact that voids a guarantee. Each position is the one after the event in question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Reason {
-    /// R + W ≤ N: the write and the get waited for so few replicas that they may have none in common.
-    NoOverlap { write: RequestId, get: RequestId, n: u32, r: u32, w: u32 },
-    /// The request counted the response of a fallback.
-    Fallback { request: RequestId, fallback: NodeId, owner: NodeId },
-    /// The write counted the acknowledgement of a node that was still receiving its range.
-    Incomplete { write: RequestId, node: NodeId },
-    /// N was set to another number between the write and the get.
-    Replicas { get: RequestId, from: u32, to: u32, position: u64 },
-    /// The members changed, and with them the replicas of the key.
-    Members { change: Change, position: u64 },
-    /// The write was on a node whose disk then lost data.
+    /// A get missed a write.
+    Stale { write: RequestId, get: RequestId, cause: Staleness },
+    /// Deleted data was on a node whose disk then lost the tombstone.
     Disk { write: RequestId, node: NodeId, position: u64 },
-    /// A node that had the write collected a tombstone of its key.
-    Collected { key: Key, node: NodeId, position: u64 },
     /// A node had the write and dropped it by an unsafe rule: a clause that names the rule.
     Rule(String),
     /// An earlier get returned the write before enough replicas had it.
@@ -55,39 +45,19 @@ pub(super) enum Reason {
 }
 
 impl Reason {
-    /// A clause without its full stop.
-    pub(super) fn clause(&self, history: &History<'_>) -> String {
+    /// A clause without its full stop. `None` if the settings say it better.
+    pub(super) fn clause(&self, history: &History<'_>) -> Option<String> {
         let name = |node: &NodeId| history.setup.name(*node);
         let op = |request: &RequestId| history.trace.op(*request);
         let id = |request: &RequestId| op(request).map_or("a request", |op| op.id.as_str());
         let time = |position: &u64| history.trace.time_of(*position);
-        match self {
-            Self::NoOverlap { write, get, .. }
-                if let Some((there, here)) = apart_from(history, *write, *get) =>
-            {
-                format!("{} waited for {there} alone, and {} for {here}", id(write), id(get))
+        Some(match self {
+            Self::Stale { write, get, cause } => {
+                let (write, get) = (op(write)?, op(get)?);
+                let by_rule = || rule(history, &get.key, get.end.as_ref()?.position)?.clause(history);
+                cause.clause(history, write, get).or_else(by_rule)?
             }
-            Self::NoOverlap { n, r, w, .. } => {
-                format!("with N = {n}, a get that waits for R = {r} may miss a write that waited for W = {w}")
-            }
-            Self::Fallback { request, fallback, owner } => format!(
-                "the sloppy quorum of {} counted {}, a fallback for {}",
-                id(request),
-                name(fallback),
-                name(owner)
-            ),
-            Self::Incomplete { write, node } => {
-                format!("{} counted {}, which was still receiving its range", id(write), name(node))
-            }
-            Self::Replicas { get, from, to, position } => changed_n(*from, *to, time(position), id(get)),
-            Self::Members { change, position } => changed(history, change, time(position)),
-            Self::Disk { write, node, position } => {
-                format!("{} had reached {}, which {}", id(write), name(node), happened(history, *position))
-            }
-            Self::Collected { key, node, position } => {
-                let (at, key) = (time(position), quoted(key.as_str()));
-                format!("at {at} {} collected a tombstone of {key}", name(node))
-            }
+            Self::Disk { write, node, position } => disk_clause(history, op(write)?, *node, *position),
             Self::Rule(rule) => rule.clone(),
             Self::NotRepaired { .. } => {
                 "without blocking read repair a get may see a write that the next one misses".to_owned()
@@ -98,7 +68,7 @@ impl Reason {
             Self::LocalRepair { earlier, get } => format!(
                 "{} waited for read repair in {} alone, and {} counted replicas elsewhere",
                 id(earlier),
-                op(earlier).and_then(|op| local(history, op)).unwrap_or("its datacenter"),
+                op(earlier).and_then(|op| only_datacenter(history, op)).unwrap_or("its datacenter"),
                 id(get)
             ),
             Self::DisjointReads { earlier, get } => disjoint_reads(id(earlier), id(get)),
@@ -121,7 +91,7 @@ impl Reason {
             Self::Outsider { node, position } => {
                 format!("{}, which was not a member, brought back its data at {}", name(node), time(position))
             }
-        }
+        })
     }
 }
 
@@ -135,25 +105,6 @@ fn remembered(node: &str, write: &str, with: &str) -> String {
     )
 }
 
-fn changed_n(from: u32, to: u32, at: Time, get: &str) -> String {
-    let changed = if from < to { "raised" } else { "lowered" };
-    format!(
-        "at {at} N was {changed} from {from} to {to}, so {get} counted no answer of a replica that had the write"
-    )
-}
-
-/// The datacenters for which a write and a get waited, if that was one each and not the same one.
-fn apart_from<'a>(history: &History<'a>, write: RequestId, get: RequestId) -> Option<(&'a str, &'a str)> {
-    let only = |request| local(history, history.trace.op(request)?);
-    only(write).zip(only(get)).filter(|(there, here)| there != here)
-}
-
-/// The datacenter for which a request waited, if its level is about that one alone.
-fn local<'a>(history: &History<'a>, op: &Op) -> Option<&'a str> {
-    let level = history.trace.level(history.setup, op);
-    history.setup.centre(op.via).filter(|_| level.is_local())
-}
-
 fn written_apart(history: &History<'_>, one: &Op, other: &Op) -> String {
     let after = history.end(one).is_some_and(|end| end.position < other.start_at);
     if after {
@@ -161,32 +112,6 @@ fn written_apart(history: &History<'_>, one: &Op, other: &Op) -> String {
     }
     let by = |op: &Op| format!("{} by {}", op.id, op.client);
     format!("{} and {} were written concurrently", by(one), by(other))
-}
-
-fn changed(history: &History<'_>, change: &Change, at: Time) -> String {
-    let name = |node: NodeId| history.setup.name(node);
-    let what = match change {
-        Change::Join(new) => format!("{} joined the ring", name(new.node)),
-        Change::Leave(gone) => format!("{} left the ring", name(*gone)),
-        Change::Replace { dead, new } => format!("{} replaced {}", name(new.node), name(*dead)),
-        Change::Remove(dead) => {
-            let dead: Vec<&str> = dead.iter().map(|node| name(*node)).collect();
-            format!("{} {} removed", list(&dead), were(dead.len()))
-        }
-        Change::Replicas(n) => format!("N became {n}"),
-    };
-    format!("at {at} {what}, which changed the replicas of some keys")
-}
-
-/// The fate of a disk: `lost its disk at 50 ms`.
-fn happened(history: &History<'_>, position: u64) -> String {
-    let event = usize::try_from(position).ok().and_then(|at| history.trace.events.get(at.checked_sub(1)?));
-    let what = match event.map(|event| &event.what) {
-        Some(What::Act { act: Act::Wipe(_), .. }) => "lost its disk",
-        Some(What::Act { act: Act::RestartOld(_), .. }) => "restarted from an old snapshot",
-        _ => "crashed before it was synced",
-    };
-    format!("{what} at {}", history.trace.time_of(position))
 }
 
 #[cfg(test)]

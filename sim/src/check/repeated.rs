@@ -6,7 +6,7 @@ use super::noted::noted;
 use super::settings::loses_disk;
 use crate::causality::{WriteId, Writes};
 use crate::trace::{Op, Trace, What};
-use ringside_core::{NodeId, Note};
+use ringside_core::{Key, NodeId, Note};
 
 /// A further version for one request.
 #[derive(Clone, Copy)]
@@ -52,7 +52,8 @@ impl<'a> Repeated<'a> {
     }
 }
 
-/// A clause, if a node has lost data and then made a second version for one request.
-pub(super) fn repeated_write(evidence: Evidence<'_>) -> Option<String> {
-    Repeated::all(evidence).find_map(|repeated| repeated.excuse(evidence))
+/// A clause, if a node has lost data and then made a second version for one request: of this key, or of any.
+pub(super) fn repeated_write(evidence: Evidence<'_>, key: Option<&Key>) -> Option<String> {
+    let mut of_key = Repeated::all(evidence).filter(|repeated| key.is_none_or(|key| repeated.op.key == *key));
+    of_key.find_map(|repeated| repeated.excuse(evidence))
 }

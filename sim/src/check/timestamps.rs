@@ -1,11 +1,12 @@
 //! The timestamps that decide under last-write-wins, and whether they follow the real order of the writes.
 
 use super::history::{History, grouped};
+use super::words::name;
 use crate::act::Act;
 use crate::clock::Clock;
 use crate::trace::{Op, Trace, What};
 use ringside_core::order::by_number;
-use ringside_core::{Dot, NodeId, Time};
+use ringside_core::{Dot, Key, NodeId, RequestId, Siblings, Time};
 use std::collections::BTreeMap;
 
 /// The wall clocks that were ever wrong, each with its state from a position on.
@@ -45,57 +46,146 @@ impl Clocks {
     }
 }
 
-/// A write with the node and the position at which it got its timestamp.
+/// Why a write has won over one that it does not follow.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Misorder {
+    /// This write, one of the two, got its timestamp from a wrong clock.
+    WrongClock(RequestId),
+    /// The winner got its timestamp after it had timed out.
+    LateWrite,
+    /// The timestamps are equal, and the order of the coordinators decides.
+    Tie,
+    /// The writes were concurrent, and the winner got the later timestamp.
+    Concurrent,
+}
+
+impl Misorder {
+    /// `None` unless the last write wins, and `winner` outranks `loser` without superseding it.
+    pub(super) fn of(history: &History<'_>, loser: &Op, winner: &Op) -> Option<Self> {
+        let rank = |write| history.clocks.rank(history.trace, write).filter(|_| history.latest_wins());
+        if rank(winner)? <= rank(loser)?
+            || history.is_superseded(loser, &history.superseded_by([winner].into_iter()))
+        {
+            return None;
+        }
+        let (lost, won) = (Stamped::of(history, loser)?, Stamped::of(history, winner)?);
+        let with_right_clocks = |write: &Stamped<'_>| (write.time, write.dot);
+        let is_tie = won.timestamp == lost.timestamp;
+        if with_right_clocks(&won) < with_right_clocks(&lost) || (won.time == lost.time && !is_tie) {
+            let blamed = if won.clock_error() > -lost.clock_error() { winner } else { loser };
+            return Some(Self::WrongClock(blamed.request));
+        }
+        if is_tie {
+            return Some(Self::Tie);
+        }
+        if won.is_late() {
+            return Some(Self::LateWrite);
+        }
+        winner.end_by(loser.start_at.saturating_sub(1)).is_none().then_some(Self::Concurrent)
+    }
+
+    pub(super) fn clause(self, history: &History<'_>, loser: &Op, winner: &Op) -> String {
+        match self {
+            Self::WrongClock(write) => {
+                from_wrong_clock(history, if write == loser.request { loser } else { winner })
+            }
+            Self::LateWrite => after_timeout(history, winner),
+            Self::Tie => same_timestamp(loser, winner),
+            Self::Concurrent => format!(
+                "the last write wins, and {} was concurrent with {} and got the later timestamp",
+                name(winner),
+                name(loser)
+            ),
+        }
+    }
+}
+
+/// Why one of these writes has won over `loser`, as a clause.
+pub(super) fn lost_to<'a>(history: &History<'a>, loser: &Op, kept: &Siblings) -> Option<String> {
+    let mut winners = kept.versions().iter().filter_map(|version| history.writer(version));
+    winners.find_map(|winner| Some(Misorder::of(history, loser, winner)?.clause(history, loser, winner)))
+}
+
+/// A write that has got its timestamp.
 struct Stamped<'a> {
     op: &'a Op,
-    node: NodeId,
+    dot: Dot,
     position: u64,
+    /// The true time then.
+    time: Time,
+    timestamp: Time,
 }
 
-/// The first thing up to a position that can make a write lose to one that it follows, as a clause.
-pub(super) fn disorder(history: &History<'_>, position: u64) -> Option<String> {
-    wrong_clock(history, position)
-        .or_else(|| late_write(history, position))
-        .or_else(|| tie(history, position))
+impl<'a> Stamped<'a> {
+    fn of(history: &History<'_>, op: &'a Op) -> Option<Self> {
+        let ((dot, position), (timestamp, _)) = op.dot.zip(history.clocks.rank(history.trace, op))?;
+        Some(Self { op, dot, position, time: history.trace.time_of(position), timestamp })
+    }
+
+    /// How far its clock was ahead, in µs.
+    fn clock_error(&self) -> i128 {
+        i128::from(self.timestamp.as_micros()) - i128::from(self.time.as_micros())
+    }
+
+    fn is_late(&self) -> bool {
+        !self.op.is_preloaded() && self.op.end_by(self.position - 1).is_some()
+    }
 }
 
-pub(super) fn wrong_clock(history: &History<'_>, position: u64) -> Option<String> {
-    let is_wrong = |write: &Stamped<'_>| {
-        let now = history.trace.time_of(write.position);
-        history.clocks.rank(history.trace, write.op).is_some_and(|(stamp, _)| stamp != now)
-    };
-    let Stamped { op, node, .. } = stamped(history, position).into_iter().find(is_wrong)?;
-    let name = history.setup.name(node);
-    Some(format!("the last write wins, and {} got its timestamp from the wrong clock of {name}", op.id))
+/// The writes up to a position that may explain a violation: those of its key, or all if it has none.
+#[derive(Clone, Copy)]
+pub(super) struct Suspects<'a> {
+    pub(super) key: Option<&'a Key>,
+    pub(super) position: u64,
 }
 
-pub(super) fn late_write(history: &History<'_>, position: u64) -> Option<String> {
-    let is_late =
-        |write: &Stamped<'_>| !write.op.is_preloaded() && write.op.end_by(write.position - 1).is_some();
-    let write = stamped(history, position).into_iter().find(is_late)?;
-    let at = history.trace.time_of(write.position);
-    Some(format!(
-        "the last write wins, and {} got its timestamp at {at}, after it had timed out",
-        write.op.id
-    ))
+/// The first thing up to a position that can make a write of a key lose to one that it follows, as a clause.
+pub(super) fn disorder(history: &History<'_>, key: &Key, position: u64) -> Option<String> {
+    let suspects = Suspects { key: Some(key), position };
+    wrong_clock(history, suspects)
+        .or_else(|| late_write(history, suspects))
+        .or_else(|| tie(history, suspects))
 }
 
-pub(super) fn tie(history: &History<'_>, position: u64) -> Option<String> {
-    let time = |write: &Stamped<'_>| history.trace.time_of(write.position);
-    let by_key = grouped(stamped(history, position).into_iter(), |write| &write.op.key);
+pub(super) fn wrong_clock(history: &History<'_>, suspects: Suspects<'_>) -> Option<String> {
+    let write = stamped(history, suspects).into_iter().find(|write| write.clock_error() != 0)?;
+    Some(from_wrong_clock(history, write.op))
+}
+
+pub(super) fn late_write(history: &History<'_>, suspects: Suspects<'_>) -> Option<String> {
+    Some(after_timeout(history, stamped(history, suspects).into_iter().find(Stamped::is_late)?.op))
+}
+
+pub(super) fn tie(history: &History<'_>, suspects: Suspects<'_>) -> Option<String> {
+    let by_key = grouped(stamped(history, suspects).into_iter(), |write| &write.op.key);
     // One node orders its own writes by its counter.
     let mut pairs = by_key.values().flat_map(|writes| writes.windows(2));
-    let tie = pairs.find(|pair| time(&pair[0]) == time(&pair[1]) && pair[0].node != pair[1].node)?;
-    Some(format!("the last write wins, and {} and {} have the same timestamp", tie[0].op.id, tie[1].op.id))
+    let tie = pairs
+        .find(|pair| pair[0].time == pair[1].time && pair[0].dot.actor.node != pair[1].dot.actor.node)?;
+    Some(same_timestamp(tie[0].op, tie[1].op))
 }
 
-/// The writes that have a timestamp at a position, in the order in which they got it.
-fn stamped<'a>(history: &History<'a>, position: u64) -> Vec<Stamped<'a>> {
-    let stamped = history.writes().filter_map(|op| {
-        let (dot, at) = op.dot.filter(|(_, at)| *at <= position)?;
-        Some(Stamped { op, node: dot.actor.node, position: at })
-    });
-    let mut stamped: Vec<Stamped<'a>> = stamped.collect();
+fn from_wrong_clock(history: &History<'_>, write: &Op) -> String {
+    let node = history.setup.name(write.dot.map_or(write.via, |(dot, _)| dot.actor.node));
+    format!("the last write wins, and {} got its timestamp from the wrong clock of {node}", name(write))
+}
+
+fn after_timeout(history: &History<'_>, write: &Op) -> String {
+    let at = write.dot.map_or(write.start, |(_, position)| history.trace.time_of(position));
+    format!("the last write wins, and {} got its timestamp at {at}, after it had timed out", write.id)
+}
+
+fn same_timestamp(one: &Op, other: &Op) -> String {
+    let (first, second) = if one.request < other.request { (one, other) } else { (other, one) };
+    format!("the last write wins, and {} and {} have the same timestamp", name(first), name(second))
+}
+
+/// The suspects that have a timestamp, in the order in which they got it.
+fn stamped<'a>(history: &History<'a>, suspects: Suspects<'_>) -> Vec<Stamped<'a>> {
+    let writes = history.writes().filter(|op| suspects.key.is_none_or(|key| op.key == *key));
+    let mut stamped: Vec<Stamped<'a>> = writes.filter_map(|op| Stamped::of(history, op)).collect();
+    stamped.retain(|write| write.position <= suspects.position);
     by_number(&mut stamped, |write| write.position);
     stamped
 }

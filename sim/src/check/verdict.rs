@@ -2,6 +2,7 @@
 
 use super::history::{History, Missed};
 use super::reason::Reason;
+use super::staleness::{Removal, Staleness};
 use super::{
     Claim, Evidence, Verdict, finding, fresh_reads, linearizable, monotonic_reads, no_lost_writes,
     read_your_writes,
@@ -16,6 +17,8 @@ use std::mem::{Discriminant, discriminant};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Cause {
     reason: Option<Discriminant<Reason>>,
+    staleness: Option<Discriminant<Staleness>>,
+    removal: Option<Discriminant<Removal>>,
     excused: bool,
 }
 
@@ -86,8 +89,13 @@ pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool
 
 pub(crate) fn cause(claim: Claim, evidence: Evidence<'_>) -> Cause {
     let found = finding(claim, &History::new(evidence), evidence);
+    let reason = found.shown.and_then(|(_, reason)| reason);
+    let staleness = if let Some(Reason::Stale { cause, .. }) = &reason { Some(cause) } else { None };
+    let removal = if let Some(Staleness::NotKept { loss, .. }) = staleness { loss.as_ref() } else { None };
     Cause {
-        reason: found.shown.and_then(|(_, reason)| reason).as_ref().map(discriminant),
+        reason: reason.as_ref().map(discriminant),
+        staleness: staleness.map(discriminant),
+        removal: removal.map(discriminant),
         excused: found.excuse.is_some(),
     }
 }

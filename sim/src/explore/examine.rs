@@ -1,6 +1,7 @@
 //! Runs a scenario and checks every property that its configuration guarantees.
 
 use super::exchange::left_unequal;
+use super::needless::needless_failure;
 use super::read_back::contradiction;
 use super::rest::unrest;
 use crate::check::Claim;
@@ -16,12 +17,16 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+/// What a [`Break::Unrest`] begins with if it is about a request. `Break` is released, and so cannot get a variant for that.
+const NEEDLESS: &str = "a request failed needlessly: ";
+
 /// A failure of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Break {
     /// A guaranteed property is violated.
     Claim(Claim, String),
-    /// The run was still not quiet long after the last fault, and ended only at its maximum duration.
+    /// A failure of liveness. The run was still not quiet long after the last fault, and ended only at its maximum duration; or
+    /// a request failed needlessly.
     Unrest(String),
     /// A panic, such as a failed assertion of an invariant, stopped the run.
     Panic(String),
@@ -63,9 +68,8 @@ impl Break {
         match (self, other) {
             (Self::Claim(one, _), Self::Claim(another, _)) => one == another,
             (Self::Panic(one), Self::Panic(another)) => one == another,
-            (Self::Repeat, Self::Repeat)
-            | (Self::Seek(_), Self::Seek(_))
-            | (Self::Unrest(_), Self::Unrest(_)) => true,
+            (Self::Unrest(one), Self::Unrest(another)) => is_needless(one) == is_needless(another),
+            (Self::Repeat, Self::Repeat) | (Self::Seek(_), Self::Seek(_)) => true,
             (Self::Claim(..) | Self::Panic(_) | Self::Repeat | Self::Seek(_) | Self::Unrest(_), _) => false,
         }
     }
@@ -75,6 +79,7 @@ impl Break {
     pub const fn name(&self) -> &'static str {
         match self {
             Self::Claim(claim, _) => claim.name(),
+            Self::Unrest(why) if is_needless(why.as_str()) => "needless failure",
             Self::Unrest(_) => "does not come to rest",
             Self::Panic(_) => "panic",
             Self::Repeat => "repeat",
@@ -87,12 +92,23 @@ impl fmt::Display for Break {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Claim(claim, why) => write!(f, "{} is violated: {why}", claim.name()),
+            Self::Unrest(why) if is_needless(why) => f.write_str(why),
             Self::Unrest(why) => write!(f, "the run does not come to rest: {why}"),
             Self::Panic(message) => write!(f, "the run stopped: {message}"),
             Self::Repeat => f.write_str("a second run of the same scenario went another way"),
             Self::Seek(position) => write!(f, "going back to event {position} led somewhere else"),
         }
     }
+}
+
+/// Whether the text of a [`Break::Unrest`] is about a request. `starts_with` is not `const`, as [`Break::name`] is.
+const fn is_needless(why: &str) -> bool {
+    let (why, prefix) = (why.as_bytes(), NEEDLESS.as_bytes());
+    let mut at = 0;
+    while at < prefix.len() && at < why.len() && why[at] == prefix[at] {
+        at += 1;
+    }
+    at == prefix.len()
 }
 
 /// Runs a scenario to its end and checks it. If `thorough`, also checks that a second run and a seek give the same results.
@@ -149,6 +165,14 @@ fn first_failure(recording: &Recording, judgements: &[Judgement], thorough: bool
     owed_and_broken(judgements)
         .or_else(|| outside_the_exceptions(recording, judgements))
         .or_else(|| unrest(recording).map(Break::Unrest))
+        .or_else(|| {
+            let why = needless_failure(
+                recording.setup(),
+                recording.trace(),
+                recording.ring().any_node_coordinates(),
+            )?;
+            Some(Break::Unrest(format!("{NEEDLESS}{why}")))
+        })
         .or_else(|| contradiction(recording, judgements).map(|why| Break::Claim(Claim::NoLostWrites, why)))
         .or_else(|| left_unequal(recording).map(|why| Break::Claim(Claim::Convergence, why)))
         .or_else(|| if thorough { repeats_and_seeks(recording) } else { None })

@@ -4,6 +4,7 @@ pub mod draw;
 pub mod examine;
 mod exchange;
 pub mod find;
+mod needless;
 mod read_back;
 pub mod rest;
 pub mod shrink;

@@ -78,8 +78,10 @@ impl Replicas {
         self.responses(request).total
     }
 
-    /// The fewest replicas that count for both a get and a write, if no fallback does.
+    /// The fewest replicas that count for both a get and a write, if no fallback does. Preloaded data is on all replicas,
+    /// even if they are fewer than W, and no more than those can be shared.
     pub(crate) fn shared(&self, get: Asked, write: Asked) -> u32 {
+        let in_both = |replicas: u32, r: u32, w: u32| in_both(replicas, r.min(replicas), w.min(replicas));
         let (read, written) = (self.responses(get), self.responses(write));
         let within = |(at, datacenter): (usize, &Datacenter)| {
             in_both(datacenter.replicas(), read.by_datacenter[at], written.by_datacenter[at])

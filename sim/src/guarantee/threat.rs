@@ -42,7 +42,8 @@ pub enum Threat {
     EqualTimestamps,
     /// This many nodes lose data, at least one of them by crashing with unsynced writes.
     UnsyncedCrashes(u32),
-    /// This many nodes have their disks wiped or restored from a snapshot, or are removed or replaced as dead.
+    /// This many nodes have their disks wiped or restored from a snapshot, are removed or replaced as dead, or have left and
+    /// are down.
     LostDisks(u32),
     /// A node loses its membership with its data, and then accepts a write for a key that it no longer owns.
     ForgottenRing,

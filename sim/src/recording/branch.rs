@@ -3,6 +3,7 @@
 use super::room::Room;
 use super::{Placed, Recording};
 use crate::act::Act;
+use crate::check::Diagnoses;
 use crate::world::World;
 use ringside_core::Time;
 use std::sync::Arc;
@@ -89,6 +90,7 @@ impl Recording {
             room: Room { most: self.room.most, ..checkpoints.last()?.room },
             head: World::clone(head),
             finished: false,
+            diagnoses: Diagnoses::default(),
         };
         (recording.head.now() <= recording.end_at()).then_some(recording)
     }

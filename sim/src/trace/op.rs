@@ -107,6 +107,11 @@ impl Op {
         crate::workload::parse_name(&self.id).is_some()
     }
 
+    /// Whether it had succeeded before a position.
+    pub(crate) fn was_acknowledged_before(&self, position: u64) -> bool {
+        self.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok && end.position < position)
+    }
+
     /// How it had ended at `position`; `None` if it was still pending.
     #[must_use]
     pub fn end_by(&self, position: u64) -> Option<&OpEnd> {

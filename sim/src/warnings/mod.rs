@@ -4,6 +4,7 @@
 //! Each kind is a function in `KINDS`.
 
 mod differences;
+mod failures;
 mod held;
 mod levels;
 mod members;
@@ -33,11 +34,12 @@ const KINDS: [Kind; 6] =
 #[must_use]
 pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let failed_get = Vec::from_iter(unsuspected::warning(recording, snapshot.position));
-    [obstacles(recording, snapshot), failed_get, differences(recording, snapshot)].concat()
+    let failures = failures::warnings(recording, snapshot);
+    [obstacles(recording, snapshot), failures, failed_get, differences(recording, snapshot)].concat()
 }
 
 /// The warnings about what keeps the run from going as written, or makes its results unreliable: all but the [`differences`]
-/// from other stores, and why a get [asked no fallback](unsuspected()).
+/// from other stores, and the causes of failed requests, such as why a get [asked no fallback](unsuspected()).
 #[must_use]
 pub fn obstacles(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     KINDS.iter().flat_map(|kind| kind(recording, snapshot)).collect()

@@ -10,7 +10,7 @@ use ringside_core::{NodeId, Note, Outcome};
 const EXAMINED: usize = 16;
 
 /// If a sloppy get timed out, the silent replicas for which it asked no fallback, because its coordinator neither suspected nor
-/// avoided them when it began. `None` if there are none.
+/// avoided them when it began. A replica that declined was not silent. `None` if there are none.
 #[must_use]
 pub fn unsuspected(recording: &Recording, get: &Op) -> Option<Vec<NodeId>> {
     let end = get.end.as_ref().filter(|_| !get.kind.is_write())?;
@@ -24,6 +24,9 @@ pub fn unsuspected(recording: &Recording, get: &Op) -> Option<Vec<NodeId>> {
         let Note::Finished { request, silent } = note else { return None };
         (*request == get.request).then(|| silent.clone())
     })?;
+    for decline in recording.trace().declines(get).filter(|decline| decline.position <= end.position) {
+        silent.retain(|replica| *replica != decline.from);
+    }
     let then = recording.snapshot(began);
     let detector = &then.nodes.get(coordinator.index())?.mind.as_ref()?.detector;
     silent.retain(|replica| detector.up(*replica) && !detector.avoids(*replica));

@@ -7,7 +7,7 @@ use super::{Detail, World};
 use crate::act::Operation;
 use crate::causality::WriteId;
 use crate::growing::{Growing, Table};
-use crate::snapshot::{NodeState, is_evicted};
+use crate::snapshot::{NodeState, is_evicted, is_former_member};
 use crate::trace::OpOutcome;
 use ringside_core::version::Rules;
 use ringside_core::{Disk, Input, Key, Message, Node, NodeId, RequestId, Siblings, Versions};
@@ -20,8 +20,10 @@ pub(crate) struct LostWrite {
     pub(crate) position: u64,
     /// What all disks held of its key then, merged.
     pub(crate) remains: Siblings,
-    /// The removed or replaced nodes that were down then, and still had it. They may have run again since.
+    /// The former members that were down then, and still had it. They may have run again since.
     pub(crate) abandoned: Vec<NodeId>,
+    /// The nodes that were not members then, and whose data did not count. They may have joined since.
+    pub(crate) outsiders: Vec<NodeId>,
 }
 
 /// A write that is pending or acknowledged, and that no acknowledged write supersedes.
@@ -96,12 +98,22 @@ impl World {
             let mut remains = Siblings::new();
             all().for_each(|versions| Rules::of(&self.config).merge(&mut remains, versions));
             let has_it = |id: &NodeId| {
-                let held = copies(self.hosts[id.index()].disk(), key, true);
+                // A node that has left keeps data that it has handed over, and that no longer counts.
+                let disk = self.hosts[id.index()].disk();
+                let held = copies(disk, key, is_evicted(self.plan(), *id) || disk.owed.has(key));
                 held.flat_map(Siblings::versions).any(|version| keeps(version.request))
             };
             let abandoned =
                 self.scenario.setup.nodes().filter(has_it).filter(|id| self.is_abandoned(*id)).collect();
-            lost.push(LostWrite { request: earlier.request, position: self.position, remains, abandoned });
+            let is_outside = |id: &NodeId| self.hosts[id.index()].state(*id, self.plan()) == NodeState::Left;
+            let outsiders = self.scenario.setup.nodes().filter(is_outside).collect();
+            lost.push(LostWrite {
+                request: earlier.request,
+                position: self.position,
+                remains,
+                abandoned,
+                outsiders,
+            });
             false
         });
         lost.into_iter().for_each(|lost| self.lost_writes.found.push(lost));
@@ -143,7 +155,7 @@ impl World {
     }
 
     fn is_abandoned(&self, id: NodeId) -> bool {
-        self.hosts[id.index()].node.is_none() && is_evicted(self.plan(), id)
+        self.hosts[id.index()].node.is_none() && is_former_member(self.plan(), id)
     }
 
     /// The versions of a key on all other disks that the cluster has not given up, as `no-lost-writes` counts them.

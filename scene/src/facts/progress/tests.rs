@@ -69,3 +69,48 @@ fn a_get_knows_what_each_replica_answered() {
         assert_eq!(dots, vec![format!("{}:1", view.name(walk[0])); 3]);
     });
 }
+
+const FOUR_NODES: &str =
+    "ringside = 2\nring = { tokens = { A = 10, B = 20, C = 30, D = 40 }, keys = { k = 5 } }";
+
+/// The owner of each slot of the only request, with the node that counted for it, and the columns of its tally.
+fn filled(run: &Run) -> (Vec<(u32, Option<u32>)>, Vec<NodeId>) {
+    run.at(run.end(), |view| {
+        let op = &view.trace().requests()[0];
+        let counted = |slot: &Slot| matches!(slot.answer, Answered::Counted(..)).then(|| slot.answerer().0);
+        let slots =
+            Progress::of(view, op).unwrap().slots.iter().map(|slot| (slot.node.0, counted(slot))).collect();
+        let tally = crate::facts::tally::Tally::of(view, op).unwrap();
+        (
+            slots,
+            tally
+                .replicas
+                .iter()
+                .copied()
+                .chain(tally.fallbacks.iter().map(|fallback| fallback.node))
+                .collect(),
+        )
+    })
+}
+
+#[test]
+fn a_coordinator_that_stands_in_for_another_owner_takes_its_answer_along() {
+    let run = Run::of_file(&format!(
+        "{FOUR_NODES}\nstep = [{{ crash = 'B' }}, {{ crash = 'C' }}, {{ drop = {{ kind = 'read', to = 'A' }} }},
+        {{ put = {{ key = 'k', value = 'v', via = 'D' }} }}]"
+    ));
+    assert_eq!(
+        filled(&run),
+        (vec![(0, Some(0)), (1, Some(3)), (2, None)], [0, 1, 2, 3].map(NodeId).to_vec())
+    );
+}
+
+#[test]
+fn a_new_owner_takes_the_slot_of_one_that_has_declined() {
+    let run = Run::of_file(&format!(
+        "{FOUR_NODES}\ncluster = {{ n = 2, r = 2, quorum = 'strict' }}
+        step = [{{ at = '1ms', hold = {{ kind = 'gossip', to = 'D' }} }}, {{ at = '2ms', leave = 'A' }},
+            {{ at = '10s', get = {{ key = 'k', via = 'D' }} }}, {{ at = '10001ms', release = {{}} }}]"
+    ));
+    assert_eq!(filled(&run), (vec![(2, Some(2)), (1, Some(1))], vec![NodeId(2), NodeId(1)]));
+}

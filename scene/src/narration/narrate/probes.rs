@@ -6,6 +6,7 @@ use crate::View;
 use crate::facts::delivery::asked_in;
 use crate::facts::probe;
 use crate::narration::text;
+use ringside_core::node::note::Ignored;
 use ringside_core::{Kind, Message, NodeId, Note, RequestId};
 use ringside_sim::{Event, MessageRecord, Op};
 
@@ -36,6 +37,11 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
         Sentence::new(
             format!("{to} forwards {write} to {from}."),
             format!("{from} was the first to reply to its probe."),
+        )
+    } else if event.notes.iter().any(|note| matches!(note, Note::Ignored { why: Ignored::Moved, .. })) {
+        Sentence::new(
+            format!("{to} ignores the reply from {from}."),
+            format!("{from} no longer owns the key, and cannot coordinate {write}."),
         )
     } else {
         Sentence::new(

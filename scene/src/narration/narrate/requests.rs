@@ -4,7 +4,7 @@ use super::{Sentence, count, having};
 use crate::View;
 use crate::facts::delivery::{asked_in, is_counted};
 use crate::narration::text;
-use ringside_core::{NodeId, Note, Outcome, Refusal, RequestId};
+use ringside_core::{Envelope, Kind, NodeId, Note, Outcome, Refusal, RequestId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Event, NodeState, Op, Operation};
 
@@ -272,6 +272,21 @@ pub(super) fn asks_instead(view: &View<'_>, event: &Event, node: NodeId, get: &O
         return String::new();
     }
     format!("{} asks {} instead.", view.name(node), text::nodes(view, &further))
+}
+
+/// The first declined request that a node sends on in this event, now that gossip has brought the new ring; empty if there is none.
+pub(super) fn sent_on(view: &View<'_>, event: &Event) -> String {
+    let sent = || event.sent.iter().map(|id| &view.trace().message(*id).envelope);
+    let is_asking = |envelope: &&Envelope| matches!(envelope.message.kind(), Kind::Read | Kind::Write);
+    let Some(op) =
+        sent().filter(is_asking).find_map(|envelope| view.trace().op(envelope.message.request()?))
+    else {
+        return String::new();
+    };
+    let of_it = sent().filter(is_asking).filter(|envelope| envelope.message.request() == Some(op.request));
+    let mut receivers: Vec<NodeId> = of_it.map(|envelope| envelope.to).collect();
+    receivers.dedup();
+    format!("Since {} was declined, it now asks {}.", named(op), text::nodes(view, &receivers))
 }
 
 /// The replicas that a get repairs in this event, as a sentence.

@@ -4,12 +4,13 @@ use super::answer::{absent, answers, on_its_way, sent, state};
 use super::aside;
 use crate::View;
 use crate::facts::answer::{counterpart, missed};
-use crate::facts::cause::{Freshness, Staleness};
+use crate::facts::cause::Freshness;
 use crate::facts::delivery::discards;
 use crate::facts::progress::Progress;
 use crate::facts::writes::{Defeat, includes, made};
-use crate::narration::text;
+use crate::narration::{text, wording};
 use ringside_core::{Kind, NodeId};
+use ringside_sim::check::Staleness;
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Snapshot};
@@ -26,11 +27,14 @@ pub(super) fn of<'a>(view: &View<'a>, get: &'a Op, read: &Progress) -> Vec<Strin
     let lacking = read.counted().into_iter().filter(|node| !holders.contains(node));
     sentences.extend(lacking.filter_map(|node| lacked(view, write, node, get.start_at)));
     sentences.extend(uncounted(view, get, read, &holders));
-    match Staleness::of(view, write, get) {
-        Some(cause @ (Staleness::Outranked(..) | Staleness::Merged | Staleness::Collected)) => {
-            sentences.push(format!("The get missed it, since {}.", cause.clause(view)));
+    match view.recording.staleness(write, get) {
+        Some(cause @ (Staleness::Outranked { .. } | Staleness::Merged | Staleness::Resurrected { .. })) => {
+            let clause = wording::stale_cause(view, write, cause);
+            sentences.extend(clause.map(|clause| format!("The get missed it, since {clause}.")));
         }
-        Some(Staleness::NoOverlap) if !holders.is_empty() => sentences.extend(too_few(view, write, read)),
+        Some(Staleness::NoOverlap { .. }) if !holders.is_empty() => {
+            sentences.extend(too_few(view, write, read));
+        }
         Some(_) | None => {}
     }
     sentences

@@ -2,16 +2,17 @@
 
 use crate::View;
 use crate::facts::answer::{Failure, Flaw, reflects};
-use crate::facts::cause::{Freshness, Staleness};
+use crate::facts::cause::Freshness;
 use crate::facts::harm::Harm;
 use crate::facts::mending::Mending;
 use crate::facts::probe::is_probing;
 use crate::facts::progress::Progress;
 use crate::facts::succeeded;
-use crate::narration::text;
+use crate::narration::{text, wording};
 use crate::story::requests::discards;
 use crate::views::ring::part::Part;
 use ringside_core::NodeId;
+use ringside_sim::check::Staleness;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Op, OpEnd};
 
@@ -80,7 +81,7 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
     match (flaw(view, op), op.end_by(view.position)) {
         (Some(Flaw::Failed), _) => vec![format!("The {kind} failed"), "Failed".to_owned()],
         (Some(Flaw::TimedOut), _) => vec![format!("The {kind} timed out"), "Timeout".to_owned()],
-        (Some(Flaw::Stale), _) if matches!(staleness(view, part), Some(Staleness::Collected)) => {
+        (Some(Flaw::Stale), _) if matches!(staleness(view, part), Some(Staleness::Resurrected { .. })) => {
             said(&["Deleted data came back", "Resurrected data", "Stale"])
         }
         (Some(Flaw::Stale), _) => said(&["Stale read", "Stale"]),
@@ -108,7 +109,7 @@ pub(crate) fn cause(view: &View<'_>) -> String {
             Some(Flaw::Failed | Flaw::TimedOut) => {
                 Some(Failure::of(view.trace(), op)?.clause(view, op, false))
             }
-            Some(Flaw::Stale) => Some(staleness(view, &part)?.clause(view)),
+            Some(Flaw::Stale) => wording::stale_cause(view, part.put?, staleness(view, &part)?),
             Some(Flaw::MissedTombstone) => Some("its answer is the expected one".to_owned()),
             Some(Flaw::Older) => Some("it missed a write that the last get saw".to_owned()),
             None if op.kind.is_write() => {
@@ -139,8 +140,8 @@ fn misses_unacknowledged(view: &View<'_>, end: &OpEnd, write: &Op) -> bool {
     !succeeded(write, end.position) && !reflects(view.recording, end, write)
 }
 
-fn staleness<'a>(view: &View<'a>, part: &Part<'a>) -> Option<Staleness<'a>> {
-    Staleness::of(view, part.put?, part.get?)
+fn staleness(view: &View<'_>, part: &Part<'_>) -> Option<Staleness> {
+    view.recording.staleness(part.put?, part.get?)
 }
 
 #[cfg(test)]

@@ -232,3 +232,88 @@ fn a_limit_that_was_ever_set_voids_causality() {
     assert_eq!(owed(&story), ["unique-dots", "hint-conservation"]);
     assert!(story.checked_at(Claim::CausalSiblings, 2).owed);
 }
+
+/// The verdict on a property at the end of a run, and its guarantee there. The run passes all checks of the swarm.
+fn at_the_end(property: Claim, text: &str) -> (crate::Judgement, Guarantee) {
+    let mut run =
+        Recording::open(crate::ScenarioFile::parse(&format!("ringside = 2\n{text}")).unwrap(), Vec::new());
+    run.run_to_end();
+    assert_eq!(crate::explore::audit(&run), None);
+    let checked = run.judge(run.len()).into_iter().find(|checked| checked.claim == property).unwrap();
+    (checked, run.guarantee(property, &run.snapshot(run.len())))
+}
+
+#[test]
+fn no_guarantee_counts_on_more_disks_than_a_key_has_replicas() {
+    let text = "data = { k = 'v' }\ncluster = { nodes = 1, n = 3, r = 1, w = 2 }\nstep = [{ wipe = 'A' }, { get = { key = 'k' } }]";
+    let (checked, guarantee) = at_the_end(Claim::FreshReads, text);
+    assert_eq!(checked.verdict, crate::Verdict::Broken);
+    assert!(guarantee.to_string().starts_with("guaranteed unless a disk is lost (occurred)"), "{guarantee}");
+}
+
+#[test]
+fn a_hint_on_a_node_that_has_left_counts_only_while_that_node_runs() {
+    for (last, verdict) in [("crash = 'D'", crate::Verdict::Broken), ("note = true", crate::Verdict::Holds)] {
+        let text = format!(
+            "cluster = {{ preset = 'cassandra', n = 1, r = 'one', w = 'any' }}
+            ring = {{ tokens = {{ A = 10, B = 20, C = 30, D = 40, E = 50 }}, keys = {{ k = 15 }} }}
+            step = [{{ crash = 'B' }}, {{ put = {{ id = 'w1', key = 'k', value = 'v', via = 'D' }} }},
+                {{ after = 'w1', plus = '1s', leave = 'D' }}, {{ at = '60s', {last} }}]"
+        );
+        let (checked, guarantee) = at_the_end(Claim::NoLostWrites, &text);
+        assert_eq!(checked.verdict, verdict, "{}", checked.why);
+        let is_lost = verdict == crate::Verdict::Broken;
+        assert_eq!(checked.why.ends_with("before it had passed the write on: that is a lost disk."), is_lost);
+        assert_eq!(guarantee.unless().unwrap().contains("a disk is lost (occurred)"), is_lost);
+    }
+}
+
+#[test]
+fn a_node_that_has_left_acknowledges_no_write_on_a_hint() {
+    let text = "until = '120s'
+        cluster = { nodes = 3, n = 3, r = 1, w = 1, timeout = '500ms', hint_window = '60s', gossip = '50ms' }
+        step = [{ at = '1ms', leave = 'C' }, { at = '2s', hold = { kind = 'forward' } },
+            { at = '2s', hold = { kind = 'read-reply', from = 'A' } }, { at = '2010ms', put = { key = 'k', value = 'v', via = 'C' } },
+            { at = '2020ms', leave = 'B' }, { at = '2500ms', link = { from = 'B', to = 'A', cut = true } },
+            { at = '2502ms', release = { kind = 'forward' } }]";
+    assert_eq!(at_the_end(Claim::NoLostWrites, text).0.verdict, crate::Verdict::NotApplicable);
+}
+
+#[test]
+fn under_last_write_wins_data_comes_back_also_after_a_delete_without_a_get() {
+    for client in ["alice", "bob"] {
+        let text = format!(
+            "cluster = {{ preset = 'cassandra', nodes = 3, gossip = 'off', gc_grace_seconds = 10, hinted_handoff = false }}
+            step = [{{ put = {{ key = 'k', value = 'v', via = 'A', client = 'alice' }} }}, {{ crash = 'C' }},
+                {{ delete = {{ key = 'k', via = 'A', client = '{client}' }} }}, {{ plus = '20s', restart = 'C' }}, {{ repair = 'C' }}]"
+        );
+        let (checked, _) = at_the_end(Claim::NoResurrection, &text);
+        assert_eq!(checked.verdict, crate::Verdict::Broken, "{client}: {}", checked.why);
+    }
+}
+
+#[test]
+fn a_hint_that_meets_a_tombstone_brings_nothing_back() {
+    // A collects its tombstone. C gets its own late, and still has it when the hint of the put arrives.
+    let text = "cluster = { preset = 'cassandra', nodes = 3, gossip = 'off', gc_grace_seconds = 10 }
+        step = [{ at = '1ms', hold = { kind = 'hint' } }, { at = '2ms', drop = { kind = 'write', to = 'C' } },
+            { at = '3ms', put = { key = 'k', value = 'v', via = 'A', client = 'alice' } },
+            { at = '4s', delete = { key = 'k', via = 'A', client = 'bob' } }, { at = '9s', crash = 'C' }, { at = '10s', restart = 'C' },
+            { at = '15s', release = {} }]";
+    let (checked, _) = at_the_end(Claim::NoResurrection, text);
+    assert!(
+        checked.why.contains("2 tombstones were collected, and no deleted data came back"),
+        "{}",
+        checked.why
+    );
+}
+
+#[test]
+fn a_node_that_rejoins_later_is_not_expected_to_have_kept_a_write() {
+    let text = "cluster = { nodes = 3, quorum = 'strict' }
+        step = [{ at = '1s', put = { key = 'k', value = 'v', via = 'C' } }, { at = '2s', leave = 'B' }, { at = '20s', leave = 'A' },
+            { at = '40s', wipe = 'C' }, { at = '50s', join = 'D' }, { at = '70s', put = { key = 'k', value = 'w', via = 'C', client = 'bob' } },
+            { at = '80s', join = 'A' }]";
+    let (checked, _) = at_the_end(Claim::NoLostWrites, text);
+    assert!(checked.why.contains("had reached C, which lost its disk"), "{}", checked.why);
+}

@@ -1,18 +1,18 @@
 //! Checks reasons against the traces of runs.
 
-use super::super::{Claim, Evidence, Finding, Judgement};
+use super::super::{Claim, Evidence, Finding, Judgement, Misorder, Removal};
 use super::super::{
     fresh_reads, linearizable, monotonic_reads, no_resurrection, noted::noted, read_your_writes,
     settings::loses_disk,
 };
 use super::*;
 use crate::ScenarioFile;
-use crate::act::{ConfigChange, Operation, OperationKind};
+use crate::act::{Act, ConfigChange, Operation, OperationKind};
 use crate::explore::draw;
 use crate::recording::Recording;
 use crate::scenario::{Scenario, builtin};
-use crate::trace::OpEnd;
-use ringside_core::{Counters, Note, Quorum, ReadRepair, Versions};
+use crate::trace::{OpEnd, What};
+use ringside_core::{Change, Counters, Key, Note, Quorum, ReadRepair, Versions};
 use std::path::Path;
 
 /// The number of random runs that are checked.
@@ -44,7 +44,8 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     let broken = broken.map(|(claim, (shown, reason), why)| {
         let claim = claim.name();
         let reason = reason.unwrap_or_else(|| panic!("{name}, {claim}: no reason. {why}"));
-        let reason_given = reason.clause(&history);
+        let reason_given =
+            reason.clause(&history).unwrap_or_else(|| panic!("{name}, {claim}: {reason:?}. {why}"));
         assert!(Facts { recording, shown }.hold(&reason), "{name}, {claim}: {reason_given}. {why}");
     });
     broken.count()
@@ -60,36 +61,8 @@ impl Facts<'_> {
     /// Whether the reason was a fact by then, and took part in the requests that it names.
     fn hold(&self, reason: &Reason) -> bool {
         match reason {
-            Reason::NoOverlap { write, get, n, r, w } => {
-                let replies = &self.end(*get).replies;
-                let apart = self.end(*write).replies.iter().all(|node| !replies.contains(node));
-                let before = self.end(*write).position < self.op(*get).start_at;
-                r + w <= *n
-                    && apart
-                    && before
-                    && self.asked(*write, None, *w)
-                    && self.asked(*get, Some(*n), *r)
-            }
-            Reason::Fallback { request, fallback, owner } => {
-                self.end(*request).replies.contains(fallback) && self.stood_in(*request, *fallback, *owner)
-            }
-            Reason::Incomplete { write, node } => {
-                let moves = |note: &Note| matches!(note, Note::ChangeBegun { .. } | Note::ChangeHeard { .. });
-                self.end(*write).replies.contains(node) && self.noted(|_, _, note| moves(note))
-            }
-            Reason::Replicas { from, to, position, .. } => {
-                from != to && matches!(self.act(*position), Act::Set(change) if change.n == Some(*to))
-            }
-            Reason::Members { change: what, position: when } => self.noted(|position, _, note| {
-                position == *when && matches!(note, Note::Switched { change, .. } if change == what)
-            }),
-            Reason::Disk { write, node, position } => {
-                let lost = loses_disk(self.recording.setup(), self.act(*position));
-                lost == Some(*node) && self.op(*write).start_at < *position
-            }
-            Reason::Collected { key: of, node: by, position: when } => self.noted(|position, node, note| {
-                (position, node) == (*when, *by) && matches!(note, Note::Collected { key, .. } if key == of)
-            }),
+            Reason::Stale { write, get, cause } => self.explains(*write, *get, *cause),
+            Reason::Disk { write, node, position } => self.has_lost_disk(*write, *node, *position),
             Reason::Rule(_) => self.has_unsafe_rule(),
             Reason::NotRepaired { get } => {
                 let repairs = self.recording.snapshot(self.op(*get).start_at).config.read_repair;
@@ -129,6 +102,89 @@ impl Facts<'_> {
             }
             Reason::Remembered { node, write, with } => self.was_on_no_disk(*node, *write, *with),
         }
+    }
+
+    /// Whether a cause is a fact, and names only requests of the key, and nodes and settings that took part.
+    fn explains(&self, write: RequestId, get: RequestId, cause: Staleness) -> bool {
+        let replies = &self.end(get).replies;
+        let acks = self.op(write).end_by(self.op(get).start_at).map_or(&[][..], |end| &end.replies);
+        let has_collected = |by: NodeId, when: u64| {
+            self.noted(|position, node, note| {
+                (position, node) == (when, by)
+                    && matches!(note, Note::Collected { key, .. } if *key == self.op(get).key)
+            })
+        };
+        match cause {
+            Staleness::Outranked { winner, why } => self.is_outranked(self.op(write), self.op(winner), why),
+            Staleness::Merged => self.has_unsafe_rule(),
+            Staleness::Resurrected { node, position } => {
+                replies.contains(&node) && has_collected(node, position)
+            }
+            Staleness::NotKept { node, loss } => {
+                replies.contains(&node)
+                    && match loss {
+                        None => self.has_unsafe_rule(),
+                        Some(Removal::Wiped(at) | Removal::Reverted(at)) => {
+                            self.has_lost_disk(write, node, at)
+                        }
+                        Some(Removal::Collected(at)) => has_collected(node, at),
+                        Some(Removal::Dropped(at)) => self.noted(|position, by, note| {
+                            (position, by) == (at, node) && matches!(note, Note::RangeDropped { .. })
+                        }),
+                    }
+            }
+            Staleness::HintAck { holder, owner } => acks == [holder] && self.stood_in(write, holder, owner),
+            Staleness::Fallback { request, fallback, owner } => {
+                let is_shared_owner = |node: &NodeId| {
+                    acks.contains(node) && self.is_owner(write, *node) && self.is_owner(get, *node)
+                };
+                self.op(request).key == self.op(get).key
+                    && self.recording.snapshot(self.op(request).coordinator.unwrap().1).config.quorum
+                        == Quorum::Sloppy
+                    && self.end(request).replies.contains(&fallback)
+                    && self.stood_in(request, fallback, owner)
+                    && !replies.iter().any(is_shared_owner)
+            }
+            Staleness::NoOverlap { n, r, w } => {
+                let is_apart = !acks.is_empty() && acks.iter().all(|node| !replies.contains(node));
+                r + w <= n && is_apart && self.asked(write, None, w) && self.asked(get, Some(n), r)
+            }
+            Staleness::PendingOwner { node } => {
+                let moves = |note: &Note| matches!(note, Note::ChangeBegun { .. } | Note::ChangeHeard { .. });
+                acks.contains(&node) && !self.is_owner(write, node) && self.noted(|_, _, note| moves(note))
+            }
+            Staleness::ChangedN { from, to, position } => {
+                from != to && matches!(self.act(position), Act::Set(change) if change.n == Some(to))
+            }
+            Staleness::ChangedMembers { epoch: of, position: when } => self.noted(|position, _, note| {
+                position == when && matches!(note, Note::Switched { epoch, .. } if *epoch == of)
+            }),
+        }
+    }
+
+    fn is_outranked(&self, loser: &Op, winner: &Op, why: Misorder) -> bool {
+        let order = self.recording.write_order();
+        let is_true = match why {
+            Misorder::WrongClock(write) => {
+                let stamped = self.recording.trace().time_of(self.op(write).dot.unwrap().1);
+                [loser.request, winner.request].contains(&write)
+                    && order.timestamp(self.op(write)) != Some(stamped)
+            }
+            Misorder::LateWrite => winner.end.as_ref().unwrap().position < winner.dot.unwrap().1,
+            Misorder::Tie => order.timestamp(loser) == order.timestamp(winner),
+            Misorder::Concurrent => !order.supersedes(loser, winner) && !order.supersedes(winner, loser),
+        };
+        is_true && winner.key == loser.key && order.outranks(winner, loser)
+    }
+
+    fn is_owner(&self, request: RequestId, node: NodeId) -> bool {
+        let op = self.op(request);
+        op.is_preloaded() || self.recording.trace().preference(op, self.shown).unwrap().contains(&node)
+    }
+
+    fn has_lost_disk(&self, write: RequestId, node: NodeId, position: u64) -> bool {
+        loses_disk(self.recording.setup(), self.act(position)) == Some(node)
+            && self.op(write).start_at < position
     }
 
     /// Whether `node` made the write `with` while its disk lacked `write`.

@@ -4,9 +4,9 @@
 use crate::act::Act;
 use crate::recording::Recording;
 use crate::snapshot::{NodeSnapshot, Snapshot};
-use crate::trace::{HintFact, What};
+use crate::trace::{HintFact, HintRecord, What};
 use crate::vocabulary::lasting;
-use ringside_core::Tombstones;
+use ringside_core::{Change, Tombstones};
 use std::collections::BTreeMap;
 
 /// The first hint that only one of the two stores would have for a node that has come back.
@@ -74,4 +74,19 @@ pub(super) fn older_than_grace(recording: &Recording, position: u64) -> Option<S
         }
     }
     None
+}
+
+/// The first hint that went to a key's new owners after its own had been removed.
+pub(super) fn outlives_owner(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
+    let mut hints = recording.trace().hints.iter().take_while(|hint| hint.position <= snapshot.position);
+    let is_removed = |hint: &HintRecord| {
+        let removes = |change: &Change| matches!(change, Change::Remove(dead) if dead.contains(&hint.owner));
+        snapshot.plan.log().iter().any(removes)
+    };
+    let hint = hints.find(|hint| hint.fact == HintFact::PassedOn && is_removed(hint))?;
+    let [holder, owner] = [hint.holder, hint.owner].map(|node| recording.setup().name(node));
+    Some(format!(
+        "{holder} passed its hint for {owner} on to the key's owners, since {owner} had been removed. Cassandra deletes the hints \
+         for a removed node, so a write that only a hint held is lost there."
+    ))
 }

@@ -1,5 +1,6 @@
 //! Warnings about rules in which Cassandra or Riak differs, once such a rule has taken effect. `docs/reference/comparison.md` lists them.
 
+mod grace;
 mod hint_window;
 mod ranges;
 mod reads;
@@ -61,6 +62,8 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     if examined && !is_riak {
         found.extend([divided_replicas(setup), hint_window::warning(recording, snapshot)]);
         found.push(hint_window::older_than_grace(recording, snapshot.position));
+        found.push(hint_window::outlives_owner(recording, snapshot));
+        found.push(grace::warning(recording, snapshot));
         found.push(repairs::warning(recording, snapshot.position));
         found.extend(ranges::warnings(recording, snapshot));
         found.extend(timestamps::warnings(recording, snapshot.position));

@@ -2,16 +2,19 @@
 
 use crate::act::Act;
 use crate::check::noted::noted;
+use crate::check::words;
 use crate::recording::Recording;
 use crate::snapshot::Snapshot;
 use crate::trace::What;
-use ringside_core::Note;
 use ringside_core::node::plan::Change;
+use ringside_core::{NodeId, Note};
+use std::collections::BTreeSet;
 
 /// The warnings about the first keys that were streamed for a higher N, and the first that a member dropped.
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<String>; 2] {
     let setup = recording.setup();
-    let (mut streamed, mut dropped, mut raised_to) = (None, None, None);
+    let (mut dropped, mut raised_to) = (None, None);
+    let mut streamed: Option<(u32, BTreeSet<NodeId>)> = None;
     let mut shrunk_at = lowered_at(recording).unwrap_or(u64::MAX);
     for (position, node, note) in noted(recording.trace(), 0, snapshot.position) {
         if let Note::ChangeBegun { change, .. } = note {
@@ -20,7 +23,8 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<St
                 shrunk_at = shrunk_at.min(position);
             }
         } else if let (Note::BatchReceived { keys: 1.., .. }, Some(n)) = (note, raised_to) {
-            streamed.get_or_insert((node, n));
+            let (first_raise, receivers) = streamed.get_or_insert_with(|| (n, BTreeSet::new()));
+            receivers.extend((*first_raise == n).then_some(node));
         } else if let Note::RangeDropped { keys, .. } = note {
             // A node also passes on and drops writes that came before it learned of a change. It can only have lost a key that
             // it owned at first, or after a join or a lower N.
@@ -32,11 +36,12 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<St
             }
         }
     }
-    let streamed = streamed.map(|(node, n)| {
+    let streamed = streamed.map(|(n, receivers)| {
+        let replicas = if receivers.len() == 1 { "replica" } else { "replicas" };
         format!(
-            "Raising N to {n} streamed existing keys to the new replica {}. In Cassandra new replicas are empty until a full \
+            "Raising N to {n} streamed existing keys to the new {replicas} {}. In Cassandra new replicas are empty until a full \
              repair, and reads can miss the data until then.",
-            setup.name(node)
+            words::nodes(setup, &Vec::from_iter(receivers))
         )
     });
     let dropped = dropped.map(|node| {

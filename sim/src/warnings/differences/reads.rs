@@ -1,9 +1,9 @@
 //! Where a get differs from Cassandra's: in the replicas that it asks, in when it asks a further one, and in when it repairs.
 
 use super::requests::Request;
-use crate::trace::{MessageRecord, Op, What};
+use crate::trace::{MessageRecord, Op, OpOutcome, What};
 use ringside_core::version::Rules;
-use ringside_core::{Kind, Level, Message, ReadRepair};
+use ringside_core::{Kind, Level, Message, NodeId, ReadRepair};
 
 /// Warns if a get repaired a replica that its level did not need, or repaired others with the data of one.
 pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
@@ -65,16 +65,38 @@ pub(super) fn late_repair(request: &Request<'_>) -> Option<String> {
     ))
 }
 
-/// The first read that a get sent because another replica was silent.
-fn retry<'r>(request: &'r Request<'_>) -> Option<&'r MessageRecord> {
+/// The reads that a get sent because another replica was silent.
+fn retries<'r>(request: &'r Request<'_>) -> impl Iterator<Item = &'r MessageRecord> {
     let is_on_a_timer = |sent: &&MessageRecord| {
         request.event(sent.sent_at).is_some_and(|event| matches!(event.what, What::Woke(..)))
     };
-    request.messages(Kind::Read).filter(|_| !request.op.kind.is_write()).find(is_on_a_timer)
+    let is_original = |sent: &&MessageRecord| sent.copy_of.is_none() && !request.op.kind.is_write();
+    request.messages(Kind::Read).filter(is_original).filter(is_on_a_timer)
+}
+
+/// A replica that counted for a get although it was not the first that the get asked in place of a silent one.
+fn second_retry(request: &Request<'_>) -> Option<NodeId> {
+    if request.end.outcome != OpOutcome::Ok || request.level == Level::EachQuorum {
+        return None;
+    }
+    retries(request).skip(1).map(|sent| sent.envelope.to).find(|node| request.end.replies.contains(node))
+}
+
+pub(super) fn several_retries(request: &Request<'_>) -> Option<String> {
+    let counted = request.name(second_retry(request)?);
+    let first = request.name(retries(request).next()?.envelope.to);
+    Some(format!(
+        "{} asked {first} in place of a silent replica, and also {counted}, whose reply counted. Cassandra asks one further \
+         replica, once, so there the get can time out.",
+        request.subject()
+    ))
 }
 
 pub(super) fn late_retry(request: &Request<'_>) -> Option<String> {
-    let retry = retry(request).filter(|_| request.level != Level::EachQuorum)?;
+    // Where a second retry decided the get, Cassandra's earlier retry would not have helped.
+    let retry = retries(request)
+        .next()
+        .filter(|_| request.level != Level::EachQuorum && second_retry(request).is_none())?;
     Some(format!(
         "{} asked {} only after half the timeout. By default, Cassandra asks a further replica once a read is slower than 99 % \
          of reads, which is usually much sooner.",
@@ -84,7 +106,7 @@ pub(super) fn late_retry(request: &Request<'_>) -> Option<String> {
 }
 
 pub(super) fn retry_at_each_quorum(request: &Request<'_>) -> Option<String> {
-    let retry = retry(request).filter(|_| request.level == Level::EachQuorum)?;
+    let retry = retries(request).next().filter(|_| request.level == Level::EachQuorum)?;
     Some(format!(
         "{} asked {} in place of a silent replica. Cassandra asks no further replica at EACH_QUORUM, so there the get waits \
          for the silent one, or times out.",

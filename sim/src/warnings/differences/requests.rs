@@ -5,7 +5,9 @@ use crate::recording::Recording;
 use crate::trace::{Event, MessageRecord, Op, OpEnd, OpOutcome};
 use crate::vocabulary::level_name;
 use ringside_core::node::outbox::{Answer, Outcome, Refusal};
-use ringside_core::{Config, Kind, Level, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time, Versions};
+use ringside_core::{
+    Config, Kind, Level, Message, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time, Versions,
+};
 
 /// A request that has ended by `position`, with the settings that it met.
 pub(super) struct Request<'r> {
@@ -26,6 +28,7 @@ pub(super) const CASSANDRA_RULES: &[Rule] = &[
     reads::needless_read,
     reads::late_repair,
     reads::late_retry,
+    reads::several_retries,
     reads::retry_at_each_quorum,
     lost_forward,
     free_reply,
@@ -51,7 +54,7 @@ impl Request<'_> {
     }
 
     pub(super) fn event(&self, position: u64) -> Option<&Event> {
-        self.recording.trace().events.get(usize::try_from(position).ok()?.checked_sub(1)?)
+        self.recording.trace().event(position)
     }
 
     fn answer(&self) -> Option<&Answer> {
@@ -81,10 +84,7 @@ impl Request<'_> {
 
     /// The preference list, as the coordinator knew it.
     pub(super) fn preference(&self) -> Option<&[NodeId]> {
-        self.event(self.op.coordinator?.1)?.notes.iter().find_map(|note| {
-            let Note::Coordinates { preference, .. } = note else { return None };
-            Some(preference.as_slice())
-        })
+        self.recording.trace().preference(self.op, self.position)
     }
 
     /// The settings under which it would not have been forwarded.
@@ -181,9 +181,14 @@ fn free_reply(request: &Request<'_>) -> Option<String> {
 }
 
 fn early_hint(request: &Request<'_>) -> Option<String> {
+    // Such a coordinator waits for the whole timeout, as Cassandra does.
+    if request.config.quorum == Quorum::Strict && request.recording.ring().coordinator_holds_hints() {
+        return None;
+    }
     let acknowledged = |owner| {
         request
             .messages(Kind::WriteAck)
+            .filter(|ack| matches!(ack.envelope.message, Message::WriteAck { .. }))
             .any(|ack| ack.envelope.from == owner && request.arrival(ack).is_some())
     };
     let (hint, _) = request

@@ -279,3 +279,49 @@ fn requests_through_a_node_that_is_no_replica_are_as_in_cassandra() {
     let steps = "{ crash = 'C' }, { put = { key = 'k', value = 'new', via = 'D' } }, { get = { key = 'k', via = 'E', r = 'one' } }";
     assert_eq!(warnings(&second_format("", steps)), [""; 0]);
 }
+
+/// A file of format 2 under the Cassandra preset, in which the replicas of `k` are A, B and C.
+fn placed(cluster: &str, steps: &str) -> String {
+    let ring = "ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { k = 5 } }";
+    format!(
+        "ringside = 2\ndata = {{ k = 'v' }}\ncluster = {{ preset = 'cassandra', {cluster} }}\n{ring}\nstep = [{steps}]"
+    )
+}
+
+#[test]
+fn a_restart_that_extends_the_grace_period() {
+    let steps = "{ at = '1s', delete = { key = 'k', via = 'A' } }, { at = '8s', crash = 'A' }, { at = '9s', restart = 'A' },
+        { at = '15s', note = true }";
+    let file = placed("gc_grace_seconds = 10", steps);
+    warns_unless(
+        &file,
+        "The restart of A at 9 s began the grace period of op1's tombstone again",
+        ("= 10 }", "= 5 }"),
+    );
+}
+
+#[test]
+fn a_second_further_replica() {
+    let file = placed(
+        "r = 'one'",
+        "{ crash = 'A' }, { crash = 'B' }, { at = '100ms', get = { key = 'k', via = 'E' } }",
+    );
+    warns_unless(&file, "asked B in place of a silent replica, and also C", ("via = 'E'", "via = 'C'"));
+}
+
+#[test]
+fn a_hint_that_outlives_its_owner() {
+    let steps = "{ crash = 'A' }, { at = '40s', put = { key = 'k', value = 'new', via = 'E', w = 'any' } }, { at = '50s', remove = 'A' },
+        { at = '120s', note = true }";
+    warns_unless(
+        &placed("n = 1", steps),
+        "E passed its hint for A on to the key's owners",
+        ("remove = 'A'", "restart = 'A'"),
+    );
+}
+
+#[test]
+fn a_higher_n_names_every_new_replica() {
+    let file = placed("rf = 3", "{ set = { rf = 5 } }, { get = { key = 'k', via = 'D' } }");
+    assert!(warnings(&file).concat().contains("streamed existing keys to the new replicas D and E."));
+}

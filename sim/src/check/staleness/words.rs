@@ -1,0 +1,117 @@
+//! A diagnosis in the words of a report.
+
+use super::{Removal, Staleness};
+use crate::act::Act;
+use crate::check::history::History;
+use crate::check::words::{list, name, quoted, were};
+use crate::trace::{Op, What};
+use ringside_core::{Change, NodeId, Note};
+
+impl Staleness {
+    /// A clause without its full stop. `None` if only a versioning rule explains it, which the settings know.
+    pub(in crate::check) fn clause(self, history: &History<'_>, write: &Op, get: &Op) -> Option<String> {
+        let node_name = |node| history.setup.name(node);
+        Some(match self {
+            Self::Outranked { winner, why } => why.clause(history, write, history.trace.op(winner)?),
+            Self::Merged | Self::NotKept { loss: None, .. } => return None,
+            Self::Resurrected { node, position } => {
+                removal(history, write, node, Removal::Collected(position))
+            }
+            Self::NotKept { node, loss: Some(loss) } => removal(history, write, node, loss),
+            Self::HintAck { holder, owner } => {
+                let coordinates = write.coordinator.is_some_and(|(coordinator, _)| coordinator == holder);
+                let (whose, holder) =
+                    (if coordinates { "the coordinator's" } else { "a fallback's" }, node_name(holder));
+                format!(
+                    "at W = any, {whose} hint acknowledged {}: {holder} kept it for {}",
+                    write.id,
+                    node_name(owner)
+                )
+            }
+            Self::Fallback { request, fallback, owner } => format!(
+                "the sloppy quorum of {} counted {}, a fallback for {}",
+                history.trace.op(request)?.id,
+                node_name(fallback),
+                node_name(owner)
+            ),
+            Self::NoOverlap { n, r, w } => {
+                match only_datacenter(history, write).zip(only_datacenter(history, get)) {
+                    Some((there, here)) if there != here => {
+                        format!("{} waited for {there} alone, and {} for {here}", write.id, get.id)
+                    }
+                    Some(_) | None => {
+                        format!(
+                            "with N = {n}, a get that waits for R = {r} may miss a write that waited for W = {w}"
+                        )
+                    }
+                }
+            }
+            Self::PendingOwner { node } => {
+                format!("{} counted {}, which was still receiving its range", write.id, node_name(node))
+            }
+            Self::ChangedN { from, to, position } => format!(
+                "at {} N was {} from {from} to {to}, so {} counted no answer of a replica that had the write",
+                history.trace.time_of(position),
+                if from < to { "raised" } else { "lowered" },
+                get.id
+            ),
+            Self::ChangedMembers { epoch, position } => changed_members(history, epoch, position)?,
+        })
+    }
+}
+
+fn removal(history: &History<'_>, write: &Op, node: NodeId, loss: Removal) -> String {
+    let (node_name, key) = (history.setup.name(node), quoted(write.key.as_str()));
+    let time = |position| history.trace.time_of(position);
+    match loss {
+        Removal::Wiped(position) | Removal::Reverted(position) => disk_clause(history, write, node, position),
+        Removal::Collected(position) => {
+            format!("at {} {node_name} collected a tombstone of {key}", time(position))
+        }
+        Removal::Dropped(position) => {
+            format!("at {} {node_name} dropped {key}, which it no longer owned", time(position))
+        }
+    }
+}
+
+/// `w1 had reached A, which lost its disk at 50 ms`
+pub(in crate::check) fn disk_clause(
+    history: &History<'_>,
+    write: &Op,
+    node: NodeId,
+    position: u64,
+) -> String {
+    let what = match history.trace.event(position).map(|event| &event.what) {
+        Some(What::Act { act: Act::Wipe(_), .. }) => "lost its disk",
+        Some(What::Act { act: Act::RestartOld(_), .. }) => "restarted from an old snapshot",
+        _ => "crashed before it was synced",
+    };
+    let (node, at) = (history.setup.name(node), history.trace.time_of(position));
+    format!("{} had reached {node}, which {what} at {at}", name(write))
+}
+
+fn changed_members(history: &History<'_>, of_epoch: u32, position: u64) -> Option<String> {
+    let event = history.trace.event(position)?;
+    let change = event.notes.iter().find_map(|note| {
+        let Note::Switched { epoch, change } = note else { return None };
+        (*epoch == of_epoch).then_some(change)
+    })?;
+    let name = |node: NodeId| history.setup.name(node);
+    let what = match change {
+        Change::Join(new) => format!("{} joined the ring", name(new.node)),
+        Change::Leave(gone) => format!("{} left the ring", name(*gone)),
+        Change::Replace { dead, new } => format!("{} replaced {}", name(new.node), name(*dead)),
+        Change::Remove(dead) => {
+            let dead: Vec<&str> = dead.iter().map(|node| name(*node)).collect();
+            format!("{} {} removed", list(&dead), were(dead.len()))
+        }
+        Change::Replicas(n) => format!("N became {n}"),
+    };
+    Some(format!("at {} {what}, which changed the replicas of some keys", event.at))
+}
+
+/// The datacenter for which a request waited, if its level is about that one alone.
+pub(in crate::check) fn only_datacenter<'a>(history: &History<'a>, op: &Op) -> Option<&'a str> {
+    let level = history.trace.level(history.setup, op);
+    history.setup.centre(op.via).filter(|_| level.is_local())
+}
