@@ -72,17 +72,19 @@ pub(super) fn answers(op: &Op, number: u32) -> String {
 }
 
 /// The names of the nodes that answered; the coordinator's is followed by `itself`.
-fn responders(view: &View<'_>, progress: &Progress) -> String {
+fn responders(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     let name = |node: NodeId| {
         let own = if node == progress.coordinator { " itself" } else { "" };
         format!("{}{own}", view.name(node))
     };
-    text::list(progress.counted().into_iter().map(name).collect())
+    // A pending owner can count, although it has no slot.
+    let counted = op.end_by(view.position).map_or_else(|| progress.counted(), |end| end.replies.clone());
+    text::list(counted.into_iter().map(name).collect())
 }
 
 fn enough(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     let name = view.name(progress.coordinator);
-    let (needs, responders) = (answers(op, progress.need), responders(view, progress));
+    let (needs, responders) = (answers(op, progress.need), responders(view, op, progress));
     let had = if progress.need == 1 { ", and had it from " } else { ", and had them from " };
     let needed = format!("{name} decided, as the coordinator. It needed {needs}{had}{responders}.");
     format!("{}: {needed}", setting(view, op, progress.need))
