@@ -39,6 +39,9 @@ pub(crate) struct Options {
     /// Also draw the same steps under other settings, such as "r=2 w=2"
     #[arg(long, value_name = "KEYS")]
     versus: Option<String>,
+    /// The label of the case to draw, if the file has cases [default: the first]
+    #[arg(long, value_name = "LABEL", conflicts_with = "versus")]
+    case: Option<String>,
     /// Leave out generated headlines, counters, legends and captions
     #[arg(long, value_name = "false", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     bare: Option<String>,
@@ -81,6 +84,7 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
         from,
         view,
         versus,
+        case,
         bare,
         heading,
         hide,
@@ -105,6 +109,7 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
         ("from", from),
         ("view", view),
         ("versus", versus),
+        ("case", case),
         ("bare", bare),
         ("heading", heading),
         ("hide", hide),

@@ -289,6 +289,9 @@ struct Walk {
     key: String,
     /// 16 hex digits: a 64-bit number is more than JSON readers keep exactly.
     position: String,
+    /// The position in the units of a file whose ring has a size.
+    #[serde(skip)]
+    number: Option<String>,
     preference: Vec<String>,
     fallbacks: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -308,6 +311,7 @@ impl Walk {
         Self {
             key: key.as_str().to_owned(),
             position: format!("{position:016x}"),
+            number: ringside_scene::text::position(ring, position),
             preference,
             fallbacks: walk.collect(),
             assumptions: Vec::new(),
@@ -319,7 +323,7 @@ impl Walk {
         format!(
             "key         {}\nposition    {}\npreference  {}\nfallbacks   {}\n{}",
             self.key.escape_debug(),
-            self.position,
+            self.number.as_ref().unwrap_or(&self.position),
             list(&self.preference),
             list(&self.fallbacks),
             self.assumptions.iter().map(|sentence| format!("\n{sentence}\n")).collect::<String>(),

@@ -4,6 +4,7 @@
 mod frame;
 mod markers;
 mod moment;
+mod offer;
 mod request;
 mod screen;
 mod tuned;
@@ -84,8 +85,8 @@ pub fn of(recording: &mut Recording) -> String {
 /// the boards wherever it is legible.
 fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, own: Option<&[Mark]>) -> String {
     let paint = Paint::of(scene.view(), None);
-    let further = shown.boards().and_then(|boards| boards.further);
-    let boards = Board::by_room().filter(|(board, _)| Board::ALL.contains(board) || further == Some(board));
+    let further = shown.boards().map_or(&[][..], |boards| boards.further);
+    let boards = Board::by_room().filter(|(board, _)| Board::ALL.contains(board) || further.contains(board));
     let mut layouts: Vec<(&str, Size)> = boards.map(|(board, least)| (board.name, least)).collect();
     let mut content = String::new();
     if let Some(marks) = own {
@@ -105,7 +106,7 @@ fn drawn_on(scene: &Scene<'_>, shown: StageView, paint: &Paint, boards: &[Board]
         let class = format!("board {}", board.name);
         svg::nested(&marks, board.size, &class, paint, Some(board) == default)
     };
-    boards.iter().chain(shown.boards().and_then(|boards| boards.further)).map(draw).collect()
+    boards.iter().chain(shown.boards().into_iter().flat_map(|boards| boards.further)).map(draw).collect()
 }
 
 /// A view without boards in each of its layouts. Without a style sheet the largest is visible, or none.

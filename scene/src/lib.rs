@@ -26,6 +26,7 @@ pub use compat::{pictures, spacetime};
 pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;
+pub use facts::latency::Latencies;
 pub use facts::{progress as quorum, spells};
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
@@ -243,8 +244,7 @@ impl<'a> View<'a> {
     #[must_use]
     pub fn position_name(&self, key: &Key) -> String {
         let position = self.position_of(key);
-        views::ring::places::number(self.snapshot.plan.ring(), position)
-            .unwrap_or_else(|| format!("{position:016x}"))
+        text::position(self.snapshot.plan.ring(), position).unwrap_or_else(|| format!("{position:016x}"))
     }
 
     /// The key that the lesson's current stop names, if the request shown is for another key, as those of a workload are.

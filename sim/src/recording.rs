@@ -87,6 +87,8 @@ pub struct Recording {
     passed_over: Vec<(String, NodeId)>,
     /// How many of `acts`, counted from the first, repeat the steps of a scenario.
     scripted: usize,
+    /// Whether the run repeats a scenario that has requests, although its own file has no steps.
+    repeats_requests: bool,
     /// How many of `acts` have been done, counted from the first.
     done: usize,
     trace: Trace,
@@ -136,6 +138,7 @@ impl Recording {
             picked: Vec::new(),
             passed_over: Vec::new(),
             scripted: 0,
+            repeats_requests: false,
             done: 0,
             trace,
             checkpoints: vec![Checkpoint { world: Arc::new(head.clone()), size: 0, room: Room::default() }],
@@ -151,6 +154,13 @@ impl Recording {
     #[must_use]
     pub fn own_acts(&self) -> &[Placed] {
         &self.acts[self.scripted..]
+    }
+
+    /// Whether the run's story has a request, as opposed to those that a visitor adds.
+    #[must_use]
+    pub fn has_scripted_requests(&self) -> bool {
+        let mut steps = self.scenario().steps.iter();
+        self.repeats_requests || steps.any(|step| matches!(step.act, Act::Operation(_)))
     }
 
     /// The whole scenario file of the run.

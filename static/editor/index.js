@@ -345,7 +345,7 @@ class Editor {
 }
 
 /** @param {string} text */
-const usualControls = (text) => (optionIn(text, "tune") ? "none" : "transport");
+const usualControls = (text) => (optionIn(text, "tune") || optionIn(text, "cases") ? "none" : "transport");
 
 /** @param {unknown} error */
 const isAborted = (error) => error instanceof DOMException && error.name === "AbortError";

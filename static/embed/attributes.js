@@ -1,7 +1,7 @@
 // The attributes of <ringside-player>, and the mistakes in them that can be found without the simulator.
 
 /** A change of one of these opens another run. */
-export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure", "hide", "node", "tune"];
+export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure", "hide", "node", "tune", "cases"];
 export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare", "heading", "duration", "loop"];
 /** These need no value. */
 export const FLAGS = ["autoplay", "bare", "heading", "loop"];
@@ -44,8 +44,8 @@ export function mistakeIn(name, value) {
 export function misspelt(name) {
   const shortened = (/** @type {string} */ word) => [word, ...Array.from(word, (_, at) => word.slice(0, at) + word.slice(at + 1))];
   if (name.length < 4 || ATTRIBUTES.includes(name)) return undefined;
-  // Hosts have attributes such as `mode`, `side`, `tone` and `logo`.
-  const guessed = ATTRIBUTES.filter((known) => !["hide", "node", "tune", "loop"].includes(known));
+  // Hosts have attributes such as `mode`, `side`, `tone`, `logo`, `base` and `class`.
+  const guessed = ATTRIBUTES.filter((known) => !["hide", "node", "tune", "loop", "cases"].includes(known));
   return guessed.find((known) => shortened(known).some((word) => shortened(name).includes(word)));
 }
 
@@ -88,7 +88,13 @@ export const tuneOf = (element) =>
   option(element, "tune") ?? /#.*&tune=((?:[a-z_,+-]|%2C|%20)+)(?:&|$)/i.exec(option(element, "src") ?? "")?.[1].replace(/%2C|%20/gi, ",");
 
 /**
- * A player's `controls`. One with `tune` has no others, unless the attribute names them.
+ * Whether a player is a figure whose reader has a choice, through `tune` or `cases`.
  * @param {Element} element
  */
-export const controlsOf = (element) => option(element, "controls") ?? (tuneOf(element) ? "none" : "transport");
+export const isTuned = (element) => Boolean(tuneOf(element) ?? option(element, "cases"));
+
+/**
+ * A player's `controls`. One with `tune` or `cases` has no others, unless the attribute names them.
+ * @param {Element} element
+ */
+export const controlsOf = (element) => option(element, "controls") ?? (isTuned(element) ? "none" : "transport");

@@ -38,7 +38,7 @@ export function viewFor(attribute, link = "") {
  * @throws {AttributeError}
  */
 export async function begin(cluster, attribute, view, pause) {
-  const [at, step, controls, versus, tune] = ["at", "step", "controls", "versus", "tune"].map(attribute);
+  const [at, step, controls, versus, tune, cases] = ["at", "step", "controls", "versus", "tune", "cases"].map(attribute);
   for (const name of ["from", "hide", "node"]) {
     const value = attribute(name);
     if (value) applying(name, () => cluster.present(name, value));
@@ -47,14 +47,14 @@ export async function begin(cluster, attribute, view, pause) {
   if (controls === "challenge") applying("controls", () => cluster.beginChallenge());
   if (versus) applying("versus", () => cluster.compare(versus));
   if (tune) applying("tune", () => cluster.tune(tune));
-  if (at) {
-    applying("at", () => cluster.beginAt(at));
-  } else if (step) {
+  // Only the file has markers, so the clock goes there before the first case replaces its run.
+  if (step && !at) {
     while (cluster.markers().length < Number(step) && !cluster.lookAhead()) await pause();
     applying("step", () => cluster.goToMarker(Number(step)));
-  } else {
-    cluster.goToFigure(view);
   }
+  if (cases) applying("cases", () => cluster.cases(cases));
+  if (at) applying("at", () => cluster.beginAt(at));
+  else if (!step) cluster.goToFigure(view);
   while (!cluster.headOn()) await pause();
   return applying("view", () => cluster.picture(320, 240, view, undefined, false));
 }

@@ -1,6 +1,6 @@
 // <ringside-player>: shows a still at once, and hands over to the live run (live.js) when that is needed.
 
-import { ATTRIBUTES, FLAGS, RUN, choosesMoments, controlsOf, flag, mistakes, option, tuneOf } from "./attributes.js";
+import { ATTRIBUTES, FLAGS, RUN, choosesMoments, controlsOf, flag, isTuned, mistakes, option, tuneOf } from "./attributes.js";
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
 import { messageOf } from "./files.js";
@@ -231,7 +231,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   }
 
   #isInteractive() {
-    return ["full", "sliders", "lesson", "challenge"].includes(controlsOf(this)) || Boolean(tuneOf(this));
+    return ["full", "sliders", "lesson", "challenge"].includes(controlsOf(this)) || isTuned(this);
   }
 
   #dress() {
@@ -240,12 +240,13 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     const theme = matchMedia("print").matches ? "light" : option(this, "theme");
     player.classList.toggle("dark", theme === "dark" || (theme !== "light" && isDark(this)));
     player.dataset.controls = controlsOf(this);
-    player.classList.toggle("tuned", Boolean(tuneOf(this)));
+    player.classList.toggle("tuned", isTuned(this));
     player.classList.toggle("looping", flag(this, "loop"));
     player.classList.toggle("compared", Boolean(option(this, "versus") ?? option(this, "src")?.includes("&versus=")));
     player.classList.toggle("bare", flag(this, "bare"));
     player.style.height = option(this, "height")?.replace(/(px)?$/, "px") ?? "";
     caption.textContent = this.getAttribute("caption");
+    caption.dir = directionOf(caption.textContent ?? "");
     try {
       this.#live?.dress();
     } catch (error) {
@@ -265,7 +266,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     if (!parts) return;
     this.#end();
     this.#dress();
-    if (!this.#outgoing) reserveKnobs(parts.tuning.knobs, tuneOf(this) ?? "");
+    if (!this.#outgoing) reserveKnobs(parts.tuning.knobs, tuneOf(this) ?? "", option(this, "cases") ?? "");
     const { signal } = this.#shown;
     // Attributes are often set several at a time.
     queueMicrotask(() => signal.aborted || this.#show(parts, signal).catch((error) => signal.aborted || this.#giveUp(parts, error)));
@@ -286,7 +287,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     if (!this.#outgoing) return;
     this.#outgoing.clear();
     this.#outgoing = undefined;
-    reserveKnobs(parts.tuning.knobs, tuneOf(this) ?? "");
+    reserveKnobs(parts.tuning.knobs, tuneOf(this) ?? "", option(this, "cases") ?? "");
   }
 
   /** @param {Parts} parts */

@@ -27,7 +27,7 @@ function sheet() {
 export function figureUrl(element, name, site) {
   const own = option(element, "figure");
   if (own) return new URL(own, document.baseURI);
-  const differs = ["at", "from", "step", "seed", "view", "versus", "hide", "node", "tune"].some((key) => option(element, key)) || option(element, "palette") === "tol";
+  const differs = ["at", "from", "step", "seed", "view", "versus", "hide", "node", "tune", "cases"].some((key) => option(element, key)) || option(element, "palette") === "tol";
   // A lesson's figure would give away its answers, and sliders have another view.
   if (!name || !site || differs || flag(element, "bare") || ["lesson", "challenge", "sliders"].includes(option(element, "controls") ?? "")) return undefined;
   return new URL(`figures/${encodeURIComponent(name)}.svg`, site);

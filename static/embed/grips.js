@@ -1,13 +1,11 @@
-// The keys and nodes that a reader drags round the ring of a figure. The wasm decides what a move does; this file tells a drag
-// from a scroll.
+// The keys and nodes that a reader moves round the ring of a figure: by a drag, or by selecting one and then a place. The wasm
+// decides what a move does.
 
 import { make } from "./markup.js";
 
 /** @import { Hand, Position } from "./types.js" */
 
-/** A finger that rests on a grip for this many ms drags it in any direction. Before that, a swipe up or down scrolls. */
-const HOLD = 250;
-/** How far a pointer moves before its direction counts, in pixels. */
+/** How far a pointer moves before it is no longer a tap, in pixels. */
 export const SLOP = 6;
 
 export class Grips {
@@ -20,10 +18,9 @@ export class Grips {
   #positions = [];
   /** @type {((name: string) => void) | undefined} */
   #select;
-  /**
-   * The pointer that is down. A finger is `undecided` until it has rested or moved.
-   * @type {{ pointer: number, grip: HTMLElement, x: number, y: number, since: number, undecided: boolean, hasMoved: boolean } | undefined}
-   */
+  /** @type {HTMLElement | undefined} The grip that a tap on the ring moves. */
+  #selected;
+  /** @type {{ pointer: number, grip: HTMLElement, x: number, y: number, hasMoved: boolean } | undefined} The pointer that is down. */
   #press;
 
   /**
@@ -39,9 +36,9 @@ export class Grips {
     layer.addEventListener("pointerup", (event) => this.#end(event, true), { signal });
     layer.addEventListener("pointercancel", (event) => this.#end(event, false), { signal });
     layer.addEventListener("keydown", (event) => this.#key(event), { signal });
-    const dragging = (/** @type {Event} */ event) => this.#press && !this.#press.undecided && event.cancelable && event.preventDefault();
-    layer.addEventListener("touchmove", dragging, { signal, passive: false });
-    layer.addEventListener("contextmenu", dragging, { signal });
+    // A long press would open the browser's menu in the middle of a drag.
+    layer.addEventListener("contextmenu", (event) => this.#press && event.preventDefault(), { signal });
+    layer.parentElement?.addEventListener("click", (event) => this.#tap(event), { signal });
   }
 
   /**
@@ -75,7 +72,7 @@ export class Grips {
 
   /**
    * A pointer's place in the picture. A slide may be scaled.
-   * @param {PointerEvent} event
+   * @param {MouseEvent} event
    * @returns {[number, number]}
    */
   #place({ clientX, clientY }) {
@@ -86,11 +83,9 @@ export class Grips {
 
   /** @param {PointerEvent} event */
   #down(event) {
-    const { target: grip, pointerId: pointer, clientX: x, clientY: y, timeStamp: since } = event;
-    const undecided = event.pointerType !== "mouse";
-    const pans = undecided && (visualViewport?.scale ?? 1) > 1.01;
-    if (!(grip instanceof HTMLElement) || !event.isPrimary || event.button !== 0 || pans) return;
-    this.#press = { pointer, grip, x, y, since, undecided, hasMoved: false };
+    const { target: grip, pointerId: pointer, clientX: x, clientY: y } = event;
+    if (!(grip instanceof HTMLElement) || !event.isPrimary || event.button !== 0) return;
+    this.#press = { pointer, grip, x, y, hasMoved: false };
     grip.setPointerCapture(pointer);
     grip.classList.add("held");
     this.#hand.grab(...this.#place(event));
@@ -100,10 +95,8 @@ export class Grips {
   #move(event) {
     const press = this.#press;
     if (press?.pointer !== event.pointerId) return;
-    const [across, down] = [Math.abs(event.clientX - press.x), Math.abs(event.clientY - press.y)];
-    if (!press.hasMoved && Math.hypot(across, down) < SLOP) return;
-    if (press.undecided && down > across && event.timeStamp - press.since < HOLD) return this.#end(event, false);
-    Object.assign(press, { undecided: false, hasMoved: true });
+    if (!press.hasMoved && Math.hypot(event.clientX - press.x, event.clientY - press.y) < SLOP) return;
+    press.hasMoved = true;
     this.#hand.dragTo(...this.#place(event));
   }
 
@@ -118,12 +111,34 @@ export class Grips {
     press.grip.classList.remove("held");
     this.#hand.letGo(isReleased);
     const position = this.#positionOf(press.grip);
-    if (isReleased && !press.hasMoved && position?.node) this.#select?.(position.name);
+    const isTap = isReleased && !press.hasMoved;
+    const crash = position?.node ? this.#select : undefined;
+    this.#mark(isTap && !crash && press.grip !== this.#selected ? press.grip : undefined);
+    if (isTap && position) crash?.(position.name);
+  }
+
+  /**
+   * A click beside the grips moves the selected one there.
+   * @param {MouseEvent} event
+   */
+  #tap(event) {
+    const position = this.#positionOf(this.#selected ?? null);
+    if (!position || this.#positionOf(event.target)) return;
+    this.#mark(undefined);
+    if (!(event.target instanceof Element && event.target.closest("button, input"))) this.#hand.moveTo(position.index, ...this.#place(event));
+  }
+
+  /** @param {HTMLElement | undefined} grip */
+  #mark(grip) {
+    this.#selected?.classList.remove("selected");
+    this.#selected = grip;
+    grip?.classList.add("selected");
   }
 
   /** @param {KeyboardEvent} event */
   #key(event) {
     const position = this.#positionOf(event.target);
+    if (event.key === "Escape") this.#mark(undefined);
     if (position && !event.altKey && !event.ctrlKey && !event.metaKey && this.#hand.nudge(position.index, event.key)) event.preventDefault();
   }
 }

@@ -1,6 +1,6 @@
 // The live run of a <ringside-player>: connects the wasm's class `Cluster` to the element and to animation frames.
 
-import { controlsOf, flag, option, tuneOf } from "./attributes.js";
+import { controlsOf, flag, isTuned, option, tuneOf } from "./attributes.js";
 import { begin, viewFor } from "./begin.js";
 import { messageOf, scenarioAt } from "./files.js";
 import { PLAIN, applyLook, relabel, wordFor } from "./look.js";
@@ -49,18 +49,21 @@ class Run {
     const { element, parts, signal } = host;
     this.#cluster = cluster;
     this.#host = host;
-    this.#touched = Boolean(option(element, "seed") ?? option(element, "versus")) || !host.given.name;
+    this.#touched = Boolean(option(element, "seed") ?? option(element, "versus") ?? option(element, "cases")) || !host.given.name;
     this.#shown.position = cluster.state().position;
     this.#look = cluster.look();
     applyLook(parts.player, this.#look);
     parts.value.defaultValue = wordFor(this.#look, "bread");
     this.#panels = parts.panels && new Panels(parts.panels, this.#look, (gesture) => this.perform(gesture), this.#texts);
-    const hasChoices = tuneOf(element) || controlsOf(element) === "lesson";
+    const hasChoices = isTuned(element) || controlsOf(element) === "lesson";
     this.#tuning = parts.tuning && hasChoices ? new TuningPanel(parts.tuning, this.#look, (gesture) => this.perform(gesture), this.#hand()) : undefined;
     this.#marks = new Marks(cluster, host);
     parts.key.defaultValue = cluster.controls().key;
     this.#mount(parts.drawing);
     this.#show();
+    // From now on, a screen reader hears the sentence that answers a choice or a step. It need not hear the first one.
+    parts.words.setAttribute("aria-atomic", "true");
+    parts.words.setAttribute("aria-live", this.#shown.playing ? "off" : "polite");
 
     const seen = new IntersectionObserver((entries) => {
       this.#seen = Boolean(entries.at(-1)?.isIntersecting);
@@ -122,6 +125,7 @@ class Run {
       grab: (x, y) => cluster.grab(x, y, ...picture()),
       dragTo: (x, y) => this.#attempt(() => cluster.dragTo(x, y)),
       letGo: (isReleased) => this.#attempt(() => cluster.letGo(isReleased)),
+      moveTo: (index, x, y) => this.#attempt(() => cluster.moveTo(index, x, y, ...picture())),
       nudge: (index, key) => {
         /** @type {boolean | undefined} */
         let hasChanged = false;

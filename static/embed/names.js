@@ -1,5 +1,8 @@
 // Keeps a browser's translation away from the keys, values and names in a text, which must stay as the picture has them.
 
+/** A name such as db-3 is not broken at its hyphen. A longer one, or one with spaces, might not fit into a line. */
+const STAYS_WHOLE = /^\S{1,24}$/;
+
 /**
  * The pattern that finds names as whole words.
  * @param {string} lines A name in each line.
@@ -27,7 +30,8 @@ export function withNames(text, pattern) {
     // "A read can be stale" and "A stores it": only the translator can tell the article from the node.
     const mayBeArticle = name === "a" || (name === "A" && /(^|[.:?!])\s*$/.test(text.slice(0, start)));
     if (mayBeArticle && /^ \p{L}/u.test(text.slice(start + 1))) continue;
-    pieces.push(text.slice(end, start), Object.assign(document.createElement("span"), { translate: false, textContent: name }));
+    const className = STAYS_WHOLE.test(name) ? "whole" : "";
+    pieces.push(text.slice(end, start), Object.assign(document.createElement("span"), { translate: false, textContent: name, className }));
     end = start + name.length;
   }
   return end ? [...pieces, text.slice(end)].filter(Boolean) : undefined;

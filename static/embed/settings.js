@@ -1,6 +1,6 @@
-// The control of one setting, in a challenge and in a figure with `tune`.
+// The control of one setting, in a challenge and in a figure with `tune`, and that of a figure's `cases`.
 
-import { make, write } from "./markup.js";
+import { directionOf, make, write } from "./markup.js";
 
 /** @import { Setting } from "./types.js" */
 
@@ -16,6 +16,8 @@ export function settingControl({ name, label, choices, slider }, choose) {
     // N, R and W count from 1; the steps of the tokens are doublings, from none.
     const first = name === "vnodes" ? 0 : 1;
     const [input, shown] = [make("input", { type: "range", "aria-label": label || name, min: String(first) }), make("span", { class: "shown" })];
+    // The slider keeps its length whichever level's name is shown.
+    shown.style.minWidth = `${Math.max(...choices.map(([, text]) => (/\d/.test(text) ? text.length : text.length * 1.2)))}ch`;
     let values = choices;
     input.oninput = () => choose(values[input.valueAsNumber - first][0]);
     const show = (/** @type {Setting} */ now) => {
@@ -35,5 +37,48 @@ export function settingControl({ name, label, choices, slider }, choose) {
   const show = (/** @type {Setting} */ { chosen }) => {
     for (const [index, button] of buttons.entries()) button.setAttribute("aria-pressed", String(index === chosen));
   };
-  return { element: make("span", { class: "row", role: "group", "aria-label": label }, make("span", { class: "of" }, label), ...buttons), show };
+  const element = make("span", { class: "row", role: "group", "aria-label": label || name }, make("span", { class: "of" }, label), ...buttons);
+  followArrows(element, buttons, (button) => button.focus());
+  return { element, show };
+}
+
+/**
+ * A radio button for each of a figure's cases.
+ * @param {string[]} labels
+ * @param {string} name The name of the group.
+ * @param {(index: number) => void} choose
+ * @returns {{ element: HTMLElement, show: (chosen: number | null) => void }}
+ */
+export function casesControl(labels, name, choose) {
+  const radios = labels.map((label, index) => {
+    const radio = make("button", { type: "button", role: "radio", dir: directionOf(label) }, label);
+    return Object.assign(radio, { onclick: () => choose(index) });
+  });
+  const element = make("span", { class: "row", role: "radiogroup", "aria-label": name }, ...radios);
+  followArrows(element, radios, (radio) => {
+    radio.focus();
+    radio.click();
+  });
+  const show = (/** @type {number | null} */ chosen) => {
+    for (const [index, radio] of radios.entries()) {
+      radio.setAttribute("aria-checked", String(index === chosen));
+      radio.tabIndex = index === chosen ? 0 : -1;
+    }
+  };
+  return { element, show };
+}
+
+/**
+ * Lets the arrow keys go round the buttons of a group.
+ * @param {HTMLElement} group
+ * @param {HTMLButtonElement[]} buttons
+ * @param {(button: HTMLButtonElement) => void} arrive
+ */
+function followArrows(group, buttons, arrive) {
+  group.onkeydown = (event) => {
+    const from = buttons.findIndex((button) => button === event.target);
+    if (from < 0 || !event.key.startsWith("Arrow") || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    arrive(buttons[(from + (/Right|Down/.test(event.key) ? 1 : buttons.length - 1)) % buttons.length]);
+  };
 }

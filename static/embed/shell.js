@@ -29,7 +29,7 @@ export function build() {
   };
   const stage = make("div", { class: "stage" }, drawing, tuning.grips, tuning.knobs, tuning.reset, setting, words);
   const problem = make("p", { class: "problem", role: "alert" });
-  const [title, caption] = [make("p", { class: "title" }), make("p", { class: "caption", dir: "auto" })];
+  const [title, caption] = [make("p", { class: "title" }), make("p", { class: "caption" })];
 
   const [key, value] = [field("Key"), field("Value")];
   value.defaultValue = "bread";
@@ -64,12 +64,17 @@ export function build() {
 }
 
 /**
- * Keeps the room of the controls that `tune` names, so that nothing shifts when they arrive.
+ * Keeps the room of the controls of `tune` and `cases`, so that nothing shifts when they arrive.
  * @param {HTMLElement} knobs
  * @param {string} tune
+ * @param {string} cases
  */
-export function reserveKnobs(knobs, tune) {
+export function reserveKnobs(knobs, tune, cases) {
   const names = new Set(tune.toLowerCase().replaceAll("-", "_").split(/[\s,+]+/));
   const below = ["n", "r", "w", "quorum", "versions", "read_repair", "vnodes"].filter((name) => names.has(name));
-  knobs.replaceChildren(...below.map((name) => make("div", { class: "knob", "data-knob": name })));
+  // The labels decide in how many rows the cases wrap, so invisible buttons with those labels keep their room.
+  const labels = cases.split(";").map((written) => written.split(":")[0].trim()).filter(Boolean);
+  const row = make("span", { class: "row pending" }, ...labels.map((label) => make("button", { type: "button" }, label)));
+  const ofCases = labels.length > 0 ? [make("div", { class: "knob", "data-knob": "case" }, row)] : [];
+  knobs.replaceChildren(...ofCases, ...below.map((name) => make("div", { class: "knob", "data-knob": name })));
 }

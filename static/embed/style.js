@@ -21,13 +21,14 @@ export const STYLE = `
 :host([hidden]), [hidden], .problem:empty, .title:empty, .caption:empty, .nodes:empty, .knobs:empty, .unwanted { display: none !important; }
 * { box-sizing: border-box; }
 p { margin: 0; }
+.whole { white-space: nowrap; }
 code { font: 0.93em/1 ui-monospace, monospace; font-weight: inherit; }
 .player {
   color-scheme: light;
   --ground: #faf9f6; --shade: #ecebe6; --ink: #14171c; --quiet: #555a62; --hair: #d2d1cc; --edge: #7d8188; --rim: #14171c;
   --alarm: #b3261e; --control: 32px;
   position: relative; display: flex; flex-direction: column; gap: 8px; height: 100%; max-height: 100%; padding: 16px; overflow: hidden;
-  background: var(--ground); color: var(--ink); font: 14.5px/20px system-ui, sans-serif; text-align: start;
+  background: var(--ground); color: var(--ink); font: 14.5px/20px system-ui, sans-serif; text-align: start; direction: ltr;
   letter-spacing: normal; text-transform: none; text-shadow: none; white-space: normal; container-type: inline-size;
 }
 @media screen {
@@ -127,9 +128,10 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .player.tuned .drawing { flex: 1 1 auto; height: min(66cqw, var(--tallest)); cursor: auto; }
 .tuned :is(.words, .caption) { text-align: center; text-wrap: balance; }
 .player.tuned:not(.bare) .words { min-height: max(60px, var(--longest, 0px)); max-height: none; }
-.knobs { flex: none; display: flex; flex-wrap: wrap; justify-content: center; gap: 0 24px; }
+.knobs { flex: none; display: flex; flex-wrap: wrap; justify-content: center; gap: 4px 24px; }
 .knob { flex: 1 1 140px; display: flex; justify-content: center; max-width: 320px; min-height: var(--control); }
-.knob:is([data-knob="versions"], [data-knob="read_repair"]) { flex-basis: 100%; max-width: none; }
+.knob.named { flex-basis: 220px; }
+.knob:is([data-knob="versions"], [data-knob="read_repair"], [data-knob="case"], .levels) { flex-basis: 100%; max-width: none; }
 .knob[data-knob="vnodes"] { flex-basis: 260px; }
 .knob .row { flex: 0 1 auto; flex-wrap: wrap; justify-content: center; }
 .knob :is(b, .of, label) { font-weight: 600; white-space: nowrap; }
@@ -137,20 +139,26 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .knob .shown { min-width: 1ch; font-weight: 600; }
 .knob:not([data-knob]) .shown, [data-knob="vnodes"] .shown { min-width: 3ch; }
 .knob [type="checkbox"] { flex: none; width: 18px; accent-color: var(--ink); cursor: pointer; }
-.knob [aria-pressed="true"] { border-color: var(--ink); background: var(--ink); color: var(--ground); }
+.knob .pending { visibility: hidden; }
+[data-knob="case"] button { flex: 0 1 auto; padding-block: 4px; font-weight: 600; overflow-wrap: anywhere; }
+.knob :is([aria-pressed="true"], [aria-checked="true"]) { border-color: var(--ink); background: var(--ink); color: var(--ground); }
 .reset { position: absolute; top: -14px; right: -8px; min-height: 28px; padding: 0 8px; font-size: 13px; }
 .grips { position: absolute; top: 0; left: 0; width: 100%; }
 .grip {
   position: absolute; display: grid; place-content: center; width: max(44px, 2 * var(--radius) + 12px); aspect-ratio: 1; border-radius: 50%;
-  translate: -50% -50%; cursor: grab; touch-action: pan-y pinch-zoom; user-select: none; -webkit-user-select: none; -webkit-tap-highlight-color: transparent;
+  translate: -50% -50%; cursor: grab; touch-action: pinch-zoom; user-select: none; -webkit-user-select: none; -webkit-tap-highlight-color: transparent;
 }
 .grip::before { content: ""; width: max(24px, 2 * var(--radius) + 8px); aspect-ratio: 1; border-radius: 50%; box-sizing: border-box; }
 .grip::before, .tuned .nodes .disc { border: 2px solid var(--quiet); box-shadow: 0 1px 6px color-mix(in srgb, var(--ink) 35%, transparent); }
 /* The rings of what can be touched lie under the picture, so that they cross no label. */
 .tuned .stage { isolation: isolate; }
 .tuned .stage:has(.grip, .nodes .disc) .drawing { position: relative; z-index: 1; pointer-events: none; }
+/* The box of a datacenter would hide them there. */
+.tuned .stage:has(.sites) .nodes { z-index: 2; }
 .tuned .nodes .disc:hover { border-color: var(--ink); }
 .grip:is(:hover, .held)::before { border: 2.5px solid var(--ink); }
+.grip.selected::before { border: 3px solid var(--ink); box-shadow: 0 0 0 5px color-mix(in srgb, var(--ink) 18%, transparent); }
+.stage:has(.grip.selected) { cursor: crosshair; }
 .grip.held { cursor: grabbing; }
 /* A loop without a transport keeps its one button, in the corner. */
 .player.looping:is([data-controls="none"], [data-controls="sliders"]) .controls { display: flex; position: absolute; top: 2px; left: 2px; }
@@ -225,6 +233,11 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .slider input { min-width: 44px; }
   .rule, .open span { display: none; }
   .open { min-width: 24px; font-size: 16px; text-align: center; }
+}
+/* At 400 % zoom, the picture needs the padding too. */
+@container (max-width: 319px) {
+  .tuned .drawing, .tuned :is(.nodes:not(.listed), .grips) { margin-inline: -14px; }
+  .tuned .grips { width: calc(100% + 28px); }
 }
 @media screen and (max-height: 440px) {
   .player:is([data-controls="full"], [data-controls="lesson"]) { gap: 4px; padding: 10px; }

@@ -101,6 +101,8 @@ export function aheadOfPrint(draw, signal) {
  */
 export function keepInput(player) {
   const isUsed = (/** @type {KeyboardEvent} */ { key, target, defaultPrevented }) => {
+    // A book would turn its page in the middle of a choice.
+    if (key.startsWith("Arrow") && target instanceof Element && target.closest(".tuned, .challenge, .lesson")) return true;
     if (!(target instanceof HTMLInputElement)) return defaultPrevented || key === " " || key === "Enter";
     return target.type === "range" ? /^(Arrow|Home|End)/.test(key) : !/^(Escape|Tab|Page)/.test(key);
   };

@@ -1,14 +1,15 @@
-// The controls of a figure with `tune`: settings below the picture, grips on it, and Reset.
+// The controls of a figure with `tune` or `cases`: cases and settings below the picture, grips on it, and Reset.
 
 import { Grips } from "./grips.js";
-import { relabel } from "./look.js";
+import { relabel, wordFor } from "./look.js";
 import { make, write } from "./markup.js";
-import { settingControl } from "./settings.js";
+import { casesControl, settingControl } from "./settings.js";
 
 /** @import { Gesture, Hand, Look, Position, Tuned, TuningParts } from "./types.js" */
 
 export class TuningPanel {
   #parts;
+  #look;
   #perform;
   #grips;
   /** @type {((tuned: Tuned) => void)[]} */
@@ -24,6 +25,7 @@ export class TuningPanel {
    */
   constructor(parts, look, perform, hand) {
     this.#parts = parts;
+    this.#look = look;
     this.#perform = perform;
     this.#grips = new Grips(parts.grips, hand);
     relabel(parts.reset, look, "Reset");
@@ -39,7 +41,7 @@ export class TuningPanel {
   /** @param {Tuned} tuned */
   show(tuned) {
     const sliders = tuned.positions.filter(({ disc }) => !disc);
-    const key = JSON.stringify([tuned.settings.map(({ name }) => name), sliders.map(({ index }) => index)]);
+    const key = JSON.stringify([tuned.cases, tuned.settings.map(({ name, slider, choices }) => [name, slider || choices]), sliders.map(({ index }) => index)]);
     if (key !== this.#built) this.#build(tuned, sliders);
     this.#built = key;
     for (const update of this.#updates) update(tuned);
@@ -69,14 +71,23 @@ export class TuningPanel {
    * @param {Tuned} tuned
    * @param {Position[]} sliders The keys and nodes that the view has no ring for.
    */
-  #build({ settings }, sliders) {
+  #build({ cases, settings }, sliders) {
     this.#updates = [];
     const controls = settings.map((setting, at) => {
       const { element, show } = settingControl(setting, (value) => this.#perform(["tune", setting.name, value]));
       this.#updates.push((tuned) => show(tuned.settings[at]));
-      return make("div", { class: "knob", "data-knob": setting.name }, element);
+      const hasLevels = setting.choices.some(([, text]) => /\D/.test(text)) && ["r", "w"].includes(setting.name);
+      return make("div", { class: hasLevels ? `knob ${setting.slider ? "named" : "levels"}` : "knob", "data-knob": setting.name }, element);
     });
-    this.#parts.knobs.replaceChildren(...controls, ...sliders.map((position) => this.#slider(position)));
+    this.#parts.knobs.replaceChildren(...this.#cases(cases), ...controls, ...sliders.map((position) => this.#slider(position)));
+  }
+
+  /** @param {string[]} labels */
+  #cases(labels) {
+    if (labels.length === 0) return [];
+    const { element, show } = casesControl(labels, wordFor(this.#look, "Cases") || "Cases", (index) => this.#perform(["case", String(index)]));
+    this.#updates.push((tuned) => show(tuned.case));
+    return [make("div", { class: "knob", "data-knob": "case" }, element)];
   }
 
   /** @param {Position} position */

@@ -91,13 +91,16 @@ export interface Position {
   disc: [number, number, number] | null;
 }
 
-/** The controls of `tune`. */
+/** The controls of `tune` and `cases`. */
 export interface Tuned {
+  /** The labels of the author's cases, and the index of the chosen one. */
+  cases: string[];
+  case: number | null;
   settings: Setting[];
   positions: Position[];
   /** Whether the reader selects the nodes that crash. */
   down: boolean;
-  /** Whether a choice differs from the file. */
+  /** Whether a choice differs from those with which the figure opens. */
   differs: boolean;
 }
 
@@ -106,6 +109,8 @@ export interface Hand {
   grab(x: number, y: number): void;
   dragTo(x: number, y: number): void;
   letGo(isReleased: boolean): void;
+  /** Moves a grip to a point, if that is on the ring. */
+  moveTo(index: number, x: number, y: number): void;
   /** Returns whether that key moves a grip. */
   nudge(index: number, key: string): boolean;
 }
@@ -140,7 +145,7 @@ export interface Controls {
 export type Gesture =
   | ["put", key: string, value: string]
   | ["get" | "delete" | "node" | "button", name: string]
-  | ["action" | "watch", index: string]
+  | ["action" | "watch" | "case", index: string]
   | ["slider" | "drag" | "tune", name: string, value: string]
   | ["place", index: string, position: string]
   | ["answer", choice: string]
@@ -171,6 +176,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   beginChallenge(): void;
   compare(versus: string): void;
   tune(list: string): void;
+  cases(cases: string): void;
   choose(choices: unknown): boolean;
   choices(): object;
   tuned(width: number, height: number, view?: string): Tuned | null;
@@ -178,6 +184,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   dragTo(x: number, y: number): boolean;
   letGo(isReleased: boolean): boolean;
   nudge(index: number, key: string, width: number, height: number, view?: string): boolean | undefined;
+  moveTo(index: number, x: number, y: number, width: number, height: number, view?: string): boolean | undefined;
   setLoop(loops: boolean): void;
   frame(ms: number): void;
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;

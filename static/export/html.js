@@ -72,6 +72,9 @@ async function importMap(site) {
 export async function html(site, { fence, title, lang, options: { size, ...options } }) {
   const [width = "960", height] = size?.split(/[x×]/).map(Number) ?? [];
   const lines = Object.fromEntries(fenceOptions(fence).map(({ name, value }) => [name, value]));
+  if (options.case !== undefined) throw new Error("--case picks the case of a still; an HTML file has all of them");
+  // As in a still, `--versus` takes the place of the reader's cases.
+  if (options.versus !== undefined) delete lines.cases;
   const given = { ...lines, ...options, ...(height && { height: `${height}` }) };
   // A ready-made figure is another file.
   const attributes = Object.entries(given).filter(([name]) => name !== "figure");

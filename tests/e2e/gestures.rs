@@ -55,6 +55,24 @@ fn a_dragged_key_gets_other_replicas_at_once_and_the_run_is_repeated_on_release(
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn selecting_the_key_and_then_a_place_on_the_ring_moves_it() {
+    for hand in Hand::BOTH {
+        let visit = playground(hand);
+        let page = &visit.page;
+        // Position 20 is the mirror image of B, which is at 30.
+        let top = place(page, "cart");
+        let [bottom, right] = ["C", "B"].map(|name| place(page, name));
+        let centre = [bottom[0], f64::midpoint(top[1], bottom[1])];
+        hand.tap(page, &grip(page, "cart"));
+        page.wait_until("it is selected", "document.querySelector('.handles .selected') !== null");
+        hand.tap_at(page, [right[0], centre[1] * 2.0 - right[1]]);
+        wait_position(page, "cart", "20");
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_dragged_node_takes_over_a_range_and_is_not_selected_by_that() {
     for hand in Hand::BOTH {
         let visit = playground(hand);

@@ -2,6 +2,7 @@
 //! different origins.
 
 mod authored;
+mod crossed;
 mod elements;
 mod frames;
 mod full_screen;

@@ -6,7 +6,7 @@ use ringside_tests::browser::{keys, root};
 use serde_json::json;
 
 /// The manual's fence with this in its first line.
-fn fence(option: &str) -> String {
+pub(super) fn fence(option: &str) -> String {
     let page = std::fs::read_to_string(root().join("docs/guides/tuning.md"))
         .expect("the manual has this page")
         .replace('\r', "");
@@ -58,12 +58,10 @@ fn a_key_is_dragged_by_mouse_finger_and_keyboard_and_reset_appears() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_swipe_that_begins_on_a_control_scrolls_and_changes_nothing() {
-    for (option, role, name) in [
-        ("tune=keys", "slider", "Position of cart"),
-        ("tune=r", "slider", "R"),
-        ("tune=down", "button", "Node C, up"),
-    ] {
+fn a_swipe_that_begins_on_a_control_other_than_a_handle_scrolls_and_changes_nothing() {
+    for (option, role, name) in
+        [("cases=", "radio", "ALL"), ("tune=r", "slider", "R"), ("tune=down", "button", "Node C, up")]
+    {
         let host = article(&[option]);
         Hand::Finger.prepare(&host.page);
         let [x, y] = middle(&host.page.get(role, name));

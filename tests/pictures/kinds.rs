@@ -155,7 +155,12 @@ fn datacenters_show_both_clients_of_a_story_and_invent_none() {
     says(
         "view=cluster",
         file,
-        &["Alice|put 1, local-quorum", "|ok|", "Bob|put 2, quorum", "✕ timeout", "partition|", "!client"],
+        &[
+            "Alice|put x = 1|ok|W = local-quorum|",
+            "Bob|put x = 2|✕ timeout|W = quorum|",
+            "partition|",
+            "!client",
+        ],
     );
 }
 
@@ -169,7 +174,11 @@ fn each_membership_change_has_its_own_transfers_and_loads() {
     let sequence = figure("view=spacetime at=end", MEMBERSHIP);
     assert_eq!(sequence.matches(" key|").count() + sequence.matches(" keys|").count(), 5, "{sequence}");
     says("view=spacetime at=end", MEMBERSHIP, &["join: 1 key|", "leave: 3 keys|", "removal: 2 keys|"]);
-    says("view=rebalancing at=42s", MEMBERSHIP, &["stream 2 copies to cass-05.", "!|cass-02|"]);
+    says(
+        "view=rebalancing at=42s",
+        MEMBERSHIP,
+        &["stream 2 copies to cass-05.", "Keys per node|cass-01|6|cass-03|"],
+    );
     says("", MEMBERSHIP, &["cass-06 has joined|", "before cleanup|", "!max/min"]);
     says("view=rebalancing at=15s", MEMBERSHIP, &["max/min 2.0|"]);
     says("at=end", MEMBERSHIP, &["cass-04 has been removed", "|left|", "!suspect"]);

@@ -8,7 +8,9 @@
 
 mod authored;
 mod balance;
+mod clients;
 mod coordinators;
+mod crossed;
 mod dice;
 mod drawn;
 mod explanations;
@@ -269,8 +271,12 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
 
 /// The first rule that fits a sentence checks it, so specific patterns come before general ones.
 fn all_rules() -> impl Iterator<Item = &'static Rule> {
-    let specific =
-        explanations::RULES.into_iter().chain([coordinators::RULES, repairs::RULES, verdicts::RULES]);
+    let specific = explanations::RULES.into_iter().chain([
+        clients::RULES,
+        coordinators::RULES,
+        repairs::RULES,
+        verdicts::RULES,
+    ]);
     specific.chain(rules::RULES).chain([verdicts::COMPARISONS, outlooks::RULES]).flatten()
 }
 

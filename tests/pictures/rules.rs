@@ -42,6 +42,7 @@ const ANSWERS: &[Rule] = &[
     ("The {} failed.", |s, _| Some(s.op?.end.as_ref()?.outcome == OpOutcome::Failed)),
     ("{}, which meets {}.", |s, said| s.are(said[0].rsplit_once(' ')?.0, &replies(s.op?))),
     ("Only {} of {} arrived.", |s, said| Some(said[0].parse() == Ok(replies(s.op?).len()))),
+    ("0 of {} arrived.", |s, _| Some(replies(s.op?).is_empty())),
     ("Only {} of {} counted.", |s, said| Some(said[0].parse() == Ok(replies(s.op?).len()))),
     ("Only {} of {} arrived, too few from {}.", |s, said| {
         let (setup, replies) = (s.reading.run.setup(), replies(s.op?));

@@ -5,6 +5,7 @@ use ringside_scene::mark::Anchor;
 use ringside_scene::{Ink, Mark, Point, Scene, Shape, StageView};
 use ringside_sim::Op;
 
+use super::clients;
 use super::drawn::{ROOM, texts};
 use super::layout::shows;
 use super::reading::{Reading, replies, succeeded, value};
@@ -164,10 +165,15 @@ pub(crate) fn untrue(scene: &Scene<'_>, subject: &Subject<'_>) -> Vec<String> {
     faults
 }
 
-/// A card that says which write an answer misses must name one that it does miss.
+/// A card that says which write an answer misses must name one that the latest get of some client does miss.
 fn misses(marks: &[Mark], subject: &Subject<'_>) -> Option<String> {
-    let (_, named) = texts(marks).find_map(|(text, _)| text.split_once("misses "))?;
-    let is_named = |write: &&Op| value(write).map_or(named == "the delete", |value| shows(named, value));
-    let is_true = subject.op.is_some_and(|get| subject.reading.missed(get).iter().any(is_named));
-    (!is_true).then(|| format!("the answer does not miss {named:?}"))
+    let clients = subject.reading.run.trace().requests().iter().map(|op| op.client.as_str());
+    let latest = clients.filter_map(|client| clients::latest(subject, client));
+    let gets = subject.op.into_iter().chain(latest).filter(|op| !op.kind.is_write());
+    let missed: Vec<&Op> = gets.flat_map(|get| subject.reading.missed(get)).collect();
+    let mut named = texts(marks).filter_map(|(text, _)| Some(text.split_once("misses ")?.1));
+    let is_missed = |named: &&str| {
+        missed.iter().any(|write| value(write).map_or(*named == "the delete", |value| shows(named, value)))
+    };
+    named.find(|named| !is_missed(named)).map(|named| format!("no answer misses {named:?}"))
 }

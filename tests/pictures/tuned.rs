@@ -51,7 +51,7 @@ fn all() -> impl Iterator<Item = Tuned> {
     })
 }
 
-fn draw(tuner: &Tuner, knob: Knob, dice: &mut Dice) -> Pick {
+pub(crate) fn draw(tuner: &Tuner, knob: Knob, dice: &mut Dice) -> Pick {
     let none = &Choices::default();
     let file = tuner.original().run().file();
     let options = file.ring_options();

@@ -4,6 +4,7 @@ use ringside_core::{Kind, NodeId};
 use ringside_sim::check::Verdict;
 use ringside_sim::{Judgement, Op, OpOutcome, What};
 
+use super::clients;
 use super::reading::{Reading, replies, succeeded, value};
 use super::statement::{Rule, Subject, lists, parts};
 
@@ -55,8 +56,9 @@ pub(crate) const RULES: &[Rule] = &[
         Some(previous.iter().any(|write| !reading.returned(get).contains(write)))
     }),
     ("{}, get {} ✕ stale, misses {}.", |s, said| {
-        let missed = s.reading.missed(s.op?);
-        Some(s.writes(said[2]).iter().any(|write| missed.contains(write)))
+        let get = clients::latest(s, said[0])?;
+        let (missed, about) = (s.reading.missed(get), Subject { op: Some(get), key: Some(&get.key), ..*s });
+        Some(about.writes(said[2]).iter().any(|write| missed.contains(write)))
     }),
     ("No vector clock covers another.", |s, _| Some(are_concurrent(s.reading, &s.reading.returned(s.op?)))),
     ("It supersedes the {} siblings, which resolves the conflict.", |s, said| {

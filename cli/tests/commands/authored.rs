@@ -129,7 +129,7 @@ fn a_figure_that_leaves_out_requests_and_callouts_warns_and_names_a_size_that_ha
         String::from_utf8(piped(&options, file.as_bytes()).stderr).expect("it is text")
     };
     let narrow = warning("640x400");
-    assert!(narrow.contains("1 intervening request and the callout “op2: Hier”; --size "), "{narrow}");
+    assert!(narrow.contains("the client’s intervening get and the callout “op2: Hier”; --size "), "{narrow}");
     let suggested = narrow.split("--size ").nth(1).and_then(|rest| rest.split(' ').next());
     assert_eq!(warning(suggested.expect("it names a size")), "");
 }
@@ -240,4 +240,58 @@ fn a_figure_that_does_not_get_past_a_long_wait_names_the_setting_to_change() {
         piped(&["render", "-"], b"ringside = 1\nstep = [{ crash = 'C' }, { plus = '11d', restart = 'C' }]");
     let warning = String::from_utf8_lossy(&output.stderr);
     assert!(warning.contains("has only the first") && warning.contains("gossip = \"off\""), "{warning}");
+}
+
+#[test]
+fn render_draws_the_first_case_or_the_one_that_is_named_and_versus_replaces_them() {
+    let cases = "#:player cases=\"Eins:; Alle: r=all w=2\"\n";
+    let has =
+        |options: &[&str], wanted: &str| texts(&render(cases, options)).iter().any(|text| text == wanted);
+    assert!(has(&[], "✕ Stale read"));
+    assert!(has(&["--case", "Alle"], "Fresh read") && !has(&["--case", "Alle"], "✕ Stale read"));
+    assert!(has(&["--versus", "r=3"], "Fresh read") && has(&["--versus", "r=3"], "✕ Stale read"));
+    for (line, options, wanted) in [
+        (cases, &["--case", "Zwei"][..], "--case: there is no case \"Zwei\"; the cases are: Eins, Alle"),
+        ("", &["--case", "Eins"], "this figure has no cases"),
+        ("#:player cases=\"A:; B: r=2\" versus=w=2\n", &[], "cannot be combined with versus"),
+        ("#:player cases=A:;\n", &[], "within quotes"),
+    ] {
+        let output = piped(&[&["render", "-"], options].concat(), format!("{STORY}{line}").as_bytes());
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success() && error.contains(wanted), "{error}");
+    }
+}
+
+#[test]
+fn a_phone_keeps_the_cause_of_a_violation_and_the_name_of_every_key() {
+    let drawn = |file: &str| {
+        let output = piped(&["render", "-", "--size", "358x372"], file.as_bytes());
+        texts(&String::from_utf8_lossy(&output.stdout)).join(" ")
+    };
+    let diagram = drawn(
+        "#:player view=sequence at=end
+        ringside = 2
+        data = { 'session:42' = 'signed-in' }
+        cluster = { preset = 'cassandra', nodes = ['db-1', 'db-2', 'db-3'], gossip = 'off', hinted_handoff = false, read_repair = 'off' }
+        step = [{ drop = { kind = 'write', to = 'db-3' } }, { delete = { key = 'session:42', client = 'web', via = 'db-1' } },
+          { plus = '1d', get = { key = 'session:42', client = 'web', via = 'db-3' } },
+          { plus = '11d', get = { key = 'session:42', client = 'web', via = 'db-3' } }]",
+    );
+    assert!(
+        diagram.contains("tombstone collected") && diagram.contains("web’s intervening get"),
+        "{diagram}"
+    );
+
+    let places = [4, 18, 31, 40, 52, 66, 72, 86];
+    let table =
+        |value: &dyn Fn(u32) -> String| places.map(|at| format!("'session:{at}' = {}", value(at))).join(", ");
+    let ring = drawn(&format!(
+        "#:player tune=tokens view=rebalancing hide=positions\nringside = 2\ndata = {{ {} }}\nstep = [{{ join = 'db-7' }}]\n\
+         ring = {{ tokens = {{ db-1 = 10, db-2 = 27, db-3 = 43, db-4 = 60, db-5 = 77, db-6 = 93, db-7 = 36 }}, keys = {{ {} }} }}",
+        table(&|_| "'v'".to_owned()),
+        table(&|at| at.to_string())
+    ));
+    let words: Vec<&str> = ring.split(' ').collect();
+    assert!(places.iter().all(|at| words.contains(&format!("session:{at}").as_str())), "{ring}");
+    assert!(words.contains(&"db-6") && !words.contains(&"d6"), "{ring}");
 }

@@ -152,7 +152,7 @@ fn from_leaves_earlier_requests_out_of_a_sequence_diagram() {
         ["--from=0ms", "--from=10ms"].map(|from| text(&render(&["--view=spacetime", from]).stdout));
     assert!(whole.contains(">put cart = milk<") && !part.contains(">put cart = milk<"), "{part}");
     assert!(
-        part.contains(">put cart = oat milk<") && part.contains("Not shown: 1 earlier request"),
+        part.contains(">put cart = oat milk<") && part.contains("Not shown: alice’s earlier put"),
         "{part}"
     );
 }

@@ -1,6 +1,6 @@
 //! `ringside ring` as a user runs it: output, exit status, errors.
 
-use crate::ringside;
+use crate::{piped, ringside};
 use serde_json::Value;
 use std::process::Output;
 
@@ -100,4 +100,12 @@ fn a_file_gives_ownership_and_availability() {
     let walk = json(&["ring", file, "--key", "cart", "--json"]);
     assert_eq!(walk["preference"].as_array().unwrap().len(), 6);
     assert!(walk["fallbacks"][0] == "192.0.2.11" || walk["fallbacks"][0] == "192.0.2.12", "{walk}");
+}
+
+#[test]
+fn a_placed_key_has_its_position_in_the_units_of_the_file() {
+    let file = b"ringside = 2\ncluster = { n = 2 }\nring = { size = 12, tokens = { P = 2, Q = 6, S = 9 }, keys = { b = 3 } }";
+    let output = piped(&["ring", "-", "--key", "b"], file);
+    let text = String::from_utf8_lossy(&output.stdout);
+    assert!(text.contains("position    3\npreference  Q S\n"), "{output:?}");
 }

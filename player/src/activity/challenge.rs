@@ -6,11 +6,12 @@ use super::Activity;
 use crate::Session;
 use crate::playback::outcome::Outcome;
 use counterexample::Counterexamples;
-use ringside_core::{ReadRepair, Versions};
+use ringside_core::{Level, ReadRepair, Versions};
 use ringside_scene::{Requirement, text};
 use ringside_sim::ScenarioFile;
 use ringside_sim::challenge::{Attempt, Choice, Design, Trial, Tunable};
 use ringside_sim::look::Words;
+use ringside_sim::vocabulary::LEVELS;
 
 const NO_CHALLENGE: &str = "there is no challenge";
 
@@ -66,7 +67,8 @@ impl Control {
     pub(crate) fn all(design: &Design, file: &ScenarioFile) -> Vec<Self> {
         let words = &file.look().words;
         let control = |(tunable, value): (Tunable, Choice)| {
-            let options = design.options(tunable, file.setup());
+            let mut options = design.options(tunable, file.setup());
+            options.retain(|choice| *choice == value || is_offered(tunable, *choice, file));
             Self {
                 tunable,
                 label: name(tunable, words).to_owned(),
@@ -79,6 +81,15 @@ impl Control {
             }
         };
         design.settings().map(control).collect()
+    }
+
+    /// Labels each number of a slider by the level that it stands for, if `level` has one.
+    pub(crate) fn name_levels(&mut self, words: &Words, level: impl Fn(u32) -> Option<Level>) {
+        for (number, (_, text)) in (1..).zip(&mut self.choices) {
+            if let Some(word) = level(number).and_then(|level| level_word(level, words)) {
+                word.clone_into(text);
+            }
+        }
     }
 }
 
@@ -270,13 +281,36 @@ impl Session {
 
 fn name(tunable: Tunable, words: &Words) -> &str {
     match tunable {
-        Tunable::N => "N",
-        Tunable::R => "R",
-        Tunable::W => "W",
+        Tunable::N => words.word("N"),
+        Tunable::R => words.word("R"),
+        Tunable::W => words.word("W"),
         Tunable::Quorum => words.word("Sloppy quorum"),
         Tunable::Versions => words.word("Conflicts"),
         Tunable::ReadRepair | _ => words.word("Read repair"),
     }
+}
+
+/// The author's word for a level; `None` if the author hides it.
+fn level_word(level: Level, words: &Words) -> Option<&str> {
+    let (label, _) = LEVELS.iter().find(|(_, known)| *known == level)?;
+    Some(words.word(label)).filter(|word| !word.is_empty())
+}
+
+/// Whether a value gets a button. A level has none if the author hides its word, or if it repeats another one: with a single
+/// datacenter, `local-quorum` is `quorum`. Of two such levels, the kind that the file uses stays.
+fn is_offered(tunable: Tunable, choice: Choice, file: &ScenarioFile) -> bool {
+    let Choice::Level(level) = choice else { return true };
+    let config = &file.setup().config;
+    let own = if tunable == Tunable::R { config.reads() } else { config.writes() };
+    let is_distinct = match level {
+        _ if file.setup().centres.len() > 1 => true,
+        Level::One | Level::LocalOne | Level::Quorum | Level::LocalQuorum => {
+            level.is_local() == own.is_local()
+        }
+        Level::EachQuorum => false,
+        Level::All | Level::Any | Level::Count(_) => true,
+    };
+    level == own || is_distinct && level_word(level, &file.look().words).is_some()
 }
 
 fn label(choice: Choice, words: &Words) -> String {
@@ -286,6 +320,11 @@ fn label(choice: Choice, words: &Words) -> String {
         Choice::ReadRepair(ReadRepair::Off) => words.word("Off"),
         Choice::ReadRepair(ReadRepair::Async) => words.word("After the answer"),
         Choice::ReadRepair(ReadRepair::Blocking) => words.word("Before the answer"),
+        Choice::Level(level)
+            if let Some(word) = level_word(level, words).filter(|word| *word != choice.to_string()) =>
+        {
+            word
+        }
         Choice::Number(_) | Choice::Level(_) | Choice::Quorum(_) | Choice::Versions(_) | _ => {
             return text::capital(&choice.to_string());
         }

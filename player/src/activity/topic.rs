@@ -166,6 +166,7 @@ impl Session {
             | Intent::BeginLesson
             | Intent::BeginChallenge
             | Intent::BeginTuning(_)
+            | Intent::BeginCases(_)
             | Intent::Loop(_)
             | Intent::Apply(..) => return Err(Refusal::new("a topic has no such control; your cluster has")),
         })

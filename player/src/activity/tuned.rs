@@ -6,9 +6,9 @@ use crate::stage::{Stage, Still};
 use crate::{Control, Drag, Refusal, Session};
 use ringside_core::NodeId;
 use ringside_scene::compare::Comparison;
-use ringside_scene::{Landmark, Movable, Presentation, StageView, figure};
+use ringside_scene::{Landmark, Latencies, Movable, Presentation, StageView, figure};
 use ringside_sim::lesson::Spot;
-use ringside_sim::tuning::{Choices, Knob, Pick, Telling, Tune, Tuner};
+use ringside_sim::tuning::{Cases, Choices, Knob, Pick, Telling, Tune, Tuner};
 use ringside_sim::{Recording, Versus};
 
 /// A story, and what its reader has chosen.
@@ -24,6 +24,11 @@ pub struct Tuning {
     moment: Option<Moment>,
     /// The choices to which a drag returns if it is cancelled.
     before_drag: Option<Choices>,
+    /// The requests whose latency depends on what is offered, and those whose latency the present choices change too.
+    offered_latencies: Latencies,
+    latencies: Latencies,
+    /// Whether the story under the choices is another one than the file's.
+    differs: bool,
 }
 
 /// The moment that the reader is looking at. It is kept until the clock moves, so that the order of choices does not matter.
@@ -46,7 +51,30 @@ impl Moment {
 impl Tuning {
     pub(crate) fn new(tuner: Tuner, tune: Tune, versus: Option<Versus>) -> Self {
         let telling = tuner.original().clone();
-        Self { tuner, tune, versus, choices: Choices::default(), telling, moment: None, before_drag: None }
+        Self {
+            tuner,
+            tune,
+            versus,
+            choices: Choices::default(),
+            telling,
+            moment: None,
+            before_drag: None,
+            offered_latencies: Latencies::default(),
+            latencies: Latencies::default(),
+            differs: false,
+        }
+    }
+
+    /// For a figure, whose captions give the latencies that its controls change.
+    fn of_figure(tuner: Tuner, tune: Tune, versus: Option<Versus>) -> Self {
+        let latencies = Latencies::of_choices(&tuner, tune);
+        Self { offered_latencies: latencies, latencies, ..Self::new(tuner, tune, versus) }
+    }
+
+    /// The same figure under other choices, whose story is `telling`.
+    fn under(&self, choices: Choices, telling: Telling) -> Self {
+        let latencies = self.offered_latencies.and_between(self.tuner.original().run(), telling.run());
+        Self { differs: self.tuner.differs(&choices), latencies, choices, telling, ..self.clone() }
     }
 
     /// With the moment that [`Tuning::at_same_moment`] finds again.
@@ -62,7 +90,7 @@ impl Tuning {
             Some(moment) => moment.find(&choices, &telling),
             None => Landmark::END.find(&telling),
         };
-        Ok((Self { choices, telling, ..self.clone() }, spot))
+        Ok((self.under(choices, telling), spot))
     }
 
     /// The story under the choices.
@@ -71,7 +99,13 @@ impl Tuning {
     }
 
     pub(crate) fn presentation(&self, authored: Presentation) -> Presentation {
-        authored.tuned(self.tune, !self.choices.is_empty())
+        authored.tuned(self.changeable(), self.differs).with_latencies(self.latencies)
+    }
+
+    /// What the reader may change, directly or through a case.
+    #[must_use]
+    pub fn changeable(&self) -> Tune {
+        self.tune.and(self.tuner.changed_by_cases())
     }
 
     /// The nodes that crash, if the reader selects them.
@@ -114,6 +148,11 @@ impl Tuning {
         let design = self.tuner.design(&self.choices).expect("the tuner has made these choices");
         let mut controls = Control::all(&design, self.tuner.original().run().file());
         controls.retain(|control| self.tune.has(Knob::Setting(control.tunable)));
+        for control in controls.iter_mut().filter(|control| control.is_slider) {
+            let tunable = control.tunable;
+            let words = &self.run().file().look().words;
+            control.name_levels(words, |number| self.tuner.level(&self.choices, tunable, number));
+        }
         controls
     }
 
@@ -169,7 +208,7 @@ impl Session {
     }
 
     pub(crate) fn tuned_view(&self) -> Option<StageView> {
-        let tune = self.tuning()?.tune;
+        let tune = self.tuning()?.changeable();
         self.tried()
             .and_then(|tried| tried.view)
             .or_else(|| figure::view_to_tune(tune, self.recording().setup()))
@@ -182,6 +221,19 @@ impl Session {
         Ok(())
     }
 
+    /// Adds cases to what the reader may change, and shows the first of them.
+    pub(crate) fn begin_cases(&mut self, cases: Cases) -> Result<(), Refusal> {
+        let Tuning { tuner, tune, versus, .. } = if let Activity::Tuned(tuning) = self.activity.base() {
+            Tuning::clone(tuning)
+        } else {
+            self.new_tuning(Tune::default())?
+        };
+        let tuner = tuner.with_cases(cases, versus.as_ref()).map_err(Refusal::new)?;
+        tune.knobs().try_for_each(|knob| tuner.check(knob, None)).map_err(Refusal::new)?;
+        *self.activity.base_mut() = Activity::Tuned(Box::new(Tuning::of_figure(tuner, tune, None)));
+        self.reset_choices()
+    }
+
     fn new_tuning(&self, tune: Tune) -> Result<Tuning, Refusal> {
         if !self.run.is_scripted() || self.activity.challenge().is_some() {
             return Err(Refusal::new(
@@ -191,7 +243,7 @@ impl Session {
         let tuner = Tuner::new(self.recording().clone()).map_err(Refusal::new)?;
         let versus = self.comparison().map(|comparison| comparison.versus().clone());
         tune.knobs().try_for_each(|knob| tuner.check(knob, versus.as_ref())).map_err(Refusal::new)?;
-        Ok(Tuning::new(tuner, tune, versus))
+        Ok(Tuning::of_figure(tuner, tune, versus))
     }
 
     pub(crate) fn choose(&mut self, picks: Vec<Pick>) -> Result<(), Refusal> {
@@ -207,7 +259,7 @@ impl Session {
     }
 
     pub(crate) fn reset_choices(&mut self) -> Result<(), Refusal> {
-        self.retell(Choices::default())
+        self.retell(self.tuning().map(|tuning| tuning.tuner.opening()).unwrap_or_default())
     }
 
     /// In a figure, a drag shows its result at once. Its end takes that back, and its release chooses it.
@@ -269,9 +321,7 @@ impl Session {
         }
         moment.shown = self.run.spot();
         if let Some(tuning) = self.tuning_mut() {
-            tuning.choices = choices;
-            tuning.telling = telling;
-            tuning.moment = Some(moment);
+            *tuning = Tuning { moment: Some(moment), ..tuning.under(choices, telling) };
         }
         if was_playing {
             self.play();

@@ -10,7 +10,7 @@ use crate::clock::Speed;
 use crate::{Action, Answer, Bookmark, Drag, Quorum, RingChange, Seek, Sender, Session, Topic};
 use ringside_core::NodeId;
 use ringside_scene::StageView;
-use ringside_sim::tuning::{Pick, Tune};
+use ringside_sim::tuning::{Cases, Pick, Tune};
 use ringside_sim::{Act, ScenarioFile, Setup};
 
 /// Something that a visitor, or a program, wants of a session.
@@ -63,9 +63,11 @@ pub enum Intent {
     BeginChallenge,
     /// Lets the reader of an embed change these parts of its story as it stands.
     BeginTuning(Tune),
+    /// Lets the reader of an embed choose among these cases too, and shows the first.
+    BeginCases(Cases),
     /// Repeats an embed's story with these changes to the choices so far, and shows the corresponding moment.
     Choose(Vec<Pick>),
-    /// Repeats it as its author wrote it.
+    /// Repeats it as its author wrote it, or in its first case.
     ResetChoices,
     /// Sets whether playback starts over after a rest.
     Loop(bool),
@@ -143,6 +145,7 @@ impl Session {
             Intent::BeginLesson => self.teach(),
             Intent::BeginChallenge => self.begin_challenge().map_err(Refusal::failed)?,
             Intent::BeginTuning(tune) => self.begin_tuning(tune)?,
+            Intent::BeginCases(cases) => self.begin_cases(cases)?,
             Intent::Choose(picks) => self.choose(picks)?,
             Intent::ResetChoices => self.reset_choices()?,
             Intent::Loop(loops) => self.playback.set_loop(loops),

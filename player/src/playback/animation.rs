@@ -60,6 +60,8 @@ impl Animation {
     /// # Errors
     /// Why there is nothing to draw, or which limit the story exceeds.
     pub fn new(request: &Request, file: &ScenarioFile) -> Result<Self, String> {
+        let (in_case, run) = request.in_its_case(file)?.unzip();
+        let request = in_case.as_ref().unwrap_or(request);
         let (screen, speed) = (Screen::for_cluster(request, file.setup())?, request.speed()?);
         if screen.size().width.max(screen.size().height) > LARGEST {
             return Err(format!(
@@ -68,6 +70,10 @@ impl Animation {
             ));
         }
         let mut session = Session::open_scripted(request.seeded(file), Vec::new());
+        if let Some(run) = run {
+            let name = session.branch().name.clone();
+            session.change_run(|staged| staged.replace(name, run));
+        }
         let end = simulate(&mut session, request)?;
         if let Some(versus) = &request.versus {
             session.compare(0, Some(versus))?;

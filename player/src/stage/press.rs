@@ -47,6 +47,28 @@ impl Press {
         self.has_moved
     }
 
+    /// The key or node that it selects if it is released now: the one that it is on, unless it has moved.
+    #[must_use]
+    pub const fn selects(&self) -> Option<&Movable> {
+        match &self.release {
+            Release::Move { what, .. } if !self.has_moved => Some(what),
+            Release::Move { .. } | Release::Cut(_) => None,
+        }
+    }
+
+    /// The move of a `selected` key or node to the place of this press. `None` unless that is a free place on the ring, and the
+    /// press has not moved.
+    #[must_use]
+    pub fn places(&self, selected: &Movable) -> Option<Action> {
+        let [at, _] = self.line;
+        let position = self.grips.position_towards(at);
+        let is_tap = !self.has_moved && matches!(self.release, Release::Cut(_));
+        let is_place = self.grips.is_on_track(at, Self::REACH / self.fit.scale)
+            && self.grips.all().iter().any(|grip| grip.of == *selected)
+            && self.grips.is_free(selected, position);
+        (is_tap && is_place).then(|| Action::Ring(RingChange::Move(selected.clone(), position)))
+    }
+
     /// The line that it is drawing, in the pixels of the drawing.
     #[must_use]
     pub fn line(&self) -> Option<[Point; 2]> {

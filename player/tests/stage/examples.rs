@@ -30,7 +30,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 16] = [
     (
         "read-repair",
         &["Alice", "Bob", "down", "eggs", "milk", "read repair"],
-        &["Not shown: 1 earlier request"],
+        &["Not shown: Alice’s earlier put"],
     ),
     ("quiz", &["cart at 5", "tea"], &["Fresh read", "Bob"]),
     ("challenge", &["milk", "tea", "✕ Stale read"], &[]),
@@ -107,7 +107,10 @@ fn each_example_shows_what_it_is_about_on_a_desk_and_on_a_phone() {
         };
         for svg in ROOMS.map(|room| rendered(fence, tall(room))) {
             let texts = svg_texts(&svg);
-            assert!(wanted.iter().all(|text| texts.contains(text)), "{name}: {wanted:?} in {texts:?}");
+            // A phone breaks some labels into two lines.
+            let is_shown =
+                |text: &&str| texts.contains(text) || texts.windows(2).any(|two| two.join(" ") == *text);
+            assert!(wanted.iter().all(is_shown), "{name}: {wanted:?} in {texts:?}");
             assert!(!unwanted.iter().any(|text| texts.contains(text)), "{name}: {texts:?}");
         }
     }

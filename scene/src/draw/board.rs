@@ -41,6 +41,12 @@ impl Board {
     /// An extra board for datacenters with clients beside them. It fills a frame of 640 × 400 pixels.
     pub const WIDE: Self = Self::new("wide", 608.0, 280.0);
 
+    /// The same for a higher room, such as that of a figure with a control in a column of text.
+    const HIGH: Self = Self::new("high", 608.0, 390.0);
+
+    /// The boards that only datacenters have, the higher one last.
+    pub(crate) const FOR_SITES: [Self; 2] = [Self::WIDE, Self::HIGH];
+
     const fn new(name: &'static str, width: f64, height: f64) -> Self {
         Self { name, size: Size { width, height } }
     }
@@ -58,6 +64,8 @@ impl Board {
         let all: &'static [Self; 6] = &Self::ALL;
         let [desk, window, frame, phone, card, stamp] = all.each_ref().map(|board| (board, board.least()));
         let tall = (phone.0, Size { height: window.1.height, ..phone.1 });
+        // Scaled down, `card` still fills a narrow and tall room better than `stamp` does, as on a page that is zoomed to 400 %.
+        let card = (card.0, Size { width: 270.0, ..card.1 });
         [desk, window, tall, frame, phone, card, stamp]
     }
 
@@ -65,9 +73,10 @@ impl Board {
     #[must_use]
     pub fn for_sites(room: Size) -> &'static Self {
         let board = Self::for_room(room);
-        let least = Self::WIDE.least();
-        let larger = board.size.width > Self::WIDE.size.width;
-        if !larger && room.width >= least.width && room.height >= least.height { &Self::WIDE } else { board }
+        let fits = |own: &&Self| room.width >= own.least().width && room.height >= own.least().height;
+        let for_sites: &'static [Self] = &Self::FOR_SITES;
+        let own = for_sites.iter().rfind(fits);
+        own.filter(|_| board.size.width <= Self::WIDE.size.width).unwrap_or(board)
     }
 
     /// The smallest room for which this board is chosen, in whole pixels.
@@ -82,9 +91,10 @@ impl Board {
     /// The boards with their least rooms, in the order of a style sheet: the last one that fits is shown. The first fits any room.
     pub(crate) fn by_room() -> impl Iterator<Item = (&'static Self, Size)> {
         let [desk, window, smaller @ .., (stamp, _)] = Self::choices();
-        let wide = (&Self::WIDE, Self::WIDE.least());
+        let for_sites: &'static [Self; 2] = &Self::FOR_SITES;
+        let [wide, high] = for_sites.each_ref().map(|board| (board, board.least()));
         let any = Size { width: 0.0, height: 0.0 };
-        [(stamp, any)].into_iter().chain(smaller.into_iter().rev()).chain([wide, window, desk])
+        [(stamp, any)].into_iter().chain(smaller.into_iter().rev()).chain([wide, high, window, desk])
     }
 
     /// The rules that make a style sheet choose the same board as [`Board::for_room`]. `query` is `@media` for a file
@@ -96,7 +106,7 @@ impl Board {
         // Even the smallest board has a query, so a renderer without queries applies no rule at all.
         for (board, Size { width, height }) in Self::by_room() {
             let name = board.name;
-            let others = if *board == Self::WIDE { ":where(.sites) .board" } else { ".board" };
+            let others = if Self::FOR_SITES.contains(board) { ":where(.sites) .board" } else { ".board" };
             let rules = format!("{others}{{display:none}}.{name}{{display:inline}}");
             css.push_str(&format!("{query}(min-width:{width}px) and (min-height:{height}px){{{rules}}}"));
         }
@@ -108,7 +118,11 @@ impl Fit {
     /// Chooses the board for this room, scales it as large as fits, and centres it.
     #[must_use]
     pub fn new(room: Size) -> Self {
-        let board = Board::for_room(room);
+        Self::of(Board::for_room(room), room)
+    }
+
+    /// Scales this board as large as fits the room, and centres it.
+    pub(crate) fn of(board: &'static Board, room: Size) -> Self {
         let Size { width, height } = board.size;
         let scale = (room.width / width).min(room.height / height).max(0.01);
         let corner = Point::new((room.width - width * scale) / 2.0, (room.height - height * scale) / 2.0);

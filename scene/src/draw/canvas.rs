@@ -52,6 +52,8 @@ pub(crate) struct Canvas {
     pins: Vec<Pin>,
     /// The boxes that lines bend around.
     kept_clear: Vec<Rect>,
+    /// The boxes at which the lines of the layer above have a gap, as at a text.
+    masks: Vec<Rect>,
     /// The space that is taken. It is worked out on demand, since many layers place nothing.
     taken: Option<Taken>,
     /// The layer that this one lies on. Its space is taken too, and lines keep clear of its texts.
@@ -83,6 +85,7 @@ impl Canvas {
             areas: Vec::new(),
             pins: Vec::new(),
             kept_clear: Vec::new(),
+            masks: Vec::new(),
             taken: None,
             below: None,
             motion: None,
@@ -237,6 +240,11 @@ impl Canvas {
         self.kept_clear.extend(rects);
     }
 
+    /// Makes the lines of the layer above pass behind a box.
+    pub(crate) fn mask(&mut self, rect: Rect) {
+        self.masks.push(rect);
+    }
+
     pub(crate) fn kept_clear(&self) -> Vec<Rect> {
         let mut rects = self.below.as_ref().map(|below| below.kept_clear()).unwrap_or_default();
         rects.extend(&self.kept_clear);
@@ -303,7 +311,12 @@ impl Canvas {
     }
 
     fn gapped_underlay(&self) -> Vec<Mark> {
-        if self.underlay.is_empty() { Vec::new() } else { gaps::around(&self.texts(), &self.underlay) }
+        if self.underlay.is_empty() {
+            return Vec::new();
+        }
+        let mut boxes = self.texts();
+        boxes.extend(self.below.iter().flat_map(|below| &below.masks));
+        gaps::around(&boxes, &self.underlay)
     }
 }
 

@@ -44,7 +44,7 @@ impl Hues {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rgb(pub u8, pub u8, pub u8);
 
-/// What is drawn over a node's fill once the hues run out.
+/// What is drawn over the fill of the nodes after the first six, which tells them apart without colour too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Pattern {
     /// Nothing.
@@ -68,6 +68,8 @@ pub struct Palette {
 
 const WONG: [u32; 6] = [0x00_72_B2, 0xE6_9F_00, 0x00_9E_73, 0x56_B4_E9, 0xF0_E4_42, 0xCC_79_A7];
 const TOL: [u32; 6] = [0x44_AA_99, 0x11_77_33, 0x88_CC_EE, 0xAA_44_99, 0xDD_CC_77, 0x44_77_AA];
+/// The hues of the second six nodes, in either set. A pattern alone does not show on a band, a bar or a disc with a long name.
+const FURTHER: [u32; 6] = [0x8E_5B_D0, 0xA3_B5_2B, 0x96_69_3A, 0xA8_E6_CF, 0x7F_8C_9B, 0xC9_B8_F5];
 const DARK_INK: u32 = 0x0B_0D_10;
 const WHITE: u32 = 0xFF_FF_FF;
 /// Fills with a lower luminance get white letters. At this luminance, white and dark letters have the same contrast.
@@ -151,6 +153,7 @@ impl Palette {
             Hues::Wong => WONG,
             Hues::Tol => TOL,
         };
+        let hues = if (node.index() / hues.len()).is_multiple_of(2) { hues } else { FURTHER };
         Rgb::hex(hues[node.index() % hues.len()])
     }
 }
@@ -186,7 +189,7 @@ mod tests {
     #[test]
     fn letters_on_fills_are_readable() {
         for palette in palettes() {
-            for node in (0..6).map(NodeId) {
+            for node in (0..12).map(NodeId) {
                 let contrast = palette.rgb(Ink::OnNode(node)).contrast(palette.rgb(Ink::Node(node)));
                 assert!(contrast >= 4.5, "{palette:?} {node:?}: {contrast}");
             }
@@ -197,7 +200,7 @@ mod tests {
     fn every_disc_has_an_edge_that_shows() {
         for palette in palettes() {
             let ground = palette.rgb(Ink::Ground);
-            for node in (0..6).map(NodeId) {
+            for node in (0..12).map(NodeId) {
                 let (fill, rim) = (palette.rgb(Ink::Node(node)), palette.rgb(Ink::Rim));
                 assert!(fill.contrast(ground) >= 3.0 || rim.contrast(ground) >= 3.0, "{palette:?} {node:?}");
             }
@@ -215,6 +218,15 @@ mod tests {
                     assert!(distinct, "{palette:?}, {count} nodes, {one:?} and {two:?}: {contrast}");
                 }
             }
+        }
+    }
+
+    #[test]
+    fn twelve_nodes_have_twelve_hues() {
+        for palette in palettes() {
+            let hues: std::collections::BTreeSet<String> =
+                (0..12).map(|node| palette.rgb(Ink::Node(NodeId(node))).css()).collect();
+            assert_eq!(hues.len(), 12, "{palette:?}");
         }
     }
 

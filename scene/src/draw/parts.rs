@@ -48,8 +48,13 @@ pub(crate) fn headline(canvas: &mut Canvas, room: Rect, [heading, below]: &[Stri
         let lines = wrapped(words, lettering, width).into_iter().filter(|line| !line.is_empty());
         lines.map(move |line| Label::new(line, lettering.halo(), ink).within(width))
     };
+    // In a low room, a smaller subheading in one line is better than a second line that reaches into the picture.
+    let usual = (size * 0.65).max(11.5);
+    let in_one_line = width / Lettering::plain(1.0).width(below).max(1.0) - 0.01;
+    let is_low = height < size * 1.15 + usual * 2.3 + 6.0;
+    let smaller = if is_low && in_one_line >= 11.0 { usual.min(in_one_line) } else { usual };
     let lines: Vec<_> = lines_of(heading, Lettering::plain(size).bold(), Ink::Text)
-        .chain(lines_of(below, Lettering::plain((size * 0.65).max(11.5)), Ink::Muted))
+        .chain(lines_of(below, Lettering::plain(smaller), Ink::Muted))
         .collect();
     let line_height = |lettering: Lettering| lettering.size * 1.15 + 2.0;
     let whole: f64 = lines.iter().map(|line| line_height(line.lettering)).sum();

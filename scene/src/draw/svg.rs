@@ -126,7 +126,12 @@ pub(crate) fn root(size: Size, attributes: &str, title: &str, content: &str) -> 
     svg.attribute("height", size.height);
     // Typst skips generic families, and would fall back to the document's serif.
     let fonts = format!("{PLAIN}, DejaVu Sans, Arial");
-    format!("{} font-family=\"{fonts}\"><title>{}</title>{content}</svg>\n", svg.out, escape(title))
+    // Pasted into a right-to-left page, the texts would otherwise be anchored at their other ends.
+    format!(
+        "{} font-family=\"{fonts}\" direction=\"ltr\"><title>{}</title>{content}</svg>\n",
+        svg.out,
+        escape(title)
+    )
 }
 
 /// The CSS variables of [`Colours::Variables`], by name, with their values in these colours.

@@ -1,6 +1,8 @@
-//! Who sends a request.
+//! Who sends a request, and what each client has asked last.
 
-use ringside_sim::Workload;
+use super::{SEARCHED, event};
+use crate::View;
+use ringside_sim::{Act, Op, OpOutcome, What, Workload};
 
 /// The default name of a client.
 pub(crate) const USUAL_CLIENT: &str = "client";
@@ -23,4 +25,53 @@ impl Client {
             _ => Self::Named,
         }
     }
+}
+
+/// The recent actions up to the view's position, the latest first, each with its position and its request if it sends one.
+fn recent_actions<'a>(view: &View<'a>) -> impl Iterator<Item = (u64, &'a Act, Option<&'a Op>)> + use<'a> {
+    let trace = view.trace();
+    let done = &trace.acts[..trace.acts.partition_point(|position| *position <= view.position)];
+    done.iter().rev().take(SEARCHED).filter_map(move |position| {
+        let What::Act { act, request, .. } = &event(trace, *position)?.what else { return None };
+        Some((*position, act, request.and_then(|request| trace.op(request))))
+    })
+}
+
+/// The recent requests of steps and of manual actions, the latest first. Those of a workload are no actions.
+pub(crate) fn recent_requests<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
+    recent_actions(view).filter_map(|(_, _, op)| op)
+}
+
+/// The latest request of each client but that of `own`, the latest first.
+pub(crate) fn of_others<'a>(view: &View<'a>, own: &Op) -> Vec<&'a Op> {
+    let mut latest: Vec<&Op> = Vec::new();
+    for op in recent_requests(view).filter(|op| op.client != own.client) {
+        if latest.iter().all(|later| later.client != op.client) {
+            latest.push(op);
+        }
+    }
+    latest
+}
+
+/// Whether a request has ended without success by the view's position.
+pub(crate) fn has_failed(view: &View<'_>, op: &Op) -> bool {
+    op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
+}
+
+/// The latest requests of other clients that have failed, unless a fault has ended or a setting has changed since. Those clients
+/// would presumably fail again.
+pub(crate) fn standing_failures<'a>(view: &View<'a>, own: &Op) -> Vec<&'a Op> {
+    let mends = |act: &Act| {
+        matches!(act, Act::Restart(_) | Act::RestartOld(_) | Act::Resume(_) | Act::Heal | Act::Set(_))
+    };
+    let mended_at = recent_actions(view).find(|(_, act, _)| mends(act)).map_or(0, |(position, ..)| position);
+    let mut failures = of_others(view, own);
+    failures.retain(|op| op.start_at > mended_at && has_failed(view, op));
+    failures
+}
+
+/// Whether a fault or another change has followed the start of a request. Its lines might then seem to get through that fault.
+pub(crate) fn is_outdated(view: &View<'_>, op: &Op) -> bool {
+    let mut later = recent_actions(view).take_while(|(position, ..)| *position > op.start_at);
+    later.any(|(_, act, _)| !matches!(act, Act::Operation(_) | Act::Note))
 }

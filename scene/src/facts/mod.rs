@@ -9,6 +9,7 @@ pub(crate) mod difference;
 pub(crate) mod exchange;
 pub(crate) mod fork;
 pub(crate) mod harm;
+pub(crate) mod latency;
 pub(crate) mod mending;
 pub(crate) mod modulo;
 pub(crate) mod movement;
@@ -55,4 +56,9 @@ pub(crate) fn succeeded(op: &Op, position: u64) -> bool {
 pub(crate) fn actions(recording: &Recording) -> impl Iterator<Item = &Act> {
     let steps = recording.scenario().steps.iter().map(|step| &step.act);
     steps.chain(recording.acts().iter().map(|placed| &placed.act))
+}
+
+/// Whether the action at a position is a visitor's. The others are steps, also in a story that is repeated under a reader's choices.
+pub(crate) fn is_manual(recording: &Recording, position: u64) -> bool {
+    recording.own_acts().binary_search_by_key(&position, |placed| placed.after + 1).is_ok()
 }

@@ -1,6 +1,7 @@
 //! The options of `ringside render` and their defaults, for the native command and for that of the npm package.
 
 use super::frame::Frame;
+use super::offer::Offer;
 use super::{
     captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, moment_to_tune, own_frame,
     time_named, view_to_tune,
@@ -12,16 +13,18 @@ use crate::narration::text;
 use crate::story::{Presentation, Scene, Story};
 use crate::views::StageView;
 use crate::{Selection, Size, View};
-use ringside_core::{Span, Time};
+use ringside_core::{Level, Span, Time};
+use ringside_sim::challenge::Tunable;
 use ringside_sim::lesson::Spot;
 use ringside_sim::look::Look;
 use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin, span};
-use ringside_sim::tuning::{Tune, Tuner};
+use ringside_sim::tuning::{Cases, Knob, Tune};
+use ringside_sim::vocabulary::LEVELS;
 use ringside_sim::warnings::differences;
-use ringside_sim::{Recording, ScenarioFile, Setup, Versus, What};
+use ringside_sim::{Recording, ScenarioFile, Setup, What};
 
 /// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
-const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration, tune, loop";
+const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration, tune, cases, loop";
 
 /// The options of a figure. Those that are not set are derived from the run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -46,7 +49,10 @@ pub struct Request {
     /// The author's text below the figure, in inline Markdown.
     pub(super) caption: String,
     /// The number of the marker to use instead of `at`, from 1.
-    step: Option<usize>,
+    pub(super) step: Option<usize>,
+    pub(super) cases: Cases,
+    /// The label of the case to draw; by default the first.
+    pub(super) case: Option<String>,
     seed: Option<u64>,
     /// The player's `controls`; empty if the options name none.
     controls: String,
@@ -73,7 +79,7 @@ impl Request {
     }
 
     /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, `node`, `duration`, `tune`,
-    /// or one of a [`Presentation`]. `versus` replaces an earlier `tune`, so that a still can show two values of a figure's control.
+    /// `cases`, `case`, or one of a [`Presentation`]. `versus` replaces an earlier `tune` and `cases`, so that a still can show two values of a figure's control.
     ///
     /// # Errors
     /// What is wrong with the value. The message begins with the name.
@@ -88,6 +94,12 @@ impl Request {
             "versus" => {
                 self.versus = Some(value.to_owned());
                 self.presentation.tune = Tune::default();
+                self.cases = Cases::default();
+            }
+            "cases" => self.cases = Cases::parse(value).map_err(|why| format!("cases: {why}"))?,
+            "case" => {
+                self.cases.index_of(value).map_err(|why| format!("case: {why}"))?;
+                self.case = Some(value.to_owned());
             }
             "caption" => value.clone_into(&mut self.caption),
             "node" => value.clone_into(&mut self.node),
@@ -191,17 +203,23 @@ impl Request {
         self.view.or(of_sliders).or_else(|| view_to_tune(self.presentation.tune, setup))
     }
 
-    /// Checks that a player could offer what `tune` names.
-    fn check_tune(&self, recording: &Recording) -> Result<(), String> {
-        if self.presentation.tune.is_empty() {
-            return Ok(());
+    /// The run of the chosen case, and the options for an animation of that run; `None` for a figure without cases.
+    ///
+    /// # Errors
+    /// Why a player could not offer the cases.
+    pub fn in_its_case(&self, file: &ScenarioFile) -> Result<Option<(Self, Recording)>, String> {
+        if self.cases.is_empty() {
+            return Ok(None);
         }
-        let tuner = Tuner::new(recording.clone())?;
-        let file = recording.file();
-        // The comparison reports a mistake in `versus`.
-        let versus =
-            self.versus.as_ref().and_then(|text| Versus::parse_for(text, file, &file.setup().config).ok());
-        self.presentation.tune.knobs().try_for_each(|knob| tuner.check(knob, versus.as_ref()))
+        let Some(offer) = Offer::of(self, &Recording::open(self.seeded(file), Vec::new()))? else {
+            return Ok(None);
+        };
+        let at = match self.step {
+            Some(_) => Some(offer.moment(self, StageView::RING)?.at),
+            None => self.at,
+        };
+        let presentation = offer.presentation(self.presentation);
+        Ok(Some((Self { at, step: None, presentation, ..self.clone() }, offer.run().clone())))
     }
 
     /// The figure as an SVG file. Runs the recording as far as that takes; with another seed, from its beginning.
@@ -299,14 +317,24 @@ impl Request {
         if self.seed.is_some() {
             *recording = Recording::open(self.seeded(recording.file()), Vec::new());
         }
-        self.check_tune(recording).map_err(|why| format!("tune: {why}"))?;
+        let offer = Offer::of(self, recording)?;
+        let mut presentation = self.presentation(recording.setup())?;
+        if let Some(offer) = &offer {
+            presentation = offer.presentation(presentation);
+            if !self.cases.is_empty() {
+                let setup = recording.setup();
+                let view = self.view.or(view_to_tune(offer.tune(), setup)).unwrap_or(StageView::home(setup));
+                return look(offer.run(), offer.moment(self, view)?, |story, moment| {
+                    story.show(moment, false, |scene| draw(Drawn::One(&scene.presented(presentation)), view))
+                });
+            }
+        }
         let asked = match self.moment(recording)? {
             // A later moment than a lesson's first stop would give away its answers.
             None if self.controls == "lesson" => Some(run_to_marker(recording, 1)?),
             asked => asked,
         };
-        let (view, presentation) =
-            (self.asked_view(recording.setup()), self.presentation(recording.setup())?);
+        let view = self.asked_view(recording.setup());
         let picked = view.or(self.at.map(|_| StageView::home(recording.setup())));
         if let Some(versus) = &self.versus {
             let comparison = Comparison::new(recording, 0, Some(versus))?;
@@ -348,11 +376,14 @@ impl Request {
         self.svg(&mut recording)?;
         let drawn = words.noted();
         let mut table = format!("[words]\n{}", words.lines(&drawn));
-        let tune = self.presentation.tune;
+        let tune = Offer::of(self, &recording)?.map(|offer| offer.tune()).unwrap_or_default();
         if !matches!(&*self.controls, "" | "none") || !tune.is_empty() {
             self.draw_story(&mut recording);
             let later: Vec<&str> = words.noted().into_iter().filter(|label| !drawn.contains(label)).collect();
-            let mut controls = ringside_sim::look::controls_to_tune(tune);
+            let own = self.presentation.tune.and(Tune::from_iter(tune.has(Knob::Case).then_some(Knob::Case)));
+            let mut controls = ringside_sim::look::controls_to_tune(own);
+            let is_new = |label: &&str| !drawn.contains(label) && !later.contains(label);
+            controls.extend(level_labels(own, file.setup()).filter(is_new));
             if !matches!(&*self.controls, "" | "none") {
                 let others = ringside_sim::look::controls(&self.controls, !file.setup().centres.is_empty());
                 controls.retain(|label| !others.contains(label));
@@ -425,6 +456,22 @@ const SOME: u64 = 1_000;
 
 fn wrong(name: &str, value: &str, why: &str) -> String {
     format!("{name} {} {why}", text::clipped(value, 40).escape_debug())
+}
+
+/// The labels of the levels that the controls of R and W may show.
+fn level_labels(tune: Tune, setup: &Setup) -> impl Iterator<Item = &'static str> {
+    let has_datacenters = !setup.centres.is_empty();
+    let shows_levels = |tunable, level: Option<Level>| {
+        tune.has(Knob::Setting(tunable)) && (has_datacenters || level.is_some())
+    };
+    let has_levels = shows_levels(Tunable::R, setup.config.read_level)
+        || shows_levels(Tunable::W, setup.config.write_level);
+    let is_offered = move |level: Level| match level {
+        Level::One | Level::Quorum | Level::All => has_levels,
+        Level::LocalOne | Level::LocalQuorum | Level::EachQuorum => has_levels && has_datacenters,
+        Level::Any | Level::Count(_) => false,
+    };
+    LEVELS.iter().filter(move |(_, level)| is_offered(*level)).map(|(label, _)| *label)
 }
 
 fn size(given: &str) -> Option<Size> {

@@ -7,7 +7,7 @@ use crate::views::StageView;
 use ringside_sim::challenge::Tunable;
 use ringside_sim::lesson::Spot;
 use ringside_sim::tuning::{Knob, Tune};
-use ringside_sim::{Act, Recording, Setup, What};
+use ringside_sim::{Act, Op, Recording, Setup, What};
 
 /// The view of a figure with this `tune`, unless its author names one. It must not change with the reader's choices. `None` if
 /// `tune` is empty.
@@ -27,7 +27,8 @@ pub fn view_to_tune(tune: Tune, setup: &Setup) -> Option<StageView> {
 }
 
 /// As [`moment_for`], but a request without a flaw gives way to the last one. A choice could not show before that. So does
-/// anti-entropy that no step has asked for, outside its own view: it would hide what a choice does to the requests.
+/// anti-entropy that no step has asked for, outside its own view: it would hide what a choice does to the requests. In the
+/// Datacenters view, a failure gives way to another client's later request, since both clients then have their answers.
 pub fn moment_to_tune(recording: &mut Recording, view: StageView) -> Spot {
     let usual = moment_for(recording, view);
     let trace = recording.trace();
@@ -35,19 +36,14 @@ pub fn moment_to_tune(recording: &mut Recording, view: StageView) -> Spot {
     let is_routine = matches!(subject, Subject::Exchange(_))
         && view != StageView::MERKLE
         && !trace.acts().any(|(_, event)| matches!(event.what, What::Act { act: Act::Repair(_), .. }));
-    let is_plain = match subject {
-        Subject::Request(request) => trace
-            .op(request)
-            .is_some_and(|op| op.end_by(usual.position).is_none() || Flaw::of(recording, op).is_none()),
-        Subject::Cluster
-        | Subject::Workload
-        | Subject::Handoff(_)
-        | Subject::Exchange(_)
-        | Subject::Suspicion(_)
-        | Subject::Rebalance(_) => false,
-    };
     let requests = trace.requests().iter().filter(|op| !op.is_of_workload());
-    let last = requests.filter_map(|op| op.end.as_ref()).max_by_key(|end| end.position);
-    let better = last.filter(|end| is_routine || is_plain && end.position > usual.position);
-    better.map_or(usual, |end| Spot { position: end.position, at: end.at })
+    let ended = requests.filter_map(|op| Some((op, op.end.as_ref()?)));
+    let Some((last, end)) = ended.max_by_key(|(_, end)| end.position) else { return usual };
+    let gives_way = |op: &Op| match op.end_by(usual.position).and_then(|_| Flaw::of(recording, op)) {
+        None => true,
+        Some(flaw) => flaw.is_failure() && view == StageView::DATACENTERS && op.client != last.client,
+    };
+    let request = if let Subject::Request(request) = subject { trace.op(request) } else { None };
+    let is_better = is_routine || request.is_some_and(gives_way) && end.position > usual.position;
+    if is_better { Spot { position: end.position, at: end.at } } else { usual }
 }

@@ -137,6 +137,21 @@ pub fn client_first(name: &str) -> String {
     capital(client(name))
 }
 
+/// A ring position in the scenario's own units; `None` on a ring without a size. A hashed token gets one decimal.
+#[must_use]
+pub fn position(ring: &ringside_core::Ring, position: u64) -> Option<String> {
+    let options = ring.options();
+    let (size, whole) = (options.size()?, options.to_whole(position));
+    let (size, unit) = (u128::from(size / options.unit()), options.unit());
+    let is_placed =
+        options.tokens().map(|(_, at)| at).chain(options.keys().map(|(_, at)| at)).any(|at| at == whole);
+    if position == options.to_ring(whole) && (is_placed || whole % unit == 0) {
+        return Some(options.number(whole));
+    }
+    let rest = position - options.to_ring(whole / unit * unit);
+    Some(format!("{}.{}", whole / unit, ((u128::from(rest) * size * 10) >> 64).clamp(1, 9)))
+}
+
 /// The display name of a property: `fresh reads`, where files and JSON have `fresh-reads`.
 #[must_use]
 pub fn property(claim: Claim) -> String {

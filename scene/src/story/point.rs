@@ -4,6 +4,7 @@ use super::Scene;
 use crate::View;
 use crate::facts::answer::{Flaw, last_write, missed, writers};
 use crate::facts::before;
+use crate::facts::is_manual;
 use ringside_core::RequestId;
 use ringside_sim::{Op, What};
 
@@ -32,11 +33,14 @@ impl Scene<'_> {
 
 /// The requests of the scenario's steps that have ended.
 fn answered_steps<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
-    let (trace, position) = (view.trace(), view.position);
-    trace.acts().take(SEARCHED).filter_map(move |(_, event)| {
-        let What::Act { step: Some(_), request, .. } = event.what else { return None };
-        trace.op(request?).filter(|op| op.end_by(position).is_some())
-    })
+    let View { recording, position, .. } = *view;
+    let trace = recording.trace();
+    trace.acts().take(SEARCHED).filter(move |(at, _)| !is_manual(recording, *at)).filter_map(
+        move |(_, event)| {
+            let What::Act { request, .. } = event.what else { return None };
+            trace.op(request?).filter(|op| op.end_by(position).is_some())
+        },
+    )
 }
 
 /// The first get that misses a write, and that write.

@@ -4,6 +4,7 @@ use super::Scene;
 use super::detail::Hidden;
 use crate::Size;
 use crate::draw::canvas::Canvas;
+use crate::facts::latency::Latencies;
 use crate::narration::text;
 use ringside_core::{NodeId, Time};
 use ringside_sim::Setup;
@@ -31,6 +32,8 @@ pub struct Presentation {
     pub(crate) tune: Tune,
     /// Whether the author's callouts are hidden. Their room stays free, so that the picture keeps its place.
     pub(crate) hides_callouts: bool,
+    /// The requests whose captions give their latency, because a reader's choice changes it.
+    pub(crate) latencies: Latencies,
 }
 
 impl Presentation {
@@ -80,6 +83,12 @@ impl Presentation {
     #[must_use]
     pub const fn tuned(self, tune: Tune, differs: bool) -> Self {
         Self { tune, hides_callouts: differs, ..self }
+    }
+
+    /// For a figure in which a reader's choice changes the latency of these requests. Their captions give it.
+    #[must_use]
+    pub const fn with_latencies(self, latencies: Latencies) -> Self {
+        Self { latencies, ..self }
     }
 
     /// The Ring view's part of the room that another view has.

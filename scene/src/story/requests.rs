@@ -2,40 +2,82 @@
 
 use crate::View;
 use crate::facts::answer::{self, Failure, Flaw, Reply};
+use crate::facts::client::standing_failures;
 use crate::facts::delivery::{self, Discard};
 use crate::facts::harm::Harm;
+use crate::facts::latency::Latencies;
 use crate::facts::probe::probed;
 use crate::facts::progress::Progress;
 use crate::facts::versions::Conflict;
 use crate::facts::writes::{self, Defeat};
 use crate::narration::narrate::Sentence;
-use crate::narration::{text, wording};
-use ringside_core::{Kind, Level, Message, NodeId, ReadRepair, Value, Versions};
+use crate::narration::{label, text, wording};
+use ringside_core::{Kind, Level, Message, NodeId, Quorum, ReadRepair, Value, Versions};
 use ringside_sim::check::Staleness;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
 
-pub(crate) fn caption(view: &View<'_>, op: &Op) -> Sentence {
-    let Sentence { lead, rest } = progress(view, op);
+/// The caption, with the request's latency if that is among `latencies`.
+pub(crate) fn caption(view: &View<'_>, op: &Op, latencies: Latencies) -> Sentence {
+    let after =
+        latencies.notable(op).map(|took| format!(" after {}", text::rounded(took))).unwrap_or_default();
+    let usual = progress(view, op, &after);
+    let Sentence { lead, rest } = beside_failures(view, op, &after, &usual).unwrap_or(usual);
     let detour = view.recording.passed_over(op).map(|down| {
         format!("{} is down, so {} asks {}.", view.name(down), text::client(&op.client), view.name(op.via))
     });
     Sentence::new(lead, detour.unwrap_or_default()).and(&rest)
 }
 
-fn progress(view: &View<'_>, op: &Op) -> Sentence {
+/// The caption of a success while the latest request of another client has failed; `None` otherwise.
+fn beside_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) -> Option<Sentence> {
+    /// The most clients whose failures one sentence names.
+    const NAMED: usize = 3;
+    op.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)?;
+    let failures = standing_failures(view, op);
+    let clause = |failed: &&Op| {
+        let how = if matches!(Reply::of(failed), Some(Reply::TimedOut)) { "timed out" } else { "failed" };
+        format!("{}’s {} {how}", text::client(&failed.client), failed.kind.name())
+    };
+    let latest = failures.first()?;
+    let failed = text::list(failures.iter().take(NAMED).map(clause).collect());
+    let is_plain = Flaw::of(view.recording, op).is_none()
+        && discards(view, op).is_empty()
+        && Harm::of_read_repair(view, op).is_none();
+    let outcome = match Reply::of(op)? {
+        Reply::Written(siblings) if is_plain && siblings.is_empty() => "succeeded".to_owned(),
+        Reply::Found(values) if is_plain && values.len() <= 1 => {
+            format!("returned {}", wording::values(view.trace(), &values))
+        }
+        // The usual caption has a warning of its own, which must stay.
+        Reply::Written(_) | Reply::Found(_) | Reply::Failed | Reply::TimedOut => {
+            return Some(usual.clone().and(&format!("{}.", text::capital(&failed))));
+        }
+    };
+    let client = text::client_first(&op.client);
+    let lead = format!("{client}’s {} {outcome}{after}, but {failed}.", op.kind.name());
+    let cause = (failures.len() == 1).then(|| cause_of_failure(view, latest)).flatten();
+    let rest = cause.map(|cause| format!("For {}, {cause}.", text::client(&latest.client)));
+    Some(Sentence::new(lead, rest.unwrap_or_default()))
+}
+
+/// Why a request has failed, as a clause.
+fn cause_of_failure(view: &View<'_>, op: &Op) -> Option<String> {
+    let failure = Failure::of(view.trace(), op)?;
+    Some(if matches!(failure, Failure::NodeDown) {
+        // Enough replicas may be up, so the caption says why they were not asked.
+        format!("it was sent only to {}, which is down", view.name(op.via))
+    } else {
+        failure.clause(view, op, true)
+    })
+}
+
+/// `after` is empty, or gives the latency of a success: ` after 84 ms`.
+fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     let Some((end, reply)) = op.end_by(view.position).zip(Reply::of(op)) else { return pending(view, op) };
     let kind = op.kind.name();
-    let why = Failure::of(view.trace(), op).map(|failure| {
-        if matches!(failure, Failure::NodeDown) {
-            // Enough replicas may be up, so the caption says why they were not asked.
-            format!("it was sent only to {}, which is down", view.name(op.via))
-        } else {
-            failure.clause(view, op, true)
-        }
-    });
-    let why = why.map(|why| format!("{}.", text::capital(&why))).unwrap_or_default();
+    let why = cause_of_failure(view, op).map(|why| format!("{}.", text::capital(&why))).unwrap_or_default();
     match reply {
         Reply::Failed => Sentence::new(format!("The {kind} failed."), why)
             .and(&wording::no_fallback(view, op).unwrap_or_default()),
@@ -43,8 +85,8 @@ fn progress(view: &View<'_>, op: &Op) -> Sentence {
             .and(&discarded(view, op).unwrap_or_else(|| "It may still take effect.".to_owned()))
             .and(&hints(view, op))
             .and(&missed(view, op)),
-        Reply::Written(others) => written(view, op, end, &others),
-        Reply::Found(values) => read(view, op, end, &values),
+        Reply::Written(others) => written(view, op, end, &others, after),
+        Reply::Found(values) => read(view, op, end, &values, after),
     }
 }
 
@@ -154,12 +196,12 @@ fn discarded(view: &View<'_>, op: &Op) -> Option<String> {
     Some(format!("{} discarded {own}: {why}.", text::few(view, &nodes)))
 }
 
-fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value]) -> Sentence {
+fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value], after: &str) -> Sentence {
     // A write that is answered at once had no earlier caption, so this one must also say what was asked.
-    let lead = if end.position == op.start_at && view.position == op.start_at {
+    let lead = if end.position == op.start_at && view.position == op.start_at && after.is_empty() {
         format!("{}, and it succeeds at once.", asked(view.trace(), op))
     } else {
-        format!("The {} succeeded.", op.kind.name())
+        format!("The {} succeeded{after}.", op.kind.name())
     };
     if let Some(discarded) = discarded(view, op) {
         return Sentence::new(lead, format!("But {discarded}"));
@@ -170,7 +212,12 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value]) -> Sentence
         2 | 3 => format!("Its answer returned the siblings {}.", wording::values(view.trace(), others)),
         many => format!("Its answer returned {many} siblings."),
     };
-    let trouble = Sentence::new(&lead, hints(view, op)).and(&missed(view, op)).and(&siblings);
+    // A hint that does not count, named alone, would seem to have met the quorum.
+    let mut hints = hints(view, op);
+    if !hints.is_empty() && view.snapshot.config.quorum == Quorum::Strict && !is_level_any(view, op) {
+        hints = format!("{} {hints}", met(view, op, end));
+    }
+    let trouble = Sentence::new(&lead, hints).and(&missed(view, op)).and(&siblings);
     if !trouble.rest.is_empty() {
         return trouble;
     }
@@ -212,10 +259,11 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value]) -> Sentence
     Sentence::new(lead, met(view, op, end)).and(&others)
 }
 
-fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value]) -> Sentence {
+fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value], after: &str) -> Sentence {
     let (flaw, found) = (Flaw::of(view.recording, op), wording::values(view.trace(), values));
     let found =
         if (2..=3).contains(&values.len()) { format!("{} siblings: {found}", values.len()) } else { found };
+    let found = found + after;
     let missed = answer::missed(view.recording, op).first().copied();
     let cause = missed.and_then(|write| view.recording.staleness(write, op));
     let lead = match flaw {
@@ -304,6 +352,11 @@ pub(crate) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     nodes
 }
 
+/// Whether a write is satisfied by a hint under a strict quorum too.
+fn is_level_any(view: &View<'_>, op: &Op) -> bool {
+    view.trace().level(view.setup(), op) == Level::Any
+}
+
 /// `B and C acked, which meets W = 2.`
 fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
     if op.kind.is_write() && view.has_single_copies() {
@@ -319,7 +372,12 @@ fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
         | Level::All
         | Level::LocalOne
         | Level::LocalQuorum
-        | Level::EachQuorum) => level_name(named),
+        | Level::EachQuorum) => {
+            // The tally and an author's switch may spell the level in the author's way, such as `QUORUM`.
+            Some(label::level(view, named))
+                .filter(|word| !word.is_empty())
+                .unwrap_or_else(|| level_name(named))
+        }
     };
     format!("{} {did}, which meets {letter} = {level}.", text::few(view, &end.replies))
 }

@@ -3,6 +3,7 @@
 use super::path::Phase;
 use super::reader::request_of;
 use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, message_of};
+use crate::facts::client::is_outdated;
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
@@ -189,6 +190,21 @@ impl<'a> Scene<'a> {
             Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Suspicion(_) => None,
         };
         self.story.harm.get(self.beat, find).as_ref().clone()
+    }
+
+    /// The same moment with its latest request as the subject, in a figure with a control whose story has only gone on to
+    /// suspect the nodes that are down. The reader's choice is about that request. `None` at any other moment.
+    pub(crate) fn back_at_request(&self) -> Option<Self> {
+        let is_aftermath =
+            !self.presentation.tune.is_empty() && matches!(self.beat.subject, Subject::Suspicion(_));
+        let op = self.view.op().filter(|op| is_aftermath && !op.is_of_workload() && !op.is_preloaded())?;
+        let beat = Beat {
+            position: self.view.position,
+            subject: Subject::Request(op.request),
+            say: None,
+            watches: false,
+        };
+        (!is_outdated(&self.view, op)).then_some(Self { beat, ..*self })
     }
 
     /// Whether a view adds its explanation, such as the rule for comparing vectors.

@@ -120,7 +120,7 @@ impl Scene<'_> {
         let caption = match self.beat.subject {
             Subject::Request(_) if matches!(self.action(), Some(Act::Release(_))) => None,
             Subject::Request(request) => then.trace().op(request).map(|op| {
-                let usual = requests::caption(&then, op);
+                let usual = requests::caption(&then, op, self.presentation.latencies);
                 let is_chosen = |tunable| self.presentation.tune.has(Knob::Setting(tunable));
                 let loss = is_chosen(Tunable::Versions).then(|| requests::overwritten(&then, op)).flatten();
                 let left =

@@ -102,8 +102,8 @@ pub(crate) struct Boards {
     /// The CSS classes of its figure.
     pub(crate) class: &'static str,
     pub(crate) for_room: fn(Size) -> &'static Board,
-    /// An extra board in addition to [`Board::ALL`].
-    pub(crate) further: Option<&'static Board>,
+    /// Its boards in addition to [`Board::ALL`].
+    pub(crate) further: &'static [Board],
 }
 
 impl Row {
@@ -270,10 +270,10 @@ impl StageView {
     /// The size at which to lay out the view for a room, and the transform from that drawing to the room.
     #[must_use]
     pub fn fit(self, room: Size) -> (Size, Fit) {
-        let fit = Fit::new(room);
-        if self.0.boards.is_some() {
-            return (fit.board.size, fit);
+        if let Some(board) = self.board(room) {
+            return (board.size, Fit::of(board, room));
         }
+        let fit = Fit::new(room);
         let room = at_least_a_speck(room);
         let times = |width: f64, height: f64| (room.width / width).min(room.height / height);
         let least = match is_narrow(room) {

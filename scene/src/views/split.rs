@@ -2,7 +2,7 @@
 
 use super::ring::dial::Dial;
 use crate::draw::board::Fit;
-use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
@@ -85,7 +85,9 @@ pub(super) fn ring_alone(scene: &Scene<'_>, size: Size, part: f64) -> Dial {
 /// Draws the nodes on a ring.
 pub(super) fn discs(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(MOST_DISCS) as usize) {
-        node::labelled_disc(view, node, Circle::new(at, radius), canvas);
+        // Among the discs of all tokens, a long name would cover its neighbours. The bars name the colours then.
+        let width = if dial.further().next().is_some() { 0.0 } else { node::room_for_tag(dial, node) };
+        node::labelled_disc(view, node, Circle::new(at, radius), width, canvas);
     }
 }
 
@@ -106,7 +108,9 @@ pub(super) fn bar_label(view: &View<'_>, node: NodeId, at: Point, row: f64, canv
         node::disc(view, node, disc, canvas);
         return at.moved(disc.radius * 2.0 + 9.0, 0.0);
     }
-    canvas.pin(Pinned::Node(node), disc.bounds());
+    // The disc gives the bar's colour, and a figure's reader selects it to crash the node.
+    node::unnamed_disc(view, node, disc, canvas);
+    let at = at.moved(disc.radius * 2.0 + 4.0, 0.0);
     let lettering = left(11.5).bold();
     let width = nodes().map(|node| lettering.width(view.label(node))).fold(0.0, f64::max).min(WIDEST_NAME);
     canvas.label(&Label::new(view.label(node), lettering, Ink::Text), at, width);

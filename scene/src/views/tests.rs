@@ -67,7 +67,7 @@ fn every_view_distinguishes_nodes_with_long_names() {
 fn ownership_stands_beside_each_node_and_covers_nothing() {
     let run = six("192.168.D.10N");
     for board in Board::ALL.iter().chain([&Board::WIDE]) {
-        let marks = marks(&run, 400, StageView::DATACENTERS, board.size);
+        let marks = marks(&run, 600, StageView::DATACENTERS, board.size);
         let words: Vec<_> = marks.iter().filter_map(extent).collect();
         for (at, (text, area)) in words.iter().enumerate() {
             assert_eq!(

@@ -84,7 +84,7 @@ pub(super) const UNUSED: &[&str] = &[
 #[rustfmt::skip]
 const CONTROLS: [(&str, &[&str]); 7] = [
     ("transport", &["Play", "Pause", "Step back", "Step forward", "Timeline", "Full screen", "Open in Ringside"]),
-    ("sliders", &["Quorum"]),
+    ("sliders", &["Quorum", "N", "R", "W"]),
     ("full", &[
         "Request", "Key", "Value", "bread", "Delete", "Click a node to crash or restart it", "Nodes",
         "Node {node}, {condition}", "That did not work:",
@@ -95,7 +95,7 @@ const CONTROLS: [(&str, &[&str]); 7] = [
         "Not quite. The answer is “{answer}”.", "Your turn:", "Done.", "Do it for me", "Virtual nodes", "Select {name}",
         "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.",
     ]),
-    ("tune", &["Reset", "Position of {name}"]),
+    ("tune", &["Reset", "Position of {name}", "Cases"]),
     ("challenge", &[
         "Challenge", "Requirements", "met", "not met", "Watch", "Your settings", "Sloppy quorum", "Conflicts", "Keep siblings",
         "Last write wins", "Read repair", "Off", "After the answer", "Before the answer", "It cannot be done", "Show a solution",
@@ -109,7 +109,10 @@ const CONTROLS: [(&str, &[&str]); 7] = [
 pub fn controls_to_tune(tune: Tune) -> Vec<&'static str> {
     let of_knob = |knob| -> &[&'static str] {
         match knob {
-            Knob::Setting(Tunable::N | Tunable::R | Tunable::W) => &[],
+            Knob::Setting(Tunable::N) => &["N"],
+            Knob::Setting(Tunable::R) => &["R"],
+            Knob::Setting(Tunable::W) => &["W"],
+            Knob::Case => &[],
             Knob::Setting(Tunable::Quorum) => &["Sloppy quorum"],
             Knob::Setting(Tunable::Versions) => &["Conflicts", "Keep siblings", "Last write wins"],
             Knob::Setting(Tunable::ReadRepair) => {
@@ -121,7 +124,13 @@ pub fn controls_to_tune(tune: Tune) -> Vec<&'static str> {
             Knob::Down => &["Node {node}, {condition}", "Crash {name}", "Restart {name}"],
         }
     };
-    tune.knobs().flat_map(of_knob).copied().chain((!tune.is_empty()).then_some("Reset")).collect()
+    let cases = tune.has(Knob::Case).then_some("Cases");
+    tune.knobs()
+        .flat_map(of_knob)
+        .copied()
+        .chain(cases)
+        .chain((!tune.is_empty()).then_some("Reset"))
+        .collect()
 }
 
 /// The labels of a player with these `controls`. One with datacenters also has buttons in its picture.

@@ -18,6 +18,11 @@ impl Recording {
     /// after an error that says that the run is too long.
     #[must_use]
     pub fn periodic_advice(&self) -> Option<String> {
+        Some(format!("Most events are periodic messages; for a long wait, set {}.", self.periodic_remedy()?))
+    }
+
+    /// The settings of [`Recording::periodic_advice`], such as `gossip = "off"`.
+    pub(crate) fn periodic_remedy(&self) -> Option<String> {
         /// A source with this share of the events is likely to reach the limit once the larger ones are off.
         const NOTABLE_PERCENT: usize = 2;
         let events = &self.trace.events;
@@ -30,7 +35,7 @@ impl Recording {
         }
         let is_notable = |routine: &Routine| counts[*routine as usize] > events.len() / 100 * NOTABLE_PERCENT;
         let changes: Vec<&str> = Routine::ALL.into_iter().filter(is_notable).map(Routine::remedy).collect();
-        Some(format!("Most events are periodic messages; for a long wait, set {}.", changes.join(" and ")))
+        Some(changes.join(" and "))
     }
 }
 

@@ -13,9 +13,9 @@ use crate::setup::Setup;
 use crate::snapshot::Snapshot;
 use crate::trace::{Event, MessageId, MessageRecord, Op, What};
 use crate::world::World;
-use ringside_core::{Change, Note, Time};
+use ringside_core::{Change, Kind, Note, Time};
 use std::fmt;
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 /// How many of the latest messages are searched for the one that an action is about.
 const RECENT: usize = 512;
@@ -142,6 +142,20 @@ impl Recording {
         self.trace.op(request?)
     }
 
+    /// When the last anti-entropy message that was sent at these positions has arrived or is lost. `None` if there is none, or one is
+    /// still in flight at their end.
+    fn exchanges_end(&self, positions: Range<u64>) -> Option<Time> {
+        let messages = &self.trace.messages;
+        let first = messages.partition_point(|message| message.sent_at < positions.start);
+        let sent = (first..messages.len()).map(|index| &messages[index]);
+        let sent = sent.take_while(|message| message.sent_at < positions.end);
+        let mut end = None;
+        for message in sent.filter(|message| message.envelope.message.kind() == Kind::Merkle) {
+            end = end.max(Some(message.fate.filter(|fate| fate.position < positions.end)?.at));
+        }
+        end
+    }
+
     /// How many of the events that lead up to a position are at this very time and come after the last action.
     fn simultaneous(&self, position: u64, at: Time) -> usize {
         let events = self.trace.events.iter().take(usize::try_from(position).unwrap_or(usize::MAX)).rev();
@@ -217,6 +231,7 @@ impl Twin {
 
     fn opened(original: &Recording, file: ScenarioFile, max_events: u64) -> Self {
         let mut run = Recording::open(file, Vec::new());
+        run.repeats_requests = original.has_scripted_requests();
         if original.head.remembers_messages() {
             run.head.remember_messages();
             run.checkpoints[0].world = run.head.clone().into();
@@ -226,7 +241,12 @@ impl Twin {
 
     /// The moment here that corresponds to one of the original.
     fn time(&self, original: Time) -> Time {
-        (self.anchor.1 + original.max(self.anchor.0).since(self.anchor.0)).max(self.run.head.now())
+        self.time_by_anchor(original).max(self.run.head.now())
+    }
+
+    /// As [`Twin::time`], even if that moment has passed.
+    fn time_by_anchor(&self, original: Time) -> Time {
+        self.anchor.1 + original.max(self.anchor.0).since(self.anchor.0)
     }
 
     /// Runs as far as corresponds to a position of the original.
@@ -269,6 +289,7 @@ impl Twin {
             return Ok(());
         }
         self.await_ended(pending, position - 1)?;
+        self.await_repair(original, position)?;
         let is_picked = original.is_picked(position);
         if let Act::Operation(request) = &mut act
             && is_picked
@@ -310,6 +331,27 @@ impl Twin {
         for effect in [Effect::Requests, Effect::Handoffs].into_iter().filter(|effect| effect.is_over(then)) {
             let limit = self.run.len() + PATIENCE;
             self.run_while(|run| !effect.is_over(&run.head) && run.len() < limit)?;
+        }
+        Ok(())
+    }
+
+    /// Waits for the exchanges of a repair, if the action at this position of the original has directly followed their end. They
+    /// take longer where they find a difference.
+    fn await_repair(&mut self, original: &Recording, position: u64) -> Result<(), TwinError> {
+        let Some(&(repair, own)) = self.actions.last() else { return Ok(()) };
+        let is_repair = |(at, event): (u64, &Event)| {
+            at == repair && matches!(event.what, What::Act { act: Act::Repair(_), .. })
+        };
+        if !original.trace.acts().any(is_repair) {
+            return Ok(());
+        }
+        let Some(ended) = original.exchanges_end(repair..position) else { return Ok(()) };
+        let limit = self.run.len() + PATIENCE;
+        self.run_while(|run| run.exchanges_end(own..run.len() + 1).is_none() && run.len() < limit)?;
+        if let Some(here) =
+            self.run.exchanges_end(own..self.run.len() + 1).filter(|here| *here > self.time_by_anchor(ended))
+        {
+            self.anchor = (ended, here);
         }
         Ok(())
     }
@@ -433,6 +475,17 @@ mod tests {
             assert_eq!(end, Time::ZERO + Span::from_millis(put_ends), "{versus}");
             assert_eq!(op("r").start.since(end), Span::from_millis(2), "{versus}");
         }
+    }
+
+    #[test]
+    fn a_step_that_followed_a_repair_still_follows_it_if_the_repair_takes_longer() {
+        let file = "ringside = 2
+            cluster = { nodes = 3, gossip = 'off', anti_entropy = 'off', quorum = 'strict' }
+            step = [{ crash = 'C' }, { put = { key = 'k', value = 'v', via = 'A' } }, { restart = 'C' }, { plus = '30s', repair = 'C' },
+              { get = { id = 'r', key = 'k', via = 'C', r = 1 } }]";
+        let (_, twin) = twin_of(file, "hinted_handoff=false").unwrap();
+        let get = twin.run().trace().op_named("r").unwrap();
+        assert_eq!(get.end.as_ref().unwrap().returned.as_ref().unwrap().values().count(), 1);
     }
 
     #[test]

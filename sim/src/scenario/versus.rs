@@ -132,6 +132,27 @@ impl Versus {
         live.chain(self.fixed.iter().cloned()).map(|(key, value)| (key, bare(value))).collect()
     }
 
+    /// The keys that were written, including those of a running cluster that do not differ.
+    pub(crate) fn given_keys(&self) -> Vec<&'static str> {
+        let live = SETTINGS.iter().filter(|setting| setting.only(&self.given) != ConfigChange::default());
+        live.map(|setting| setting.key.name).chain(self.fixed.iter().map(|(key, _)| *key)).collect()
+    }
+
+    /// These settings, and then those in `text`, which are read against the result. `file` is the one that `self` was read against.
+    pub(crate) fn then(&self, text: &str, file: &ScenarioFile) -> Result<Self, String> {
+        let ring = self.ring.as_ref().unwrap_or(file.ring_options()).clone();
+        let changed = file.with_ring_options(ring).cluster(self.setup.clone());
+        let later = Self::parse_for(text, &changed, &self.config())?;
+        Ok(Self {
+            base: self.base.clone(),
+            change: ConfigChange::between(&self.base, &later.config()),
+            given: self.given.then(&later.given),
+            fixed: [self.fixed.as_slice(), &later.fixed].concat(),
+            setup: later.setup,
+            ring: later.ring.or_else(|| self.ring.clone()),
+        })
+    }
+
     pub(crate) const fn change(&self) -> &ConfigChange {
         &self.change
     }

@@ -19,6 +19,8 @@ pub enum Pick {
     Token(NodeId, u64),
     /// All nodes that crash.
     Down(Vec<NodeId>),
+    /// One of the author's [`Cases`](super::Cases), by its index.
+    Case(usize),
 }
 
 impl Pick {
@@ -31,6 +33,7 @@ impl Pick {
             Self::Key(..) => Knob::Keys,
             Self::Token(..) => Knob::Tokens,
             Self::Down(_) => Knob::Down,
+            Self::Case(_) => Knob::Case,
         }
     }
 }
@@ -38,6 +41,8 @@ impl Pick {
 /// A reader's choices, as far as they differ from the file. The default has none. A [`Tuner`](super::Tuner) makes others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choices {
+    /// The other choices apply on top of this case.
+    pub(super) case: Option<usize>,
     pub(super) settings: BTreeMap<Tunable, Choice>,
     pub(super) vnodes: Option<u32>,
     pub(super) keys: BTreeMap<Key, u64>,
@@ -47,17 +52,24 @@ pub struct Choices {
 }
 
 impl Choices {
-    /// Whether everything is as in the file.
+    /// Whether nothing is chosen, not even a case.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
+    }
+
+    /// The index of the chosen case; `None` in a figure without cases.
+    #[must_use]
+    pub const fn case(&self) -> Option<usize> {
+        self.case
     }
 
     /// The changes that lead from the file to them.
     pub fn picks(&self) -> impl Iterator<Item = Pick> {
         let settings =
             self.settings.iter().map(|(tunable, choice)| Pick::Setting(*tunable, choice.to_string()));
-        settings
+        let case = self.case.map(Pick::Case).into_iter();
+        case.chain(settings)
             .chain(self.vnodes.map(Pick::Vnodes))
             .chain(self.keys.iter().map(|(key, position)| Pick::Key(key.clone(), *position)))
             .chain(self.tokens.iter().map(|(node, position)| Pick::Token(*node, *position)))

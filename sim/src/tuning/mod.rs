@@ -18,14 +18,17 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod cases;
 mod choices;
 mod outage;
+mod settings;
 #[cfg(test)]
 mod tests;
 mod tune;
 mod tuner;
 
 pub use crate::recording::Telling;
+pub use cases::Cases;
 pub use choices::{Choices, Pick};
 pub use tune::{Knob, Tune};
 pub use tuner::Tuner;

@@ -141,3 +141,78 @@ fn a_choice_that_cannot_work_says_what_to_write() {
     assert!(chosen(&placed, &[Pick::Key(Key::new("dog"), 5)]).unwrap_err().ends_with("its keys are: cart"));
     assert!(chosen(&placed, &[Pick::Key(Key::new("cart"), 100)]).unwrap_err().ends_with("from 0 to 99"));
 }
+
+fn with_cases(text: &str, cases: &str) -> Result<Tuner, String> {
+    tuner(text).with_cases(Cases::parse(cases)?, None)
+}
+
+/// N, R and W under some choices, as the sliders' values and as the run's levels.
+fn quorum(tuner: &Tuner, picks: &[Pick]) -> String {
+    let choices =
+        picks.iter().try_fold(tuner.opening(), |choices, pick| tuner.with(&choices, [pick.clone()]));
+    let config = tuner.tell(&choices.unwrap()).unwrap().run().setup().config.clone();
+    format!("{} {:?} {:?}", config.n, config.reads(), config.writes())
+}
+
+#[test]
+fn cases_are_read_however_they_are_typed() {
+    for text in ["One: r=1 w=3; Two words:", " One :r=1,w=3;Two words: ;", "One: r = 1, w = 3;\nTwo words:"] {
+        let tuner = with_cases(&format!("step = [{PUT}]"), text).unwrap();
+        assert_eq!(tuner.cases().labels().collect::<Vec<_>>(), ["One", "Two words"], "{text}");
+        assert_eq!(quorum(&tuner, &[]), "3 Count(1) Count(3)", "{text}");
+        let second = tuner.with(&tuner.opening(), [Pick::Case(1)]).unwrap();
+        assert!(tuner.differs(&tuner.opening()) && !tuner.differs(&second));
+    }
+}
+
+#[test]
+fn a_mistake_in_cases_says_what_to_write() {
+    let own_level = "step = [{ get = { key = 'k', r = 'all' } }]";
+    let days =
+        "cluster = { gossip = 'off', anti_entropy = 'off' }\nstep = [{ at = '11d', get = { key = 'k' } }]";
+    for (file, cases, expected) in [
+        ("", "ONE: r=one", "write two to six cases, not 1"),
+        ("", "a:;b:;c:;d:;e:;f:;g:", "not 7"),
+        ("", "r=one; r=all", "\"r=one\" is not a label and a colon"),
+        ("", "A:; : r=1", "is not a label"),
+        ("", "A: r=1; A: r=2", "two cases have the label \"A\""),
+        ("", "A:; B: r=9", "in \"B\", "),
+        ("", "A:; B: nodes=7", "what can differ is"),
+        (own_level, "A: r=1; B:", "in \"A\", \"r\" changes nothing, since every get has a level of its own"),
+        (days, "A:; B: gossip=1s", "in the file's [cluster], set gossip = \"off\""),
+    ] {
+        let why = with_cases(file, cases).unwrap_err();
+        assert!(why.contains(expected), "{cases}: {why}");
+    }
+    let file = ScenarioFile::parse("ringside = 2\nstep = [{ at = '11d', get = { key = 'k' } }]").unwrap();
+    let why = Tuner::new(Recording::open(file, Vec::new())).unwrap_err();
+    assert!(why.contains("in the file's [cluster], set gossip = \"off\""), "{why}");
+}
+
+#[test]
+fn a_choice_builds_on_the_case_but_cannot_change_what_a_case_sets() {
+    let tuner = with_cases(&format!("step = [{PUT}]"), "RF 5: n=5; RF 1: n=1; As it is:").unwrap();
+    let r = |value| setting(Tunable::R, value);
+    assert_eq!(quorum(&tuner, &[r("4")]), "5 Count(4) Count(2)");
+    assert_eq!(quorum(&tuner, &[r("4"), Pick::Case(2)]), "3 Count(3) Count(2)");
+    assert_eq!(quorum(&tuner, &[r("4"), Pick::Case(1)]), "1 Count(1) Count(1)");
+    let why = tuner.with(&tuner.opening(), [setting(Tunable::N, "2")]).unwrap_err();
+    assert!(why.contains("since a case sets \"n\""), "{why}");
+
+    let fixed = with_cases(&format!("step = [{PUT}]"), "Few: vnodes=1; Many: vnodes=8").unwrap();
+    let choices =
+        fixed.with(&fixed.opening(), [Pick::Case(1), setting(Tunable::Versions, "last-write-wins")]);
+    let setup = fixed.tell(&choices.unwrap()).unwrap().run().setup().clone();
+    assert_eq!((setup.vnodes, setup.config.versions), (8, ringside_core::Versions::LastWriteWins));
+}
+
+#[test]
+fn a_file_that_names_a_level_keeps_levels() {
+    let tuner = tuner(&format!("cluster = {{ r = 'quorum' }}\nstep = [{PUT}]"));
+    let (n, r) = (|value| setting(Tunable::N, value), |value| setting(Tunable::R, value));
+    assert_eq!(quorum(&tuner, &[r("1")]), "3 One Count(2)");
+    assert_eq!(quorum(&tuner, &[r("all"), n("5")]), "5 All Count(2)");
+    assert_eq!(quorum(&tuner, &[n("5"), r("2")]), "5 Count(2) Count(2)");
+    assert_eq!(quorum(&tuner, &[setting(Tunable::W, "3")]), "3 Quorum Count(3)");
+    assert!(chosen(&tuner, &[r("1"), r("2")]).unwrap().is_empty());
+}

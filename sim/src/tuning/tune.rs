@@ -18,10 +18,12 @@ pub enum Knob {
     Tokens,
     /// Which nodes crash.
     Down,
+    /// Which of the author's [`Cases`](super::Cases) applies. `tune` cannot name it.
+    Case,
 }
 
 impl Knob {
-    /// All of them, in the order of their controls.
+    /// All that `tune` can name, in the order of their controls.
     pub fn all() -> impl Iterator<Item = Self> {
         Tunable::ALL.map(Self::Setting).into_iter().chain([
             Self::Vnodes,
@@ -31,7 +33,7 @@ impl Knob {
         ])
     }
 
-    /// Its name in `tune`.
+    /// Its name in `tune`, and among a script's choices.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -40,6 +42,7 @@ impl Knob {
             Self::Keys => "keys",
             Self::Tokens => "tokens",
             Self::Down => "down",
+            Self::Case => "case",
         }
     }
 
@@ -51,7 +54,8 @@ impl Knob {
         Self::all().find(|knob| same_word(name, knob.name())).ok_or_else(|| {
             let names: Vec<&str> = Self::all().map(Self::name).collect();
             format!(
-                "{} cannot be changed by a reader; write some of: {}",
+                "{} cannot be changed by a reader; write some of: {}. For another key of [cluster], write cases, \
+                 such as cases=\"As it is:; Kept: tombstones=keep\"",
                 quoted(name),
                 listed(names.into_iter())
             )
@@ -97,7 +101,13 @@ impl Tune {
             .any(|knob| self.has(knob))
     }
 
-    /// What it lists.
+    /// What either of the two lists.
+    #[must_use]
+    pub const fn and(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+
+    /// What it lists, without [`Knob::Case`].
     pub fn knobs(self) -> impl Iterator<Item = Knob> {
         Knob::all().filter(move |knob| self.has(*knob))
     }

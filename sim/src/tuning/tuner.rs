@@ -1,9 +1,9 @@
 //! Checks a reader's choices, and repeats a story under them.
 
 use super::outage::Outage;
-use super::{Choices, Knob, Pick, Telling};
+use super::{Cases, Choices, Knob, Pick, Telling, Tune};
 use crate::act::Act;
-use crate::challenge::{Choice, Design, Tunable};
+use crate::challenge::Tunable;
 use crate::recording::{Recasting, Recording, check_key};
 use crate::scenario::{ScenarioFile, Versus};
 use crate::setup::Setup;
@@ -21,6 +21,9 @@ const MOST_TOKENS: usize = 16_384;
 pub struct Tuner {
     original: Telling,
     outage: Outage,
+    cases: Cases,
+    /// The keys of `[cluster]` that any case sets.
+    set_by_cases: Vec<&'static str>,
 }
 
 impl Tuner {
@@ -30,7 +33,74 @@ impl Tuner {
     /// A clause that says that the story is too long.
     pub fn new(mut original: Recording) -> Result<Self, String> {
         original.run_for_repeating()?;
-        Ok(Self { outage: Outage::of(&original), original: Telling::of(original) })
+        Ok(Self {
+            outage: Outage::of(&original),
+            original: Telling::of(original),
+            cases: Cases::default(),
+            set_by_cases: Vec::new(),
+        })
+    }
+
+    /// Adds an author's cases, and runs each of them. `versus` has the settings of a second side, which cannot go with cases.
+    ///
+    /// # Errors
+    /// A clause that names the case that does not work, and says what to write.
+    pub fn with_cases(self, cases: Cases, versus: Option<&Versus>) -> Result<Self, String> {
+        if versus.is_some() {
+            return Err(
+                "they cannot be combined with versus; remove versus, or make its settings a case".to_owned()
+            );
+        }
+        let mut tuner = Self { cases, set_by_cases: Vec::new(), ..self };
+        let mut keys = Vec::new();
+        for (index, label) in tuner.cases.labels().enumerate() {
+            keys.extend(tuner.try_case(index).map_err(|why| format!("in {}, {why}", quoted(label)))?);
+        }
+        tuner.set_by_cases = keys;
+        Ok(tuner)
+    }
+
+    /// Runs a case. Returns the keys that it sets.
+    fn try_case(&self, index: usize) -> Result<Vec<&'static str>, String> {
+        let choices = Choices { case: Some(index), ..Choices::default() };
+        let keys = self.of_case(&choices, self.file())?.given_keys();
+        for tunable in Tunable::ALL.into_iter().filter(|tunable| keys.contains(&tunable.name())) {
+            if let Some(kind) = self.kind_with_own_levels(tunable) {
+                let name = tunable.name();
+                return Err(format!(
+                    "\"{name}\" changes nothing, since every {kind} has a level of its own; remove \"{name}\" from the steps"
+                ));
+            }
+        }
+        self.tell(&choices).map(|_| keys)
+    }
+
+    /// The author's cases; empty if there are none.
+    #[must_use]
+    pub const fn cases(&self) -> &Cases {
+        &self.cases
+    }
+
+    /// What the cases change, in the terms of `tune`. It has [`Knob::Case`] unless there are none.
+    #[must_use]
+    pub fn changed_by_cases(&self) -> Tune {
+        let is_set = |key: &str| self.set_by_cases.contains(&key);
+        let settings = Tunable::ALL.into_iter().filter(|tunable| is_set(tunable.name())).map(Knob::Setting);
+        let tokens = ["vnodes", "salt", "partitioning"].into_iter().any(is_set).then_some(Knob::Vnodes);
+        settings.chain(tokens).chain((!self.cases.is_empty()).then_some(Knob::Case)).collect()
+    }
+
+    /// The choices with which a figure opens: none, or its first case.
+    #[must_use]
+    pub fn opening(&self) -> Choices {
+        Choices { case: (!self.cases.is_empty()).then_some(0), ..Choices::default() }
+    }
+
+    /// Whether the story under these choices is another one than the file's. A case need not change anything.
+    #[must_use]
+    pub fn differs(&self, choices: &Choices) -> bool {
+        let has_others = !Choices { case: None, ..choices.clone() }.is_empty();
+        has_others || self.of_case(choices, self.file()).map_or(true, |case| case.keys().next().is_some())
     }
 
     /// The story of a lesson, without its tasks, for the reader of its last stop.
@@ -55,11 +125,19 @@ impl Tuner {
     /// A clause that says why not, and what to write.
     pub fn check(&self, knob: Knob, versus: Option<&Versus>) -> Result<(), String> {
         let is_compared = |key: &str| {
-            key == knob.name() || knob == Knob::Tokens && matches!(key, "vnodes" | "partitioning")
+            key == knob.name()
+                || knob == Knob::Tokens && key == "vnodes"
+                || matches!(knob, Knob::Tokens | Knob::Vnodes) && key == "partitioning"
         };
         if versus.is_some_and(|versus| versus.keys().any(is_compared)) {
             return Err(format!(
                 "the two sides differ in \"{}\"; remove it from versus, or choose another",
+                knob.name()
+            ));
+        }
+        if let Some(key) = self.set_by_cases.iter().find(|key| is_compared(key)) {
+            return Err(format!(
+                "\"{}\" cannot be chosen, since a case sets \"{key}\"; choose a case, or remove \"{key}\" from the cases",
                 knob.name()
             ));
         }
@@ -83,7 +161,12 @@ impl Tuner {
                 tunable
                     .obstacle_among(file.setup(), acts)
                     .map(|why| format!("cannot be chosen, since {why}; {remedy}"))
-                    .or_else(|| self.own_levels(tunable))
+                    .or_else(|| {
+                        let kind = self.kind_with_own_levels(tunable)?;
+                        Some(format!(
+                            "cannot be chosen, since every {kind} has a level of its own; set it in [cluster] instead"
+                        ))
+                    })
             }
             Knob::Vnodes if options.tokens().next().is_some() => {
                 Some("needs hashed tokens; remove \"tokens\" from [ring]".to_owned())
@@ -103,12 +186,12 @@ impl Tuner {
             Knob::Tokens if self.tokens(&Choices::default()).is_empty() => {
                 Some(format!("needs nodes with one placed token each; write {PLACED}"))
             }
-            Knob::Vnodes | Knob::Keys | Knob::Tokens | Knob::Down => None,
+            Knob::Vnodes | Knob::Keys | Knob::Tokens | Knob::Down | Knob::Case => None,
         }
     }
 
-    /// Why R or W would change nothing: every request that it is for has a level of its own.
-    fn own_levels(&self, tunable: Tunable) -> Option<String> {
+    /// The kind of request that R or W is for, if each of those has a level of its own. The setting then changes nothing.
+    fn kind_with_own_levels(&self, tunable: Tunable) -> Option<&'static str> {
         let (is_write, kind) = match tunable {
             Tunable::R => (false, "get"),
             Tunable::W => (true, "write"),
@@ -116,11 +199,7 @@ impl Tuner {
         };
         let ops = self.original.run().trace().requests().iter();
         let mut ops = ops.filter(|op| op.kind.is_write() == is_write).peekable();
-        (ops.peek().is_some() && ops.all(|op| op.level.is_some())).then(|| {
-            format!(
-                "cannot be chosen, since every {kind} has a level of its own; set it in [cluster] instead"
-            )
-        })
+        (ops.peek().is_some() && ops.all(|op| op.level.is_some())).then_some(kind)
     }
 
     /// The choices after these changes. A lower N lowers R and W.
@@ -142,14 +221,13 @@ impl Tuner {
         let setup = self.file().setup();
         let none = &Choices::default();
         match pick {
-            Pick::Setting(tunable, value) => {
-                let design = self.design(choices)?.with(tunable, &value, setup)?;
-                let own: Vec<(Tunable, Choice)> = self.design(none)?.settings().collect();
-                let is_chosen = |known: &Tunable| *known == tunable || choices.settings.contains_key(known);
-                choices.settings = design
-                    .settings()
-                    .filter(|setting| is_chosen(&setting.0) && !own.contains(setting))
-                    .collect();
+            Pick::Setting(tunable, value) => self.set(choices, tunable, &value)?,
+            Pick::Case(index) if index >= self.cases.labels().len() => {
+                return Err(format!("there is no case number {}", index.saturating_add(1)));
+            }
+            Pick::Case(index) => {
+                choices.case = Some(index);
+                self.settle(choices)?;
             }
             Pick::Vnodes(vnodes) if !(1..=Setup::MAX_VNODES).contains(&vnodes) => {
                 return Err(format!("\"vnodes\" is a number from 1 to {}, not {vnodes}", Setup::MAX_VNODES));
@@ -186,11 +264,11 @@ impl Tuner {
     /// # Errors
     /// A clause that says why it cannot be repeated.
     pub fn tell(&self, choices: &Choices) -> Result<Telling, String> {
-        if choices.is_empty() {
+        if !self.differs(choices) {
             return Ok(self.original.clone());
         }
         let file = self.placed(choices)?;
-        let versus = Versus::parse_for(&choices.versus(), &file, &file.setup().config)?;
+        let versus = self.versus(choices, &file)?;
         let run = self.original.run();
         let mut recasting =
             choices.down.as_ref().map_or_else(Recasting::default, |down| self.outage.recast(down));
@@ -199,16 +277,6 @@ impl Tuner {
             run.trace().acts().filter(|(_, event)| matches!(event.what, What::Act { act: Act::Note, .. }));
         recasting.dropped.extend(notes.map(|(position, _)| position));
         run.retold(&file, &versus, &recasting)
-    }
-
-    /// The value of every setting.
-    ///
-    /// # Errors
-    /// The choices are those of another story, and do not fit this one.
-    pub fn design(&self, choices: &Choices) -> Result<Design, String> {
-        let setup = self.file().setup();
-        let config = Versus::parse_for(&choices.versus(), self.file(), &setup.config)?.config();
-        Ok(Design::of(&Tunable::ALL, &config, setup))
     }
 
     /// The hashed tokens per node.
@@ -321,7 +389,7 @@ impl Tuner {
             .ok_or_else(|| format!("there is no node number {}", node.0))
     }
 
-    fn file(&self) -> &ScenarioFile {
+    pub(super) fn file(&self) -> &ScenarioFile {
         self.original.run().file()
     }
 

@@ -56,7 +56,11 @@ impl Hand {
 
     /// Presses the middle of an element, and lets go.
     pub fn tap(self, page: &Browser, element: &Locator<'_>) {
-        let at = middle(element);
+        self.tap_at(page, middle(element));
+    }
+
+    /// Presses a place, and lets go.
+    pub fn tap_at(self, page: &Browser, at: Place) {
         self.send(page, ["mousePressed", "touchStart"], at);
         self.release(page, at);
     }

@@ -18,6 +18,7 @@ Usage: ringside-player COMMAND
     --from TIME    where a sequence diagram begins
     --view VIEW    such as ring, merkle or spacetime
     --versus TEXT  beside the run, the same steps under other settings, such as "r=2 w=2"
+    --case LABEL   the case to draw, if the file has cases
     --bare         no generated headlines, counters, legends or captions
     --heading      the scenario's title above the picture
     --hide LIST    what to leave out: positions, timestamps, vectors, tally, late, background

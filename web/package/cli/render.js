@@ -9,7 +9,7 @@ import { decode, locate, messageOf, readArguments, readBytes } from "./input.js"
 
 /** @param {string[]} args */
 export async function render(args) {
-  const { options, paths } = readArguments(args, ["at", "from", "view", "versus", "hide", "node", "duration", "caption", "theme", "size", "out"], ["bare", "heading", "words"]);
+  const { options, paths } = readArguments(args, ["at", "from", "view", "versus", "case", "hide", "node", "duration", "caption", "theme", "size", "out"], ["bare", "heading", "words"]);
   const { out = "-", words, ...drawing } = options;
   if (paths.length !== 1) throw new Error("render needs one FILE: a scenario, or - for standard input");
   const format = extname(out).toLowerCase();

@@ -39,6 +39,8 @@ export interface RingsidePlayerAttributes {
   duration?: string;
   /** What the reader may change, separated by commas: n, r, w, quorum, versions, read_repair, vnodes, keys, tokens, down. */
   tune?: string;
+  /** Labelled alternatives among which the reader chooses, such as `ONE: r=one; ALL: r=all`. */
+  cases?: string;
   /** Playback starts over after a short rest. */
   loop?: boolean;
 }

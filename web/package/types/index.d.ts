@@ -23,6 +23,8 @@ export interface State {
 
 /** What a reader can choose in a figure. */
 export interface Choices {
+  /** The label of one of the figure's `cases`. */
+  case?: string;
   n?: number;
   /** With datacenters, a level such as "local-quorum". */
   r?: number | string;

@@ -144,7 +144,7 @@ impl Cluster {
     }
 
     fn is_tuned(&self) -> bool {
-        self.session.tuning().is_some_and(|tuning| !tuning.tune().is_empty())
+        self.session.tuning().is_some_and(|tuning| !tuning.changeable().is_empty())
     }
 
     /// The latest step's text, while a custom scenario shows its first picture. That picture may be all that a reader sees.

@@ -7,7 +7,7 @@ use ringside_player::{Intent, Press, Tuning};
 use ringside_scene::{Fit, Grips, Movable, Point, Size, text};
 use ringside_sim::Recording;
 use ringside_sim::challenge::Choice;
-use ringside_sim::tuning::{Choices, Knob, Pick, Tune, Tuner};
+use ringside_sim::tuning::{Cases, Choices, Knob, Pick, Tune, Tuner};
 use serde_json::{Map, Value as Json, json};
 
 /// The most keys and nodes that get sliders in a view without a ring to drag them on.
@@ -19,6 +19,13 @@ impl Cluster {
         Tune::parse(list)
             .and_then(|tune| self.send(Intent::BeginTuning(tune)))
             .map_err(|why| format!("tune: {why}"))
+    }
+
+    /// Lets the reader choose among these cases, and shows the first.
+    pub(crate) fn cases(&mut self, text: &str) -> Result<(), String> {
+        Cases::parse(text)
+            .and_then(|cases| self.send(Intent::BeginCases(cases)))
+            .map_err(|why| format!("cases: {why}"))
     }
 
     /// Adds choices to those so far: `{ r: 2, keys: { cart: 60 }, down: ["B"] }`. Returns whether the run has changed.
@@ -38,12 +45,12 @@ impl Cluster {
         };
         let value =
             |knob: Knob| Some((knob.name().to_owned(), value_of(tuning.tuner(), tuning.choices(), knob)?));
-        inserted(Knob::all().filter(is_listed).filter_map(value))
+        inserted(choosable().filter(is_listed).filter_map(value))
     }
 
-    /// `Tuned` of `static/embed/types.d.ts`, for a picture of this size; `None` without a `tune`.
+    /// `Tuned` of `static/embed/types.d.ts`, for a picture of this size; `None` without `tune` and `cases`.
     pub(crate) fn tuned(&self, room: Size, view: Option<&str>) -> Option<Json> {
-        let tuning = self.session.tuning().filter(|tuning| !tuning.tune().is_empty())?;
+        let tuning = self.session.tuning().filter(|tuning| !tuning.changeable().is_empty())?;
         let run = self.session.recording();
         let options = run.file().ring_options();
         let on_ring = self.grips(room, view);
@@ -68,7 +75,8 @@ impl Cluster {
         let positions: Json = tuning.movable().into_iter().enumerate().filter_map(position).collect();
         Some(json!({
             "settings": settings, "positions": positions, "down": tuning.tune().has(Knob::Down),
-            "differs": !tuning.choices().is_empty(),
+            "cases": tuning.tuner().cases().labels().collect::<Json>(), "case": tuning.choices().case(),
+            "differs": *tuning.choices() != tuning.tuner().opening(),
         }))
     }
 
@@ -78,6 +86,7 @@ impl Cluster {
         let pick = match *gesture {
             ["reset"] => return Some(Ok(Intent::ResetChoices)),
             ["tune", name, value] => Knob::named(name).and_then(|knob| scalar(knob, value)),
+            ["case", index] => Ok(Pick::Case(index.parse().ok()?)),
             ["place", index, number] => {
                 let (what, _) = tuning.movable().into_iter().nth(index.parse().ok()?)?;
                 let picked = tuning.tuner().position(number).map(|position| placed(what, position));
@@ -96,7 +105,22 @@ impl Cluster {
         self.press = self.grips(room, view).map(|(grips, fit)| Press::new(at, grips, fit));
     }
 
-    /// That pointer moves. Returns whether the run has changed, as the next two do.
+    /// Moves the grip with this index to the place of the ring at a point. Returns whether the run has changed; `None` if the
+    /// point is not on the ring.
+    pub(crate) fn move_to(
+        &mut self,
+        index: usize,
+        at: Point,
+        room: Size,
+        view: Option<&str>,
+    ) -> Option<Result<bool, String>> {
+        let (what, _) = self.session.tuning()?.movable().into_iter().nth(index)?;
+        let (grips, fit) = self.grips(room, view)?;
+        let action = Press::new(at, grips, fit).places(&what)?;
+        Some(self.send_all(vec![action.into()]))
+    }
+
+    /// The pointer of [`Cluster::grab`] moves. Returns whether the run has changed, as the next two do.
     pub(crate) fn drag_to(&mut self, at: Point) -> Result<bool, String> {
         let intents = self.press.as_mut().map(|press| press.follow(at));
         self.send_all(intents.unwrap_or_default())
@@ -185,16 +209,23 @@ fn value_of(tuner: &Tuner, choices: &Choices, knob: Knob) -> Option<Json> {
             tuner.tokens(choices).into_iter().map(|(node, at)| (name(node), number(run, at))),
         )),
         Knob::Down => tuner.down(choices).into_iter().map(name).collect(),
+        Knob::Case => json!(tuner.cases().labels().nth(choices.case()?)?),
         _ => return None,
     })
 }
 
-/// The changes that a script asks for. N comes first, since it bounds R and W.
+/// All that a script can choose, in the order in which it applies: the others build on the case, and N bounds R and W.
+fn choosable() -> impl Iterator<Item = Knob> {
+    [Knob::Case].into_iter().chain(Knob::all())
+}
+
+/// The changes that a script asks for.
 fn picks(tuner: &Tuner, given: &Map<String, Json>) -> Result<Vec<Pick>, String> {
-    let named = given.iter().map(|(name, value)| Ok((Knob::named(name)?, value)));
+    let knob = |name: &str| if name == Knob::Case.name() { Ok(Knob::Case) } else { Knob::named(name) };
+    let named = given.iter().map(|(name, value)| Ok((knob(name)?, value)));
     let named = named.collect::<Result<Vec<_>, String>>()?;
     let mut picks = Vec::new();
-    for (knob, value) in Knob::all().filter_map(|knob| named.iter().find(|(known, _)| *known == knob)) {
+    for (knob, value) in choosable().filter_map(|knob| named.iter().find(|(known, _)| *known == knob)) {
         tuner.check(*knob, None)?;
         let wrong = |example: &str| {
             format!(
@@ -204,7 +235,9 @@ fn picks(tuner: &Tuner, given: &Map<String, Json>) -> Result<Vec<Pick>, String> 
             )
         };
         let positions = |example| value.as_object().ok_or_else(|| wrong(example));
-        if *knob == Knob::Keys {
+        if *knob == Knob::Case {
+            picks.push(Pick::Case(tuner.cases().index_of(&word(value))?));
+        } else if *knob == Knob::Keys {
             for (key, at) in positions("{ cart: 60 }")? {
                 picks.push(Pick::Key(Tuner::key(key)?, tuner.position(&word(at))?));
             }

@@ -1,4 +1,7 @@
-//! The Datacenters view: datacenters, racks and their clients.
+//! The Datacenters view: a box for each datacenter with its racks and nodes, and each client with its last answer.
+//!
+//! The boxes are stacked, with the clients beside them or, on a narrow picture, above them. When room is short, it drops the notes
+//! below the nodes, then the tallies, the names of racks and the chips, and last the clients that asked longest ago.
 
 mod delays;
 pub mod sites;
@@ -6,8 +9,9 @@ pub mod sites;
 use super::{Boards, Row, callouts};
 use crate::Size;
 use crate::draw::board::Board;
-use crate::facts::transit::is_speck;
-use crate::story::Scene;
+use crate::narration::text;
+use crate::story::{Scene, Subject};
+use crate::views::ring::staging::Staging;
 use ringside_core::NodeId;
 use ringside_sim::availability::{Availability, Share};
 use sites::Floor;
@@ -17,41 +21,47 @@ pub(super) const ROW: Row = Row {
     name: "cluster",
     title: "Datacenters",
     has_low_layout: true,
-    size: Size { width: 640.0, height: 300.0 },
-    boards: Some(Boards { class: "figure sites", for_room: Board::for_sites, further: Some(&Board::WIDE) }),
+    size: Size { width: 640.0, height: 400.0 },
+    boards: Some(Boards { class: "figure sites", for_room: Board::for_sites, further: &Board::FOR_SITES }),
     shows_levels: true,
     has_tab: |setup| !setup.centres.is_empty() || !setup.zones.is_empty(),
     still: |scene, canvas| {
         let floor = Floor::new(&scene.view, canvas.size());
-        sites::draw_still(&scene.view, &floor, &ownership(scene), canvas);
+        let staging = Staging::of(scene);
+        sites::draw_still(&scene.view, &floor, &staging, &ownership(scene), canvas);
         if !callouts::due(&scene.view).is_empty() {
-            sites::reserve(&scene.view, &floor, canvas);
+            sites::reserve(&scene.view, &floor, &staging, canvas);
         }
     },
     moving: Some(|scene, canvas| {
-        let has_dot = |message: &_, stand| scene.has_specks() || !is_speck(message, stand);
-        sites::draw_moving(&scene.view, &Floor::new(&scene.view, canvas.size()), &has_dot, canvas);
+        sites::draw_moving(&scene.view, &Floor::new(&scene.view, canvas.size()), &Staging::of(scene), canvas);
     }),
-    discs: |scene, size| {
-        let floor = Floor::new(&scene.view, size);
-        scene.view.setup().nodes().filter_map(|node| Some((node, floor.node(node)?, floor.disc))).collect()
+    discs: |scene, size| sites::discs(&scene.view, &Floor::new(&scene.view, size)),
+    omitted: |scene, size| {
+        let clients = sites::omitted_clients(&Floor::new(&scene.view, size));
+        Vec::from_iter((clients > 0).then(|| text::counted(clients, "client")))
     },
+    caption: super::ring::caption,
     describe,
     ..Row::BLANK
 };
 
-/// Each node's ownership share, cached per ring. Empty if the cluster is too large to draw every node, and for equal
-/// shares in a bare picture of a request.
+/// Each node's ownership share, cached per ring. Empty if the cluster is too large to draw every node, and while the picture is
+/// about a request. A figure with a control is about its requests to the end.
 fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
     let setup = scene.view.setup();
     let snapshot = scene.view.snapshot;
-    if setup.names.len() > sites::MOST {
+    let is_about_requests = match scene.beat.subject {
+        Subject::Request(_) | Subject::Workload | Subject::Handoff(_) => true,
+        Subject::Cluster | Subject::Exchange(_) | Subject::Suspicion(_) | Subject::Rebalance(_) => {
+            scene.phase.is_some() || !scene.presentation.tune.is_empty() && !scene.view.begun().is_empty()
+        }
+    };
+    if setup.names.len() > sites::MOST || is_about_requests {
         return Rc::default();
     }
     let ring = [snapshot.plan.log().len() as u64, snapshot.replicas().into()];
-    let shares = scene.story.ownership.get(ring, || Availability::at(setup, snapshot).ownership);
-    let is_even = shares.windows(2).all(|pair| pair[0].1 == pair[1].1);
-    if is_even && scene.presentation.bare && scene.view.op().is_some() { Rc::default() } else { shares }
+    scene.story.ownership.get(ring, || Availability::at(setup, snapshot).ownership)
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {

@@ -2,12 +2,16 @@
 //! the edge.
 
 mod boxes;
+mod cast;
 mod clients;
 mod flight;
 mod floor;
 mod handles;
+mod lines;
 mod nodes;
-mod request;
+mod routes;
+mod stands;
+mod tally;
 
 pub(super) use flight::draw as draw_moving;
 pub(super) use floor::MOST;
@@ -15,7 +19,8 @@ pub use floor::{Floor, Frame, Rack, Site};
 pub use handles::{Does, Handle, handles, of_node};
 
 use crate::draw::canvas::{Canvas, Layer};
-use crate::draw::mark::Mark;
+use crate::draw::mark::{Mark, Point};
+use crate::views::ring::staging::Staging;
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::availability::Share;
@@ -30,36 +35,51 @@ pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
 /// Datacenters, racks, nodes with their data, and clients. This layer changes with the position and the selection.
 #[must_use]
 pub fn still(view: &View<'_>, floor: &Floor<'_>) -> Layer {
-    Canvas::layer_of(floor.size, |canvas| draw_still(view, floor, &[], canvas))
+    Canvas::layer_of(floor.size, |canvas| draw_still(view, floor, &Staging::of_view(view), &[], canvas))
 }
 
 /// The messages in flight. This layer changes with every moment.
 #[must_use]
 pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
-    let still = |canvas: &mut Canvas| draw_still(view, floor, &[], canvas);
-    Canvas::layer_over(floor.size, still, |canvas| draw_moving(view, floor, &|_, _| true, canvas))
+    let staging = Staging::of_view(view);
+    let still = |canvas: &mut Canvas| draw_still(view, floor, &staging, &[], canvas);
+    Canvas::layer_over(floor.size, still, |canvas| draw_moving(view, floor, &staging, canvas))
 }
 
-/// Draws the [`still`] layer, with these ownership shares beside their nodes.
-pub(super) fn draw_still(
-    view: &View<'_>,
-    floor: &Floor<'_>,
+/// Draws the [`still`] layer, with these ownership shares below their nodes.
+pub(super) fn draw_still<'a>(
+    view: &View<'a>,
+    floor: &Floor<'a>,
+    staging: &Staging<'a>,
     ownership: &[(NodeId, Share)],
     canvas: &mut Canvas,
 ) {
+    let followed = lines::followed(view, floor, staging);
     boxes::draw(view, floor, canvas);
-    clients::draw(view, floor, canvas);
-    nodes::draw(view, floor, ownership, canvas);
+    lines::draw(view, floor, &followed, canvas);
+    clients::draw(view, floor, staging, &followed, canvas);
+    nodes::draw(view, floor, &followed, ownership, canvas);
 }
 
-/// Keeps callouts off what lies over the still layer: a player's buttons, and the request's messages.
-pub(super) fn reserve(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
+/// Keeps callouts off what lies over the still layer: a player's buttons, and the lines of messages in flight.
+pub(super) fn reserve<'a>(view: &View<'a>, floor: &Floor<'a>, staging: &Staging<'a>, canvas: &mut Canvas) {
     for handle in handles(view, floor).iter().filter(|handle| handle.has_word) {
         canvas.placer().take(handle.frame.rect());
     }
-    for route in flight::routes(view, floor) {
-        canvas.placer().take_mark(&route);
+    for line in lines::all(view, floor, &lines::followed(view, floor, staging)) {
+        canvas.placer().take_mark(&line.course.mark());
     }
+}
+
+/// The nodes that are drawn, each with its centre and its radius.
+pub(super) fn discs(view: &View<'_>, floor: &Floor<'_>) -> Vec<(NodeId, Point, f64)> {
+    let parties = nodes::Parties::of(view);
+    floor.places().map(|(node, at)| (node, at, parties.radius(view, floor, node))).collect()
+}
+
+/// How many clients that have made a request have no room.
+pub(super) const fn omitted_clients(floor: &Floor<'_>) -> usize {
+    floor.omitted_clients
 }
 
 #[cfg(test)]

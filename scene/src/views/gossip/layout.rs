@@ -1,14 +1,15 @@
 //! The places of the ring, of a card beside each node or the tables of two, and of the headline. None depends on the moment, so nothing jumps.
 
 use super::card::Form;
-use crate::Size;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::Point;
 use crate::draw::parts::is_narrow;
 use crate::draw::placer::Placer;
 use crate::story::Scene;
 use crate::views::ring::dial::Dial;
+use crate::views::ring::node;
 use crate::views::split;
+use crate::{Size, View};
 use ringside_core::NodeId;
 
 /// The most nodes that may get cards.
@@ -56,7 +57,7 @@ impl Layout {
             let rings = in_place.clone().into_iter().chain(fitted);
             let mut layouts =
                 rings.filter(|dial| dial.orbit >= SMALLEST).map(|dial| Self::around(scene, dial));
-            let layout = layouts.find_map(|layout| layout.with_slots(&nodes, card))?;
+            let layout = layouts.find_map(|layout| layout.with_slots(view, &nodes, card))?;
             Some(Self { form: Some(*form), ..layout })
         };
         let without_cards =
@@ -73,7 +74,7 @@ impl Layout {
         let mut layouts =
             rings.map(|dial| Self { key: Rect::point(Point::default()), ..Self::around(scene, dial) });
         layouts
-            .find_map(|layout| layout.with_slots(&nodes, table))
+            .find_map(|layout| layout.with_slots(&scene.view, &nodes, table))
             .unwrap_or_else(|| Self::stacked(scene, size, nodes, table))
     }
 
@@ -117,7 +118,7 @@ impl Layout {
     }
 
     /// `None` unless each of these nodes has room for a card of this size.
-    fn with_slots(self, nodes: &[NodeId], card: Size) -> Option<Self> {
+    fn with_slots(self, view: &View<'_>, nodes: &[NodeId], card: Size) -> Option<Self> {
         let dial = &self.dial;
         let discs = dial.discs();
         let is_above = self.headline.area() > 0.0 && self.middle().width == 0.0;
@@ -126,12 +127,18 @@ impl Layout {
         }
         let mut placer = Placer::new(dial.size);
         placer.take_disc(Circle::new(dial.centre, dial.orbit - dial.disc * 0.8));
-        discs.iter().for_each(|(_, at, radius)| placer.take_disc(Circle::new(*at, *radius)));
+        for (node, at, radius) in &discs {
+            placer.take_disc(Circle::new(*at, *radius));
+            placer.take(Rect::new(*at, Size::new(node::labelled_width(view, dial, *node), node::TAG_HEIGHT)));
+        }
         [self.headline, self.key].into_iter().for_each(|rect| placer.take(rect));
         let place = |node: &NodeId| {
             let (_, at, radius) = discs.get(node.index())?;
-            let places = placer.around(Circle::new(*at, radius + GAP), dial.label_direction(*node), card);
-            placer.first_free(places.take(TURNS)).inspect(|slot| placer.take(*slot))
+            let around = |reach: f64| {
+                placer.around(Circle::new(*at, reach + GAP), dial.label_direction(*node), card).take(TURNS)
+            };
+            let beyond_tag = around(radius.max(node::labelled_width(view, dial, *node) / 2.0));
+            placer.first_free(around(*radius).chain(beyond_tag)).inspect(|slot| placer.take(*slot))
         };
         let slots = nodes.iter().map(place).collect::<Option<Vec<Rect>>>()?;
         Some(Self { slots, ..self })

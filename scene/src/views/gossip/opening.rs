@@ -30,7 +30,7 @@ impl<'a> Opening<'a> {
     }
 
     pub(super) fn layout(&self, size: Size) -> Layout {
-        Layout::for_tables(self.scene, size, self.swap.between, Table::size(self.swap.counters.len()))
+        Layout::for_tables(self.scene, size, self.swap.between, Table::size(self.view(), &self.swap))
     }
 
     pub(super) fn still(&self, canvas: &mut Canvas) {
@@ -44,7 +44,7 @@ impl<'a> Opening<'a> {
             // A disc that is smaller than those of the tables could lose its letters.
             let small = node::small_radius(view, dial, node).max(table::DISC).min(radius);
             let radius = if takes_part { radius } else { small };
-            node::labelled_disc(view, node, Circle::new(at, radius), canvas);
+            node::labelled_disc(view, node, Circle::new(at, radius), node::room_for_tag(dial, node), canvas);
         }
         for (table, room) in self.tables().iter().zip(layout.slots()) {
             table.draw(view, *room, canvas);

@@ -15,7 +15,7 @@ use ringside_core::NodeId;
 const TITLE: Lettering = Lettering::plain(12.5).bold();
 /// The font size of a counter.
 const COUNTER: f64 = 13.5;
-/// The widest column, the space at each side of the columns, and the largest disc above one.
+/// The usual width of a column, the space at each side of the columns, and the largest disc above one.
 const COLUMN: f64 = 25.0;
 const PADDING: f64 = 5.0;
 pub(super) const DISC: f64 = 10.0;
@@ -56,8 +56,10 @@ impl Table {
     }
 
     /// The room that a table needs once it has both lines.
-    pub(super) fn size(columns: usize) -> Size {
-        Size::new(COLUMN * columns as f64 + PADDING * 2.0, SECOND_LINE + FOOT)
+    pub(super) fn size(view: &View<'_>, swap: &Swap<'_>) -> Size {
+        let members = swap.counters.iter().map(|(member, _)| *member);
+        let column = node::column_width(view, members, DISC).max(COLUMN);
+        Size::new(column * swap.counters.len() as f64 + PADDING * 2.0, SECOND_LINE + FOOT)
     }
 
     /// Draws it from the top of its room. The columns shrink to the room's width.
@@ -77,7 +79,7 @@ impl Table {
         for (index, column) in (0..).zip(&self.columns) {
             let top = room.corner().moved(PADDING + pitch * (f64::from(index) + 0.5), 0.0);
             let disc = Circle::new(top.moved(0.0, DISC_LINE), DISC.min(pitch / 2.0 - 0.5));
-            node::small_disc(view, column.member, disc, canvas);
+            node::small_disc(view, column.member, disc, pitch, canvas);
             column.draw(top, canvas);
         }
     }

@@ -106,7 +106,7 @@ impl Picture<'_> {
         let at = grid.root(side);
         let disc = Circle::new(grid.above(at), letters * 1.3);
         node::disc(view, node, disc, canvas);
-        if node::name_inside(view, node, disc.radius).is_none() {
+        if !node::is_named(view, node, disc.radius) {
             let name =
                 view.name_within(node, ((grid.tree / 2.0 - letters * 2.0) / lettering.width("0")) as usize);
             canvas.text(disc.centre.moved(-letters * 1.7, 0.0), name, right(lettering.size), Ink::Text);
@@ -126,7 +126,8 @@ impl Picture<'_> {
             exchange.repaired_on(side).filter(|key| replicas.stores[side].get(key).is_none()).count();
         let keys =
             counted(replicas.keys[side] + gained, if grid.tree < NARROW_TREE { "key" } else { "shared key" });
-        canvas.comment(Mark::text(disc.centre.moved(letters * 1.6, 0.0), keys, lettering, Ink::Muted));
+        let beside = node::half_width(view, node, disc.radius) + letters * 0.3;
+        canvas.comment(Mark::text(disc.centre.moved(beside, 0.0), keys, lettering, Ink::Muted));
         let plaque = Rect::new(at, Size::new(letters * 4.8, letters * 2.0)).plaque();
         canvas.draw(plaque.fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
         canvas.text(at, short(replicas.roots[side]), grid.bold().mono(), Ink::OnNode(node));

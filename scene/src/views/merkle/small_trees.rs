@@ -137,11 +137,12 @@ impl Trees<'_> {
         let node = exchange.between[side];
         let root = mirror.hash(Hash { side, depth: 0, index: 0 });
         let radius = mirror.letters * 1.05;
-        let disc = Circle::new(Point::new(root.left() - GAP - radius, root.centre.y), radius);
+        let half = node::half_width(view, node, radius);
+        let disc = Circle::new(Point::new(root.left() - GAP - half, root.centre.y), radius);
         node::disc(view, node, disc, canvas);
         let lettering = right(mirror.letters - 0.5);
-        let mut end = disc.centre.moved(-radius - GAP, 0.0);
-        if node::name_inside(view, node, radius).is_none() {
+        let mut end = disc.centre.moved(-half - GAP, 0.0);
+        if !node::is_named(view, node, radius) {
             let name = Label::new(view.name(node), lettering.bold(), Ink::Text).or(view.label(node));
             end.x = canvas.label(&name, end, end.x - GAP).left() - GAP;
         }

@@ -178,9 +178,10 @@ impl Row<'_> {
 
     fn replica(&self, replica: &Replica, at: Point, canvas: &mut Canvas) {
         let circle = Circle::new(at, (self.pitch * 0.38).min(self.heights.largest_radius));
+        let width = self.pitch - 1.0;
         match self.quorums.discs {
-            Discs::AllUp => node::running_disc(self.view, replica.node, circle, canvas),
-            Discs::AsInTheRun => node::labelled_disc(self.view, replica.node, circle, canvas),
+            Discs::AllUp => node::running_disc(self.view, replica.node, circle, width, canvas),
+            Discs::AsInTheRun => node::labelled_disc(self.view, replica.node, circle, width, canvas),
         }
         let below = at.moved(0.0, self.heights.chip);
         if self.pitch < WORDY {
@@ -221,6 +222,12 @@ impl Row<'_> {
         notes.retain(|note| !note.words.is_empty());
         // Of three notes, the datacenter matters least.
         notes.drain(..notes.len().saturating_sub(NOTES.len()));
+        // It also gives its line to a note that needs two.
+        if let [Note { pinned: Some(Pinned::Datacenter(_)), .. }, other] = &notes[..]
+            && Lettering::plain(self.smallest_text).width(&other.words) > self.note_width()
+        {
+            notes.remove(0);
+        }
         if let [only] = &notes[..]
             && let [first, second] = &wrapped(&only.words, only.lettering, self.note_width())[..]
         {

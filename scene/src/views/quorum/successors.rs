@@ -85,9 +85,12 @@ impl<'a> Successors<'a> {
     fn unrolled(&self, canvas: &mut Canvas) {
         /// The space between the words and the line.
         const GAP: f64 = 10.0;
+        const RADIUS: f64 = 11.0;
+        const USUAL_PITCH: f64 = 38.0;
         let words = format!("Ring, from {}", text::clipped(&text::visible(self.key.as_str()), 10));
         let steps = self.nodes.len() as f64 + 0.9;
-        let pitch = ((self.room.width - SMALL.width(&words) - 24.0) / steps).min(38.0);
+        let widest = node::column_width(self.view, self.nodes.iter().copied(), RADIUS).max(USUAL_PITCH);
+        let pitch = ((self.room.width - SMALL.width(&words) - 24.0) / steps).min(widest);
         let left = (self.room.width - pitch * steps + SMALL.width(&words) + GAP) / 2.0;
         let place = |rank: f64| Point::new(left + pitch * rank, self.room.height - BELOW / 2.0);
         canvas.draw_all([
@@ -96,16 +99,17 @@ impl<'a> Successors<'a> {
             Mark::line(place(0.0), place(self.view.snapshot.replicas().into())).line_of(Ink::Text, TRACK),
         ]);
         canvas.text(place(0.0).moved(-GAP - SMALL.width(&words) / 2.0, 0.0), words, SMALL, Ink::Muted);
-        self.discs(place, 11.0, canvas);
+        self.discs(place, RADIUS, canvas);
     }
 
     /// Draws a dot for the key at rank 0, then the replicas in colour and the other nodes in grey.
     fn discs(&self, place: impl Fn(f64) -> Point, radius: f64, canvas: &mut Canvas) {
         let view = self.view;
+        let pitch = place(1.0).distance(place(2.0));
         for (rank, node) in (1..).zip(self.nodes.iter().copied()) {
             let circle = Circle::new(place(f64::from(rank)), radius);
             if rank <= view.snapshot.replicas() {
-                node::running_disc(view, node, circle, canvas);
+                node::running_disc(view, node, circle, pitch - 1.0, canvas);
                 continue;
             }
             canvas.draw(circle.mark().fill(Ink::Ground).line_of(Ink::Hair, 1.5));

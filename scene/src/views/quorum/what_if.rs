@@ -54,7 +54,8 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
         let is_replica = case.replicas.contains(&node);
         let radius = if is_replica { dial.disc } else { node::small_radius(view, &dial, node) };
         if is_replica || dial.nodes <= layers::CROWD {
-            node::running_disc(view, node, Circle::new(dial.node(node), radius), canvas);
+            let circle = Circle::new(dial.node(node), radius);
+            node::running_disc(view, node, circle, node::room_for_tag(&dial, node), canvas);
         }
         if is_replica {
             let has_put = case.reached.contains(&node);
@@ -123,6 +124,7 @@ fn racing_clients(view: &View<'_>, case: &Case, parts: &Parts) -> Option<[Client
         forms: cards.map(|lines| Form { now: lines.clone(), last: lines }).into(),
         is_answered: true,
         is_alarm,
+        is_aside: false,
     };
     let ok = || Line::Answer(view.word("ok"));
     let puts = [

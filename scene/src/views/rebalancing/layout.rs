@@ -47,7 +47,10 @@ impl Layout {
             (false, false) => Self::of(split::ring_alone(scene, size, 0.32)),
         };
         let dial = if shows_tokens { layout.dial.with_every_token(view) } else { layout.dial };
-        Self { dial: dial.inset(), ..layout }
+        let mut dial = dial.inset();
+        let has_further_discs = dial.further().next().is_some();
+        dial.has_long_tags = !has_further_discs;
+        Self { dial, ..layout }
     }
 
     const fn of(dial: Dial) -> Self {

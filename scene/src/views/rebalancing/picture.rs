@@ -130,8 +130,10 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     // The numbers of tokens stand inside the ring.
     let dial = &layout.dial;
     let has_numbers = dial.is_seated() && scene.view.snapshot.plan.ring().options().size().is_some();
-    let numbers = if has_numbers { dial.small } else { 0.0 };
-    let room = Rect::square(dial.centre, (dial.orbit - dial.disc - numbers) * 1.9);
+    let numbers = if has_numbers { dial.small * 2.2 } else { 0.0 };
+    let overhangs = scene.view.setup().nodes().map(|node| dial.overhang(&scene.view, node, dial.disc));
+    let beside = overhangs.fold(numbers, f64::max);
+    let room = Rect::square(dial.centre, (dial.orbit - dial.disc - beside) * 1.9);
     // A small ring has room for the heading alone, or for nothing. The caption says the rest.
     if room.size.width >= 100.0 {
         headline(canvas, room, &[heading, below]);

@@ -10,6 +10,7 @@ use crate::facts::movement::{Movement, Phase};
 use crate::story::Scene;
 use crate::story::detail::Detail;
 use crate::views::ring::layout::LETTERED;
+use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 
@@ -23,6 +24,8 @@ const RING: f64 = 8.2;
 const MODULO: f64 = 10.0;
 /// On a phone: the height of the table, which has a column for each key.
 const STRIP: f64 = 98.0;
+/// The columns have no room for a node with a wider name.
+const WIDEST_TAG: f64 = 36.0;
 /// The opacity of the disc of a node that keeps its key.
 const PALE: f64 = 0.3;
 
@@ -31,7 +34,7 @@ pub(super) fn size(view: &View<'_>, movement: &Movement, drawing: Size) -> Optio
     let nodes = || movement.modulo.before.members().iter().chain(movement.modulo.after.members());
     if movement.listed.is_empty()
         || movement.phase(view) == Phase::Aborted
-        || nodes().any(|node| letters(view, *node).is_none())
+        || nodes().any(|node| node::tag_width(view, *node) > WIDEST_TAG)
     {
         return None;
     }
@@ -49,12 +52,6 @@ pub(super) fn size(view: &View<'_>, movement: &Movement, drawing: Size) -> Optio
 
 fn font(drawing: Size) -> f64 {
     if drawing.width < 860.0 || drawing.height < 440.0 { 12.0 } else { 14.0 }
-}
-
-/// The label of a node, or its initials, if that fits into the smallest disc.
-fn letters<'a>(view: &View<'a>, node: NodeId) -> Option<&'a str> {
-    let fits = |words: &&str| Lettering::plain(SMALLEST_TEXT).bold().width(words) <= LETTERED * 1.8;
-    Some(view.label(node)).filter(fits).or_else(|| view.recording.labels().initials(node).filter(fits))
 }
 
 pub(super) fn draw(scene: &Scene<'_>, movement: &Movement, room: Rect, canvas: &mut Canvas) {
@@ -217,10 +214,13 @@ impl Table<'_> {
     }
 
     fn draw_disc(&self, node: NodeId, disc: Circle, is_strong: bool, canvas: &mut Canvas) {
-        let filled = disc.mark().fill(Ink::Node(node));
+        let label = self.view.label(node);
+        let is_inside = node::TAG.width(label) <= LETTERED * 1.8;
+        let outline = if is_inside { disc.mark() } else { node::tag(self.view, node, disc.centre) };
+        let filled = outline.fill(Ink::Node(node));
         canvas.draw(if is_strong { filled.line_of(Ink::Rim, 1.0) } else { filled.faded(PALE) });
-        let lettering = Lettering::plain(SMALLEST_TEXT * disc.radius / LETTERED).bold();
+        let scale = if is_inside { disc.radius / LETTERED } else { 1.0 };
         let ink = if is_strong { Ink::OnNode(node) } else { Ink::Muted };
-        canvas.text(disc.centre, letters(self.view, node).unwrap_or_default(), lettering, ink);
+        canvas.text(disc.centre, label, Lettering::plain(SMALLEST_TEXT * scale).bold(), ink);
     }
 }

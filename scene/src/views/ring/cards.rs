@@ -38,6 +38,8 @@ pub(crate) struct Client {
     pub(crate) forms: Vec<Form>,
     pub(crate) is_answered: bool,
     pub(crate) is_alarm: bool,
+    /// Whether its request is an earlier one that the picture is not about. Unless it is an alarm, it is drawn pale.
+    pub(crate) is_aside: bool,
 }
 
 /// One form of a card: as it is now, and once it has its answer.
@@ -108,20 +110,42 @@ impl Line {
 }
 
 impl Form {
-    /// The room that it needs, before and after the answer.
-    fn size(&self, dial: &Dial) -> Size {
-        let [now, last] = [&self.now, &self.last].map(|lines| card_size(dial, lines));
+    /// The room that it needs, before and after the answer. `small` is the size of small text.
+    pub(crate) fn size(&self, small: f64) -> Size {
+        let [now, last] = [&self.now, &self.last].map(|lines| card_size(small, lines));
         Size::new(now.width.max(last.width), now.height.max(last.height))
+    }
+
+    /// The same form without this line.
+    pub(crate) fn without(&self, line: Option<&Line>) -> Self {
+        let others = |lines: &[Line]| lines.iter().filter(|own| Some(*own) != line).cloned().collect();
+        Self { now: others(&self.now), last: others(&self.last) }
     }
 }
 
-fn line_height(dial: &Dial) -> f64 {
-    dial.small * 1.3
+fn line_height(small: f64) -> f64 {
+    small * 1.3
 }
 
-fn card_size(dial: &Dial, lines: &[Line]) -> Size {
-    let widest = lines.iter().map(|line| line.lettering(dial.small).width(line.words())).fold(0.0, f64::max);
-    Size::new(widest + PADDING.width * 2.0, line_height(dial) * lines.len() as f64 + PADDING.height * 2.0)
+pub(crate) fn card_size(small: f64, lines: &[Line]) -> Size {
+    let widest = lines.iter().map(|line| line.lettering(small).width(line.words())).fold(0.0, f64::max);
+    Size::new(widest + PADDING.width * 2.0, line_height(small) * lines.len() as f64 + PADDING.height * 2.0)
+}
+
+/// Draws a card, unless it has no lines. Its outline and its answer have this ink.
+pub(crate) fn draw_card(small: f64, card: Rect, lines: &[Line], ink: Ink, canvas: &mut Canvas) {
+    if !lines.is_empty() {
+        canvas.draw(card.plaque().fill(Ink::Ground).line_of(ink, 1.2));
+    }
+    for (row, line) in (0..).zip(lines) {
+        let at =
+            card.corner().moved(PADDING.width, PADDING.height + line_height(small) * (f64::from(row) + 0.5));
+        let ink = match line {
+            Line::Request(_) | Line::Remark(_) if ink == Ink::Alarm => Ink::Text,
+            Line::Request(_) | Line::Remark(_) | Line::Answer(_) => ink,
+        };
+        canvas.text(at, line.words(), line.lettering(small), ink);
+    }
 }
 
 /// The part of a picture that clients keep within. A frame may run along its edge, but a low picture has no room to spare.
@@ -185,7 +209,7 @@ impl Client {
         effort: Effort,
     ) -> Option<Place<'a>> {
         let node = Circle::new(dial.node(self.via), dial.disc + 5.0);
-        let size = form.size(dial);
+        let size = form.size(dial.small);
         let limit = if effort == Effort::Covering { ANY_LINES } else { 0 };
         let has_room = |rect: Rect| {
             (effort == Effort::Inside || rect.distance(dial.centre) > dial.band_outer)
@@ -230,35 +254,25 @@ impl Client {
     }
 
     fn draw(&self, dial: &Dial, place: &Place<'_>, canvas: &mut Canvas) {
-        let ink = if self.is_alarm { Ink::Alarm } else { Ink::Text };
+        let plain = if self.is_aside { Ink::Muted } else { Ink::Text };
+        let ink = if self.is_alarm { Ink::Alarm } else { plain };
+        let (width, head) = if self.is_aside { (1.2, 7.0) } else { (2.2, 10.0) };
         let arrow = if self.is_answered { place.arrow.reversed() } else { place.arrow };
-        let shaft = Mark::line(arrow.from, arrow.reversed().along(6.0)).line_of(ink, 2.2);
-        canvas.underlay([shaft, arrowhead(arrow.from, arrow.to, 10.0, ink)]);
+        let shaft = Mark::line(arrow.from, arrow.reversed().along(6.0)).line_of(ink, width);
+        canvas.underlay([shaft, arrowhead(arrow.from, arrow.to, head, ink)]);
 
         let figure = place.figure;
         let side = person_height(dial);
         canvas.draw_all(person(
             Rect::square(Point::new(figure.centre.x, figure.top() + side / 2.0), side),
-            Ink::Text,
+            plain,
         ));
         let name = Point::new(figure.centre.x, figure.bottom() - dial.small / 2.0);
-        canvas.text(name, &self.label, Self::name_lettering(dial), Ink::Text);
+        canvas.text(name, &self.label, Self::name_lettering(dial), plain);
         canvas.pin(Pinned::Client(self.name.clone()), figure);
 
-        let card = place.side.anchored(place.card, card_size(dial, &place.form.now));
-        if !place.form.now.is_empty() {
-            canvas.draw(card.plaque().fill(Ink::Ground).line_of(ink, 1.2));
-        }
-        for (row, line) in (0..).zip(&place.form.now) {
-            let at = card
-                .corner()
-                .moved(PADDING.width, PADDING.height + line_height(dial) * (f64::from(row) + 0.5));
-            let ink = match line {
-                Line::Request(_) | Line::Remark(_) => Ink::Text,
-                Line::Answer(_) => ink,
-            };
-            canvas.text(at, line.words(), line.lettering(dial.small), ink);
-        }
+        let card = place.side.anchored(place.card, card_size(dial.small, &place.form.now));
+        draw_card(dial.small, card, &place.form.now, ink, canvas);
         if let Some(request) = self.request {
             canvas.area(Thing::Request(request), card.midline(), card.size.height / 2.0);
             canvas.pin(Pinned::Request(request), card);
@@ -307,14 +321,14 @@ impl Side {
 }
 
 /// Places and draws a client. The `earlier` client of a write keeps the place that it had, but is left out if either would get
-/// its tersest card. `kept_free` are the places of the nodes' values.
+/// its tersest card. `kept_free` are the places of the nodes' values. Returns the names of those that are drawn.
 pub(crate) fn draw(
     dial: &Dial,
     client: &Client,
     earlier: Option<&Client>,
     kept_free: &[Rect],
     canvas: &mut Canvas,
-) {
+) -> Vec<String> {
     let placer = canvas.placer();
     let tidy = placer.trying(|placer| {
         kept_free.iter().for_each(|rect| placer.take(*rect));
@@ -329,8 +343,20 @@ pub(crate) fn draw(
         let place = Effort::ALL.into_iter().find_map(|effort| client.place(dial, placer, effort));
         place.or_else(|| client.place_without_card(dial, placer)).map(|place| vec![(client, place)])
     };
-    for (client, place) in tidy.or_else(anyhow).unwrap_or_default() {
+    let placed = tidy.or_else(anyhow).unwrap_or_default();
+    for (client, place) in &placed {
         place.take(canvas.placer());
+        client.draw(dial, place, canvas);
+    }
+    placed.iter().map(|(client, _)| client.name.clone()).collect()
+}
+
+/// Places and draws a client in the room that the rest of the picture has left. A failure takes any room that it can get.
+pub(crate) fn draw_aside(dial: &Dial, client: &Client, canvas: &mut Canvas) {
+    let efforts = if client.is_alarm { &Effort::ALL[..] } else { &[Effort::Clean, Effort::Passing] };
+    let placer = canvas.placer();
+    if let Some(place) = efforts.iter().find_map(|effort| client.place(dial, placer, *effort)) {
+        place.take(placer);
         client.draw(dial, &place, canvas);
     }
 }

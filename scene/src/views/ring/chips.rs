@@ -19,7 +19,7 @@ pub(crate) struct Chips {
     pub(crate) versions: Vec<Version>,
     pub(crate) is_hint: bool,
     /// Whether its one chip says that there is no version.
-    pub(super) is_nothing: bool,
+    pub(crate) is_nothing: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl Chips {
     }
 
     /// The least width to which they may be cut, as a multiple of the font size. A cut `nothing` would read as a value.
-    pub(super) const fn least_width(&self) -> f64 {
+    pub(crate) const fn least_width(&self) -> f64 {
         if self.is_nothing { 5.8 } else { 0.0 }
     }
 

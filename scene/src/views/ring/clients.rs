@@ -1,7 +1,6 @@
 //! What the clients of the current request ask and get, in words.
 
 use super::cards::{Client, Form, Line};
-use super::part::Part;
 use super::verdict;
 use crate::draw::mark::Ink;
 use crate::facts::answer::{self, Flaw, Reply};
@@ -84,7 +83,7 @@ const DETAILS: [Detail; 8] = [
 const TERSEST: Detail = Detail { letters: 8, shape: Shape::Least };
 
 /// The client of a request, which need not have begun.
-pub(super) fn client(view: &View<'_>, op: &Op) -> Client {
+pub(crate) fn client(view: &View<'_>, op: &Op) -> Client {
     // The card has room for a verdict that an open question hides, so that it stays where it is.
     let selection = Selection { quiz: false, ..view.selection.clone() };
     let position = op.end.as_ref().map_or(view.position, |end| end.position.max(view.position));
@@ -106,6 +105,7 @@ pub(super) fn client(view: &View<'_>, op: &Op) -> Client {
         forms,
         is_answered: answer.is_some(),
         is_alarm: answer.is_some_and(|answer| answer.ink() == Ink::Alarm),
+        is_aside: false,
     }
 }
 
@@ -229,10 +229,4 @@ pub(super) fn values(view: &View<'_>, values: &[&Value], most: usize, none: &'st
         [value] => text::visible(&shorten::value(view.trace(), value.as_str(), most)),
         many => view.say_number("{n} siblings", many.len()),
     }
-}
-
-/// The requests whose clients are drawn: the view's own and, if that is a get, the write that it is compared with.
-pub(crate) fn shown<'a>(view: &View<'a>) -> Vec<&'a Op> {
-    let Some(part) = Part::of(view) else { return Vec::new() };
-    part.get.into_iter().chain(part.put).filter(|op| !op.is_of_workload() && !op.is_preloaded()).collect()
 }

@@ -1,7 +1,7 @@
 //! The layout of the ring for one scene: its geometry, and the places of its nodes.
 
-use super::places;
-use crate::draw::geometry::Circle;
+use super::{node, places};
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::placer::Placer;
 use crate::facts::walk::deciding;
@@ -29,6 +29,8 @@ pub(crate) struct Dial {
     seats: Vec<Seat>,
     /// Whether all tokens have discs of one size.
     are_alike: bool,
+    /// Whether a name lies across its disc however long it is, since the view has no words beside its nodes.
+    pub(crate) has_long_tags: bool,
     /// Whether the central text and the nodes' roles are omitted, which frees their space for labels and lines.
     pub(crate) bare: bool,
     pub(crate) hidden: Hidden,
@@ -56,7 +58,14 @@ pub(crate) struct TokenDisc {
 impl Dial {
     /// Nodes spaced evenly, whatever their tokens.
     pub(crate) const fn even(layout: Layout) -> Self {
-        Self { layout, seats: Vec::new(), are_alike: false, bare: false, hidden: Hidden::NONE }
+        Self {
+            layout,
+            seats: Vec::new(),
+            are_alike: false,
+            has_long_tags: false,
+            bare: false,
+            hidden: Hidden::NONE,
+        }
     }
 
     /// The circle on which the Ring view seats its nodes.
@@ -88,16 +97,18 @@ impl Dial {
         let nodes = view.setup().names.len() as u32;
         let half = (radius * 0.026).max(3.0);
         let seats = seats(view);
-        let mut disc = (radius * 0.125).clamp(11.0, 32.0).min(radius * 2.0 / f64::from(nodes)).max(1.0);
+        let least =
+            node::least_radius(view).filter(|least| *least <= radius * 0.16).unwrap_or(11.0).max(11.0);
+        let mut disc = (radius * 0.125).clamp(least, 32.0).min(radius * 2.0 / f64::from(nodes)).max(1.0);
         if view.snapshot.plan.ring().options().size().is_some() {
             // Explicit token positions are drawn to scale, so crowded discs shrink before they are moved apart.
             let gaps = seats
                 .iter()
                 .zip(seats.iter().cycle().skip(1))
                 .map(|(one, next)| clockwise(one.angle, next.angle));
-            let least = gaps.filter(|gap| *gap > 0.0).fold(TAU, f64::min);
+            let narrowest = gaps.filter(|gap| *gap > 0.0).fold(TAU, f64::min);
             disc = disc
-                .min(((least * radius - 8.0) * 0.38).max(11.0))
+                .min(((narrowest * radius - 8.0) * 0.38).max(least))
                 .min(radius * TAU * 0.45 / seats.len().max(1) as f64);
         }
         let small = (radius * 0.02 + 9.8).clamp(11.0, 15.0);
@@ -112,7 +123,8 @@ impl Dial {
             nodes,
             small,
         };
-        Self { seats: spaced(seats, (layout.edge() * 2.0 + 3.0) / radius), ..Self::even(layout) }
+        let half_seat = layout.edge().max(node::largest_half_width(view, disc));
+        Self { seats: spaced(seats, (half_seat * 2.0 + 3.0) / radius), ..Self::even(layout) }
     }
 
     /// Gives every token of a hashed ring a disc with its node's name, if they fit without moving far. A node that has left keeps
@@ -223,10 +235,32 @@ impl Dial {
 
     /// The point for a key's dot: on the band, or just outside a token's disc if the dot would hide the node's name.
     pub(crate) fn key_dot(&self, view: &View<'_>, key: &Key) -> Point {
+        /// The distance of a dot's centre from a disc.
+        const CLEAR: f64 = 4.0;
         let position = view.position_of(key);
         let at = self.on_band(position);
-        let covering = self.tokens().find(|disc| disc.at.distance(at) < disc.radius + 4.0);
-        covering.map_or(at, |disc| self.centre.polar(self.orbit + disc.radius + 4.0, self.angle(position)))
+        // A tag reaches farther than its disc, but only sideways.
+        let angle = self.angle(position);
+        let overhang = |disc: &TokenDisc| self.overhang(view, disc.node, disc.radius);
+        let is_near = |disc: &TokenDisc| (disc.at.y - at.y).abs() < disc.radius + node::TAG_HEIGHT;
+        let is_covered = |disc: &TokenDisc| {
+            let tag = Size::new((disc.radius + overhang(disc)) * 2.0, node::TAG_HEIGHT);
+            disc.at.distance(at) < disc.radius + CLEAR
+                || Rect::new(disc.at, tag).grown(CLEAR / 2.0).contains(at)
+        };
+        let Some(disc) = self.tokens().filter(is_near).find(is_covered) else { return at };
+        let beyond = disc.radius + overhang(&disc) * libm::sin(angle).abs() + CLEAR;
+        self.centre.polar(self.orbit + beyond, angle)
+    }
+
+    /// How far the tag with a node's name reaches beyond either side of a disc of this radius.
+    pub(crate) fn overhang(&self, view: &View<'_>, node: NodeId, radius: f64) -> f64 {
+        let half = if self.has_long_tags {
+            node::labelled_width(view, self, node) / 2.0
+        } else {
+            node::half_width(view, node, radius)
+        };
+        (half - radius).max(0.0)
     }
 
     /// The nodes, clockwise.

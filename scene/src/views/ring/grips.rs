@@ -139,6 +139,15 @@ impl Grips {
         near.min_by(|one, other| beyond(one).total_cmp(&beyond(other)))
     }
 
+    /// Whether a point lies within `reach` of the ring, or of the straight track.
+    #[must_use]
+    pub fn is_on_track(&self, at: Point, reach: f64) -> bool {
+        match self.track {
+            Track::Round(Circle { centre, radius }) => (at.distance(centre) - radius).abs() <= reach,
+            Track::Straight(rail) => rail.line.at(rail.turn(at)).distance(at) <= reach,
+        }
+    }
+
     /// The last whole position.
     #[must_use]
     pub fn last(&self) -> u64 {

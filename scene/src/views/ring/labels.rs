@@ -17,8 +17,8 @@ const NOTES_GAP: Size = Size::new(6.0, 2.1);
 #[derive(Clone, PartialEq)]
 pub(crate) struct Row {
     pub(super) marks: Vec<Mark>,
-    pub(super) width: f64,
-    pub(super) height: f64,
+    pub(crate) width: f64,
+    pub(crate) height: f64,
 }
 
 /// One form of a label.

@@ -151,17 +151,24 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
         let width = Lettering::plain(dial.small).width(&view.word("coordinator"));
         kept_free.extend(labels::usual_places(dial, canvas.placer(), &[node], width));
     }
-    match stands {
+    let drawn = match stands {
         Some(stands) => {
-            stands.iter().for_each(|(op, stand)| stand.draw(dial, &clients::client(view, op), canvas));
+            stands.iter().for_each(|(op, stand)| stand.draw(dial, &staged_client(view, staging, op), canvas));
+            stands.iter().map(|(op, _)| op.client.clone()).collect()
         }
         None => draw_clients(view, dial, staging, &kept_free, canvas),
-    }
+    };
+    let left_out = staging.other_clients(view).into_iter().filter(|op| !drawn.contains(&op.client));
+    let (failed, others): (Vec<_>, Vec<_>) =
+        left_out.map(|op| staged_client(view, staging, op)).partition(|client| client.is_alarm);
+    // A failure has the first claim to the room, and any other earlier answer the last.
+    failed.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
     draw_labels(view, dial, staging, &named, canvas);
     places::numbers(view, dial, canvas);
     partition.name(view, dial, room(dial), canvas);
     changed.iter().for_each(|changed| changed.draw_label(view, dial, course(changed), canvas));
     places::further_names(view, dial, &further, canvas);
+    others.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
 
     // These come last, so that no label moves when a node is selected.
     for (node, radius) in named {
@@ -236,19 +243,26 @@ fn stands<'a>(
         stand.take(dial, &clients::client(view, op), canvas.placer());
         Some((op, stand))
     };
-    [request].into_iter().chain(staging.other_writer(view)).filter_map(find).collect()
+    [request].into_iter().chain(staging.other_clients(view)).filter_map(find).collect()
 }
 
+/// The client of a request, which stands aside unless the staging is about that request or shows it as the write before.
+fn staged_client<'a>(view: &View<'a>, staging: &Staging<'a>, op: &Op) -> cards::Client {
+    let mut central = staging.request.into_iter().chain(staging.other_writer(view));
+    cards::Client { is_aside: central.all(|own| own.request != op.request), ..clients::client(view, op) }
+}
+
+/// Draws the client of the staged request, and that of the write before it if there is room. Returns their names.
 fn draw_clients<'a>(
     view: &View<'a>,
     dial: &Dial,
     staging: &Staging<'a>,
     kept_free: &[Rect],
     canvas: &mut Canvas,
-) {
-    let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return };
+) -> Vec<String> {
+    let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return Vec::new() };
     let earlier = staging.other_writer(view).map(|write| clients::client(view, write));
-    cards::draw(dial, &clients::client(view, request), earlier.as_ref(), kept_free, canvas);
+    cards::draw(dial, &clients::client(view, request), earlier.as_ref(), kept_free, canvas)
 }
 
 fn draw_labels<'a>(

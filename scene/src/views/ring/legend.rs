@@ -38,7 +38,8 @@ fn of_nodes() -> Vec<Entry> {
         Mark::arc(MIDDLE.moved(0.0, 38.0), 40.0, start, 0.42).line_of(Ink::Node(NodeId(node)), 6.0)
     };
     let down =
-        [node::hollow(NODE, Circle::new(MIDDLE, 10.0)), node::slash(Circle::new(MIDDLE, 10.0))].concat();
+        [node::hollow(NODE, Circle::new(MIDDLE, 10.0), 0.0), node::slash(Circle::new(MIDDLE, 10.0), 0.0)]
+            .concat();
     vec![
         (
             vec![arc(0, -0.44), arc(1, 0.02)],

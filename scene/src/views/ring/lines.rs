@@ -143,7 +143,7 @@ fn name_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas
 }
 
 /// Whether the partition stops a message. It is taken to last where the run is not simulated that far.
-pub(super) fn is_blocked(view: &View<'_>, message: &MessageRecord) -> bool {
+pub(crate) fn is_blocked(view: &View<'_>, message: &MessageRecord) -> bool {
     view.snapshot.side(message.envelope.from) != view.snapshot.side(message.envelope.to)
         && message.fate.is_none_or(|fate| fate.lost == Some(Loss::Cut))
 }

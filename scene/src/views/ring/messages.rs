@@ -100,6 +100,11 @@ impl Course {
         Self { from: self.from, control: self.from.towards(self.control, part), to: self.at(part) }
     }
 
+    /// The same curve in the other direction.
+    pub(crate) const fn reversed(self) -> Self {
+        Self { from: self.to, control: self.control, to: self.from }
+    }
+
     /// Straight pieces that follow it.
     pub(super) fn pieces(&self) -> Vec<Segment> {
         const PIECES: u32 = 8;

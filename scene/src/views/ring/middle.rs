@@ -57,19 +57,30 @@ struct Style {
     scale: f64,
     tally: Option<Wording>,
     counts: bool,
+    /// Whether the tally's columns widen for long names. If not, such a replica has the number of its badge.
+    has_names: bool,
     has_cause: bool,
 }
 
-const ROOMY: Style =
-    Style { cost: 0.0, width: 1.3, scale: 1.0, tally: Some(Wording::Full), counts: false, has_cause: true };
+const ROOMY: Style = Style {
+    cost: 0.0,
+    width: 1.3,
+    scale: 1.0,
+    tally: Some(Wording::Full),
+    counts: false,
+    has_names: true,
+    has_cause: true,
+};
 const NARROW: Style = Style { cost: 130.0, width: 0.85, scale: 0.8, tally: Some(Wording::Kind), ..ROOMY };
-const STYLES: [Style; 9] = [
+const STYLES: [Style; 11] = [
     ROOMY,
     Style { cost: 25.0, width: 1.05, scale: 0.9, ..ROOMY },
     Style { cost: 60.0, width: 0.95, scale: 0.85, tally: Some(Wording::Level), ..ROOMY },
     NARROW,
     Style { cost: 150.0, width: 1.25, ..NARROW },
     Style { cost: 190.0, has_cause: false, ..NARROW },
+    Style { cost: 400.0, has_names: false, ..NARROW },
+    Style { cost: 460.0, has_names: false, has_cause: false, ..NARROW },
     Style { cost: 560.0, has_cause: false, counts: true, ..NARROW },
     Style { cost: 1_000.0, width: 1.2, tally: None, ..NARROW },
     Style { cost: 1_100.0, tally: None, has_cause: false, ..NARROW },
@@ -145,12 +156,19 @@ impl Middle {
     }
 
     fn block(&self, view: &View<'_>, dial: &Dial, style: Style) -> Block {
+        let pitch = (dial.small * 2.0 * style.scale).max(21.0);
         let metrics = Metrics {
             wording: style.tally.unwrap_or(Wording::Kind),
-            pitch: (dial.small * 2.0 * style.scale).max(21.0),
+            pitch,
+            column: pitch,
             letters: dial.small - if style.scale < 0.9 { 1.0 } else { 0.5 },
             counts: style.counts || self.table.as_ref().is_some_and(|table| table.must_count(view)),
         };
+        let metrics = self
+            .table
+            .as_ref()
+            .filter(|_| style.has_names)
+            .map_or(metrics, |table| metrics.naming(view, table));
         let table = self.table.as_ref().filter(|_| style.tally.is_some()).map(|table| table.size(metrics));
         let table_width = table.map_or(0.0, |size| size.width);
         let width = (dial.orbit * style.width).max(table_width);

@@ -10,7 +10,7 @@ pub(crate) mod labels;
 pub mod layers;
 pub mod layout;
 pub mod legend;
-mod lines;
+pub(super) mod lines;
 pub mod messages;
 pub(crate) mod middle;
 pub(crate) mod node;
@@ -20,7 +20,7 @@ mod partition;
 pub(crate) mod places;
 pub mod reach;
 mod routes;
-mod staging;
+pub(super) mod staging;
 pub mod stretch;
 pub(crate) mod tally;
 #[cfg(test)]
@@ -32,6 +32,7 @@ pub mod walk;
 use super::{Boards, Row};
 use crate::draw::board::Board;
 use crate::facts::answer::Flaw;
+use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::{Size, View};
@@ -46,7 +47,7 @@ pub(super) const ROW: Row = Row {
     title: "Ring",
     has_low_layout: true,
     size: Size { width: 640.0, height: 480.0 },
-    boards: Some(Boards { class: "figure", for_room: Board::for_room, further: None }),
+    boards: Some(Boards { class: "figure", for_room: Board::for_room, further: &[] }),
     // Labels take a margin around the ring, and boxes do not fill the corners.
     spare: |size| (size.width * size.height - libm::pow(size.width.min(size.height), 2.0) * 1.15) / 3.0,
     base: |scene, canvas| {
@@ -65,12 +66,19 @@ pub(super) const ROW: Row = Row {
     }),
     discs: |scene, size| Dial::of(scene, size).discs(),
     grips: |scene, size| Some(grips::Grips::on_dial(&scene.view, &Dial::of(scene, size), scene.view.key())),
+    caption,
     describe,
     ..Row::BLANK
 };
 
+/// The caption of the request that the picture shows, where that is not the story's subject.
+pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
+    scene.back_at_request().map(|scene| scene.caption())
+}
+
 /// The headline, the clients' answers, the part of each node in the request, and what it holds of the key.
 pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
+    let scene = &scene.back_at_request().unwrap_or(*scene);
     let view = &scene.view;
     let mut lines = Vec::new();
     if let Some([heading, _]) = scene.headline() {
@@ -89,6 +97,9 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
             .request
             .into_iter()
             .chain(staging.counterpart(view))
+            .chain(
+                staging.other_clients(view).into_iter().filter(|op| Some(*op) != staging.counterpart(view)),
+            )
             .filter(|op| !op.is_of_workload())
             .map(|op| told(view, op)),
     );

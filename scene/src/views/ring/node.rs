@@ -2,9 +2,8 @@
 
 use super::chips::Chips;
 use super::labels::{Form, NodeLabel, Row};
-use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
-use crate::draw::geometry::Circle;
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
 use crate::draw::palette::{Pattern, pattern};
 use crate::narration::{label, text};
@@ -15,13 +14,21 @@ use crate::views::ring::layout::LETTERED;
 use crate::views::ring::part::Role;
 use crate::views::ring::values::Values;
 use crate::views::ring::{places, reach};
+use crate::{Size, View};
 use ringside_core::{Key, NodeId};
 use ringside_sim::{NodeSnapshot, NodeState};
 
 /// The most nodes with room for words beside them.
 const FEW: u32 = 24;
+/// The most nodes with room for tags across their discs.
+const MOST_TAGS: usize = 12;
 /// The smallest font size of a shortened name.
 const SMALLEST_LABEL: f64 = 10.0;
+/// The width to which a whole name shrinks inside a disc, as a multiple of the radius.
+const NAME_IN_A_DISC: f64 = 1.74;
+/// The letters of a name that lies across its disc.
+pub(crate) const TAG: Lettering = Lettering::plain(SMALLEST_LABEL).bold();
+pub(crate) const TAG_HEIGHT: f64 = TAG.size + 5.0;
 /// The longest names that stand beside their nodes in full.
 const FULL_NAME: usize = 10;
 
@@ -50,30 +57,54 @@ impl Condition {
     }
 }
 
-/// Draws a node's disc, with its name or its initials if they fit.
+/// Draws a node's disc, with its name if that [fits](is_named).
 pub(crate) fn disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
-    disc_as(view, node, circle, Condition::of(view, node), canvas);
+    disc_as(view, node, circle, Condition::of(view, node), Naming::of(view, node, circle.radius), canvas);
 }
 
-/// Draws a node as if it were up. A label that does not fit inside lies across it.
-pub(crate) fn running_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
-    disc_as(view, node, circle, Condition::Up, canvas);
-    label_across(view, node, circle, canvas);
+/// Draws the disc of a node whose name stands elsewhere.
+pub(crate) fn unnamed_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+    disc_as(view, node, circle, Condition::of(view, node), Naming::Elsewhere, canvas);
 }
 
-/// Draws a disc for a view without words beside its nodes. A label that does not fit inside lies across it.
-pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
-    disc(view, node, circle, canvas);
-    if view.setup().names.len() <= FEW as usize / 2 {
-        label_across(view, node, circle, canvas);
+/// Draws a node as if it were up. A label that does not fit inside lies across it, if `width` allows that.
+pub(crate) fn running_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
+    disc_as(view, node, circle, Condition::Up, Naming::within(view, node, circle.radius, width), canvas);
+}
+
+/// Draws a disc for a view without words beside its nodes. A label that does not fit inside lies across it, if `width` allows that.
+pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
+    let width = if view.setup().names.len() <= MOST_TAGS { width } else { 0.0 };
+    let naming = Naming::within(view, node, circle.radius, width);
+    disc_as(view, node, circle, Condition::of(view, node), naming, canvas);
+}
+
+/// The width of the tag that [`labelled_disc`] draws for a node on a dial; 0 without one.
+pub(crate) fn labelled_width(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
+    let is_tagged = view.setup().names.len() <= MOST_TAGS
+        && matches!(Naming::within(view, node, dial.disc, room_for_tag(dial, node)), Naming::Across);
+    if is_tagged { tag_width(view, node) } else { 0.0 }
+}
+
+/// The widest tag that keeps clear of the neighbours of a node on a dial, and of their tags.
+pub(crate) fn room_for_tag(dial: &Dial, node: NodeId) -> f64 {
+    let at = dial.node(node);
+    let others =
+        (0..dial.nodes.min(FEW)).map(NodeId).filter(|other| *other != node).map(|other| dial.node(other));
+    let beside = others.filter(|other| (other.y - at.y).abs() < dial.disc + TAG_HEIGHT / 2.0);
+    beside.map(|other| (other.x - at.x).abs() - 1.0).fold(f64::INFINITY, f64::min)
+}
+
+/// Draws what stands for a node in a table: as if it were up, and without a pin. That is a disc with its name, or else a tag if
+/// `width` allows it. Otherwise a replica has its number.
+pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
+    let inside = name_inside(view, node, circle.radius);
+    if inside.is_none() && tag_width(view, node) <= width {
+        return draw_tag(view, node, circle.centre, Condition::Up, canvas);
     }
-}
-
-/// Draws a disc that stands for a node in a table: as if it were up, and without a pin. If no letters fit, a replica has its number.
-pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
     canvas.draw(circle.mark().fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
-    if let Some((words, lettering)) = letters_inside(view, node, circle.radius) {
-        canvas.text(circle.centre, words, lettering, Ink::OnNode(node));
+    if let Some(lettering) = inside {
+        canvas.text(circle.centre, view.label(node), lettering, Ink::OnNode(node));
     } else if let Some(rank) =
         view.key().and_then(|key| view.snapshot.owners(key).iter().position(|it| *it == node))
     {
@@ -81,45 +112,134 @@ pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: 
     }
 }
 
-fn label_across(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
-    if circle.radius >= LETTERED && letters_inside(view, node, circle.radius).is_none() {
-        let lettering = Lettering::plain(SMALLEST_LABEL).bold();
-        let label = Mark::text(circle.centre, view.label(node), lettering, Ink::Text);
-        canvas.draw_all(label.plate().into_iter().chain([label]));
+/// The width of a table's column in which these nodes have their names, if their discs have this radius.
+pub(crate) fn column_width(view: &View<'_>, nodes: impl Iterator<Item = NodeId>, radius: f64) -> f64 {
+    let tagged = nodes.filter(|node| name_inside(view, *node, radius).is_none());
+    tagged.map(|node| tag_width(view, node) + 2.0).fold(0.0, f64::max)
+}
+
+/// Where a disc has its node's name. A node has one name in a picture, so a name is never shortened further to make it fit.
+#[derive(Clone, Copy)]
+enum Naming {
+    Inside(Lettering),
+    /// On a tag that lies across the disc, and is wider than it.
+    Across,
+    Elsewhere,
+}
+
+impl Naming {
+    fn of(view: &View<'_>, node: NodeId, radius: f64) -> Self {
+        /// How far a tag may reach beyond its disc. Lines end about that far from it.
+        const OVERHANG: f64 = 6.5;
+        let fits = || {
+            view.setup().names.len() <= MOST_TAGS
+                && view.setup().nodes().all(|node| tag_width(view, node) / 2.0 <= radius + OVERHANG)
+        };
+        match Self::within(view, node, radius, f64::INFINITY) {
+            Self::Across if !fits() => Self::Elsewhere,
+            naming => naming,
+        }
+    }
+
+    /// `width` is the room for a tag.
+    fn within(view: &View<'_>, node: NodeId, radius: f64, width: f64) -> Self {
+        match name_inside(view, node, radius) {
+            Some(lettering) => Self::Inside(lettering),
+            None if radius >= LETTERED && tag_width(view, node) <= width => Self::Across,
+            None => Self::Elsewhere,
+        }
     }
 }
 
-fn disc_as(view: &View<'_>, node: NodeId, circle: Circle, condition: Condition, canvas: &mut Canvas) {
-    let inside = letters_inside(view, node, circle.radius);
+/// The least radius at which every disc has its name inside. `None` if that would make the discs too large for a small ring.
+pub(super) fn least_radius(view: &View<'_>) -> Option<f64> {
+    const LARGEST: f64 = 17.0;
+    let nodes = view.setup().nodes().take(MOST_TAGS + 1);
+    let widest = nodes.map(|node| TAG.width(view.label(node))).fold(0.0, f64::max);
+    Some(widest / NAME_IN_A_DISC + 0.05)
+        .filter(|radius| *radius <= LARGEST && view.setup().names.len() <= MOST_TAGS)
+}
+
+/// Whether [`disc`] draws the node's name on a disc of this radius.
+pub(crate) fn is_named(view: &View<'_>, node: NodeId, radius: f64) -> bool {
+    !matches!(Naming::of(view, node, radius), Naming::Elsewhere)
+}
+
+/// How far the drawing of [`disc`] reaches to either side.
+pub(crate) fn half_width(view: &View<'_>, node: NodeId, radius: f64) -> f64 {
+    let is_tagged = matches!(Naming::of(view, node, radius), Naming::Across);
+    if is_tagged { radius.max(tag_width(view, node) / 2.0) } else { radius }
+}
+
+/// The largest [`half_width`] of any node.
+pub(super) fn largest_half_width(view: &View<'_>, radius: f64) -> f64 {
+    view.setup().nodes().take(MOST_TAGS).map(|node| half_width(view, node, radius)).fold(radius, f64::max)
+}
+
+/// Two circles that cover the ends of the tag that [`disc`] draws at `at`; none if it draws no tag.
+fn tag_ends(view: &View<'_>, node: NodeId, at: Point, radius: f64) -> Vec<Circle> {
+    let half = half_width(view, node, radius);
+    let end = |side: f64| Circle::new(at.moved(side * (half - TAG_HEIGHT / 2.0), 0.0), TAG_HEIGHT / 2.0);
+    if half > radius { vec![end(-1.0), end(1.0)] } else { Vec::new() }
+}
+
+pub(crate) fn tag_width(view: &View<'_>, node: NodeId) -> f64 {
+    TAG.width(view.label(node)) + 6.0
+}
+
+/// The outline of a node's tag.
+pub(crate) fn tag(view: &View<'_>, node: NodeId, at: Point) -> Mark {
+    Rect::new(at, Size::new(tag_width(view, node), TAG_HEIGHT)).plaque()
+}
+
+fn draw_tag(view: &View<'_>, node: NodeId, at: Point, condition: Condition, canvas: &mut Canvas) {
+    let (fill, rim, ink) = match condition {
+        Condition::Up => (Ink::Node(node), Ink::Rim, Ink::OnNode(node)),
+        Condition::Down | Condition::Absent => (Ink::Ground, Ink::Muted, Ink::Muted),
+    };
+    canvas.draw(tag(view, node, at).fill(fill).line_of(rim, 1.0));
+    canvas.text(at, view.label(node), TAG, ink);
+}
+
+fn disc_as(
+    view: &View<'_>,
+    node: NodeId,
+    circle: Circle,
+    condition: Condition,
+    naming: Naming,
+    canvas: &mut Canvas,
+) {
     canvas.pin(Pinned::Node(node), circle.bounds());
+    let label = view.label(node);
+    let free = if let Naming::Inside(inside) = naming { inside.width(label) / 2.0 } else { 0.0 };
     match condition {
         Condition::Absent => {
             canvas.draw(circle.mark().fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)));
         }
-        Condition::Down => canvas.draw_all(hollow(node, circle)),
+        Condition::Down => canvas.draw_all(hollow(node, circle, free)),
         Condition::Up => {
             canvas.draw(circle.mark().fill(Ink::Node(node)).line_of(Ink::Rim, 1.3));
-            // A shortened name fills its disc, and could not be read over a pattern.
-            if inside.is_none_or(|(words, _)| words == view.name(node)) {
-                let letters =
-                    inside.map(|(words, inside)| libm::hypot(inside.width(words), inside.size) / 2.0);
-                canvas.draw_all(texture(node, circle, letters));
+            match naming {
+                // A shortened name fills its disc, and could not be read over a pattern.
+                Naming::Inside(_) if label != view.name(node) => {}
+                Naming::Inside(inside) => {
+                    let letters = libm::hypot(inside.width(label), inside.size) / 2.0;
+                    canvas.draw_all(texture(node, circle, Some(letters)));
+                }
+                Naming::Across | Naming::Elsewhere => canvas.draw_all(texture(node, circle, None)),
             }
         }
     }
-    if let Some((words, inside)) = inside {
-        let ink = if condition == Condition::Up { Ink::OnNode(node) } else { Ink::Muted };
-        canvas.text(circle.centre, words, inside, ink);
+    let slash = (condition == Condition::Down && circle.radius >= LETTERED).then(|| slash(circle, free));
+    match naming {
+        Naming::Inside(inside) => {
+            let ink = if condition == Condition::Up { Ink::OnNode(node) } else { Ink::Muted };
+            canvas.text(circle.centre, label, inside, ink);
+        }
+        Naming::Across => draw_tag(view, node, circle.centre, condition, canvas),
+        Naming::Elsewhere => {}
     }
-    if condition == Condition::Down && circle.radius >= LETTERED {
-        canvas.draw_all(slash(circle));
-    }
-}
-
-/// The node's label, or else its initials, if they fit into a disc.
-fn letters_inside<'a>(view: &View<'a>, node: NodeId, radius: f64) -> Option<(&'a str, Lettering)> {
-    let name = name_inside(view, node, radius).map(|lettering| (view.label(node), lettering));
-    name.or_else(|| initials_inside(view, node, radius))
+    canvas.draw_all(slash.into_iter().flatten());
 }
 
 /// The lettering of a node's label inside its disc; `None` if it does not fit.
@@ -135,33 +255,28 @@ pub(crate) fn name_inside(view: &View<'_>, node: NodeId, radius: f64) -> Option<
     if view.setup().names.len() <= FEW as usize && view.recording.labels().longest_label() > 1 {
         // Whole names shrink to one size too, if all of them fit then.
         let widest = view.setup().nodes().map(|node| inside.width(view.label(node))).fold(0.0, f64::max);
-        let size = inside.size * radius * 1.74 / widest;
-        inside.size = if size >= 11.0 { size.min(inside.size) } else { inside.size };
+        let size = inside.size * radius * NAME_IN_A_DISC / widest;
+        inside.size = if size >= SMALLEST_LABEL { size.min(inside.size) } else { inside.size };
     }
     (radius >= LETTERED && inside.width(label) <= radius * 1.75).then_some(inside)
 }
 
-fn initials_inside<'a>(view: &View<'a>, node: NodeId, radius: f64) -> Option<(&'a str, Lettering)> {
-    let initials = view.recording.labels().initials(node)?;
-    let lettering = Lettering::plain((radius * 0.78).clamp(SMALLEST_LABEL, 20.0)).bold();
-    (radius >= LETTERED && lettering.width(initials) <= radius * 1.75).then_some((initials, lettering))
-}
-
-/// The disc of a node that is down.
-pub(crate) fn hollow(node: NodeId, circle: Circle) -> [Mark; 2] {
+/// The disc of a node that is down. Its name reaches `free` pixels from the centre.
+pub(crate) fn hollow(node: NodeId, circle: Circle, free: f64) -> [Mark; 2] {
     // The hue stays, as a ring between two thin lines: a pale hue alone would not show on a light page.
-    let wide = (circle.radius * 0.18).clamp(0.8, 4.5);
+    let wide = (circle.radius * 0.18).min((circle.radius - free - 1.0).max(1.8)).clamp(0.8, 4.5);
     [
         circle.mark().fill(Ink::Ground).line_of(Ink::Text, 1.0),
         circle.grown(-wide / 2.0 - 0.5).mark().line_of(Ink::Node(node), wide),
     ]
 }
 
-/// A slash at the rim, which leaves the letter free.
-pub(crate) fn slash(Circle { centre, radius }: Circle) -> [Mark; 2] {
+/// A slash at the rim, which keeps off a name that reaches `free` pixels from the centre.
+pub(crate) fn slash(Circle { centre, radius }: Circle, free: f64) -> [Mark; 2] {
+    let (inner, outer) = if free > radius * 0.62 { (0.8, 1.3) } else { (0.62, 1.14) };
     [0.125, 0.625].map(|turn| {
         let angle = std::f64::consts::TAU * turn;
-        Mark::line(centre.polar(radius * 0.62, angle), centre.polar(radius * 1.14, angle))
+        Mark::line(centre.polar(radius * inner, angle), centre.polar(radius * outer, angle))
             .line_of(Ink::Text, 2.0)
     })
 }
@@ -184,8 +299,9 @@ pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
 /// The radius of a node that takes no part. A disc keeps the size that its name needs.
 pub(crate) fn small_radius(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
     let reduced = (dial.disc * 0.66).max(LETTERED).min(dial.disc);
-    let loses_name =
-        name_inside(view, node, reduced).is_none() && name_inside(view, node, dial.disc).is_some();
+    let is_inside = |radius| name_inside(view, node, radius).is_some();
+    let loses_name = is_inside(dial.disc) && !is_inside(reduced)
+        || is_named(view, node, dial.disc) && !is_named(view, node, reduced);
     if loses_name { dial.disc } else { reduced }
 }
 
@@ -218,8 +334,10 @@ pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     let least =
         if view.recording.labels().longest_label() > 2 { dial.disc + radius * 0.85 } else { 0.0 }.max(15.0);
     let dots = places::dots(view, dial);
+    let tagged = view.setup().nodes().take(MOST_TAGS);
+    let tags = tagged.flat_map(|node| tag_ends(view, node, dial.node(node), dial.disc));
     let mut taken: Vec<Circle> =
-        dial.tokens().map(|token| Circle::new(token.at, token.radius)).chain(dots).collect();
+        dial.tokens().map(|token| Circle::new(token.at, token.radius)).chain(dots).chain(tags).collect();
     // Badges go on the outer side of a disc, since messages arrive and leave on the inner side.
     let mut at = |node| {
         let (hub, outwards) = (dial.node(node), dial.direction(node));
@@ -241,7 +359,7 @@ pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     replicas.zip(1..).flat_map(|(node, number)| badge(at(node), radius, number)).collect()
 }
 
-pub(super) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {
+pub(crate) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {
     let number = Mark::text(at, number.to_string(), Lettering::plain(radius + 3.0).bold(), Ink::Text);
     [Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.1), number]
 }
@@ -278,7 +396,7 @@ pub(super) fn whole_label(
     values: Option<&Values>,
     role: Role,
 ) -> NodeLabel {
-    let is_named = name_inside(view, node, radius).is_some();
+    let is_named = is_named(view, node, radius);
     let mut state = words(view, dial, node, is_named);
     let name = (!is_named && !state.is_empty()).then(|| state.remove(0));
     let rumour = view.selection.rumour.filter(|_| dial.nodes <= FEW);

@@ -70,7 +70,7 @@ fn came_but(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeId> {
 
 /// The part of one node in a request that its tally does not show.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Role {
+pub(crate) struct Role {
     coordinates: bool,
     /// The label for a read repair of the request that has reached it.
     repair: Option<&'static str>,
@@ -79,7 +79,7 @@ pub(super) struct Role {
 
 impl Role {
     /// A phrase for each role. A node with a hint names its owner there, so it does not get `fallback for C` too.
-    pub(super) fn words(self, view: &View<'_>, has_hint: bool) -> Vec<String> {
+    pub(crate) fn words(self, view: &View<'_>, has_hint: bool) -> Vec<String> {
         let mut words = Vec::new();
         if let Some(fallback) = self.fallback {
             words.extend((!has_hint).then(|| view.say("fallback for {node}", &[view.label(fallback.owner)])));
@@ -92,7 +92,7 @@ impl Role {
 }
 
 /// The nodes with a role in the staged requests.
-pub(super) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<NodeId, Role> {
+pub(crate) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<NodeId, Role> {
     let mut roles = BTreeMap::<NodeId, Role>::new();
     let Some(request) = staging.request else { return roles };
     // The request's own fallbacks come last, and so replace those of the write before it.

@@ -6,13 +6,14 @@ use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Mark, Point, Thing};
+use crate::draw::mark::{Ink, Lettering, Mark, Thing};
+use crate::draw::parts::SMALLEST_TEXT;
 use crate::draw::placer::Placer;
 use crate::facts::movement::Whereabouts;
 use crate::narration::{label, text};
 use crate::story::detail::Detail;
 use crate::views::ring::node;
-use ringside_core::{Key, NodeId, Ring};
+use ringside_core::{Key, NodeId};
 use std::f64::consts::PI;
 
 /// The most tokens or keys that get labels. No picture has room for more.
@@ -20,6 +21,9 @@ pub(crate) const MOST: usize = 32;
 
 /// The least distance of a key's label from the left and right edge, which on a phone are those of the screen.
 const EDGE: f64 = 8.0;
+
+/// The extra space beside a key's label. Two labels with less between them would read as one.
+const APART: f64 = 5.0;
 
 /// The distance from a key's dot within which a pointer selects it.
 const DOT_REACH: f64 = 10.0;
@@ -30,20 +34,6 @@ pub(crate) struct Named<'a> {
     pub(crate) notes: Vec<Row>,
     /// Whether the picture is about this key. Such keys are placed first.
     pub(crate) matters: bool,
-}
-
-/// A ring position in the scenario's own units; `None` on a ring without a size. A hashed token gets one decimal.
-pub(crate) fn number(ring: &Ring, position: u64) -> Option<String> {
-    let options = ring.options();
-    let (size, whole) = (options.size()?, options.to_whole(position));
-    let (size, unit) = (u128::from(size / options.unit()), options.unit());
-    let is_placed =
-        options.tokens().map(|(_, at)| at).chain(options.keys().map(|(_, at)| at)).any(|at| at == whole);
-    if position == options.to_ring(whole) && (is_placed || whole % unit == 0) {
-        return Some(options.number(whole));
-    }
-    let rest = position - options.to_ring(whole / unit * unit);
-    Some(format!("{}.{}", whole / unit, ((u128::from(rest) * size * 10) >> 64).clamp(1, 9)))
 }
 
 /// The keys that the file places.
@@ -86,7 +76,7 @@ fn whereabouts(view: &View<'_>, key: &Key, names: fn(&View<'_>, &[NodeId]) -> St
 pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
     let ring = view.snapshot.plan.ring();
     let Some(size) = ring.options().size().map(|size| ring.options().number(size)) else { return Vec::new() };
-    let at = |position| number(ring, position).unwrap_or_default();
+    let at = |position| text::position(ring, position).unwrap_or_default();
     let tokens =
         ring.tokens().iter().map(|token| format!("{} at {}", view.name(token.node), at(token.position)));
     let tokens = if ring.tokens().len() <= MOST {
@@ -157,7 +147,7 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
         let is_its_own = |Rect { centre, .. }: &Rect| {
             dial.tokens().all(|other| centre.distance(disc.centre) <= centre.distance(other.at) + 1.0)
         };
-        let label = Label::new(number(ring, token).unwrap_or_default(), lettering, Ink::Muted);
+        let label = Label::new(text::position(ring, token).unwrap_or_default(), lettering, Ink::Muted);
         canvas.place(&label, |placer, size| {
             // Numbers go inside the ring, since keys and the nodes' values are outside.
             let around = |gap: f64| placer.around(disc.grown(gap), dial.angle(token) + PI, size);
@@ -168,7 +158,6 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 
 /// Draws a dot on the band for each key, and as many labels as there is room for.
 pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mut Canvas) {
-    let ring = view.snapshot.plan.ring();
     let radius = dial.small * 0.4;
     for named in keys {
         let dot = dial.key_dot(view, named.key);
@@ -177,28 +166,85 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
         canvas.spot(Thing::Key(named.key.clone()), dot, DOT_REACH);
     }
     let (first, others): (Vec<_>, Vec<_>) = keys.iter().partition(|named| named.matters);
-    // If space is short, keys that the picture is not about lose their notes, to leave room for the names of all keys.
-    let has_room = keys.len() as f64 * 75.0 < dial.band_outer * 2.0 * PI;
-    for named in first.into_iter().chain(others).take(MOST) {
-        let position = ring.position(named.key);
-        let [name, short] = [text::LONGEST, 12].map(|most| text::clipped(named.key.as_str(), most));
-        let lettering = Lettering::plain(dial.small - if has_room { 0.0 } else { 1.5 }).mono();
-        let row = |words: &str| {
-            if named.matters {
-                Row::text(words, lettering.bold(), Ink::Text)
-            } else {
-                Row::text(words, lettering, Ink::Muted)
-            }
-        };
-        let full = row(&number(ring, position)
-            .filter(|_| !dial.hidden.has(Detail::Positions))
-            .map_or_else(|| name.clone(), |at| view.say("{key} at {position}", &[&name, &at])));
-        let notes = named.notes.iter().filter(|_| has_room || named.matters);
-        let forms = notes
-            .map(|note| vec![full.clone(), note.clone()])
-            .chain([full.clone(), row(&name), row(&short)].map(|row| vec![row]));
-        draw_label(view, dial, named.key, &forms.map(Form::of).collect::<Vec<_>>(), canvas);
+    let keys: Vec<&Named<'_>> = first.into_iter().chain(others).take(MOST).collect();
+    // The name of every key matters more than the note of any, so the notes get terser until all names have room.
+    let all_have_room = |notes: &Notes| {
+        canvas.placer().trying(|placer| {
+            keys.iter().all(|named| {
+                let forms = named.forms(view, dial, *notes);
+                // A note that only some keys have, or only in part, would seem to set them apart.
+                let wanted =
+                    if *notes == Notes::All && !named.notes.is_empty() { &forms[..1] } else { &forms };
+                let found = place_of(view, dial, placer, named.key, wanted);
+                found.inspect(|(rect, _)| placer.take(rect.padded(APART, 0.0))).is_some()
+            })
+        })
+    };
+    let notes = if keys.len() > 1 { Notes::ALL.into_iter().find(all_have_room) } else { Some(Notes::All) };
+    let mut unlabelled = Vec::new();
+    for named in keys {
+        let forms = named.forms(view, dial, notes.unwrap_or(Notes::None));
+        if !draw_label(view, dial, named.key, &forms, canvas) {
+            unlabelled.push(text::clipped(named.key.as_str(), text::LONGEST));
+        }
     }
+    admit_unlabelled(dial, unlabelled, canvas);
+}
+
+/// Which keys have a note below their names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Notes {
+    All,
+    /// Those that the picture is about.
+    Important,
+    /// The same keys, with their shortest notes and without positions.
+    Short,
+    None,
+}
+
+impl Notes {
+    /// The fullest first.
+    const ALL: [Self; 4] = [Self::All, Self::Important, Self::Short, Self::None];
+}
+
+impl Named<'_> {
+    /// The forms of its label, the fullest first.
+    fn forms(&self, view: &View<'_>, dial: &Dial, notes: Notes) -> Vec<Form> {
+        /// The most letters of a name that has no room in full.
+        const SHORT: usize = 12;
+        let [name, short] = [text::LONGEST, SHORT].map(|most| text::clipped(self.key.as_str(), most));
+        let lettering = Lettering::plain(dial.small - if notes == Notes::All { 0.0 } else { 1.0 }).mono();
+        let (lettering, ink) =
+            if self.matters { (lettering.bold(), Ink::Text) } else { (lettering, Ink::Muted) };
+        let row = |words: &str| Row::text(words, lettering, ink);
+        let ring = view.snapshot.plan.ring();
+        let has_position =
+            matches!(notes, Notes::All | Notes::Important) && !dial.hidden.has(Detail::Positions);
+        let position = text::position(ring, ring.position(self.key)).filter(|_| has_position);
+        let full =
+            row(&position.map_or_else(|| name.clone(), |at| view.say("{key} at {position}", &[&name, &at])));
+        let notes = match notes {
+            Notes::All => &self.notes[..],
+            Notes::Important if self.matters => &self.notes[..],
+            Notes::Short if self.matters => &self.notes[self.notes.len().saturating_sub(1)..],
+            Notes::Important | Notes::Short | Notes::None => &[],
+        };
+        let with_notes = notes.iter().map(|note| vec![full.clone(), note.clone()]);
+        with_notes.chain([full.clone(), row(&name), row(&short)].map(|row| vec![row])).map(Form::of).collect()
+    }
+}
+
+/// Says in a corner which keys have only a dot.
+fn admit_unlabelled(dial: &Dial, keys: Vec<String>, canvas: &mut Canvas) {
+    if keys.is_empty() || canvas.is_bare() {
+        return;
+    }
+    let wordings = [text::counted(keys.len(), "key"), text::list(keys)];
+    let wordings = wordings.iter().rev().map(|which| format!("Not labelled: {which}"));
+    let room = Rect::new(dial.size.centre(), dial.size).grown(-4.0);
+    canvas.place(&Label::of_forms(wordings, Lettering::plain(SMALLEST_TEXT), Ink::Muted), |placer, size| {
+        placer.first_free(room.corners().map(|corner| Rect::new(corner, size).kept_within(room)))
+    });
 }
 
 /// Draws a small dot for each of these keys but the view's own, and returns those.
@@ -226,30 +272,30 @@ pub(super) fn further_names(view: &View<'_>, dial: &Dial, keys: &[&Key], canvas:
     }
 }
 
-/// Draws the fullest form of a key's label that has room.
-fn draw_label(view: &View<'_>, dial: &Dial, key: &Key, forms: &[Form], canvas: &mut Canvas) {
+/// Draws the fullest form of a key's label that has room. Returns whether one has.
+fn draw_label(view: &View<'_>, dial: &Dial, key: &Key, forms: &[Form], canvas: &mut Canvas) -> bool {
     let dot = dial.key_dot(view, key);
-    let Some((rect, form)) = place(dial, canvas.placer(), dot, dial.angle(view.position_of(key)), forms)
-    else {
-        return;
-    };
+    let Some((rect, form)) = place_of(view, dial, canvas.placer(), key, forms) else { return false };
     let leader = Segment::new(dot, rect.nearest(dot));
     if leader.length() > 17.0 {
         canvas.draw(Mark::line(leader.along(dial.small * 0.4 + 2.0), leader.to).line_of(Ink::Muted, 0.9));
     }
-    canvas.placer().take(rect);
+    canvas.placer().take(rect.padded(APART, 0.0));
     canvas.area(Thing::Key(key.clone()), rect.midline(), 14.0);
     form.draw(rect.centre, Alignment::CENTRED, canvas);
+    true
 }
 
 /// The fullest form that has a free place near its dot, outside the ring if possible.
-fn place<'f>(
+fn place_of<'f>(
+    view: &View<'_>,
     dial: &Dial,
     placer: &Placer,
-    dot: Point,
-    outwards: f64,
+    key: &Key,
     forms: &'f [Form],
 ) -> Option<(Rect, &'f Form)> {
+    let dot = dial.key_dot(view, key);
+    let outwards = dial.angle(view.position_of(key));
     let find = |form: &'f Form, least: f64| {
         let around = |gap| placer.around(Circle::new(dot, gap), outwards, form.size);
         let fits = |rect: &Rect| {

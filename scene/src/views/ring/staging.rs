@@ -2,41 +2,44 @@
 
 use crate::View;
 use crate::facts::answer::counterpart;
-use crate::facts::before;
 use crate::facts::delivery::carried;
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
+use crate::facts::{before, client};
 use crate::story::detail::Hidden;
 use crate::story::path::Phase;
 use crate::story::{Gesture, Scene, Subject};
+use ringside_core::order::by_number;
 use ringside_core::{Key, Kind};
 use ringside_sim::tuning::Tune;
 use ringside_sim::{MessageId, MessageRecord, Op};
 
-pub(super) struct Staging<'a> {
+#[derive(Clone)]
+pub(crate) struct Staging<'a> {
     /// The request that the scene is about. In the first steps of its path it has not begun.
-    pub(super) request: Option<&'a Op>,
+    pub(crate) request: Option<&'a Op>,
     /// The words that take the place of a request's verdict.
-    pub(super) headline: Option<[String; 2]>,
+    pub(crate) headline: Option<[String; 2]>,
     /// Whether that headline names a violation.
-    pub(super) is_violation: bool,
+    pub(crate) is_violation: bool,
     /// The message of a handoff, or those of a repair that have carried the key.
     background: Vec<MessageId>,
-    pub(super) hidden: Hidden,
+    pub(crate) hidden: Hidden,
     /// Whether the scene is about one key, so that its walk and its messages stand out.
-    pub(super) follows_key: bool,
+    pub(crate) follows_key: bool,
     /// What a reader may change. None of it moves the clients.
-    pub(super) tune: Tune,
+    pub(crate) tune: Tune,
     /// Further keys to show.
-    pub(super) keys: &'a [Key],
+    pub(crate) keys: &'a [Key],
     /// The subject whose acks and repairs in flight are the only ones shown; `None` if all are.
     only_of: Option<Subject>,
     /// See [`Scene::has_specks`].
-    pub(super) has_specks: bool,
+    pub(crate) has_specks: bool,
 }
 
 impl<'a> Staging<'a> {
-    pub(super) fn of(scene: &Scene<'a>) -> Self {
+    pub(crate) fn of(scene: &Scene<'a>) -> Self {
+        let scene = &scene.back_at_request().unwrap_or(*scene);
         let view = &scene.view;
         let coming = scene.phase.filter(|(_, phase)| Phase::precedes_request(*phase));
         let mut staging = Self {
@@ -64,7 +67,7 @@ impl<'a> Staging<'a> {
     }
 
     /// Without a story, a picture is about the view's request.
-    pub(super) fn of_view(view: &View<'a>) -> Self {
+    pub(crate) fn of_view(view: &View<'a>) -> Self {
         let request = view.op().filter(|op| view.key() == Some(&op.key));
         Self {
             request,
@@ -80,8 +83,13 @@ impl<'a> Staging<'a> {
         }
     }
 
+    /// The same staging with only this request in it.
+    pub(crate) fn about(&self, request: &'a Op) -> Self {
+        Self { request: Some(request), headline: None, background: Vec::new(), ..*self }
+    }
+
     /// Whether a message is an ack or a repair that the story does not mention. Its sign would only raise a question.
-    pub(super) fn is_stray(&self, view: &View<'a>, id: MessageId) -> bool {
+    pub(crate) fn is_stray(&self, view: &View<'a>, id: MessageId) -> bool {
         let message = &view.trace().message(id).envelope.message;
         let is_awaited = || {
             let op = message.request().and_then(|request| view.trace().op(request));
@@ -97,14 +105,14 @@ impl<'a> Staging<'a> {
     }
 
     /// The write that is shown with a get.
-    pub(super) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
+    pub(crate) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
         let get = self.request.filter(|op| !op.kind.is_write())?;
         counterpart(view, get).filter(|write| !write.is_preloaded())
     }
 
     /// The write of another client that stands beside the request: for a get, the latest write of its counterpart's client; for a
     /// write, the previous one if the two are concurrent.
-    pub(super) fn other_writer(&self, view: &View<'a>) -> Option<&'a Op> {
+    pub(crate) fn other_writer(&self, view: &View<'a>) -> Option<&'a Op> {
         let request = self.request?;
         let mut writes = before(view.trace(), &request.key, request.start_at).filter(|op| op.kind.is_write());
         let write = if request.kind.is_write() {
@@ -114,23 +122,46 @@ impl<'a> Staging<'a> {
             let counterpart = self.counterpart(view)?;
             writes.find(|write| write.client == counterpart.client).unwrap_or(counterpart)
         };
-        Some(write).filter(|write| write.client != request.client && !write.is_of_workload())
+        // The write must not hide that its client's latest request has failed.
+        let latest = client::of_others(view, request).into_iter().find(|op| op.client == write.client);
+        let hides_failure =
+            latest.is_some_and(|op| op.request != write.request && client::has_failed(view, op));
+        Some(write)
+            .filter(|write| write.client != request.client && !write.is_of_workload() && !hides_failure)
+    }
+
+    /// A request for each other client: the [`other_writer`](Self::other_writer), and the latest one of the rest. A client whose
+    /// latest request has failed shows that one.
+    pub(crate) fn other_clients(&self, view: &View<'a>) -> Vec<&'a Op> {
+        /// More clients around a ring would hide the request that it is about.
+        const MOST: usize = 3;
+        let Some(own) = self.request.filter(|op| !op.is_preloaded() && !op.is_of_workload()) else {
+            return Vec::new();
+        };
+        let mut latest = client::of_others(view, own);
+        if let Some(write) = self.other_writer(view) {
+            latest.retain(|op| op.client != write.client);
+            latest.insert(0, write);
+        }
+        by_number(&mut latest, |op| u64::from(!client::has_failed(view, op)));
+        latest.truncate(MOST);
+        latest
     }
 
     /// The requests that are shown, the earlier one first.
-    pub(super) fn requests(&self, view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
+    pub(crate) fn requests(&self, view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
         self.counterpart(view).into_iter().chain(self.request)
     }
 
     /// The subject's messages in the order of sending, also those that are still to come.
-    pub(super) fn messages(&self, view: &View<'a>) -> impl Iterator<Item = (MessageId, &'a MessageRecord)> {
+    pub(crate) fn messages(&self, view: &View<'a>) -> impl Iterator<Item = (MessageId, &'a MessageRecord)> {
         let trace = view.trace();
         let ids = self.request.into_iter().flat_map(|op| &op.sent).chain(&self.background);
         ids.map(|id| (*id, trace.message(*id))).filter(|(_, message)| !self.hidden.hides(trace, message))
     }
 
     /// The position from which nothing more happens to the request. A layout for that position suits all earlier ones.
-    pub(super) fn last_position(&self, view: &View<'a>) -> u64 {
+    pub(crate) fn last_position(&self, view: &View<'a>) -> u64 {
         let end = self.request.map(|op| op.end.as_ref().map_or(op.start_at, |end| end.position));
         let fates = self.messages(view).filter_map(|(_, message)| Some(message.fate?.position));
         fates.chain(end).fold(view.position, u64::max)

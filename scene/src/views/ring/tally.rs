@@ -59,8 +59,9 @@ pub(super) enum Wording {
 #[derive(Clone, Copy)]
 pub(super) struct Metrics {
     pub(super) wording: Wording,
-    /// The distance between cells.
+    /// The distance between rows, and that between columns, which is larger if their headings are long names.
     pub(super) pitch: f64,
+    pub(super) column: f64,
     pub(super) letters: f64,
     /// Whether it counts the responses, and has no columns.
     pub(super) counts: bool,
@@ -158,9 +159,13 @@ impl Table {
 
     pub(super) fn size(&self, metrics: Metrics) -> Size {
         let most_counts = self.rows.iter().map(Row::most_counts).fold(2, usize::max);
-        let across = if metrics.counts { most_counts as f64 * COUNT } else { self.columns.len() as f64 };
+        let across = if metrics.counts {
+            most_counts as f64 * COUNT * metrics.pitch
+        } else {
+            self.columns.len() as f64 * metrics.column
+        };
         let down = self.rows.len() + usize::from(!metrics.counts);
-        Size::new(self.labels_width(metrics) + across * metrics.pitch, down as f64 * metrics.pitch)
+        Size::new(self.labels_width(metrics) + across, down as f64 * metrics.pitch)
     }
 
     /// Draws it in the room that was measured for `last`, the table that it will become.
@@ -175,12 +180,22 @@ impl Table {
         let pitch = metrics.pitch;
         let corner = room.corner().moved(self.labels_width(metrics).max(last.labels_width(metrics)), 0.0);
         let cell = |column: usize, row: usize| {
-            corner.moved((column as f64 + 0.5) * pitch, (row as f64 + 0.5) * pitch)
+            let width = if metrics.counts { pitch } else { metrics.column };
+            corner.moved((column as f64 + 0.5) * width, (row as f64 + 0.5) * pitch)
         };
         if !metrics.counts {
-            self.shade_overlap(|column, row| Rect::square(cell(column, row), pitch), canvas);
+            self.shade_overlap(
+                |column, row| Rect::new(cell(column, row), Size::new(metrics.column, pitch)),
+                canvas,
+            );
             for (column, node) in self.columns.iter().enumerate() {
-                node::small_disc(view, *node, Circle::new(cell(column, 0), metrics.radius()), canvas);
+                node::small_disc(
+                    view,
+                    *node,
+                    Circle::new(cell(column, 0), metrics.radius()),
+                    metrics.column,
+                    canvas,
+                );
             }
         }
         for (line, row) in (usize::from(!metrics.counts)..).zip(&self.rows) {
@@ -192,7 +207,7 @@ impl Table {
                 draw_counts(view, row, cell(0, line), metrics, canvas);
                 continue;
             }
-            let room = pitch - if row.has_adjacent_words() { WORD_SPACE } else { 1.0 };
+            let room = metrics.column - if row.has_adjacent_words() { WORD_SPACE } else { 1.0 };
             for (column, response) in row.cells.iter().enumerate() {
                 canvas.draw_all(
                     response.iter().flat_map(|it| metrics.sign(view, *it, cell(column, line), room)),
@@ -214,7 +229,7 @@ impl Table {
 }
 
 /// A request's level, such as `W = 2`; empty if the author hides its word.
-fn level(view: &View<'_>, op: &Op) -> String {
+pub(crate) fn level(view: &View<'_>, op: &Op) -> String {
     let level = label::level(view, view.trace().level(view.setup(), op));
     let letter = if op.kind.is_write() { "W" } else { "R" };
     if level.is_empty() { level } else { format!("{letter} = {level}") }
@@ -245,6 +260,12 @@ fn draw_counts(view: &View<'_>, row: &Row, first: Point, metrics: Metrics, canva
 }
 
 impl Metrics {
+    /// The same metrics, with columns that are wide enough for the names of a table's nodes.
+    pub(super) fn naming(self, view: &View<'_>, table: &Table) -> Self {
+        let names = node::column_width(view, table.columns.iter().copied(), self.radius());
+        Self { column: self.pitch.max(names), ..self }
+    }
+
     const fn lettering(self) -> Lettering {
         right(self.letters).bold()
     }
@@ -269,7 +290,7 @@ impl Metrics {
     }
 }
 
-pub(super) fn sign(response: Response, circle: Circle) -> Vec<Mark> {
+pub(crate) fn sign(response: Response, circle: Circle) -> Vec<Mark> {
     let Circle { centre, radius } = circle;
     let tick = Mark::path(
         &[(-0.48, 0.04), (-0.14, 0.4), (0.5, -0.36)].map(|(x, y)| centre.moved(x * radius, y * radius)),

@@ -111,7 +111,7 @@ impl Values {
 
     /// The note at a node's chip: the owner of a hint, or why the replicas will drop the node's version. That reason is hidden during a
     /// quiz question, whose answer it would give away.
-    pub(super) fn word(&self, view: &View<'_>, node: NodeId) -> Option<String> {
+    pub(crate) fn word(&self, view: &View<'_>, node: NodeId) -> Option<String> {
         let holding = self.at(view, node)?;
         // One of several concurrent versions is not stale.
         let is_current = holding.versions.iter().any(|(_, newest)| *newest);

@@ -55,6 +55,8 @@ pub(super) struct Label {
     pub(super) timestamp: Option<String>,
     /// Its words, beside the chips; they may be empty.
     pub(super) words: String,
+    /// Fewer words, for when the usual ones would cover an arrow.
+    pub(super) terse: Option<String>,
     pub(super) tone: Tone,
     /// The text of the one chip that stands for more than two siblings.
     pub(super) crowd: Option<String>,
@@ -389,16 +391,13 @@ impl<'v, 'a> Labeller<'v, 'a> {
         };
         let (sign, tone) =
             if !discards.is_empty() && is_lost() { ("✕ ", Tone::Alarm) } else { ("", Tone::Behind) };
-        for discard in &discards {
+        for (index, discard) in discards.iter().enumerate() {
             let chip = if discard.node == coordinator { self.own(op, false) } else { Label::default() };
-            arrows.push(at(
-                discard.node,
-                discard.position,
-                chip.with(
-                    sign.to_owned() + &view.say("discarded: {reason}", &[&view.word(discard.defeat.words())]),
-                    tone,
-                ),
-            ));
+            let said = |reason: &str| sign.to_owned() + &view.say("discarded: {reason}", &[reason]);
+            // The first discard always gives the reason.
+            let terse = (index > 0).then(|| said(""));
+            let label = Label { terse, ..chip.with(said(&view.word(discard.defeat.words())), tone) };
+            arrows.push(at(discard.node, discard.position, label));
         }
         let mut sent = op.sent.iter().map(|id| view.trace().message(*id));
         let is_sent = sent.any(|sent| {

@@ -2,16 +2,22 @@
 
 use super::episodes::{Episode, Topic};
 use crate::View;
+use crate::facts;
 use crate::facts::answer::last_write;
-use crate::facts::event;
 use crate::views::callouts;
 use ringside_core::RequestId;
-use ringside_sim::{Op, What};
+use ringside_sim::Op;
+
+/// The most losses of data that are shown even if they do not fit. The usual three replicas collect a tombstone one by one.
+const NEEDED_LOSSES: usize = 3;
 
 /// Indices of episodes.
 pub(super) struct Order {
     /// Those that are shown even if they do not fit.
     pub(super) needed: Vec<usize>,
+    /// The losses of data and the repair that have caused a violation, which would otherwise seem to come from nowhere. They are
+    /// shown even if they do not fit, unless the picture is too low to stack their labels.
+    pub(super) causes: Vec<usize>,
     /// Groups of further ones, the most important first. Within a group, none is shown after the first that does not fit.
     pub(super) wanted: Vec<Vec<usize>>,
 }
@@ -26,7 +32,7 @@ impl Order {
     ) -> Self {
         let index = |request| episodes.iter().position(|episode| episode.topic == Topic::Request(request));
         let Some(current) = episodes.get(anchor) else {
-            return Self { needed: Vec::new(), wanted: Vec::new() };
+            return Self { needed: Vec::new(), causes: Vec::new(), wanted: Vec::new() };
         };
         let point: Vec<usize> = point.iter().copied().filter_map(index).collect();
         let get = current.op(view).filter(|op| !op.kind.is_write() && !op.is_of_workload());
@@ -34,15 +40,21 @@ impl Order {
 
         // While a story plays, or the visitor acts, the picture follows that. At its end, it shows what the story was about.
         let is_over = anchor + 1 == episodes.len() && current.has_ended(view) && !is_manual(view, current);
+        let causes = causes(view, episodes, &point);
+        let losses = causes.iter().copied().filter(|index| matches!(episodes[*index].topic, Topic::Loss(_)));
+        let repairs = causes.iter().copied().filter(|index| episodes[*index].is_background(view));
+        let shows_point = !point.is_empty() && (is_over || point.contains(&anchor));
+        let first_causes =
+            losses.take(NEEDED_LOSSES).chain(repairs.take(1)).filter(|_| shows_point).collect();
         let (needed, mut wanted) = match point.first() {
-            Some(_) if is_over || point.contains(&anchor) => (point.clone(), Vec::new()),
+            Some(_) if shows_point => (point.clone(), Vec::new()),
             _ if is_manual(view, current) => (vec![anchor], Vec::new()),
             _ => (vec![anchor], vec![point.clone()]),
         };
         let has_callout =
             |index: &usize| episodes[*index].op(view).is_some_and(|op| callouts::is_about(view, op));
         let annotated = (0..episodes.len()).rev().filter(has_callout).collect();
-        wanted.extend([vec![anchor], causes(view, episodes, &point), Vec::from_iter(read), annotated]);
+        wanted.extend([vec![anchor], causes, Vec::from_iter(read), annotated]);
 
         let begun = episodes.partition_point(|episode| episode.start <= view.position).max(anchor + 1);
         let matters =
@@ -52,7 +64,7 @@ impl Order {
         wanted.push((begun..episodes.len()).filter(matters).collect());
         wanted.push((0..begun).rev().filter(|index| !matters(index)).collect());
         wanted.push((begun..episodes.len()).filter(|index| !matters(index)).collect());
-        Self { needed, wanted }
+        Self { needed, causes: first_causes, wanted }
     }
 }
 
@@ -74,7 +86,5 @@ fn causes<'a>(view: &View<'a>, episodes: &[Episode<'a>], point: &[usize]) -> Vec
 fn is_manual(view: &View<'_>, episode: &Episode<'_>) -> bool {
     let acts = &view.trace().acts;
     let latest = acts[..acts.partition_point(|act| *act <= episode.start)].last();
-    latest
-        .and_then(|act| event(view.trace(), *act))
-        .is_some_and(|event| matches!(event.what, What::Act { step: None, .. }))
+    latest.is_some_and(|act| facts::is_manual(view.recording, *act))
 }

@@ -1,6 +1,6 @@
 //! Chooses the episodes that fit a room, and lays them out.
 
-use super::arrows::{Arrow, Letters, Wording};
+use super::arrows::{Arrow, Letters, Tone, Wording};
 use super::axis::Axis;
 use super::bands::{Band, bands};
 use super::changes::{Change, History};
@@ -15,7 +15,7 @@ use crate::story::Beat;
 use crate::story::detail::{Detail, Hidden};
 use crate::views::callouts;
 use crate::{Size, View};
-use ringside_core::{RequestId, Time};
+use ringside_core::{NodeId, RequestId, Time};
 use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
 use std::ops::Range;
@@ -91,6 +91,8 @@ struct Plan {
     shown: Vec<usize>,
     style: Style,
     folds: bool,
+    /// Whether it leaves out the acks, so that the cause of a violation has room.
+    drops_acks: bool,
 }
 
 impl<'a> Diagram<'a> {
@@ -155,8 +157,12 @@ impl<'a> Diagram<'a> {
         }
         let shown =
             (0..source.episodes.len()).filter(|index| scaled.contains(&source.episodes[*index].topic));
-        let mut diagram =
-            source.lay_out(&Plan { shown: shown.collect(), style: source.styles()[0], folds: false });
+        let mut diagram = source.lay_out(&Plan {
+            shown: shown.collect(),
+            style: source.styles()[0],
+            folds: false,
+            drops_acks: false,
+        });
         diagram.axis.draw_to_scale(brief.periods, &diagram.arrows, diagram.style, diagram.lanes.room());
         diagram
     }
@@ -198,8 +204,12 @@ impl<'a> Source<'_, 'a> {
         let [large, small] = self.styles();
         let style = if self.size.width < 860.0 { small } else { large };
         let fits = |plan: &Plan| self.lay_out(plan).fits();
-        let mut plan = Plan { shown: Vec::new(), style, folds: true };
-        order.needed.iter().for_each(|index| plan.add(*index));
+        let mut plan = Plan { shown: Vec::new(), style, folds: true, drops_acks: false };
+        let causes = order.causes.iter().filter(|_| style != Style::FLAT);
+        order.needed.iter().chain(causes).for_each(|index| plan.add(*index));
+        let needed = plan.shown.len();
+        let has_cause = plan.shown.iter().any(|index| self.episodes[*index].op(self.view).is_none());
+        plan.drops_acks = has_cause && plan.shown.len() > 1 && !fits(&Plan { style: small, ..plan.clone() });
         for group in &order.wanted {
             for index in group {
                 let mut longer = plan.clone();
@@ -219,7 +229,7 @@ impl<'a> Source<'_, 'a> {
             // Small text cannot double the number of episodes that fit.
             better.push(Plan { style: small, ..all });
         }
-        if better.is_empty() && plan.shown.len() > order.needed.len() {
+        if better.is_empty() && plan.shown.len() > needed {
             return plan;
         }
         let smallest = Plan { style: small, ..plan.clone() };
@@ -250,13 +260,17 @@ impl<'a> Source<'_, 'a> {
             };
             arrows.extend_from_slice(own);
         }
+        let with_acks = arrows.len();
+        arrows.retain(|arrow| !plan.drops_acks || arrow.label.tone != Tone::Ack);
+        let acks = with_acks - arrows.len();
         let mut lanes = Lanes::new(view, &arrows, size, 0.0, style);
-        if !self.omitted(plan, &lanes, 0).is_empty() {
+        if acks > 0 || !self.omitted(plan, &lanes, 0).is_empty() {
             lanes = Lanes::new(view, &arrows, size, HEAD, style);
         }
         let all = arrows.len();
         arrows.retain(|arrow| lanes.y(arrow.from).and(lanes.y(arrow.to)).is_some());
-        let omitted = self.omitted(plan, &lanes, all - arrows.len());
+        let mut omitted = self.omitted(plan, &lanes, all - arrows.len());
+        omitted.extend((acks > 0).then(|| text::counted(acks, "ack")));
         // Show faults from the first episode to the last arrow, and beyond those where the diagram reaches an end of the story.
         let first =
             shown.first().filter(|_| plan.shown[0] > 0).map_or(self.limits.start, |first| first.start);
@@ -300,26 +314,52 @@ impl<'a> Source<'_, 'a> {
                 - shown().filter(|episode| kind(episode)).count()
         };
         let unfolded = shown().filter(|episode| !(plan.folds && episode.is_folded(view)));
+        let between: Vec<&Op> = between.filter(|op| !op.is_of_workload()).collect();
+        let requests = [
+            omitted_requests(ops[..earlier].iter(), "earlier"),
+            omitted_requests(ops[ops.len() - later..].iter(), "later"),
+            omitted_requests(between.into_iter(), "intervening"),
+        ];
         let counts = [
-            (earlier, "earlier request"),
-            (later, "later request"),
-            (between.count() - of_workloads, "intervening request"),
             (of_workloads, "workload request"),
             (hidden(&|episode| matches!(episode.topic, Topic::Rebalance(_))), "membership change"),
-            (hidden(&|episode| matches!(episode.topic, Topic::Exchange(_))), "Merkle exchange"),
+            (hidden(&|episode| matches!(episode.topic, Topic::Exchange(_))), "anti-entropy exchange"),
             (
                 hidden(&|episode| matches!(episode.topic, Topic::Round(_)) && episode.is_background(view)),
                 "handoff",
             ),
-            (hidden(&|episode| matches!(episode.topic, Topic::Loss(_))), "data-loss event"),
             (unfolded.map(Episode::omitted).sum::<usize>() + dropped, "message"),
             (lanes.hidden_nodes, "node"),
             (lanes.hidden_clients, "client"),
         ];
-        counts
-            .iter()
-            .filter(|(count, _)| *count > 0)
-            .map(|(count, noun)| text::counted(*count, noun))
-            .collect()
+        let counts =
+            counts.iter().filter(|(count, _)| *count > 0).map(|(count, noun)| text::counted(*count, noun));
+        requests.into_iter().flatten().chain(self.omitted_losses(plan)).chain(counts).collect()
     }
+
+    /// The losses of data that a diagram leaves out, in the words that it would have for them: `tombstone collected at B`.
+    fn omitted_losses(&self, plan: &Plan) -> Vec<String> {
+        let hidden = self.episodes.iter().enumerate().filter(|(index, _)| !plan.shown.contains(index));
+        let losses = hidden.filter(|(_, episode)| matches!(episode.topic, Topic::Loss(_)));
+        let mut kinds: Vec<(&str, Vec<NodeId>)> = Vec::new();
+        for arrow in losses.flat_map(|(_, episode)| episode.arrows(self.view, self.wording)) {
+            let Party::Node(node) = arrow.from else { continue };
+            match kinds.iter_mut().find(|(words, _)| *words == arrow.label.words) {
+                Some((_, nodes)) => nodes.extend(Some(node).filter(|node| !nodes.contains(node))),
+                None => kinds.push((&arrow.label.words, vec![node])),
+            }
+        }
+        kinds.iter().map(|(words, nodes)| format!("{words} at {}", text::few(self.view, nodes))).collect()
+    }
+}
+
+/// Requests that a diagram leaves out: `Bob’s later get`, or `2 later requests`. `None` if there are none.
+fn omitted_requests<'o>(mut requests: impl ExactSizeIterator<Item = &'o Op>, when: &str) -> Option<String> {
+    let count = requests.len();
+    let first = requests.next()?;
+    Some(if count == 1 && !first.is_of_workload() {
+        format!("{}’s {when} {}", text::client(&first.client), first.kind.name())
+    } else {
+        text::counted(count, &format!("{when} request"))
+    })
 }

@@ -4,6 +4,7 @@ use super::arrows::{Arrow, Label, Role, Tone};
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::parts::wrapped;
 use crate::facts::answer::Flaw;
 use crate::{Size, View};
 
@@ -56,6 +57,11 @@ impl Style {
 
     /// The size of an arrow's chips, or of its words if it has none.
     pub(super) fn label_size(self, arrow: &Arrow<'_>) -> Size {
+        if arrow.is_loss() {
+            let lines = self.lines_of_loss(arrow);
+            let width = lines.iter().map(|line| self.lettering(arrow).width(line)).fold(0.0, f64::max);
+            return Size::new(width, self.size * LINE * lines.len() as f64);
+        }
         if !arrow.label.has_chips() {
             let fails =
                 matches!(arrow.role, Role::Answer(op) if op.end.iter().any(|end| end.error.is_some()));
@@ -65,6 +71,14 @@ impl Style {
         let width = self.chips(&arrow.label).iter().map(|(.., width)| width + 3.0).sum::<f64>() - 3.0
             + self.lead(arrow);
         Size::new(width, self.size * 1.44)
+    }
+
+    /// The words of a loss of data. A phone breaks them into lines, since it has height to spare but no width.
+    pub(super) fn lines_of_loss(self, arrow: &Arrow<'_>) -> Vec<String> {
+        /// The width of a line on a phone, as a multiple of the font size.
+        const WIDTH: f64 = 5.5;
+        let width = if self == Self::PHONE { self.size * WIDTH } else { f64::INFINITY };
+        wrapped(&arrow.label.words, self.lettering(arrow), width)
     }
 
     /// The least horizontal length of an arrow.

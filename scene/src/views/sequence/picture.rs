@@ -319,6 +319,9 @@ impl<'d, 'a> Picture<'d, 'a> {
             Role::Local => Some(lanes.line(self.lines[index].from.y)),
             Role::Request | Role::Answer(_) | Role::Counted => None,
         };
+        if let Some(terse) = arrow.label.terse.as_ref().filter(|_| !has_chips) {
+            return self.label_tersely(index, terse, own, labels);
+        }
         let rect = labels.take(&self.places(index, size), size, own, limit)?;
         if self.has_come(arrow.start) && has_chips {
             labels.marks.extend(style.chip_marks(self.view, arrow, rect, self.flaws[index]));
@@ -327,8 +330,34 @@ impl<'d, 'a> Picture<'d, 'a> {
                 || (arrow.label.words.clone(), ink(arrow)),
                 |flaw| (label::marked(self.view, flaw), Ink::Alarm),
             );
-            labels.marks.push(Mark::text(rect.centre, words, style.lettering(arrow), ink));
+            let lines = if arrow.is_loss() { style.lines_of_loss(arrow) } else { vec![words] };
+            let height = rect.size.height / lines.len() as f64;
+            for (row, line) in (0..).zip(lines) {
+                let at = Point::new(rect.centre.x, rect.top() + height * (f64::from(row) + 0.5));
+                labels.marks.push(Mark::text(at, line, style.lettering(arrow), ink));
+            }
         }
+        Some(rect)
+    }
+
+    /// Places an arrow's words where they cover nothing, or else its `terse` ones. Returns the box.
+    fn label_tersely(
+        &self,
+        index: usize,
+        terse: &str,
+        own: Option<Segment>,
+        labels: &mut Labels<'_>,
+    ) -> Option<Rect> {
+        let arrow = &self.diagram.arrows[index];
+        let lettering = self.diagram.style.lettering(arrow);
+        let tries = [(arrow.label.words.as_str(), 0), (terse, 0), (terse, ANY_LINES)];
+        let (words, rect) = tries.into_iter().find_map(|(words, limit)| {
+            let size = Size::new(lettering.width(words), lettering.size * LINE);
+            Some((words, labels.take(&self.places(index, size), size, own, limit)?))
+        })?;
+        labels.marks.extend(
+            self.has_come(arrow.start).then(|| Mark::text(rect.centre, words, lettering, ink(arrow))),
+        );
         Some(rect)
     }
 
@@ -350,13 +379,23 @@ impl<'d, 'a> Picture<'d, 'a> {
             None if has_one_label || is_answer => return,
             None => (arrow.label.words.clone(), style.lettering(arrow), ink(arrow)),
         };
-        let size = Size::new(lettering.width(&words), lettering.size * LINE);
-        let mut places = label.map(|label| beside(label, size)).unwrap_or_default();
-        if is_answer {
-            let before_the_tip = to.moved(0.0, (size.height / 2.0 + 4.0).copysign(from.y - to.y));
-            places.extend(beside(Rect::new(before_the_tip, Size::new(6.0, 0.0)), size));
-        }
-        let text = labels.write(&places, &words, lettering, ink, ANY_LINES);
+        let places = |words: &str| {
+            let size = Size::new(lettering.width(words), lettering.size * LINE);
+            let mut places = label.map(|label| beside(label, size)).unwrap_or_default();
+            if is_answer {
+                let before_the_tip = to.moved(0.0, (size.height / 2.0 + 4.0).copysign(from.y - to.y));
+                places.extend(beside(Rect::new(before_the_tip, Size::new(6.0, 0.0)), size));
+            }
+            places
+        };
+        // Terse words in a free place are better than the usual ones across an arrow or a cut.
+        let tries = match arrow.label.terse.as_deref() {
+            Some(terse) => vec![(words.as_str(), 0), (terse, 0), (terse, ANY_LINES)],
+            None => vec![(words.as_str(), ANY_LINES)],
+        };
+        let mut tries = tries.into_iter();
+        let text =
+            tries.find_map(|(words, limit)| labels.write(&places(words), words, lettering, ink, limit));
         labels.marks.extend(text.filter(|_| self.has_come(arrow.start)));
     }
 

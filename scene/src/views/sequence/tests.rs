@@ -106,7 +106,7 @@ fn a_phone_shows_the_latest_requests_with_whole_names_and_counts_the_others() {
     let marks = marks(&run, run.end(), PHONE);
     assert_shows(
         &marks,
-        &["Not shown: 1 earlier request", "Replica 1", "put avatar = dog.png", "read repair", "stale"],
+        &["Not shown: Writer’s earlier put", "Replica 1", "put avatar = dog.png", "read repair", "stale"],
     );
     assert!(
         marks
@@ -124,9 +124,9 @@ fn from_fixes_the_beginning_and_keeps_a_fault_that_began_before() {
     };
     assert_shows(
         &from(12, FENCE),
-        &["Not shown: 1 earlier request", "put avatar = dog.png", "down", "get avatar"],
+        &["Not shown: Writer’s earlier put", "put avatar = dog.png", "down", "get avatar"],
     );
-    assert_shows(&from(0, PHONE), &["Not shown: 1 later request", "put avatar = cat.png"]);
+    assert_shows(&from(0, PHONE), &["Not shown: Reader’s later get", "put avatar = cat.png"]);
     assert_shows(&from(1_000, FENCE), &["Not shown: 3 earlier requests", "Replica 1"]);
 }
 

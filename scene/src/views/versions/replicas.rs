@@ -69,7 +69,13 @@ impl<'a> Replicas<'a> {
         let owners = view.snapshot.owners(key);
         for (node, at, radius) in dial.discs() {
             let radius = if owners.contains(&node) { radius } else { node::small_radius(view, dial, node) };
-            node::labelled_disc(view, node, Circle::new(at, radius), &mut part);
+            node::labelled_disc(
+                view,
+                node,
+                Circle::new(at, radius),
+                node::room_for_tag(dial, node),
+                &mut part,
+            );
         }
         let op = view.op().filter(|op| op.key == *key && !op.is_of_workload());
         op.into_iter().for_each(|op| self.draw_request(op, &mut part));

@@ -76,7 +76,7 @@ impl Recording {
         let mut twin = Twin::restarted(self, file, versus, self.most_repeated());
         let (actions, scripted) = twin.retell(self, versus, recasting).map_err(|error| match error {
             why @ TwinError::Unanswered(_) => why.to_string(),
-            TwinError::TooLong | TwinError::OutOfRoom => self.too_long_to_repeat(),
+            TwinError::TooLong | TwinError::OutOfRoom => twin.run.too_long_to_repeat(),
         })?;
         let mut run = twin.into_run();
         run.scripted = scripted;
@@ -94,7 +94,12 @@ impl Recording {
 
     fn too_long_to_repeat(&self) -> String {
         let most = grouped(self.most_repeated());
-        format!("the story takes more than {most} events; shorten it, or switch off gossip and anti-entropy")
+        match self.periodic_remedy() {
+            Some(remedy) => format!(
+                "the story takes more than {most} events, most of them periodic messages; in the file's [cluster], set {remedy}"
+            ),
+            None => format!("the story takes more than {most} events; shorten it"),
+        }
     }
 }
 

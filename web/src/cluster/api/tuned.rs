@@ -16,6 +16,14 @@ impl Class {
         self.0.tune(&text(&list)?).map_err(thrown)
     }
 
+    /// Lets the reader choose among an author's cases, and shows the first: `cases("ONE: r=one; ALL: r=all")`.
+    ///
+    /// # Errors
+    /// One of them cannot work with this scenario.
+    pub fn cases(&mut self, cases: JsValue) -> Thrown<()> {
+        self.0.cases(&text(&cases)?).map_err(thrown)
+    }
+
     /// Repeats the story with further choices: `choose({ r: 2, down: ["B"] })`. Returns whether the run has changed.
     ///
     /// # Errors
@@ -81,6 +89,24 @@ impl Class {
         view: JsValue,
     ) -> Thrown<Option<bool>> {
         let moved = self.0.nudge(index, &text(&key)?, Size { width, height }, word(&view)?.as_deref());
+        moved.transpose().map_err(thrown)
+    }
+
+    /// Moves the grip with this index to a point on the ring. Returns whether the run has changed, or nothing for a point elsewhere.
+    ///
+    /// # Errors
+    /// As `dragTo`.
+    #[wasm_bindgen(js_name = moveTo)]
+    pub fn move_to(
+        &mut self,
+        index: usize,
+        x: f64,
+        y: f64,
+        width: f64,
+        height: f64,
+        view: JsValue,
+    ) -> Thrown<Option<bool>> {
+        let moved = self.0.move_to(index, Point::new(x, y), Size { width, height }, word(&view)?.as_deref());
         moved.transpose().map_err(thrown)
     }
 

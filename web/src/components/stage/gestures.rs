@@ -1,4 +1,4 @@
-//! Pointer gestures on the stage: dragging a key or a node, and drawing a line across the playground's ring.
+//! Pointer gestures on the stage: moving a key or a node by a drag or by two taps, and drawing a line across the playground's ring.
 
 use super::pointer::place_on;
 use crate::hooks::{Page, use_zoomed};
@@ -15,6 +15,8 @@ pub(super) struct Gestures {
     pub(super) onpointerup: Callback<PointerEvent>,
     pub(super) onpointercancel: Callback<PointerEvent>,
     pub(super) line: Option<[Point; 2]>,
+    /// The key or node that a tap on the ring would move.
+    pub(super) selected: Option<Movable>,
     /// Whether a finger pans the page, and so makes no gesture.
     pub(super) is_zoomed: bool,
 }
@@ -32,6 +34,11 @@ pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
     is_touchable.then(|| page.with_staged_scene(|scene| Grips::of(scene, size)))
 }
 
+/// Whether selecting this crashes or restarts it.
+fn crashes(page: &Page, what: &Movable) -> bool {
+    matches!(what, Movable::Node(_)) && page.session().tuning().is_some_and(|tuning| tuning.down().is_some())
+}
+
 fn send(page: &Page, intents: Vec<Intent>) {
     intents.into_iter().for_each(|intent| page.send(intent));
 }
@@ -41,6 +48,10 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
     // With the id of its pointer.
     let press = use_mut_ref(|| None::<(i32, Press)>);
     let line = use_state_eq(|| None::<[Point; 2]>);
+    // With the generation of the run, since a selection lasts only until something else is done.
+    let selection = use_state_eq(|| None::<(Movable, u64)>);
+    let generation = page.session().generation();
+    let selected = (*selection).clone().filter(|(_, since)| *since == generation).map(|(what, _)| what);
     let is_zoomed = use_zoomed();
     let place = {
         let stage = stage.clone();
@@ -79,21 +90,32 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
             line.set(press.line().filter(|_| page.mode() == Mode::Playground));
         })
     };
-    let end = |intents: fn(Press) -> Vec<Intent>| {
+    let end = |is_released: bool| {
         let (page, press, line) = (page.clone(), press.clone(), line.setter());
+        let (selection, selected) = (selection.setter(), selected.clone());
         Callback::from(move |event: PointerEvent| {
             let ended = press.borrow_mut().take_if(|(pointer, _)| *pointer == event.pointer_id());
             let Some((_, press)) = ended else { return };
             line.set(None);
-            send(&page, intents(press));
+            let tapped = press.selects().filter(|what| is_released && selected.as_ref() != Some(*what));
+            selection.set(tapped.filter(|what| !crashes(&page, what)).map(|what| (what.clone(), generation)));
+            if !is_released {
+                send(&page, press.cancel());
+            } else if let Some(action) = selected.as_ref().and_then(|what| press.places(what)) {
+                page.dispatch(UiAction::Deselect);
+                page.send(action);
+            } else {
+                send(&page, press.release());
+            }
         })
     };
     Gestures {
         onpointerdown,
         onpointermove,
-        onpointerup: end(Press::release),
-        onpointercancel: end(|press| press.cancel()),
+        onpointerup: end(true),
+        onpointercancel: end(false),
         line: *line,
+        selected,
         is_zoomed,
     }
 }

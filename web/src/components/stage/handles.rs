@@ -20,15 +20,17 @@ pub(super) struct HandlesProps {
     pub(super) room: Size,
     /// The line that is being drawn.
     pub(super) line: Option<[Point; 2]>,
+    /// The key or node that a tap on the ring would move.
+    pub(super) selected: Option<Movable>,
 }
 
 #[function_component]
-pub(super) fn Handles(&HandlesProps { room, line }: &HandlesProps) -> Html {
+pub(super) fn Handles(&HandlesProps { room, line, ref selected }: &HandlesProps) -> Html {
     let page = use_page();
     let Some(grips) = gestures::grips(&page, room) else { return Html::default() };
     let size = page.tab_view().fit(room).0;
     let is_playground = page.mode() == Mode::Playground;
-    let slider = |grip| slider(&page, room, grips.last(), grip);
+    let slider = |grip| slider(&page, room, grips.last(), grip, selected.as_ref());
     let shows_run = !page.session().is_sketching() && !page.shows_what_if();
     html! {
         <svg class={classes!("nodes", "handles", (!is_playground).then_some("tuned"))} viewBox={format!("0 0 {} {}", size.width, size.height)} role="group" aria-label="Handles">
@@ -72,7 +74,7 @@ fn wall(page: &Page, walls: &[[Point; 2]]) -> Html {
 }
 
 /// `last` is the last position of the ring.
-fn slider(page: &Page, room: Size, last: u64, grip: &Grip) -> Html {
+fn slider(page: &Page, room: Size, last: u64, grip: &Grip, selected: Option<&Movable>) -> Html {
     let reach = Press::REACH / page.tab_view().fit(room).1.scale;
     let onkeydown = {
         let (page, what) = (page.clone(), grip.of.clone());
@@ -89,8 +91,10 @@ fn slider(page: &Page, room: Size, last: u64, grip: &Grip) -> Html {
         })
     };
     let number = |position| page.session().recording().file().ring_options().number(position);
+    let is_node = matches!(grip.of, Movable::Node(_));
+    let class = classes!(is_node.then_some("of-node"), (selected == Some(&grip.of)).then_some("selected"));
     html! {
-        <g role="slider" class={matches!(grip.of, Movable::Node(_)).then_some("of-node")} tabindex="0" aria-label={format!("Position of {}", grip.name)} aria-valuemin="0"
+        <g role="slider" {class} tabindex="0" aria-label={format!("Position of {}", grip.name)} aria-valuemin="0"
             aria-valuemax={number(last)} aria-valuenow={number(grip.position)} {onkeydown}>
             { circle("hit", grip.at, grip.radius.max(reach)) }
             { circle("focus", grip.at, grip.radius + 6.0) }

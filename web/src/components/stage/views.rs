@@ -20,7 +20,7 @@ use crate::keys;
 use crate::paint::Layer;
 use crate::state::Mode;
 use ringside_player::{Action, Intent};
-use ringside_scene::{Point, Presentation, Size, StageView, View, narrate, text};
+use ringside_scene::{Movable, Point, Presentation, Size, StageView, View, narrate, text};
 use yew::prelude::*;
 
 /// The most messages that are listed one by one; a last line counts the others.
@@ -93,7 +93,7 @@ fn Stage() -> Html {
     let (section, gauge) = (use_node_ref(), use_node_ref());
     let (whole, panel) = (use_size(&section), use_size(&gauge));
     let (size, view) = (use_size(&stage), page.view());
-    let Gestures { onpointerdown, onpointermove, onpointerup, onpointercancel, line, is_zoomed } =
+    let Gestures { onpointerdown, onpointermove, onpointerup, onpointercancel, line, selected, is_zoomed } =
         use_gestures(&page, &stage, size);
     let beside = use_media(ROOM_BESIDE) && !page.ui.lecture;
     let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
@@ -120,7 +120,7 @@ fn Stage() -> Html {
                     // These charts get their prediction from the worker, and have a table of staleness.
                     <div class="exhibit tab-panel" role="group" aria-label="Latency and staleness" tabindex="0"><ChartsTab/></div>
                 } else {
-                    <Canvases {size} {line} panel={if beside && has_request_path(&page) { panel.width } else { 0.0 }}/>
+                    <Canvases {size} {line} {selected} panel={if beside && has_request_path(&page) { panel.width } else { 0.0 }}/>
                 }
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
@@ -192,6 +192,7 @@ struct CanvasesProps {
     size: Size,
     /// The line that is being drawn across the ring.
     line: Option<[Point; 2]>,
+    selected: Option<Movable>,
     /// The width of the panel beside the stage.
     panel: f64,
 }
@@ -210,7 +211,7 @@ fn Canvases(props: &CanvasesProps) -> Html {
             <canvas ref={base} aria-hidden="true"/>
             <canvas ref={still} aria-hidden="true"/>
             <canvas ref={moving} aria-hidden="true" {onclick} {onmousemove} {onmouseleave}/>
-            <Handles room={props.size} line={props.line}/>
+            <Handles room={props.size} line={props.line} selected={props.selected.clone()}/>
             <Nodes size={props.size}/>
             <Actions room={props.size} panel={props.panel}/>
             if view == StageView::DATACENTERS { { datacenters::buttons(&page, size) } }

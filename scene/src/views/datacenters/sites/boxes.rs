@@ -28,31 +28,39 @@ pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
     }
 }
 
-/// Whether all members of a datacenter are down.
-fn is_down(view: &View<'_>, site: &Site<'_>) -> bool {
-    let mut members = site.nodes.iter().filter(|node| view.state(**node) != NodeState::Left).peekable();
-    members.peek().is_some() && members.all(|node| !view.is_up(*node))
-}
-
 fn datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, canvas: &mut Canvas) {
-    let is_down = is_down(view, site);
+    let is_down = site.is_down(view);
     let plate = site.frame.rect().plaque();
-    canvas.draw(if is_down { plate.stroke(Stroke::dashed(Ink::Muted, 1.4)) } else { plate.fill(Ink::Shade) });
+    canvas.underlay([if is_down {
+        plate.stroke(Stroke::dashed(Ink::Muted, 1.4))
+    } else {
+        plate.fill(Ink::Shade)
+    }]);
     if let Some(name) = site.name {
-        let at = Point::new(site.frame.left + 8.0, site.frame.top + floor.small * 1.3);
-        let room = site.racks.first().map_or(f64::INFINITY, |rack| rack.frame.left) - at.x - 4.0;
+        let at = Point::new(site.frame.left + 8.0, site.frame.top + floor.small * 0.95);
+        let beside = site.racks.first().map_or(site.frame.right, |rack| rack.frame.left);
+        let end = if site.is_headed() { handles::of_site(floor, site).frame.left } else { beside };
         let others = floor.sites.iter().filter_map(|site| site.name);
-        let rect = canvas.label(&among(others, name, left(floor.small + 1.0).bold(), Ink::Text), at, room);
+        let rect = canvas.label(
+            &among(others, name, left(floor.small + 1.0).bold(), Ink::Text),
+            at,
+            end - at.x - 4.0,
+        );
         canvas.pin(Pinned::Datacenter(name.to_owned()), rect);
-        // The word "down" is omitted if it would leave no room for the Restart button, which implies it.
-        if is_down && site.frame.height() > floor.small * 3.6 + floor.button + 6.0 {
-            let down = Label::new(view.word("down"), left(floor.small), Ink::Muted);
-            canvas.label(&down, at.moved(0.0, floor.small * 1.5), room);
-        }
+        let at = if site.is_headed() {
+            Point::new(rect.right() + 6.0, at.y)
+        } else {
+            at.moved(0.0, floor.small * 1.3)
+        };
+        let down =
+            Label::new(view.word("down"), left(floor.small), Ink::Muted).whole_within(end - at.x - 4.0);
+        canvas.draw_all(
+            down.filter(|_| is_down && at.y + floor.small / 2.0 < site.frame.bottom).map(|down| down.at(at)),
+        );
     }
     for rack in &site.racks {
-        if !is_down && site.name.or(rack.name).is_some() {
-            canvas.draw(rack.frame.rect().plaque().fill(Ink::Ground));
+        if !is_down && rack.name.is_some() {
+            canvas.underlay([rack.frame.rect().plaque().fill(Ink::Ground)]);
         }
         rack_texts(view, floor, site, rack, canvas);
     }
@@ -60,22 +68,24 @@ fn datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, canvas: &mut 
 
 /// Writes a rack's name and, if its nodes are not all drawn, their summary.
 fn rack_texts(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, rack: &Rack<'_>, canvas: &mut Canvas) {
-    let lettering = left(floor.small);
-    let x = rack.frame.left + RACK_INDENT;
-    if let Some(name) = rack.name.filter(|_| rack.headed(floor.small)) {
-        let button = handles::switch(floor, rack).filter(|button| button.has_word);
-        let end = button.map_or(rack.frame.right, |button| button.frame.left);
-        let name = among(site.racks.iter().filter_map(|rack| rack.name), name, lettering, Ink::Muted);
-        canvas.label(&name, Point::new(x, rack.frame.top + floor.small * 0.9), end - x - 4.0);
+    let foot = rack.foot(floor.small);
+    if foot == 0.0 {
+        return;
     }
-    if rack.drawn.len() < rack.nodes.len() {
-        let summary = Label::new(summary(view, rack), lettering, Ink::Muted);
-        canvas.label(
-            &summary,
-            Point::new(x, rack.frame.bottom - floor.small * 0.9),
-            rack.frame.right - x - 2.0,
-        );
-    }
+    let lettering = left(floor.small - 0.5);
+    let at = Point::new(rack.frame.left + RACK_INDENT, rack.frame.bottom - foot / 2.0);
+    let button = handles::of_rack(floor, rack).filter(|button| button.has_word);
+    let room = button.map_or(rack.frame.right, |button| button.frame.left) - at.x - 4.0;
+    let others = site.racks.iter().filter_map(|rack| rack.name);
+    let label = match rack.name {
+        Some(name) if rack.drawn.len() == rack.nodes.len() => among(others, name, lettering, Ink::Muted),
+        Some(name) => {
+            let summary = summary(view, rack);
+            Label::of_forms([format!("{name}: {summary}"), summary], lettering, Ink::Muted)
+        }
+        None => Label::new(summary(view, rack), lettering, Ink::Muted),
+    };
+    canvas.label(&label, at, room);
 }
 
 /// The summary of a rack whose nodes are not all drawn: `20 nodes, 2 down`.
@@ -106,10 +116,10 @@ fn distance(
     canvas: &mut Canvas,
 ) {
     /// Half the length of the strokes at the ends of the line, and their distance from the boxes.
-    const SERIF: f64 = 4.0;
+    const SERIF: f64 = 3.0;
     let top = Point::new(upper.frame.left + 18.0, upper.frame.bottom + SERIF);
     let bottom = Point::new(top.x, lower.frame.top - SERIF);
-    if !floor.is_wide() || bottom.y - top.y < floor.small {
+    if !floor.is_wide() || bottom.y - top.y + SERIF * 2.0 < floor.small {
         return;
     }
     let Some(mut wording) = delays.next() else { return };
@@ -138,7 +148,7 @@ fn walls(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
     let wall = |from: Point, to: Point| Mark::line(from, to).stroke(Stroke::dashed(Ink::Text, 2.5));
     for (upper, lower) in floor.sites.iter().zip(floor.sites.iter().skip(1)) {
         if upper.nodes.iter().all(|one| lower.nodes.iter().all(|other| side(one) != side(other))) {
-            let y = upper.frame.bottom.midpoint(lower.frame.top - floor.above);
+            let y = floor.wall_between(upper, lower);
             let name = canvas.text(
                 Point::new(upper.frame.right, y),
                 view.word("partition"),

@@ -1,173 +1,152 @@
-//! The clients at the edge of the picture: those of the current request, and one for every other datacenter.
+//! The clients at the edge of the picture. Each has its name, the card of its last request, that request's tally, and an arrow to
+//! or from the node that it asked. Where room is short, the tally goes first, and then the card gets terser.
 
-use super::floor::{Floor, Frame, Site};
-use super::request;
-use crate::View;
+use super::floor::Floor;
+use super::routes;
+use super::stands::{GAP, Stand, name_lettering, sign_width};
+use super::tally::{Setting, Ticks};
 use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Point};
-use crate::draw::parts::left;
+use crate::draw::mark::{Anchor, Ink, Point, Thing};
+use crate::facts::answer::Failure;
 use crate::narration::label;
+use crate::story::detail::Detail;
+use crate::views::ring::cards::{self, Client, Form, Line};
 use crate::views::ring::clients;
-use ringside_core::NodeId;
-use ringside_sim::{Act, Op, What};
+use crate::views::ring::staging::Staging;
+use crate::{Size, View};
+use ringside_core::node::outbox::Refusal;
+use ringside_sim::Op;
 
-/// A client in the picture, and its request if that request is shown.
-pub(super) struct Client<'a> {
-    pub(super) name: &'a str,
-    /// Its name in the author's words.
-    label: String,
-    /// Whether the client's name is drawn. If the scenario has requests of its own, a placeholder client gets only its buttons.
-    is_named: bool,
-    op: Option<&'a Op>,
-    /// The nodes of the client's datacenter.
-    pub(super) nodes: Vec<NodeId>,
-    pub(super) place: Place,
-    /// The x coordinate at which the longest client name ends, so that the buttons of all clients line up.
-    after_names: f64,
-    /// Whether this entry has the buttons: a client that is drawn twice has them only at its first entry.
-    pub(super) first: bool,
+/// The width of the arrow of a request that the picture follows, and of an earlier one that failed.
+const BOLD: f64 = 2.0;
+const THIN: f64 = 1.1;
+
+/// What a client's body holds.
+struct Body {
+    form: Form,
+    /// The tally's setting, and its top left corner.
+    tally: Option<(Setting, Point)>,
 }
 
-/// The room of a client.
-#[derive(Clone, Copy)]
-pub(super) struct Place {
-    /// The left end of the row with its name.
-    pub(super) at: Point,
-    /// The width of that row.
-    pub(super) width: f64,
-    /// The height that is available from there down.
-    pub(super) height: f64,
-}
-
-impl Place {
-    /// The place of one of the `count` clients of a datacenter: beside it or, on a narrow picture, above it.
-    fn new(floor: &Floor<'_>, site: &Site<'_>, index: f64, count: f64) -> Self {
-        if floor.is_wide() {
-            let height = site.frame.height() / count;
-            let at = Point::new(8.0, site.frame.top + height * index + floor.small * 0.95);
-            return Self { at, width: floor.edge - at.x, height };
+/// `followed` are the requests whose lines are drawn.
+pub(super) fn draw<'a>(
+    view: &View<'a>,
+    floor: &Floor<'a>,
+    staging: &Staging<'a>,
+    followed: &[Staging<'a>],
+    canvas: &mut Canvas,
+) {
+    for stand in floor.stands.iter().filter(|stand| stand.member.is_named()) {
+        draw_name(floor, stand, canvas);
+        let Some(op) = stand.member.op else { continue };
+        let client = clients::client(view, op);
+        let ticks = Ticks::of(view, floor, op).filter(|_| !staging.hidden.has(Detail::Tally));
+        let Some(body) = Body::of(view, floor, op, &client, ticks.as_ref(), stand.body) else { continue };
+        let card = Rect::from_corner(stand.body.corner(), cards::card_size(floor.small, &body.form.now));
+        let is_followed = followed.iter().filter_map(|it| it.request).any(|it| it.request == op.request);
+        let ink = if client.is_alarm { Ink::Alarm } else { Ink::Text };
+        // The arrow of an earlier success would only cross the lines that matter now.
+        let has_arrow = is_followed || client.is_alarm;
+        if let Some(course) = has_arrow.then(|| routes::from_card(floor, card, op.via)).flatten() {
+            let course = if client.is_answered { course.reversed() } else { course };
+            canvas.underlay(routes::arrow(course, ink, if is_followed { BOLD } else { THIN }));
         }
-        let width = (site.frame.width() - floor.buttons()) / count;
-        let at = Point::new(site.frame.left + width * index, site.frame.top - floor.above / 2.0);
-        Self { at, width: width - 4.0, height: floor.above }
-    }
-}
-
-/// Placeholder client names, by datacenter, for datacenters in which no client makes a request.
-const USUAL: [&str; 4] = ["client", "client 2", "client 3", "client 4"];
-
-/// The requests to draw, oldest first: the view's own and the write shown with it, or else the previous one, if by another
-/// client for the key.
-pub(super) fn shown<'a>(view: &View<'a>) -> Vec<&'a Op> {
-    let mut ops = clients::shown(view);
-    if let [own] = ops[..] {
-        let earlier = view.begun().iter().rev().take(View::RECENT).filter(|op| op.start_at < own.start_at);
-        let previous = earlier.filter(|op| !op.is_of_workload()).take(1);
-        ops.extend(previous.filter(|op| op.key == own.key && op.client != own.client));
-    }
-    ops.reverse();
-    ops
-}
-
-/// The clients of the requests that are [`shown`], and one for each other datacenter.
-pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>) -> Vec<Client<'a>> {
-    let ops = shown(view);
-    let has_requests =
-        view.recording.scenario().steps.iter().any(|step| matches!(step.act, Act::Operation(_)));
-    let mut all: Vec<Client<'a>> = Vec::new();
-    for (number, site) in floor.sites.iter().enumerate() {
-        let mut theirs: Vec<Option<&Op>> =
-            ops.iter().copied().filter(|op| site.nodes.contains(&op.via)).map(Some).collect();
-        if theirs.is_empty() && (site.name.is_some() || ops.is_empty()) {
-            theirs.push(None);
-        }
-        let count = theirs.len().max(1) as f64;
-        for (at, op) in theirs.into_iter().enumerate() {
-            let known = op.map_or_else(|| idle_client(view, site), |op| Some(&op.client));
-            let name = known.unwrap_or(USUAL[number.min(USUAL.len() - 1)]);
-            let label = match (known, number.min(USUAL.len() - 1)) {
-                (None, number @ 1..) => view.say_number("client {n}", number + 1),
-                _ => label::client(view, name),
-            };
-            let first = !all.iter().any(|other| other.name == name && other.nodes == site.nodes);
-            all.push(Client {
-                name,
-                label,
-                is_named: known.is_some() || !has_requests,
-                op,
-                nodes: site.nodes.clone(),
-                place: Place::new(floor, site, at as f64, count),
-                after_names: 0.0,
-                first,
-            });
+        cards::draw_card(floor.small, card, &body.form.now, ink, canvas);
+        canvas.mask(card);
+        canvas.area(Thing::Request(op.request), card.midline(), card.size.height / 2.0);
+        canvas.pin(Pinned::Request(op.request), card);
+        if let Some((ticks, (setting, corner))) = ticks.zip(body.tally) {
+            ticks.draw(setting, corner, canvas);
         }
     }
-    // Align the buttons of all clients in one column.
-    let widest = all
-        .iter()
-        .filter(|client| client.is_named)
-        .map(|client| name(floor).width(&client.label))
-        .fold(0.0, f64::max);
-    for client in &mut all {
-        client.after_names = client.place.at.x + widest.min(client.place.width - floor.buttons());
-    }
-    all
 }
 
-/// The client of a datacenter without a current request: the last that made a request there, or else the first that will.
-fn idle_client<'a>(view: &View<'a>, site: &Site<'a>) -> Option<&'a str> {
-    let theirs = |act: &'a Act| {
-        let Act::Operation(operation) = act else { return None };
-        site.nodes.contains(&operation.via).then_some(operation.client.as_str())
-    };
-    let asked = view.trace().acts().take_while(|(position, _)| *position <= view.position);
-    let asked = asked.filter_map(|(_, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
-        theirs(act)
-    });
-    let will = view.recording.scenario().steps.iter().find_map(|step| theirs(&step.act));
-    asked.last().or(will)
+fn draw_name(floor: &Floor<'_>, stand: &Stand<'_>, canvas: &mut Canvas) {
+    let side = floor.small + 2.0;
+    let start = Point::new(stand.name.left(), stand.name.centre.y);
+    canvas.draw_all(cards::person(Rect::square(start.moved(side / 2.0, 0.0), side), Ink::Text));
+    let lettering = name_lettering(floor.small).anchor(Anchor::Start);
+    let indent = sign_width(floor.small);
+    let name = Label::new(&stand.member.label, lettering, Ink::Text).down_to(10.0);
+    let rect = canvas.label(&name, start.moved(indent, 0.0), stand.name.size.width - indent);
+    canvas.pin(Pinned::Client(stand.member.name.to_owned()), rect);
 }
 
-/// Draws the clients.
-pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
-    for client in all(view, floor).into_iter().filter(|client| client.is_named) {
-        let place = client.place;
-        let room = if floor.is_wide() { place.width - floor.buttons() } else { place.width };
-        let name = canvas.label(&Label::new(&client.label, name(floor), Ink::Text), place.at, room);
-        canvas.pin(Pinned::Client(client.name.to_owned()), name);
-        let Some(op) = client.op else { continue };
-        let last_text = if floor.is_wide() {
-            request::below_name(view, floor, op, place, canvas)
-        } else {
-            let rest = Place {
-                at: place.at.moved(name.size.width + 6.0, 0.0),
-                width: room - name.size.width - 8.0,
-                ..place
-            };
-            request::after_name(view, floor, op, rest, canvas)
+impl Body {
+    /// The fullest card that leaves room for the tally and its level, or else the fullest that fits at all.
+    fn of(
+        view: &View<'_>,
+        floor: &Floor<'_>,
+        op: &Op,
+        client: &Client,
+        ticks: Option<&Ticks>,
+        room: Rect,
+    ) -> Option<Self> {
+        let fits = |form: &&Form| {
+            let size = form.size(floor.small);
+            size.width <= room.size.width && size.height <= room.size.height
         };
-        canvas.pin(Pinned::Request(op.request), last_text.unwrap_or(name));
+        let with_tally = |form: &Form| {
+            let tally = ticks.and_then(|ticks| place_tally(floor, ticks, form.size(floor.small), room));
+            Self { form: form.clone(), tally }
+        };
+        let forms = with_refusal(view, op, &client.forms);
+        // The tally names a request's own level, so the card need not.
+        let own_level = label::own_level(view, op).map(Line::Remark);
+        let without_level: Vec<Form> = forms.iter().map(|form| form.without(own_level.as_ref())).collect();
+        let has_request = |form: &&Form| matches!(form.last.first(), Some(Line::Request(_)));
+        let mut full = without_level.iter().filter(has_request).filter(fits).map(with_tally);
+        full.find(|body| body.tally.is_some_and(|(setting, _)| setting.has_level()))
+            .or_else(|| forms.iter().find(fits).map(with_tally))
     }
 }
 
-/// The places of a client's buttons: after its name or, on a narrow picture, at the right end of its row.
-pub(super) fn buttons(floor: &Floor<'_>, client: &Client<'_>) -> [Frame; 2] {
-    /// The space between the buttons.
-    const GAP: f64 = 3.0;
-    let Place { at, width, .. } = client.place;
-    let half = floor.button / 2.0;
-    let each = floor.buttons() / 2.0 - GAP;
-    let first = if floor.is_wide() { client.after_names + 5.0 } else { at.x + width + 6.0 };
-    [first, first + each + GAP].map(|left| Frame {
-        left,
-        top: at.y - half,
-        right: left + each,
-        bottom: at.y + half,
-    })
+/// A tally stands below its card or, in a band above a datacenter, beside it.
+fn place_tally(floor: &Floor<'_>, ticks: &Ticks, card: Size, room: Rect) -> Option<(Setting, Point)> {
+    if floor.is_wide() {
+        let setting = ticks.within(Size::new(room.size.width + GAP, room.size.height - card.height - GAP))?;
+        return Some((setting, room.corner().moved(0.0, card.height + GAP)));
+    }
+    let indent = card.width + GAP * 2.0;
+    let setting = ticks.within(Size::new(room.size.width - indent, room.size.height))?;
+    Some((setting, room.corner().moved(indent, ((card.height - setting.size.height) / 2.0).max(0.0))))
 }
 
-const fn name(floor: &Floor<'_>) -> Lettering {
-    left(floor.small + 1.0).bold()
+/// The forms of a card, after those that also say why the request was refused. A still has no caption to say it.
+fn with_refusal(view: &View<'_>, op: &Op, forms: &[Form]) -> Vec<Form> {
+    let Some(why) = refusal(view, op).filter(|why| !why.is_empty()) else { return forms.to_vec() };
+    let has_ended = op.end_by(view.position).is_some();
+    let explained = |form: &Form| {
+        let last = [form.last.clone(), vec![Line::Remark(why.clone())]].concat();
+        Form { now: if has_ended { last.clone() } else { form.now.clone() }, last }
+    };
+    let with_request = forms.iter().filter(|form| matches!(form.last.first(), Some(Line::Request(_))));
+    with_request.map(explained).chain(forms.iter().cloned()).collect()
+}
+
+/// Why a request fails without asking any replica; `None` if it does not.
+fn refusal(view: &View<'_>, op: &Op) -> Option<String> {
+    op.end.as_ref()?;
+    match Failure::of(view.trace(), op)? {
+        Failure::Refused(Refusal::TooFewThere { centre, have, need }) => {
+            let datacenter = &view.setup().centres.get(centre as usize)?.name;
+            Some(
+                view.say(
+                    "{have} of {need} in {datacenter}",
+                    &[&have.to_string(), &need.to_string(), datacenter],
+                ),
+            )
+        }
+        Failure::Refused(Refusal::TooFewNodes { have, need }) => {
+            Some(view.say("{have} of {need} available", &[&have.to_string(), &need.to_string()]))
+        }
+        Failure::Refused(_) => Some(view.word("refused")),
+        Failure::NodeDown => Some(view.say("{node} is down", &[view.label(op.via)])),
+        Failure::Unanswered
+        | Failure::NobodyReplied
+        | Failure::TooFew { .. }
+        | Failure::NotRepaired { .. } => None,
+    }
 }

@@ -1,182 +1,128 @@
-//! The messages in flight between the nodes of the Datacenters view.
+//! The messages in flight. Those of the followed requests travel along their lines, and the others are small dots.
 
-use super::floor::{Floor, Site};
-use super::{clients, request};
+use super::floor::Floor;
+use super::lines::{self, Line};
+use super::routes;
 use crate::View;
 use crate::draw::canvas::Canvas;
-use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
-use crate::draw::mark::{Ink, Mark, Point, Stroke, Thing, arrowhead, cross};
-use crate::facts::probe::is_probe;
-use crate::narration::{shorten, text};
-use crate::views::ring::messages::{self, Course, Stand};
-use ringside_core::{Message, NodeId, Value};
-use ringside_sim::trace::OpKind;
-use ringside_sim::{MessageId, MessageRecord, Op};
+use crate::draw::mark::{Ink, Mark, Point, Stroke, Thing, cross};
+use crate::draw::placer::Weight;
+use crate::facts::delivery::carried;
+use crate::facts::transit::is_speck;
+use crate::facts::writes::newest;
+use crate::views::ring::chips::Chips;
+use crate::views::ring::lines::is_blocked;
+use crate::views::ring::messages::{self, Stand};
+use crate::views::ring::staging::Staging;
+use ringside_core::{Kind, Message};
+use ringside_sim::MessageId;
 
-/// The opacity of a dot that lies over a text.
-const OVER_TEXT: f64 = 0.2;
+/// The radius of the dot of a message on a bold line, and of any other.
+const LARGE_DOT: f64 = 4.5;
+const SMALL_DOT: f64 = 3.0;
+/// The widest chip of a message, as a multiple of its font size.
+const WIDEST_CHIP: f64 = 9.0;
+/// How far along its course a held message waits.
+const HELD: f64 = 0.2;
 
-/// A message between two nodes that are drawn.
-struct Flight<'a> {
-    course: Course,
-    /// Whether the wall of a partition stops it half way.
-    is_blocked: bool,
-    /// Whether it matters to a request that is shown.
-    is_strong: bool,
-    /// The value of a put that it takes to another datacenter.
-    value: Option<&'a Value>,
-}
-
-/// The requests whose messages stand out.
-fn requests<'a>(view: &View<'a>) -> Vec<&'a Op> {
-    let mut requests = clients::shown(view);
-    requests.extend(view.op());
-    requests.retain(|op| view.key() == Some(&op.key));
-    requests
-}
-
-/// Draws the messages that stand out, and as dots those of the others that `has_dot` accepts.
-pub(in crate::views::datacenters) fn draw(
-    view: &View<'_>,
-    floor: &Floor<'_>,
-    has_dot: &dyn Fn(&MessageRecord, Stand) -> bool,
+pub(in crate::views::datacenters) fn draw<'a>(
+    view: &View<'a>,
+    floor: &Floor<'a>,
+    staging: &Staging<'a>,
     canvas: &mut Canvas,
 ) {
-    let requests = requests(view);
-    let mut carried = Vec::new();
+    let mut visible = messages::visible(view);
+    visible.retain(|(id, _)| !staging.hidden.hides(view.trace(), view.trace().message(*id)));
+    if visible.is_empty() {
+        return;
+    }
+    let lines = lines::all(view, floor, &lines::followed(view, floor, staging));
     let mut dots = Vec::new();
-    for (id, stand) in messages::visible(view) {
-        let Some(flight) = Flight::new(view, floor, &requests, id) else { continue };
-        if !flight.is_strong && !has_dot(view.trace().message(id), stand) {
-            continue;
-        }
-        let at = match stand {
-            Stand::Absent => continue,
-            Stand::Held => flight.course.at(0.1),
-            Stand::Moving(part) | Stand::Lost(part, _) => flight.course.at(part),
-        };
-        canvas.underlay(flight.line(stand));
-        canvas.spot(Thing::Message(id), at, 12.0);
-        dots.extend(flight.dot(stand, at, canvas));
-        if flight.is_on_its_way(stand) {
-            carried.extend(flight.value.map(|value| (at, value)));
+    for (id, stand) in visible {
+        let message = view.trace().message(id);
+        if let Some(line) = lines.iter().find(|line| line.id == id) {
+            dots.extend(on_its_line(view, floor, line, stand, canvas));
+        } else if (stand == Stand::Held || !staging.is_stray(view, id))
+            && (staging.has_specks || !is_speck(message, stand))
+        {
+            dots.extend(without_a_line(view, floor, id, stand, canvas));
         }
     }
-    // A chip may cover a dot, so its place is chosen before the dots take theirs.
-    let chips: Vec<Mark> =
-        carried.into_iter().flat_map(|(at, value)| chip(view, floor, at, value, canvas)).collect();
-    canvas.draw_all(dots.into_iter().chain(chips));
+    // The dots come last, so that they take no room from the chips.
+    canvas.underlay(dots);
 }
 
-/// The lines of the messages that stand out at this position.
-pub(super) fn routes(view: &View<'_>, floor: &Floor<'_>) -> Vec<Mark> {
-    let requests = requests(view);
-    // A lost message keeps its line while it fades. The still layer must not depend on the time between two events.
-    let at_event = View { now: view.trace().time_of(view.position), ..*view };
-    let flights = messages::under_way(&at_event)
-        .into_iter()
-        .filter_map(|(id, _)| Flight::new(view, floor, &requests, id));
-    flights.filter(|flight| flight.is_strong).map(|flight| flight.course.mark()).collect()
-}
-
-impl<'a> Flight<'a> {
-    fn new(view: &View<'_>, floor: &Floor<'_>, requests: &[&'a Op], id: MessageId) -> Option<Self> {
-        let MessageRecord { envelope, fate, .. } = view.trace().message(id);
-        let whole = course(floor, envelope.from, envelope.to)?;
-        let op = requests.iter().copied().find(|op| envelope.message.request() == Some(op.request));
-        let is_write = matches!(envelope.message, Message::Write { .. });
-        // Every copy of a write matters, but of the other messages only those that can count.
-        let can_count =
-            |op| [envelope.from, envelope.to].iter().all(|node| request::can_count(view, op, *node));
-        let is_blocked =
-            !view.snapshot.passes(envelope.from, envelope.to) && fate.is_some_and(|fate| fate.lost.is_some());
-        let value = match op.map(|op| &op.kind) {
-            Some(OpKind::Put(value)) if is_write && floor.site(envelope.from) != floor.site(envelope.to) => {
-                Some(value)
-            }
-            Some(_) | None => None,
-        };
-        Some(Self {
-            course: whole.until(if is_blocked { 0.5 } else { 1.0 }),
-            is_blocked,
-            is_strong: op.is_some_and(|op| is_write || can_count(op))
-                && !is_probe(view.trace(), view.trace().message(id)),
-            value,
-        })
-    }
-
-    const fn is_on_its_way(&self, stand: Stand) -> bool {
-        !self.is_blocked && matches!(stand, Stand::Moving(_))
-    }
-
-    /// Its line and arrowhead, if it stands out.
-    fn line(&self, stand: Stand) -> Vec<Mark> {
-        if !self.is_strong {
-            return Vec::new();
-        }
-        let stroke = if stand == Stand::Held {
-            Stroke::dashed(Ink::Muted, 1.2)
-        } else {
-            Stroke::solid(Ink::Text, 1.4)
-        };
-        let head = self
-            .is_on_its_way(stand)
-            .then(|| arrowhead(self.course.at(0.95), self.course.to, 8.0, Ink::Text));
-        [self.course.mark().stroke(stroke)].into_iter().chain(head).collect()
-    }
-
-    /// Its dot, or a cross where it is lost.
-    fn dot(&self, stand: Stand, at: Point, canvas: &mut Canvas) -> Vec<Mark> {
-        let ink = if self.is_strong { Ink::Text } else { Ink::Muted };
-        let radius = if self.is_strong { 5.5 } else { 3.5 };
-        if let Stand::Lost(_, left) = stand {
-            return cross(at, radius, ink, 0.25 + left * 0.75).to_vec();
-        }
-        let opacity = if canvas.hides_a_text(Rect::square(at, radius * 2.0)) { OVER_TEXT } else { 1.0 };
-        vec![Mark::circle(at, radius).fill(ink).faded(opacity)]
-    }
-}
-
-/// The chip of a value, if it lies between two datacenters and covers nothing but lines. It takes its space.
-fn chip(view: &View<'_>, floor: &Floor<'_>, at: Point, value: &Value, canvas: &mut Canvas) -> Vec<Mark> {
-    let words = text::visible(&shorten::value(view.trace(), value.as_str(), text::LONGEST));
-    let chip = Chip::new(&words, floor.small - 0.5);
-    let rect = Rect::new(at, chip.size);
-    let is_between = |pair: &[Site<'_>]| {
-        pair[0].frame.bottom < rect.top()
-            && rect.bottom() < pair[1].frame.top - floor.above
-            && pair[0].frame.left < rect.left()
-            && rect.right() < pair[0].frame.right
+/// Draws the line of a message, solid as far as it has come, and its chip. Returns its dot if the chip has no room.
+fn on_its_line(
+    view: &View<'_>,
+    floor: &Floor<'_>,
+    line: &Line<'_>,
+    stand: Stand,
+    canvas: &mut Canvas,
+) -> Option<Mark> {
+    let flown = match stand {
+        // The still layer has the cross of a lost message.
+        Stand::Absent | Stand::Lost(..) => return None,
+        Stand::Held => HELD,
+        Stand::Moving(part) => part,
     };
-    if !floor.sites.windows(2).any(is_between) || canvas.hides_a_text(rect.grown(2.0)) {
+    let [shaft, head] = routes::arrow(line.course, Ink::Muted, 1.0);
+    canvas.underlay([line.toned(shaft.stroke(Stroke::dashed(Ink::Muted, 1.0)))]);
+    canvas.underlay((!line.is_blocked).then(|| line.toned(head)));
+    canvas.underlay([line.toned(line.course.until(flown).mark().line_of(line.ink(), line.width()))]);
+    let at = line.course.at(flown);
+    canvas.spot(Thing::Message(line.id), at, 12.0);
+    if draw_chip(view, floor, &line.message.envelope.message, at, canvas) {
+        return None;
+    }
+    let radius = if line.is_pale { SMALL_DOT } else { LARGE_DOT };
+    (!canvas.hides_a_text(Rect::square(at, radius * 2.0))).then(|| Mark::circle(at, radius).fill(line.ink()))
+}
+
+/// Draws the versions of the view's key that a message carries, if their chip covers no text. Returns whether it did.
+fn draw_chip(view: &View<'_>, floor: &Floor<'_>, message: &Message, at: Point, canvas: &mut Canvas) -> bool {
+    let Some((key, versions)) = view.key().and_then(|key| Some((key, carried(message, key)?))) else {
+        return false;
+    };
+    let size = floor.small - 1.0;
+    let chips = Chips::of(view, versions, &newest(view.snapshot, key));
+    let chips = Chips { is_hint: message.kind() == Kind::Hint, ..chips };
+    let row = chips.row(view, size, size * WIDEST_CHIP);
+    let rect = Rect::new(at, crate::Size::new(row.width, row.height));
+    let is_free = canvas.placer().heaviest(rect) < Some(Weight::Text)
+        && floor.obstacles.discs.iter().all(|disc| rect.distance(disc.centre) > disc.radius);
+    if is_free {
+        canvas.draw_all(row.at(at));
+    }
+    is_free
+}
+
+/// The dot of a message that is not the latest of a followed request on its link, or a cross where it is lost.
+fn without_a_line(
+    view: &View<'_>,
+    floor: &Floor<'_>,
+    id: MessageId,
+    stand: Stand,
+    canvas: &mut Canvas,
+) -> Vec<Mark> {
+    let message = view.trace().message(id);
+    let Some(whole) = routes::direct(floor, message.envelope.from, message.envelope.to) else {
+        return Vec::new();
+    };
+    let course = if is_blocked(view, message) { lines::until_wall(floor, message, whole) } else { whole };
+    let at = match stand {
+        Stand::Absent => return Vec::new(),
+        Stand::Held => course.at(HELD),
+        Stand::Moving(part) | Stand::Lost(part, _) => course.at(part),
+    };
+    canvas.spot(Thing::Message(id), at, 12.0);
+    // A dot passes behind what is written, where it would read as a sign.
+    if canvas.hides_a_text(Rect::square(at, SMALL_DOT * 2.0)) {
         return Vec::new();
     }
-    let marks = chip.marks(at, Finish::Filled);
-    marks.iter().for_each(|mark| canvas.placer().take_mark(mark));
-    marks
-}
-
-/// The curve of a message between two nodes. It bends around the discs between them.
-fn course(floor: &Floor<'_>, from: NodeId, to: NodeId) -> Option<Course> {
-    let away = |node: NodeId| floor.site(node).map_or(-1.0, |site| site.away);
-    let is_local = floor.site(from) == floor.site(to);
-    // Between datacenters a line takes the shortest way, past a chip if necessary. Within one it uses the side without chips.
-    let rim = |node: NodeId, other: NodeId| {
-        let at = floor.node(node)?;
-        let side = if is_local { -away(node) } else { (floor.node(other)?.y - at.y).signum() };
-        let chip = if side == away(node) { floor.chip_height() } else { 0.0 };
-        Some(at.moved(0.0, side * (floor.disc + 2.0 + chip)))
-    };
-    let start = rim(from, to)?;
-    let end = rim(to, from)?;
-    // Offset one direction, so that the curves of a message and its reply do not coincide.
-    let back = if from < to { 0.0 } else { 6.0 };
-    let control = if is_local {
-        let bend = (start.distance(end) * 0.16).min(floor.disc * 1.6) + back;
-        start.towards(end, 0.5).moved(0.0, -away(from) * bend)
-    } else {
-        Point::new(end.x + back, start.y.midpoint(end.y))
-    };
-    Some(Course { from: start, control, to: end })
+    match stand {
+        Stand::Lost(_, left) => cross(at, SMALL_DOT, Ink::Muted, 0.25 + left * 0.75).to_vec(),
+        Stand::Absent | Stand::Held | Stand::Moving(_) => vec![Mark::circle(at, SMALL_DOT).fill(Ink::Muted)],
+    }
 }

@@ -1,10 +1,14 @@
 //! The layout of the Datacenters view: the places of datacenters, racks, nodes and clients.
 
-use crate::draw::geometry::Rect;
+use super::cast;
+use super::stands::{self, Stand};
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Lettering, Point};
+use crate::draw::parts::SMALLEST_TEXT;
+use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
-use ringside_sim::Setup;
+use ringside_sim::{NodeState, Setup};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A box, by its edges, in pixels.
@@ -31,7 +35,7 @@ pub struct Site<'a> {
     pub frame: Frame,
     /// Its racks, by name; nodes without one are the last.
     pub racks: Vec<Rack<'a>>,
-    /// The side of its disc on which a chip lies: -1 is above, 1 is below. This keeps the gap between two datacenters free for messages.
+    /// The side of its disc on which a chip lies: -1 is above, 1 is below. It is below, since the lines run above the discs.
     pub away: f64,
 }
 
@@ -66,6 +70,22 @@ pub struct Floor<'a> {
     /// The datacenters, from the top down.
     pub sites: Vec<Site<'a>>,
     places: BTreeMap<NodeId, Point>,
+    /// The clients that have room, and how many that have made a request have none.
+    pub(super) stands: Vec<Stand<'a>>,
+    pub(super) omitted_clients: usize,
+    /// Whether the names stand below the discs, because they do not fit inside or would be shortened there.
+    pub(super) has_names_below: bool,
+    /// How many lines of notes fit below a node's chip.
+    pub(super) lines: usize,
+    pub(super) obstacles: Obstacles,
+}
+
+/// What lines bend around. It does not depend on the moment, so that no line moves.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Obstacles {
+    pub(super) discs: Vec<Circle>,
+    /// The room below each disc, the names of datacenters, and the clients.
+    pub(super) texts: Vec<Rect>,
 }
 
 /// The cells in which a rack has its discs.
@@ -80,11 +100,19 @@ pub(crate) const MOST: usize = 50;
 /// The smallest radius at which a disc has a chip with its value.
 pub(super) const CHIPPED: f64 = 9.0;
 /// The picture's margin.
-const MARGIN: f64 = 8.0;
+pub(super) const MARGIN: f64 = 8.0;
+/// The space between a datacenter's edge and its racks.
+const PADDING: f64 = 5.0;
 /// The smallest picture width at which clients are drawn beside the datacenters rather than above them.
 const WIDE: f64 = 480.0;
-/// The smallest height per datacenter at which clients drawn above the datacenters get buttons.
-const ROOMY: f64 = 110.0;
+/// A lower datacenter has its name beside its nodes rather than above them.
+const HEADED: f64 = 72.0;
+/// The narrowest cell with which a rack keeps all its nodes in one row, where lines are easiest to follow.
+const NARROWEST_IN_A_ROW: f64 = 40.0;
+/// The least and the most room for arcs above a row of discs, within its cell.
+const SKY: std::ops::Range<f64> = 5.0..44.0;
+/// The most lines of notes below a node.
+const MOST_LINES: usize = 2;
 
 impl Frame {
     /// Its width.
@@ -108,40 +136,40 @@ impl Frame {
     }
 }
 
+impl Site<'_> {
+    /// Whether all its members are down.
+    pub(super) fn is_down(&self, view: &View<'_>) -> bool {
+        let mut members = self.nodes.iter().filter(|node| view.state(**node) != NodeState::Left).peekable();
+        members.peek().is_some() && members.all(|node| !view.is_up(*node))
+    }
+
+    /// Whether its name has a row above its nodes.
+    pub(super) fn is_headed(&self) -> bool {
+        self.name.is_some() && self.frame.height() >= HEADED
+    }
+}
+
 impl Rack<'_> {
-    /// Whether the rack has a header row for its name. A low rack has room only for its nodes.
-    pub(super) fn headed(&self, small: f64) -> bool {
-        self.name.is_some() && self.frame.height() > small * 6.0
+    /// The height of the row below its nodes, which has its name and its button; 0 in a rack that is too low for one.
+    pub(super) fn foot(&self, small: f64) -> f64 {
+        let has_text = self.name.is_some() || self.drawn.len() < self.nodes.len();
+        if has_text && self.frame.height() > small * 7.0 { small * 1.6 } else { 0.0 }
     }
 
-    /// The height of the row above its nodes.
-    fn head(&self, small: f64) -> f64 {
-        match self.nodes.len() {
-            _ if !self.headed(small) => 4.0,
-            0..=1 => small * 1.6,
-            // The header of a rack with several nodes also holds a button.
-            _ => small * 2.0,
-        }
-    }
-
-    /// The cells of its discs. Their number of columns gives the largest cells of the shape that a chip needs.
+    /// The cells of its discs: one row if that is not cramped, or else the columns that give the largest cells.
     fn grid(&self, small: f64) -> Grid {
-        /// A cell is about a third wider than it is high: beside its disc there is a chip.
-        const SHAPE: f64 = 1.3;
-        let height = self.frame.height() - self.head(small) - 4.0;
+        /// A cell should be higher than it is wide: below its disc there are a chip and a note.
+        const SHAPE: f64 = 0.7;
+        let height = self.frame.height() - self.foot(small);
         let cell = |columns: usize| {
             let rows = self.drawn.len().div_ceil(columns).max(1);
             Size::new(self.frame.width() / columns as f64, height / rows as f64)
         };
         let side = |columns: &usize| (cell(*columns).width / SHAPE).min(cell(*columns).height);
-        let best =
-            (1..=self.drawn.len()).max_by(|one, two| side(one).total_cmp(&side(two)).then(two.cmp(one)));
-        let columns = best.unwrap_or(1);
-        Grid {
-            corner: Point::new(self.frame.left, self.frame.top + self.head(small)),
-            columns,
-            cell: cell(columns),
-        }
+        let count = self.drawn.len().max(1);
+        let best = || (1..=count).max_by(|one, two| side(one).total_cmp(&side(two)).then(two.cmp(one)));
+        let columns = if cell(count).width >= NARROWEST_IN_A_ROW { count } else { best().unwrap_or(1) };
+        Grid { corner: Point::new(self.frame.left, self.frame.top), columns, cell: cell(columns) }
     }
 }
 
@@ -149,67 +177,185 @@ impl<'a> Floor<'a> {
     /// The geometry for a view. It needs at least 280 × 180 pixels.
     #[must_use]
     pub fn new(view: &View<'a>, size: Size) -> Self {
-        let setup = view.setup();
-        let wide = size.width >= WIDE;
-        let edge = if wide { (size.width * 0.26).clamp(130.0, 210.0) } else { 0.0 };
+        let is_wide = size.width >= WIDE;
         let small = (size.width * 0.006 + 9.0).clamp(11.0, 14.0);
-        let mut sites = datacenters(setup);
-        let count = sites.len() as f64;
-        // A narrow picture has taller buttons, for touch. On a low one, clients have no buttons.
-        let button = if wide { small * 1.65 } else { 24.0 };
-        let above = match (wide, size.height / count >= ROOMY) {
-            (true, _) => 0.0,
-            (false, true) => button + 4.0,
-            (false, false) => small * 1.8,
+        let sites = datacenters(view.setup());
+        let members = cast::members(view, &sites);
+        // A narrow picture has taller buttons, for touch.
+        let button = if is_wide { small * 1.65 } else { 24.0 };
+        let per_site = (size.height - MARGIN) / sites.len() as f64 - MARGIN;
+        let mut floor = Self {
+            size,
+            edge: if is_wide { (size.width * 0.3).clamp(150.0, 240.0) } else { 0.0 },
+            above: if is_wide { 0.0 } else { stands::band(&members, per_site, button, small) },
+            button,
+            disc: 0.0,
+            small,
+            sites,
+            places: BTreeMap::new(),
+            stands: Vec::new(),
+            omitted_clients: 0,
+            has_names_below: false,
+            lines: 0,
+            obstacles: Obstacles::default(),
         };
-        // The gaps between datacenters leave room for messages; they shrink when height is scarce.
-        let between = size.height
-            * match (count < 3.0, wide) {
-                (true, _) if !setup.zones.is_empty() => 0.14,
-                (false, false) => 0.1,
-                _ => 0.2,
-            };
-        let gap = if count > 1.0 { (between / (count - 1.0)).clamp(14.0, 90.0) } else { 0.0 };
-        let tall = (size.height - MARGIN * 2.0 - gap * (count - 1.0)) / count - above;
-        let matter = if setup.names.len() > MOST { matter(view) } else { setup.nodes().collect() };
-        let heading = Lettering::plain(small + 1.0).bold();
-        let name_width = setup.centres.iter().map(|centre| heading.width(&centre.name)).fold(0.0, f64::max);
-        let mut discs = f64::INFINITY;
-        for (at, site) in (0_u32..).zip(&mut sites) {
-            let top = MARGIN + f64::from(at) * (tall + gap + above) + above;
-            site.frame = Frame { left: MARGIN + edge, top, right: size.width - MARGIN, bottom: top + tall };
-            site.away = if at > 0 && f64::from(at + 1) >= count { 1.0 } else { -1.0 };
-            discs = discs.min(place_racks(site, small, name_width, &matter));
-        }
-        // A shortened name needs a larger disc than a letter.
-        let labels = view.recording.labels();
-        let least = if labels.longest_label() < labels.longest_name() {
-            labels.longest_label() as f64 * 3.8
-        } else {
-            0.0
-        };
-        let disc = discs.clamp(4.0, (size.width * 0.027).max(least).clamp(12.0, 26.0));
-        let mut floor = Self { size, edge, above, button, disc, small, sites, places: BTreeMap::new() };
-        let racks = floor.sites.iter().flat_map(|site| site.racks.iter().map(move |rack| (site, rack)));
-        floor.places = racks.flat_map(|(site, rack)| floor.centres(site, rack)).collect();
+        floor.place_sites(view);
+        floor.size_discs(view);
+        floor.places = floor.racks().flat_map(|rack| floor.centres(rack)).collect();
+        (floor.stands, floor.omitted_clients) = stands::place(view, &floor, members);
+        floor.obstacles = floor.find_obstacles();
         floor
     }
 
+    /// Stacks the datacenters, and places their racks.
+    fn place_sites(&mut self, view: &View<'_>) {
+        /// More would only be empty.
+        const TALLEST: f64 = 300.0;
+        let setup = view.setup();
+        let count = self.sites.len() as f64;
+        // A wide picture writes the delay between two datacenters into their gap.
+        let gap = if self.is_wide() {
+            (self.size.height * 0.09 / (count - 1.0).max(1.0)).clamp(14.0, 60.0)
+        } else {
+            10.0
+        };
+        let spare = self.size.height - MARGIN * 2.0 - gap * (count - 1.0);
+        let is_small = setup.names.len() <= 8;
+        let tall = (spare / count - self.above).min(if is_small { TALLEST } else { f64::INFINITY });
+        let first = MARGIN + (spare - (tall + self.above) * count) / 2.0;
+        let matter = if setup.names.len() > MOST { matter(view) } else { setup.nodes().collect() };
+        let heading = Lettering::plain(self.small + 1.0).bold();
+        let name_width = setup.centres.iter().map(|centre| heading.width(&centre.name)).fold(0.0, f64::max);
+        for (at, site) in (0_u32..).zip(&mut self.sites) {
+            let top = first + f64::from(at) * (tall + gap + self.above) + self.above;
+            site.frame =
+                Frame { left: MARGIN + self.edge, top, right: self.size.width - MARGIN, bottom: top + tall };
+            place_racks(site, self.small, name_width, &matter);
+        }
+    }
+
+    /// Chooses the radius of the discs, the place of the names, and the number of notes, so that they fit the smallest cell.
+    fn size_discs(&mut self, view: &View<'_>) {
+        let cells = self.racks().filter(|rack| !rack.drawn.is_empty()).map(|rack| rack.grid(self.small).cell);
+        let cell = cells.fold(self.size, |least, cell| {
+            Size::new(least.width.min(cell.width), least.height.min(cell.height))
+        });
+        let labels = view.recording.labels();
+        // A name needs a larger disc than a letter.
+        let for_name = (labels.longest_label() as f64 * 5.0).min(22.0);
+        let largest = (self.size.width * 0.027).max(for_name).clamp(14.0, 26.0).min(cell.width / 2.0 - 3.0);
+        let radius = |below: f64| {
+            let beside =
+                |notes: f64| (cell.height - SKY.start - self.chip_height() - 5.0 - below - notes) / 2.0;
+            // A note is worth more than a disc beyond the size at which it has letters.
+            let with_note = beside(self.line_height()).min(largest);
+            let with_chip = beside(0.0).min(largest).min(12.0);
+            let with_dot = ((cell.height - below - 12.0) / 2.0).min(largest).min(CHIPPED - 0.5);
+            [with_note, with_chip].into_iter().find(|radius| *radius >= CHIPPED).unwrap_or(with_dot).max(4.0)
+        };
+        let nodes = || self.racks().flat_map(|rack| rack.drawn.iter().copied());
+        let are_inside = nodes().all(|node| node::is_named(view, node, radius(0.0)));
+        let are_shortened = labels.longest_label() < labels.longest_name()
+            // The last part of an IP address is how operators name a node.
+            && !nodes().all(|node| view.label(node).starts_with(['.', ':']));
+        let is_high_enough = radius(self.line_height()) >= CHIPPED;
+        let whole_names_fit = nodes()
+            .all(|node| Lettering::plain(SMALLEST_TEXT).bold().width(view.name(node)) <= cell.width - 8.0);
+        let has_names_below = if are_inside {
+            are_shortened && whole_names_fit && is_high_enough
+        } else {
+            cell.height >= self.line_height() + 22.0 && cell.width >= 24.0
+        };
+        let names = if has_names_below { self.line_height() } else { 0.0 };
+        let disc = radius(names);
+        let chip = if disc >= CHIPPED { self.chip_height() + 5.0 } else { 8.0 };
+        let spare = cell.height - SKY.start - disc * 2.0 - names - chip;
+        self.lines = (((spare + 0.5) / self.line_height()).max(0.0) as usize).min(MOST_LINES);
+        self.has_names_below = has_names_below;
+        self.disc = disc;
+    }
+
+    /// The height of all that is below a disc.
+    fn below(&self) -> f64 {
+        let chip = if self.disc >= CHIPPED { self.chip_height() + 5.0 } else { 8.0 };
+        chip + (self.lines + usize::from(self.has_names_below)) as f64 * self.line_height()
+    }
+
+    /// The room above a disc within its cell.
+    fn above_disc(&self, rack: &Rack<'_>) -> f64 {
+        let spare = rack.grid(self.small).cell.height - self.disc * 2.0 - self.below();
+        if spare > SKY.end { spare.midpoint(SKY.end) } else { spare.max(1.0) }
+    }
+
+    /// The height up to which an arc may rise above a node's disc. From the first row, it may rise beside the datacenter's name.
+    pub(super) fn sky(&self, node: NodeId) -> f64 {
+        let Some(((site, rack), at)) = self.site(node).zip(self.rack(node)).zip(self.node(node)) else {
+            return 0.0;
+        };
+        let own = self.above_disc(rack);
+        let is_in_first_row = at.y - self.disc - own < rack.frame.top + 1.0;
+        (if is_in_first_row { at.y - self.disc - site.frame.top - 4.0 } else { own }).max(SKY.start) - 3.0
+    }
+
     /// The centres of a rack's discs, row by row.
-    fn centres(&self, site: &Site<'_>, rack: &Rack<'_>) -> Vec<(NodeId, Point)> {
+    fn centres(&self, rack: &Rack<'_>) -> Vec<(NodeId, Point)> {
         let Grid { corner, columns, cell } = rack.grid(self.small);
-        let free = cell.height / 2.0 - self.disc;
-        // A disc is offset from the centre of its cell only as far as its chip needs. A disc that is too small for a chip
-        // shifts the other way, to make room for its name.
-        let off =
-            if self.disc < CHIPPED { 3.0 - self.small * 0.65 } else { (self.chip_height() - free).max(0.0) };
-        // If there is room, the disc moves down a little to be level with the arrow below a client's name.
-        let lower = (free - self.chip_height()).clamp(0.0, 2.5);
-        let first =
-            corner.moved(cell.width / 2.0, cell.height / 2.0 - site.away * off.min(free.max(0.0)) + lower);
+        let first = corner.moved(cell.width / 2.0, self.above_disc(rack) + self.disc);
         let centre =
             |at: usize| first.moved(cell.width * (at % columns) as f64, cell.height * (at / columns) as f64);
         rack.drawn.iter().enumerate().map(|(at, node)| (*node, centre(at))).collect()
+    }
+
+    fn find_obstacles(&self) -> Obstacles {
+        /// The usual width of a chip or a note.
+        const NOTE: f64 = 56.0;
+        let discs = self.places().map(|(_, at)| Circle::new(at, self.disc + 2.0)).collect();
+        let below = self.places().map(|(node, at)| {
+            let size = Size::new(self.room(node).min(NOTE), self.below());
+            Rect::new(at.moved(0.0, self.disc + size.height / 2.0), size)
+        });
+        let names = self.sites.iter().filter_map(|site| {
+            let size = Size::new(
+                Lettering::plain(self.small + 1.0).bold().width(site.name?) + 8.0,
+                self.small * 1.7,
+            );
+            Some(Rect::from_corner(Point::new(site.frame.left + 4.0, site.frame.top), size))
+        });
+        let clients = self.stands.iter().filter(|stand| stand.member.is_named()).map(|stand| stand.name);
+        Obstacles { discs, texts: below.chain(names).chain(clients).collect() }
+    }
+
+    fn racks(&self) -> impl Iterator<Item = &Rack<'a>> {
+        self.sites.iter().flat_map(|site| &site.racks)
+    }
+
+    fn rack(&self, node: NodeId) -> Option<&Rack<'a>> {
+        self.racks().find(|rack| rack.drawn.contains(&node))
+    }
+
+    /// The nodes that are drawn, with their centres.
+    pub(super) fn places(&self) -> impl Iterator<Item = (NodeId, Point)> {
+        self.places.iter().map(|(node, at)| (*node, *at))
+    }
+
+    /// A node's name in this picture: the whole one if those of all nodes stand below their discs, and otherwise the short label.
+    pub(super) fn name(&self, view: &View<'a>, node: NodeId) -> &'a str {
+        let lettering = Lettering::plain(SMALLEST_TEXT).bold();
+        let fits = |(node, _): (NodeId, Point)| lettering.width(view.name(node)) <= self.room(node) - 2.0;
+        if self.has_names_below && self.places().all(fits) { view.name(node) } else { view.label(node) }
+    }
+
+    pub(super) const fn note_lettering(&self) -> Lettering {
+        Lettering::plain(self.small - 1.0)
+    }
+
+    pub(super) const fn line_height(&self) -> f64 {
+        self.small * 1.12
+    }
+
+    /// The height of the wall of a partition between two neighbouring datacenters.
+    pub(super) fn wall_between(&self, upper: &Site<'_>, lower: &Site<'_>) -> f64 {
+        upper.frame.bottom.midpoint(lower.frame.top - self.above)
     }
 
     /// Whether clients are beside the datacenters, and not above them.
@@ -249,26 +395,17 @@ impl<'a> Floor<'a> {
     /// The width of the room for a node and its chip.
     #[must_use]
     pub fn room(&self, node: NodeId) -> f64 {
-        let racks = self.sites.iter().flat_map(|site| &site.racks);
-        let rack = racks.into_iter().find(|rack| rack.drawn.contains(&node));
-        rack.map_or(0.0, |rack| rack.grid(self.small).cell.width - 6.0)
+        self.rack(node).map_or(0.0, |rack| rack.grid(self.small).cell.width - 6.0)
     }
 
     /// The width for a node's chip: up to the edge of its rack, and half way to a neighbour that has a chip too.
     pub(super) fn chip_room(&self, node: NodeId, has_chip: impl Fn(NodeId) -> bool) -> f64 {
-        let rack = self.sites.iter().flat_map(|site| &site.racks).find(|rack| rack.drawn.contains(&node));
-        let Some((rack, at)) = rack.zip(self.node(node)) else { return 0.0 };
+        let Some((rack, at)) = self.rack(node).zip(self.node(node)) else { return 0.0 };
         let others = rack.drawn.iter().filter(|other| **other != node && has_chip(**other));
         let in_row =
             others.filter_map(|other| self.node(*other)).filter(|other| (other.y - at.y).abs() < 1.0);
         let to_edge = (at.x - rack.frame.left).min(rack.frame.right - at.x);
-        in_row.map(|other| (other.x - at.x).abs()).fold(to_edge * 2.0, f64::min) - 6.0
-    }
-
-    /// The free height beside a disc, on the side away from its chip.
-    pub(super) fn headroom(&self, rack: &Rack<'_>) -> f64 {
-        let free = rack.grid(self.small).cell.height - self.disc * 2.0;
-        (free / 2.0).min(free - self.chip_height())
+        in_row.map(|other| (other.x - at.x).abs()).fold(to_edge * 2.0, f64::min) - 3.0
     }
 }
 
@@ -283,7 +420,7 @@ fn datacenters(setup: &Setup) -> Vec<Site<'_>> {
         }
         let racks = racks.into_iter();
         let rack = |((_, name), nodes)| Rack { name, nodes, frame: nowhere, drawn: Vec::new() };
-        Site { name, nodes, frame: nowhere, racks: racks.map(rack).collect(), away: -1.0 }
+        Site { name, nodes, frame: nowhere, racks: racks.map(rack).collect(), away: 1.0 }
     };
     if setup.centres.is_empty() {
         return vec![site(None, setup.nodes().collect())];
@@ -301,28 +438,23 @@ fn matter(view: &View<'_>) -> BTreeSet<NodeId> {
     owners.into_iter().chain(asked).chain(coordinator).chain(view.selection.node).collect()
 }
 
-/// Places the racks of a datacenter side by side. Returns the largest radius for which its discs have room.
-fn place_racks(site: &mut Site<'_>, small: f64, name_width: f64, matter: &BTreeSet<NodeId>) -> f64 {
-    let needed = (name_width + 13.0).min(site.frame.width() * 0.27);
-    let named =
-        if site.name.is_some() { (site.frame.width() * 0.14).clamp(54.0, 96.0).max(needed) } else { 6.0 };
-    let left = site.frame.left + named;
-    let right = site.frame.right - 6.0;
+/// Places the racks of a datacenter side by side: below its name or, if it is low, beside it.
+fn place_racks(site: &mut Site<'_>, small: f64, name_width: f64, matter: &BTreeSet<NodeId>) {
+    let is_name_beside = site.name.is_some() && !site.is_headed();
+    let gutter = if is_name_beside { (name_width + 13.0).min(site.frame.width() * 0.27) } else { PADDING };
+    let left = site.frame.left + gutter;
+    let top = site.frame.top + if site.is_headed() { small * 1.7 } else { 3.0 };
+    let bottom = site.frame.bottom - if site.frame.height() >= HEADED { PADDING } else { 2.0 };
     for rack in &mut site.racks {
         rack.drawn = rack.nodes.iter().copied().filter(|node| matter.contains(node)).collect();
     }
-    // A rack is as wide as its nodes need.
-    let weight = |rack: &Rack<'_>| (rack.drawn.len().max(1) as f64).sqrt();
+    // A rack is as wide as its nodes need, and one of few nodes also needs room for its name.
+    let weight = |rack: &Rack<'_>| rack.drawn.len().max(1) as f64 + 0.3;
     let whole: f64 = site.racks.iter().map(weight).sum();
     let mut from = left;
-    let mut least = f64::INFINITY;
     for rack in &mut site.racks {
-        let to = from + (right - left) * weight(rack) / whole;
-        rack.frame =
-            Frame { left: from, top: site.frame.top + 6.0, right: to - 4.0, bottom: site.frame.bottom - 6.0 };
+        let to = from + (site.frame.right - left) * weight(rack) / whole;
+        rack.frame = Frame { left: from, top, right: to - PADDING, bottom };
         from = to;
-        let cell = rack.grid(small).cell;
-        least = least.min((cell.width / 2.0 - 3.0).min((cell.height - small * 1.7) / 2.0));
     }
-    least
 }

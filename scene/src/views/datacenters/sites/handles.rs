@@ -1,7 +1,7 @@
 //! The buttons of the Datacenters view: they crash and restart racks and datacenters, and send clients' requests.
 
-use super::clients;
-use super::floor::{Floor, Frame, Rack};
+use super::floor::{Floor, Frame, Rack, Site};
+use super::stands::Stand;
 use crate::View;
 use crate::draw::mark::Lettering;
 use ringside_core::NodeId;
@@ -66,30 +66,49 @@ pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
     let mut handles = Vec::new();
     for site in &floor.sites {
         if let Some(name) = site.name {
-            let left = site.frame.left + 5.0;
-            let bottom = site.frame.bottom - 5.0;
-            let right = site.racks.first().map_or(left + 54.0, |rack| rack.frame.left - 4.0).min(left + 60.0);
-            // In a low datacenter a word would cover the name.
-            let has_word = bottom - floor.button >= site.frame.top + floor.small * 1.7;
-            let top = if has_word { bottom - floor.button } else { site.frame.top + 2.0 };
-            let frame = Frame { left, top, right, bottom };
-            handles.extend(power(view, name.to_owned(), &site.nodes, Button { frame, has_word }));
+            handles.extend(power(view, name.to_owned(), &site.nodes, of_site(floor, site)));
         }
         for rack in &site.racks {
-            let (Some(name), Some(place)) = (rack.name, switch(floor, rack)) else { continue };
+            let (Some(name), Some(place)) = (rack.name, of_rack(floor, rack)) else { continue };
             let name = site.name.map_or_else(|| name.to_owned(), |site| format!("{name} of {site}"));
             handles.extend(power(view, name, &rack.nodes, place));
         }
     }
-    if floor.buttons() > 0.0 {
-        for client in clients::all(view, floor).iter().filter(|client| client.first) {
-            let kinds: [fn(Vec<NodeId>) -> Does; 2] = [Does::Put, Does::Get];
-            handles.extend(kinds.into_iter().zip(clients::buttons(floor, client)).map(|(does, frame)| {
-                Handle { does: does(client.nodes.clone()), of: client.name.to_owned(), frame, has_word: true }
-            }));
-        }
-    }
+    handles.extend(floor.stands.iter().flat_map(|stand| of_client(floor, stand)));
     handles
+}
+
+/// The Put and Get buttons of a client, if it has room for them.
+fn of_client(floor: &Floor<'_>, stand: &Stand<'_>) -> Vec<Handle> {
+    /// The space between the two buttons.
+    const GAP: f64 = 3.0;
+    let Some(room) = stand.buttons else { return Vec::new() };
+    let nodes = &floor.sites[stand.member.site].nodes;
+    let each = (room.size.width - GAP) / 2.0;
+    let handle = |does: Does, left: f64| Handle {
+        does,
+        of: stand.member.name.to_owned(),
+        frame: Frame { left, top: room.top(), right: left + each, bottom: room.bottom() },
+        has_word: true,
+    };
+    vec![handle(Does::Put(nodes.clone()), room.left()), handle(Does::Get(nodes.clone()), room.right() - each)]
+}
+
+/// A datacenter's button: at the end of the row with its name or, without such a row, an invisible one over its name.
+pub(super) fn of_site(floor: &Floor<'_>, site: &Site<'_>) -> Button {
+    let Frame { left, top, right, bottom } = site.frame;
+    if site.is_headed() {
+        let wide = Lettering::plain(floor.small).width("Restart") + 10.0;
+        let frame = Frame {
+            left: right - wide - 3.0,
+            top: top + 2.0,
+            right: right - 3.0,
+            bottom: top + floor.small * 1.7,
+        };
+        return Button { frame, has_word: true };
+    }
+    let right = site.racks.first().map_or(right, |rack| rack.frame.left - 2.0);
+    Button { frame: Frame { left: left + 2.0, top: top + 2.0, right, bottom: bottom - 2.0 }, has_word: false }
 }
 
 /// The button of a node.
@@ -101,15 +120,17 @@ pub fn of_node(view: &View<'_>, floor: &Floor<'_>, node: NodeId) -> Option<Handl
     power(view, view.name(node).to_owned(), &[node], Button { frame, has_word: false })
 }
 
-/// A rack's button in its header row. A single-node rack has none: the node's button suffices.
-pub(super) fn switch(floor: &Floor<'_>, rack: &Rack<'_>) -> Option<Button> {
-    let name = rack.name.filter(|_| rack.nodes.len() > 1 && rack.headed(floor.small))?;
-    let Frame { left, top, right, .. } = rack.frame;
+/// A rack's button, in the row with its name. A single-node rack has none: the node's button suffices.
+pub(super) fn of_rack(floor: &Floor<'_>, rack: &Rack<'_>) -> Option<Button> {
+    let foot = rack.foot(floor.small);
+    let name = rack.name.filter(|_| rack.nodes.len() > 1 && foot > 0.0)?;
+    let Frame { left, right, bottom, .. } = rack.frame;
     let lettering = Lettering::plain(floor.small);
     let wide = lettering.width("Restart") + 8.0;
-    let has_word = rack.frame.width() > lettering.width(name) + wide + 14.0;
+    let text = if rack.drawn.len() < rack.nodes.len() { "99 nodes, 9 down" } else { name };
+    let has_word = rack.frame.width() > lettering.width(text) + wide + 14.0;
     let left = if has_word { right - wide - 2.0 } else { left + 2.0 };
-    let frame = Frame { left, top: top + 2.0, right: right - 2.0, bottom: top + floor.small * 1.7 };
+    let frame = Frame { left, top: bottom - foot + 1.0, right: right - 2.0, bottom: bottom - 1.0 };
     Some(Button { frame, has_word })
 }
 

@@ -1,161 +1,232 @@
-//! The nodes in their racks: a disc, the chip of its value on one side, and a caption with its hints on the other.
+//! The nodes in their racks. A replica has a large disc with its number within its datacenter.
+//! Below each disc are the chip of its value and a few words.
 
-use super::floor::{CHIPPED, Floor, Rack, Site};
+use super::floor::{CHIPPED, Floor};
 use crate::View;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Circle;
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
-use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Thing};
-use crate::narration::{label, text};
+use crate::draw::mark::{Ink, Lettering, Point, Thing};
+use crate::draw::parts::SMALLEST_TEXT;
+use crate::narration::label;
+use crate::views::ring::layout::LETTERED;
 use crate::views::ring::node;
+use crate::views::ring::part::{self, Role};
+use crate::views::ring::staging::Staging;
 use crate::views::ring::values::Values;
 use ringside_core::NodeId;
+use ringside_sim::NodeState;
 use ringside_sim::availability::Share;
+use std::collections::BTreeMap;
 
-/// The smallest radius at which a disc has a caption.
-const CAPTIONED: f64 = 7.0;
-/// The distance between the lines of a caption, as a multiple of the size of small text.
-const LINE: f64 = 1.2;
+/// The radius of the badge with a replica's number.
+const BADGE: f64 = 7.0;
 
-/// A node that is drawn, and its place.
-struct Seat<'a> {
-    view: &'a View<'a>,
-    floor: &'a Floor<'a>,
-    site: &'a Site<'a>,
-    rack: &'a Rack<'a>,
+/// The nodes that have to do with the view's key.
+pub(super) struct Parties {
+    /// In the order of the preference list; empty without a key, or while the reader is asked where it lives.
+    replicas: Vec<NodeId>,
+    values: Option<Values>,
+}
+
+/// A node while its words are written.
+struct Seat {
+    node: NodeId,
+    /// The middle of its next line.
+    next: Point,
+    lines_left: usize,
+}
+
+impl Parties {
+    pub(super) fn of(view: &View<'_>) -> Self {
+        let key = view.key().filter(|_| !view.selection.asked);
+        Self {
+            replicas: key.map(|key| view.snapshot.owners(key)).unwrap_or_default(),
+            values: Values::of_key(view),
+        }
+    }
+
+    /// A node's disc is smaller if it is no replica, holds nothing of the key, and was not asked. It keeps the size that its name needs.
+    pub(super) fn radius(&self, view: &View<'_>, floor: &Floor<'_>, node: NodeId) -> f64 {
+        let takes_part = self.replicas.is_empty()
+            || self.replicas.contains(&node)
+            || self.holds(view, node)
+            || floor.stands.iter().any(|stand| stand.member.op.is_some_and(|op| op.via == node));
+        let reduced = (floor.disc * 0.7).max(LETTERED).min(floor.disc);
+        let keeps_name = node::name_inside(view, node, reduced).is_some() || floor.has_names_below;
+        if takes_part || !keeps_name { floor.disc } else { reduced }
+    }
+
+    fn holds(&self, view: &View<'_>, node: NodeId) -> bool {
+        self.values.as_ref().is_some_and(|values| values.at(view, node).is_some())
+    }
+}
+
+pub(super) fn draw<'a>(
+    view: &View<'a>,
+    floor: &Floor<'a>,
+    followed: &[Staging<'a>],
+    ownership: &[(NodeId, Share)],
+    canvas: &mut Canvas,
+) {
+    let parties = Parties::of(view);
+    let mut seats = Vec::new();
+    for (node, at) in floor.places() {
+        draw_disc(view, floor, &parties, node, at, canvas);
+        let mut seat = Seat { node, next: at.moved(0.0, floor.disc + 2.0), lines_left: floor.lines };
+        if floor.has_names_below {
+            seat.write_name(view, floor, canvas);
+        }
+        seat.draw_chip(view, floor, &parties, canvas);
+        seats.push(seat);
+    }
+    let mut roles = BTreeMap::<NodeId, Role>::new();
+    for staging in followed.iter().rev().filter(|_| !canvas.is_bare()) {
+        roles.extend(part::roles(view, staging));
+    }
+    let notes = |node: NodeId| {
+        let share = ownership.iter().find(|(owner, _)| *owner == node).map(|(_, share)| *share);
+        notes(view, floor, &parties, node, roles.get(&node).copied().unwrap_or_default(), share)
+    };
+    let notes: Vec<Vec<Vec<String>>> = seats.iter().map(|seat| notes(seat.node)).collect();
+    // Every node writes its first note before any writes its second, since a long note takes room from its neighbours.
+    for rank in 0..notes.iter().map(Vec::len).max().unwrap_or(0) {
+        for (seat, notes) in seats.iter_mut().zip(&notes) {
+            if let Some(wordings) = notes.get(rank) {
+                seat.write(floor, wordings, canvas);
+            }
+        }
+    }
+}
+
+fn draw_disc(
+    view: &View<'_>,
+    floor: &Floor<'_>,
+    parties: &Parties,
     node: NodeId,
     at: Point,
-}
-
-pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, ownership: &[(NodeId, Share)], canvas: &mut Canvas) {
-    // Equal shares carry little information, so they are hidden while a request or a workload is in flight.
-    let in_flight = |id| view.snapshot.under_way.binary_search(id).is_ok();
-    let is_busy = view.snapshot.loads > 0 || view.op().is_some_and(|op| op.sent.iter().any(in_flight));
-    let ownership =
-        if is_busy && ownership.windows(2).all(|pair| pair[0].1 == pair[1].1) { &[] } else { ownership };
-    let values = Values::of_key(view);
-    for site in &floor.sites {
-        for rack in &site.racks {
-            for node in rack.drawn.iter().copied() {
-                let Some(at) = floor.node(node) else { continue };
-                let seat = Seat { view, floor, site, rack, node, at };
-                seat.disc(canvas);
-                if let Some(values) = &values {
-                    seat.chip(values, canvas);
-                }
-                let share = ownership.iter().find(|(owner, _)| *owner == node).map(|(_, share)| *share);
-                let hint = values.as_ref().map(|values| seat.hint(values)).unwrap_or_default();
-                seat.caption(share, &hint, canvas);
-            }
-        }
+    canvas: &mut Canvas,
+) {
+    /// The direction of the badge: beside the disc, since lines end above it and chips lie below.
+    const BADGE_DIRECTION: f64 = 1.85;
+    let circle = Circle::new(at, parties.radius(view, floor, node));
+    canvas.spot(Thing::Node(node), at, floor.reach());
+    if view.selection.node == Some(node) {
+        canvas.draw(circle.grown(4.0).mark().line_of(Ink::Text, 2.0));
+    }
+    if floor.has_names_below {
+        node::unnamed_disc(view, node, circle, canvas);
+    } else {
+        node::disc(view, node, circle, canvas);
+    }
+    let is_local = |replica: &&NodeId| view.setup().centre(**replica) == view.setup().centre(node);
+    let rank = (1..).zip(parties.replicas.iter().filter(is_local)).find(|(_, replica)| **replica == node);
+    let half_width =
+        if floor.has_names_below { circle.radius } else { node::half_width(view, node, circle.radius) };
+    let has_room = circle.radius >= LETTERED && floor.room(node) >= (half_width + BADGE) * 2.0 - 2.0;
+    if let Some((number, _)) = rank.filter(|_| has_room) {
+        // A badge may cover the rim of a disc with one letter, but a longer name reaches the rim.
+        let overlap =
+            if view.recording.labels().longest_label() > 2 && !floor.has_names_below { 1.0 } else { 4.0 };
+        canvas.draw_all(node::badge(at.polar(half_width + BADGE - overlap, BADGE_DIRECTION), BADGE, number));
     }
 }
 
-impl Seat<'_> {
-    fn disc(&self, canvas: &mut Canvas) {
-        let circle = Circle::new(self.at, self.floor.disc);
-        canvas.spot(Thing::Node(self.node), self.at, self.floor.reach());
-        if self.view.selection.node == Some(self.node) {
-            canvas.draw(circle.grown(4.0).mark().line_of(Ink::Text, 2.0));
-        }
-        node::disc(self.view, self.node, circle, canvas);
+/// What there is to say about a node, the most important first. Each note has its wordings, the longest first.
+fn notes<'a>(
+    view: &View<'a>,
+    floor: &Floor<'a>,
+    parties: &Parties,
+    node: NodeId,
+    role: Role,
+    share: Option<Share>,
+) -> Vec<Vec<String>> {
+    let values = parties.values.as_ref();
+    let mut notes = Vec::new();
+    // The box of a datacenter that is down says so once.
+    let is_site_down = floor.site(node).is_some_and(|site| site.is_down(view));
+    if view.state(node) != NodeState::Up && !is_site_down {
+        notes.push(vec![view.word(view.condition(node))]);
+    }
+    let hint = values.and_then(|values| hint(view, floor, values, node));
+    let has_hint = hint.is_some();
+    notes.extend(hint.or_else(|| Some(vec![values?.word(view, node)?])));
+    notes.extend(role.words(view, has_hint).into_iter().map(|words| vec![words]));
+    if view.snapshot.nodes.get(node.index()).is_some_and(|it| it.state == NodeState::Up && it.slow > 1) {
+        notes.push(vec![view.word("slow")]);
+    }
+    notes.extend(share.map(|share| vec![view.say("owns {share}", &[&share.to_string()]), share.to_string()]));
+    notes.retain(|wordings| wordings.iter().all(|words| !words.is_empty()));
+    notes
+}
+
+/// The wordings of a node's hints for the key; `None` if it has none.
+fn hint<'a>(view: &View<'a>, floor: &Floor<'a>, values: &Values, node: NodeId) -> Option<Vec<String>> {
+    let owners = Some(values.hinted(view, node)).filter(|owners| !owners.is_empty())?;
+    let names = label::list(view, owners.iter().map(|owner| floor.name(view, *owner)));
+    let named = view.say("hint for {node}", &[&names]);
+    let count = owners.len();
+    let has_count = view.has_word_like(label::HINTS[usize::from(count > 1)], "hint for {node}");
+    Some([named].into_iter().chain(has_count.then(|| view.count(count, label::HINTS))).collect())
+}
+
+impl Seat {
+    /// Takes a row of this height, and returns its middle.
+    fn take_row(&mut self, height: f64) -> Point {
+        let middle = self.next.moved(0.0, height / 2.0);
+        self.next = self.next.moved(0.0, height);
+        middle
     }
 
-    fn chip(&self, values: &Values, canvas: &mut Canvas) {
-        let Self { view, floor, .. } = *self;
-        let Some(chips) = values.chips(view, self.node) else { return };
-        let lettering = Lettering::plain(floor.small - 0.5).mono();
-        let room = floor.chip_room(self.node, |other| values.at(view, other).is_some());
-        let beyond_rim = |pixels: f64| self.at.moved(0.0, self.site.away * (floor.disc + pixels));
-        if floor.disc < CHIPPED || room < lettering.width("a word") {
-            return canvas.draw_all(chips.dot(view).at(beyond_rim(4.5)));
-        }
-        let chips = chips.row_of_height(view, lettering.size, floor.chip_height(), room);
-        // The chip overlaps the rim a little, as if it were pinned to the disc.
-        canvas.draw_all(chips.at(beyond_rim(floor.chip_height() / 2.0 - 2.0)));
+    fn write_name<'a>(&mut self, view: &View<'a>, floor: &Floor<'a>, canvas: &mut Canvas) {
+        let name = floor.name(view, self.node);
+        let label = Label::new(name, floor.note_lettering().bold(), Ink::Text).down_to(SMALLEST_TEXT);
+        canvas.label(&label, self.take_row(floor.line_height()), floor.room(self.node) + 2.0);
     }
 
-    /// The wordings of the node's hints, the longest first; none if it has no hint, or the author hides the words.
-    fn hint(&self, values: &Values) -> Vec<String> {
-        let Self { view, node, .. } = *self;
-        let Some(named) = values.hint_note(view, node).filter(|note| !note.is_empty()) else {
-            return Vec::new();
-        };
-        let count = values.hinted(view, node).len();
-        let has_count = view.has_word_like(label::HINTS[usize::from(count > 1)], "hint for {node}");
-        [named].into_iter().chain(has_count.then(|| view.count(count, label::HINTS))).collect()
-    }
-
-    /// `hint` has the wordings of the node's hints. They get a line of their own, or else the place of the share.
-    fn caption(&self, share: Option<Share>, hint: &[String], canvas: &mut Canvas) {
-        let Self { view, floor, .. } = *self;
-        if floor.disc < CAPTIONED {
+    fn draw_chip(&mut self, view: &View<'_>, floor: &Floor<'_>, parties: &Parties, canvas: &mut Canvas) {
+        /// The narrowest chip in which a cut value is still a word, as a multiple of its font size.
+        const NARROWEST: f64 = 3.8;
+        let Some(chips) = parties.values.as_ref().and_then(|values| values.chips(view, self.node)) else {
             return;
-        }
-        let shares: Vec<String> = share
-            .into_iter()
-            .flat_map(|share| [view.say("owns {share}", &[&share.to_string()]), share.to_string()])
-            .collect();
-        let has_two_lines = floor.headroom(self.rack) >= floor.small * (1.25 + LINE);
-        let first = self.words(if hint.is_empty() || has_two_lines { &shares } else { hint });
-        let second = Label::of_forms(hint, self.lettering(), Ink::Text)
-            .whole_within(floor.room(self.node) - 4.0)
-            .filter(|_| has_two_lines)
-            .map(|words| words.at(self.line(if first.is_some() { 1.0 } else { 0.0 })));
-        for words in first.into_iter().chain(second) {
-            self.write(words, canvas);
-        }
-    }
-
-    const fn lettering(&self) -> Lettering {
-        Lettering::plain(self.floor.small - 1.0)
-    }
-
-    /// The middle of a line of the caption; 0 is the one at the disc.
-    fn line(&self, number: f64) -> Point {
-        self.at.moved(0.0, -self.site.away * (self.floor.disc + self.floor.small * (0.75 + number * LINE)))
-    }
-
-    fn write(&self, words: Mark, canvas: &mut Canvas) {
-        // The caption gets a background, since a client's arrow may pass behind it.
-        if !self.is_rack_low() {
-            let behind = if self.site.name.or(self.rack.name).is_some() { Ink::Ground } else { Ink::Shade };
-            canvas.draw_all(words.plate().map(|plate| plate.fill(behind)));
-        }
-        canvas.draw(words);
-    }
-
-    fn is_rack_low(&self) -> bool {
-        self.floor.headroom(self.rack) < self.floor.small
-    }
-
-    /// The node's name unless that is inside the disc, and the first of `notes` for which there is room.
-    fn words(&self, notes: &[String]) -> Option<Mark> {
-        let Self { view, floor, node, .. } = *self;
-        let room = floor.room(node);
-        let lettering = self.lettering();
-        let name = node::name_inside(view, node, floor.disc).is_none().then(|| view.label(node));
-        let named = |note: &String| label::joined([name.unwrap_or_default().to_owned(), note.clone()], " · ");
-        let with_note: Vec<String> = notes.iter().map(named).collect();
-        if self.is_rack_low() {
-            // In a low rack the words stand beside the disc, off the line of a client's arrow.
-            let forms = with_note.iter().map(String::as_str).chain(name);
-            let beside = Label::of_forms(forms, lettering.anchor(Anchor::Start), Ink::Muted)
-                .whole_within(room / 2.0 - floor.disc + 2.0);
-            if name.is_none() || beside.is_some() {
-                return Some(
-                    beside?.at(self.at.moved(floor.disc + 2.0, -self.site.away * floor.small * 0.65)),
-                );
-            }
-        }
-        let alone = |name: &str| {
-            let ends = (1..name.len()).rev().map(|letters| text::clipped_before(name, letters));
-            let forms = [view.name(node).to_owned(), name.to_owned()].into_iter().chain(ends);
-            Label::of_forms(forms, lettering, Ink::Muted).within(room + 4.0)
         };
-        let words = Label::of_forms(with_note, lettering, Ink::Muted)
-            .whole_within(room - 4.0)
-            .or_else(|| name.map(alone))?;
-        Some(words.at(self.line(0.0)))
+        let room = floor.chip_room(self.node, |other| parties.holds(view, other));
+        let usual = floor.small - 0.5;
+        let is_whole = |size: &f64| chips.row(view, *size, f64::from(u16::MAX)).width <= room;
+        let may_be_cut = |size: &f64| chips.least_width() == 0.0 && room >= NARROWEST * size;
+        let size =
+            [usual, SMALLEST_TEXT].into_iter().find(is_whole).or(Some(SMALLEST_TEXT).filter(may_be_cut));
+        let row = match size.filter(|_| floor.disc >= CHIPPED) {
+            // A whole value must not be cut by the rounding of its width to letters.
+            Some(size) if is_whole(&size) => {
+                chips.row_of_height(view, size, floor.chip_height(), f64::from(u16::MAX))
+            }
+            Some(size) => chips.row_of_height(view, size, floor.chip_height(), room),
+            None => chips.dot(view),
+        };
+        let at = self.take_row(row.height + 1.0);
+        canvas.draw_all(row.at(at));
+    }
+
+    /// Writes the first wording that keeps clear of other texts and stays within the node's datacenter.
+    fn write(&mut self, floor: &Floor<'_>, wordings: &[String], canvas: &mut Canvas) {
+        /// The space between a note and its neighbours.
+        const APART: f64 = 3.0;
+        let Some(site) = floor.site(self.node).filter(|_| self.lines_left > 0) else { return };
+        let at = self.next.moved(0.0, floor.line_height() / 2.0);
+        let lettering: Lettering = floor.note_lettering();
+        let texts = canvas.texts();
+        let has_room = |rect: Rect| {
+            rect.left() >= site.frame.left + APART
+                && rect.right() <= site.frame.right - APART
+                && texts.iter().all(|text| !text.overlaps(rect.padded(APART * 2.0, 0.0)))
+        };
+        // A note that reaches below the next disc would seem to be about that node.
+        let widest = floor.room(self.node) * 1.5;
+        let fits = |words: &&String| lettering.width(words) <= widest && has_room(lettering.rect(at, words));
+        if let Some(words) = wordings.iter().find(fits) {
+            canvas.text(self.take_row(floor.line_height()), words, lettering, Ink::Muted);
+            self.lines_left -= 1;
+        }
     }
 }

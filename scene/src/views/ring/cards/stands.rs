@@ -47,11 +47,11 @@ impl Stand {
     /// The client's place, with the fullest card that fits.
     fn place<'c>(self, dial: &Dial, client: &'c Client) -> Place<'c> {
         let fits = |form: &&Form| {
-            let size = form.size(dial);
+            let size = form.size(dial.small);
             size.width <= self.card.size.width + 0.5 && size.height <= self.card.size.height + 0.5
         };
         let form = client.forms.iter().find(fits).unwrap_or(&NO_CARD);
-        let card = self.side.anchored(self.card, form.size(dial));
+        let card = self.side.anchored(self.card, form.size(dial.small));
         Place { form, figure: self.figure, card, side: self.side, arrow: self.arrow }
     }
 }

@@ -73,10 +73,10 @@ fn at_the_end_of(run: &Run, id: &str, shown: StageView) -> (String, Vec<String>,
 #[test]
 fn a_stale_answer_is_red_in_both_views_unless_a_question_is_open() {
     let mut run = stale_read(Vec::new());
-    for (shown, verdict) in [(StageView::RING, "misses milk"), (StageView::DATACENTERS, "✕ stale")] {
+    for shown in [StageView::RING, StageView::DATACENTERS] {
         run.selection.quiz = false;
         let (words, texts, red) = at_the_end_of(&run, "r1", shown);
-        assert!(red && texts.iter().any(|text| text.ends_with(verdict)), "{texts:?}");
+        assert!(red && texts.iter().any(|text| text.ends_with("misses milk")), "{texts:?}");
         assert!(
             words.starts_with(
                 "Stale read: the quorums did not overlap. Bob, get cart: not found ✕ stale, misses milk."

@@ -13,8 +13,8 @@ use crate::views::sequence::changes::Change;
 use crate::views::sequence::diagram::Diagram;
 use crate::views::sequence::episodes::{Party, Tick};
 use crate::views::sequence::labels::{LINE, Style};
+use ringside_core::NodeId;
 use ringside_core::order::by_number;
-use ringside_core::{NodeId, Time};
 use ringside_sim::Loss;
 
 impl Picture<'_, '_> {
@@ -169,9 +169,10 @@ impl Picture<'_, '_> {
         }
     }
 
-    /// Below the lanes: the length of each cut, and the graduations of an axis that is to scale. Without either, the time of each request.
+    /// Below the lanes: the length of each cut, and the graduations of an axis that is to scale. A request has no start
+    /// time, which would be taken for its latency.
     pub(super) fn label_times(&self, labels: &mut Labels<'_>) {
-        let Diagram { lanes, style, arrows, axis, .. } = self.diagram;
+        let Diagram { lanes, style, axis, .. } = self.diagram;
         let below_client = matches!(lanes.parties.last(), Some(Party::Client(_))) && *style != Style::FLAT;
         let least = lanes.bottom() + style.size * if below_client { 2.7 } else { 1.5 };
         // Where there is room, the times leave a row to the labels of the last lane, and have a second row themselves. On a
@@ -203,14 +204,6 @@ impl Picture<'_, '_> {
             let mut forms = has_room.then_some(later).into_iter().chain(short);
             let text = forms.find_map(|words| labels.write(&places, &words, small, Ink::Muted, ANY_LINES));
             labels.marks.extend(text.filter(|_| shown));
-        }
-        let has_no_times = cuts.is_empty() && axis.rulers.is_empty();
-        for arrow in arrows.iter().filter(|arrow| has_no_times && matches!(arrow.role, Role::Request)) {
-            let (at, time) =
-                (Point::new(axis.x(arrow.start), y), self.view.trace().time_of(arrow.start.position()));
-            let time = Time::from_micros(time.as_micros() / 100 * 100);
-            let text = labels.write(&[at], &time.to_string(), small, Ink::Muted, 0);
-            labels.marks.extend(text.filter(|_| self.has_come(arrow.start)));
         }
     }
 }

@@ -11,7 +11,6 @@ use crate::story::detail::Detail;
 use crate::views::sequence::arrows::Role;
 use crate::views::sequence::episodes::Tick;
 use crate::views::sequence::labels::LINE;
-use ringside_core::Span;
 
 /// The side of a tick's box, in pixels.
 const TICK: f64 = 9.0;
@@ -52,9 +51,7 @@ impl Picture<'_, '_> {
         };
         for (arrow, Segment { from, to }) in self.diagram.arrows.iter().zip(&self.lines) {
             let Role::Answer(op) = arrow.role else { continue };
-            let Some(took) = timing::duration(op).filter(|took| is_to_scale || *took > Span::ZERO) else {
-                continue;
-            };
+            let Some(took) = timing::duration(op) else { continue };
             let words = text::rounded(took);
             let aside = lettering.width(&words) / 2.0 + 7.0;
             let inwards = if from.y == to.y {
@@ -62,7 +59,7 @@ impl Picture<'_, '_> {
             } else {
                 (from.y - to.y).signum()
             };
-            let rows = [1.0, 2.3].map(|row| inwards * (lettering.size * LINE * row));
+            let rows = [1.0, 2.3, 3.6].map(|row| inwards * (lettering.size * LINE * row));
             let places: Vec<Point> =
                 rows.iter().flat_map(|y| [-aside, aside].map(|x| to.moved(x, *y))).collect();
             let text = labels.write(&places, &words, lettering, ink, limit);
