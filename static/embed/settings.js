@@ -76,7 +76,7 @@ export function casesControl(labels, name, choose) {
  */
 function followArrows(group, buttons, arrive) {
   group.onkeydown = (event) => {
-    const from = buttons.findIndex((button) => button === event.target);
+    const from = buttons.indexOf(/** @type {HTMLButtonElement} */ (event.target));
     if (from < 0 || !event.key.startsWith("Arrow") || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     arrive(buttons[(from + (/Right|Down/.test(event.key) ? 1 : buttons.length - 1)) % buttons.length]);

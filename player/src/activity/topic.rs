@@ -58,7 +58,7 @@ impl Session {
                     nodes.iter().map(|node| file.setup().name(*node)).collect::<Vec<_>>().join(",")
                 )
             }
-            _ => unreachable!("a topic has no other choices"),
+            Pick::Case(_) | _ => unreachable!("a topic has no other choices"),
         };
         choices.picks().map(write).collect::<Vec<_>>().join(" ")
     }

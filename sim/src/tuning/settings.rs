@@ -45,14 +45,12 @@ impl Tuner {
             _ => value.to_owned(),
         };
         let design = self.design(choices)?.with(tunable, &value, setup)?;
-        let chosen =
-            design.settings().filter(|(known, _)| *known == tunable).map(|(_, choice)| match choice {
-                Choice::Number(number) if tunable.is_number(setup) => {
-                    self.level(choices, tunable, number).map_or(choice, Choice::Level)
-                }
-                other => other,
-            });
-        let chosen: Vec<Choice> = chosen.collect();
+        let as_level = |choice: Choice| {
+            let Choice::Number(number) = choice else { return None };
+            self.level(choices, tunable, number).filter(|_| tunable.is_number(setup)).map(Choice::Level)
+        };
+        let chosen = design.settings().filter(|(known, _)| *known == tunable);
+        let chosen: Vec<Choice> = chosen.map(|(_, choice)| as_level(choice).unwrap_or(choice)).collect();
         choices.settings.extend(chosen.into_iter().map(|choice| (tunable, choice)));
         self.settle(choices)
     }

@@ -135,10 +135,8 @@ impl Naming {
             view.setup().names.len() <= MOST_TAGS
                 && view.setup().nodes().all(|node| tag_width(view, node) / 2.0 <= radius + OVERHANG)
         };
-        match Self::within(view, node, radius, f64::INFINITY) {
-            Self::Across if !fits() => Self::Elsewhere,
-            naming => naming,
-        }
+        let naming = Self::within(view, node, radius, f64::INFINITY);
+        if matches!(naming, Self::Across) && !fits() { Self::Elsewhere } else { naming }
     }
 
     /// `width` is the room for a tag.

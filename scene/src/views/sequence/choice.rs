@@ -1,11 +1,11 @@
 //! The order in which episodes get room in a diagram: the current one, the first violation and its causes, then their neighbours.
 
+use super::diagram::Brief;
 use super::episodes::{Episode, Topic};
 use crate::View;
 use crate::facts;
 use crate::facts::answer::last_write;
 use crate::views::callouts;
-use ringside_core::RequestId;
 use ringside_sim::Op;
 
 /// The most losses of data that are shown even if they do not fit. The usual three replicas collect a tombstone one by one.
@@ -23,13 +23,9 @@ pub(super) struct Order {
 }
 
 impl Order {
-    /// `anchor` is the current episode, and `point` has the requests of the first violation.
-    pub(super) fn of<'a>(
-        view: &View<'a>,
-        episodes: &[Episode<'a>],
-        anchor: usize,
-        point: &[RequestId],
-    ) -> Self {
+    /// `anchor` is the current episode.
+    pub(super) fn of<'a>(view: &View<'a>, episodes: &[Episode<'a>], anchor: usize, brief: Brief<'_>) -> Self {
+        let Brief { point, is_tuned, .. } = brief;
         let index = |request| episodes.iter().position(|episode| episode.topic == Topic::Request(request));
         let Some(current) = episodes.get(anchor) else {
             return Self { needed: Vec::new(), causes: Vec::new(), wanted: Vec::new() };
@@ -40,6 +36,10 @@ impl Order {
 
         // While a story plays, or the visitor acts, the picture follows that. At its end, it shows what the story was about.
         let is_over = anchor + 1 == episodes.len() && current.has_ended(view) && !is_manual(view, current);
+        // Without a violation, a story that ends in a get is about the write that this reads, and about how that write got there.
+        let is_about_read = point.is_empty() && is_over && is_tuned;
+        let point =
+            if is_about_read { read.into_iter().flat_map(|write| [write, anchor]).collect() } else { point };
         let causes = causes(view, episodes, &point);
         let losses = causes.iter().copied().filter(|index| matches!(episodes[*index].topic, Topic::Loss(_)));
         let repairs = causes.iter().copied().filter(|index| episodes[*index].is_background(view));

@@ -54,6 +54,8 @@ pub(super) struct Brief<'s> {
     /// The requests that are drawn to scale, in place of all else.
     pub(super) periods: &'s [Period],
     pub(super) hidden: Hidden,
+    /// Whether a reader compares the story under several choices, and so needs the same requests in each picture.
+    pub(super) is_tuned: bool,
 }
 
 pub(super) struct Diagram<'a> {
@@ -151,7 +153,7 @@ impl<'a> Diagram<'a> {
         };
         if scaled.is_empty() || matches!(brief.window, Window::Between(..)) {
             let mut diagram =
-                source.lay_out(&source.choose(&Order::of(view, &source.episodes, anchor, brief.point)));
+                source.lay_out(&source.choose(&Order::of(view, &source.episodes, anchor, brief)));
             diagram.axis.spread(diagram.lanes.room());
             return diagram;
         }

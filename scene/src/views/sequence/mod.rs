@@ -60,10 +60,11 @@ fn diagram<'a>(scene: &Scene<'a>, size: Size) -> Diagram<'a> {
         (None, _) => Window::Latest(topic),
     };
     let (point, hidden) = (&scene.point(), scene.presentation.hidden);
+    let is_tuned = !scene.presentation.tune.is_empty();
     Diagram::new(
         view,
         size,
-        Brief { window, beats: scene.story.beats(), point, periods: scene.periods, hidden },
+        Brief { window, beats: scene.story.beats(), point, periods: scene.periods, hidden, is_tuned },
     )
 }
 

@@ -232,7 +232,12 @@ impl<'d, 'a> Picture<'d, 'a> {
     fn line(&self, arrow: &Arrow<'_>) -> Segment {
         let Diagram { lanes, axis, .. } = self.diagram;
         let at = |tick, party| Point::new(axis.x(tick), lanes.y(party).unwrap_or(lanes.top));
-        let (from, to) = (at(arrow.start, arrow.from), at(arrow.end, arrow.to));
+        let from = at(arrow.start, arrow.from);
+        let mut to = at(arrow.end, arrow.to);
+        // The run of a comparison's right side may end while a message is in flight, so no event marks its arrival.
+        if let Role::Message(MessageRecord { fate: None, travel: Some(way), .. }) = arrow.role {
+            to.x = axis.scaled_x(way.from, way.due).map_or(to.x, |due| due.max(to.x));
+        }
         if let Some(wall) = self.wall_before(arrow).filter(|wall| (from.y - wall) * (to.y - wall) < 0.0) {
             return Segment::new(from, from.towards(to, (wall - from.y) / (to.y - from.y)));
         }

@@ -9,7 +9,7 @@ use crate::testing::{Run, builtin, extent, ms, overlap, random, stale_read};
 use crate::views::StageView;
 use crate::views::ring::verdict::flaw;
 use crate::{Selection, Size};
-use ringside_sim::{Recording, Scenario, scenario};
+use ringside_sim::{Recording, ScenarioFile, scenario};
 
 const FENCE: Size = Size { width: 700.0, height: 400.0 };
 const PHONE: Size = Size { width: 360.0, height: 370.0 };
@@ -32,8 +32,9 @@ gossip = "off"
 "#;
 
 fn run(file: &str) -> Run {
-    let file = scenario::builtin(file).map_or_else(|| format!("ringside = 1\n{file}"), str::to_owned);
-    let mut recording = Recording::new(Scenario::parse(&file).unwrap());
+    let version = if file.starts_with("ringside") { "" } else { "ringside = 1\n" };
+    let file = scenario::builtin(file).map_or_else(|| format!("{version}{file}"), str::to_owned);
+    let mut recording = Recording::open(ScenarioFile::parse(&file).unwrap(), Vec::new());
     recording.run_to_end();
     Run { recording, selection: Selection::default() }
 }
@@ -300,7 +301,7 @@ fn no_text_is_covered_or_crossed_and_every_request_has_its_labels() {
 fn sides_that_differ_only_in_time_share_one_scale_and_have_both_finished() {
     let file = "ringside = 1\ncluster = { nodes = 3, quorum = 'strict' }\nnetwork.delay = '4ms'\n\
                 step = [{ slow = { node = 'C', factor = 10 } }, { put = { key = 'k', value = 'v', via = 'A' } }]";
-    let mut left = Recording::open(ringside_sim::ScenarioFile::parse(file).unwrap(), Vec::new());
+    let mut left = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
     let comparison = crate::compare::Comparison::new(&mut left, 0, Some("w=3")).unwrap();
     let progress = crate::compare::Progress::at(comparison.last());
     let [spot, _] = comparison.spots(&left, progress);
@@ -360,7 +361,7 @@ fn a_callout_stands_at_its_moment_and_datacenters_are_parted_by_one_line() {
           { at = '5h', get = { key = 'k', via = 'C' } },
         ]
         callout = [{ client = 'client', from = '2h', text = 'written' }, { node = 'D', from = '3h', text = "one\ntwo" }]"#;
-    let mut recording = Recording::open(ringside_sim::ScenarioFile::parse(file).unwrap(), Vec::new());
+    let mut recording = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
     recording.run_to_end();
     let run = Run { recording, selection: Selection::default() };
     let marks = marks(&run, run.end(), Size::new(900.0, 480.0));
@@ -384,4 +385,44 @@ fn a_clock_that_is_corrected_has_a_band_while_it_is_wrong() {
     let marks = marks(&run, run.end(), FENCE);
     let band = find(&marks, "clock +10 min")[0].0;
     assert!(band.y == find(&marks, "A")[0].0.y && band.x < find(&marks, "get k")[0].0.x);
+}
+
+#[test]
+fn a_message_that_outlasts_the_right_side_is_drawn_to_its_time() {
+    let mut left = run("ringside = 2
+        data = { k = 'v' }
+        cluster = { preset = 'cassandra', timeout = '2s', gossip = 'off', r = 'quorum' }
+        ring = { tokens = { A = 10, B = 40, C = 70 }, keys = { k = 0 } }
+        step = [{ slow = { node = 'B', factor = 100 } }, { get = { key = 'k', via = 'A' } }]");
+    let comparison = crate::compare::Comparison::new(&mut left.recording, 0, Some("timeout=40ms")).unwrap();
+    let progress = crate::compare::Progress::at(comparison.last());
+    let [spot, _] = comparison.spots(&left.recording, progress);
+    let story = Story::of(&left.recording);
+    let ends = left.at(spot.position, |view| {
+        comparison.show(&story, view, progress, |pair| {
+            pair.scenes().map(|scene| {
+                let diagram = super::diagram(&scene, FENCE);
+                let slow = diagram.lanes.y(super::episodes::Party::Node(ringside_core::NodeId(1))).unwrap();
+                let tips = StageView::SEQUENCE.marks(&scene, FENCE).into_iter().filter_map(|mark| {
+                    let Shape::Path { points, closed: true } = mark.shape else { return None };
+                    points.into_iter().find(|point| (point.y - slow).abs() < 0.5).map(|tip| tip.x)
+                });
+                tips.fold(0.0, f64::max).round()
+            })
+        })
+    });
+    assert!(ends[0] > FENCE.width / 3.0 && ends[0] == ends[1], "{ends:?}");
+}
+
+#[test]
+fn a_figure_with_choices_keeps_the_write_that_its_last_get_reads() {
+    let run = run("ringside = 2
+        data = { 'cart:7' = '1 item' }
+        cluster = { preset = 'cassandra', nodes = ['db-1', 'db-2', 'db-3'] }
+        step = [{ crash = 'db-3' }, { plus = '60s', put = { key = 'cart:7', value = '2 items', client = 'checkout', via = 'db-1' } },
+          { plus = '5s', restart = 'db-3' }, { plus = '10s', get = { key = 'cart:7', client = 'checkout', via = 'db-3', r = 'one' } }]");
+    let tuned =
+        Presentation::default().tuned([ringside_sim::tuning::Knob::Case].into_iter().collect(), false);
+    let marks = look(&run, run.end(), |scene| StageView::SEQUENCE.marks(&scene.presented(tuned), PHONE));
+    assert_shows(&marks, &["put cart:7 = 2 items", "down", "hinted handoff"]);
 }

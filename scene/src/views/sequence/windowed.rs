@@ -27,7 +27,8 @@ pub(crate) struct Rows {
 impl<'a> Windowed<'a> {
     pub(crate) fn new(view: &View<'a>, size: Size, from: Time, to: Time) -> Self {
         let window = Window::Between(from, to);
-        let brief = Brief { window, beats: &[], point: &[], periods: &[], hidden: Hidden::NONE };
+        let brief =
+            Brief { window, beats: &[], point: &[], periods: &[], hidden: Hidden::NONE, is_tuned: false };
         Self { view: *view, diagram: Diagram::new(view, size, brief), from, to }
     }
 

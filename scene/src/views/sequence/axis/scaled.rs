@@ -53,6 +53,12 @@ impl Axis {
         begun.map_or(x, |ruler| ruler.left - APART / 2.0)
     }
 
+    /// The place of a moment that has no column; `None` unless the axis is to scale.
+    pub(in crate::views::sequence) fn scaled_x(&self, sent: Time, at: Time) -> Option<f64> {
+        let ruler = self.rulers.iter().rfind(|ruler| ruler.start <= sent)?;
+        Some(ruler.x(at.since(ruler.start)))
+    }
+
     /// Places the columns by their times. A short period still gets the width of its request's label.
     pub(in crate::views::sequence) fn draw_to_scale(
         &mut self,
