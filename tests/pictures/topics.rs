@@ -137,4 +137,7 @@ fn every_stop_of_every_topic_is_true_and_legible_under_every_choice() {
     let illegible = findings.illegible.iter().map(super::Illegible::report);
     let faults: Vec<String> = findings.untrue.iter().cloned().chain(illegible).collect();
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+    let unused: Vec<_> =
+        RULES.iter().map(|rule| rule.0).filter(|pattern| !findings.checked.contains_key(pattern)).collect();
+    assert!(unused.is_empty(), "no topic has these sentences; has their wording changed? {unused:?}");
 }

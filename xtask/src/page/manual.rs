@@ -14,6 +14,8 @@ use crate::tools::{Toolbox, copy};
 const TOP_LEVEL: [&str; 3] = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"];
 /// The folder of `docs/` with mdBook's settings and theme.
 const SETTINGS: &str = "book";
+/// mdBook's table of contents for readers without scripts. It is the only page without a menu bar.
+const CONTENTS: &str = "toc.html";
 /// Marks the lines of `index.html` that link to the manual. `web/package/pack.js` removes the same lines.
 const LINK: &str = "href=\"manual/";
 
@@ -25,17 +27,17 @@ pub(super) fn sources(root: &Path) -> Vec<PathBuf> {
 /// Builds the manual into `folder`. It works as the folder `manual/` of a page, whose player draws its figures.
 ///
 /// # Errors
-/// When mdBook is missing, or a page of the manual is.
+/// When mdBook is missing, or a page of the manual is, or mdBook's HTML has changed.
 pub(super) fn write(tools: &mut Toolbox, folder: &Path) -> Result<(), Failure> {
     tools.for_manual()?;
     // A server and `cargo xtask build` may run at the same time, so each has a copy of its own.
     let book = tools.root().join("target").join("books").join(folder.file_name().unwrap_or_default());
     stage(tools.root(), &book)?;
     run(tools.command("mdbook").arg("build").arg(&book).arg("--dest-dir").arg(folder))?;
-    for file in
-        folders::files(folder)?.iter().filter(|file| file.extension().is_some_and(|end| end == "html"))
-    {
-        rewrite(&folder.join(file), with_accessible_bar)?;
+    let has_bar =
+        |file: &&PathBuf| file.extension().is_some_and(|end| end == "html") && *file != Path::new(CONTENTS);
+    for file in folders::files(folder)?.iter().filter(has_bar) {
+        try_rewrite(&folder.join(file), with_accessible_bar)?;
     }
     Ok(())
 }
@@ -69,8 +71,15 @@ fn stage(root: &Path, book: &Path) -> Result<(), Failure> {
 }
 
 fn rewrite(file: &Path, change: impl Fn(&str) -> String) -> Result<(), Failure> {
+    try_rewrite(file, |text| Ok(change(text)))
+}
+
+/// As [`rewrite`], for a change that may say why it is not possible.
+fn try_rewrite(file: &Path, change: impl Fn(&str) -> Result<String, String>) -> Result<(), Failure> {
     let failed = |error| Failure::at(file, &error);
-    fs::write(file, change(&fs::read_to_string(file).map_err(failed)?)).map_err(failed)
+    let text = fs::read_to_string(file).map_err(failed)?;
+    let changed = change(&text).map_err(|why| Failure::failed(format!("{}: {why}", file.display())))?;
+    fs::write(file, changed).map_err(failed)
 }
 
 /// A page of `docs/` whose links to the pages of the top level go up one folder less.
@@ -106,16 +115,32 @@ fn with_live_figures(page: &str) -> String {
 
 /// Makes mdBook's menu bar a landmark, and its sidebar's toggle a button. As a label, a keyboard cannot reach it.
 /// mdBook's own listener has to run before the checkbox changes, as it does with a label.
-fn with_accessible_bar(html: &str) -> String {
+///
+/// # Errors
+/// When the page lacks a tag that is to be replaced.
+fn with_accessible_bar(html: &str) -> Result<String, String> {
+    const BAR: &str = r#"<div id="mdbook-menu-bar""#;
+    const BANNER: &str = r#"<div role="banner" id="mdbook-menu-bar""#;
     const LABEL: &str =
         r#"<label id="mdbook-sidebar-toggle" class="icon-button" for="mdbook-sidebar-toggle-anchor""#;
     const BUTTON: &str = concat!(
         r#"<button id="mdbook-sidebar-toggle" class="icon-button" type="button" "#,
         r#"onclick="setTimeout(() => document.getElementById('mdbook-sidebar-toggle-anchor').click())""#
     );
-    let Some((before, after)) = html.split_once(LABEL) else { return html.to_owned() };
-    let before = before.replace(r#"<div id="mdbook-menu-bar""#, r#"<div role="banner" id="mdbook-menu-bar""#);
-    [&before, BUTTON, &after.replacen("</label>", "</button>", 1)].concat()
+    let (before_bar, rest) = split_at_tag(html, BAR)?;
+    let (before_toggle, rest) = split_at_tag(rest, LABEL)?;
+    let (toggle, rest) = split_at_tag(rest, "</label>")?;
+    Ok([before_bar, BANNER, before_toggle, BUTTON, toggle, "</button>", rest].concat())
+}
+
+/// The HTML before and after the first `tag`.
+fn split_at_tag<'a>(html: &'a str, tag: &str) -> Result<(&'a str, &'a str), String> {
+    html.split_once(tag).ok_or_else(|| {
+        format!(
+            "mdBook's HTML has changed: its menu bar has no `{tag}`; adapt `with_accessible_bar` in {}",
+            file!()
+        )
+    })
 }
 
 #[cfg(test)]
@@ -138,6 +163,32 @@ mod tests {
             [r#"<link rel="help" href="manual/">"#, r#"<a href="manual/how-it-works.html">How it works</a>"#];
         assert_eq!(lost, links);
         assert!(!kept.contains("manual/"));
+    }
+
+    const MENU_BAR: &str = concat!(
+        r#"<label>Before</label><div id="mdbook-menu-bar" class="menu-bar">"#,
+        r#"<label id="mdbook-sidebar-toggle" class="icon-button" for="mdbook-sidebar-toggle-anchor">Toggle</label></div>"#
+    );
+
+    #[test]
+    fn the_menu_bar_becomes_a_banner_with_a_button() {
+        let html = with_accessible_bar(MENU_BAR).unwrap();
+        let start =
+            r#"<label>Before</label><div role="banner" id="mdbook-menu-bar" class="menu-bar"><button "#;
+        assert!(html.starts_with(start), "{html}");
+        assert!(html.ends_with(">Toggle</button></div>"), "{html}");
+    }
+
+    #[test]
+    fn a_menu_bar_that_has_changed_is_an_error_that_names_the_missing_tag() {
+        for (old, new, missing) in [
+            ("mdbook-menu-bar", "top-bar", r#"`<div id="mdbook-menu-bar"`"#),
+            ("icon-button", "icon", r#"`<label id="mdbook-sidebar-toggle""#),
+            ("Toggle</label>", "Toggle", "`</label>`"),
+        ] {
+            let why = with_accessible_bar(&MENU_BAR.replace(old, new)).unwrap_err();
+            assert!(why.starts_with("mdBook's HTML has changed") && why.contains(missing), "{why}");
+        }
     }
 
     #[test]
