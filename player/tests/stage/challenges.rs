@@ -1,8 +1,8 @@
 //! Working on a design challenge.
 
-use crate::common::{caption, open, watch};
+use crate::common::{Visit, caption, open, watch};
 use ringside_core::NodeId;
-use ringside_player::Session;
+use ringside_player::{Action, Intent, Seek, Session};
 use ringside_scene::StageView;
 use ringside_sim::challenge::Tunable;
 use ringside_sim::{Act, Claim, ScenarioFile, Verdict};
@@ -15,9 +15,9 @@ fn verdict(session: &Session) -> (Option<String>, bool) {
 #[test]
 fn watching_plays_from_the_missed_put_to_the_stale_get() {
     let mut session = open("design-account");
-    session.tune(Tunable::Quorum, "strict").expect("it may be tuned");
+    session.send(Action::Tune(Tunable::Quorum, "strict".into()));
     assert!(caption(&session).starts_with("Stale read"), "a change shows the failure at once");
-    session.watch(2, false);
+    session.send(Intent::Watch(2));
     let seen = watch(&mut session);
     assert!(seen.iter().any(|seen| seen.caption.contains("put")), "{seen:?}");
     assert!(caption(&session).starts_with("Stale read") && !session.playing());
@@ -26,11 +26,11 @@ fn watching_plays_from_the_missed_put_to_the_stale_get() {
 #[test]
 fn an_overwritten_item_is_shown_among_the_versions_and_its_loss_is_watched_without_the_gets_before_it() {
     let mut session = open("design-cart");
-    session.tune_all("quorum=sloppy r=1 w=1").expect("they may be tuned");
-    session.watch(1, false);
+    session.send(Action::TuneAll("quorum=sloppy r=1 w=1".into()));
+    session.send(Intent::Watch(1));
     assert_eq!(watch(&mut session).last().map(|seen| seen.view), Some(StageView::VERSIONS));
-    session.tune_all("quorum=sloppy").expect("it may be tuned");
-    session.watch(2, false);
+    session.send(Action::TuneAll("quorum=sloppy".into()));
+    session.send(Intent::Watch(2));
     let get = session.recording().trace().op_named("bob-looks").expect("it is a step");
     assert!(session.playing() && get.end_by(session.position()).is_some());
 }
@@ -38,30 +38,30 @@ fn an_overwritten_item_is_shown_among_the_versions_and_its_loss_is_watched_witho
 #[test]
 fn it_cannot_be_done_is_right_only_without_a_solution() {
     let mut session = open("design-catalogue");
-    session.say_impossible().expect("it is a challenge");
+    session.send(Intent::Impossible);
     assert_eq!(verdict(&session), (Some("Not quite: it can be done.".to_owned()), false));
-    session.tune(Tunable::R, "1").expect("it may be tuned");
+    session.send(Action::Tune(Tunable::R, "1".into()));
     assert_eq!(verdict(&session), (None, false));
-    session.show_solution().expect("it is a challenge");
+    session.send(Action::ShowSolution);
     assert_eq!(verdict(&session), (Some("All requirements are met.".to_owned()), true));
 
     let mut session = open("design-partition");
-    session.say_impossible().expect("it is a challenge");
-    session.tune(Tunable::Quorum, "sloppy").expect("it may be tuned");
+    session.send(Intent::Impossible);
+    session.send(Action::Tune(Tunable::Quorum, "sloppy".into()));
     assert_eq!(verdict(&session), (Some("Right: it cannot be done.".to_owned()), true));
 }
 
 #[test]
 fn moving_a_slider_keeps_one_branch_and_a_manual_run_is_not_lost() {
     let mut session = open("design-account");
-    ["2", "3", "2"].into_iter().for_each(|r| session.tune(Tunable::R, r).expect("it may be tuned"));
+    ["2", "3", "2"].into_iter().for_each(|r| session.send(Action::Tune(Tunable::R, r.into())));
     assert_eq!(session.branches().len(), 1);
-    session.act(Act::Crash(NodeId(4)));
+    session.send(Action::Act(Act::Crash(NodeId(4))));
     let (branches, manual) = (session.branches().len(), session.branch().id);
     assert_eq!(session.design(), None, "this run is not the attempt");
-    session.tune(Tunable::W, "2").expect("it may be tuned");
+    session.send(Action::Tune(Tunable::W, "2".into()));
     assert_eq!(session.branches().len(), branches + 1);
-    session.choose_branch(manual);
+    session.send(Action::ChooseBranch(manual));
     assert_eq!(session.recording().acts().last().map(|placed| &placed.act), Some(&Act::Crash(NodeId(4))));
 }
 
@@ -69,7 +69,7 @@ fn moving_a_slider_keeps_one_branch_and_a_manual_run_is_not_lost() {
 fn refute(session: &mut Session, requirement: usize) -> Vec<Claim> {
     let state = session.challenge().expect("it is a challenge");
     assert!(state.requirements[requirement].why.starts_with("Not guaranteed"), "{:?}", state.requirements);
-    session.watch(requirement, false);
+    session.send(Intent::Watch(requirement));
     while session.search_on() {}
     watch(session);
     let checked = session.recording().judge(session.position()).into_iter();
@@ -79,7 +79,7 @@ fn refute(session: &mut Session, requirement: usize) -> Vec<Claim> {
 #[test]
 fn a_requirement_that_only_held_plays_a_counterexample_with_the_same_key_and_settings() {
     let mut session = open("design-account");
-    session.tune_all("r=2 w=2").expect("they may be tuned");
+    session.send(Action::TuneAll("r=2 w=2".into()));
     let config = session.recording().setup().config.clone();
     assert!(refute(&mut session, 2).contains(&Claim::FreshReads));
     assert!(caption(&session).contains("Stale read: the get returned public"), "{}", caption(&session));
@@ -89,12 +89,12 @@ fn a_requirement_that_only_held_plays_a_counterexample_with_the_same_key_and_set
         session.challenge().expect("it is a challenge").requirements[index].why.clone()
     };
     assert!(reason(&session, 2).contains("it held in the original story"), "{}", reason(&session, 2));
-    session.show_attempt();
+    session.send(Seek::Figure(None));
     assert_eq!(reason(&session, 0), "Held in this story.");
-    session.watch(2, true);
+    session.send_still(Intent::Watch(2));
     assert_eq!(reason(&session, 0), "Held in the original story.");
 
-    session.tune(Tunable::Quorum, "strict").expect("it may be tuned");
+    session.send(Action::Tune(Tunable::Quorum, "strict".into()));
     assert!(verdict(&session).1 && session.recording().trace().op_named("visit").is_some());
     assert_eq!(session.branches().len(), 1);
 }
@@ -103,7 +103,7 @@ fn a_requirement_that_only_held_plays_a_counterexample_with_the_same_key_and_set
 fn a_counterexample_loses_no_more_disks_than_the_story() {
     for settings in ["quorum=sloppy w=1", "quorum=strict w=1 r=1", "n=5 w=1"] {
         let mut session = open("design-cart");
-        session.tune_all(&format!("{settings} versions=dotted")).expect("they may be tuned");
+        session.send(Action::TuneAll(format!("{settings} versions=dotted")));
         assert!(refute(&mut session, 2).contains(&Claim::NoLostWrites), "{settings}");
         let steps = &session.recording().scenario().steps;
         assert_eq!(steps.iter().filter(|step| matches!(step.act, Act::Wipe(_))).count(), 1, "{settings}");
@@ -113,8 +113,8 @@ fn a_counterexample_loses_no_more_disks_than_the_story() {
 #[test]
 fn every_step_of_a_counterexample_is_shown_even_if_no_time_passes() {
     let mut session = open("design-cart");
-    session.tune_all("quorum=strict r=1 w=1 versions=dotted").expect("they may be tuned");
-    session.watch(2, false);
+    session.send(Action::TuneAll("quorum=strict r=1 w=1 versions=dotted".into()));
+    session.send(Intent::Watch(2));
     while session.search_on() {}
     let seen = watch(&mut session);
     let trace = session.recording().trace();
@@ -145,9 +145,9 @@ fn without_a_counterexample_the_requirement_says_so() {
 #[test]
 fn a_change_of_settings_ends_the_search() {
     let mut session = open("design-account");
-    session.tune_all("r=2 w=2").expect("they may be tuned");
-    session.watch(2, false);
+    session.send(Action::TuneAll("r=2 w=2".into()));
+    session.send(Intent::Watch(2));
     assert!(session.is_searching());
-    session.tune(Tunable::W, "3").expect("it may be tuned");
+    session.send(Action::Tune(Tunable::W, "3".into()));
     assert!(!session.search_on() && session.design().is_some());
 }

@@ -1,12 +1,12 @@
 //! The latest story beside the same steps under other settings.
 
-use crate::common::{FRAME, cart, cluster, jump, open, playground, tuned};
-use ringside_player::{Asked, Quorum, Session};
+use crate::common::{FRAME, Visit, cluster, get, jump, open, playground, set_quorum, tuned};
+use ringside_player::{Action, Intent, Quorum, Seek, Session, Setting};
 use ringside_scene::Experiment::{AddNode, Crash, Fallback, Heal, Race, Repair, Restart, Split};
 use ringside_scene::Size;
 use ringside_sim::check::Claim;
 use ringside_sim::explore::find::Search;
-use ringside_sim::{OperationKind, scenario};
+use ringside_sim::scenario;
 
 fn said(session: &Session) -> String {
     session.pair(|pair| pair.caption(pair.best_view()).whole()).expect("it compares")
@@ -14,7 +14,7 @@ fn said(session: &Session) -> String {
 
 /// The change and the point of a comparison.
 fn compare(session: &mut Session, versus: Option<&str>) -> (String, String) {
-    session.compare(0, versus).expect("it can be compared");
+    session.send(Action::Compare(versus.map(str::to_owned)));
     let told = (session.comparison().expect("it compares").versus().to_string(), said(session));
     println!("{told:?}");
     told
@@ -33,11 +33,11 @@ fn a_stale_read_gets_its_fresh_twin_and_the_sliders_act_on_that() {
          W = 2, it returns tea."
     );
     for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
-        session.set_quorum(Quorum::R, r);
-        session.set_quorum(Quorum::W, w);
+        session.send(Action::Set(Setting::Quorum(Quorum::R, r)));
+        session.send(Action::Set(Setting::Quorum(Quorum::W, w)));
         assert_eq!(said(&session).starts_with("No difference"), r + w <= 3, "{r} {w}: {}", said(&session));
     }
-    session.finish();
+    session.send(Action::EndComparison);
     assert_eq!((session.snapshot().config.r, session.recording().acts().len()), (1, before.1));
     assert!(session.comparison().is_none() && session.position() >= before.0);
 }
@@ -64,8 +64,7 @@ fn it_opens_with_the_change_that_teaches_most() {
 fn settings_chosen_since_the_story_are_the_right_side() {
     let mut session = tuned([3, 1, 1]);
     jump(&mut session, Race);
-    session.finish();
-    session.play_out(true, |session| session.set_quorum(Quorum::R, 3));
+    set_quorum(&mut session, Quorum::R, 3);
     let (versus, point) = compare(&mut session, None);
     assert!(versus == "r=3" && point.starts_with("Overlapping quorums"), "{versus}: {point}");
 }
@@ -95,8 +94,8 @@ fn other_replicas_and_other_version_rules_can_be_compared() {
             || point.contains("returns tea and jam; with versions = last-write-wins, it returns jam"),
         "{point}"
     );
-    session.finish();
-    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, OperationKind::Get)));
+    session.send(Action::EndComparison);
+    session.send_still(get("cart"));
     compare(&mut session, Some("n=5"));
     assert_eq!(
         session.pair(|pair| pair.scenes().map(|scene| scene.view().snapshot.replicas())),
@@ -113,7 +112,7 @@ fn playback_stops_both_sides_at_corresponding_outcomes() {
         session.timeline(0).chapters.into_iter().map(|chapter| chapter.label).collect()
     };
     assert_eq!(labels(&session)[..5], ["split", "✕ timed out", "put jam", "get", "heal"]);
-    session.play();
+    session.send(Seek::Play);
     let (mut frames, mut captions) = (0, vec![said(&session)]);
     while session.frame(FRAME.into()) {
         frames += 1;
@@ -129,7 +128,7 @@ fn playback_stops_both_sides_at_corresponding_outcomes() {
     for _ in 0..2 {
         let [left, right] = session.pair(|pair| pair.scenes().map(ended)).unwrap();
         assert!(left == right && left.is_some_and(|(_, is_now)| is_now));
-        session.step_story(true, 0);
+        session.send(Seek::Forward(None));
     }
 }
 
@@ -138,9 +137,9 @@ fn the_remedy_of_a_counterexample_says_that_the_violation_is_gone() {
     let search = Search::new(cluster("r = 1\nw = 1").recording().setup()).unwrap();
     let found = search.find(Claim::FreshReads, &mut |_| ()).counterexample.unwrap();
     let remedy = search.remedy(&found).unwrap();
-    let mut session = Session::new(found.scenario);
-    session.suggest(Some(remedy.setting));
-    session.play_steps(true);
+    let mut session = cluster("r = 1\nw = 1");
+    session.send(Intent::Counterexample(found.scenario.into(), Some(remedy.setting)));
+    session.send_still(Seek::AllSteps);
     let (_, point) = compare(&mut session, None);
     assert!(point.starts_with("The violation is gone. These steps violate “fresh reads” with"), "{point}");
     assert!(compare(&mut session, Some("gossip_fanout=2")).1.starts_with("The violation remains."));
@@ -152,7 +151,8 @@ fn every_built_in_scenario_is_compared_or_says_why_not() {
     for (name, _) in scenario::builtins() {
         let mut session = open(name);
         print!("{name}: ");
-        if let Err(why) = session.compare(0, None) {
+        if let Err(refusal) = session.handle(Action::Compare(None)) {
+            let why = refusal.reason();
             assert!(
                 why.contains("nothing has happened yet") || why.contains("compare a shorter one"),
                 "{name}: {why}"
@@ -171,8 +171,8 @@ fn every_built_in_scenario_is_compared_or_says_why_not() {
 fn a_setting_that_changed_during_the_story_is_named_and_constant_on_the_right() {
     let mut session = cluster("quorum = 'strict'\nw = 1");
     jump(&mut session, Split);
-    session.play_out(true, |session| session.set_quorum(Quorum::W, 2));
-    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, OperationKind::Get)));
+    set_quorum(&mut session, Quorum::W, 2);
+    session.send_still(get("cart"));
     for versus in [None, Some("w=2")] {
         let (versus, point) = compare(&mut session, versus);
         assert_eq!(versus, "w=2");

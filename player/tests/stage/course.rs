@@ -1,8 +1,8 @@
 //! The lessons that end on takeaways: the essentials, and the deeper ones on the same ring.
 
-use crate::common::{described, look, open, total, watch};
+use crate::common::{Visit, described, look, open, resume_lesson, total, watch};
 use ringside_core::NodeId;
-use ringside_player::{Answer, Answers, Session};
+use ringside_player::{Action, Answer, Answers, Seek, Session};
 use ringside_scene::{Ink, Mark, Selection, Shape as Drawn, Size, StageView};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtins, format};
@@ -41,7 +41,7 @@ fn all_share_the_ring_of_the_playground() {
 #[test]
 fn each_asks_something_within_five_seconds_and_ends_on_two_or_three_points() {
     for (name, mut session) in course() {
-        session.next_stop(false);
+        session.send(Seek::NextStop);
         let ms = total(&watch(&mut session));
         let stop = session.stop_here().expect(name);
         assert!(ms <= 5_000 && (stop.question.is_some() || stop.task.is_some()), "{name}: {ms} ms");
@@ -56,9 +56,9 @@ fn each_stop_shows_what_it_asks_for_whether_or_not_tasks_are_done() {
             let file = session.recording().file().clone();
             for number in 0..session.lesson().unwrap().stops.len() {
                 if does_tasks {
-                    session.resume_lesson(number);
+                    resume_lesson(&mut session, number);
                 } else {
-                    session.go_to_stop(number);
+                    session.send(Seek::Stop(number));
                 }
                 assert_eq!(Some(picture(&session).0.name()), file.view_at(number), "{name}, stop {number}");
                 assert_eq!(
@@ -116,7 +116,7 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
     ];
     for (name, number, facts) in facts {
         let mut session = open(name);
-        session.resume_lesson(number);
+        resume_lesson(&mut session, number);
         let (_, shown) = picture(&session);
         assert!(facts.iter().all(|fact| shown.contains(fact)), "{name}, stop {number}: {shown}");
     }
@@ -145,13 +145,13 @@ fn no_stop_names_a_node_that_its_picture_leaves_out_or_cuts_a_text() {
         let (stops, names) =
             (session.lesson().unwrap().stops.clone(), session.recording().setup().names.clone());
         for (number, stop) in stops.iter().enumerate() {
-            session.resume_lesson(number);
+            resume_lesson(&mut session, number);
             let asked = stop.question.iter().map(|question| &*question.ask);
             let mut texts: Vec<&str> = [&*stop.say].into_iter().chain(asked).collect();
             for is_done in [false, true] {
                 if is_done {
                     let Some(task) = &stop.task else { break };
-                    session.do_task(number, true);
+                    session.send_still(Action::SolveTask(number));
                     texts = vec![&task.then];
                 }
                 let marks = on_a_phone(&session);
@@ -189,7 +189,7 @@ fn mentions(text: &str, node: &str) -> bool {
 fn the_way_to_each_stop_takes_less_than_eight_seconds() {
     for (name, mut session) in course() {
         for number in 0..session.lesson().unwrap().stops.len() {
-            session.next_stop(false);
+            session.send(Seek::NextStop);
             let ms = total(&watch(&mut session));
             assert!(ms < 8_000, "{name}, stop {number}: {ms} ms");
         }
@@ -200,7 +200,7 @@ fn the_way_to_each_stop_takes_less_than_eight_seconds() {
 fn labels_of_keys_keep_away_from_the_edge_of_a_phone() {
     let mut session = open("hash-ring");
     for number in 0..session.lesson().unwrap().stops.len() {
-        session.go_to_stop(number);
+        session.send(Seek::Stop(number));
         let width = look(&session, |scene| scene.best_view().fit(PHONE).0.width);
         for mark in on_a_phone(&session) {
             let Drawn::Text { at, text, lettering } = mark.shape else { continue };
@@ -216,7 +216,7 @@ fn labels_of_keys_keep_away_from_the_edge_of_a_phone() {
 #[test]
 fn a_node_that_has_left_is_drawn_as_no_member() {
     let mut session = open("load-balance");
-    session.resume_lesson(2);
+    resume_lesson(&mut session, 2);
     let is_filled =
         |mark: &Mark| mark.fill == Some(Ink::Node(NodeId(4))) && matches!(mark.shape, Drawn::Circle { .. });
     assert!(!on_a_phone(&session).iter().any(is_filled));
@@ -227,7 +227,7 @@ fn a_lesson_shows_that_the_resumed_node_is_up_again() {
     let file = "ringside = 2\ndata.k = 'v'\nstep = [{ pause = 'E' }, { at = '50s', note = true }]
         lesson.stop = [{ at = '40s', name = 'Paused', say = 'E is suspected.', act = 'Resume it.', do = [{ resume = 'E' }] }]";
     let mut session = Session::open(ScenarioFile::parse(file).unwrap(), Vec::new());
-    session.do_task(0, true);
+    session.send_still(Action::SolveTask(0));
     let (view, shown) = picture(&session);
     assert!(view == StageView::GOSSIP && shown.starts_with("0 of 4 suspect E"), "{shown}");
 }
@@ -236,7 +236,7 @@ fn a_lesson_shows_that_the_resumed_node_is_up_again() {
 fn the_first_lesson_speaks_of_no_quorum() {
     let mut session = open("hash-ring");
     for _ in 0..session.lesson().unwrap().stops.len() {
-        session.next_stop(false);
+        session.send(Seek::NextStop);
         let captions: Vec<String> = watch(&mut session).into_iter().map(|seen| seen.caption).collect();
         let all = captions.join(" ") + &words(&on_a_phone(&session)).collect::<Vec<_>>().join(" ");
         assert!(!mentions(&all, "R") && !mentions(&all, "W") && !all.contains(" ack"), "{all}");
@@ -254,7 +254,7 @@ fn a_stop_can_ask_for_every_view() {
 fn a_stop_with_nothing_to_compare_says_so() {
     let file = ScenarioFile::parse("ringside = 1\nlesson.stop = [{ at = '0ms', versus = 'r=1' }]").unwrap();
     let mut session = Session::open(file, Vec::new());
-    session.go_to_stop(0);
+    session.send(Seek::Stop(0));
     assert!(
         session.warns() && session.status().starts_with("This step has no comparison: nothing has happened")
     );
@@ -264,7 +264,7 @@ fn a_stop_with_nothing_to_compare_says_so() {
 #[test]
 fn a_wrong_selection_gets_a_note_and_the_right_one_completes_the_task() {
     let (mut session, mut answers) = (open("hash-ring"), Answers::default());
-    session.go_to_stop(1);
+    session.send(Seek::Stop(1));
     let mut pick = |node| {
         answers.take(Answer::Pick(1, NodeId(node), 1));
         let task = session.current_step(&answers).unwrap().task.unwrap();

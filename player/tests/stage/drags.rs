@@ -1,19 +1,11 @@
 //! A drag repeats the visitor's story on another ring.
 
-use crate::common::{caption, cart, jump, playground, repeat};
-use ringside_core::{NodeId, Value};
-use ringside_player::{Asked, RingChange, Session};
+use crate::common::{Visit, caption, cart, get, jump, playground, put, repeat};
+use ringside_core::NodeId;
+use ringside_player::{Action, Intent, RingChange};
 use ringside_scene::{Experiment, Movable};
 use ringside_sim::rng::{Purpose, Rng};
-use ringside_sim::{Act, OperationKind, Recording};
-
-fn ask(session: &mut Session, kind: OperationKind) {
-    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, kind)));
-}
-
-fn put(value: &str) -> OperationKind {
-    OperationKind::Put { value: Value::new(value), context: Asked::CONTEXT }
-}
+use ringside_sim::{Act, Recording};
 
 /// Each manual action, by its index, with each request that had been answered before it.
 fn order(run: &Recording) -> Vec<(usize, String)> {
@@ -28,8 +20,8 @@ fn order(run: &Recording) -> Vec<(usize, String)> {
 #[test]
 fn consecutive_puts_of_one_client_do_not_become_siblings() {
     let mut session = playground();
-    ask(&mut session, put("tea"));
-    ask(&mut session, OperationKind::Get);
+    session.send_still(put("cart", "tea"));
+    session.send_still(get("cart"));
     for position in [20, 40, 60, 80, 99] {
         repeat(&mut session, RingChange::Move(Movable::Key(cart()), position));
         assert!(caption(&session).starts_with("The get returned tea."), "{position}: {}", caption(&session));
@@ -44,13 +36,12 @@ fn what_followed_an_answer_still_follows_it_and_a_link_has_the_same_run() {
         for number in 0..5 {
             let node = NodeId(rng.below(5) as u32);
             match rng.below(7) {
-                0 | 1 => ask(&mut session, put(&number.to_string())),
-                2 | 3 => ask(&mut session, OperationKind::Get),
-                4 => session.act(Act::Crash(node)),
-                5 => session.act(Act::Partition(vec![vec![node]])),
-                _ => session.act(Act::Heal),
+                0 | 1 => session.send_still(put("cart", &number.to_string())),
+                2 | 3 => session.send_still(get("cart")),
+                4 => session.send_still(Action::Act(Act::Crash(node))),
+                5 => session.send_still(Action::Act(Act::Partition(vec![vec![node]]))),
+                _ => session.send_still(Action::Act(Act::Heal)),
             }
-            session.finish();
         }
         let before = order(session.recording());
         let position = 1 + 2 * rng.below(49);
@@ -77,6 +68,6 @@ fn an_experiment_ends_with_a_drag_and_says_so() {
     repeat(&mut session, RingChange::Move(Movable::Key(cart()), 60));
     assert_eq!(session.status(), "“Crash a replica” has ended, since the ring has changed.");
     assert!(!caption(&session).contains("Fault tolerance"), "{}", caption(&session));
-    session.undo();
+    session.send(Intent::Undo);
     assert_eq!(caption(&session), point);
 }

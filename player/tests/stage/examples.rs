@@ -2,9 +2,9 @@
 //!
 //! `RINGSIDE_WRITE=1 cargo test -p ringside-player examples` writes their pictures.
 
-use crate::common::{described, look, texts};
+use crate::common::{Visit, described, look, texts};
 use crate::pictures::collisions;
-use ringside_player::Session;
+use ringside_player::{Seek, Session};
 use ringside_scene::figure::Request;
 use ringside_scene::{Size, StageView};
 use ringside_sim::scenario::builtin;
@@ -90,8 +90,8 @@ fn svg_texts(svg: &str) -> Vec<&str> {
 
 fn at_end(keys: &str) -> Session {
     let mut session = Session::open(ScenarioFile::parse(keys).expect("it is valid"), Vec::new());
-    session.run_to_end();
-    session.go_to_end();
+    session.simulate_all();
+    session.send(Seek::TowardsEnd);
     session
 }
 

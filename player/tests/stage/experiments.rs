@@ -1,10 +1,11 @@
 //! The experiments, on many clusters and in many orders. `--nocapture` prints their captions.
 
 use crate::common::{
-    FRAME, Seen, cart, cluster, described, jump, open, playground, repeat, total, tuned, watch,
+    FRAME, Seen, Visit, begin, cart, cluster, described, jump, open, play_last_step, playground, repeat,
+    total, try_experiment, tuned, watch, workbench,
 };
 use ringside_core::Time;
-use ringside_player::{RingChange, Session, sites};
+use ringside_player::{Action, Intent, RingChange, Seek, Session, sites};
 use ringside_scene::Experiment::{self, AddNode, Crash, Heal, Put, Repair, Restart, Split};
 use ringside_scene::StageView;
 use ringside_sim::share::link::FileLink;
@@ -32,7 +33,8 @@ fn run(mut session: Session, order: &[Experiment]) -> Vec<Experiment> {
             "{experiment:?} with N, R, W = {:?}",
             [cluster.config.n, cluster.config.r, cluster.config.w]
         );
-        if let Err(why) = session.experiment(experiment, &cart(), false) {
+        if let Err(why) = try_experiment(&mut session, experiment) {
+            let why = why.reason();
             println!("  refused: {why}");
             assert!(why.starts_with(char::is_uppercase) && why.ends_with('.'));
             assert_eq!((state(&session), session.branch().id, session.playing()), (before, branch, false));
@@ -107,7 +109,7 @@ fn assert_replays(session: &Session) {
     let recording = session.recording();
     let link = FileLink::parse(&FileLink::to_run(None, recording, None).to_text()).expect("it can be read");
     let mut opened = Session::open(link.file, link.acts);
-    opened.go_to_event(session.position());
+    opened.send(Seek::Position(session.position()));
     while opened.is_seeking() {
         opened.look_ahead(1_000);
         opened.head_on();
@@ -121,7 +123,9 @@ fn assert_replays(session: &Session) {
 
 fn datacenters() -> Session {
     let mut session = cluster("nodes = 6");
-    session.begin_with("Datacenters", "two", |setup| sites::centres(setup, 2));
+    session.send(Action::Restart(ringside_player::Restart::Setup("Datacenters", "two".into(), |setup| {
+        sites::centres(setup, 2);
+    })));
     session
 }
 
@@ -163,7 +167,7 @@ fn one_undo_takes_an_experiment_back() {
             let before = state(&session);
             jump(&mut session, experiment);
             let after = state(&session);
-            session.undo();
+            session.send(Intent::Undo);
             assert_eq!(state(&session), before, "{experiment:?}");
             jump(&mut session, experiment);
             assert_eq!(state(&session), after, "{experiment:?}");
@@ -175,7 +179,7 @@ fn one_undo_takes_an_experiment_back() {
 fn a_press_in_the_middle_finishes_the_experiment_before() {
     let (mut hasty, mut patient) = (playground(), playground());
     for experiment in ALL {
-        hasty.experiment(experiment, &cart(), false).unwrap();
+        begin(&mut hasty, experiment);
         assert!((0..10).all(|_| hasty.frame(FRAME.into())));
         jump(&mut patient, experiment);
     }
@@ -186,10 +190,15 @@ fn a_press_in_the_middle_finishes_the_experiment_before() {
 #[test]
 fn after_scrubbing_back() {
     for (first, then) in [(Crash, [Restart, Repair]), (Repair, [Split, Heal]), (AddNode, [AddNode, Crash])] {
-        let mut session = playground();
+        // The playground would first go to the end of the earlier experiment.
+        let mut session = workbench(playground());
         let begun = session.position();
         jump(&mut session, first);
-        session.go_to(if first == AddNode { begun } else { begun.midpoint(session.position()) });
+        session.send(Seek::Position(if first == AddNode {
+            begun
+        } else {
+            begun.midpoint(session.position())
+        }));
         assert_eq!(run(session, &then), []);
     }
 }
@@ -219,7 +228,7 @@ fn other_virtual_nodes_keep_the_writes_and_the_join() {
         assert_eq!(written(&session), writes);
         assert!(described(&session, StageView::REBALANCING).starts_with("F has joined"));
         assert_replays(&session);
-        session.undo();
+        session.send(Intent::Undo);
         assert_eq!(state(&session), before);
     }
 }
@@ -228,14 +237,14 @@ fn other_virtual_nodes_keep_the_writes_and_the_join() {
 fn only_branches_that_the_current_one_continues_are_pruned() {
     // Its thousand puts make every branch large.
     let mut session = open("playground");
-    session.play_last_step(true);
+    play_last_step(&mut session);
     let begun = session.position();
     jump(&mut session, Split);
     let diverged = session.branch().id;
-    session.go_to(begun);
+    session.send(Seek::Position(begun));
     jump(&mut session, Repair);
     let named = session.branch().id;
-    session.rename_branch(named, "mine");
+    session.send(Action::RenameBranch(named, "mine".into()));
     jump(&mut session, Repair);
     let continued = session.branch().id;
     jump(&mut session, AddNode);
@@ -245,7 +254,7 @@ fn only_branches_that_the_current_one_continues_are_pruned() {
     let kept =
         [0, diverged, named, continued].map(|id| session.branches().iter().any(|branch| branch.id == id));
     assert_eq!(kept, [true, true, true, false]);
-    session.undo();
+    session.send(Intent::Undo);
     assert_eq!(state(&session), before);
 }
 
@@ -269,7 +278,7 @@ fn a_put_that_is_answered_or_refused_at_once_says_so() {
 fn a_fallback_is_called_necessary_only_if_the_replicas_could_not_meet_w() {
     for (w, is_necessary) in [(2, false), (3, true)] {
         let mut session = tuned([3, 2, w]);
-        session.experiment(Crash, &cart(), false).unwrap();
+        begin(&mut session, Crash);
         let seen = watch(&mut session);
         assert_eq!(
             seen.iter().any(|seen| seen.caption.contains("only with the fallback")),
@@ -293,8 +302,10 @@ fn the_cassandra_preset_reads_only_what_it_needs_and_another_preset_undoes_that(
     use ringside_sim::preset::Store;
     let mut session = cluster("nodes = 5");
     for (store, expected) in [(Store::Cassandra, true), (Store::Dynamo, false)] {
-        session.begin_like(store, "a store");
-        session.begin_with("Racks", "two", |setup| sites::racks(setup, 2));
+        session.send(Action::Restart(ringside_player::Restart::Preset(store, "a store")));
+        session.send(Action::Restart(ringside_player::Restart::Setup("Racks", "two".into(), |setup| {
+            sites::racks(setup, 2);
+        })));
         assert_eq!(session.recording().ring().reads_only_needed(), expected);
     }
 }
@@ -304,8 +315,8 @@ fn the_read_repair_experiment_makes_a_replica_stale_that_the_get_reads() {
     let start = |r: u32| {
         let text = format!("ringside = 1\ncluster = {{ r = {r}, read_fanout = 'needed' }}");
         let file = ringside_sim::ScenarioFile::parse(&text).unwrap();
-        Session::open(file, Vec::new()).experiment(Experiment::ReadRepair, &cart(), false)
+        try_experiment(&mut Session::open(file, Vec::new()), Experiment::ReadRepair)
     };
     assert_eq!(start(2).err(), None);
-    assert!(start(1).unwrap_err().contains("Raise R"));
+    assert!(start(1).unwrap_err().reason().contains("Raise R"));
 }

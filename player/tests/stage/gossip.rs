@@ -1,8 +1,8 @@
 //! The lessons on gossip and vector clocks under a reader's choices, and the pace of a story of nothing but gossip.
 
-use crate::common::{FRAME, described, look, open};
+use crate::common::{FRAME, Visit, described, look, open};
 use ringside_core::NodeId;
-use ringside_player::{Intent, Session};
+use ringside_player::{Intent, Seek, Session};
 use ringside_scene::{Size, StageView, text};
 use ringside_sim::ScenarioFile;
 use ringside_sim::challenge::Tunable;
@@ -10,7 +10,7 @@ use ringside_sim::tuning::Pick;
 
 /// The caption of a lesson's last stop after a choice.
 fn chosen(session: &mut Session, view: StageView, pick: Pick) -> String {
-    session.go_to_stop(session.lesson().expect("it is a lesson").stops.len() - 1);
+    session.send(Seek::Stop(session.lesson().expect("it is a lesson").stops.len() - 1));
     session.handle(Intent::Choose(vec![pick])).expect("the lesson offers it");
     look(session, |scene| view.caption(scene).whole())
 }
@@ -37,7 +37,7 @@ fn whoever_crashes_is_suspected_by_all_others_and_can_be_selected_again() {
 #[test]
 fn the_lesson_opens_with_two_tables_and_slows_down_for_their_swap() {
     let mut session = open("gossip");
-    session.next_stop(false);
+    session.send(Seek::NextStop);
     let mut frames = vec![described(&session, StageView::GOSSIP)];
     while session.frame(FRAME.into()) {
         frames.push(described(&session, StageView::GOSSIP));
@@ -60,8 +60,8 @@ fn last_write_wins_drops_a_sibling_at_the_get_before_the_merge() {
 fn most_of_a_join_without_keys_is_the_news_passing_from_node_to_node() {
     let file = "ringside = 1\ncluster = { nodes = 8, anti_entropy = 'off' }\nstep = [{ join = 'I' }]";
     let mut session = Session::open_scripted(ScenarioFile::parse(file).unwrap(), Vec::new());
-    session.run_to_end();
-    session.play();
+    session.simulate_all();
+    session.send(Seek::Play);
     let mut frames = Vec::new();
     while session.frame(FRAME.into()) {
         frames.push(described(&session, StageView::GOSSIP).matches(" told ").count());

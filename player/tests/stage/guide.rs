@@ -1,13 +1,20 @@
 //! The opening, and the stops of the experiments.
 
-use crate::common::{FRAME, caption, cart, look, open, playground, repeat, tuned};
-use ringside_player::{Action, Intent, Refusal, RingChange, Session, Until};
+use crate::common::{FRAME, Visit, caption, cart, look, open, playground, repeat, tuned};
+use ringside_player::{Action, Intent, Refusal, RingChange, Seek, Session, Until};
 use ringside_scene::Experiment::{AddNode, Balance, Crash, Race, ReadRepair, Repair, Split};
 use ringside_scene::{Experiment, StageView};
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, NodeState};
 
 const ALL: [Experiment; 6] = [AddNode, Race, ReadRepair, Crash, Split, Repair];
+
+/// The playground as a first visit opens it.
+fn opening() -> Session {
+    let mut session = open(PLAYGROUND).named(Some(PLAYGROUND.to_owned()));
+    session.send(Intent::Resume(Box::default()));
+    session
+}
 
 fn play_on(session: &mut Session) {
     while session.playing() {
@@ -32,14 +39,13 @@ fn stops(session: &mut Session, experiment: Experiment, still: bool) -> Vec<(u64
         if reached == all {
             return stops;
         }
-        session.next(0, still);
+        session.send(Seek::Next);
     }
 }
 
 #[test]
 fn the_opening_rests_at_each_step_of_a_put_and_a_get_and_ends_with_an_invitation() {
-    let mut session = open(PLAYGROUND);
-    session.begin_opening(false);
+    let mut session = opening();
     let mut seen = vec![(caption(&session), 0)];
     while session.is_touring() {
         assert!(session.invitation().is_none());
@@ -55,10 +61,9 @@ fn the_opening_rests_at_each_step_of_a_put_and_a_get_and_ends_with_an_invitation
 
 #[test]
 fn an_action_during_the_opening_comes_after_its_put() {
-    let mut session = open(PLAYGROUND);
-    session.begin_opening(false);
-    session.finish();
-    assert_eq!((session.position(), session.is_touring()), (playground().position(), false));
+    let mut session = opening();
+    session.send(Action::Act(Act::Note));
+    assert_eq!((session.recording().acts()[0].after, session.is_touring()), (playground().position(), false));
 }
 
 #[test]
@@ -79,7 +84,7 @@ fn play_runs_through_the_stops_to_the_last() {
         let last = stops(&mut playground(), experiment, true).pop().expect("it has stops");
         let mut session = playground();
         begin(&mut session, experiment, true).expect("it can run");
-        session.play();
+        session.send(Seek::Play);
         play_on(&mut session);
         assert_eq!((session.position(), caption(&session)), last);
     }
@@ -105,7 +110,7 @@ fn any_experiment_can_follow_any_other_and_says_which_fault_it_ended() {
 fn a_fault_of_the_visitors_own_stays() {
     let mut session = playground();
     let node = session.recording().setup().node("E").expect("it is there");
-    session.act(Act::Crash(node));
+    session.send(Action::Act(Act::Crash(node)));
     begin(&mut session, Split, true).expect("it can run");
     assert_eq!((session.snapshot().nodes[node.index()].state, session.prelude()), (NodeState::Down, None));
 }
@@ -118,7 +123,7 @@ fn the_load_gets_more_even_at_each_stop_and_each_doubling() {
     begin(&mut session, Balance, true).expect("it can run");
     assert!(largest(&session) > 1_900_000, "the problem comes first");
     for tokens in [8, 64] {
-        session.next(0, true);
+        session.send(Seek::Next);
         assert_eq!(session.recording().setup().vnodes, tokens);
         let told = look(&session, |scene| StageView::REBALANCING.caption(scene).whole());
         assert!(told.contains("Copies even it out further."), "{told}");
@@ -140,8 +145,8 @@ fn the_timeline_of_the_load_has_its_numbers_of_tokens_and_leads_back_to_them() {
     begin(&mut session, Balance, true).expect("it can run");
     let labels: Vec<String> = session.timeline(0).chapters.into_iter().map(|chapter| chapter.label).collect();
     assert_eq!(labels, ["1 token", "8 tokens", "64 tokens"]);
-    session.scrub(0, 2.5);
+    session.send(Seek::Timeline(2.5));
     assert_eq!(session.recording().setup().vnodes, 64);
-    session.step_story(false, 0);
+    session.send(Seek::Back(None));
     assert_eq!((session.recording().setup().vnodes, session.timeline(0).current()), (8, 1));
 }

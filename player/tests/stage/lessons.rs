@@ -1,6 +1,7 @@
 //! The pace and the views of lessons.
 
-use crate::common::{FRAME, look, open};
+use crate::common::{FRAME, Visit, look, open};
+use ringside_player::{Action, Seek};
 use ringside_sim::scenario::builtins;
 
 #[test]
@@ -9,7 +10,7 @@ fn next_reaches_every_stop_within_twenty_seconds() {
     for (name, _) in builtins() {
         let mut session = open(name);
         for number in 0..session.lesson().map_or(0, |lesson| lesson.stops.len()) {
-            session.next_stop(false);
+            session.send(Seek::NextStop);
             let mut ms = 0;
             while session.frame(FRAME.into()) && ms < 200_000 {
                 session.look_ahead(1_000);
@@ -17,7 +18,7 @@ fn next_reaches_every_stop_within_twenty_seconds() {
             }
             assert_eq!(session.lesson_step(), number + 1, "{name}");
             slow.extend((ms > 20_000).then_some((name, number, ms)));
-            session.do_task(number, true);
+            session.send_still(Action::SolveTask(number));
         }
     }
     assert_eq!(slow, []);
@@ -36,9 +37,9 @@ fn each_stop_shows_the_view_of_its_mechanism() {
     for (name, expected) in expected {
         let (mut session, mut views) = (open(name), Vec::new());
         for number in 0..session.lesson().unwrap().stops.len() {
-            session.next_stop(true);
+            session.send_still(Seek::NextStop);
             views.push(look(&session, |scene| scene.best_view().name()));
-            session.do_task(number, true);
+            session.send_still(Action::SolveTask(number));
         }
         assert_eq!(views.join(" "), expected, "{name}");
     }

@@ -1,6 +1,7 @@
 //! What a visitor sees on the stage, without a browser.
 
 mod challenges;
+#[path = "../common/mod.rs"]
 mod common;
 mod comparison;
 mod course;
@@ -15,8 +16,6 @@ mod mechanisms;
 mod pictures;
 mod placement;
 mod points;
-mod proposals;
-mod released;
 mod ring;
 mod steps;
 mod store;

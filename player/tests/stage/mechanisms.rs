@@ -1,11 +1,12 @@
 //! What the playground shows of each mechanism, within two clicks.
 
-use crate::common::{caption, cart, described, jump, open, playground, repeat, texts, tuned, watch};
-use ringside_core::{Key, Value};
-use ringside_player::{Asked, RingChange, Session};
+use crate::common::{
+    Visit, begin, caption, described, get, jump, open, playground, put, repeat, texts, try_experiment, tuned,
+    watch,
+};
+use ringside_player::{Intent, RingChange, Seek, Session};
 use ringside_scene::Experiment::{AddNode, Heal, Put, ReadRepair, Repair, Split};
 use ringside_scene::StageView;
-use ringside_sim::OperationKind;
 
 #[track_caller]
 fn assert_drawn(session: &Session, view: StageView, wanted: &[&str]) {
@@ -43,7 +44,7 @@ fn a_drag_of_the_virtual_nodes_is_one_change() {
     let state =
         |session: &Session| (session.recording().digest_at(session.position()), session.branches().len());
     assert_eq!(state(&dragged), state(&set));
-    dragged.undo();
+    dragged.send(Intent::Undo);
     assert_eq!(dragged.snapshot().plan.ring().tokens().len(), 6);
 }
 
@@ -51,7 +52,7 @@ fn a_drag_of_the_virtual_nodes_is_one_change() {
 fn news_of_a_join_spreads_before_the_ring_changes() {
     let mut session = playground();
     assert!(described(&session, StageView::GOSSIP).contains("At B, the counter of A is"));
-    session.experiment(AddNode, &cart(), false).unwrap();
+    begin(&mut session, AddNode);
     assert_drawn(&session, StageView::GOSSIP, &["0 of 5 know", "that F wants to join", "not yet"]);
     assert_eq!(watch(&mut session)[0].view, StageView::GOSSIP);
     let said = described(&session, StageView::GOSSIP);
@@ -70,13 +71,13 @@ fn a_node_that_has_not_joined_yet_has_not_left() {
 fn read_repair_goes_from_the_coordinator_to_another_replica() {
     for quorum in [[3, 2, 2], [3, 1, 1], [3, 3, 2], [5, 3, 3], [2, 1, 1]] {
         let mut session = tuned(quorum);
-        session.experiment(ReadRepair, &cart(), false).unwrap();
+        begin(&mut session, ReadRepair);
         let seen = watch(&mut session);
         assert!(seen.iter().any(|seen| seen.caption.contains("A sends the newest version")), "{seen:#?}");
         let said = caption(&session);
         assert!(said.ends_with("replied with eggs, and tea is newer."), "{quorum:?}: {said}");
     }
-    assert!(tuned([1, 1, 1]).experiment(ReadRepair, &cart(), true).unwrap_err().contains("Raise N"));
+    assert!(try_experiment(&mut tuned([1, 1, 1]), ReadRepair).unwrap_err().reason().contains("Raise N"));
 }
 
 #[test]
@@ -106,7 +107,7 @@ const LEVELS: [&str; 4] = ["The roots of B and C differ.", "Level 1:", "Level 2:
 #[test]
 fn a_repair_rests_on_each_level_of_a_tree_that_is_drawn_whole() {
     let mut session = playground();
-    session.experiment(Repair, &cart(), false).unwrap();
+    begin(&mut session, Repair);
     let seen = watch(&mut session);
     for level in LEVELS {
         let shown = seen.iter().find(|seen| seen.caption.starts_with(level));
@@ -124,7 +125,7 @@ fn a_step_through_a_repair_is_one_level() {
     let mut session = playground();
     jump(&mut session, Repair);
     for beginning in LEVELS.into_iter().chain(["B sends C only", "Merkle trees find"]).rev() {
-        session.step_story(false, 0);
+        session.send(Seek::Back(None));
         assert!(caption(&session).starts_with(beginning), "{beginning} {}", caption(&session));
     }
 }
@@ -132,10 +133,8 @@ fn a_step_through_a_repair_is_one_level() {
 #[test]
 fn a_key_of_the_filler_can_be_written_and_drawn_like_any_other() {
     let mut session = playground();
-    for kind in
-        [OperationKind::Get, OperationKind::Put { value: Value::new("mine"), context: Asked::CONTEXT }]
-    {
-        session.play_out(true, |session| session.ask_as(None, Asked::new(Key::new("filler7"), None, kind)));
+    for request in [get("filler7"), put("filler7", "mine")] {
+        session.send_still(request);
         for view in StageView::ALL {
             drop((texts(&session, *view), described(&session, *view)));
         }

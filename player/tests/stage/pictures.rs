@@ -1,8 +1,10 @@
 //! The views show the nodes' own numbers, and can be drawn at any moment and size.
 
-use crate::common::{DESKTOP, cart, described, jump, look, open, playground, texts, tuned};
+use crate::common::{
+    DESKTOP, Visit, begin, described, jump, look, open, play_last_step, playground, texts, tuned, workbench,
+};
 use ringside_core::{Message, Note, node::anti_entropy::Comparison};
-use ringside_player::Session;
+use ringside_player::{Action, Seek, Session};
 use ringside_scene::Experiment::{AddNode, Crash, Heal, Put, Repair, Restart, Split};
 use ringside_scene::{Mark, Point, Scene, Shape, Size, StageView, Story};
 use ringside_sim::scenario::builtins;
@@ -32,7 +34,7 @@ fn a_story_read_in_small_steps_equals_one_read_at_once() {
 
 #[test]
 fn root_hashes_are_those_that_the_nodes_send() {
-    for mut session in [playground(), open("sandbox")] {
+    for mut session in [playground(), open("sandbox")].map(workbench) {
         jump(&mut session, Repair);
         let (drawn, described) = (texts(&session, StageView::MERKLE), described(&session, StageView::MERKLE));
         let trace = session.recording().trace();
@@ -43,8 +45,8 @@ fn root_hashes_are_those_that_the_nodes_send() {
         let before =
             session.recording().acts().iter().rfind(|placed| placed.act.name() == "repair").unwrap().after;
         for (from, to) in [(fresh, stale), (stale, fresh)] {
-            session.go_to(before);
-            session.act(ringside_sim::Act::Repair(from));
+            session.send(Seek::Position(before));
+            session.send(Action::Act(ringside_sim::Act::Repair(from)));
             let mut messages = session.recording().trace().messages.iter();
             let sent =
                 messages.find(|message| message.sent_at == before + 1 && message.envelope.to == to).unwrap();
@@ -67,7 +69,7 @@ fn phi_is_that_of_each_failure_detector() {
         session.recording().acts().iter().find(|placed| placed.act.name() == "crash").unwrap().after + 1;
     let mut values = BTreeSet::new();
     for position in (crashed..session.position()).step_by(25) {
-        session.go_to(position);
+        session.send(Seek::Position(position));
         let (now, drawn, described) =
             (session.snapshot(), texts(&session, StageView::GOSSIP), described(&session, StageView::GOSSIP));
         let down = now.nodes.iter().find(|node| !node.runs()).unwrap();
@@ -122,7 +124,7 @@ fn rebalancing_counts_the_keys_in_the_stores() {
 #[test]
 fn a_counter_that_includes_other_keys_is_explained() {
     let mut session = open("playground");
-    session.play_last_step(true);
+    play_last_step(&mut session);
     jump(&mut session, Put);
     let (dot, _) = session.recording().trace().ops.last().unwrap().dot.unwrap();
     let (node, counter) = (session.recording().setup().name(dot.actor.node), dot.counter);
@@ -130,7 +132,7 @@ fn a_counter_that_includes_other_keys_is_explained() {
     assert!(texts(&session, StageView::VERSIONS).contains(&note), "{note}");
     assert!(described(&session, StageView::VERSIONS).contains(&note));
     let mut session = open("siblings");
-    session.go_to_end();
+    session.send(Seek::TowardsEnd);
     assert!(!described(&session, StageView::VERSIONS).contains("all keys"), "one key needs no note");
 }
 
@@ -159,9 +161,9 @@ fn every_view_draws_at_any_moment_and_size() {
         for sample in 0..8 {
             let (position, turn) = (session.recording().len() * sample / 7, number + sample as usize);
             if turn % 8 < 4 {
-                session.go_to(position);
+                session.send(Seek::Position(position));
             } else {
-                session.step_to(position);
+                session.send(Seek::Event(position));
             }
             look(&session, |scene| {
                 for view in StageView::ALL {
@@ -216,7 +218,7 @@ pub(crate) fn collisions(scene: &Scene<'_>, view: StageView, room: Size) -> Vec<
 fn no_texts_collide_in_the_playground() {
     let (mut session, mut found) = (playground(), BTreeSet::new());
     for experiment in [Put, Crash, Restart, Split, Heal, Repair, AddNode, Crash] {
-        session.experiment(experiment, &cart(), false).unwrap();
+        begin(&mut session, experiment);
         let mut beat = 0;
         while session.frame(100.0) {
             if std::mem::replace(&mut beat, session.beat()) == beat && session.playing() {
@@ -248,14 +250,14 @@ fn a_callout_keeps_its_place_during_a_workload() {
     let text = "ringside = 1\n[[step]]\nworkload = { clients = 5, rate = 200, keys = 50, for = '5s' }\n\
                 [[callout]]\nnode = 'B'\ntext = 'Note'\n";
     let mut session = Session::open(ScenarioFile::parse(text).expect("it is valid"), Vec::new());
-    session.run_to_end();
+    session.simulate_all();
     let place = |mark: &Mark| {
         let Shape::Text { at, text, .. } = &mark.shape else { return None };
         (text == "Note").then_some(*at)
     };
     let places: Vec<Point> = (1..=100)
         .map(|frame| {
-            session.go_to(frame * 30);
+            session.send(Seek::Position(frame * 30));
             look(&session, |scene| StageView::RING.marks(scene, DESKTOP).iter().find_map(place))
                 .expect("it is drawn")
         })

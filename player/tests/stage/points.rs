@@ -1,11 +1,14 @@
 //! The point on which each experiment ends, and the key moments on the way.
 
-use crate::common::{caption, cart, cluster, jump, look, playground, tuned, watch};
+use crate::common::{
+    Visit, begin, caption, cart, cluster, jump, look, open, playground, put, set_quorum, tuned, watch,
+    workbench,
+};
 use ringside_core::Value;
-use ringside_player::{Asked, Quorum, Session};
+use ringside_player::{Action, Intent, Quorum, Seek, Session};
 use ringside_scene::Experiment::{AddNode, Crash, Fallback, Heal, Race, Repair, Restart, Split};
 use ringside_scene::StageView;
-use ringside_sim::{Act, OperationKind, Scenario};
+use ringside_sim::{Act, Scenario};
 
 fn holders(session: &Session, value: &str) -> usize {
     let holds = |node: &&ringside_sim::NodeSnapshot| {
@@ -28,7 +31,7 @@ fn the_race_is_stale_exactly_if_the_quorums_need_not_overlap() {
 #[test]
 fn the_race_pauses_while_the_cause_is_visible_and_then_repairs() {
     let mut session = tuned([3, 1, 1]);
-    session.experiment(Race, &cart(), false).unwrap();
+    begin(&mut session, Race);
     let seen = watch(&mut session);
     assert!(seen.iter().all(|seen| !seen.caption.contains("link")), "{seen:#?}");
     assert_eq!((holders(&session, "tea"), holders(&session, "eggs")), (1, 2));
@@ -46,7 +49,7 @@ fn the_race_pauses_while_the_cause_is_visible_and_then_repairs() {
             ("Bob", "get", "eggs ✕ stale", true)
         ]
     );
-    session.play();
+    session.send(Seek::Play);
     watch(&mut session);
     assert!(caption(&session).starts_with("Read repair updated"), "{}", caption(&session));
     assert_eq!((holders(&session, "tea"), session.snapshot().needs_healing()), (3, false));
@@ -57,9 +60,7 @@ fn an_action_at_the_stale_answer_finds_the_links_restored_and_makes_no_siblings(
     let mut session = tuned([3, 1, 1]);
     jump(&mut session, Race);
     jump(&mut session, Race);
-    session.finish();
-    let put = OperationKind::Put { value: Value::new("mine"), context: Asked::CONTEXT };
-    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, put)));
+    session.send_still(put("cart", "mine"));
     assert_eq!((holders(&session, "mine"), session.snapshot().needs_healing()), (3, false));
 }
 
@@ -114,11 +115,11 @@ fn a_fallback_is_offered_only_where_it_makes_a_read_stale() {
 
 #[test]
 fn an_experiment_that_was_cut_short_does_not_confuse_the_next() {
-    let mut session = playground();
+    let mut session = workbench(playground());
     let begun = session.position();
     jump(&mut session, Crash);
-    session.go_to(begun + 10);
-    session.act(Act::Heal);
+    session.send(Seek::Position(begun + 10));
+    session.send(Action::Act(Act::Heal));
     jump(&mut session, Restart);
     jump(&mut session, Split);
     assert!(caption(&session).starts_with("CAP"), "{}", caption(&session));
@@ -130,11 +131,11 @@ fn playback_of_a_scenario_rests_at_its_stale_answer_and_ends_on_its_violation() 
                 { at = '1ms', put = { key = 'cart', value = 'tea', via = 'cart#1' } },\
                 { at = '1ms', get = { key = 'cart', via = 'cart#3' } }]";
     let mut session = Session::new(Scenario::parse(file).unwrap());
-    session.play_steps(true);
+    session.send_still(Seek::AllSteps);
     assert!(caption(&session).starts_with("✕ Violated: fresh reads. Stale read"), "{}", caption(&session));
     let stale = session.position();
-    session.go_to(0);
-    session.play();
+    session.send(Seek::Position(0));
+    session.send(Seek::Play);
     let rested =
         (0..200).filter(|_| session.frame(100.0) && session.position() == stale && session.now() == 1_000.0);
     assert!(rested.count() >= 29);
@@ -145,7 +146,7 @@ fn a_violation_that_no_read_shows_is_marked_too() {
     let file = "ringside = 1\ncluster = { n = 1, r = 1, w = 1 }\nexpect = [{ claim = 'no-lost-writes', verdict = 'broken' }]\n\
                 step = [{ at = '1ms', put = { key = 'cart', value = 'tea' } }, { at = '9ms', wipe = 'cart#1' }]";
     let mut session = Session::new(Scenario::parse(file).unwrap());
-    session.play_steps(true);
+    session.send_still(Seek::AllSteps);
     assert!(caption(&session).starts_with("✕ Violated: no lost writes."), "{}", caption(&session));
     assert!(crate::common::texts(&session, StageView::RING).contains(&"✕ Violated".to_owned()));
 }
@@ -154,7 +155,7 @@ fn a_violation_that_no_read_shows_is_marked_too() {
 fn an_n_that_cannot_rise_says_what_it_waits_for() {
     let mut session = playground();
     [AddNode, Split, Repair, Crash].into_iter().for_each(|experiment| jump(&mut session, experiment));
-    session.play_out(true, |session| session.set_quorum(Quorum::N, 5));
+    set_quorum(&mut session, Quorum::N, 5);
     let why = session.awaited_replicas().unwrap();
     assert!(why.starts_with("Requests use 3: the new replicas count once the network heals and"), "{why}");
     assert!(why.ends_with(" is back.") && session.warns() && session.status().ends_with(&why));
@@ -162,11 +163,13 @@ fn an_n_that_cannot_rise_says_what_it_waits_for() {
 
 #[test]
 fn a_race_waits_for_a_put_in_flight_and_names_the_coordinators_own_repair() {
-    let mut session = crate::common::open(ringside_sim::scenario::PLAYGROUND);
-    session.play_last_step(false);
-    session.play_out(true, |session| session.set_quorum(Quorum::R, 1));
+    // In the playground, the slider would already wait for the put.
+    let mut session = workbench(open(ringside_sim::scenario::PLAYGROUND));
+    session.send(Seek::LastStep);
+    set_quorum(&mut session, Quorum::R, 1);
     jump(&mut session, Race);
-    session.finish();
+    session.send(Seek::Play);
+    watch(&mut session);
     assert!(caption(&session).starts_with("Read repair updated C after"), "{}", caption(&session));
     assert_eq!(holders(&session, "tea"), 3);
 }
@@ -176,9 +179,9 @@ fn one_undo_takes_back_an_experiment_that_came_by_a_link() {
     let mut session = playground();
     [Race, Split].into_iter().for_each(|experiment| jump(&mut session, experiment));
     let mut opened = Session::open(session.recording().file().clone(), session.recording().acts().to_vec());
-    opened.run_to_end();
-    opened.undo();
-    session.undo();
+    opened.simulate_all();
+    opened.send(Intent::Undo);
+    session.send(Intent::Undo);
     assert_eq!(
         (opened.status(), opened.recording().acts()),
         ("Undone: Split the network.", session.recording().acts())

@@ -1,7 +1,7 @@
 //! The ring is legible at every size: no line crosses a text, no two texts overlap, and red comes with its sign.
 
-use crate::common::{cart, look, open, playground};
-use ringside_player::Session;
+use crate::common::{Visit, begin, look, open, playground};
+use ringside_player::{Seek, Session};
 use ringside_scene::Experiment::{AddNode, Crash, Heal, Put, Race, Repair, Restart, Split};
 use ringside_scene::{Ink, Mark, Point, Scene, Shape, Size, StageView};
 use ringside_sim::scenario::builtins;
@@ -100,7 +100,7 @@ fn the_ring_is_legible_in_every_built_in_scenario() {
         let positions: BTreeSet<u64> =
             ends.chain((0..=4).map(|part| session.recording().len() * part / 4)).collect();
         for position in positions {
-            session.go_to(position);
+            session.send(Seek::Position(position));
             examine(&session, name, &mut found);
         }
     }
@@ -111,7 +111,7 @@ fn the_ring_is_legible_in_every_built_in_scenario() {
 fn the_ring_is_legible_while_the_experiments_play() {
     let (mut session, mut found) = (playground(), BTreeSet::new());
     for experiment in [Put, Race, Crash, Restart, Split, Heal, Repair, AddNode, AddNode, Put, Split] {
-        session.experiment(experiment, &cart(), false).unwrap();
+        begin(&mut session, experiment);
         let mut playing = true;
         while playing {
             playing = (0..7).all(|_| session.frame(100.0));

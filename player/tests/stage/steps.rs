@@ -1,16 +1,21 @@
 //! Steps along the write path and the read path, and the timeline's chapters.
 
-use crate::common::{caption, cart, jump, look, open, playground, tuned};
-use ringside_player::{Asked, Session};
+use crate::common::{Visit, caption, get, jump, look, open, playground, tuned};
+use ringside_player::{Action, Seek, Session};
 use ringside_scene::Experiment::{Crash, Race};
-use ringside_sim::{OperationKind, scenario};
+use ringside_sim::scenario;
+
+/// As on the page, where the story begins at the scenario's last step.
+fn preloaded(session: Session) -> Session {
+    session.named(Some(scenario::PLAYGROUND.to_owned()))
+}
 
 /// The captions of all steps in one direction.
-fn walk(session: &mut Session, forward: bool, origin: u64) -> Vec<String> {
+fn walk(session: &mut Session, forward: bool) -> Vec<String> {
     let mut captions = Vec::new();
     loop {
         let before = session.waypoint();
-        session.step_story(forward, origin);
+        session.send(if forward { Seek::Forward(None) } else { Seek::Back(None) });
         if session.waypoint() == before {
             return captions;
         }
@@ -21,16 +26,15 @@ fn walk(session: &mut Session, forward: bool, origin: u64) -> Vec<String> {
 
 #[test]
 fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
-    let mut session = playground();
-    let origin = session.last_step().unwrap();
-    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, OperationKind::Get)));
-    walk(&mut session, false, origin);
+    let mut session = preloaded(playground());
+    session.send_still(get("cart"));
+    walk(&mut session, false);
     let mut paths = Vec::new();
     for _ in 0..10 {
         let path = look(&session, |scene| scene.path()).unwrap();
         paths.push((path.title, path.lines[path.current].clone()));
         assert!(!caption(&session).contains("gossip"), "{}", caption(&session));
-        session.step_story(true, origin);
+        session.send(Seek::Forward(None));
     }
     paths.dedup();
     let lines = |title| {
@@ -61,8 +65,8 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
 fn steps_back_retrace_the_steps_forward_and_reach_every_stop_of_a_lesson() {
     for (name, _) in scenario::builtins().filter(|(_, file)| !file.contains("workload")) {
         let mut session = open(name);
-        let mut forward = walk(&mut session, true, 0);
-        let mut back = walk(&mut session, false, 0);
+        let mut forward = walk(&mut session, true);
+        let mut back = walk(&mut session, false);
         forward.pop();
         back.truncate(forward.len());
         back.reverse();
@@ -72,15 +76,15 @@ fn steps_back_retrace_the_steps_forward_and_reach_every_stop_of_a_lesson() {
     let mut stops = std::collections::BTreeSet::new();
     for _ in 0..100 {
         stops.extend(session.stop_here().map(|stop| stop.name.clone()));
-        session.step_story(true, 0);
+        session.send(Seek::Forward(None));
     }
     assert_eq!(stops.len(), session.lesson().unwrap().stops.len());
 }
 
 #[test]
 fn the_timeline_has_a_chapter_for_each_request_fault_and_mechanism() {
-    let mut session = tuned([3, 1, 1]);
-    let origin = session.last_step().unwrap();
+    let mut session = preloaded(tuned([3, 1, 1]));
+    let origin = session.origin();
     jump(&mut session, Race);
     let labels = |session: &Session| -> Vec<String> {
         session.timeline(origin).chapters.into_iter().map(|chapter| chapter.label).collect()
@@ -91,19 +95,18 @@ fn the_timeline_has_a_chapter_for_each_request_fault_and_mechanism() {
     assert_eq!(labels(&session)[5..], ["crash C", "gossip", "put jam"]);
     for chapter in 0..8 {
         for part in [0.01, 0.5, 1.0] {
-            session.scrub(origin, chapter as f64 + part);
+            session.send(Seek::Timeline(chapter as f64 + part));
             assert_eq!(session.timeline(origin).current(), chapter, "{part}");
         }
     }
-    session.scrub(origin, 2.5);
+    session.send(Seek::Timeline(2.5));
     assert_eq!(labels(&session)[3], "get", "a chapter gives its outcome away only once it is reached");
 }
 
 #[test]
 fn a_fault_right_before_a_request_is_a_step() {
-    let mut session = playground();
-    let origin = session.position();
-    session.play_out(true, |session| session.act(ringside_sim::Act::Crash(ringside_core::NodeId(1))));
-    session.play_out(true, |session| session.ask_as(None, Asked::new(cart(), None, OperationKind::Get)));
-    assert!(walk(&mut session, false, origin).iter().any(|caption| caption.starts_with("B crashes.")));
+    let mut session = preloaded(playground());
+    session.send_still(Action::Act(ringside_sim::Act::Crash(ringside_core::NodeId(1))));
+    session.send_still(get("cart"));
+    assert!(walk(&mut session, false).iter().any(|caption| caption.starts_with("B crashes.")));
 }

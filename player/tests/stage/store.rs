@@ -1,6 +1,6 @@
 //! The visitor's own cluster as a key-value store: its keys, what its nodes hold, and its clients.
 
-use crate::common::{DESKTOP, look, open, texts};
+use crate::common::{DESKTOP, Visit, look, open, play_last_step, texts};
 use ringside_core::{Key, Kind, NodeId};
 use ringside_player::{Action, Intent, Request, Seek, Session, Until};
 use ringside_scene::{Experiment, StageView, Thing};
@@ -9,7 +9,7 @@ use ringside_sim::scenario::PLAYGROUND;
 
 fn with_keys(keys: &[&str]) -> Session {
     let mut session = open(PLAYGROUND);
-    session.play_last_step(true);
+    play_last_step(&mut session);
     session.reduce_motion(true);
     for key in keys {
         session.handle(Action::Ask(Request::put(key, "ripe"))).expect("it is valid");
@@ -96,7 +96,7 @@ fn a_path_goes_when_the_picture_turns_to_something_else() {
 fn only_the_workbench_draws_the_ack_of_a_repair() {
     let mut session = with_keys(&[]);
     session.handle(Action::Experiment(Experiment::ReadRepair, "cart".to_owned(), Until::Outcome)).unwrap();
-    session.run_to_end();
+    session.simulate_all();
     let trace = session.recording().trace();
     let ack = trace.messages.iter().position(|sent| sent.envelope.message.kind() == Kind::RepairAck).unwrap();
     let ack = ringside_sim::MessageId(ack as u32);

@@ -141,7 +141,7 @@ fn playing_comes_to_the_end_and_begins_again() {
     assert!(cluster.session.position() > figure && cluster.session.at_end() && frames > 10);
     cluster.play();
     assert_eq!((cluster.session.position(), cluster.session.playing()), (0, true));
-    cluster.session.pause();
+    cluster.session.handle(Seek::Pause).unwrap();
     cluster.frame(50.0);
     assert_eq!(cluster.session.position(), 0);
 }

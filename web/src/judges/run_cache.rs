@@ -61,8 +61,7 @@ impl CachedRun {
 mod tests {
     use super::*;
     use ringside_core::NodeId;
-    use ringside_player::Answers;
-    use ringside_player::Session;
+    use ringside_player::{Answers, Seek, Session};
     use ringside_sim::Act;
     use ringside_sim::scenario::{builtin, builtins};
     use ringside_sim::{Scenario, ScenarioFile};
@@ -101,8 +100,9 @@ mod tests {
                 continue;
             }
             let mut session = Session::open(recording.file().clone(), Vec::new());
-            session.run_to_end();
-            session.go_to(recording.len());
+            for seek in [Seek::End, Seek::Position(recording.len())] {
+                session.handle(seek).unwrap();
+            }
             let asked = session.question().expect("nothing is checked yet");
             let answer =
                 RunCache::default().check(&asked.scenario, &asked.acts, asked.length, asked.position);

@@ -1,7 +1,5 @@
 //! Which stories follow a fault, and the proposals of released programs.
 
-#![expect(deprecated, reason = "released programs use these methods")]
-
 use crate::common::{FRAME, cart, jump, playground};
 use ringside_core::Quorum::{Sloppy, Strict};
 use ringside_core::{Config, NodeId};

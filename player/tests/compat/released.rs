@@ -1,7 +1,5 @@
 //! Methods that an intent has superseded keep their behaviour.
 
-#![expect(deprecated, reason = "released programs call these")]
-
 use crate::common::{caption, open, playground};
 use ringside_core::{Key, NodeId};
 use ringside_player::Session;
