@@ -1,5 +1,7 @@
 //! The rules of the state machine, on random sequences of intents and on those that visitors are likely to try.
 
+mod counterexamples;
+mod embeds;
 mod ends;
 mod experiments;
 mod moves;
@@ -9,7 +11,7 @@ mod sequences;
 use moves::Move;
 use proptest::collection::vec;
 use proptest::prelude::*;
-use proptest::test_runner::{Config, RngSeed, TestRunner};
+use proptest::test_runner::{Config, RngSeed, TestCaseResult, TestRunner};
 use ringside_player::{Bookmark, Intent, Past, Seek, Session, Topic};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtin};
@@ -32,26 +34,33 @@ fn open(bookmark: &Bookmark, past: Past) -> Session {
     session
 }
 
-/// Checks the rules on random sequences, and shrinks a failure. `RINGSIDE_SEED` draws other sequences.
-fn check(start: &Bookmark, cases: u32) {
+/// Checks a property on random input, and shrinks a failure. `RINGSIDE_SEED` draws other input.
+fn for_any<S: Strategy>(input: &S, cases: u32, property: impl Fn(S::Value) -> TestCaseResult) {
     let seed = std::env::var("RINGSIDE_SEED").map_or(1, |seed| seed.parse().expect("it is a number"));
     let config =
         Config { cases, rng_seed: RngSeed::Fixed(seed), failure_persistence: None, ..Config::default() };
-    let sequences = (proptest::bool::ANY, vec(moves::any(&start.link.file), 2..9));
-    let result = TestRunner::new(config).run(&sequences, |(jumps, moves)| {
-        let mut visitor = rules::Visitor::new(start, jumps);
-        moves.iter().try_for_each(|next| visitor.make(next))
-    });
-    if let Err(failure) = result {
+    if let Err(failure) = TestRunner::new(config).run(input, property) {
         panic!("{failure}");
     }
 }
 
+/// Checks the rules on random sequences.
+fn check(start: &Bookmark, cases: u32) {
+    let sequences = (proptest::bool::ANY, vec(moves::any(&start.link.file), 2..9));
+    for_any(&sequences, cases, |(jumps, moves)| {
+        let mut visitor = rules::Visitor::new(start, jumps);
+        moves.iter().try_for_each(|next| visitor.make(next))
+    });
+}
+
+/// The playground without its long start, which only costs time.
+fn short_playground() -> Bookmark {
+    bookmark(PLAYGROUND, &builtin(PLAYGROUND).expect("it is built in").replace("\"20s\"", "\"1s\""))
+}
+
 #[test]
 fn the_rules_hold_in_the_playground() {
-    // Its long start only costs time.
-    let text = builtin(PLAYGROUND).unwrap().replace("\"20s\"", "\"1s\"");
-    check(&bookmark(PLAYGROUND, &text), 1_500);
+    check(&short_playground(), 1_500);
 }
 
 #[test]
@@ -77,13 +86,11 @@ fn the_rules_hold_in_a_challenge() {
 
 #[test]
 fn no_move_changes_a_topics_run_or_the_cluster_behind_it() {
-    let text = builtin(PLAYGROUND).unwrap().replace("\"20s\"", "\"1s\"");
-    let start = bookmark(PLAYGROUND, &text);
+    let start = short_playground();
     let lesson = built_in("write-path").link.file;
-    let config =
-        Config { cases: 300, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() };
+
     let sequences = (vec(moves::any(&start.link.file), 0..5), 0..6_usize, vec(moves::any(&lesson), 1..9));
-    let result = TestRunner::new(config).run(&sequences, |(before, stop, within)| {
+    for_any(&sequences, 300, |(before, stop, within)| {
         let mut visitor = rules::Visitor::new(&start, true);
         before.iter().try_for_each(|next| visitor.make(next))?;
         let mut session = visitor.session;
@@ -107,7 +114,4 @@ fn no_move_changes_a_topics_run_or_the_cluster_behind_it() {
         prop_assert_eq!(session.bookmark(), own);
         Ok(())
     });
-    if let Err(failure) = result {
-        panic!("{failure}");
-    }
 }

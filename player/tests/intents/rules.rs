@@ -9,6 +9,7 @@ use ringside_core::{Config, Key};
 use ringside_player::{Action, Bookmark, Intent, Past, RingChange, Seek, Sender, Session, Setting};
 use ringside_scene::{Selection, StageView};
 use ringside_sim::scenario::PLAYGROUND;
+use ringside_sim::tuning::Choices;
 use ringside_sim::{Act, Carried, Placed, ScenarioFile};
 
 pub(crate) struct Visitor {
@@ -62,6 +63,30 @@ impl Seen {
     }
 }
 
+/// All that a refusal must leave as it was.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Whole {
+    seen: Seen,
+    bookmark: Bookmark,
+    playing: bool,
+    status: String,
+    branches: usize,
+    choices: Option<Choices>,
+}
+
+impl Whole {
+    pub(crate) fn of(session: &Session) -> Self {
+        Self {
+            seen: Seen::of(session),
+            bookmark: session.bookmark(),
+            playing: session.playing(),
+            status: session.status().to_owned(),
+            branches: session.branches().len(),
+            choices: session.tuning().map(|tuning| tuning.choices().clone()),
+        }
+    }
+}
+
 impl Visitor {
     pub(crate) fn new(start: &Bookmark, jumps: bool) -> Self {
         Self {
@@ -78,6 +103,16 @@ impl Visitor {
             done: Vec::new(),
             moving: None,
         }
+    }
+
+    /// Turns to a counterexample, as the page does. It has a history of its own.
+    pub(crate) fn watch(&mut self, file: &ScenarioFile, remedy: Option<String>) {
+        for intent in [Intent::Counterexample(file.clone(), remedy), Seek::AllSteps.into()] {
+            self.session.handle(intent).expect("it is never refused");
+        }
+        self.opened = file.clone();
+        self.done.clear();
+        self.moving = None;
     }
 
     pub(crate) fn make(&mut self, next: &Move) -> TestCaseResult {
@@ -100,19 +135,14 @@ impl Visitor {
     }
 
     fn send(&mut self, intent: &Intent) -> TestCaseResult {
-        let rest = |session: &Session| {
-            (session.bookmark(), session.playing(), session.status().to_owned(), session.branches().len())
-        };
-        let seen = Seen::of(&self.session);
+        let before = Whole::of(&self.session);
         let made = Made::of(&self.session);
-        let before = rest(&self.session);
         let generation = self.session.generation();
         let earlier = Before::of(&self.session);
         let ends_comparison =
             matches!(intent, Intent::Touch(_)) && self.session.is_playground() && made.versus.is_some();
         if let Err(refusal) = self.session.handle(intent.clone()) {
-            prop_assert_eq!(Seen::of(&self.session), seen, "a refusal changes nothing: {}", refusal);
-            prop_assert!(rest(&self.session) == before, "a refusal changes nothing: {refusal}");
+            prop_assert_eq!(Whole::of(&self.session), before, "a refusal changes nothing: {}", refusal);
             prop_assert!(
                 !matches!(intent, Intent::Undo) || self.done.is_empty(),
                 "there is something to undo"
@@ -121,7 +151,7 @@ impl Visitor {
         }
         let now = Made::of(&self.session);
         if let Intent::Do(action) = intent {
-            self.check_action(action, &seen)?;
+            self.check_action(action, &before.seen)?;
             ends::check_action(&self.session, action, &earlier)?;
             if now != made || generation != self.session.generation() {
                 self.note(action, made);
@@ -150,7 +180,8 @@ impl Visitor {
             );
             let has_moved_on =
                 matches!(intent, Intent::Seek(seek) if *seek != Seek::Pause) && made.versus.is_none();
-            self.moving.take_if(|_| has_moved_on || before.0.is_workbench != self.session.is_workbench());
+            self.moving
+                .take_if(|_| has_moved_on || before.bookmark.is_workbench != self.session.is_workbench());
         }
         if matches!(intent, Intent::Touch(_)) {
             prop_assert_ne!(

@@ -9,8 +9,9 @@ use crate::moves::caption;
 use crate::rules::Visitor;
 use ringside_core::NodeId;
 use ringside_player::Quorum::{N, R, W};
+use ringside_player::units::Unit;
 use ringside_player::{Action, Intent, Request, RingChange, Seek, Session, StatusKind, Until};
-use ringside_scene::{Experiment, Movable, StageView, explain};
+use ringside_scene::{Experiment, Movable, Selection, StageView, explain};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, OpOutcome};
@@ -131,6 +132,22 @@ fn the_worst_case_outlasts_settings_and_gives_way_to_a_touch() {
     for next in [Select(1), DragKey(40), Cut(1), Get, Undo, StartOver, Go(Seek::Play), Workbench(true)] {
         assert_eq!(after(&[Slide(R, 1), next]).picked_view(), None, "{next:?}");
     }
+}
+
+#[test]
+fn a_step_undo_and_a_put_each_lead_back_from_the_worst_case() {
+    let tuned = [Get, Slide(R, 1)];
+    assert!(after(&tuned).shows_worst_case());
+    let forward = [Go(Seek::Forward(None)), Go(Seek::Forward(Some(Unit::Event)))];
+    let back = [BACK, Go(Seek::Back(Some(Unit::Event)))];
+    for way in forward.into_iter().chain(back).chain([Undo, Put("tea")]) {
+        let mut session = after(&tuned);
+        way.intents(&session).into_iter().for_each(|intent| session.handle(intent).unwrap());
+        let view = session.staged_view(&session.selection(&Selection::default()));
+        assert!(!session.shows_worst_case() && view != StageView::WHAT_IF, "{way:?}");
+    }
+    assert_says(&[Get, Slide(R, 1), Undo], &caption(&after(&[Get])));
+    assert_says(&[Get, Slide(R, 1), Put("tea")], "The put succeeded");
 }
 
 #[test]

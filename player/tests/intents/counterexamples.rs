@@ -1,0 +1,55 @@
+//! A counterexample follows the rules of any session, and leaves the visitor's own as it was.
+
+use crate::moves::{self, Move};
+use crate::rules::{Visitor, Whole};
+use crate::{for_any, short_playground};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use ringside_player::{Intent, Seek};
+use ringside_sim::check::Claim;
+use ringside_sim::explore::find::Search;
+use ringside_sim::{Scenario, ScenarioFile};
+
+/// A stale read that the search finds, and its remedy.
+fn stale_read() -> (ScenarioFile, String) {
+    let cluster = Scenario::parse("ringside = 1\ncluster = { r = 1, w = 1 }").expect("it is valid");
+    let search = Search::new(&cluster.setup).expect("it can be searched");
+    let found = search.find(Claim::FreshReads, &mut |_| ()).counterexample.expect("R + W ≤ N");
+    let remedy = search.remedy(&found).expect("larger quorums help");
+    (found.scenario.into(), remedy.setting)
+}
+
+#[test]
+fn the_rules_hold_in_a_counterexample_and_leaving_it_restores_the_visitors_session() {
+    let start = short_playground();
+    let (file, remedy) = stale_read();
+    // A reload and the tab of Guarantees leave it.
+    let stays =
+        || moves::any(&file).prop_filter("it stays", |next| !matches!(next, Move::Reload | Move::Guarantees));
+    let visits = vec(vec(stays(), 0..6), 1..3);
+    let sequences = (proptest::bool::ANY, vec(moves::any(&start.link.file), 0..5), visits);
+    for_any(&sequences, 200, |(jumps, before, visits)| {
+        let [mut visitor, mut stayer] = [Visitor::new(&start, jumps), Visitor::new(&start, jumps)];
+        for next in before.iter().chain(&[Move::Guarantees, Move::Go(Seek::Pause)]) {
+            visitor.make(next)?;
+            stayer.make(next)?;
+        }
+        for moves in &visits {
+            visitor.watch(&file, Some(remedy.clone()));
+            for next in moves {
+                visitor.make(next)?;
+                prop_assert_eq!(visitor.session.set_aside().map(Whole::of), Some(Whole::of(&stayer.session)));
+            }
+            // Only the choice of the workbench comes back with the visitor.
+            stayer.make(&Move::Workbench(visitor.session.is_workbench()))?;
+        }
+        // The history of Undo is the visitor's own again.
+        for intent in [Intent::Guarantees, Intent::View(None), Intent::Undo, Intent::Undo] {
+            prop_assert_eq!(visitor.session.handle(intent.clone()), stayer.session.handle(intent));
+            prop_assert!(visitor.session.set_aside().is_none());
+            prop_assert_eq!(Whole::of(&visitor.session), Whole::of(&stayer.session));
+        }
+
+        Ok(())
+    });
+}
