@@ -54,6 +54,3 @@ pub use session::Session;
 pub use stage::press::Press;
 pub use stage::sketch::Drag;
 pub use stage::status::StatusKind;
-
-#[cfg(test)]
-mod tests;

@@ -148,12 +148,6 @@ impl Session {
         })
     }
 
-    /// Sends a request of the visitor's own client where the clock stands.
-    #[cfg(test)]
-    pub(crate) fn ask(&mut self, asked: Asked) {
-        self.ask_as(None, asked);
-    }
-
     /// Sends a request at the clock's position, from the `chosen` client or else from the client of the coordinator's group.
     pub fn ask_as(&mut self, chosen: Option<&str>, asked: Asked) {
         if let Some(via) = asked.via.or_else(|| self.offered(&asked.key)) {

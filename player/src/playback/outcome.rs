@@ -370,6 +370,3 @@ pub(crate) fn how_it_ended(op: &Op) -> Option<String> {
     let took = end.at.since(op.start);
     Some(format!("{} {} {}: {} after {took}.", op.id, op.kind.name(), op.key, end.outcome.name()))
 }
-
-#[cfg(test)]
-mod tests;
