@@ -2,38 +2,74 @@
 
 use super::visit::{Visit, native, written};
 use ringside_sim::Claim;
-use ringside_sim::scenario::{PLAYGROUND, builtins};
+use ringside_sim::scenario::{PLAYGROUND, builtin, builtins};
+
+fn is_playground(name: &str) -> bool {
+    [PLAYGROUND, "playground"].contains(&name)
+}
+
+/// The link that opens a scenario in the workbench. The playground and a challenge would open without the inspector.
+fn workbench_link(name: &str) -> String {
+    let is_story = is_playground(name) || native(name).file().challenge().is_some();
+    format!("#s={name}{}", if is_story { "&stage=explore" } else { "" })
+}
+
+/// The workbench has just opened this scenario, and runs it to the digest and the verdicts of the command line.
+fn assert_is_native_run(visit: &Visit, name: &str) {
+    let page = &visit.page;
+    let recording = native(name);
+    page.combobox("Scenario").wait_value(name);
+    let start = visit.wait_moment(name, |now| now.of == recording.len());
+    if !is_playground(name) {
+        assert_eq!((start.event, start.time.as_str()), (0, "0 ms"), "{name} opens at its beginning");
+    }
+    assert_ne!(page.region("Narration").text().trim(), "", "{name}");
+
+    let end = visit.to_end();
+    let last = recording.trace().time_of(recording.len());
+    assert_eq!(end, written(recording.len(), recording.len(), last), "{name}");
+    let file = builtin(name).expect("it is built in");
+    assert_eq!(visit.digest(file), format!("{:016x}", recording.digest()), "{name}");
+    let checked = recording.judge(recording.len());
+    let (claims, verdicts): (Vec<_>, Vec<_>) = checked
+        .iter()
+        .map(|one| (one.claim.name(), one.verdict.name().replace("broken", "violated")))
+        .unzip();
+    assert_eq!(visit.verdicts(&claims), verdicts, "{name}: {claims:?}");
+    page.assert_no_errors();
+}
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn every_scenario_opens_by_its_link_and_is_the_run_of_the_command_line() {
     let visit = Visit::to("");
-    let page = &visit.page;
-    for (name, file) in builtins() {
-        // The playground and a challenge would open without the inspector.
-        let is_playground = [PLAYGROUND, "playground"].contains(&name);
-        let more =
-            if is_playground || native(name).file().challenge().is_some() { "&stage=explore" } else { "" };
-        page.open(&visit.site.url(&format!("#s={name}{more}")));
-        let recording = native(name);
-        page.combobox("Scenario").wait_value(name);
-        let start = visit.wait_moment(name, |now| now.of == recording.len());
-        if !is_playground {
-            assert_eq!((start.event, start.time.as_str()), (0, "0 ms"), "{name} opens at its beginning");
-        }
-        assert_ne!(page.region("Narration").text().trim(), "", "{name}");
+    for (name, _) in builtins() {
+        visit.page.open(&visit.site.url(&workbench_link(name)));
+        assert_is_native_run(&visit, name);
+    }
+}
 
-        let end = visit.to_end();
-        let last = recording.trace().time_of(recording.len());
-        assert_eq!(end, written(recording.len(), recording.len(), last), "{name}");
-        assert_eq!(visit.digest(file), format!("{:016x}", recording.digest()), "{name}");
-        let checked = recording.judge(recording.len());
-        let (claims, verdicts): (Vec<_>, Vec<_>) = checked
-            .iter()
-            .map(|one| (one.claim.name(), one.verdict.name().replace("broken", "violated")))
-            .unzip();
-        assert_eq!(visit.verdicts(&claims), verdicts, "{name}: {claims:?}");
-        page.assert_no_errors();
+/// A page that loads with a link opens its run by other code than a page whose fragment changes.
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn each_kind_of_scenario_opens_in_a_fresh_page() {
+    // The playground, a lesson, a challenge, a puzzle, datacenters, a ring change, and a superseded scenario.
+    let sample = [
+        PLAYGROUND,
+        "write-path",
+        "design-cart",
+        "puzzle-lost-bread",
+        "one-site-is-gone",
+        "a-node-joins",
+        "stale-read",
+    ];
+    for name in sample {
+        assert_is_native_run(&Visit::to(&workbench_link(name)), name);
+    }
+    for (fragment, list) in [("#s=write-path&stage=story", "Steps"), ("#s=design-cart", "Requirements")] {
+        let visit = Visit::to(fragment);
+        visit.page.get("list", list).wait();
+        visit.page.assert_no_errors();
     }
 }
 
