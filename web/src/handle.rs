@@ -128,7 +128,7 @@ impl Handle {
     /// Makes a change now or, with a notice, once that is painted. It stays behind the changes that are already waiting.
     fn schedule(&self, notice: Option<&str>, change: Change) {
         if let Some(notice) = notice {
-            self.0.session.borrow_mut().say(notice);
+            tell(&mut self.0.session.borrow_mut(), Intent::Say(notice.to_owned()));
         } else if !self.busy() {
             return change(self);
         }
@@ -261,6 +261,12 @@ impl Handle {
     }
 }
 
+/// Sends an intent that no session refuses, such as a status or a pause, at once and without updating the page.
+fn tell(session: &mut Session, intent: impl Into<Intent>) {
+    let result = session.handle(intent);
+    debug_assert!(result.is_ok(), "{result:?}");
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -272,7 +278,8 @@ mod tests {
             handle.frame(0.0, 16.0, || true);
             (handle.busy(), handle.read().status().to_owned())
         };
-        handle.schedule(Some("Busy."), Box::new(|handle| handle.0.session.borrow_mut().say("Slow.")));
+        let slow = |handle: &Handle| handle.apply(Intent::Say("Slow.".to_owned())).unwrap();
+        handle.schedule(Some("Busy."), Box::new(slow));
         handle.send(Intent::Say("Done.".to_owned()));
         assert_eq!(frame(), (true, "Busy.".to_owned()));
         assert_eq!(frame(), (false, "Done.".to_owned()));

@@ -1,8 +1,8 @@
 //! Opens scenarios, and keeps the sessions that were left, so that going back finds them.
 
-use super::Handle;
 use super::busy::{LAYING_OUT, is_big};
-use ringside_player::{Action, Bookmark, Intent, Past, Session};
+use super::{Handle, tell};
+use ringside_player::{Action, Bookmark, Intent, Past, Seek, Session};
 use ringside_scene::markdown::plain;
 use ringside_sim::ScenarioFile;
 use ringside_sim::share::link::FileLink;
@@ -67,19 +67,20 @@ impl Handle {
         let link = &bookmark.link;
         let kept = (link.acts.is_empty() && link.name.is_some()).then(|| self.take_kept(link)).flatten();
         if let Some(mut session) = kept.filter(Session::is_touched) {
-            match session.handle(Action::StartOver) {
-                Ok(()) => session.say(format!(
+            let status = match session.handle(Action::StartOver) {
+                Ok(()) => Intent::Say(format!(
                     "A new run. What you did here before is kept: see “{}”.",
                     session.runs_kept()
                 )),
-                Err(refusal) => session.warn(&refusal.to_string()),
-            }
+                Err(refusal) => Intent::Warn(refusal.to_string()),
+            };
+            tell(&mut session, status);
             return session;
         }
         let mut session = Session::of_bookmark(bookmark, Past::default());
         if session.status().is_empty() {
             // Most scenarios begin with the same sentence; the title distinguishes them.
-            session.say(plain(&link.file.scenario().title));
+            tell(&mut session, Intent::Say(plain(&link.file.scenario().title)));
         }
         session
     }
@@ -92,7 +93,7 @@ impl Handle {
         if is_big(last.recording().setup()) && !last.is_touched() {
             return;
         }
-        last.pause();
+        tell(&mut last, Seek::Pause);
         let mut kept = self.0.kept.borrow_mut();
         let is_replaced =
             |old: &Session| old.name() == last.name() && (last.is_touched() || !old.is_touched());
