@@ -2,7 +2,7 @@
 
 use crate::components::shortcuts;
 use crate::hooks::Page;
-use crate::state::{Mode, UiAction};
+use crate::state::{Mode, OpenDialog, UiAction};
 use gloo_events::{EventListener, EventListenerOptions};
 use ringside_player::{Action, Intent, Seek};
 use ringside_scene::{Thing, messages, narrate};
@@ -83,7 +83,7 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
         "arrowdown" => select_message(page, true),
         "arrowup" => select_message(page, false),
         "p" if page.mode() == Mode::Workbench => shortcuts::partition(page),
-        "?" => page.dispatch(UiAction::Help(true)),
+        "?" => page.dispatch(UiAction::Show(OpenDialog::Help)),
         "escape" => {
             page.send(Intent::Touch(None));
             page.dispatch(UiAction::Clear);

@@ -1,9 +1,6 @@
 //! The root component: it holds the session, and lays out the stage and its panels.
 
-use super::dialogs::{
-    drop_target::DropTarget, embed::Embed, help::Glossary, help::Help, paste::Paste, picture::SavePicture,
-    share::Share,
-};
+use super::dialogs::{self, drop_target::DropTarget};
 use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
 use super::lessons::{challenge::Challenge, index::Index, recap::Recap, step::Lesson};
@@ -35,17 +32,21 @@ pub(crate) fn App() -> Html {
         crate::names::follow(&handle);
         (Stage::new(handle.clone()), handle, ui)
     });
+    let navigation = use_mut_ref(opening::first_navigation);
     let ui = use_reducer(|| first.2.clone());
     let palette = use_palette(ui.theme, ui.hues);
     let (still, forced) = (use_media(STILL), use_media("(forced-colors: active)"));
-    let page =
-        Page { handle: first.1.clone(), revisions: *revisions, ui, palette, stage: Rc::clone(&first.0) };
+    let stage = Rc::clone(&first.0);
+    let page = Page { handle: first.1.clone(), revisions: *revisions, ui, palette, stage, navigation };
     {
         let (handle, stage, ui) = (page.handle.clone(), Rc::clone(&page.stage), page.ui.dispatcher());
+        let navigation = Rc::clone(&page.navigation);
         use_effect_with((), move |()| {
             let (frames, opener) = (Frames::start(move |now| stage.frame(now)), handle.clone());
             let listening = web_sys::window().map(|window| {
-                EventListener::new(&window, "hashchange", move |change| opening::follow(change, &opener, &ui))
+                EventListener::new(&window, "hashchange", move |change| {
+                    opening::follow(change, &opener, &ui, &navigation);
+                })
             });
             move || {
                 drop((frames, listening));
@@ -56,9 +57,10 @@ pub(crate) fn App() -> Html {
     let look = Look::of(&page.session());
     let name = page.scenario();
     let topic = topic::shown(&page.session());
+    let navigation = Rc::clone(&page.navigation);
     use_effect_with((page.ui.screen.is_none() && topic.is_none()).then_some(look), move |look| {
         if let Some(look) = look {
-            opening::remember(*look, name.as_deref());
+            opening::remember(&mut navigation.borrow_mut(), *look, name.as_deref());
         }
     });
     use_effect_with(topic, |topic| topic.as_deref().into_iter().for_each(opening::replace_fragment));
@@ -91,8 +93,7 @@ fn layout(page: &Page) -> Html {
                         Screen::Recap => html! { <Recap/> },
                         Screen::Editor => html! { <Editor/> },
                     } }
-                    if page.ui.help { <Help/> }
-                    if page.ui.glossary { <Glossary/> }
+                    { dialogs::open(page) }
                 </div>
             };
         }
@@ -120,12 +121,7 @@ fn layout(page: &Page) -> Html {
             </main>
             // The playground and its topics show no verdicts, and a challenge has its own.
             if !matches!(mode, Mode::Playground | Mode::Topic | Mode::Challenge) { <Checks/> }
-            if page.ui.help { <Help/> }
-            if page.ui.glossary { <Glossary/> }
-            if page.ui.sharing { <Share/> }
-            if page.ui.embedding { <Embed/> }
-            if page.ui.picturing { <SavePicture/> }
-            if page.ui.pasting { <Paste/> }
+            { dialogs::open(page) }
             <DropTarget/>
         </div>
     }

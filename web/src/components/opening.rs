@@ -2,30 +2,26 @@
 
 use crate::handle::Handle;
 use crate::hooks::{Page, STILL, is_revisited, media};
+use crate::state::navigation::{Arrival, Entry, Navigation, is_aside};
 use crate::state::route::{Look, Route};
 use crate::state::visit::Visit;
 use crate::state::{Depth, Mode, Screen, Ui, UiAction, topic};
 use ringside_player::{Bookmark, Intent, Past, Seek, Session};
 use ringside_scene::markdown::plain;
 use ringside_sim::scenario::PLAYGROUND;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HashChangeEvent;
 use yew::prelude::*;
 
-thread_local! {
-    /// While a [`Screen`] or a topic is shown, the fragment from which the visitor came. Going back there keeps the run.
-    static BEHIND: RefCell<Option<String>> = RefCell::default();
-    /// The fragment that opened the run on the page.
-    static OPENED: RefCell<String> = RefCell::default();
-    /// Whether the next fragment returns to a kept run, although its history entry is new.
-    static RETURNS: Cell<bool> = Cell::default();
+/// What routing knows when the page has just loaded.
+pub(super) fn first_navigation() -> Navigation {
+    Navigation::at(&fragment())
 }
 
 /// The initial session and UI state: those of the saved visit, or what the URL asks for.
 pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
-    OPENED.set(Some(fragment()).filter(|now| !is_aside(now)).unwrap_or_default());
     let resumed = visit.as_mut().and_then(Visit::session);
     let is_lost = visit.is_some() && resumed.is_none();
     let (session, intents) = resumed.unwrap_or_else(|| {
@@ -54,7 +50,12 @@ pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
 }
 
 /// Opens what the URL asks for after a `hashchange`.
-pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<Ui>) {
+pub(super) fn follow(
+    change: &Event,
+    handle: &Handle,
+    ui: &UseReducerDispatcher<Ui>,
+    navigation: &RefCell<Navigation>,
+) {
     let now = fragment();
     ui.dispatch(UiAction::Screen(Screen::at(&now)));
     if handle.read().is_topic() || topic::is_asked(&now) {
@@ -65,21 +66,20 @@ pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<
     }
     if is_aside(&now) {
         let old = change.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::old_url);
-        let old = old.as_deref().map(|old| old.find('#').map_or("", |hash| &old[hash..]));
-        if let Some(old) = old.filter(|old| !is_aside(old)) {
-            BEHIND.set(Some(old.to_owned()));
+        if let Some(old) = old {
+            navigation.borrow_mut().step_aside(old.find('#').map_or("", |hash| &old[hash..]));
         }
         handle.send(Seek::Pause);
         return open_topic(handle, &now);
     }
     let is_traversal = change.has_type::<HashChangeEvent>() && is_revisited();
-    let is_same_run = Route::is_same_run(&OPENED.replace(now.clone()), &now);
-    let returns = RETURNS.take();
-    if BEHIND.take() == Some(now) && !is_traversal && !returns {
+    let entry = if is_traversal { Entry::Revisited } else { Entry::New };
+    let arrival = navigation.borrow_mut().arrive(&now, entry);
+    if arrival == Arrival::RunBehind {
         return;
     }
     let (bookmark, notice) = asked();
-    if is_traversal && is_same_run {
+    if arrival == Arrival::SameRun {
         show_depth(handle, ui, Depth::of(bookmark.is_workbench));
         return handle.send(if bookmark.shows_guarantees {
             Intent::Guarantees
@@ -88,15 +88,10 @@ pub(super) fn follow(change: &Event, handle: &Handle, ui: &UseReducerDispatcher<
         });
     }
     ui.dispatch(UiAction::Opened);
-    if !((is_traversal || returns) && handle.resume(&bookmark)) {
+    if !(arrival == Arrival::KeptRun && handle.resume(&bookmark)) {
         handle.open(bookmark);
         notice.into_iter().for_each(|notice| handle.send(Intent::Warn(notice)));
     }
-}
-
-/// Whether a fragment shows something in place of the visitor's run, which stays behind it.
-fn is_aside(fragment: &str) -> bool {
-    Screen::at(fragment).is_some() || topic::is_asked(fragment)
 }
 
 /// Opens the topic that a fragment asks for, if it asks for one.
@@ -133,7 +128,7 @@ pub(super) fn show_playground(page: &Page) {
     if is_home {
         show_own_run(page, Depth::Story);
     } else {
-        RETURNS.set(true);
+        page.navigation.borrow_mut().expect_return();
         go_to(PLAYGROUND, Depth::Story);
     }
 }
@@ -187,9 +182,9 @@ pub(super) fn show(screen: Screen) {
 }
 
 /// Writes the run's [`Look`] into the URL, without opening anything or adding a history entry.
-pub(super) fn remember(look: Look, name: Option<&str>) {
+pub(super) fn remember(navigation: &mut Navigation, look: Look, name: Option<&str>) {
     let has_returned = is_aside(&fragment());
-    let fragment = if has_returned { BEHIND.take().unwrap_or_default() } else { fragment() };
+    let fragment = if has_returned { navigation.take_behind() } else { fragment() };
     if has_returned || Route::parse(&fragment).look() != look {
         replace_fragment(&look.written(&fragment, name));
     }

@@ -2,11 +2,12 @@
 
 use crate::handle::{Handle, Revisions};
 use crate::paint::Stage;
+use crate::state::navigation::Navigation;
 use crate::state::{Depth, Mode, Ui, UiAction};
 use ringside_player::{Intent, Seek, Session};
 use ringside_scene::{Palette, Scene, Selection, StageView, Thing, View};
 
-use std::cell::Ref;
+use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -23,6 +24,8 @@ pub(crate) struct Page {
     pub(crate) palette: Palette,
     /// The pictures that the frame loop paints.
     pub(crate) stage: Rc<Stage>,
+    /// What routing remembers of earlier URLs. Nothing is drawn from it, so a change renders nothing.
+    pub(crate) navigation: Rc<RefCell<Navigation>>,
 }
 
 impl PartialEq for Page {

@@ -3,6 +3,7 @@
 pub(crate) mod embed;
 pub(crate) mod file_name;
 mod mode;
+pub(crate) mod navigation;
 mod panel;
 pub(crate) mod progress;
 pub(crate) mod route;
@@ -15,4 +16,4 @@ pub(crate) mod visit;
 pub(crate) use mode::{Depth, Mode, Screen};
 pub(crate) use panel::Panel;
 pub(crate) use tabs::{ClusterTab, Tab};
-pub(crate) use ui::{ThemeChoice, Ui, UiAction};
+pub(crate) use ui::{OpenDialog, ThemeChoice, Ui, UiAction};

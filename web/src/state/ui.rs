@@ -35,6 +35,25 @@ impl ThemeChoice {
     }
 }
 
+/// A dialog of the page. Each is modal, so at most one is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OpenDialog {
+    /// Keys and terms.
+    Help,
+    /// The terms alone.
+    Glossary,
+    /// The link to this run.
+    Share,
+    /// How to embed this run.
+    Embed,
+    /// A picture of this moment.
+    Picture,
+    /// Paste a cluster.
+    Paste,
+    /// The availability tables of the Datacenters view.
+    Survival,
+}
+
 /// The page's own state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Ui {
@@ -54,18 +73,8 @@ pub(crate) struct Ui {
     pub(crate) lecture: bool,
     /// What is shown in place of the run.
     pub(crate) screen: Option<Screen>,
-    /// Whether the Keys and terms dialog is open.
-    pub(crate) help: bool,
-    /// Whether the glossary is open.
-    pub(crate) glossary: bool,
-    /// Whether the link to this run is shown.
-    pub(crate) sharing: bool,
-    /// Whether the page shows how to embed this run.
-    pub(crate) embedding: bool,
-    /// Whether the page offers a picture of this moment.
-    pub(crate) picturing: bool,
-    /// Whether the dialog for pasting a cluster is open.
-    pub(crate) pasting: bool,
+    /// The dialog that is open.
+    pub(crate) dialog: Option<OpenDialog>,
     /// The theme.
     pub(crate) theme: ThemeChoice,
     /// Which hues distinguish nodes.
@@ -107,18 +116,10 @@ pub(crate) enum UiAction {
     Lecture(bool),
     /// Goes to another screen, or back to the run.
     Screen(Option<Screen>),
-    /// Opens or closes the Keys and terms dialog.
-    Help(bool),
-    /// Opens or closes the glossary.
-    Glossary(bool),
-    /// Shows the link to this run, or closes it.
-    Share(bool),
-    /// Opens or closes the Embed dialog.
-    Embed(bool),
-    /// Opens or closes the Save picture dialog.
-    Picture(bool),
-    /// Opens or closes the dialog for pasting a cluster.
-    Paste(bool),
+    /// Opens a dialog, in place of any other.
+    Show(OpenDialog),
+    /// Closes a dialog, unless another has taken its place. A browser reports the closing of a dialog some time afterwards.
+    Close(OpenDialog),
     /// Sets the theme.
     Theme(ThemeChoice),
     /// Sets the hues.
@@ -153,12 +154,7 @@ impl Default for Ui {
             filter: None,
             lecture: false,
             screen: None,
-            help: false,
-            glossary: false,
-            sharing: false,
-            embedding: false,
-            picturing: false,
-            pasting: false,
+            dialog: None,
             theme: ThemeChoice::default(),
             hues: Hues::default(),
             unit: Unit::default(),
@@ -218,12 +214,8 @@ impl Reducible for Ui {
             UiAction::Filter(filter) => next.filter = filter,
             UiAction::Lecture(lecture) => next.lecture = lecture,
             UiAction::Screen(screen) => next.screen = screen,
-            UiAction::Help(help) => next.help = help,
-            UiAction::Glossary(glossary) => next.glossary = glossary,
-            UiAction::Share(sharing) => next.sharing = sharing,
-            UiAction::Embed(embedding) => next.embedding = embedding,
-            UiAction::Picture(picturing) => next.picturing = picturing,
-            UiAction::Paste(pasting) => next.pasting = pasting,
+            UiAction::Show(dialog) => next.dialog = Some(dialog),
+            UiAction::Close(dialog) => next.dialog = next.dialog.filter(|open| *open != dialog),
             UiAction::Theme(theme) => next.theme = theme,
             UiAction::Hues(hues) => next.hues = hues,
             UiAction::Unit(unit) => next.unit = unit,
@@ -267,6 +259,18 @@ mod tests {
     fn a_suggested_value_changes_after_its_put_and_a_typed_one_stays() {
         assert_eq!(after([UiAction::SuggestValue]).value, "rice");
         assert_eq!(after([UiAction::Value("jam".to_owned()), UiAction::SuggestValue]).value, "jam");
+    }
+
+    #[test]
+    fn a_dialog_replaces_another_and_only_its_own_closing_ends_it() {
+        let mut actions = vec![
+            UiAction::Show(OpenDialog::Share),
+            UiAction::Show(OpenDialog::Picture),
+            UiAction::Close(OpenDialog::Share),
+        ];
+        assert_eq!(after(actions.clone()).dialog, Some(OpenDialog::Picture));
+        actions.push(UiAction::Close(OpenDialog::Picture));
+        assert_eq!(after(actions).dialog, None);
     }
 
     #[test]

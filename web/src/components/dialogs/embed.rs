@@ -8,7 +8,7 @@ use crate::components::workbench::request::sentence;
 use crate::hooks::{Page, use_page};
 use crate::judges;
 use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, block};
-use crate::state::{Mode, UiAction, file_name, share};
+use crate::state::{Mode, OpenDialog, UiAction, file_name, share};
 use ringside_player::{Seek, Session};
 use ringside_scene::compare::{Comparison, Pair};
 use ringside_scene::markdown::plain;
@@ -43,7 +43,7 @@ const NOTHING: &str = "nothing";
 /// The header's Embed button. When the header is too narrow, the menu has one instead.
 pub(crate) fn embed_button(page: &Page) -> Html {
     let page = page.clone();
-    let onclick = Callback::from(move |_: MouseEvent| page.dispatch(UiAction::Embed(true)));
+    let onclick = Callback::from(move |_: MouseEvent| page.dispatch(UiAction::Show(OpenDialog::Embed)));
     html! { <button type="button" class="spread" {onclick}>{ "Embed" }</button> }
 }
 
@@ -73,7 +73,7 @@ pub(crate) fn Embed() -> Html {
     };
     let closed = {
         let page = page.clone();
-        Callback::from(move |()| page.dispatch(UiAction::Embed(false)))
+        Callback::from(move |()| page.dispatch(UiAction::Close(OpenDialog::Embed)))
     };
     let preview = format!("embed.html{}", run.frame_fragment());
     let fence = written.map_or_else(String::new, |(line, toml)| match toml {

@@ -2,7 +2,7 @@
 
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::use_page;
-use crate::state::UiAction;
+use crate::state::{OpenDialog, UiAction};
 use yew::prelude::*;
 
 /// Keys and what they do.
@@ -129,7 +129,7 @@ fn find(text: &str, term: &str) -> Option<(usize, usize)> {
 #[function_component]
 pub(crate) fn Help() -> Html {
     let page = use_page();
-    let closed = Callback::from(move |()| page.dispatch(UiAction::Help(false)));
+    let closed = Callback::from(move |()| page.dispatch(UiAction::Close(OpenDialog::Help)));
     html! {
         <Dialog class="help" name="Keys and terms" title="Keys and terms" {closed}>
             <div class="help-body" tabindex="0" role="region" aria-label="All keys and terms">
@@ -147,7 +147,7 @@ pub(crate) fn Help() -> Html {
 #[function_component]
 pub(crate) fn Glossary() -> Html {
     let page = use_page();
-    let closed = Callback::from(move |()| page.dispatch(UiAction::Glossary(false)));
+    let closed = Callback::from(move |()| page.dispatch(UiAction::Close(OpenDialog::Glossary)));
     html! {
         <Dialog class="help" name="Glossary" title="Glossary" {closed}>
             <div class="help-body" tabindex="0" role="region" aria-label="All terms">{ terms() }</div>
@@ -158,7 +158,7 @@ pub(crate) fn Glossary() -> Html {
 #[function_component]
 pub(crate) fn GlossaryLink() -> Html {
     let page = use_page();
-    let onclick = move |_| page.dispatch(UiAction::Glossary(true));
+    let onclick = move |_| page.dispatch(UiAction::Show(OpenDialog::Glossary));
     html! { <button type="button" class="link" {onclick}>{ "Glossary" }</button> }
 }
 

@@ -4,11 +4,29 @@ pub(super) mod drop_target;
 pub(super) mod embed;
 pub(super) mod help;
 pub(super) mod paste;
-pub(super) mod picture;
+mod picture;
 pub(super) mod share;
 
 use crate::hooks::Page;
+use crate::state::OpenDialog;
 use ringside_scene::StageView;
+use yew::prelude::*;
+
+/// The dialog that is open. Those about the run are not shown while a screen hides it.
+pub(super) fn open(page: &Page) -> Html {
+    let Some(dialog) = page.ui.dialog else { return Html::default() };
+    match dialog {
+        OpenDialog::Help => html! { <help::Help/> },
+        OpenDialog::Glossary => html! { <help::Glossary/> },
+        _ if page.ui.screen.is_some() => Html::default(),
+        OpenDialog::Share => html! { <share::Share/> },
+        OpenDialog::Embed => html! { <embed::Embed/> },
+        OpenDialog::Picture => html! { <picture::SavePicture/> },
+        OpenDialog::Paste => html! { <paste::Paste/> },
+        // The Datacenters view draws this dialog beside its button.
+        OpenDialog::Survival => Html::default(),
+    }
+}
 
 /// The views that a dialog offers. The worst case on the ring has no tab, and is among them while the stage shows it.
 fn views(page: &Page) -> impl Iterator<Item = StageView> {

@@ -2,7 +2,7 @@
 
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, STILL, media, use_page};
-use crate::state::UiAction;
+use crate::state::{OpenDialog, UiAction};
 use ringside_player::{Intent, Seek};
 use ringside_scene::StageView;
 use ringside_sim::import::Import;
@@ -35,7 +35,7 @@ pub(crate) fn Paste() -> Html {
         set_text.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
     let closed = {
         let page = page.clone();
-        Callback::from(move |()| page.dispatch(UiAction::Paste(false)))
+        Callback::from(move |()| page.dispatch(UiAction::Close(OpenDialog::Paste)))
     };
     let run = {
         let (area, closed) = (area.clone(), closed.clone());

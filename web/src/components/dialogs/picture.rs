@@ -7,7 +7,7 @@ use crate::components::widgets::saving::{save, save_data};
 use crate::components::workbench::request::sentence;
 use crate::hooks::use_page;
 use crate::paint::png;
-use crate::state::{UiAction, file_name};
+use crate::state::{OpenDialog, UiAction, file_name};
 use ringside_player::Seek;
 
 use ringside_scene::compare::Pair;
@@ -27,7 +27,7 @@ pub(crate) fn SavePicture() -> Html {
     }
     let closed = {
         let page = page.clone();
-        Callback::from(move |()| page.dispatch(UiAction::Picture(false)))
+        Callback::from(move |()| page.dispatch(UiAction::Close(OpenDialog::Picture)))
     };
     let choose = {
         let picture = picture.setter();

@@ -3,7 +3,7 @@
 use crate::components::widgets::clipboard::copied;
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, use_page};
-use crate::state::{UiAction, share, topic};
+use crate::state::{OpenDialog, UiAction, share, topic};
 use ringside_sim::share::link::Link;
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The header's Share button. When the header is too narrow, the menu has one instead.
 pub(crate) fn share_button(page: &Page) -> Html {
     let page = page.clone();
-    let onclick = Callback::from(move |_: MouseEvent| page.dispatch(UiAction::Share(true)));
+    let onclick = Callback::from(move |_: MouseEvent| page.dispatch(UiAction::Show(OpenDialog::Share)));
     html! { <button type="button" class="spread" {onclick}>{ "Share" }</button> }
 }
 
@@ -33,7 +33,7 @@ pub(crate) fn Share() -> Html {
     });
     let closed = {
         let page = page.clone();
-        Callback::from(move |()| page.dispatch(UiAction::Share(false)))
+        Callback::from(move |()| page.dispatch(UiAction::Close(OpenDialog::Share)))
     };
     let copy = {
         let (link, said, field) = (link.clone(), said.setter(), field.clone());
@@ -54,10 +54,7 @@ pub(crate) fn Share() -> Html {
     };
     let picture = {
         let page = page.clone();
-        Callback::from(move |_: MouseEvent| {
-            page.dispatch(UiAction::Share(false));
-            page.dispatch(UiAction::Picture(true));
-        })
+        Callback::from(move |_: MouseEvent| page.dispatch(UiAction::Show(OpenDialog::Picture)))
     };
     html! {
         <Dialog class="share" name="Share" title="A link to this run" {closed}>

@@ -5,7 +5,7 @@ use super::open_file::open_file;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::icons::{self, icon};
 use crate::hooks::{Page, use_page};
-use crate::state::{Mode, ThemeChoice, UiAction};
+use crate::state::{Mode, OpenDialog, ThemeChoice, UiAction};
 use ringside_player::{Action, Intent, Restart};
 use ringside_scene::Hues;
 use wasm_bindgen::JsCast;
@@ -99,10 +99,10 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
         <>
             if page.ui.screen.is_none() {
                 { open_file((page.mode() == Mode::Workbench).then_some("spread")) }
-                <button type="button" class="spread" onclick={shows(UiAction::Share(true))}>{ "Share" }</button>
-                <button type="button" class="spread" onclick={shows(UiAction::Embed(true))}>{ "Embed" }</button>
-                <button type="button" onclick={shows(UiAction::Picture(true))}>{ "Save picture" }</button>
-                <button type="button" onclick={shows(UiAction::Paste(true))}>{ "Paste a cluster" }</button>
+                <button type="button" class="spread" onclick={shows(UiAction::Show(OpenDialog::Share))}>{ "Share" }</button>
+                <button type="button" class="spread" onclick={shows(UiAction::Show(OpenDialog::Embed))}>{ "Embed" }</button>
+                <button type="button" onclick={shows(UiAction::Show(OpenDialog::Picture))}>{ "Save picture" }</button>
+                <button type="button" onclick={shows(UiAction::Show(OpenDialog::Paste))}>{ "Paste a cluster" }</button>
                 <button type="button" onclick={shows(UiAction::Lecture(true))}>{ "Lecture mode" }</button>
             }
             <List name="Theme" shown=true options={themes.to_vec()} value={page.ui.theme.name().to_owned()}
@@ -119,8 +119,8 @@ fn entries(page: &Page, open: &UseStateHandle<bool>, opener: &NodeRef) -> Html {
                 { seed(page) }
                 <Digest/>
             }
-            <button type="button" onclick={shows(UiAction::Glossary(true))}>{ "Glossary" }</button>
-            <button type="button" onclick={shows(UiAction::Help(true))}>{ "Keys and terms" }</button>
+            <button type="button" onclick={shows(UiAction::Show(OpenDialog::Glossary))}>{ "Glossary" }</button>
+            <button type="button" onclick={shows(UiAction::Show(OpenDialog::Help))}>{ "Keys and terms" }</button>
             { links() }
         </>
     }

@@ -2,6 +2,7 @@
 
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::use_page;
+use crate::state::{OpenDialog, UiAction};
 use ringside_scene::View;
 use ringside_scene::text::capital;
 use ringside_sim::availability::{Availability, Outage, Scope};
@@ -14,19 +15,26 @@ const TITLE: &str = "What does it survive?";
 #[function_component]
 pub(super) fn Survival() -> Html {
     let page = use_page();
-    let open = use_state_eq(|| false);
-    let content = use_memo(*open, |open| {
-        open.then(|| {
+    let is_open = page.ui.dialog == Some(OpenDialog::Survival);
+    let content = use_memo(is_open, |is_open| {
+        is_open.then(|| {
             let assumed = assumed_replication(page.session().recording().scenario());
             page.with_view(|view| tables(view, assumed))
         })
     });
-    let set_open = Callback::from(move |to| open.set(to));
+    let ui = page.ui.dispatcher();
+    let closed = Callback::from(move |()| ui.dispatch(UiAction::Close(OpenDialog::Survival)));
+    {
+        // The dialog ends with its view. Otherwise it would open again when the stage returns to that view.
+        let closed = closed.clone();
+        use_effect_with((), move |()| move || closed.emit(()));
+    }
+    let onclick = move |_| page.dispatch(UiAction::Show(OpenDialog::Survival));
     html! {
         <>
-            <button type="button" class="survival" aria-haspopup="dialog" onclick={set_open.reform(|_| true)}>{ TITLE }</button>
+            <button type="button" class="survival" aria-haspopup="dialog" {onclick}>{ TITLE }</button>
             if let Some(content) = (*content).clone() {
-                <Dialog class="availability" name={TITLE} title={TITLE} closed={set_open.reform(|()| false)}>{ content }</Dialog>
+                <Dialog class="availability" name={TITLE} title={TITLE} {closed}>{ content }</Dialog>
             }
         </>
     }
